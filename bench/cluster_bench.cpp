@@ -1,6 +1,6 @@
 #include "bench/cluster_bench.hpp"
 
-#include "runtime/cluster/beat_thread.hpp"
+#include "runtime/cluster/beats/beat_thread.hpp"
 
 #include <algorithm>
 #include <atomic>

@@ -3,7 +3,7 @@
 #include "actors/session/order_messages.hpp"
 #include "control/push/config_messages.hpp"
 #include "runtime/base/result.hpp"
-#include "runtime/cluster/member.hpp"
+#include "runtime/cluster/members/member.hpp"
 #include "supervisors/management.hpp"
 
 #include <chrono>

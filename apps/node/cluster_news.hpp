@@ -2,7 +2,7 @@
 
 #include "actors/session/board.hpp"
 #include "control/telemetry/telemetry.hpp"
-#include "runtime/cluster/membership.hpp"
+#include "runtime/cluster/members/membership.hpp"
 
 namespace cafnode::node {
 

@@ -3,7 +3,7 @@
 #include "apps/node/cluster_news.hpp"
 #include "apps/node/machine_watch.hpp"
 #include "apps/node/remembered_nodes.hpp"
-#include "runtime/cluster/actor_link.hpp"
+#include "runtime/cluster/links/actor_link.hpp"
 #include "runtime/cluster/node_agent.hpp"
 #include "runtime/identity/credential.hpp"
 #include "runtime/process/ask.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "runtime/base/time.hpp"
-#include "runtime/cluster/member.hpp"
+#include "runtime/cluster/members/member.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "chaos/members/member_world.hpp"
-#include "runtime/cluster/membership.hpp"
+#include "runtime/cluster/members/membership.hpp"
 
 #include <cstdint>
 #include <deque>

@@ -10,7 +10,7 @@ namespace cafnode::chaos {
 
 struct members_options {
   std::uint64_t seed = 1;
-  std::string mutant{}; // of runtime/cluster/membership.cpp; empty: none
+  std::string mutant{}; // of runtime/cluster/members/membership.cpp; empty: none
   bool tells = false;   // the whole story goes into `story`
 };
 

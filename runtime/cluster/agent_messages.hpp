@@ -1,7 +1,7 @@
 #pragma once
 
-#include "runtime/cluster/beat_thread.hpp"
-#include "runtime/cluster/link_desk.hpp"
+#include "runtime/cluster/beats/beat_thread.hpp"
+#include "runtime/cluster/links/link_desk.hpp"
 #include "runtime/process/messages.hpp"
 
 #include <cstdint>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "runtime/base/time.hpp"
-#include "runtime/cluster/beat_figures.hpp"
-#include "runtime/cluster/membership.hpp"
+#include "runtime/cluster/beats/beat_figures.hpp"
+#include "runtime/cluster/members/membership.hpp"
 
 #include <map>
 #include <memory>

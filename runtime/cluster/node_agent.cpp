@@ -1,6 +1,6 @@
 #include "runtime/cluster/node_agent.hpp"
 
-#include "runtime/cluster/actor_link.hpp"
+#include "runtime/cluster/links/actor_link.hpp"
 #include "runtime/observe/log.hpp"
 #include "runtime/process/ask.hpp"
 #include "runtime/process/tell.hpp"

@@ -1,4 +1,4 @@
-#include "runtime/cluster/beat_table.hpp"
+#include "runtime/cluster/beats/beat_table.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "runtime/cluster/beat.hpp"
+#include "runtime/cluster/beats/beat.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "runtime/cluster/beat_role.hpp"
-#include "runtime/cluster/beat_seal.hpp"
+#include "runtime/cluster/beats/beat_role.hpp"
+#include "runtime/cluster/beats/beat_seal.hpp"
 
 #include <array>
 #include <cstddef>

@@ -1,6 +1,6 @@
-#include "runtime/cluster/tls_wire.hpp"
+#include "runtime/cluster/links/tls_wire.hpp"
 
-#include "runtime/cluster/link_socket.hpp"
+#include "runtime/cluster/links/link_socket.hpp"
 
 #include <caf/io/middleman.hpp>
 #include <caf/io/network/default_multiplexer.hpp>

@@ -2,8 +2,8 @@
 
 #include "runtime/base/backoff.hpp"
 #include "runtime/base/time.hpp"
-#include "runtime/cluster/greeting.hpp"
-#include "runtime/cluster/member.hpp"
+#include "runtime/cluster/members/greeting.hpp"
+#include "runtime/cluster/members/member.hpp"
 
 #include <cstdint>
 #include <map>

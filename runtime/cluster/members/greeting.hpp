@@ -1,6 +1,6 @@
 #pragma once
 
-#include "runtime/cluster/member.hpp"
+#include "runtime/cluster/members/member.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,4 +1,4 @@
-#include "runtime/cluster/actor_link.hpp"
+#include "runtime/cluster/links/actor_link.hpp"
 
 #include "runtime/cluster/parcel.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "runtime/cluster/actor_wire.hpp"
+#include "runtime/cluster/links/actor_wire.hpp"
 
 #include <memory>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "runtime/base/time.hpp"
-#include "runtime/cluster/beat.hpp"
+#include "runtime/cluster/beats/beat.hpp"
 
 #include <cstdint>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "runtime/cluster/link_desk.hpp"
+#include "runtime/cluster/links/link_desk.hpp"
 #include "runtime/identity/link_handshake.hpp"
 
 #include <boost/asio/ip/tcp.hpp>

@@ -1,7 +1,7 @@
-#include "runtime/cluster/beat_thread.hpp"
+#include "runtime/cluster/beats/beat_thread.hpp"
 
-#include "runtime/cluster/beat_port.hpp"
-#include "runtime/cluster/urgent_mutex.hpp"
+#include "runtime/cluster/beats/beat_port.hpp"
+#include "runtime/cluster/beats/urgent_mutex.hpp"
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,7 @@
 // not.
 #define OPENSSL_SUPPRESS_DEPRECATED
 
-#include "runtime/cluster/beat_seal.hpp"
+#include "runtime/cluster/beats/beat_seal.hpp"
 
 #include <openssl/sha.h>
 

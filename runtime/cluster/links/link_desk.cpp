@@ -1,6 +1,6 @@
-#include "runtime/cluster/link_desk.hpp"
+#include "runtime/cluster/links/link_desk.hpp"
 
-#include "runtime/cluster/opening.hpp"
+#include "runtime/cluster/links/opening.hpp"
 #include "runtime/net/name_lookup.hpp"
 #include "runtime/observe/log.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "runtime/base/result.hpp"
-#include "runtime/cluster/beat_figures.hpp"
-#include "runtime/cluster/beat_table.hpp"
+#include "runtime/cluster/beats/beat_figures.hpp"
+#include "runtime/cluster/beats/beat_table.hpp"
 
 #include <cstdint>
 #include <functional>

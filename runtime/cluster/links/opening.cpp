@@ -1,6 +1,6 @@
-#include "runtime/cluster/opening.hpp"
+#include "runtime/cluster/links/opening.hpp"
 
-#include "runtime/cluster/tls_wire.hpp"
+#include "runtime/cluster/links/tls_wire.hpp"
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>

@@ -1,4 +1,4 @@
-#include "runtime/cluster/link_socket.hpp"
+#include "runtime/cluster/links/link_socket.hpp"
 
 #include <sys/socket.h>
 

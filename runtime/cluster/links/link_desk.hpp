@@ -1,9 +1,9 @@
 #pragma once
 
 #include "runtime/base/result.hpp"
-#include "runtime/cluster/actor_wire.hpp"
-#include "runtime/cluster/beat.hpp"
-#include "runtime/cluster/greeting.hpp"
+#include "runtime/cluster/beats/beat.hpp"
+#include "runtime/cluster/links/actor_wire.hpp"
+#include "runtime/cluster/members/greeting.hpp"
 #include "runtime/identity/link_tls.hpp"
 
 #include <cstdint>

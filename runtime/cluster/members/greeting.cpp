@@ -1,4 +1,4 @@
-#include "runtime/cluster/greeting.hpp"
+#include "runtime/cluster/members/greeting.hpp"
 
 #include "runtime/base/record_codec.hpp"
 

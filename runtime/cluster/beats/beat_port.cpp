@@ -1,4 +1,4 @@
-#include "runtime/cluster/beat_port.hpp"
+#include "runtime/cluster/beats/beat_port.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "runtime/cluster/beat.hpp"
-#include "runtime/cluster/membership.hpp"
-#include "runtime/cluster/silence.hpp"
+#include "runtime/cluster/beats/beat.hpp"
+#include "runtime/cluster/beats/silence.hpp"
+#include "runtime/cluster/members/membership.hpp"
 
 #include <cstdint>
 #include <optional>

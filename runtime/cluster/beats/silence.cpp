@@ -1,4 +1,4 @@
-#include "runtime/cluster/silence.hpp"
+#include "runtime/cluster/beats/silence.hpp"
 
 #include <algorithm>
 
