@@ -22,6 +22,13 @@ set(cafnode_precompiled_libraries_std fmt::fmt)
 set(cafnode_precompiled_libraries_caf fmt::fmt CAF::core)
 set(cafnode_precompiled_libraries_net fmt::fmt Boost::headers Boost::json)
 
+# With sanitizers, optimizing the tests' own code takes far longer than running it. A set is compiled as its users are.
+function(cafnode_spare_optimizer target kind)
+  if(CAFNODE_SANITIZE AND kind MATCHES "_test$")
+    target_compile_options(${target} PRIVATE -O0)
+  endif()
+endfunction()
+
 # The target that compiles one set, made when it is first asked for.
 function(cafnode_precompiled_set kind)
   if(TARGET cafnode_precompiled_${kind})
@@ -47,6 +54,7 @@ function(cafnode_precompiled_set kind)
   target_compile_options(cafnode_precompiled_${kind} PRIVATE
     $<TARGET_PROPERTY:cafnode_warnings,INTERFACE_COMPILE_OPTIONS> # GCC: -Wpedantic defines other macros
     -fpch-preprocess) # for ccache
+  cafnode_spare_optimizer(cafnode_precompiled_${kind} ${kind})
   target_precompile_headers(cafnode_precompiled_${kind} PRIVATE ${headers})
 endfunction()
 
@@ -59,6 +67,7 @@ function(cafnode_precompile target kind)
   endif()
   cafnode_precompiled_set(${kind})
   target_compile_options(${target} PRIVATE -fpch-preprocess)
+  cafnode_spare_optimizer(${target} ${kind})
   # GCC refuses headers that were compiled with other macros than a file is.
   target_compile_definitions(${target} PRIVATE
     $<TARGET_PROPERTY:cafnode_precompiled_${kind},COMPILE_DEFINITIONS>)

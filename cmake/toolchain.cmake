@@ -17,11 +17,15 @@ if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
 endif()
 
+# Sources that are compiled as one are included by their whole paths: no program is to say where it was built.
+add_compile_options("-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
+
 find_program(CAFNODE_CCACHE ccache)
 if(CAFNODE_CCACHE)
   # Without the folder in the hash, the same source compiled in two build folders or two clones is one cache entry.
   set(CMAKE_CXX_COMPILER_LAUNCHER
     "${CMAKE_COMMAND};-E;env;CCACHE_NOHASHDIR=1;CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}"
+    "CCACHE_IGNOREOPTIONS=-fmacro-prefix-map=*"
     "CCACHE_SLOPPINESS=pch_defines,time_macros" # as ccache asks for precompiled headers
     "${CAFNODE_CCACHE}")
   set(CMAKE_C_COMPILER_LAUNCHER "${CMAKE_CXX_COMPILER_LAUNCHER}")

@@ -1,5 +1,5 @@
-# Several sources of a target compiled as one, where a preset has CMAKE_UNITY_BUILD on: a third of the time, for builds
-# whose programs nobody keeps. Sources whose names would clash are compiled alone (namesakes.py finds them).
+# Several sources of a target compiled as one, where a preset has CMAKE_UNITY_BUILD on: a third of the time.
+# Sources whose names would clash are compiled alone (namesakes.py finds them).
 function(cafnode_unite target)
   if(NOT CMAKE_UNITY_BUILD)
     return()
