@@ -21,8 +21,8 @@ set(cafnode_folders
   runtime/faults
   runtime/identity
   runtime/net
-  runtime/cluster
   runtime/host
+  runtime/cluster
   actors/session
   control
   apps sim chaos bench

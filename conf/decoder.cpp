@@ -191,9 +191,11 @@ private:
     }
     if (to.list->kind == node_kind::broken)
       return;
-    if (to.list->kind != node_kind::list || to.list->items.empty()) {
+    const bool may_be_empty = to.in == scope::node; // of a cluster, where others have the connections
+    if (to.list->kind != node_kind::list || (to.list->items.empty() && !may_be_empty)) {
       sink_->add(fault_code::wrong_type, to.list->at, path,
-                 fmt::format("{} must be a list with one entry at least", path), "begin each entry with '- '");
+                 fmt::format("{} must be a list{}", path, may_be_empty ? "" : " with one entry at least"),
+                 "begin each entry with '- '");
       return;
     }
     if (to.list->items.size() > most) {

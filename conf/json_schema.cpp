@@ -240,7 +240,7 @@ private:
     const bool of_exchanges = in == scope::exchange;
     to_.open(of_exchanges ? "exchanges" : "connections");
     to_.text("type", "array");
-    to_.member("minItems", "1");
+    to_.member("minItems", of_exchanges ? "0" : "1");
     to_.member("maxItems", std::to_string(of_exchanges ? exchanges_max : connections_max));
     to_.open("items");
     to_.text("type", "object");

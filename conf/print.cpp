@@ -18,7 +18,7 @@ public:
     out_ = fmt::format("apiVersion: {}\nkind: {}\n", api_version, document_kind);
     write_scope(scope::node, {&config_, nullptr, nullptr}, "", 0);
     if (config_.exchanges.empty())
-      return out_;
+      return out_ + "exchanges: []\n";
     out_ += "exchanges:\n";
     for (auto& exchange : config_.exchanges)
       write_exchange(exchange);

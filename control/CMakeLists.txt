@@ -1,6 +1,6 @@
 cafnode_module(control PRECOMPILED caf
   HEADERS access.hpp api_call.hpp api_fault.hpp body_fields.hpp chaos/chaos_json.hpp cluster/relay.hpp
-          control_actions.hpp
+          cluster/cluster_metrics.hpp cluster/member_event.hpp control_actions.hpp
           events/event_followers.hpp events/event_kinds.hpp events/event_pages.hpp http_api.hpp json_keys.hpp
           json_writer.hpp node_views.hpp orders/order_finder.hpp orders/order_holders.hpp orders/order_json.hpp
           orders/page_place.hpp push/config_drift.hpp push/config_json.hpp push/config_keeper.hpp
@@ -11,7 +11,7 @@ cafnode_module(control PRECOMPILED caf
           tree/restart_answer.hpp tree/tree_history.hpp tree/tree_json.hpp tree/tree_node.hpp tree/tree_row.hpp
           tree/tree_store.hpp tree/tree_view.hpp view_json.hpp
   SOURCES access.cpp api_fault.cpp body_fields.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp cluster/node_routes.cpp
-          cluster/relay.cpp connection_routes.cpp
+          cluster/cluster_metrics.cpp cluster/member_event.cpp cluster/relay.cpp connection_routes.cpp
           events/event_followers.cpp events/event_kinds.cpp events/event_pages.cpp events/event_routes.cpp
           health_routes.cpp http_api.cpp json_keys.cpp json_writer.cpp orders/instrument_routes.cpp
           orders/fill_routes.cpp orders/order_finder.cpp orders/order_holders.cpp orders/order_json.cpp

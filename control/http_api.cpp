@@ -4,6 +4,7 @@
 #include "control/cluster/relay.hpp"
 #include "control/request_text.hpp"
 #include "runtime/base/invariant.hpp"
+#include "runtime/cluster/cluster_board.hpp"
 
 #include <fmt/format.h>
 
@@ -148,7 +149,9 @@ api_fault no_route(const net::http_request& request, const std::string& methods)
 }
 
 /// Another node of the cluster answers instead of this one: `X-Caf-Relay: NODE`.
-void relay(const api_call& call, const std::string& node) {
+void relay(const access_rules& rules, const api_call& call, const std::string& node) {
+  if (const auto refusal = why_not_allowed(rules, call.request, scope::read)) // also for what is open to all here
+    return call.fail(*refusal);
   if (call.request.method != "GET")
     return call.fail(bad_request("another node can only be looked at from here", "ask that node itself"));
   if (call.request.origin == net::http_origin::tcp && call.request.authorization.empty())
@@ -156,6 +159,8 @@ void relay(const api_call& call, const std::string& node) {
   if (!call.actions.ask_node)
     return call.fail(
         {501, "not_implemented", "this node is in no cluster", "see cluster.identity in its configuration"});
+  if (call.views.cluster && call.views.cluster->latest()->find(node) == nullptr)
+    return call.fail({404, "not_found", "no node has the name " + shown(node), "`cafctl node ls` shows all"});
   call.actions.ask_node(node, question_text(call.request), relay_patience,
                         [reply = call.reply, node](const base::result<std::string, action_failure>& outcome) {
                           if (!outcome)
@@ -183,7 +188,7 @@ void dispatch(const access_rules& rules, api_call call) {
     if (const auto refusal = why_refused(candidate, rules, call.request))
       return call.fail(*refusal);
     if (const std::string node{call.request.header("x-caf-relay")}; !node.empty() && node != call.views.facts.name)
-      return relay(call, node);
+      return relay(rules, call, node);
     call.name = *name;
     return candidate.answer(call);
   }

@@ -2,6 +2,7 @@
 
 #include "actors/orders/order_records.hpp"
 #include "control/orders/order_holders.hpp"
+#include "runtime/cluster/cluster_board.hpp"
 #include "runtime/faults/fault_desk.hpp"
 
 #include <fmt/format.h>
@@ -54,9 +55,27 @@ std::vector<std::string> what_is_wrong(const node_views& views, const totals& su
     all.push_back("no new order is taken: " + refuses);
   if (sum.live() != sum.connections)
     all.push_back(fmt::format("{} of {} connections are not live", sum.connections - sum.live(), sum.connections));
+  if (const auto view = views.cluster ? views.cluster->latest() : nullptr; view && !view->trouble.empty())
+    all.push_back(view->trouble);
   if (tree.gave_up != 0)
     all.push_back(fmt::format("{} supervisors gave up", tree.gave_up));
   return all;
+}
+
+/// Connections of a node that is not heard are not known to be live.
+void write_cluster(json_writer& out, const cluster::cluster_board& board) {
+  std::uint64_t nodes = 0, up = 0, connections = 0, live = 0;
+  const auto view = board.latest();
+  for (const auto& row : view->rows) {
+    if (row.state == cluster::member_state::left)
+      continue;
+    ++nodes;
+    connections += row.about.health.connections;
+    up += cluster::is_heard(row.state) ? 1 : 0;
+    live += cluster::is_heard(row.state) ? row.about.health.live : 0;
+  }
+  out.key("cluster").open_object().field("nodes", nodes).field("up", up).field("connections", connections);
+  out.field("live", live).field("insecure", board.is_insecure()).close_object();
 }
 
 node_health health_from(node_stage stage, bool is_well) {
@@ -201,6 +220,8 @@ std::string status_json(const node_views& views) {
   write_dead_letters(out, views.dead_letters ? views.dead_letters() : process::dead_letter_report{});
   out.key("chaos").open_object().field("allowed", views.chaos != nullptr);
   out.field("faults", views.chaos ? views.chaos->count() : 0).close_object();
+  if (views.cluster)
+    write_cluster(out, *views.cluster);
   out.key("events").open_object().field("last_seq", views.events->last_seq()).close_object();
   out.close_object();
   return std::move(out).take();

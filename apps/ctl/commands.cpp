@@ -1,5 +1,6 @@
 #include "apps/ctl/commands.hpp"
 
+#include "apps/ctl/all_nodes.hpp"
 #include "apps/ctl/node_views.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
@@ -102,7 +103,9 @@ exit_code show_status(const options& chosen) {
   });
 }
 
-exit_code show_tree(const options& chosen, const tree_part& part) {
+exit_code show_tree(const options& asked, const tree_part& wanted) {
+  auto part = wanted;
+  const auto chosen = at_node_of(asked, part.path);
   std::string target = fmt::format("/api/v1/tree?limit={}", part.limit);
   if (!part.path.empty())
     target += "&path=" + percent_encoded(part.path);
@@ -112,11 +115,13 @@ exit_code show_tree(const options& chosen, const tree_part& part) {
       chosen, [&](const client& node) { return node.get(target); },
       [&](const value& tree, const look& how) {
         const std::string next = text_at(tree, "/next");
-        return tree_text(tree, how) + (next == "-" ? "" : "there is more: " + next_command(part, next) + "\n");
+        return tree_text(tree, how) + (next == "-" ? "" : "there is more: " + next_command(wanted, next) + "\n");
       });
 }
 
-exit_code show_path(const options& chosen, const std::string& path) {
+exit_code show_path(const options& asked, const std::string& wanted) {
+  auto path = wanted;
+  const auto chosen = at_node_of(asked, path);
   const std::string target = "/api/v1/tree/show?path=" + percent_encoded(path);
   return show_document(
       chosen, [&](const client& node) { return node.get(target); }, tree_detail_text);
@@ -142,8 +147,7 @@ exit_code kill_path(const options& chosen, const std::string& path, bool ask, bo
 
 exit_code list_connections(const options& chosen) {
   return show_document(
-      chosen, [](const client& node) { return node.get_pages("/api/v1/connections", '?', "connections"); },
-      connections_text);
+      chosen, [&chosen](const client&) { return connections_everywhere(chosen); }, connections_text);
 }
 
 exit_code show_connection(const options& chosen, const std::string& name) {
@@ -163,6 +167,8 @@ exit_code change_node(const options& chosen, const std::string& name, const std:
 }
 
 exit_code tail_events(const options& chosen, const event_filter& filter) {
+  if (auto nodes = filter.since.empty() ? nodes_of_cluster(chosen) : std::vector<known_node>{}; !nodes.empty())
+    return tail_everywhere(chosen, filter, std::move(nodes));
   std::string target = fmt::format("/api/v1/events?limit={}", filter.count);
   if (!filter.since.empty())
     target += "&since=" + percent_encoded(filter.since);

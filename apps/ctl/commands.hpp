@@ -59,6 +59,7 @@ struct event_filter {
 /// `what` is drain, undrain or forget.
 [[nodiscard]] exit_code change_node(const options& chosen, const std::string& name, const std::string& what);
 [[nodiscard]] exit_code list_links(const options& chosen);
+[[nodiscard]] exit_code show_link_matrix(const options& chosen);
 [[nodiscard]] exit_code list_positions(const options& chosen);
 [[nodiscard]] exit_code list_instruments(const options& chosen, const instrument_filter& filter);
 [[nodiscard]] exit_code show_instrument(const options& chosen, const instrument_filter& which);

@@ -50,7 +50,9 @@ void add_sup(CLI::App& app, line& said) {
   CLI::App* tree = add(
       *sup, "tree", "The tree, or a part of it", [](const line& with) { return show_tree(with.chosen, with.tree); },
       said);
-  tree->add_option("PATH", said.tree.path, "The part to show, for example tokyo/deribit")->check(check_text);
+  tree->add_option("PATH", said.tree.path,
+                   "The part to show, for example tokyo/deribit; NODE or NODE/... of another node")
+      ->check(check_text);
   tree->add_option("--limit", said.tree.limit, "How many rows at most; the last line says how to get the next")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
@@ -89,7 +91,7 @@ void add_views(CLI::App& app, line& said) {
 void add_connections(CLI::App& app, line& said) {
   CLI::App* conn = add_group(app, "conn", "Exchange connections");
   CLI::App* list = add(
-      *conn, "ls", "All of them", [](const line& with) { return list_connections(with.chosen); }, said);
+      *conn, "ls", "All of them, of all nodes", [](const line& with) { return list_connections(with.chosen); }, said);
   add_watch(*list, said);
   CLI::App* show = add(
       *conn, "show", "One of them", [](const line& with) { return show_connection(with.chosen, with.name); }, said);
@@ -104,12 +106,12 @@ void add_connections(CLI::App& app, line& said) {
 void add_events(CLI::App& app, line& said) {
   CLI::App* event = add_group(app, "event", "What happened");
   CLI::App* tail = add(
-      *event, "tail", "The latest events", [](const line& with) { return tail_events(with.chosen, with.filter); },
-      said);
+      *event, "tail", "The latest events, of all nodes",
+      [](const line& with) { return tail_events(with.chosen, with.filter); }, said);
   tail->add_option("-n", said.filter.count, "How many of the latest")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
-  tail->add_option("--since", said.filter.since, "Those behind this sequence number, from the oldest on")
+  tail->add_option("--since", said.filter.since, "Those of one node behind this sequence number, from the oldest on")
       ->check(check_sequence);
   tail->add_option("--kind", said.filter.kind, "Only this kind, for example phase_changed")->check(check_text);
   tail->add_flag("-f,--follow", said.filter.follow, "Go on with those that come");

@@ -31,6 +31,10 @@ exit_code show_node(const options& chosen, const std::string& name) {
                        [name](const value& nodes, const look& how) { return node_text(nodes, name, how); });
 }
 
+exit_code show_link_matrix(const options& chosen) {
+  return show_document(chosen, get_nodes, matrix_text);
+}
+
 exit_code list_links(const options& chosen) {
   return show_document(chosen, get_nodes, links_text);
 }

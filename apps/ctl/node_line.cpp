@@ -19,8 +19,7 @@ void add_nodes(CLI::App& app, line& said) {
         *nodes, name, what, [name](const line& with) { return change_node(with.chosen, with.name, name); }, said);
     change->add_option("NAME", said.name, "The node")->required()->check(check_text);
   };
-  add_change("drain",
-             "Mark it as one that is to be emptied; so far it goes on as before. To be asked of the node itself");
+  add_change("drain", "Mark it as one that is to be emptied; so far it goes on as before");
   add_change("undrain", "Take that back");
   add_change("forget", "Take one that is down or has left off the list, for good");
 
@@ -29,6 +28,10 @@ void add_nodes(CLI::App& app, line& said) {
       *links, "ls", "How each node sees each other one", [](const line& with) { return list_links(with.chosen); },
       said);
   add_watch(*all, said);
+  CLI::App* matrix = add(
+      *links, "matrix", "The same as a square: round trips, or what is wrong",
+      [](const line& with) { return show_link_matrix(with.chosen); }, said);
+  add_watch(*matrix, said);
 }
 
 } // namespace cafnode::ctl

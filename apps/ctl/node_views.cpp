@@ -4,7 +4,8 @@
 
 #include <fmt/format.h>
 
-#include <map>
+#include <algorithm>
+#include <cstdlib>
 
 namespace cafnode::ctl {
 
@@ -34,9 +35,93 @@ std::string seen_text(const value& node) {
   return all.empty() ? "-" : fmt::format("{}/{}", alive, all.size());
 }
 
+/// What such a node has said of itself and the others is of now, also where only others hear it.
+bool is_fresh(const value& node) {
+  const auto state = text_at(node, "/state");
+  const auto hears_it = [](const value& by) { return text_at(by, "/how") == "alive"; };
+  return state == "up" || state == "draining" ||
+         (state == "unreachable" && std::ranges::any_of(list_at(node, "/seen_by"), hears_it));
+}
+
+std::string sight_text(const value& seen) {
+  const auto word = text_at(seen, "/how");
+  return word == "cut_off" ? "cut off" : word;
+}
+
+std::string fact_line(std::string_view title, const std::string& text) {
+  return fmt::format("{:<14}{}\n", title, text);
+}
+
+std::string time_at(const value& from, std::string_view pointer) {
+  return micro_text(count_at(from, pointer));
+}
+
+std::string health_text(const value& node) {
+  std::string out =
+      fact_line("connections", fmt::format("{} total, {} live, {} failed", text_at(node, "/health/connections"),
+                                           text_at(node, "/health/live"), text_at(node, "/health/failed")));
+  out += fact_line("heartbeats",
+                   fmt::format("of exchanges answered in: mean {}, p99 {}", time_at(node, "/health/answer_mean_us"),
+                               time_at(node, "/health/answer_p99_us")));
+  out += fact_line("cpu", percent_text(node, "/health/cpu_permille") + " of a core");
+  out += fact_line("memory", percent_text(node, "/health/memory_permille") + " of its machine's");
+  out += fact_line("disk", percent_text(node, "/health/disk_permille"));
+  out += fact_line("clock error", text_at(node, "/health/clock_error_us") == "-"
+                                      ? "not known: nothing sets its clock"
+                                      : time_at(node, "/health/clock_error_us") + " at most");
+  out += fact_line("lateness", time_at(node, "/health/lateness_us") + " at worst, of its own heartbeats");
+  for (const value& each : list_at(node, "/health/exchanges"))
+    out += fact_line("latency", way_text(each) + " to " + text_at(each, "/name") + " and back");
+  for (const value& each : list_at(node, "/sees"))
+    if (text_at(each, "/how") == "alive")
+      out += fact_line("latency", way_text(each) + " to " + text_at(each, "/node") + " and back");
+  return out;
+}
+
+/// How the node that is asked hears this one.
+std::string link_text(const value& node) {
+  if (text_at(node, "/link/heartbeats_by") == "-")
+    return {};
+  auto out =
+      fact_line("detection", fmt::format("suspect after {} without a heartbeat, over {}",
+                                         time_at(node, "/link/detection_us"), text_at(node, "/link/heartbeats_by")));
+  if (const auto ahead = count_at(node, "/link/clock_ahead_us"); ahead != 0)
+    out += fact_line("clock", fmt::format("about {} {} this node's", micro_text(std::abs(ahead)),
+                                          ahead > 0 ? "ahead of" : "behind"));
+  return out;
+}
+
+std::string detector_text(const value& nodes) {
+  return fact_line("detection",
+                   fmt::format("this host can keep {}; real-time scheduling {}, locked memory {}",
+                               time_at(nodes, "/heartbeats/detection_us"), text_at(nodes, "/heartbeats/real_time"),
+                               text_at(nodes, "/heartbeats/locked_memory"))) +
+         fact_line("false alarms", fmt::format("{} in the last hour; {} in all, for {}, the longest {}",
+                                               text_at(nodes, "/heartbeats/false_alarms/last_hour"),
+                                               text_at(nodes, "/heartbeats/false_alarms/count"),
+                                               time_at(nodes, "/heartbeats/false_alarms/total_us"),
+                                               time_at(nodes, "/heartbeats/false_alarms/longest_us")));
+}
+
+cell matrix_cell(const value& from, const std::string& to) {
+  for (const value& each : list_at(from, "/sees"))
+    if (text_at(each, "/node") == to && is_fresh(from))
+      return text_at(each, "/how") == "alive" ? cell{way_text(each), tint::good} : cell{sight_text(each), tint::warn};
+  return {text_at(from, "/name") == to ? "-" : "?", tint::dim};
+}
+
 /// What an operator has to do something about.
 std::string trouble_text(const value& nodes, const look& how) {
   std::string out;
+  if (is_so(nodes, "/insecure"))
+    out += tinted("INSECURE: no certificates (--insecure-dev); every user of this machine can join", tint::bad, how) +
+           "\n";
+  for (const value& each : list_at(nodes, "/nodes"))
+    if (text_at(each, "/link/heartbeats_by") == "tcp" && is_fresh(each))
+      out +=
+          tinted(text_at(each, "/name") + ": its datagrams do not come, so its end is noticed later; let UDP through",
+                 tint::warn, how) +
+          "\n";
   if (const auto trouble = text_at(nodes, "/trouble"); trouble != "-")
     out += tinted(trouble, tint::bad, how) + "\n";
   for (const value& each : list_at(nodes, "/unreached"))
@@ -60,15 +145,16 @@ std::string nodes_text(const value& nodes, const look& how) {
   for (const value& each : list_at(nodes, "/nodes")) {
     const auto state = text_at(each, "/state");
     const bool is_self = is_so(each, "/self");
+    const auto of_now = [&each](const std::string& text) { return is_fresh(each) ? text : "-"; };
     rows.add({{text_at(each, "/name"), tint::bold},
               {text_at(each, "/region")},
               {state, tint_of(state)},
               {is_self ? "-" : span_text(count_at(each, "/state_ms"))},
-              {is_self ? "this node" : way_text(each)},
+              {is_self ? "this node" : state == "up" || state == "draining" ? way_text(each) : "-"},
               {seen_text(each)},
-              {text_at(each, "/health/live") + "/" + text_at(each, "/health/connections")},
-              {percent_text(each, "/health/cpu_permille")},
-              {percent_text(each, "/health/memory_permille")},
+              {of_now(text_at(each, "/health/live")) + "/" + text_at(each, "/health/connections")},
+              {of_now(percent_text(each, "/health/cpu_permille"))},
+              {of_now(percent_text(each, "/health/memory_permille"))},
               {text_at(each, "/address")}});
   }
   return rows.text(how) + trouble_text(nodes, how);
@@ -79,24 +165,18 @@ std::string node_text(const value& nodes, const std::string& name, const look& h
     if (text_at(each, "/name") != name)
       continue;
     const auto state = text_at(each, "/state");
-    std::string out = fmt::format("{} in {}, {}\n", tinted(name, tint::bold, how), text_at(each, "/region"),
-                                  tinted(state, tint_of(state), how));
-    const auto line = [&out](std::string_view title, const std::string& text) {
-      out += fmt::format("{:<12}{}\n", title, text);
-    };
-    line("address", text_at(each, "/address"));
-    line("version", text_at(each, "/version"));
-    line("connections", text_at(each, "/health/live") + " live of " + text_at(each, "/health/connections"));
-    line("answers", fmt::format("heartbeats of exchanges in {} on average, 99 % in {}",
-                                micro_text(count_at(each, "/health/answer_mean_us")),
-                                micro_text(count_at(each, "/health/answer_p99_us"))));
-    line("machine",
-         fmt::format("{} of a core, memory {} in use, disk {}", percent_text(each, "/health/cpu_permille"),
-                     percent_text(each, "/health/memory_permille"), percent_text(each, "/health/disk_permille")));
-    line("lateness", micro_text(count_at(each, "/health/lateness_us")) + " at worst, of its heartbeats");
+    const bool is_self = is_so(each, "/self");
+    std::string out = fmt::format("{} in {}, {}{}\n", tinted(name, tint::bold, how), text_at(each, "/region"),
+                                  tinted(state, tint_of(state), how),
+                                  is_self ? "" : " for " + span_text(count_at(each, "/state_ms")));
+    if (!is_so(nodes, "/clustered"))
+      return out + "it is in no cluster\n";
     for (const value& by : list_at(each, "/seen_by"))
-      line("seen by", text_at(by, "/node") + " as " + text_at(by, "/how"));
-    return out;
+      out += fact_line("seen by", text_at(by, "/node") + " as " + sight_text(by));
+    out += fact_line("address", text_at(each, "/address"));
+    out += fact_line("version", text_at(each, "/version") + ", incarnation " + text_at(each, "/incarnation"));
+    out += is_self ? detector_text(nodes) : link_text(each);
+    return out + (is_fresh(each) ? "" : "what it has said last:\n") + health_text(each) + trouble_text(nodes, how);
   }
   return fmt::format("no node has the name {}\n", printable(name));
 }
@@ -104,18 +184,32 @@ std::string node_text(const value& nodes, const std::string& name, const look& h
 std::string links_text(const value& nodes, const look& how) {
   table rows{{{"FROM"}, {"TO"}, {"HOW"}, {"ROUND TRIP", align::right}}};
   for (const value& from : list_at(nodes, "/nodes")) {
-    const auto state = text_at(from, "/state");
-    if (state == "left" || state == "down") // what it last said of the others is long over
+    if (!is_fresh(from))
       continue;
     for (const value& to : list_at(from, "/sees")) {
       const auto seen = text_at(to, "/how");
       rows.add({{text_at(from, "/name"), tint::bold},
                 {text_at(to, "/node")},
-                {seen == "cut_off" ? "cut off" : seen, seen == "alive" ? tint::good : tint::warn},
+                {sight_text(to), seen == "alive" ? tint::good : tint::warn},
                 {way_text(to)}});
     }
   }
-  return rows.text(how);
+  return rows.text(how) + trouble_text(nodes, how);
+}
+
+std::string matrix_text(const value& nodes, const look& how) {
+  const auto& all = list_at(nodes, "/nodes");
+  std::vector<column> columns{{"FROM \\ TO"}};
+  for (const value& each : all)
+    columns.push_back({text_at(each, "/name"), align::right, essential - 1});
+  table rows{std::move(columns)};
+  for (const value& from : all) {
+    std::vector<cell> row{{text_at(from, "/name"), tint::bold}};
+    for (const value& to : all)
+      row.push_back(matrix_cell(from, text_at(to, "/name")));
+    rows.add(std::move(row));
+  }
+  return rows.text(how) + trouble_text(nodes, how);
 }
 
 } // namespace cafnode::ctl

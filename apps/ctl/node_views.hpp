@@ -15,4 +15,7 @@ namespace cafnode::ctl {
 /// How each node sees each other one, and how long the way there and back takes.
 [[nodiscard]] std::string links_text(const value& nodes, const look& how);
 
+/// The same with a row for who sees, and a column for who is seen.
+[[nodiscard]] std::string matrix_text(const value& nodes, const look& how);
+
 } // namespace cafnode::ctl

@@ -57,20 +57,41 @@ std::vector<cell> connection_row(const value& each) {
 }
 
 std::string connection_rows(const value& connections, const look& how) {
-  table rows{{{"NAME"},
-              {"EXCHANGE", align::left, 10},
-              {"PHASE"},
-              {"FOR", align::right, 90},
-              {"FRAMES", align::right, 30},
-              {"HEARTBEATS", align::right, 60},
-              {"MISSED", align::right, 80},
-              {"P50", align::right, 20},
-              {"P99", align::right, 40},
-              {"LIVES", align::right, 50},
-              {"LAST CLOSE", align::left, essential, 28}}};
-  for (const value& each : list_at(connections, "/connections"))
-    rows.add(connection_row(each));
-  return rows.text(how);
+  std::vector<column> columns{{"NAME"},
+                              {"EXCHANGE", align::left, 10},
+                              {"PHASE"},
+                              {"FOR", align::right, 90},
+                              {"FRAMES", align::right, 30},
+                              {"HEARTBEATS", align::right, 60},
+                              {"MISSED", align::right, 80},
+                              {"P50", align::right, 20},
+                              {"P99", align::right, 40},
+                              {"LIVES", align::right, 50},
+                              {"LAST CLOSE", align::left, essential, 28}};
+  const bool of_cluster = find(connections, "/missing") != nullptr;
+  if (of_cluster)
+    columns.insert(columns.begin(), {"NODE"});
+  table rows{std::move(columns)};
+  for (const value& each : list_at(connections, "/connections")) {
+    auto row = connection_row(each);
+    if (of_cluster)
+      row.insert(row.begin(), {text_at(each, "/node")});
+    rows.add(std::move(row));
+  }
+  std::string out = rows.text(how);
+  for (const value& each : list_at(connections, "/missing"))
+    out += tinted(fmt::format("not those of {}: {}", text_at(each, "/node"), text_at(each, "/why")), tint::warn, how) +
+           "\n";
+  return out;
+}
+
+/// Empty: the node is in none.
+std::string cluster_text(const value& status) {
+  if (find(status, "/cluster") == nullptr)
+    return {};
+  return fmt::format("{} of {} nodes up, {} of their {} connections live{}", text_at(status, "/cluster/up"),
+                     text_at(status, "/cluster/nodes"), text_at(status, "/cluster/live"),
+                     text_at(status, "/cluster/connections"), is_so(status, "/cluster/insecure") ? ", INSECURE" : "");
 }
 
 /// What all transitions of one supervisor tell alike; `sup tree` shows it, and -o json.
@@ -179,16 +200,21 @@ std::string status_text(const value& status, const value& connections, const loo
     out += tinted(fmt::format("             {} more of connections that were removed: cafctl order ls", deserted),
                   tint::warn, how) +
            "\n";
+  if (const auto cluster = cluster_text(status); !cluster.empty())
+    out += "cluster      " +
+           tinted(cluster, alarm_if(count_at(status, "/cluster/up") < count_at(status, "/cluster/nodes")), how) + "\n";
   out += dead_letters_text(status) + chaos_text(status, how);
   return connections.is_null() ? out : out + "\n" + connection_rows(connections, how);
 }
 
 std::string status_line(const value& status) {
-  return fmt::format("{}  {} of {} live, {} restarts, heartbeats {}/{}, {} missed, {} orders open\n",
+  const auto cluster = cluster_text(status);
+  return fmt::format("{}  {} of {} live, {} restarts, heartbeats {}/{}, {} missed, {} orders open{}\n",
                      text_at(status, "/state"), text_at(status, "/connections/live"),
                      text_at(status, "/connections/total"), text_at(status, "/supervision/restarts"),
                      text_at(status, "/heartbeats/answered"), text_at(status, "/heartbeats/asked"),
-                     text_at(status, "/heartbeats/missed"), text_at(status, "/orders/open"));
+                     text_at(status, "/heartbeats/missed"), text_at(status, "/orders/open"),
+                     cluster.empty() ? "" : "; " + cluster);
 }
 
 std::string connections_text(const value& connections, const look& how) {
@@ -238,8 +264,10 @@ std::string event_line(const value& event, const look& how) {
       if (const std::string shown = text_at(field.value(), "");
           shown != "-" && !(is_transition && is_known_anyway(field.key())))
         fields += fmt::format("  {}={}", printable(field.key()), shown);
-  return fmt::format("{}  {}  {}  {}{}\n", text_at(event, "/at"), tinted(text_at(event, "/kind"), tint::bold, how),
-                     text_at(event, "/subject"), text_at(event, "/cause"), tinted(fields, tint::dim, how));
+  const auto node = find(event, "/node") == nullptr ? std::string{} : "  " + text_at(event, "/node");
+  return fmt::format("{}{}  {}  {}  {}{}\n", text_at(event, "/at"), node,
+                     tinted(text_at(event, "/kind"), tint::bold, how), text_at(event, "/subject"),
+                     text_at(event, "/cause"), tinted(fields, tint::dim, how));
 }
 
 } // namespace cafnode::ctl

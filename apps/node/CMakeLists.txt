@@ -5,9 +5,13 @@ cafnode_module(node PRECOMPILED caf
   DEPS cafnode::base cafnode::conf cafnode::control cafnode::faults cafnode::host cafnode::session cafnode::supervision
   PRIVATE_DEPS cafnode::venues cafnode::net cafnode::observe fmt::fmt)
 
-cafnode_program(caf-node INSTALL node PRECOMPILED caf
-  SOURCES app.cpp cluster_news.cpp cluster_part.cpp config_desk.cpp end_limit.cpp machine_watch.cpp main.cpp options.cpp
-    order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
+# All of the daemon but its command line.
+cafnode_module(daemon PRECOMPILED caf
+  HEADERS app.hpp options.hpp
+  SOURCES app.cpp cluster_news.cpp cluster_part.cpp cluster_settings.cpp config_desk.cpp end_limit.cpp machine_watch.cpp
+          options.cpp order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
   DEPS cafnode::node cafnode::cluster cafnode::control cafnode::conf cafnode::observe cafnode::host cafnode::net
-       cafnode::orders
-       cafnode::session fmt::fmt)
+       cafnode::orders cafnode::session fmt::fmt)
+target_compile_definitions(cafnode_daemon PRIVATE CAFNODE_VERSION="${PROJECT_VERSION}")
+
+cafnode_program(caf-node INSTALL node SOURCES main.cpp DEPS cafnode::daemon)

@@ -42,6 +42,8 @@ public:
   exit_code run();
 
 private:
+  [[nodiscard]] bool is_clustered() const { return options_.insecure_dev || !config_.cluster.identity.empty(); }
+
   bool open_log();
   void make_host();
   void allow_chaos();
@@ -97,13 +99,14 @@ void running_node::make_host() {
   host.io_threads = io_threads_of(config_);
   host.kill_grace = kill_grace;
   host.on_process_end = [this](const std::string& label, const caf::error&) {
-    if (label == config_.region)
+    if (label == config_.region || label == cluster::agent_root)
       bell_.ring(news::tree_gone, base::clock::now());
   };
   host.on_escape = [](std::string_view text) {
     log.error("an exception left a callback of an I/O thread", {observe::kv("err", text)});
   };
-  host.configure = cluster_setup(config_);
+  if (is_clustered())
+    host.configure = prepare_cluster;
   host_ = std::make_unique<host::actor_host>(std::move(host));
   sight_->look_at(host_->services());
   sight_->look_at(host_->engine());
@@ -166,6 +169,10 @@ bool running_node::start_tree() {
 }
 
 std::optional<exit_code> running_node::join() {
+  if (const auto wrong = why_no_cluster(config_, options_.insecure_dev)) {
+    std::fprintf(stderr, "caf-node: %s\n", wrong->c_str());
+    return exit_code::bad_config;
+  }
   if (!nodes_)
     return std::nullopt;
   auto joined = join_cluster(
@@ -182,21 +189,16 @@ std::optional<exit_code> running_node::listen_for_control() {
   auto actions = control::count_orders(make_actions(host_->system(), host_->services(), sight_->board, sight_->tree),
                                        sight_->metrics, sight_->board);
   add_config(actions, host_->system(), keeper_);
+  if (is_clustered()) {
+    sight_->look_at(nodes_ = std::make_shared<cluster::cluster_board>(options_.insecure_dev));
+    add_cluster(actions, cluster_); // it answers only once the node has joined
+  }
   auto views = sight_->views;
   views.records = records_;
   views.instruments = [known = std::weak_ptr{depot_}] {
     const auto depot = known.lock();
     return depot ? depot->instruments() : std::map<std::string, std::shared_ptr<const orders::instrument_book>>{};
   };
-  if (is_clustered(config_)) {
-    views.cluster = nodes_ = std::make_shared<cluster::cluster_board>();
-    sight_->look_at(nodes_);
-  } else if (!config_.cluster.seeds.empty()) {
-    log.warn("the node joins no cluster: it has seeds, and no certificate (cluster.identity)");
-  }
-  if (nodes_) {
-    add_cluster(actions, cluster_); // it answers only once the node has joined
-  }
   auto control = open_control(config_, control_connections_, std::move(views), std::move(actions));
   if (!control) {
     std::fprintf(stderr, "caf-node: %s\n", control.fault().text.c_str());
@@ -218,11 +220,11 @@ void running_node::hurry() {
 exit_code running_node::run() {
   if (config_.name.empty())
     config_.name = host_name();
-  const auto control_connections = share_files(config_);
+  const auto control_connections = share_files(config_, is_clustered());
   if (!control_connections)
     return exit_code::bad_config;
   control_connections_ = *control_connections;
-  if (!has_threads(config_)) // before CAF, which cannot be ended when half of its threads were refused
+  if (!has_threads(config_, is_clustered())) // before CAF, which cannot be ended when half of its threads were refused
     return exit_code::internal;
   sight_ = std::make_unique<node_sight>(config_, clock_);
   // Before the log: who sees its file may ask for the end.

@@ -10,7 +10,7 @@ namespace cafnode::node {
 void add_connections(cluster::health& how, const session::board& board);
 
 /// Tells operators that another node is up, down, or in between.
-void tell_member(control::telemetry& told, const cluster::member_row& row, cluster::member_state before,
+void tell_member(control::telemetry& told, const cluster::member_row& row, std::optional<cluster::member_state> before,
                  base::moment now);
 
 } // namespace cafnode::node

@@ -3,20 +3,16 @@
 #include "apps/node/cluster_news.hpp"
 #include "apps/node/machine_watch.hpp"
 #include "apps/node/remembered_nodes.hpp"
+#include "runtime/cluster/agent_messages.hpp"
 #include "runtime/cluster/links/actor_link.hpp"
-#include "runtime/cluster/node_agent.hpp"
-#include "runtime/identity/credential.hpp"
+#include "runtime/cluster/members/life_id.hpp"
+#include "runtime/cluster/node_ports.hpp"
+#include "runtime/cluster/remote_name.hpp"
+#include "runtime/observe/log.hpp"
 #include "runtime/process/ask.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
-#include "supervisors/supervisor.hpp"
 
-#include <fmt/format.h>
-
-#include <cstdlib>
-#include <mutex>
-#include <optional>
-#include <random>
 #include <utility>
 
 namespace cafnode::node {
@@ -26,32 +22,7 @@ namespace {
 using control::action_failure;
 using control::action_fault;
 
-constexpr std::size_t crashes_max = 10; // a minute
-
-/// Where the threads of links and heartbeats find the agent.
-class agent_place {
-public:
-  void put(const caf::actor& agent) {
-    const std::lock_guard guard{mutex_};
-    agent_ = caf::actor_cast<caf::actor_addr>(agent);
-  }
-
-  /// Null: it has ended, and is started again soon.
-  [[nodiscard]] caf::actor find() const {
-    const std::lock_guard guard{mutex_};
-    return caf::actor_cast<caf::actor>(agent_);
-  }
-
-  template<class Message>
-  void tell(Message what) const {
-    if (const auto agent = find())
-      process::tell_anonymous(agent, std::move(what));
-  }
-
-private:
-  mutable std::mutex mutex_;
-  caf::actor_addr agent_;
-};
+const observe::channel log{"cluster"};
 
 /// Asks the agent once for the control API.
 template<class Question>
@@ -89,77 +60,6 @@ private:
   finish_function finish_;
 };
 
-std::uint64_t drawn_id() {
-  std::random_device chance;
-  return ((std::uint64_t{chance()} << 32U) | chance()) | 1U;
-}
-
-std::vector<std::string> parts_of(const std::string& list) {
-  std::vector<std::string> parts;
-  for (std::size_t from = 0; from <= list.size();) {
-    const auto to = std::min(list.find(',', from), list.size());
-    if (to > from)
-      parts.push_back(list.substr(from, to - from));
-    from = to + 1;
-  }
-  return parts;
-}
-
-std::string authority_of(const conf::cluster_config& config) {
-  if (!config.authority.empty())
-    return config.authority;
-  const auto slash = config.identity.rfind('/');
-  return (slash == std::string::npos ? std::string{} : config.identity.substr(0, slash + 1)) + "ca.crt";
-}
-
-cluster::member describe(const conf::node_config& config, const base::moment& now, std::uint64_t id) {
-  cluster::member self;
-  self.node = config.name;
-  self.region = config.region;
-  const auto& where = config.cluster;
-  const bool is_v6 = where.address.find(':') != std::string::npos;
-  self.address = !where.advertise.empty()
-                     ? where.advertise
-                     : fmt::format("{}{}{}:{}", is_v6 ? "[" : "", where.address, is_v6 ? "]" : "", where.port);
-  self.version = CAFNODE_VERSION;
-  self.life = {static_cast<std::uint64_t>(base::to_unix_ms(now.wall)), id};
-  return self;
-}
-
-/// Whether only this machine is reached there.
-bool is_local(const std::string& host) {
-  return host.starts_with("127.") || host == "localhost" || host == "::1" || host == "[::1]";
-}
-
-/// What no restart mends.
-std::optional<std::string> why_not(const conf::node_config& config) {
-  const auto& where = config.cluster;
-  const auto own = identity::load_credential(where.identity);
-  if (!own)
-    return own.fault().message + "; " + own.fault().hint;
-  const auto name = identity::parse_node_name(own.value().shown.uris.empty() ? "" : own.value().shown.uris.front());
-  if (!name)
-    return where.identity + ": " + name.fault().message;
-  if (name.value().node != config.name || name.value().region != config.region)
-    return fmt::format("{} is the certificate of {} in {}, and this node is {} in {}: start it with --name {} --region "
-                       "{}, or give it a certificate of its own",
-                       where.identity, name.value().node, name.value().region, config.name, config.region,
-                       name.value().node, name.value().region);
-  if (where.advertise.empty() && (where.address == "0.0.0.0" || where.address == "::"))
-    return "cluster.address " + where.address +
-           " is every address of this machine: cluster.advertise has to say which one the others dial";
-  for (const auto& seed : parts_of(where.seeds)) {
-    const auto colon = seed.rfind(':');
-    const auto port = colon == std::string::npos ? 0 : std::strtoul(seed.c_str() + colon + 1, nullptr, 10);
-    if (colon == 0 || port == 0 || port > 65'535 || seed.find('/') != std::string::npos)
-      return "cluster.seeds: '" + seed + "' is no HOST:PORT";
-    if (where.advertise.empty() && is_local(where.address) && !is_local(seed.substr(0, colon)))
-      return "the node at " + seed + " cannot reach this one at " + where.address +
-             ": cluster.address has to be one that the others can dial";
-  }
-  return std::nullopt;
-}
-
 /// What an operator has to do about the certificate, before it ends or while it is not taken.
 std::string trouble_of(identity::link_tls_source& tls, const base::clock_source& clock) {
   constexpr std::chrono::days soon{14};
@@ -177,29 +77,21 @@ std::string trouble_of(identity::link_tls_source& tls, const base::clock_source&
 
 class running_part final : public cluster_part {
 public:
-  explicit running_part(cluster_inputs inputs)
-      : inputs_{std::move(inputs)},
-        tls_{std::make_shared<identity::link_tls_source>(
-            identity::identity_files{inputs_.config->cluster.identity, authority_of(inputs_.config->cluster)})} {}
+  explicit running_part(cluster_inputs inputs) : inputs_{std::move(inputs)} {}
 
   base::result<bool, control_failure> open() {
     const auto& config = *inputs_.config;
-    if (auto wrong = why_not(config))
-      return base::failure{control_failure{exit_code::bad_config, std::move(*wrong)}};
-    const auto now = inputs_.host->clock().now();
-    static_cast<void>(tls_->current(now.wall)); // what is wrong with it is told by the agent
-    const auto& where = config.cluster;
-    const auto id = drawn_id();
-    auto beats = cluster::make_beat_thread(
-        where.address, where.port, id, [place = place_](const auto& news) { place->tell(cluster::beats_heard{news}); });
-    if (!beats)
-      return base::failure{control_failure{exit_code::temporary, beats.fault()}};
-    beats_ = std::move(beats).value();
-    auto links = cluster::make_link_desk({where.address, where.port, tls_, &inputs_.host->clock()}, calls());
-    if (!links)
-      return base::failure{control_failure{exit_code::temporary, links.fault()}};
-    links_ = std::move(links).value();
-    start(describe(config, now, id));
+    if (inputs_.board->is_insecure())
+      log.warn("the cluster has no certificates: every user of this machine can join it, and control its nodes",
+               {observe::kv("flag", "--insecure-dev")});
+    else
+      tls_ = std::make_shared<identity::link_tls_source>(identity_of(config.cluster));
+    const auto id = cluster::draw_life_id();
+    auto ports = cluster::node_ports::open(*inputs_.host, {config.cluster.address, config.cluster.port, id, tls_});
+    if (!ports)
+      return base::failure{control_failure{exit_code::temporary, ports.fault()}};
+    ports_ = std::move(ports).value();
+    start(describe(config, inputs_.host->clock().now().wall, id));
     return true;
   }
 
@@ -227,37 +119,23 @@ public:
   void leave() override { process::ask_to_stop(std::exchange(root_, nullptr)); }
 
 private:
-  cluster::link_desk::calls calls() {
-    return {[place = place_](cluster::dial_outcome how) {
-              place->tell(cluster::dial_ended{std::make_shared<cluster::dial_outcome>(std::move(how))});
-            },
-            [place = place_](std::uint64_t visit, const cluster::member& who) {
-              place->tell(cluster::visitor_came{visit, who});
-            },
-            [place = place_](std::shared_ptr<cluster::new_link> link) {
-              place->tell(cluster::visitor_welcomed{std::move(link)});
-            }};
-  }
-
   void start(cluster::member self) {
     cluster::agent_inputs wanted;
     wanted.self = std::move(self);
     const remembered_nodes known{inputs_.state_folder};
-    wanted.seeds = parts_of(inputs_.config->cluster.seeds);
-    for (auto& each : known.read())
-      wanted.seeds.push_back(std::move(each));
+    wanted.seeds = seeds_of(inputs_.config->cluster);
+    wanted.remembered = known.read();
     wanted.seed = inputs_.seed;
-    wanted.links = links_.get();
-    wanted.beats = beats_.get();
     wanted.board = inputs_.board;
-    wanted.feel = [beats = beats_.get(), board = inputs_.sight->board,
+    wanted.feel = [beats = &ports_->beats(), board = inputs_.sight->board,
                    machine = machine_watch{inputs_.state_folder}]() mutable {
       auto how = machine.look();
       how.lateness_us = beats->figures().lateness_us;
       add_connections(how, *board);
       return how;
     };
-    wanted.trouble = [tls = tls_, clock = &inputs_.host->clock()] { return trouble_of(*tls, *clock); };
+    if (tls_)
+      wanted.trouble = [tls = tls_, clock = &inputs_.host->clock()] { return trouble_of(*tls, *clock); };
     wanted.answer = [control = inputs_.control](const std::string& question,
                                                 std::function<void(std::string)> answered) {
       control->answer(question, std::move(answered));
@@ -266,37 +144,13 @@ private:
       tell_member(*told, row, before, clock->now());
     };
     wanted.remember = [known](const std::vector<std::string>& addresses) { known.write(addresses); };
-    supervise(std::move(wanted));
-  }
-
-  /// An agent that crashes begins anew, and so do its links.
-  void supervise(cluster::agent_inputs wanted) {
-    supervision::supervisor_plan plan;
-    plan.path = "cluster";
-    plan.flags.intensity = crashes_max;
-    plan.flags.period = std::chrono::minutes{1};
-    plan.flags.on_exhausted = supervision::exhausted::open_circuit;
-    plan.events = inputs_.sight->told;
-    supervision::child_spec agent;
-    agent.id = "agent";
-    agent.start = [place = place_, where = &inputs_.host->aside(),
-                   wanted = std::move(wanted)](process::process_base& parent) -> supervision::start_outcome {
-      auto made = process::try_spawn_process<cluster::node_agent>(parent.system(), where, wanted);
-      if (!made)
-        return supervision::start_failed{made.fault()};
-      place->put(made.value());
-      return supervision::started{made.value()};
-    };
-    plan.children.push_back(std::move(agent));
-    const auto outcome = supervision::start_supervisor(inputs_.host->system(), nullptr, std::move(plan));
-    if (const auto* up = std::get_if<supervision::started>(&outcome))
-      root_ = up->child;
+    root_ = ports_->join(std::move(wanted), inputs_.sight->told);
   }
 
   template<class Question>
   void ask_agent(Question question, std::chrono::milliseconds deadline,
                  std::function<void(cluster::node_answer)> done) {
-    const auto agent = place_->find();
+    const auto agent = cluster::find_agent(inputs_.host->system());
     if (!agent)
       return done({{}, "this node's part of the cluster has crashed and begins anew: try again"});
     const auto asked = process::try_spawn_process<agent_asker<Question>>(inputs_.host->system(), nullptr, agent,
@@ -307,20 +161,14 @@ private:
 
   cluster_inputs inputs_;
   std::shared_ptr<identity::link_tls_source> tls_;
-  std::shared_ptr<agent_place> place_ = std::make_shared<agent_place>();
-  std::unique_ptr<cluster::beat_thread> beats_;
-  std::unique_ptr<cluster::link_desk> links_;
+  std::unique_ptr<cluster::node_ports> ports_;
   caf::actor root_;
 };
 
 } // namespace
 
-bool is_clustered(const conf::node_config& config) noexcept {
-  return !config.cluster.identity.empty();
-}
-
-std::function<void(process::system_config&)> cluster_setup(const conf::node_config& config) {
-  return is_clustered(config) ? cluster::prepare_actor_links : std::function<void(process::system_config&)>{};
+void prepare_cluster(process::system_config& config) {
+  cluster::prepare_actor_links(config, cluster::draw_life_id());
 }
 
 void add_cluster(control::control_actions& actions, const std::unique_ptr<cluster_part>& part) {

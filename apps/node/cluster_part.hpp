@@ -1,5 +1,6 @@
 #pragma once
 
+#include "apps/node/cluster_settings.hpp"
 #include "apps/node/control.hpp"
 #include "apps/node/sight.hpp"
 #include "conf/node_config.hpp"
@@ -42,16 +43,13 @@ public:
                    const control::completion<std::string>& finish) = 0;
 };
 
-/// Whether the configuration makes the node a part of a cluster.
-[[nodiscard]] bool is_clustered(const conf::node_config& config) noexcept;
-
-/// What CAF has to be told of that before its system starts; empty where the node is in no cluster.
-[[nodiscard]] std::function<void(process::system_config&)> cluster_setup(const conf::node_config& config);
+/// What CAF has to be told before the system of a cluster's node starts.
+void prepare_cluster(process::system_config& config);
 
 /// Lets the control API reach other nodes, once `part` is there.
 void add_cluster(control::control_actions& actions, const std::unique_ptr<cluster_part>& part);
 
-/// Starts it. The certificate is another node's, or a port is taken: that is a fault. One that has
+/// Starts it, where why_no_cluster has nothing against that. A port that is taken is a fault. A certificate that has
 /// ended, or that a late clock calls not begun, keeps the node from the others and from nothing else.
 [[nodiscard]] base::result<std::unique_ptr<cluster_part>, control_failure> join_cluster(cluster_inputs inputs);
 

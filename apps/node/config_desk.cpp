@@ -1,6 +1,7 @@
 #include "apps/node/config_desk.hpp"
 
 #include "apps/node/actions.hpp"
+#include "apps/node/cluster_settings.hpp"
 #include "apps/node/own_machine.hpp"
 #include "apps/node/rehearsal.hpp"
 #include "control/config/sqlite_config_store.hpp"
@@ -93,8 +94,12 @@ caf::actor spawn_keeper(const keeper_inputs& inputs) {
   };
   outside.read_file = [options](std::string& why) { return config_text(*options, why); };
   outside.file = options->config_file;
-  outside.why_not = [begun = start.read.config](const conf::node_config& wanted) {
+  outside.why_not = [begun = start.read.config, options](const conf::node_config& wanted) {
     auto lacks = what_lacks(wanted);
+    // A certificate that is being replaced just now stands in the way of no change that has nothing to do with it.
+    if (auto wrong = why_no_cluster(wanted, options->insecure_dev);
+        wrong && wrong != why_no_cluster(begun, options->insecure_dev))
+      return wrong;
     return lacks ? lacks : why_no_start(begun, wanted);
   };
   outside.use = [set_drain = inputs.set_drain, sight](const conf::node_config& wanted) {

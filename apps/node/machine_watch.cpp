@@ -3,6 +3,7 @@
 #include <fstream>
 #include <sys/resource.h>
 #include <sys/statvfs.h>
+#include <sys/timex.h>
 
 namespace cafnode::node {
 
@@ -32,6 +33,12 @@ std::uint32_t memory_in_use() {
   return permille(total - available, total);
 }
 
+std::optional<std::uint32_t> clock_error_us() {
+  ntptimeval kept{};
+  const int state = ::ntp_gettime(&kept);
+  return state < 0 || state == TIME_ERROR ? std::nullopt : std::optional{static_cast<std::uint32_t>(kept.maxerror)};
+}
+
 } // namespace
 
 cluster::health machine_watch::look() {
@@ -46,6 +53,7 @@ cluster::health machine_watch::look() {
   looked_ = now;
   used_us_ = used_us;
   how.memory_permille = memory_in_use();
+  how.clock_error_us = clock_error_us();
 
   struct statvfs disk {};
 

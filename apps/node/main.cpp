@@ -1,4 +1,5 @@
 #include "apps/node/app.hpp"
+#include "apps/node/cluster_settings.hpp"
 #include "apps/node/options.hpp"
 #include "runtime/base/standard_output.hpp"
 #include "runtime/host/last_words.hpp"
@@ -32,6 +33,7 @@ constexpr flag flags[] = {
     {"--cluster-identity", "cluster.identity", "File with this node's certificate and key: makes it one of a cluster"},
     {"--cluster-address", "cluster.address", "Where the other nodes reach this one"},
     {"--cluster-port", "cluster.port", "Its port, TCP and UDP"},
+    {"--cluster-advertise", "cluster.advertise", "HOST:PORT that the others dial, where that is something else"},
     {"--log-level", "log.level", "trace, debug, info, warn or error"},
     {"--log-format", "log.format", "auto, json or text"},
     {"--log-file", "log.file", "Appended to; by default standard error"},
@@ -65,6 +67,10 @@ int run(const node_options& options) {
     return static_cast<int>(exit_code::bad_config);
   switch (options.what) {
   case node_options::what::check_config:
+    if (const auto wrong = why_not_reached(config.config)) {
+      std::fprintf(stderr, "caf-node: %s\n", wrong->c_str());
+      return static_cast<int>(exit_code::bad_config);
+    }
     return print_text(options.json ? "{\"ok\":true}\n"
                                    : (options.config_file.empty() ? "built-in" : options.config_file) + ": ok\n");
   case node_options::what::print_config:
@@ -94,10 +100,13 @@ int parse_and_run(int argc, char** argv) {
   app.add_flag("--print-schema", schema, "Print every key of the configuration as Markdown, and end");
   app.add_flag("--allow-chaos", options.allow_chaos,
                "Let whoever may operate this node have faults in it: killed, frozen and slow actors, a full disk, ...");
+  app.add_flag("--insecure-dev", options.insecure_dev,
+               "A cluster without certificates, on loopback only: every user of this machine can control its nodes");
   app.add_flag("--json", options.json, "Faults of the configuration as JSON");
   std::string values[std::size(flags)];
   for (std::size_t i = 0; i < std::size(flags); ++i)
     app.add_option(flags[i].name, values[i], flags[i].help)->check(check_text);
+  app.get_option("--seed")->join(',');
   try {
     refuse_empty(argc, argv);
     app.parse(argc, argv);

@@ -24,6 +24,7 @@ struct node_options {
   bool show_origin = false;
   bool json = false; // faults of the configuration as JSON
   bool allow_chaos = false;
+  bool insecure_dev = false; // a cluster on loopback, without certificates
   std::vector<conf::override_value> overrides;
 };
 

@@ -31,10 +31,10 @@ std::size_t io_threads_of(const conf::node_config& config) {
   return config.io_threads != 0 ? config.io_threads : std::max<std::size_t>(1, std::thread::hardware_concurrency());
 }
 
-bool has_threads(const conf::node_config& config) {
+bool has_threads(const conf::node_config& config, bool is_clustered) {
   constexpr std::size_t others =
       9; // the one aside, CAF's scheduler and clock, the log, control, and what libraries may start
-  const auto rehearsed = host::rehearse_threads(io_threads_of(config) + others);
+  const auto rehearsed = host::rehearse_threads(io_threads_of(config) + others + (is_clustered ? 4 : 0));
   if (!rehearsed)
     std::fprintf(stderr,
                  "caf-node: %s: raise the limits of this process (ulimit -u, ulimit -v; TasksMax=, LimitNPROC= and "
@@ -63,8 +63,9 @@ std::optional<std::string> what_lacks(const conf::node_config& config) {
   return plan.fits() ? std::nullopt : std::optional{explain(plan, needs)};
 }
 
-std::optional<std::size_t> share_files(const conf::node_config& config) {
-  const auto needs = needs_of(config);
+std::optional<std::size_t> share_files(const conf::node_config& config, bool is_clustered) {
+  auto needs = needs_of(config);
+  needs.is_clustered = is_clustered;
   const auto plan = plan_files(host::raise_file_limit(), needs);
   if (plan.fits())
     return plan.control_connections;

@@ -34,19 +34,20 @@ reason why_no_log(const std::string& path) {
 }
 
 /// Binds for a moment, as the control API does, and does not listen: nobody can come.
-reason why_not_bound(const std::string& address, std::uint16_t port) {
+reason why_not_bound(std::string_view section, const std::string& address, std::uint16_t port) {
   addrinfo wanted{};
   wanted.ai_socktype = SOCK_STREAM;
   wanted.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV;
   addrinfo* list = nullptr;
   if (const int error = ::getaddrinfo(address.c_str(), std::to_string(port).c_str(), &wanted, &list); error != 0)
-    return fmt::format("control.address {} is no address: {}", address, gai_strerror(error));
+    return fmt::format("{}.address {} is no address: {}", section, address, gai_strerror(error));
   const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owner{list, ::freeaddrinfo};
   const base::descriptor socket{::socket(list->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0)};
   const int yes = 1;
   if (socket.get() < 0 || ::setsockopt(socket.get(), SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes) != 0 ||
       ::bind(socket.get(), list->ai_addr, list->ai_addrlen) != 0)
-    return fmt::format("control.address {}, control.port {} cannot be had: {}", address, port, std::strerror(errno));
+    return fmt::format("{0}.address {1}, {0}.port {2} cannot be had: {3}", section, address, port,
+                       std::strerror(errno));
   return std::nullopt;
 }
 
@@ -57,7 +58,7 @@ reason why_no_port(const conf::control_config& running, const conf::control_conf
   if (!address)
     return address.fault().text;
   // Of its own port the running node tells nothing about others: only whether the address is one of this machine.
-  return why_not_bound(address.value(), wanted.port == running.port ? std::uint16_t{0} : wanted.port);
+  return why_not_bound("control", address.value(), wanted.port == running.port ? std::uint16_t{0} : wanted.port);
 }
 
 reason why_no_socket(const conf::control_config& running, const conf::control_config& wanted) {
@@ -78,6 +79,10 @@ std::optional<std::string> why_no_start(const conf::node_config& running, const 
       return why;
   if (auto why = why_no_port(running.control, wanted.control))
     return why;
+  if (const auto& [now, next] = std::tie(running.cluster, wanted.cluster);
+      next.address != now.address || next.port != now.port)
+    if (auto why = why_not_bound("cluster", next.address, next.port == now.port ? std::uint16_t{0} : next.port))
+      return why;
   return why_no_socket(running.control, wanted.control);
 }
 

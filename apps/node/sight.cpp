@@ -1,9 +1,9 @@
 #include "apps/node/sight.hpp"
 
 #include "actors/orders/order_records.hpp"
+#include "control/cluster/cluster_metrics.hpp"
 #include "control/telemetry/board_metrics.hpp"
 #include "control/telemetry/tree_metrics.hpp"
-#include "runtime/cluster/cluster_board.hpp"
 #include "runtime/net/dial_service.hpp"
 #include "runtime/observe/event_log.hpp"
 #include "runtime/observe/log.hpp"
@@ -70,13 +70,11 @@ void node_sight::look_at(const std::shared_ptr<const orders::order_records>& rec
 }
 
 void node_sight::look_at(const std::shared_ptr<const cluster::cluster_board>& nodes) {
-  for (std::size_t state = 0; state < cluster::state_words.size(); ++state)
-    metrics.add_reading(observe::metric::cluster_nodes, {std::string{cluster::state_words[state]}}, [nodes, state] {
-      const auto view = nodes->latest();
-      return static_cast<double>(std::count_if(view->rows.begin(), view->rows.end(), [state](const auto& row) {
-        return static_cast<std::size_t>(row.state) == state;
-      }));
-    });
+  views.cluster = nodes;
+  views.metrics_text = [this, nodes, render = std::move(views.metrics_text)] {
+    control::renew_cluster_metrics(metrics, *nodes);
+    return render();
+  };
 }
 
 void node_sight::look_at(host::io_engine& engine) {

@@ -30,7 +30,7 @@ struct node_sight {
   /// Shows whether orders can be written down.
   void look_at(const std::shared_ptr<const orders::order_records>& records);
 
-  /// Shows how many nodes the cluster has, by state.
+  /// Shows the cluster. Before the control API is opened.
   void look_at(const std::shared_ptr<const cluster::cluster_board>& nodes);
 
   observe::registry metrics;

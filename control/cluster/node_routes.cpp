@@ -1,4 +1,5 @@
 #include "control/api_call.hpp"
+#include "control/cluster/member_event.hpp"
 #include "control/json_writer.hpp"
 #include "control/request_reader.hpp"
 #include "runtime/cluster/cluster_board.hpp"
@@ -21,20 +22,43 @@ std::string_view word_of(cluster::sight how) {
 void write_health(json_writer& out, const cluster::health& how) {
   out.key("health").open_object().field("cpu_permille", how.cpu_permille);
   out.field("memory_permille", how.memory_permille).field("disk_permille", how.disk_permille);
-  out.field("connections", how.connections).field("live", how.live);
+  out.field("connections", how.connections).field("live", how.live).field("failed", how.failed);
   out.field("answer_mean_us", how.answer_mean_us).field("answer_p99_us", how.answer_p99_us);
-  out.field("lateness_us", how.lateness_us).close_object();
+  out.field("lateness_us", how.lateness_us).field("clock_error_us", how.clock_error_us).key("exchanges").open_array();
+  for (const auto& each : how.exchanges)
+    out.open_object().field("name", each.exchange).field("round_trip_us", each.round_trip_us).close_object();
+  out.close_array().close_object();
 }
 
-void write_row(json_writer& out, const member_row& row, base::time_point now) {
+void write_link(json_writer& out, const cluster::link_row& link) {
+  out.key("link").open_object().field("second_stream", link.has_stream);
+  out.field("heartbeats_by", link.beats_by_stream ? "tcp" : "udp").field("detection_us", link.detection_us);
+  out.field("clock_ahead_us", link.clock_ahead_us).close_object();
+}
+
+void write_beats(json_writer& out, const cluster::beat_figures& beats) {
+  out.key("heartbeats").open_object().field("real_time", beats.is_real_time).field("locked_memory", beats.is_locked);
+  out.field("detection_us", beats.least_us).field("lateness_us", beats.lateness_us);
+  out.field("sent", beats.sent).field("heard", beats.heard).field("refused", beats.refused);
+  out.key("false_alarms").open_object().field("count", beats.alarms.count).field("last_hour", beats.alarms.last_hour);
+  out.field("total_us", beats.alarms.total_us)
+      .field("longest_us", beats.alarms.longest_us)
+      .close_object()
+      .close_object();
+}
+
+void write_row(json_writer& out, const member_row& row, const cluster::cluster_view& view, base::time_point now) {
   const auto& who = row.about;
   out.open_object().field("name", who.node).field("region", who.region).field("address", who.address);
   out.field("version", who.version).field("state", cluster::word_of(row.state));
   const auto since = std::chrono::duration_cast<std::chrono::milliseconds>(now - row.since).count();
   out.field("state_ms", row.is_self ? std::nullopt : std::optional{std::max<std::int64_t>(0, since)});
-  out.field("self", row.is_self).field("life", who.life.number);
+  out.field("self", row.is_self).field("life", who.life.number).field("incarnation", incarnation_text(who.life.id));
   out.field("round_trip_us", row.round_trip_us == 0 ? std::nullopt : std::optional{row.round_trip_us});
   write_health(out, who.health);
+  for (const auto& each : view.links)
+    if (each.node == who.node)
+      write_link(out, each);
   out.key("sees").open_array();
   for (const auto& each : who.sees)
     out.open_object()
@@ -49,21 +73,24 @@ void write_row(json_writer& out, const member_row& row, base::time_point now) {
 }
 
 /// A node that is in no cluster is one all by itself.
-std::vector<member_row> rows_of(const node_views& views) {
+std::shared_ptr<const cluster::cluster_view> view_of(const node_views& views) {
   if (views.cluster)
-    return views.cluster->latest()->rows;
-  member_row alone;
+    return views.cluster->latest();
+  auto view = std::make_shared<cluster::cluster_view>();
+  auto& alone = view->rows.emplace_back();
   alone.about.node = views.facts.name;
   alone.about.region = views.facts.region;
   alone.about.version = views.facts.version;
   alone.is_self = true;
-  return {alone};
+  return view;
 }
 
 void change_member(api_call& call, cluster::member_act what) {
   if (!call.actions.change_member)
     return call.fail(
         {501, "not_implemented", "this node is in no cluster", "see cluster.identity in its configuration"});
+  if (view_of(call.views)->find(call.name) == nullptr)
+    return call.fail({404, "not_found", "there is no node of this name", "`cafctl node ls` shows all"});
   call.actions.change_member(
       {what, call.name}, std::chrono::seconds{5},
       [reply = call.reply](const base::result<done, action_failure>& outcome) {
@@ -78,18 +105,19 @@ void change_member(api_call& call, cluster::member_act what) {
 void get_nodes(api_call& call) {
   const auto now = call.views.clock->now().steady;
   json_writer out;
-  out.open_object().field("clustered", call.views.cluster != nullptr).key("nodes").open_array();
-  for (const auto& each : rows_of(call.views))
-    write_row(out, each, now);
+  const auto view = view_of(call.views);
+  out.open_object().field("clustered", call.views.cluster != nullptr);
+  out.field("insecure", call.views.cluster && call.views.cluster->is_insecure()).key("nodes").open_array();
+  for (const auto& each : view->rows)
+    write_row(out, each, *view, now);
   out.close_array();
-  const auto view = call.views.cluster ? call.views.cluster->latest() : std::make_shared<const cluster::cluster_view>();
   out.field("trouble", view->trouble.empty() ? std::nullopt : std::optional{view->trouble});
   out.key("unreached").open_array();
   for (const auto& [address, why] : view->unreached)
     out.open_object().field("address", address).field("why", why).close_object();
-  out.close_array().key("heartbeats").open_object().field("real_time", view->beats.is_real_time);
-  out.field("lateness_us", view->beats.lateness_us).field("sent", view->beats.sent).field("heard", view->beats.heard);
-  out.field("refused", view->beats.refused).close_object().close_object();
+  out.close_array();
+  write_beats(out, view->beats);
+  out.field("unknown_parcels", view->unknown_parcels).field("messages_too_long", view->too_long).close_object();
   call.answer(std::move(out).take());
 }
 

@@ -1,26 +1,17 @@
-# Who is in a cluster, and how each node is: pure.
-cafnode_module(members
-  HEADERS beats/beat_figures.hpp cluster_board.hpp members/greeting.hpp members/member.hpp members/membership.hpp
-  SOURCES members/greeting.cpp
-  POINTS members/membership.cpp
-  DEPS cafnode::base)
+add_subdirectory(members)
+add_subdirectory(beats)
+add_subdirectory(links)
 
-# Heartbeats: who falls silent. Knows no actors.
-cafnode_module(beats
-  HEADERS beats/beat.hpp beats/beat_port.hpp beats/beat_role.hpp beats/beat_seal.hpp beats/beat_table.hpp
-          beats/beat_thread.hpp beats/silence.hpp beats/urgent_mutex.hpp
-  SOURCES beats/beat.cpp beats/beat_port.cpp beats/beat_seal.cpp beats/beat_table.cpp beats/beat_thread.cpp
-          beats/silence.cpp
-  DEPS cafnode::members Threads::Threads
-  PRIVATE_DEPS OpenSSL::Crypto)
+# The agent of a node: the same in a real one and in a simulated one.
+cafnode_module(agent PRECOMPILED caf
+  HEADERS agent_inputs.hpp agent_messages.hpp agent_parcels.hpp agent_tree.hpp cluster_board.hpp node_agent.hpp
+          node_link.hpp question_relay.hpp remote_name.hpp
+  SOURCES agent_tree.cpp node_agent.cpp node_agent_errands.cpp question_relay.cpp remote_name.cpp
+  POINTS node_link.cpp
+  DEPS cafnode::links cafnode::observe cafnode::supervision)
+set_source_files_properties(node_agent.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON) # a test links another in its place
 
-# How nodes reach each other: links that carry actors.
 cafnode_module(cluster PRECOMPILED caf
-  HEADERS links/actor_link.hpp links/actor_wire.hpp agent_messages.hpp links/link_desk.hpp links/link_socket.hpp
-          node_agent.hpp links/opening.hpp
-          parcel.hpp links/tls_wire.hpp
-  SOURCES links/actor_link.cpp links/link_desk.cpp links/link_socket.cpp node_agent.cpp links/opening.cpp
-          links/tls_wire.cpp
-  DEPS cafnode::beats cafnode::members cafnode::identity cafnode::net cafnode::observe cafnode::process CAF::io
-       Boost::headers
-  PRIVATE_DEPS OpenSSL::SSL OpenSSL::Crypto)
+  HEADERS node_ports.hpp
+  SOURCES node_ports.cpp
+  DEPS cafnode::agent cafnode::host cafnode::tcp_links)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "runtime/cluster/beats/beat_thread.hpp"
+#include "runtime/cluster/beats/detector.hpp"
 #include "runtime/cluster/links/link_desk.hpp"
 #include "runtime/process/messages.hpp"
 
@@ -19,11 +19,11 @@ struct dial_ended {
 
 struct visitor_came {
   std::uint64_t visit = 0;
-  member who;
+  greeting hello;
 };
 
 struct visitor_welcomed {
-  std::shared_ptr<new_link> link;
+  std::shared_ptr<new_line> made;
 };
 
 struct beats_heard {

@@ -1,47 +1,20 @@
 #pragma once
 
-#include "runtime/cluster/agent_messages.hpp"
-#include "runtime/cluster/cluster_board.hpp"
-#include "runtime/cluster/parcel.hpp"
-#include "runtime/process/process_base.hpp"
+#include "runtime/cluster/agent_inputs.hpp"
+#include "runtime/cluster/links/parcel.hpp"
+#include "runtime/cluster/node_link.hpp"
+#include "runtime/cluster/question_relay.hpp"
+#include "runtime/cluster/remote_name.hpp"
 
-#include <caf/response_promise.hpp>
-#include <caf/typed_response_promise.hpp>
-
-#include <cstdint>
-#include <functional>
 #include <map>
-#include <memory>
-#include <string>
-#include <vector>
 
 namespace cafnode::cluster {
 
-/// What an agent works with. The desk and the thread outlive it.
-struct agent_inputs {
-  member self;
-  std::vector<std::string> seeds;
-  std::uint64_t seed = 1;
-  link_desk* links = nullptr;
-  beat_thread* beats = nullptr;
-  std::shared_ptr<cluster_board> board;
-  std::function<health()> feel; // how this node does; quick
-
-  /// What is wrong with this node's own certificate; quick. May be empty.
-  std::function<std::string()> trouble;
-
-  /// Answers a question of another node, later and from any thread, once. May be empty.
-  std::function<void(const std::string& question, std::function<void(std::string answer)> answered)> answer;
-
-  /// Hears of each member whose state has changed. May be empty.
-  std::function<void(const member_row& now, member_state before)> on_change;
-
-  /// Hears where the others are, to begin with after a restart. May be empty.
-  std::function<void(const std::vector<std::string>& addresses)> remember;
-};
-
-/// The one process of a node that others know: all links end at it. It carries out what `membership` decides, passes
-/// gossip on, and questions to other nodes.
+/// The one process of a node that others know from the beginning: all links end at it. It carries out what `membership`
+/// decides, and finds processes and answers on other nodes.
+///
+/// Accepts: the parcels of agent_parcels.hpp from other agents; agent_messages.hpp and remote_name from its own node.
+/// Sends: those parcels. Stops: after a good-bye to all.
 class node_agent final : public process::process_base {
 public:
   node_agent(caf::actor_config& config, agent_inputs inputs);
@@ -52,61 +25,56 @@ protected:
   void on_end(const caf::error& reason) override;
 
 private:
-  struct link {
-    std::string node;
-    std::uint64_t life_id = 0;
-    caf::actor agent;
-    std::shared_ptr<actor_wire> wire;
-    base::wall_time until{}; // when the certificate of the other end has ended, so has the link
-    base::time_point told{}; // when it last told something
-    base::time_point silent_since{};
-    bool is_silent = false; // its heartbeats are
-    bool has_beats = false;
-    std::uint32_t round_trip_us = 0;
-  };
-
   /// One that was welcome, until its agent says something.
   struct guest {
-    std::shared_ptr<new_link> link;
+    std::shared_ptr<new_line> made;
     base::time_point until{};
   };
-
-  void turn();
-  void look_at_links();
-  [[nodiscard]] bool is_well(const link& one) const;
-  void tell_all();
-  void tell(const caf::actor& agent);
-  void show();
-  void on_dialed(const dial_outcome& how);
-  void on_visitor(const visitor_came& who);
-  void on_welcomed(const visitor_welcomed& who);
-  void on_beats(const beat_news& news);
-  void join(const new_link& made, const caf::actor& agent);
-  void lose(link_number number);
-  void on_gossip(const std::string& bytes);
-  caf::result<parcel> on_parcel(const parcel& what);
-  node_answer on_wish(const member_wish& wish);
-  void pass_on(const node_question& question, caf::response_promise promise);
-
-  agent_inputs inputs_;
-  membership members_;
-  std::map<link_number, link> links_;
-  std::map<std::uint64_t, guest> guests_;                              // by the id of their lives
-  std::map<std::uint64_t, caf::typed_response_promise<parcel>> asked_; // by other nodes
 
   struct vain_dial {
     std::string why;
     base::time_point at{};
   };
 
+  // node_agent.cpp
+  void turn();
+  void look_at_links();
+  void settle();
+  void show();
+  void tell_changes(const std::vector<member_row>& rows);
+  void tell_all();
+  [[nodiscard]] parcel own_gossip() const;
   void miss(const std::string& address, const std::string& why);
+  void on_dialed(const dial_outcome& how);
+  void on_visitor(const visitor_came& who);
+  void on_welcomed(const std::shared_ptr<new_line>& made);
+  void on_beats(const beat_news& news);
+  void on_gossip(const gossip& news);
+  void join(std::shared_ptr<new_line> made, const caf::actor& agent, bool has_dialed);
+  void lose(link_number number, std::string_view why);
 
+  /// `life_id` 0: whichever run of it. Null: there is none.
+  [[nodiscard]] node_link* link_to(std::string_view node, std::uint64_t life_id = 0);
+
+  // node_agent_errands.cpp
+  void on_parcel(const parcel& what);
+  [[nodiscard]] bool answer(const parcel& what, caf::response_promise& asker);
+  void on_wish(const member_wish& wish, caf::response_promise user);
+  [[nodiscard]] std::string grant(const member_wish& wish);
+  void on_question(const node_question& question, caf::response_promise user);
+  void on_name(const remote_name& wanted, caf::response_promise user);
+  [[nodiscard]] std::pair<caf::actor, std::string> whereis(std::uint64_t life_id, const std::string& name);
+
+  agent_inputs inputs_;
+  membership members_;
+  question_relay questions_;
+  std::map<link_number, node_link> links_;
+  std::map<std::uint64_t, guest> guests_;      // by the id of their lives
   std::map<std::string, vain_dial> unreached_; // by address
-  std::map<std::string, member_state> states_;
   std::vector<std::string> remembered_;
-  std::string trouble_; // as it was told last
-  link_number last_link_ = 0;
-  std::uint64_t last_question_ = 0;
+  std::string own_trouble_;
+  link_number last_link_;
+  std::uint64_t unknown_parcels_;
   std::uint64_t turns_ = 0;
   process::timer timer_;
 };

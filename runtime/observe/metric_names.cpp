@@ -1,5 +1,7 @@
 #include "runtime/observe/metric_names.hpp"
 
+#include <array>
+
 namespace cafnode::observe::metric {
 
 std::vector<double> powers_of_two_us(std::size_t count) {
@@ -9,58 +11,68 @@ std::vector<double> powers_of_two_us(std::size_t count) {
   return bounds;
 }
 
+namespace {
+
+const std::array of_cluster{&cluster_nodes,           &member_cpu,      &member_memory,   &member_disk,
+                            &member_connections,      &member_answer,   &member_lateness, &member_clock_error,
+                            &member_exchange_latency, &link_latency,    &link_detection,  &false_alarms,
+                            &false_alarm_time,        &cluster_refused, &cluster_insecure};
+
+} // namespace
+
 std::vector<const metric_spec*> all() {
-  return {&build_info,
-          &connections,
-          &connection_opens,
-          &handshakes,
-          &connection_closes,
-          &connection_live,
-          &connection_up,
-          &silence,
-          &connection_answer,
-          &connection_rtt,
-          &frames,
-          &frame_bytes,
-          &frame_faults,
-          &heartbeat_answers,
-          &heartbeats_missed,
-          &probes_sent,
-          &heartbeat_answer,
-          &exchange_rtt,
-          &orders,
-          &order_requests,
-          &reconcile,
-          &supervisor_restarts,
-          &supervisor_escalations,
-          &supervisor_budgets_exhausted,
-          &supervisor_circuits_opened,
-          &supervisor_stalled,
-          &supervisor_fenced,
-          &supervisor_away,
-          &circuits_open,
-          &zombies,
-          &tree_dropped,
-          &dead_letters,
-          &children,
-          &config_rejects,
-          &config_applied,
-          &config_version,
-          &config_drift,
-          &log_dropped,
-          &events_published,
-          &events_lost,
-          &journal_ready,
-          &cluster_nodes,
-          &ready,
-          &chaos_allowed,
-          &chaos_active_faults,
-          &process_cpu,
-          &process_resident,
-          &process_threads,
-          &process_files,
-          &process_files_max,
-          &process_start};
+  std::vector specs{&build_info,
+                    &connections,
+                    &connection_opens,
+                    &handshakes,
+                    &connection_closes,
+                    &connection_live,
+                    &connection_up,
+                    &silence,
+                    &connection_answer,
+                    &connection_rtt,
+                    &frames,
+                    &frame_bytes,
+                    &frame_faults,
+                    &heartbeat_answers,
+                    &heartbeats_missed,
+                    &probes_sent,
+                    &heartbeat_answer,
+                    &exchange_rtt,
+                    &orders,
+                    &order_requests,
+                    &reconcile,
+                    &supervisor_restarts,
+                    &supervisor_escalations,
+                    &supervisor_budgets_exhausted,
+                    &supervisor_circuits_opened,
+                    &supervisor_stalled,
+                    &supervisor_fenced,
+                    &supervisor_away,
+                    &circuits_open,
+                    &zombies,
+                    &tree_dropped,
+                    &dead_letters,
+                    &children,
+                    &config_rejects,
+                    &config_applied,
+                    &config_version,
+                    &config_drift,
+                    &log_dropped,
+                    &events_published,
+                    &events_lost,
+                    &journal_ready,
+                    &ready,
+                    &chaos_allowed,
+                    &chaos_active_faults,
+                    &process_cpu,
+                    &process_resident,
+                    &process_threads,
+                    &process_files,
+                    &process_files_max,
+                    &process_start};
+  specs.insert(specs.end(), of_cluster.begin(), of_cluster.end());
+  return specs;
 }
 
 } // namespace cafnode::observe::metric

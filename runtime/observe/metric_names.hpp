@@ -154,6 +154,58 @@ inline const metric_spec journal_ready{metric_kind::gauge,
                                        {}};
 inline const metric_spec cluster_nodes{
     metric_kind::gauge, "caf_node_cluster_nodes", "Nodes of the cluster, by how this one sees them.", {"state"}, {}};
+inline const metric_spec member_cpu{metric_kind::gauge,
+                                    "caf_node_member_cpu_usage_ratio",
+                                    "Of one core, by the process of each node that is heard.",
+                                    {"member"},
+                                    {}};
+inline const metric_spec member_memory{
+    metric_kind::gauge, "caf_node_member_memory_usage_ratio", "Of the memory of its machine.", {"member"}, {}};
+inline const metric_spec member_disk{
+    metric_kind::gauge, "caf_node_member_disk_usage_ratio", "Of the disk of its state folder.", {"member"}, {}};
+inline const metric_spec member_connections{metric_kind::gauge,
+                                            "caf_node_member_connections",
+                                            "Its exchange connections: total, live, failed.",
+                                            {"member", "which"},
+                                            {}};
+inline const metric_spec member_answer{metric_kind::gauge,
+                                       "caf_node_member_heartbeat_answer_seconds",
+                                       "How soon it answers heartbeats of exchanges: mean, p99.",
+                                       {"member", "which"},
+                                       {}};
+inline const metric_spec member_lateness{metric_kind::gauge,
+                                         "caf_node_member_lateness_seconds",
+                                         "How late its own heartbeats were at worst, lately.",
+                                         {"member"},
+                                         {}};
+inline const metric_spec member_clock_error{metric_kind::gauge,
+                                            "caf_node_member_clock_error_seconds",
+                                            "At most, as its kernel says; absent where nothing sets the clock.",
+                                            {"member"},
+                                            {}};
+inline const metric_spec member_exchange_latency{metric_kind::gauge,
+                                                 "caf_node_member_exchange_latency_seconds",
+                                                 "From it to an exchange and back.",
+                                                 {"member", "exchange"},
+                                                 {}};
+inline const metric_spec link_latency{
+    metric_kind::gauge, "caf_node_link_network_latency_seconds", "From this node to another and back.", {"member"}, {}};
+inline const metric_spec link_detection{metric_kind::gauge,
+                                        "caf_node_link_detection_seconds",
+                                        "How long that node may be silent before it is suspect.",
+                                        {"member"},
+                                        {}};
+inline const metric_spec false_alarms{
+    metric_kind::counter, "caf_node_detector_false_alarms_total", "Silences of other nodes that ended.", {}, {}};
+inline const metric_spec false_alarm_time{
+    metric_kind::counter, "caf_node_detector_false_alarm_seconds_total", "How long they lasted.", {}, {}};
+inline const metric_spec cluster_refused{metric_kind::counter,
+                                         "caf_node_cluster_refused_total",
+                                         "What was not taken: datagram, unknown_parcel, too_long.",
+                                         {"what"},
+                                         {}};
+inline const metric_spec cluster_insecure{
+    metric_kind::gauge, "caf_node_cluster_insecure", "1 when nodes have no certificates (--insecure-dev).", {}, {}};
 inline const metric_spec ready{metric_kind::gauge, "caf_node_ready", "1 when /readyz says so.", {}, {}};
 inline const metric_spec chaos_allowed{
     metric_kind::gauge, "caf_node_chaos_allowed", "1 when faults may be asked for (--allow-chaos).", {}, {}};

@@ -121,13 +121,15 @@ void manual_home::cancel(ticket armed) {
   queue_.cancel(armed);
 }
 
-virtual_config::virtual_config() {
+virtual_config::virtual_config(const change& configure) {
   module_factories.clear(); // no scheduler of its own: the one that is named here
   set("scheduler.policy", caf::atom("testing"));
+  if (configure)
+    configure(*this);
 }
 
-virtual_world::virtual_world(base::turn_order order, base::moment start)
-    : system_{config_}, home_{system_, std::move(order), start} {
+virtual_world::virtual_world(base::turn_order order, base::moment start, const virtual_config::change& configure)
+    : config_{configure}, system_{config_}, home_{system_, std::move(order), start} {
   services().use_timers(home_.timers());
   scheduler_of(system_).clock().current_time = start.steady;
 }

@@ -89,7 +89,10 @@ private:
 /// The settings of a virtual_world: CAF's scheduler becomes a queue that the world drains on the test's thread.
 class virtual_config final : public process::system_config {
 public:
-  virtual_config();
+  /// Changes them before the system is made: adds types of messages, say. May be empty.
+  using change = std::function<void(process::system_config&)>;
+
+  explicit virtual_config(const change& configure = {});
 };
 
 /// A whole actor system in one thread and in virtual time, to test processes and supervisors with: nothing sleeps, an
@@ -109,7 +112,8 @@ public:
 /// left. Of one thread; several worlds may stand side by side. CAF's own clock goes with that of the world.
 class virtual_world {
 public:
-  explicit virtual_world(base::turn_order order = {}, base::moment start = first_moment);
+  explicit virtual_world(base::turn_order order = {}, base::moment start = first_moment,
+                         const virtual_config::change& configure = {});
   ~virtual_world();
   virtual_world(const virtual_world&) = delete;
   virtual_world& operator=(const virtual_world&) = delete;

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
 #include <optional>
 #include <regex>
 #include <set>
@@ -22,7 +23,8 @@ std::string text_of(const json::value& value) {
 }
 
 bool matches(const std::string& text, const std::string& pattern) {
-  return std::regex_search(text, std::regex{pattern, std::regex::ECMAScript});
+  static std::map<std::string, std::regex> known; // to make one takes a thousand times as long as to use it
+  return std::regex_search(text, known.try_emplace(pattern, pattern, std::regex::ECMAScript).first->second);
 }
 
 std::string type_of(const document_node& node) {

@@ -156,7 +156,7 @@ SCENARIO("the schema wants what is required, and knows no key that the loader do
   CHECK(violation_in(at_end(exchange + "[{name: c}]}]\nlogs: {}\n")) == ": has 'logs'");
   CHECK(violation_in(at_end(exchange + "[{name: c}]}]\nlog: {leven: info}\n")) == ".log: has 'leven'");
   CHECK(violation_in(at_end(exchange + "[]}]\n")) == ".exchanges[].connections: minItems");
-  CHECK(violation_in(at_end("exchanges: []\n")) == ".exchanges: minItems");
+  CHECK(violation_in(at_end("exchanges: []\n")) == "");
   CHECK(violation_in("apiVersion: caf-node/v2\nkind: Node\n") == ".apiVersion: const");
   CHECK(violation_in("[]") == ": is array");
 }

@@ -12,13 +12,6 @@
 /// Heartbeats between nodes: small datagrams, each with a sum that only the two ends of a link can make.
 namespace cafnode::cluster {
 
-/// How a heartbeat is written. A node begins with the first form, in which it says what else it can read, and goes on
-/// in the latest that both can.
-enum class beat_form : std::uint8_t {
-  plain = 1,
-  with_role = 2,
-};
-
 struct beat {
   std::uint64_t from = 0;     // id of the sender's life
   std::uint64_t to = 0;       // likewise of the receiver's
@@ -28,19 +21,16 @@ struct beat {
   std::uint64_t held_us = 0;  // since then
   std::uint64_t every_us = 0; // the next ones come so soon after each other
   beat_role role{};
-  beat_form reads = beat_form::with_role; // the latest form that the sender can read
+  std::uint64_t least_us = 0;    // the sender's host may keep it from sending for nearly so long
+  bool misses_datagrams = false; // of the receiver: it wants heartbeats over the stream, too
 };
 
-constexpr std::size_t beat_bytes_max = 112;
+constexpr std::size_t beat_bytes = 128;
+constexpr std::size_t beat_bytes_max = 256; // a later version may say more, before the sum
 
-struct beat_datagram {
-  std::array<unsigned char, beat_bytes_max> bytes{};
-  std::size_t size = 0;
+using beat_datagram = std::array<unsigned char, beat_bytes>;
 
-  [[nodiscard]] std::span<const unsigned char> text() const noexcept { return {bytes.data(), size}; }
-};
-
-[[nodiscard]] beat_datagram sealed(const beat& what, const beat_seal& seal, beat_form form = beat_form::with_role);
+[[nodiscard]] beat_datagram sealed(const beat& what, const beat_seal& seal);
 
 /// Who sent it, as it says; none: it is no heartbeat.
 [[nodiscard]] std::optional<std::uint64_t> sender_of(std::span<const unsigned char> datagram);

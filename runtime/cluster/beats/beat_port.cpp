@@ -1,9 +1,10 @@
 #include "runtime/cluster/beats/beat_port.hpp"
 
+#include "runtime/cluster/members/address.hpp"
+
 #include <algorithm>
 #include <arpa/inet.h>
 #include <cerrno>
-#include <cstdlib>
 #include <cstring>
 #include <ctime>
 #include <system_error>
@@ -64,13 +65,8 @@ std::uint64_t steady_us() noexcept {
 }
 
 std::optional<beat_place> read_place(const std::string& text) {
-  const auto colon = text.rfind(':');
-  if (colon == std::string::npos)
-    return std::nullopt;
-  auto address = text.substr(0, colon);
-  if (address.size() > 2 && address.front() == '[')
-    address = address.substr(1, address.size() - 2);
-  return place_of(address, static_cast<std::uint16_t>(std::strtoul(text.c_str() + colon + 1, nullptr, 10)));
+  const auto parts = split_address(text);
+  return parts ? place_of(parts->host, parts->port) : std::nullopt;
 }
 
 base::result<std::unique_ptr<beat_port>, std::string> beat_port::open(const std::string& address, std::uint16_t port) {

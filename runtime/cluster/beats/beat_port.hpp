@@ -2,6 +2,7 @@
 
 #include "runtime/base/descriptor.hpp"
 #include "runtime/base/result.hpp"
+#include "runtime/cluster/beats/beat.hpp"
 
 #include <array>
 #include <cstdint>
@@ -49,7 +50,7 @@ public:
 
 private:
   static constexpr std::size_t batch = 16;
-  static constexpr std::size_t text_max = 160; // longer ones are cut, and so no heartbeats
+  static constexpr std::size_t text_max = beat_bytes_max + 1; // longer ones are cut, and so no heartbeats
 
   base::descriptor socket_;
   std::array<mmsghdr, batch> messages_{};

@@ -1,17 +1,16 @@
 #include "runtime/cluster/beats/beat_thread.hpp"
 
+#include "runtime/cluster/beats/beat_bell.hpp"
 #include "runtime/cluster/beats/beat_port.hpp"
 #include "runtime/cluster/beats/urgent_mutex.hpp"
+#include "runtime/cluster/beats/urgent_thread.hpp"
 
 #include <algorithm>
 #include <array>
 #include <atomic>
-#include <ctime>
 #include <mutex>
-#include <poll.h>
 #include <pthread.h>
-#include <sched.h>
-#include <sys/eventfd.h>
+#include <sys/mman.h>
 #include <thread>
 #include <utility>
 
@@ -21,51 +20,24 @@ namespace {
 
 using std::chrono::microseconds;
 
-constexpr int priority = 40; // below 50, where the kernel's own threads begin
-constexpr microseconds least_real_time{8'000};
-constexpr microseconds least_ordinary{150'000}; // other programs keep an ordinary thread waiting for as long
 constexpr std::uint64_t second_us = 1'000'000;
-
-/// Wakes a thread before its time.
-class beat_bell {
-public:
-  void ring() const noexcept { ::eventfd_write(bell_.get(), 1); }
-
-  /// True: it was rung before `until_us`.
-  [[nodiscard]] bool wait(std::uint64_t until_us) const noexcept {
-    const auto now_us = steady_us();
-    const auto left_us = until_us > now_us ? until_us - now_us : 0;
-    const timespec left{static_cast<time_t>(left_us / second_us), static_cast<long>(left_us % second_us) * 1000};
-    pollfd rung{bell_.get(), POLLIN, 0};
-    if (::ppoll(&rung, 1, &left, nullptr) != 1)
-      return false;
-    eventfd_t ignored = 0;
-    ::eventfd_read(bell_.get(), &ignored);
-    return true;
-  }
-
-private:
-  base::descriptor bell_{::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)};
-};
 
 class udp_beats final : public beat_thread {
 public:
-  udp_beats(std::unique_ptr<beat_port> port, std::uint64_t life_id, on_news news)
-      : port_{std::move(port)}, table_{life_id, {false, least_ordinary}}, news_{std::move(news)}, thread_{[this] {
-          run();
-        }} {
-    const sched_param wanted{priority};
-    is_real_time_ = ::pthread_setschedparam(thread_.native_handle(), SCHED_FIFO, &wanted) == 0;
-    ::pthread_setname_np(thread_.native_handle(), "heartbeats");
-    const std::lock_guard guard{mutex_};
-    if (is_real_time_)
-      table_.promise({true, least_real_time});
+  udp_beats(std::unique_ptr<beat_port> port, beat_options options)
+      : port_{std::move(port)},
+        options_{std::move(options)},
+        table_{options_.life_id, {}},
+        thread_{&udp_beats::run, this} {
+    has_settled_.wait(false); // its figures are true from the beginning
   }
 
   ~udp_beats() override {
     ends_ = true;
     bell_.ring();
     thread_.join();
+    ::munlock(this, sizeof *this);
+    ::munlock(port_.get(), sizeof *port_);
   }
 
   void begin(beat_partner about) override {
@@ -75,12 +47,25 @@ public:
     const beat_seal seal{about.key};
     const std::lock_guard guard{mutex_};
     if (const auto seat = table_.begin(about.link, about.life_id, seal))
-      places_[*seat] = *where;
+      ways_[*seat] = {*where, {}};
   }
 
   void end(link_number link) override {
     const std::lock_guard guard{mutex_};
+    if (const auto seat = table_.seat_of(link))
+      ways_[*seat] = {};
     table_.end(link);
+  }
+
+  void fall_back_on(link_number link, carrier stream) override {
+    const std::lock_guard guard{mutex_};
+    if (const auto seat = table_.seat_of(link))
+      ways_[*seat].stream = std::move(stream);
+  }
+
+  void carried(std::span<const unsigned char> beat) override {
+    const std::lock_guard guard{mutex_};
+    figures_.heard += table_.hear(beat, steady_us(), beat_way::stream) ? 1 : 0;
   }
 
   void rate(link_number link, beat_rate wanted) override {
@@ -96,69 +81,124 @@ public:
       bell_.ring();
   }
 
+  void wait_at_least(microseconds least) override {
+    const std::lock_guard guard{mutex_};
+    wished_ = least;
+    promise();
+  }
+
+  void send(const std::string& address, std::span<const unsigned char> datagram) override {
+    const auto where = read_place(address);
+    const std::lock_guard guard{mutex_};
+    if (where)
+      port_->send(std::array{beat_port::parcel{datagram, &*where}});
+  }
+
   [[nodiscard]] beat_figures figures() const override {
-    return {is_real_time_, std::max(late_us_.load(), late_before_us_.load()), sent_, heard_, refused_};
+    const std::lock_guard guard{mutex_};
+    auto all = figures_;
+    all.lateness_us = static_cast<std::uint32_t>(std::min<std::int64_t>(host_.worst().count(), UINT32_MAX));
+    all.alarms = table_.alarms(steady_us());
+    return all;
   }
 
 private:
+  struct ways {
+    beat_place place;
+    carrier stream; // may be empty
+  };
+
+  void settle_in() {
+    ::pthread_setname_np(::pthread_self(), "heartbeats");
+    const std::lock_guard guard{mutex_};
+    figures_.is_real_time = run_ahead();
+    figures_.is_locked = keep_in_memory(this, sizeof *this) && keep_in_memory(port_.get(), sizeof *port_);
+    host_ = punctuality{figures_.is_real_time};
+    promise();
+  }
+
+  void promise() {
+    auto timing = host_.timing();
+    timing.least = std::max(timing.least, wished_);
+    figures_.least_us = static_cast<std::uint32_t>(timing.least.count());
+    table_.promise(timing);
+  }
+
   void run() {
+    settle_in();
+    has_settled_ = true;
+    has_settled_.notify_one();
     auto next_us = steady_us();
     auto second = next_us / second_us;
-    microseconds span = beat_table::slow;
-    while (!ends_) {
+    for (microseconds span = beat_table::fast; !ends_;) {
       next_us += static_cast<std::uint64_t>(span.count());
       while (!ends_ && bell_.wait(next_us))
-        turn(steady_us(), {}, false);
+        turn(steady_us(), {}, {}, false);
       const auto now_us = steady_us();
-      const auto late = static_cast<std::uint32_t>(now_us - std::min(now_us, next_us));
-      late_us_ = std::max(late_us_.load(), late);
-      if (late > span.count())
+      const microseconds late{now_us - std::min(now_us, next_us)};
+      if (late > span)
         next_us = now_us; // what was missed is not made up for
-      const bool is_new_second = now_us / second_us != std::exchange(second, now_us / second_us);
-      span = turn(now_us, span, is_new_second);
-      if (is_new_second && second % 5 == 0)
-        late_before_us_ = late_us_.exchange(0);
+      span = turn(now_us, span, late, now_us / second_us != std::exchange(second, now_us / second_us));
     }
   }
 
-  microseconds turn(std::uint64_t now_us, microseconds span, bool tells_all) {
+  /// Gives how long to wait for the next one.
+  microseconds turn(std::uint64_t now_us, microseconds span, microseconds late, bool tells_all) {
     std::unique_lock guard{mutex_};
-    port_->hear([this](auto datagram, auto came_us) { ++(table_.hear(datagram, came_us) ? heard_ : refused_); });
+    if (host_.woke(span, late))
+      promise();
+    port_->hear([this](auto datagram, auto came_us) { hear(datagram, came_us); });
     table_.turn(now_us, span, tells_all);
-    const auto pace = table_.pace();
-    std::size_t count = 0;
-    for (const auto& each : table_.to_send())
-      leaving_[count++] = {each.datagram.text(), &places_[each.seat]};
-    sent_ += port_->send(std::span{leaving_}.first(count));
+    send_due();
+    const auto pace = host_.is_tested() ? table_.pace() : beat_table::fast;
     const auto told = table_.to_tell();
     guard.unlock(); // only this thread makes news, and the next are made after these were told
     for (const auto& each : told)
-      news_(each);
+      options_.on_news(each);
     return pace;
   }
 
+  void hear(std::span<const unsigned char> datagram, std::uint64_t came_us) {
+    const bool is_taken = table_.hear(datagram, came_us);
+    ++(is_taken ? figures_.heard : figures_.refused);
+    if (!is_taken && options_.on_stranger)
+      options_.on_stranger(datagram);
+  }
+
+  void send_due() {
+    std::size_t count = 0;
+    for (const auto& each : table_.to_send()) {
+      const auto& to = ways_[each.seat];
+      if (each.way == beat_way::datagram)
+        leaving_[count++] = {each.datagram, &to.place};
+      else if (to.stream)
+        to.stream(each.datagram);
+    }
+    figures_.sent += port_->send(std::span{leaving_}.first(count));
+  }
+
   std::unique_ptr<beat_port> port_;
+  const beat_options options_;
   beat_bell bell_;
   std::atomic<bool> ends_{false};
-  std::atomic<bool> is_real_time_{false};
-  std::atomic<std::uint32_t> late_us_{0}, late_before_us_{0};
-  std::atomic<std::uint64_t> sent_{0}, heard_{0}, refused_{0};
-  urgent_mutex mutex_; // of the table and the places
+  std::atomic<bool> has_settled_{false};
+  mutable urgent_mutex mutex_; // of the port, and of all that follows
+  beat_figures figures_;
+  punctuality host_{false};
+  microseconds wished_{};
   beat_table table_;
-  std::array<beat_place, beat_table::partners_max> places_{};         // by seat
+  std::array<ways, beat_table::partners_max> ways_{};                 // by seat
   std::array<beat_port::parcel, beat_table::partners_max> leaving_{}; // in one turn
-  on_news news_;
-  std::thread thread_; // last: it uses all of the above
+  std::thread thread_;                                                // last: it uses all of the above
 };
 
 } // namespace
 
-base::result<std::unique_ptr<beat_thread>, std::string>
-make_beat_thread(const std::string& address, std::uint16_t port, std::uint64_t life_id, beat_thread::on_news news) {
-  auto own = beat_port::open(address, port);
+base::result<std::unique_ptr<beat_thread>, std::string> make_beat_thread(beat_options options) {
+  auto own = beat_port::open(options.address, options.port);
   if (!own)
     return base::failure{own.fault()};
-  return std::unique_ptr<beat_thread>{std::make_unique<udp_beats>(std::move(own).value(), life_id, std::move(news))};
+  return std::unique_ptr<beat_thread>{std::make_unique<udp_beats>(std::move(own).value(), std::move(options))};
 }
 
 } // namespace cafnode::cluster

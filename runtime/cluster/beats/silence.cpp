@@ -15,10 +15,11 @@ bool silence::hear(const beat& what, std::uint64_t now_us) noexcept {
   if (what.number <= last_)
     return false;
   if (has_heard()) // before the first one there was no gap, only nobody
-    longest_ = std::max(quiet_ - span_ - every_, longest_ - longest_ / fades_over);
+    longest_ = std::max(std::min(quiet_ - span_ - every_, 3 * limit()), longest_ - longest_ / fades_over);
   last_ = what.number;
   quiet_ = {};
   every_ = microseconds{std::clamp<std::uint64_t>(what.every_us, 500, 100'000)};
+  its_least_ = microseconds{std::min<std::uint64_t>(what.least_us, limit_max.count())};
   echo_us_ = what.sent_us;
   heard_us_ = now_us;
   const auto way = now_us - what.echo_us - what.held_us;
@@ -35,7 +36,7 @@ void silence::tick(microseconds span) noexcept {
 }
 
 silence::microseconds silence::limit() const noexcept {
-  const auto usual = std::max(least_, every_ * static_cast<std::int64_t>(beats_missed));
+  const auto usual = std::max({least_, its_least_, every_ * static_cast<std::int64_t>(beats_missed)});
   return std::clamp(every_ + longest_ * 3 / 2, usual, limit_max);
 }
 

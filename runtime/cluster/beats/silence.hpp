@@ -9,7 +9,8 @@ namespace cafnode::cluster {
 
 /// Whether the heartbeats of one node come. Silence is counted in this node's own ticks, each as long as it should be:
 /// while this node stands still, nobody else grows silent. The limit follows what the way between the two does: half as
-/// much again as the longest gap of late that ended well. Pure.
+/// much again as the longest gap of late that ended well; a gap counts as three limits at most, since an outage is no
+/// jitter. Pure.
 class silence {
 public:
   using microseconds = std::chrono::microseconds;
@@ -26,7 +27,8 @@ public:
   /// One more tick of this node, `span` after the one before as it should be.
   void tick(microseconds span) noexcept;
 
-  [[nodiscard]] bool is_silent() const noexcept { return quiet_ > limit(); }
+  /// Never after one tick alone, however long it is: the last heartbeat may have come at its end.
+  [[nodiscard]] bool is_silent() const noexcept { return quiet_ > limit() && quiet_ > span_; }
 
   /// False until the first heartbeat: the way may be closed to datagrams.
   [[nodiscard]] bool has_heard() const noexcept { return last_ != 0; }
@@ -46,6 +48,7 @@ public:
 
 private:
   microseconds least_;
+  microseconds its_least_{};   // the same of the sender's host
   microseconds every_{10'000}; // as the sender says
   microseconds quiet_{};
   microseconds span_{};    // of the last tick: a gap is known no better

@@ -1,10 +1,9 @@
 #pragma once
 
-#include "runtime/base/result.hpp"
+#include "runtime/base/time.hpp"
 #include "runtime/cluster/beats/beat.hpp"
-#include "runtime/cluster/links/actor_wire.hpp"
+#include "runtime/cluster/links/line.hpp"
 #include "runtime/cluster/members/greeting.hpp"
-#include "runtime/identity/link_tls.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -13,9 +12,19 @@
 
 namespace cafnode::cluster {
 
-/// A link that both ends want, ready for the actors.
-struct new_link {
-  std::shared_ptr<actor_wire> wire;
+/// A line that both ends want. It is cut when this goes, whoever else holds it, unless it was taken out.
+struct new_line {
+  new_line() = default;
+  new_line(const new_line&) = delete;
+  new_line& operator=(const new_line&) = delete;
+
+  ~new_line() {
+    if (line)
+      line->cut();
+  }
+
+  std::shared_ptr<cluster::line> line;
+  line_use use = line_use::actors;
   member from;             // the other end, as it describes itself; its names are those of its certificate
   base::wall_time until{}; // when that certificate ends
   std::string beats_to;    // the address of its heartbeats
@@ -25,41 +34,33 @@ struct new_link {
 /// What came of a dial.
 struct dial_outcome {
   std::string address;
-  bool is_refused = false;                 // its machine says that nobody listens there
-  std::string why;                         // it failed; empty: `answer` is there
-  greeting_answer answer;                  //
-  std::shared_ptr<cluster::new_link> link; // if it was welcome
+  line_use use = line_use::actors;
+  bool is_refused = false;        // its machine says that nobody listens there
+  std::string why;                // it failed; empty: `answer` is there
+  greeting_answer answer;         //
+  std::shared_ptr<new_line> made; // if it was welcome
 };
 
-/// Makes links: dials, listens, shakes hands and greets, each within a few seconds, whatever the other end does. A
-/// thread of its own, and nobody else waits. Any thread.
+/// Makes links: dials, listens, shakes hands and greets, each within a few seconds, whatever the other end does. Nobody
+/// else waits. Any thread.
 class link_desk {
 public:
+  static constexpr std::chrono::seconds patience{3}; // for a handshake with its greeting
+
   /// Called on the desk's thread.
   struct calls {
     std::function<void(dial_outcome)> on_dialed;
 
     /// Somebody has dialed, and waits for `answer(visit, ...)`.
-    std::function<void(std::uint64_t visit, const member& who)> on_visitor;
+    std::function<void(std::uint64_t visit, const greeting& hello)> on_visitor;
 
     /// One that was welcome has heard so.
-    std::function<void(std::shared_ptr<new_link>)> on_welcomed;
+    std::function<void(std::shared_ptr<new_line>)> on_welcomed;
   };
 
   virtual ~link_desk() = default;
-  virtual void dial(std::string address, const member& self) = 0;
+  virtual void dial(std::string address, const greeting& hello) = 0;
   virtual void answer(std::uint64_t visit, greeting_answer said) = 0;
 };
-
-struct link_desk_options {
-  std::string address; // to listen on
-  std::uint16_t port = 0;
-  std::shared_ptr<identity::link_tls_source> tls;
-  const base::clock_source* clock = nullptr; // outlives the desk
-};
-
-/// The fault says why the port cannot be had.
-[[nodiscard]] base::result<std::unique_ptr<link_desk>, std::string> make_link_desk(const link_desk_options& options,
-                                                                                   link_desk::calls calls);
 
 } // namespace cafnode::cluster

@@ -1,9 +1,6 @@
 #include "runtime/cluster/links/opening.hpp"
 
-#include "runtime/cluster/links/tls_wire.hpp"
-
-#include <openssl/err.h>
-#include <openssl/ssl.h>
+#include "runtime/cluster/members/address.hpp"
 
 #include <netinet/tcp.h>
 #include <utility>
@@ -12,8 +9,8 @@ namespace cafnode::cluster {
 
 namespace {
 
-constexpr std::size_t length_bytes = 2;   // before each text
-constexpr int unacknowledged_ms = 10'000; // then TCP gives a link up
+constexpr std::size_t length_bytes = 2;  // before each text
+constexpr int unacknowledged_ms = 5'000; // then TCP gives a link up
 
 void prepare(int socket) {
   const int on = 1;
@@ -22,29 +19,16 @@ void prepare(int socket) {
   ::setsockopt(socket, IPPROTO_TCP, TCP_USER_TIMEOUT, &unacknowledged_ms, sizeof unacknowledged_ms);
 }
 
-/// Both ends of the session have the same, and nobody else can.
-beat_key key_of(SSL* ssl) {
-  constexpr std::string_view label = "EXPORTER-caf-node-heartbeat";
-  beat_key key{};
-  if (::SSL_export_keying_material(ssl, key.data(), key.size(), label.data(), label.size(), nullptr, 0, 0) != 1)
-    key = {};
-  return key;
-}
-
 } // namespace
 
 opening::opening(const base::clock_source& clock, tcp::socket socket, identity::link_end end,
                  std::function<void(const std::string&)> over)
-    : clock_{clock},
-      socket_{std::move(socket)},
-      timer_{socket_.get_executor()},
-      end_{end},
-      over_{std::move(over)},
-      ssl_{nullptr, ::SSL_free} {}
+    : clock_{clock}, socket_{std::move(socket)}, timer_{socket_.get_executor()}, end_{end}, over_{std::move(over)} {}
 
 void opening::fail(const std::string& why) {
+  const auto over = std::move(over_);
   drop();
-  if (const auto over = std::exchange(over_, nullptr))
+  if (over)
     over(why);
 }
 
@@ -54,22 +38,27 @@ void opening::drop() {
   socket_.close(ignored);
   next_ = nullptr;
   heard_ = nullptr;
+  over_ = nullptr;
 }
 
 void opening::start(std::shared_ptr<const identity::link_tls> tls, std::function<void()> known) {
+  const auto self_kept = shared_from_this(); // who hears that it failed lets go of it
   boost::system::error_code error;
   socket_.non_blocking(true, error);
   prepare(socket_.native_handle());
-  next_ = std::move(known);
-  const auto cluster = tls->self.cluster;
-  const auto deadline = clock_.now().steady + patience;
-  handshake_.emplace(std::move(tls), end_, socket_.native_handle(), identity::peer_wish{cluster}, clock_.now().wall,
-                     deadline);
+  const auto deadline = clock_.now().steady + link_desk::patience;
   timer_.expires_at(deadline);
   timer_.async_wait([self = weak_from_this()](const boost::system::error_code& stopped) {
     if (const auto one = stopped ? nullptr : self.lock())
       one->fail("the other end did not finish in time");
   });
+  if (!tls) {
+    session_.emplace(socket_.native_handle(), nullptr);
+    return known();
+  }
+  next_ = std::move(known);
+  const identity::peer_wish wish{tls->self.cluster};
+  handshake_.emplace(std::move(tls), end_, socket_.native_handle(), wish, clock_.now().wall, deadline);
   shake();
 }
 
@@ -87,28 +76,26 @@ void opening::shake() {
     break;
   }
   peer_ = handshake_->peer();
-  ssl_.reset(handshake_->release());
+  session_.emplace(socket_.native_handle(), handshake_->release());
   if (const auto next = std::exchange(next_, nullptr))
     next();
 }
 
 void opening::wait(tcp::socket::wait_type for_what, void (opening::*again)()) {
   socket_.async_wait(for_what, [self = shared_from_this(), again](const boost::system::error_code& error) {
-    if (!error)
+    if (!error && self->socket_.is_open()) // else its number may be somebody else's by now
       (self.get()->*again)();
   });
 }
 
-/// After a read or write of TLS that took or gave nothing.
-void opening::wait(int got, void (opening::*again)()) {
-  const int wants = ::SSL_get_error(ssl_.get(), got);
-  ::ERR_clear_error();
-  if (wants == SSL_ERROR_WANT_READ)
-    wait(tcp::socket::wait_read, again);
-  else if (wants == SSL_ERROR_WANT_WRITE)
-    wait(tcp::socket::wait_write, again);
-  else
-    fail("the other end closed the link before it had said who it is");
+bool opening::goes_on(line_session::progress got, tcp::socket::wait_type for_what, void (opening::*again)()) {
+  done_ += got.value_or(0);
+  if (!got)
+    fail(peer_ ? "the other end closed the link before it had said who it is"
+               : "the other end closed the link before it had said who it is: it has ended, or wants a certificate");
+  else if (*got == 0)
+    wait(for_what, again);
+  return got > 0U;
 }
 
 void opening::say(const std::string& text, std::function<void()> said) {
@@ -122,12 +109,9 @@ void opening::say(const std::string& text, std::function<void()> said) {
 }
 
 void opening::write() {
-  while (done_ < out_.size()) {
-    const int got = ::SSL_write(ssl_.get(), out_.data() + done_, static_cast<int>(out_.size() - done_));
-    if (got <= 0)
-      return wait(got, &opening::write);
-    done_ += static_cast<std::size_t>(got);
-  }
+  while (done_ < out_.size())
+    if (!goes_on(session_->write(std::string_view{out_}.substr(done_)), tcp::socket::wait_write, &opening::write))
+      return;
   if (const auto next = std::exchange(next_, nullptr))
     next();
 }
@@ -142,12 +126,9 @@ void opening::hear(std::function<void(std::string)> heard) {
 /// Never more than the text: what comes behind it is for the actors.
 void opening::read() {
   for (;;) {
-    while (done_ < in_.size()) {
-      const int got = ::SSL_read(ssl_.get(), in_.data() + done_, static_cast<int>(in_.size() - done_));
-      if (got <= 0)
-        return wait(got, &opening::read);
-      done_ += static_cast<std::size_t>(got);
-    }
+    while (done_ < in_.size())
+      if (!goes_on(session_->read(std::span{in_}.subspan(done_)), tcp::socket::wait_read, &opening::read))
+        return;
     const auto byte = [this](std::size_t at) { return static_cast<std::size_t>(static_cast<unsigned char>(in_[at])); };
     const auto size = byte(0) << 8U | byte(1);
     if (size == 0 || size > greeting_bytes_max)
@@ -160,19 +141,22 @@ void opening::read() {
     heard(in_.substr(length_bytes));
 }
 
-std::shared_ptr<new_link> opening::take(const member& from) {
+bool opening::is_true(const member& said) const {
+  return !peer_ || (said.node == peer_->name.node && said.region == peer_->name.region);
+}
+
+std::shared_ptr<new_line> opening::take(const member& from, line_use use, boost::asio::io_context& loop) {
   timer_.cancel();
   over_ = nullptr;
-  auto made = std::make_shared<new_link>();
+  auto made = std::make_shared<new_line>();
+  made->use = use;
   made->from = from;
-  made->until = peer_->until;
-  made->key = key_of(ssl_.get());
+  made->until = peer_ ? peer_->until : base::wall_time::max();
+  made->key = session_->key();
   boost::system::error_code error;
   const auto address = socket_.remote_endpoint(error).address().to_string();
-  const auto colon = from.address.rfind(':');
-  made->beats_to = (address.find(':') == std::string::npos ? address : "[" + address + "]") +
-                   (colon == std::string::npos ? std::string{} : from.address.substr(colon));
-  made->wire = make_tls_wire(std::move(ssl_), socket_.release(error));
+  made->beats_to = host_and_port{address, split_address(from.address).value_or(host_and_port{}).port}.text();
+  made->line = make_socket_line(loop, socket_.release(error), std::move(*session_));
   return made;
 }
 

@@ -20,9 +20,14 @@ void fields(Archive& all, sighting& of) {
 }
 
 template<class Archive>
+void fields(Archive& all, exchange_latency& of) {
+  all(of.exchange, of.round_trip_us);
+}
+
+template<class Archive>
 void fields(Archive& all, health& of) {
   all(of.cpu_permille, of.memory_permille, of.disk_permille, of.connections, of.live, of.answer_mean_us,
-      of.answer_p99_us, of.lateness_us);
+      of.answer_p99_us, of.lateness_us, of.failed, of.clock_error_us, of.exchanges);
 }
 
 template<class Archive>
@@ -63,12 +68,18 @@ bool unpack(const std::string& text, member& one) {
 
 } // namespace
 
-std::string written(const member& dialer) {
-  return packed(dialer);
+std::string written(const greeting& hello) {
+  std::string text;
+  base::record_writer to{text};
+  to(hello.edition, hello.use, packed(hello.from));
+  return text;
 }
 
-bool read(std::string_view text, member& dialer) {
-  return unpack(std::string{text}, dialer);
+bool read(std::string_view text, greeting& hello) {
+  base::record_reader from{text};
+  std::string whole;
+  from(hello.edition, hello.use, whole);
+  return from.is_good() && hello.edition == wire_edition && hello.use <= line_use::side && unpack(whole, hello.from);
 }
 
 std::string written(const greeting_answer& answer) {
@@ -82,6 +93,8 @@ bool read(std::string_view text, greeting_answer& answer) {
   base::record_reader from{text};
   std::string whole;
   from(answer.verdict, answer.number, whole);
+  if (from.is_good() && answer.verdict == verdict::not_understood)
+    return true;
   return from.is_good() && answer.verdict <= verdict::name_taken && unpack(whole, answer.from);
 }
 
@@ -92,14 +105,14 @@ std::string written(const gossip& told) {
     members.push_back(packed(each));
   std::string text;
   base::record_writer to{text};
-  to(members, told.forgotten);
+  to(members, told.forgotten, told.sent_us);
   return text;
 }
 
 bool read(std::string_view text, gossip& told) {
   base::record_reader from{text};
   std::vector<std::string> members;
-  from(members, told.forgotten);
+  from(members, told.forgotten, told.sent_us);
   told.members.clear();
   for (const auto& each : members)
     if (from.is_good() && !unpack(each, told.members.emplace_back()))

@@ -10,13 +10,26 @@
 /// listens says what is to become of the link.
 namespace cafnode::cluster {
 
+/// Raised by a version that those before it can no longer talk to; appending a field is no such change.
+constexpr std::uint32_t wire_edition = 1;
+
+/// What a connection is dialed for. A link is first one for actors; its second stream follows.
+enum class line_use : std::uint8_t { actors = 0, side = 1 };
+
+struct greeting {
+  member from;
+  line_use use = line_use::actors;
+  std::uint32_t edition = wire_edition;
+};
+
 enum class verdict : std::uint8_t {
   welcome = 0,
-  introduced = 1, // of two nodes the one whose name comes first dials: the other end will, or has done so already
-  again = 2,      // an earlier link has to go first: dial again soon
-  raise = 3,      // this life's number is too low: take a higher one than `number`, and dial again
-  self = 4,       // the address is the dialer's own
-  name_taken = 5  // another process with this name is in the cluster, and lives
+  introduced = 1,    // of two nodes the one whose name comes first dials: the other end will, or has done so already
+  again = 2,         // an earlier link has to go first: dial again soon
+  raise = 3,         // this life's number is too low: take a higher one than `number`, and dial again
+  self = 4,          // the address is the dialer's own
+  name_taken = 5,    // another process with this name is in the cluster, and lives
+  not_understood = 6 // the greeting is of a version that this one cannot talk to; nothing else is said
 };
 
 struct greeting_answer {
@@ -29,8 +42,8 @@ struct greeting_answer {
 constexpr std::size_t greeting_bytes_max = 16'384;
 
 // As they are written. Reading gives false for what is none; what a later version has appended is left out.
-[[nodiscard]] std::string written(const member& dialer);
-[[nodiscard]] bool read(std::string_view text, member& dialer);
+[[nodiscard]] std::string written(const greeting& hello);
+[[nodiscard]] bool read(std::string_view text, greeting& hello);
 [[nodiscard]] std::string written(const greeting_answer& answer);
 [[nodiscard]] bool read(std::string_view text, greeting_answer& answer);
 [[nodiscard]] std::string written(const gossip& told);

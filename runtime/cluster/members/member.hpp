@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -39,6 +40,12 @@ struct sighting {
   friend bool operator==(const sighting&, const sighting&) = default;
 };
 
+/// How far an exchange is from a node: the mean time of its heartbeats, there and back.
+struct exchange_latency {
+  std::string exchange;
+  std::uint32_t round_trip_us = 0;
+};
+
 /// How a node does. Whole numbers only: it crosses nodes.
 struct health {
   std::uint32_t cpu_permille = 0;    // of one core, by this process
@@ -46,9 +53,12 @@ struct health {
   std::uint32_t disk_permille = 0;   // of the state folder's disk that is in use; 0: none is used
   std::uint32_t connections = 0;
   std::uint32_t live = 0;
+  std::uint32_t failed = 0;         // have ended, and are not live again yet
   std::uint32_t answer_mean_us = 0; // heartbeats of exchanges
   std::uint32_t answer_p99_us = 0;
-  std::uint32_t lateness_us = 0; // how late its heartbeat thread was at worst, in the last seconds
+  std::uint32_t lateness_us = 0;               // how late its heartbeat thread was at worst, in the last seconds
+  std::optional<std::uint32_t> clock_error_us; // at most, as its kernel says; none: nothing keeps its clock right
+  std::vector<exchange_latency> exchanges;
 };
 
 /// A node as it describes itself. Nobody else changes that: of two descriptions the one of the later life counts, and
@@ -75,6 +85,7 @@ struct forgotten {
 struct gossip {
   std::vector<member> members;
   std::vector<cluster::forgotten> forgotten;
+  std::int64_t sent_us = 0; // by the teller's wall clock
 };
 
 /// What an operator wants of a member.
@@ -91,6 +102,10 @@ enum class member_state : std::uint8_t { up, draining, suspect, unreachable, dow
 
 inline constexpr std::array<std::string_view, 6> state_words{"up",          "draining", "suspect",
                                                              "unreachable", "down",     "left"};
+
+[[nodiscard]] constexpr bool is_heard(member_state state) noexcept {
+  return state == member_state::up || state == member_state::draining;
+}
 
 [[nodiscard]] constexpr std::string_view word_of(member_state state) noexcept {
   return state_words[static_cast<std::size_t>(state)];

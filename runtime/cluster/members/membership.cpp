@@ -12,7 +12,6 @@ namespace {
 constexpr std::size_t members_max = 1000;
 constexpr std::size_t forgotten_max = 1000;
 constexpr std::chrono::milliseconds soon{100};
-constexpr std::chrono::seconds stood_still{1};   // between two reviews
 constexpr std::chrono::seconds link_patience{3}; // for a link that was welcomed
 
 bool is_later(const member& one, const member& other) {
@@ -29,6 +28,12 @@ membership::membership(member self, const std::vector<std::string>& seeds, std::
     route_to(each, {}).is_seed = true;
 }
 
+void membership::recall(const std::vector<std::string>& addresses) {
+  for (const auto& each : addresses)
+    if (auto& there = route_to(each, {}); !there.is_seed)
+      there.is_seed = there.is_recalled = true;
+}
+
 membership::route& membership::route_to(const std::string& address, base::time_point now) {
   return routes_.try_emplace(address, route{base::backoff{dial_pace}, now}).first->second;
 }
@@ -42,17 +47,21 @@ bool membership::is_linked(const known& one) noexcept {
 
 /// Whether somebody may be there whom this node is not linked with.
 bool membership::wants_link(const std::string& address, const route& there) const {
-  if (self_.said == standing::left || there.leads_to == self_.node)
+  if (self_.said == standing::left || address == self_.address)
     return false;
-  bool is_known = false;
+  bool is_advertised = false, is_alone = true;
   for (const auto& [node, one] : others_) {
-    if (one.about.address != address && there.leads_to != node)
-      continue;
-    if (is_linked(one))
+    if (one.about.address == address && is_linked(one))
       return false;
-    is_known = is_known || one.about.said != standing::left;
+    is_advertised = is_advertised || (one.about.address == address && one.about.said != standing::left);
+    is_alone = is_alone && !is_linked(one);
   }
-  return is_known || there.is_seed;
+  if (is_advertised) // whoever has answered there before: addresses change hands
+    return true;
+  if (there.leads_to == self_.node) // a name may stand for several nodes, or for another one tomorrow
+    return there.is_seed && is_alone;
+  const auto last = others_.find(there.leads_to);
+  return there.is_seed && (last == others_.end() || !is_linked(last->second));
 }
 
 std::vector<std::string> membership::to_dial(base::time_point now) {
@@ -107,6 +116,8 @@ greeting_answer membership::greeted(const member& who, base::time_point now) {
     const bool is_same = one.about.life.id == who.life.id;
     if (!is_same && is_linked(one) && !one.is_silent)
       return answer(verdict::name_taken);
+    if (!is_same && is_linked(one) && who.address != one.about.address) // a silence is no death: its link ends first
+      return answer(verdict::again);
     if (!is_same && who.life < one.about.life)
       return answer(verdict::raise, std::max(one.about.life.number, least));
   }
@@ -135,9 +146,11 @@ void membership::answered(const std::string& address, const greeting_answer& sai
   auto& there = route_to(address, now);
   there.due = now + there.pace.next(chance_);
   there.leads_to = said.from.node;
-  trouble_.clear();
+  if (said.verdict != verdict::self && said.verdict != verdict::again)
+    trouble_.clear();
   switch (said.verdict) {
   case verdict::self:
+  case verdict::not_understood:
     return;
   case verdict::name_taken:
     there.leads_to.clear();
@@ -145,7 +158,8 @@ void membership::answered(const std::string& address, const greeting_answer& sai
                " says: end one of the two, or give this one a certificate of its own";
     return;
   case verdict::raise:
-    self_.life.number = std::max(self_.life.number, said.number + 1);
+    if (!CAFNODE_MUTANT(own_past_unanswered))
+      self_.life.number = std::max(self_.life.number, said.number + 1);
     ++self_.revision;
     there.due = now;
     break;
@@ -159,6 +173,13 @@ void membership::answered(const std::string& address, const greeting_answer& sai
   take_in(said.from, now);
 }
 
+std::vector<link_number> membership::to_cut() {
+  for (const auto& [node, one] : others_)
+    if (one.link != 0 && !is_linked(one) && !CAFNODE_MUTANT(dead_link_kept))
+      cut_.push_back(one.link);
+  return std::exchange(cut_, {});
+}
+
 void membership::linked(link_number link, const std::string& node, std::uint64_t life_id, base::time_point now) {
   auto& one = others_[node];
   if (one.about.node.empty()) { // it was forgotten, and will say more of itself
@@ -167,6 +188,7 @@ void membership::linked(link_number link, const std::string& node, std::uint64_t
   }
   if (one.link != 0)
     cut_.push_back(one.link);
+  trouble_.clear();
   one.link = link;
   one.linked_id = life_id;
   one.awaited_until = {};
@@ -195,7 +217,7 @@ void membership::unlinked(link_number link, base::time_point now) {
 
 void membership::heard(link_number link, bool in_time, std::uint32_t round_trip_us) {
   auto* one = at_end_of(link);
-  if (one == nullptr)
+  if (one == nullptr || (one->is_silent != in_time && one->round_trip_us == round_trip_us))
     return;
   one->is_silent = !in_time;
   one->round_trip_us = round_trip_us;
@@ -206,7 +228,7 @@ void membership::heard(link_number link, bool in_time, std::uint32_t round_trip_
 
 /// A later run of this node is told of: it was before this one, whatever its number says, since this one lives.
 void membership::hear_of_self(const member& told) {
-  if (told.life.id == self_.life.id || told.life < self_.life || CAFNODE_MUTANT(own_past_unanswered))
+  if (told.life.id == self_.life.id || told.life < self_.life)
     return;
   self_.life.number = told.life.number + 1;
   ++self_.revision;
@@ -225,7 +247,7 @@ void membership::take_in(const member& told, base::time_point now) {
     if (is_other_life && sight_of(one) == sight::alive && !CAFNODE_MUTANT(living_replaced))
       return; // who is linked and lives is that node, whatever others have heard
     if (is_later(told, one.about))
-      one.about = told;
+      renew(one, told, now);
     return;
   }
   if (others_.size() >= members_max)
@@ -234,6 +256,16 @@ void membership::take_in(const member& told, base::time_point now) {
   fresh.about = told;
   fresh.cut_off_since = now;
   fresh.since = now;
+}
+
+/// What was found out about one run says nothing of the next.
+void membership::renew(known& one, const member& told, base::time_point now) {
+  if (told.life.id != one.about.life.id) {
+    one.cut_off_since = now;
+    one.is_refused = false;
+    one.awaited_until = {};
+  }
+  one.about = told;
 }
 
 void membership::take_off(const forgotten& gone, base::time_point) {
@@ -249,8 +281,11 @@ void membership::take_off(const forgotten& gone, base::time_point) {
   auto& number = forgotten_[gone.node];
   number = std::max(number, gone.number);
   const auto found = others_.find(gone.node);
-  if (found != others_.end() && found->second.about.life.number <= number && found->second.link == 0)
-    others_.erase(found);
+  if (found == others_.end() || found->second.about.life.number > number || found->second.link != 0)
+    return;
+  if (const auto way = routes_.find(found->second.about.address); way != routes_.end() && way->second.is_recalled)
+    way->second.is_seed = false;
+  others_.erase(found);
 }
 
 void membership::told(const gossip& news, base::time_point now) {
@@ -267,16 +302,31 @@ gossip membership::to_tell() const {
   for (const auto& [node, one] : others_)
     if (one.about.life.number != 0)
       all.members.push_back(one.about);
-  for (const auto& [node, number] : forgotten_)
-    all.forgotten.push_back({node, number});
+  all.forgotten = forgotten_nodes();
   return all;
+}
+
+std::vector<forgotten> membership::forgotten_nodes() const {
+  std::vector<forgotten> all;
+  for (const auto& [node, number] : forgotten_)
+    all.push_back({node, number});
+  return all;
+}
+
+bool membership::is_latest(std::string_view node, std::uint64_t life_id) const {
+  const auto found = others_.find(node);
+  return found != others_.end() && found->second.about.life.id == life_id;
 }
 
 std::vector<std::string> membership::addresses() const {
   std::vector<std::string> all;
   for (const auto& [node, one] : others_)
-    if (!one.about.address.empty() && one.about.said != standing::left)
+    if (!one.about.address.empty()) // also of who has left: all may be stopped at once
       all.push_back(one.about.address);
+  if (std::ranges::none_of(others_, [](const auto& each) { return is_linked(each.second); })) // it knows no better
+    for (const auto& [address, there] : routes_)
+      if (there.is_recalled && there.is_seed && std::ranges::count(all, address) == 0)
+        all.push_back(address);
   return all;
 }
 
@@ -307,82 +357,6 @@ void membership::look_again() {
     return;
   self_.sees = std::move(sees);
   ++self_.revision;
-}
-
-// -- for users --------------------------------------------------------------------------------------------------------
-
-/// A node that reaches nobody cannot tell whether the others are gone or it is cut off itself: then only the word of a
-/// machine counts.
-bool membership::is_gone(const known& one) const {
-  const bool asks_nobody = CAFNODE_MUTANT(down_by_one_voice);
-  bool has_witness = asks_nobody;
-  for (const auto& [name, other] : others_) {
-    if (&other == &one || sight_of(other) != sight::alive || asks_nobody)
-      continue;
-    has_witness = true;
-    for (const auto& each : other.about.sees)
-      if (each.node == one.about.node && each.life_id == one.about.life.id && each.how != sight::cut_off)
-        return false;
-  }
-  return has_witness || one.is_refused;
-}
-
-member_state membership::judge(const known& one, base::time_point now) const {
-  if (one.about.said == standing::left)
-    return member_state::left;
-  switch (sight_of(one)) {
-  case sight::alive:
-    return one.about.said == standing::draining ? member_state::draining : member_state::up;
-  case sight::silent:
-    return member_state::suspect;
-  case sight::cut_off:
-    break;
-  }
-  return now - one.cut_off_since >= down_after && is_gone(one) ? member_state::down : member_state::unreachable;
-}
-
-void membership::review(base::time_point now) {
-  // While this node stood still it heard nothing, and that is nobody else's fault.
-  const auto missed =
-      reviewed_ == base::time_point{} || now - reviewed_ < stood_still ? base::duration{} : now - reviewed_;
-  reviewed_ = now;
-  for (auto& [node, one] : others_)
-    one.cut_off_since += missed;
-  for (auto& [node, one] : others_)
-    if (const auto is_now = judge(one, now); is_now != one.state) {
-      one.state = is_now;
-      one.since = now;
-    }
-}
-
-std::vector<member_row> membership::rows() const {
-  std::vector<member_row> all;
-  const auto own_state = self_.said == standing::left       ? member_state::left
-                         : self_.said == standing::draining ? member_state::draining
-                                                            : member_state::up;
-  all.push_back({self_, own_state, {}, true, 0, {}});
-  for (const auto& [node, one] : others_)
-    all.push_back({one.about, one.state, one.since, false, one.round_trip_us, {}});
-  for (auto& row : all)
-    for (const auto& [node, other] : others_)
-      for (const auto& each : other.about.sees)
-        if (each.node == row.about.node && each.life_id == row.about.life.id && sight_of(other) == sight::alive)
-          row.seen_by.push_back({node, each.how});
-  std::sort(all.begin(), all.end(),
-            [](const member_row& one, const member_row& other) { return one.about.node < other.about.node; });
-  return all;
-}
-
-std::string membership::forget(std::string_view node, base::time_point now) {
-  const auto found = others_.find(node);
-  if (found == others_.end())
-    return node == self_.node ? "a node cannot forget itself" : "there is no node of this name";
-  const auto is_now = judge(found->second, now);
-  if (is_now != member_state::down && is_now != member_state::left)
-    return "it may live: only what is down or has left can be forgotten";
-  take_off({std::string{node}, found->second.about.life.number}, now);
-  look_again();
-  return {};
 }
 
 } // namespace cafnode::cluster

@@ -3,6 +3,7 @@
 #include "runtime/base/backoff.hpp"
 #include "runtime/base/time.hpp"
 #include "runtime/cluster/members/greeting.hpp"
+#include "runtime/cluster/members/link_number.hpp"
 #include "runtime/cluster/members/member.hpp"
 
 #include <cstdint>
@@ -39,9 +40,6 @@ enum class dial_end : std::uint8_t {
   failed
 };
 
-/// Names one link of this node for as long as it runs; never 0.
-using link_number = std::uint64_t;
-
 /// Who is in the cluster, and how each is: what one node knows of it. Nodes are found by asking addresses, then by
 /// what those who are found tell. Every two nodes get one link; the one whose name comes first dials it.
 ///
@@ -54,6 +52,9 @@ public:
 
   /// `self` says who this node is. `seeds` are the addresses to begin with.
   membership(member self, const std::vector<std::string>& seeds, std::uint64_t seed);
+
+  /// What `addresses` gave in an earlier run: dialed like seeds, until who was there is forgotten.
+  void recall(const std::vector<std::string>& addresses);
 
   // -- links ----------------------------------------------------------------------------------------------------------
 
@@ -69,7 +70,7 @@ public:
   void answered(const std::string& address, const greeting_answer& said, base::time_point now);
 
   /// Links that have to be ended: the other end has made a new one, or is another process now.
-  [[nodiscard]] std::vector<link_number> to_cut() { return std::exchange(cut_, {}); }
+  [[nodiscard]] std::vector<link_number> to_cut();
 
   /// `life_id` is that of the run at the other end.
   void linked(link_number link, const std::string& node, std::uint64_t life_id, base::time_point now);
@@ -82,6 +83,10 @@ public:
 
   void told(const gossip& news, base::time_point now);
   [[nodiscard]] gossip to_tell() const;
+  [[nodiscard]] std::vector<forgotten> forgotten_nodes() const;
+
+  /// Whether this run is the latest that is known of the node.
+  [[nodiscard]] bool is_latest(std::string_view node, std::uint64_t life_id) const;
 
   /// Where the others are: what to begin with after a restart, beside the seeds.
   [[nodiscard]] std::vector<std::string> addresses() const;
@@ -117,6 +122,7 @@ private:
     std::uint32_t round_trip_us = 0;
     base::time_point awaited_until{}; // it was welcomed, and its link is being made
     base::time_point cut_off_since;
+    base::time_point heard_until; // the last review at which it was not silent
     cluster::member_state state = cluster::member_state::unreachable;
     base::time_point since;
   };
@@ -126,17 +132,20 @@ private:
     base::time_point due;
     bool is_dialed = false;
     bool is_seed = false;
+    bool is_recalled = false;
     std::string leads_to{}; // the node that answered there last
   };
 
   [[nodiscard]] static sight sight_of(const known& one) noexcept;
   [[nodiscard]] static bool is_linked(const known& one) noexcept;
+  [[nodiscard]] bool is_heard_elsewhere(const known& one) const;
   [[nodiscard]] bool is_gone(const known& one) const;
   [[nodiscard]] cluster::member_state judge(const known& one, base::time_point now) const;
   [[nodiscard]] bool wants_link(const std::string& address, const route& there) const;
   [[nodiscard]] greeting_answer answer(verdict what, std::uint64_t number = 0) const;
   void hear_of_self(const member& told);
   void take_in(const member& told, base::time_point now);
+  void renew(known& one, const member& told, base::time_point now);
   void take_off(const forgotten& gone, base::time_point now);
   known* at_end_of(link_number link);
   void look_again();

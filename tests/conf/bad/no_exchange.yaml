@@ -1,3 +1,3 @@
 apiVersion: caf-node/v1
 kind: Node
-exchanges: []
+exchanges: no

@@ -1,15 +1,15 @@
-#include "runtime/cluster/links/link_desk.hpp"
+#include "runtime/cluster/links/tcp_desk.hpp"
 
+#include "runtime/base/rng.hpp"
 #include "runtime/cluster/links/opening.hpp"
+#include "runtime/cluster/members/address.hpp"
 #include "runtime/net/name_lookup.hpp"
 #include "runtime/observe/log.hpp"
 
-#include <boost/asio/connect.hpp>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 
-#include <cstdlib>
 #include <map>
 #include <pthread.h>
 #include <thread>
@@ -29,11 +29,6 @@ const observe::channel log{"cluster"};
 constexpr std::size_t visits_max = 64; // at once: then the one that has taken longest goes
 constexpr std::chrono::milliseconds accept_again{100};
 
-/// Whether somebody says to be who the certificate names.
-bool is_that(const member& said, const identity::node_name& shown) {
-  return said.node == shown.node && said.region == shown.region;
-}
-
 /// One dial, from the look-up of the name on.
 struct dial {
   explicit dial(asio::io_context& io, std::string where) : socket{io}, timer{io}, address{std::move(where)} {}
@@ -42,13 +37,13 @@ struct dial {
   tcp::socket socket;
   asio::steady_timer timer;
   std::string address;
-  std::string hello;
-  std::shared_ptr<opening> begun;
+  greeting hello;
+  std::vector<tcp::endpoint> places; // that are left to try, the last one first
 };
 
 class threaded_desk final : public link_desk {
 public:
-  threaded_desk(link_desk_options options, calls wanted) : options_{std::move(options)}, calls_{std::move(wanted)} {}
+  threaded_desk(tcp_desk_options options, calls wanted) : options_{std::move(options)}, calls_{std::move(wanted)} {}
 
   ~threaded_desk() override {
     asio::post(io_, [this] { io_.stop(); });
@@ -58,8 +53,8 @@ public:
 
   base::result<bool, std::string> open() {
     error_code error;
-    const auto address = asio::ip::make_address(options_.address, error);
-    const tcp::endpoint where{address, options_.port};
+    own_ = asio::ip::make_address(options_.address, error);
+    const tcp::endpoint where{own_, options_.port};
     const auto failed = [&](const char* what) {
       return base::failure{"cluster port " + std::to_string(options_.port) + " at " + options_.address + " " + what +
                            ": " + error.message()};
@@ -77,14 +72,14 @@ public:
       return failed("cannot be had");
     accept();
     thread_ = std::thread{[this] {
-      ::pthread_setname_np(::pthread_self(), "links");
+      ::pthread_setname_np(::pthread_self(), "handshakes");
       io_.run();
     }};
     return true;
   }
 
-  void dial(std::string address, const member& self) override {
-    asio::post(io_, [this, one = std::make_shared<cluster::dial>(io_, std::move(address)), hello = written(self)] {
+  void dial(std::string address, const greeting& hello) override {
+    asio::post(io_, [this, one = std::make_shared<cluster::dial>(io_, std::move(address)), hello] {
       one->hello = hello;
       look_up(one);
     });
@@ -97,12 +92,18 @@ public:
 private:
   struct visit {
     std::shared_ptr<opening> link;
-    member who;
+    greeting hello;
   };
 
   std::shared_ptr<const identity::link_tls> tls() {
+    if (!options_.tls)
+      return nullptr;
     auto now = options_.tls->current(options_.clock->now().wall);
     return now ? std::move(now).value() : nullptr;
+  }
+
+  std::shared_ptr<new_line> take(opening& link, const member& from, line_use use) const {
+    return link.take(from, use, use == line_use::actors ? *options_.actor_lines : *options_.side_lines);
   }
 
   // -- dialing --------------------------------------------------------------------------------------------------------
@@ -111,19 +112,19 @@ private:
     one->timer.cancel();
     dial_outcome out;
     out.address = one->address;
+    out.use = one->hello.use;
     out.why = why.empty() ? "it failed" : why;
     out.is_refused = is_refused;
     calls_.on_dialed(std::move(out));
   }
 
   void look_up(const std::shared_ptr<cluster::dial>& one) {
-    const auto colon = one->address.rfind(':');
-    if (colon == std::string::npos)
+    const auto parts = split_address(one->address);
+    if (!parts)
       return fail(one, one->address + " is no HOST:PORT");
-    auto host = one->address.substr(0, colon);
-    if (host.size() > 2 && host.front() == '[')
-      host = host.substr(1, host.size() - 2);
-    one->timer.expires_after(opening::patience);
+    const auto host = parts->host;
+    const auto port = parts->port;
+    one->timer.expires_after(patience);
     one->timer.async_wait([this, one](const error_code& stopped) {
       if (stopped)
         return;
@@ -134,7 +135,6 @@ private:
       error_code ignored;
       one->socket.close(ignored);
     });
-    const auto port = static_cast<std::uint16_t>(std::strtoul(one->address.c_str() + colon + 1, nullptr, 10));
     if (const auto known = net::name_lookup::known_addresses(host); !known.empty())
       return connect(one, known, port);
     one->lookup = net::name_lookup::start(io_, {host, {}}, [this, one, port](const net::name_lookup::outcome& found) {
@@ -147,44 +147,62 @@ private:
 
   void connect(const std::shared_ptr<cluster::dial>& one, const net::name_lookup::addresses& found,
                std::uint16_t port) {
-    std::vector<tcp::endpoint> places;
     for (const auto& each : found)
-      places.emplace_back(each, port);
-    asio::async_connect(one->socket, places, [this, one](const error_code& error, const tcp::endpoint&) {
-      if (error)
-        return fail(one,
-                    error == asio::error::bad_descriptor || error == asio::error::operation_aborted
-                        ? "it did not answer in time"
-                        : error.message(),
-                    error == asio::error::connection_refused);
-      one->timer.cancel();
-      auto shown = tls();
-      if (!shown)
-        return fail(one, options_.tls->trouble().message);
-      one->begun = std::make_shared<opening>(*options_.clock, std::move(one->socket), identity::link_end::dialing,
-                                             [this, one](const std::string& why) {
-                                               one->begun.reset();
-                                               fail(one, why);
-                                             });
-      one->begun->start(std::move(shown), [this, one] { greet(one); });
+      if (options_.tls || each.is_loopback())
+        one->places.emplace(one->places.begin(), each, port);
+    if (one->places.empty())
+      return fail(one, "without a certificate only this machine is dialed");
+    // One that is silent, or this node itself, must not be the first each time.
+    std::swap(one->places.back(), one->places[chance_.next() % one->places.size()]);
+    try_next(one);
+  }
+
+  /// From the address that this node listens on: the other end sends its heartbeats to where the link comes from.
+  void try_next(const std::shared_ptr<cluster::dial>& one) {
+    const auto place = one->places.back();
+    one->places.pop_back();
+    error_code error;
+    one->socket.close(error);
+    one->socket.open(place.protocol(), error);
+    if (!error && own_.is_v4() == place.address().is_v4() && own_.is_loopback() == place.address().is_loopback())
+      one->socket.bind({own_, 0}, error);
+    if (error)
+      return fail(one, "this node gets no socket: " + error.message());
+    one->socket.async_connect(place, [this, one](const error_code& why) {
+      if (!one->socket.is_open())
+        return fail(one, "it did not answer in time");
+      if (why && one->places.empty())
+        return fail(one, why.message(), why == asio::error::connection_refused);
+      why ? try_next(one) : shake(one);
     });
   }
 
-  void greet(const std::shared_ptr<cluster::dial>& one) {
-    one->begun->say(one->hello, [this, one] {
-      one->begun->hear([this, one](const std::string& text) {
-        const auto link = std::exchange(one->begun, nullptr);
-        dial_outcome out;
-        out.address = one->address;
-        if (!read(text, out.answer) || !is_that(out.answer.from, link->peer()))
-          return fail(one, "the node there says to be another one than its certificate names");
-        if (out.answer.verdict == verdict::welcome)
-          out.link = link->take(out.answer.from);
-        else
-          link->drop();
-        calls_.on_dialed(std::move(out));
+  void shake(const std::shared_ptr<cluster::dial>& one) {
+    one->timer.cancel();
+    auto shown = tls();
+    if (!shown && options_.tls)
+      return fail(one, options_.tls->trouble().message);
+    const auto link = std::make_shared<opening>(*options_.clock, std::move(one->socket), identity::link_end::dialing,
+                                                [this, one](const std::string& why) { fail(one, why); });
+    link->start(std::move(shown), [this, one, open = link.get()] { // it calls, so it lives
+      open->say(written(one->hello), [this, one, open] {
+        open->hear([this, one, open](const std::string& text) { hear_answer(one, *open, text); });
       });
     });
+  }
+
+  void hear_answer(const std::shared_ptr<cluster::dial>& one, opening& link, const std::string& text) {
+    dial_outcome out;
+    out.address = one->address;
+    out.use = one->hello.use;
+    if (!read(text, out.answer) || out.answer.verdict == verdict::not_understood)
+      out.why = "the node there runs a version that this one cannot talk to: bring the older one up to date";
+    else if (!link.is_true(out.answer.from))
+      out.why = "the node there says to be another one than its certificate names";
+    else if (out.answer.verdict == verdict::welcome)
+      out.made = take(link, out.answer.from, out.use);
+    link.drop();
+    calls_.on_dialed(std::move(out));
   }
 
   // -- listening ------------------------------------------------------------------------------------------------------
@@ -206,7 +224,7 @@ private:
 
   void begin(tcp::socket socket) {
     auto shown = tls();
-    if (!shown)
+    if (!shown && options_.tls)
       return log.error("no node can be let in", {observe::kv("err", options_.tls->trouble().message)});
     if (visits_.size() >= visits_max) {
       visits_.begin()->second.link->drop();
@@ -233,11 +251,14 @@ private:
       const auto at = visits_.find(number);
       if (at == visits_.end())
         return;
-      auto& [link, who] = at->second;
-      if (read(text, who) && is_that(who, link->peer()))
-        return calls_.on_visitor(number, who);
-      log.warn("a node says to be another one than its certificate names",
-               {observe::kv("node", link->peer().node), observe::kv("says", who.node)});
+      auto& [link, hello] = at->second;
+      if (!read(text, hello)) {
+        log.warn("a node of a version that this one cannot talk to was not let in");
+        return reply(number, {verdict::not_understood, 0, {}});
+      }
+      if (link->is_true(hello.from))
+        return calls_.on_visitor(number, hello);
+      log.warn("a node says to be another one than its certificate names", {observe::kv("says", hello.from.node)});
       link->drop();
       visits_.erase(at);
     });
@@ -255,14 +276,16 @@ private:
       const auto one = std::move(at->second);
       visits_.erase(at);
       if (is_welcome)
-        calls_.on_welcomed(one.link->take(one.who));
+        calls_.on_welcomed(take(*one.link, one.hello.from, one.hello.use));
       else
         one.link->drop();
     });
   }
 
-  link_desk_options options_;
+  tcp_desk_options options_;
   calls calls_;
+  asio::ip::address own_;
+  base::rng chance_{1};
   asio::io_context io_{1};
   asio::executor_work_guard<asio::io_context::executor_type> busy_{io_.get_executor()};
   tcp::acceptor acceptor_{io_};
@@ -274,8 +297,8 @@ private:
 
 } // namespace
 
-base::result<std::unique_ptr<link_desk>, std::string> make_link_desk(const link_desk_options& options,
-                                                                     link_desk::calls calls) {
+base::result<std::unique_ptr<link_desk>, std::string> make_tcp_desk(const tcp_desk_options& options,
+                                                                    link_desk::calls calls) {
   auto made = std::make_unique<threaded_desk>(options, std::move(calls));
   if (const auto opened = made->open(); !opened)
     return base::failure{opened.fault()};

@@ -1,0 +1,111 @@
+#include "apps/node/cluster_settings.hpp"
+
+#include "apps/node/own_machine.hpp"
+#include "conf/loopback.hpp"
+#include "runtime/cluster/cluster_board.hpp"
+#include "runtime/cluster/members/address.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::node {
+
+namespace {
+
+bool is_local(const std::string& host) {
+  return conf::is_loopback_address(host) || host == "localhost";
+}
+
+std::optional<std::string> why_not_its_certificate(const conf::node_config& config) {
+  const auto& file = config.cluster.identity;
+  const auto own = identity::load_credential(file);
+  if (!own)
+    return own.fault().message + "; " + own.fault().hint;
+  const auto name = identity::parse_node_name(own.value().shown.uris.empty() ? "" : own.value().shown.uris.front());
+  if (!name)
+    return file + ": " + name.fault().message;
+  const auto called = config.name.empty() ? host_name() : config.name;
+  if (name.value().node == called && name.value().region == config.region)
+    return std::nullopt;
+  return fmt::format(
+      "{0} is the certificate of {1} in {2}, and this node is {3} in {4}: start it with --name {1} --region "
+      "{2}, or give it a certificate of its own",
+      file, name.value().node, name.value().region, called, config.region);
+}
+
+std::optional<std::string> why_not_insecure(const conf::cluster_config& where) {
+  if (!where.identity.empty())
+    return "--insecure-dev is for nodes without a certificate, and cluster.identity names one: leave one of them out";
+  if (!is_local(where.address))
+    return "--insecure-dev believes everybody, so it listens on loopback only, not at " + where.address +
+           ": `cafctl tls` makes certificates";
+  return std::nullopt;
+}
+
+} // namespace
+
+std::optional<std::string> why_no_cluster(const conf::node_config& config, bool is_insecure) {
+  if (is_insecure) {
+    auto wrong = why_not_insecure(config.cluster);
+    return wrong ? wrong : why_not_reached(config);
+  }
+  if (auto wrong = why_not_reached(config))
+    return wrong;
+  if (!config.cluster.identity.empty())
+    return why_not_its_certificate(config);
+  if (config.cluster.seeds.empty())
+    return std::nullopt;
+  return "to join a cluster it needs a certificate (--cluster-identity; `cafctl tls` makes them), or --insecure-dev "
+         "for a trial on this machine";
+}
+
+std::optional<std::string> why_not_reached(const conf::node_config& config) {
+  const auto& where = config.cluster;
+  if (config.region == cluster::agent_root)
+    return "node.region cannot be '" + config.region + "': a part of the tree is called so";
+  if (!conf::is_address(where.address))
+    return "cluster.address " + where.address + " is no address of this machine: a name belongs in cluster.advertise";
+  const auto told = cluster::split_address(describe(config, {}, 0).address);
+  if (!told)
+    return "cluster.advertise: '" + where.advertise + "' is no HOST:PORT";
+  if (told->host == "0.0.0.0" || told->host == "::")
+    return told->host + " is every address of this machine: cluster.advertise has to say which one the others dial";
+  for (const auto& seed : seeds_of(where)) {
+    const auto there = cluster::split_address(seed);
+    if (!there)
+      return "cluster.seeds: '" + seed + "' is no HOST:PORT";
+    if (where.advertise.empty() && is_local(where.address) && !is_local(there->host))
+      return "the node at " + seed + " cannot reach this one at " + where.address +
+             ": cluster.address has to be one that the others can dial";
+  }
+  return std::nullopt;
+}
+
+identity::identity_files identity_of(const conf::cluster_config& config) {
+  const auto beside = config.identity.substr(0, config.identity.rfind('/') + 1) + "ca.crt";
+  return {config.identity, config.authority.empty() ? beside : config.authority};
+}
+
+std::vector<std::string> seeds_of(const conf::cluster_config& config) {
+  const auto& list = config.seeds;
+  std::vector<std::string> parts;
+  for (std::size_t from = 0; from <= list.size();) {
+    const auto to = std::min(list.find_first_of(", ", from), list.size());
+    if (to > from)
+      parts.push_back(list.substr(from, to - from));
+    from = to + 1;
+  }
+  return parts;
+}
+
+cluster::member describe(const conf::node_config& config, base::wall_time now, std::uint64_t life_id) {
+  const auto& where = config.cluster;
+  cluster::member self;
+  self.node = config.name;
+  self.region = config.region;
+  self.address = where.advertise.empty() ? cluster::host_and_port{where.address, where.port}.text() : where.advertise;
+  self.version = CAFNODE_VERSION;
+  self.life = {static_cast<std::uint64_t>(base::to_unix_ms(now)), life_id};
+  return self;
+}
+
+} // namespace cafnode::node

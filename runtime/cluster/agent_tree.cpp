@@ -1,0 +1,47 @@
+#include "runtime/cluster/agent_tree.hpp"
+
+#include "runtime/cluster/node_agent.hpp"
+#include "runtime/process/spawn.hpp"
+#include "runtime/process/tell.hpp"
+#include "supervisors/supervisor.hpp"
+
+namespace cafnode::cluster {
+
+caf::actor start_agent(caf::actor_system& system, process::home& where, agent_inputs inputs,
+                       std::shared_ptr<supervision::event_sink> events) {
+  supervision::supervisor_plan plan;
+  plan.path = agent_root;
+  plan.flags.intensity = 10;
+  plan.flags.period = std::chrono::minutes{1};
+  plan.flags.on_exhausted = supervision::exhausted::open_circuit;
+  plan.events = std::move(events);
+  auto& agent = plan.children.emplace_back();
+  agent.id = "agent";
+  agent.start = [&where, inputs = std::move(inputs)](process::process_base& parent) -> supervision::start_outcome {
+    if (find_agent(parent.system()))
+      return supervision::start_failed{
+          process::make_reason(process::reason_code::start_failed, "a node has one agent at a time")};
+    auto made = process::try_spawn_process<node_agent>(parent.system(), &where, inputs);
+    if (!made)
+      return supervision::start_failed{made.fault()};
+    return supervision::started{made.value()};
+  };
+  const auto outcome = supervision::start_supervisor(system, nullptr, std::move(plan));
+  CAFNODE_INVARIANT(std::holds_alternative<supervision::started>(outcome), "the plan of the agent's tree is wrong");
+  return std::get<supervision::started>(outcome).child;
+}
+
+link_desk::calls calls_to_agent(const caf::actor_system& system) {
+  const auto tell = [&system](auto what) { process::tell_anonymous(find_agent(system), std::move(what)); };
+  return {[tell](dial_outcome how) { tell(dial_ended{std::make_shared<dial_outcome>(std::move(how))}); },
+          [tell](std::uint64_t visit, const greeting& hello) {
+            tell(visitor_came{visit, hello});
+          },
+          [tell](std::shared_ptr<new_line> made) { tell(visitor_welcomed{std::move(made)}); }};
+}
+
+detector::on_news news_to_agent(const caf::actor_system& system) {
+  return [&system](const beat_news& news) { process::tell_anonymous(find_agent(system), beats_heard{news}); };
+}
+
+} // namespace cafnode::cluster

@@ -1,0 +1,20 @@
+#pragma once
+
+#include "runtime/cluster/agent_inputs.hpp"
+#include "runtime/process/home.hpp"
+#include "supervisors/event.hpp"
+
+#include <caf/actor.hpp>
+
+namespace cafnode::cluster {
+
+/// Starts the agent of a node at `where`, under a supervisor of its own, which is given. An agent that crashes begins
+/// anew, and so do its links. Asked to stop, it says good-bye to the others. `events` may be null.
+[[nodiscard]] caf::actor start_agent(caf::actor_system& system, process::home& where, agent_inputs inputs,
+                                     std::shared_ptr<supervision::event_sink> events);
+
+// What a desk and a detector call to reach whichever agent runs. `system` outlives both.
+[[nodiscard]] link_desk::calls calls_to_agent(const caf::actor_system& system);
+[[nodiscard]] detector::on_news news_to_agent(const caf::actor_system& system);
+
+} // namespace cafnode::cluster

@@ -1,0 +1,50 @@
+#include "runtime/cluster/node_ports.hpp"
+
+#include "runtime/cluster/beats/beat_thread.hpp"
+#include "runtime/cluster/links/actor_link.hpp"
+#include "runtime/cluster/links/tcp_desk.hpp"
+#include "runtime/observe/log.hpp"
+
+namespace cafnode::cluster {
+
+node_ports::node_ports(host::actor_host& host)
+    : host_{host}, actors_{host.system(), host.clock(), "links"}, streams_{host.system(), host.clock(), "streams"} {
+  for (auto* each : {&actors_, &streams_}) {
+    each->use_escape_hook([](std::string_view text) {
+      static const observe::channel told{"cluster"};
+      told.error("an exception left a callback of a link", {observe::kv("err", text)});
+    });
+    each->start();
+  }
+  run_actor_links(host_.system(), &actors_);
+}
+
+node_ports::~node_ports() {
+  streams_.stop();
+  actors_.stop();
+  run_actor_links(host_.system(), nullptr);
+}
+
+base::result<std::unique_ptr<node_ports>, std::string> node_ports::open(host::actor_host& host,
+                                                                        const port_options& options) {
+  std::unique_ptr<node_ports> made{new node_ports{host}};
+  auto beats = make_beat_thread({options.address, options.port, options.life_id, news_to_agent(host.system())});
+  if (!beats)
+    return base::failure{beats.fault()};
+  made->beats_ = std::move(beats).value();
+  auto desk = make_tcp_desk(
+      {options.address, options.port, options.tls, &host.clock(), &made->actors_.context(), &made->streams_.context()},
+      calls_to_agent(host.system()));
+  if (!desk)
+    return base::failure{desk.fault()};
+  made->desk_ = std::move(desk).value();
+  return made;
+}
+
+caf::actor node_ports::join(agent_inputs inputs, std::shared_ptr<supervision::event_sink> events) {
+  inputs.links = desk_.get();
+  inputs.beats = beats_.get();
+  return start_agent(host_.system(), host_.aside(), std::move(inputs), std::move(events));
+}
+
+} // namespace cafnode::cluster

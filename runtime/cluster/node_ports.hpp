@@ -1,0 +1,44 @@
+#pragma once
+
+#include "runtime/cluster/agent_tree.hpp"
+#include "runtime/host/actor_host.hpp"
+#include "runtime/identity/link_tls.hpp"
+
+namespace cafnode::cluster {
+
+struct port_options {
+  std::string address; // to listen on, TCP and UDP; no name
+  std::uint16_t port = 0;
+  std::uint64_t life_id = 0;
+  std::shared_ptr<identity::link_tls_source> tls; // null: everybody on this machine is believed
+};
+
+/// Where a real node meets the others: its two ports, and four threads that wait for nothing else, one each for
+/// handshakes, the messages of actors, second streams and heartbeats. Goes after the processes of its host have ended,
+/// and before the host, whose system was made with prepare_actor_links.
+class node_ports {
+public:
+  /// The fault says which port cannot be had, and why.
+  [[nodiscard]] static base::result<std::unique_ptr<node_ports>, std::string> open(host::actor_host& host,
+                                                                                   const port_options& options);
+  ~node_ports();
+
+  /// As start_agent, with the desk and the detector of these ports.
+  [[nodiscard]] caf::actor join(agent_inputs inputs, std::shared_ptr<supervision::event_sink> events);
+
+  /// A process that is pinned here talks to other nodes without a thread hop, and holds them all up while it runs.
+  [[nodiscard]] process::home& home() noexcept { return actors_; }
+
+  [[nodiscard]] detector& beats() noexcept { return *beats_; }
+
+private:
+  explicit node_ports(host::actor_host& host);
+
+  host::actor_host& host_;
+  host::io_unit actors_;
+  host::io_unit streams_;
+  std::unique_ptr<detector> beats_;
+  std::unique_ptr<link_desk> desk_;
+};
+
+} // namespace cafnode::cluster
