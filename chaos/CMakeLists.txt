@@ -1,4 +1,7 @@
 # Whole lives of a node under faults, judged by the exchange's log.
+add_subdirectory(ways)
+add_subdirectory(shim)
+add_subdirectory(network)
 add_subdirectory(plan)
 add_subdirectory(members)
 add_subdirectory(stage)
@@ -11,7 +14,7 @@ add_subdirectory(script)
 
 cafnode_program(caf-chaos POINTS PRECOMPILED caf
   SOURCES life_script.cpp main.cpp members_command.cpp report_command.cpp run_again.cpp run_command.cpp
-          script_command.cpp script_line.cpp
+          script_command.cpp script_line.cpp shim_command.cpp
           sim_command.cpp sim_line.cpp
           stop_signals.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_life cafnode::chaos_members cafnode::chaos_processes cafnode::chaos_report

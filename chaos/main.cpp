@@ -3,6 +3,7 @@
 #include "chaos/report_command.hpp"
 #include "chaos/script_line.hpp"
 #include "chaos/search/mutants_command.hpp"
+#include "chaos/shim_command.hpp"
 #include "chaos/sim_line.hpp"
 #include "runtime/base/standard_output.hpp"
 
@@ -45,6 +46,22 @@ void add_report(CLI::App& app, report_options& options, command& chosen) {
   report->callback([&options, &chosen] { chosen = [&options] { return run_report(options); }; });
 }
 
+void add_shim(CLI::App& app, shim_options& options, command& chosen) {
+  auto* shim =
+      app.add_subcommand("shim", "Distances and faults between real nodes on this machine; faults are typed in");
+  shim->add_option("nodes", options.nodes, "NAME=ADDRESS:PORT, where each listens: tokyo-1=127.0.0.11:7700")
+      ->required()
+      ->expected(2, 15);
+  shim->add_option("--front", options.front, "The shim's port at each of these addresses")
+      ->capture_default_str()
+      ->check(CLI::Range(1, 65'535));
+  shim->add_option("--distances", options.distances, "continents: by the region that a name begins with")
+      ->capture_default_str()
+      ->check(CLI::IsMember({"none", "metro", "continents"}));
+  shim->add_option("--seed", options.seed, "Of what is lost, and how late the rest is")->capture_default_str();
+  shim->callback([&options, &chosen] { chosen = [&options] { return run_shim(options); }; });
+}
+
 int print_tables() {
   std::printf("%s\n%s", rules_table().c_str(), dangers_table().c_str());
   return 0;
@@ -70,6 +87,8 @@ int main(int argc, char** argv) {
   add_members_command(app, chosen);
   mutants_options mistakes;
   add_mutants(app, mistakes, chosen);
+  shim_options between;
+  add_shim(app, between, chosen);
   report_options reports;
   add_report(app, reports, chosen);
   app.add_subcommand("tables", "What the judge knows, as the pages have it")->callback([&chosen] {

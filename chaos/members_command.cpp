@@ -1,6 +1,7 @@
 #include "chaos/members_command.hpp"
 
 #include "chaos/members/member_world.hpp"
+#include "chaos/members/traffic.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
@@ -13,6 +14,7 @@ namespace {
 
 struct members_wish {
   std::uint64_t first = 1, seeds = 1000, replay = 0;
+  std::size_t traffic = 0;
   std::string mutant;
 };
 
@@ -36,7 +38,22 @@ int replay(const members_wish& wish) {
   return life.violations.empty() ? 0 : 1;
 }
 
+int tell_traffic(const members_wish& wish) {
+  fmt::print("| {} nodes | links, at most | packets per second, at most | kB per second, at most | the median | a "
+             "death is known to all after |\n|---|---|---|---|---|---|\n",
+             wish.traffic);
+  for (const bool has_relays : {false, true}) {
+    const auto sent = simulate_traffic({wish.traffic, has_relays, wish.first});
+    fmt::print("| {} | {} | {} | {} | {} | {} |\n", has_relays ? "relays" : "every pair", sent.links,
+               sent.packets_per_second, sent.bytes_per_second / 1000, sent.median_bytes_per_second / 1000,
+               sent.uninformed == 0 ? fmt::format("{} ms", sent.death_known_after.count()) : "never");
+  }
+  return 0;
+}
+
 int run(const members_wish& wish) {
+  if (wish.traffic != 0)
+    return tell_traffic(wish);
   if (wish.replay != 0)
     return replay(wish);
   members_verdict all;
@@ -74,6 +91,8 @@ void add_members_command(CLI::App& app, std::function<int()>& chosen) {
   members->add_option("--replay", wish->replay, "One life again, with all that happens")
       ->check(CLI::Range(1, 2'010'000'000));
   members->add_option("--mutant", wish->mutant, "With this mistake switched on");
+  members->add_option("--traffic", wish->traffic, "Instead: what so many nodes would send, with relays and without")
+      ->check(CLI::Range(6, 1'000));
   members->callback([wish, &chosen] { chosen = [wish] { return run(*wish); }; });
 }
 

@@ -14,7 +14,7 @@ namespace cafnode::chaos {
 namespace {
 
 void add_size(CLI::App& sim, life_size& size) {
-  sim.add_option("--nodes", size.nodes, "That share the connections, each with accounts of its own")
+  sim.add_option("--nodes", size.nodes, "Of a cluster: they share the connections, each with accounts of its own")
       ->capture_default_str()
       ->check(CLI::Range(1, 16));
   sim.add_option("--connections", size.connections, "Of all nodes")->capture_default_str()->check(CLI::Range(1, 16));

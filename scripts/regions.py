@@ -34,6 +34,7 @@ class cluster_plan:
     def __init__(self, binaries, folder, ports):
         self.binaries = pathlib.Path(binaries)
         self.folder = pathlib.Path(folder)
+        self.is_written = False
         self.members = [member(number, port) for number, port in enumerate(ports)]
 
     def make_certificates(self):
@@ -62,6 +63,8 @@ class cluster_plan:
     def watcher_command(self, each, exchange_port):
         """A node that only watches the market."""
         config = self.folder / "watcher.yaml"
-        config.write_text(CONFIG.format(port=exchange_port))
+        if not self.is_written:  # a node may be reading it
+            config.write_text(CONFIG.format(port=exchange_port))
+        self.is_written = True
         return [self.binaries / "caf-node", "--config", config, "--control-port", "0", "--control-socket",
                 self.folder / f"{each.name}.sock", *self.flags_of(each)]

@@ -40,6 +40,9 @@ fi
 
 case "${1:-}" in
   "" | --nodes) exec python3 scripts/launcher.py --bin "$CAFNODE_BIN" "$@" ;;
-  --smoke) exec "$CAFNODE_BIN/caf-chaos" run conf/chaos/smoke.yaml ;;
+  --smoke)
+    "$CAFNODE_BIN/caf-chaos" run conf/chaos/smoke.yaml
+    exec "$CAFNODE_BIN/caf-chaos" run conf/chaos/lose-a-node.yaml
+    ;;
   --soak | --orders) exec "$CAFNODE_BIN/caf-chaos" run "conf/chaos/${1#--}.yaml" --for "$2m" ;;
 esac

@@ -50,6 +50,10 @@ bool lost_connection(written_life& life);
 bool tried_key(written_life& life);
 bool touched_other(written_life& life);
 bool unclaimed_line(written_life& life);
+bool wrong_view(written_life& life);
+bool living_down(written_life& life);
+bool dead_heard(written_life& life);
+bool out_of_touch(written_life& life);
 
 } // namespace plant
 

@@ -20,8 +20,10 @@ constexpr std::array<std::string_view, 9> everyday{"others_fill",
                                                    "exchange_duplicate_replies",
                                                    "exchange_test_request_storm"};
 
+/// Nor does anything between nodes excuse what becomes of an order.
 bool is_everyday(const trouble& one) {
-  return std::ranges::find(everyday, one.type) != everyday.end();
+  return one.type.starts_with("net_") || one.type == "kill_agent" ||
+         std::ranges::find(everyday, one.type) != everyday.end();
 }
 
 } // namespace

@@ -76,4 +76,10 @@ void find_tried_keys(const case_file& all, findings& out);
 void find_touched_others(const case_file& all, findings& out);
 void find_unclaimed_lines(const case_file& all, findings& out);
 
+// -- cluster_rules.cpp: nodes know who is there, and hear only from those ---------------------------------------------
+void find_wrong_views(const case_file& all, findings& out);
+void find_living_down(const case_file& all, findings& out);
+void find_dead_heard(const case_file& all, findings& out);
+void find_out_of_touch(const case_file& all, findings& out);
+
 } // namespace cafnode::chaos

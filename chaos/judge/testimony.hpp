@@ -49,10 +49,27 @@ struct shown_order {
   base::decimal price{};  // likewise
 };
 
+/// One node as the list of another shows it, or its own.
+struct shown_member {
+  std::string by;
+  std::string node;
+  std::string state; // "up", "suspect", ...
+  std::string incarnation;
+};
+
+/// A message that a process has got from one on another node.
+struct told_letter {
+  std::int64_t at_us = 0;
+  std::string to; // the nodes
+  std::string from;
+  std::string incarnation; // of that one
+};
+
 /// A look at the lists of all nodes at one moment.
 struct shown_lists {
   std::int64_t at_us = 0;
   std::vector<shown_order> orders;
+  std::vector<shown_member> members{};
 };
 
 /// A time in which something was wrong on purpose. Whoever breaks something says so; what the exchange broke by itself,
@@ -71,6 +88,7 @@ struct testimony {
   std::vector<told_event> events;   // by time
   std::vector<shown_lists> looks;   // by time; the last one is at rest
   std::vector<trouble> troubles;    // but for those of the exchange
+  std::vector<told_letter> letters; // by time; only in lives of a cluster
   std::int64_t rest_us = 0;         // what the exchange logged later need not be known yet
 };
 

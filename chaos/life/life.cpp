@@ -100,6 +100,8 @@ std::uint64_t life::fingerprint() {
   for (const auto& each : world_->computers()) {
     for (const auto& notice : each->told().notices)
       hash = mixed(hash, observe::to_json(session::to_event(notice)));
+    for (const auto& news : each->told().of_cluster)
+      hash = mixed(hash, observe::to_json(news));
     for (const auto& answer : each->told().answers)
       hash = mixed(hash, fmt::format("{} {} {}", answer.operation, answer.outcome, answer.label));
   }

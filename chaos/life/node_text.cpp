@@ -49,8 +49,9 @@ conf::node_config node_config_of(const world_plan& world, const node_plan& plan)
   }
   conf::node_config config;
   config.name = plan.name;
-  config.region = "tokyo";
-  config.exchanges.push_back(std::move(exchange));
+  config.region = region_names[plan.region];
+  if (!plan.connections.empty())
+    config.exchanges.push_back(std::move(exchange));
   return config;
 }
 

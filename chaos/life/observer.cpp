@@ -1,6 +1,7 @@
 #include "chaos/life/observer.hpp"
 
 #include "actors/orders/kept_ledger.hpp"
+#include "control/cluster/member_event.hpp"
 #include "control/telemetry/to_event.hpp"
 
 #include <algorithm>
@@ -42,6 +43,7 @@ void add_lists(shown_lists& into, computer& of) {
   constexpr std::size_t all_of_them = 100'000;
   if (of.node() == nullptr)
     return;
+  add_members(into.members, of);
   for (const auto& record : of.node()->board().all()) {
     const auto kept = record->orders();
     if (!kept)
@@ -61,9 +63,21 @@ void add_told(testimony& into, computer& of) {
     into.events.push_back({told.us(notice.at.steady), of.name(), session::to_event(notice)});
   for (const auto& news : told.config)
     into.events.push_back({told.us(news.at.steady), of.name(), control::to_event(news)});
+  for (const auto& news : told.of_cluster)
+    into.events.push_back({told.us(news.at.steady), of.name(), news});
+  into.letters.insert(into.letters.end(), told.letters.begin(), told.letters.end());
 }
 
 } // namespace
+
+void add_members(std::vector<shown_member>& into, computer& of) {
+  if (of.node() == nullptr || of.node()->member() == nullptr)
+    return;
+  const auto view = of.node()->member()->view();
+  for (const auto& row : view->rows)
+    into.push_back({of.name(), row.about.node, std::string{cluster::word_of(row.state)},
+                    control::incarnation_text(row.about.life.id)});
+}
 
 void observer::look() {
   shown_lists lists{world_.age_us(), {}};
@@ -83,6 +97,7 @@ testimony observer::told() const {
     add_told(all, *each);
   std::ranges::stable_sort(all.answers, {}, &told_answer::at_us);
   std::ranges::stable_sort(all.events, {}, &told_event::at_us);
+  std::ranges::stable_sort(all.letters, {}, &told_letter::at_us);
   all.looks = looks_;
   all.troubles = troubles_;
   all.rest_us = world_.age_us() - word_of_it_us;

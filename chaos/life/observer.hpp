@@ -8,6 +8,9 @@
 
 namespace cafnode::chaos {
 
+/// Adds how a node shows the nodes of its cluster; nothing where it is in none, or does not run.
+void add_members(std::vector<shown_member>& into, computer& of);
+
 /// Writes down for the judge what the nodes of a world show and tell.
 class observer {
 public:

@@ -1,6 +1,7 @@
 #include "chaos/life/world.hpp"
 
 #include "chaos/life/node_text.hpp"
+#include "chaos/network/virtual_network.hpp"
 #include "runtime/base/invariant.hpp"
 
 #include <boost/json.hpp>
@@ -47,13 +48,21 @@ world::world(const world_plan& plan)
       exchange_{exchange_options_of(plan)},
       exchange_in_time_{exchange_} {
   time_.add(exchange_in_time_);
+  const auto& cluster = plan_.cluster;
+  if (cluster)
+    network_ = std::make_unique<virtual_network>(
+        node_names(plan_), way_map{node_regions(plan_), cluster->apart, cluster->seed}, time_.agenda());
   for (const auto& node : plan_.nodes) {
-    computers_.push_back(
-        std::make_unique<computer>(node_config_of(plan_, node), traits_of(node), exchange_, time_.agenda()));
+    auto traits = traits_of(node);
+    if (cluster)
+      traits.cluster = {network_.get(), computers_.size(), cluster->is_punctual, cluster->writes_letters};
+    computers_.push_back(std::make_unique<computer>(node_config_of(plan_, node), traits, exchange_, time_.agenda()));
     time_.add(*computers_.back());
     computers_.back()->start();
   }
 }
+
+world::~world() = default;
 
 computer* world::find_node(std::string_view name) {
   const auto found = std::ranges::find(computers_, name, [](const auto& each) { return each->name(); });

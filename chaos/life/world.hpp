@@ -23,6 +23,7 @@ public:
 
   /// All nodes are started.
   explicit world(const world_plan& plan);
+  ~world();
 
   [[nodiscard]] timeline& time() noexcept { return time_; }
 
@@ -42,6 +43,9 @@ public:
   /// The computer whose node has that connection; null: none has.
   [[nodiscard]] computer* find_connection(std::string_view name);
 
+  /// Null: the nodes are no cluster.
+  [[nodiscard]] virtual_network* network() noexcept { return network_.get(); }
+
   [[nodiscard]] const world_plan& plan() const noexcept { return plan_; }
 
   /// Since the beginning, in microseconds: what the exchange's audit log calls `t_us`.
@@ -52,6 +56,7 @@ private:
   timeline time_;
   sim::virtual_exchange exchange_;
   exchange_party exchange_in_time_;
+  std::unique_ptr<virtual_network> network_;
   std::vector<std::unique_ptr<computer>> computers_;
 };
 

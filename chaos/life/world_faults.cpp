@@ -1,8 +1,10 @@
 #include "chaos/life/world_faults.hpp"
 
 #include "chaos/life/node_text.hpp"
+#include "chaos/network/virtual_network.hpp"
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/plan/config_text.hpp"
+#include "chaos/plan/link_faults.hpp"
 
 #include <fmt/format.h>
 
@@ -41,6 +43,7 @@ const std::vector<world_faults::hand>& world_faults::hands() {
       {"others_fill", &world_faults::strike_market}, {"push_config", &world_faults::push_configs},
       {"refuse_dials", &world_faults::darken_dials}, {"step_clock", &world_faults::step_clocks},
       {"stop_node", &world_faults::end_nodes},       {"swallow_dials", &world_faults::darken_dials},
+      {"kill_agent", &world_faults::kill_agents},
   };
   return all;
 }
@@ -83,6 +86,8 @@ world_faults::blow world_faults::carry_out(const fault_order& order) {
   const auto at = find_fault_kind(order.type)->at;
   if (at == aim::exchange)
     return strike_exchange(order);
+  if (at == aim::link)
+    return strike_network(order);
   if (at == aim::actor)
     return strike_actors(order);
   const auto found = std::ranges::find(hands(), order.type, &hand::type);
@@ -232,6 +237,24 @@ world_faults::blow world_faults::push_configs(const fault_order& order) {
   return done;
 }
 
+// -- the cluster ------------------------------------------------------------------------------------------------------
+
+world_faults::blow world_faults::strike_network(const fault_order& order) {
+  auto* network = world_.network();
+  if (network == nullptr)
+    return {{}, {}, "the nodes are no cluster"};
+  const auto fault = way_fault_of(order, network->nodes());
+  return {names_of(fault.ways, network->nodes()), network->strike(fault)};
+}
+
+world_faults::blow world_faults::kill_agents(const fault_order& order) {
+  blow done;
+  for (auto* each : nodes_at(order.target))
+    if (each->node() != nullptr && each->node()->member() != nullptr && each->node()->member()->kill_agent())
+      done.hits.push_back(each->name());
+  return done;
+}
+
 // -- actors -----------------------------------------------------------------------------------------------------------
 
 world_faults::blow world_faults::strike_actors(const fault_order& order) {
@@ -239,7 +262,7 @@ world_faults::blow world_faults::strike_actors(const fault_order& order) {
   wish.lease = std::chrono::minutes{10}; // of a run that dies; here the world does with it
   blow done;
   for (const auto& each : world_.computers()) {
-    if (each->node() == nullptr)
+    if (each->node() == nullptr || each->node()->board().all().empty()) // a mere neighbour
       continue;
     const auto begun = each->node()->faults()->begin(wish);
     if (!begun) {

@@ -64,6 +64,8 @@ private:
   blow strike_exchange(const fault_order& order);
   blow strike_market(const fault_order& order);
   blow strike_actors(const fault_order& order);
+  blow strike_network(const fault_order& order);
+  blow kill_agents(const fault_order& order);
   blow cut_links(const fault_order& order);
   blow hold_links(const fault_order& order);
   blow darken_dials(const fault_order& order);

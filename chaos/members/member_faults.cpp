@@ -76,18 +76,21 @@ void member_life::fault() {
   default:
     if (chance_.chance(1, 2))
       return steal(name, span);
-    forget(name);
+    if (one != nullptr && name != names_.front()) // without its seed a newcomer finds nobody
+      end(*one, "is killed");
+    at(now_ + 7s, [this, name] { forget(name); });
   }
 }
 
 void member_life::steal(const std::string& name, milliseconds span) {
+  constexpr auto link_ends = 4500ms;
   ++verdict_.impostors;
   if (const auto& blind = any(); chance_.chance(1, 2)) { // where the owner is not seen, its name may be taken
-    cut(name, blind, span);
-    cut(blind, name, span);
+    cut(name, blind, link_ends);
+    cut(blind, name, link_ends);
   }
-  at(now_ + 500ms, [this, name] { start(name, true); });
-  at(now_ + 500ms + span, [this, name] {
+  at(now_ + link_ends, [this, name] { start(name, true); });
+  at(now_ + link_ends + span, [this, name] {
     for (auto& [id, each] : processes_)
       if (each.is_impostor && each.name == name)
         return end(each, "the impostor ends");
@@ -96,7 +99,8 @@ void member_life::steal(const std::string& name, milliseconds span) {
 
 void member_life::forget(const std::string& name) {
   for (auto& [id, each] : processes_)
-    if (each.frozen_until <= now_ && each.members.forget(name, now_).empty()) {
+    if (const auto rows = each.members.rows(); each.frozen_until <= now_ && each.members.forget(name, now_).empty()) {
+      each.forgotten.insert(row_of(rows, name)->about.life);
       tell(fmt::format("{} forgets {}", each.name, name));
       ++verdict_.forgotten;
       disturbed(name);

@@ -21,9 +21,13 @@ bool member_life::is_settled(const std::string& name) {
 
 void member_life::judge_meanwhile() {
   for (auto& [id, each] : processes_) {
+    each.shown = each.members.rows();
+    for (const auto& row : each.shown)
+      if (each.forgotten.contains(row.about.life) && row.state == member_state::down)
+        violated(fmt::format("{} has forgotten {}, and shows it again", each.name, row.about.node));
     if (each.is_impostor || !is_settled(each.name))
       continue;
-    for (const auto& row : each.members.rows())
+    for (const auto& row : each.shown)
       if (row.state == member_state::down && is_settled(row.about.node) && !has_impostor(row.about.node))
         violated(fmt::format("{} calls {} down, and it lives", each.name, row.about.node));
   }
@@ -40,7 +44,7 @@ const cluster::member_row* member_life::row_of(const std::vector<cluster::member
 }
 
 void member_life::judge_word(const member_process& by) {
-  const auto rows = by.members.rows();
+  const auto& rows = by.shown;
   for (const auto& row : rows) {
     const auto* called = named(row.about.node);
     if (row.state != member_state::down || called == nullptr || now_ - called->began < word_travels)
@@ -50,7 +54,7 @@ void member_life::judge_word(const member_process& by) {
       if (third.is_self || third.state != member_state::up || now_ - third.since < word_travels || witness == nullptr ||
           witness->id != third.about.life.id)
         continue;
-      const auto seen = witness->members.rows();
+      const auto& seen = witness->shown;
       const auto* there = row_of(seen, row.about.node);
       if (there != nullptr && there->state == member_state::up && there->about.life.id == row.about.life.id &&
           now_ - there->since > word_travels && is_settled(third.about.node))
@@ -59,16 +63,33 @@ void member_life::judge_word(const member_process& by) {
   }
 }
 
-void member_life::judge_link(const member_link& each) {
+bool member_life::is_sound(const member_link& each, int end) {
   const bool is_made = each.is_known[0] && each.is_known[1] && !each.is_broken && now_ - each.made > word_travels;
+  const auto* one = find(each.ends[end]);
+  const auto* other = find(each.ends[1 - end]);
+  return is_made && one != nullptr && other != nullptr && !one->is_impostor && !other->is_impostor &&
+         now_ - std::max({disturbed_[one->name], process_disturbed(*other), one->frozen_until, other->frozen_until}) >=
+             word_travels;
+}
+
+void member_life::judge_cut(member_process& by, const member_link& each) {
+  constexpr int mistaken_max = 8;
+  const int end = each.ends[0] == by.id ? 0 : 1;
+  const auto& other = each.names[1 - end];
+  if (is_sound(each, end))
+    violated(fmt::format("{} ends its link with {}, which is well", by.name, other));
+  if (!has_impostor(other) && !by.members.is_latest(other, each.ends[1 - end]) &&
+      ++by.turned_away[each.ends[1 - end]] > mistaken_max)
+    violated(fmt::format("{} takes {} for an earlier run of it, again and again", by.name, other));
+}
+
+void member_life::judge_link(const member_link& each) {
   for (const int end : {0, 1}) {
+    if (!is_sound(each, end))
+      continue;
     const auto* one = find(each.ends[end]);
     const auto* other = find(each.ends[1 - end]);
-    if (!is_made || one == nullptr || other == nullptr || one->is_impostor || other->is_impostor ||
-        now_ - disturbed_[one->name] < word_travels || now_ - process_disturbed(*other) < word_travels ||
-        now_ - one->frozen_until < word_travels || now_ - other->frozen_until < word_travels)
-      continue;
-    const auto rows = one->members.rows();
+    const auto& rows = one->shown;
     const auto* row = row_of(rows, other->name);
     if (row == nullptr || row->state != member_state::up)
       violated(fmt::format("{} is linked with {}, and does not call it up", one->name, other->name));

@@ -31,6 +31,9 @@ struct member_process {
   time_point frozen_until{};
   bool is_impostor = false;
   time_point began{};
+  std::set<cluster::life> forgotten{};
+  std::map<std::uint64_t, int> turned_away{}; // how often, by the id of the other process
+  std::vector<cluster::member_row> shown{};   // when the judge has looked last
 };
 
 /// One link, as each of its ends has it.
@@ -115,6 +118,12 @@ private:
 
   /// Who is linked and well is up, whoever else takes its name.
   void judge_link(const member_link& each);
+
+  /// Nor is its link ended; and the only run of a node that lives is not taken for an earlier one again and again.
+  void judge_cut(member_process& by, const member_link& each);
+
+  /// Whether nothing has happened to it, or to its two ends, for a while.
+  bool is_sound(const member_link& each, int end);
 
   /// When something last happened to this process, and not to another one of its name.
   time_point process_disturbed(const member_process& one) const;

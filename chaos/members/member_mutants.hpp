@@ -16,15 +16,15 @@ struct member_mutant {
 
 inline constexpr std::array member_mutants{
     member_mutant{"dead_life_believed", "runtime/cluster/members/membership.cpp",
-                  "believes what was last said, also of an earlier run of the node", 1},
+                  "believes what was last said, also of an earlier run of the node", 3},
     member_mutant{"own_past_unanswered", "runtime/cluster/members/membership.cpp",
-                  "does not contradict when an earlier run of itself is taken for the later one", 62},
+                  "does not contradict when an earlier run of itself is taken for the later one", 15},
     member_mutant{"forgotten_returns", "runtime/cluster/members/membership.cpp",
-                  "takes a forgotten node in again because others still speak of it", 18},
+                  "takes a forgotten node in again because others still speak of it", 1},
     member_mutant{"living_replaced", "runtime/cluster/members/membership.cpp",
-                  "lets go of a node that is linked and well when another one takes its name elsewhere", 470},
-    member_mutant{"down_by_one_voice", "runtime/cluster/members/membership.cpp",
-                  "calls a node down although others reach it", 16},
+                  "lets go of a node that is linked and well when another one takes its name elsewhere", 81},
+    member_mutant{"down_by_one_voice", "runtime/cluster/members/membership_states.cpp",
+                  "calls a node down although others reach it", 26},
 };
 
 } // namespace cafnode::chaos

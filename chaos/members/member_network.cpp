@@ -35,13 +35,13 @@ void member_life::dial(member_process& one, const std::string& address) {
   if (other->frozen_until > now_ + 1500ms)
     return fails(cluster::dial_end::failed, 2000ms);
   const auto is_over = std::make_shared<bool>(false);
-  const auto hello = written(one.members.self());
+  const auto hello = written(cluster::greeting{one.members.self()});
   on(other->id, way(), [this, hello, address, from = one.id, is_over](member_process& there) {
-    cluster::member who;
+    cluster::greeting who;
     if (!read(hello, who))
       return violated("a greeting could not be read");
     if (!*is_over)
-      greet(there, from, who, address, is_over);
+      greet(there, from, who.from, address, is_over);
   });
   on(one.id, 3000ms, [this, address, is_over](member_process& same) { // whoever waits in vain gives up
     if (!std::exchange(*is_over, true))

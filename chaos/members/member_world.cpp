@@ -107,9 +107,9 @@ void member_life::start(const std::string& name, bool is_impostor) {
   for (const auto& each : names_) // the first is everybody's seed; some know more
     if (each == names_.front() || chance_.chance(1, 3))
       seeds.push_back(each + ":1");
-  if (!is_impostor)
-    seeds.insert(seeds.end(), remembered_[name].begin(), remembered_[name].end());
   processes_.emplace(id, member_process{name, self.address, id, membership{self, seeds, id}, {}, is_impostor, now_});
+  if (!is_impostor)
+    find(id)->members.recall(remembered_[name]);
   disturbed(name);
   tell(fmt::format("{} starts as {:x}{}", name, id, is_impostor ? ", an impostor" : ""));
   on(id, 1ms, [this](member_process& one) { turn(one); });
@@ -127,7 +127,10 @@ void member_life::end(member_process& one, const char* how) {
 void member_life::turn(member_process& one) {
   for (const auto old : one.members.to_cut())
     for (auto& each : links_)
-      each->is_broken = each->is_broken || each->number == old;
+      if (each->number == old && !each->is_broken) {
+        judge_cut(one, *each);
+        each->is_broken = true;
+      }
   for (const auto& address : one.members.to_dial(now_))
     dial(one, address);
   one.members.review(now_);

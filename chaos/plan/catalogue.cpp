@@ -58,6 +58,11 @@ constexpr std::array status_param{fault_param{"status", count, "503", "of HTTP",
 constexpr std::array reject_params{fault_param{"code", count, "10040", "of the refusal", first_error, last_error},
                                    fault_param{"count", count, "0", "how many; 0: as long as it lasts", 0, most_times}};
 
+constexpr std::array way_params{fault_param{"ms", count, "100", "milliseconds", 0, 10'000},
+                                fault_param{"jitter_ms", count, "0", "up to so many more", 0, 10'000}};
+constexpr std::array percent_param{fault_param{"percent", count, "20", "of the packets", 1, 100}};
+constexpr std::array kbit_param{fault_param{"kbit", count, "256", "per second", 8, 10'000'000}};
+
 constexpr std::array all_kinds{
     // -- actors -------------------------------------------------------------------------------------------------------
     fault_kind{"crash_actor", actor, once, true, true, {}, "a handler of the actor throws"},
@@ -71,11 +76,22 @@ constexpr std::array all_kinds{
     fault_kind{"disk_full", node, lasts, true, true, {}, "nothing more can be written"},
     fault_kind{"disk_slow", node, lasts, false, true, write_param, "the disk takes long"},
     fault_kind{"freeze_node", node, lasts, true, true, {}, "the process stands still, as by SIGSTOP"},
+    fault_kind{"kill_agent", node, once, true, true, {}, "its agent in the cluster ends, and with it all its links"},
     fault_kind{"kill_node", node, back, true, true, {}, "the process is killed, as by SIGKILL, and started again"},
     fault_kind{"lose_names", node, lasts, true, false, {}, "no name can be looked up"},
     fault_kind{"push_config", node, once, true, true, change_param, "a change of the configuration is pushed"},
     fault_kind{"step_clock", node, lasts, true, true, clock_param, "the node's wall clock jumps"},
     fault_kind{"stop_node", node, back, true, true, {}, "the process is asked to end, and started again"},
+    // -- between nodes ------------------------------------------------------------------------------------------------
+    fault_kind{"net_cut", aim::link, lasts, true, true, {}, "nothing passes; TCP gives up after 5 s"},
+    fault_kind{"net_delay", aim::link, lasts, true, true, way_params, "everything takes longer"},
+    fault_kind{"net_duplicate", aim::link, lasts, true, true, percent_param, "datagrams come twice"},
+    fault_kind{"net_half_open", aim::link, once, true, true, {}, "open connections swallow all, and seem open"},
+    fault_kind{"net_loss", aim::link, lasts, true, true, percent_param, "packets are lost; TCP sends them again"},
+    fault_kind{"net_narrow", aim::link, lasts, true, true, kbit_param, "there is little bandwidth"},
+    fault_kind{"net_no_udp", aim::link, lasts, true, true, {}, "TCP passes, and no datagram"},
+    fault_kind{"net_reorder", aim::link, lasts, true, true, percent_param, "datagrams are passed by later ones"},
+    fault_kind{"net_reset", aim::link, once, true, true, {}, "open connections end with RST"},
     // -- connections --------------------------------------------------------------------------------------------------
     fault_kind{"cut_link", connection, once, true, true, {}, "the connection breaks"},
     fault_kind{"hold_link", connection, lasts, true, true, {}, "nothing comes through, and nobody hears of it"},
@@ -208,6 +224,8 @@ std::optional<order_clash> clash_in(const fault_order& order) {
     return order_clash{"for", "freeze_node needs a time: nobody could end it from outside", "add 'for: 2s'"};
   if (order.type == "freeze_node" && order.lasts > freeze_max)
     return order_clash{"for", "freeze_node lasts 10m at most", {}};
+  if (kind->at == aim::link && kind->course == lasts && order.type != "net_no_udp" && order.lasts.count() == 0)
+    return order_clash{"for", order.type + " needs a time: after it nodes have to agree again", "add 'for: 10s'"};
   if (order.type == "exchange_close" && order.params.contains("code") && value_of(order, "how") != "code")
     return order_clash{"code", "a code needs a close frame", "add 'how: code'"};
   return std::nullopt;

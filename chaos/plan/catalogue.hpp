@@ -17,6 +17,7 @@ enum class aim : std::uint8_t {
   node,       // the name of a node
   connection, // the name of a connection
   exchange,   // a connection whose account is meant, or empty for all
+  link,       // between nodes: "node-1>node-2" one way, "node-1+node-2" both, "node-1" all of its
 };
 
 enum class param_type : std::uint8_t {

@@ -119,6 +119,7 @@ std::string draw_target(const fault_kind& kind, const world_plan& world, base::r
   switch (kind.at) {
   case aim::actor:
     return draw_actor(connection, chance);
+  case aim::link:
   case aim::node:
     return world.nodes.size() == 1 ? std::string{} : one_of(world.nodes, chance).name;
   case aim::connection:

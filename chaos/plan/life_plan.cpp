@@ -2,6 +2,7 @@
 
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/plan/chance.hpp"
+#include "chaos/plan/link_faults.hpp"
 
 #include <fmt/format.h>
 
@@ -36,6 +37,7 @@ node_plan draw_node(std::uint64_t seed, std::size_t index) {
   auto chance = stream(seed, "node", index);
   node_plan node;
   node.name = fmt::format("node-{}", index + 1);
+  node.region = index % region_names.size();
   node.seed = chance.next();
   node.order = draw_order(chance);
   node.messages_per_turn = chance.chance(1, 3) ? 1 : 300;
@@ -102,6 +104,8 @@ life_plan plan_of(std::uint64_t seed, const life_size& size) {
     plan.world.self_trades = self_trade_rule::allow;
   plan.faults = draw_faults(seed, plan.size.faults, plan.size.span, plan.world, plan.operations);
   plan.lasting = draw_lasting_fault(seed, plan.world);
+  if (size.nodes > 1)
+    draw_cluster(plan);
   return plan;
 }
 
@@ -112,6 +116,8 @@ std::string to_text(const life_plan& plan) {
                           plan.seed, plan.size.nodes, plan.size.connections, plan.operations.size(), plan.others.size(),
                           plan.faults.size(), plan.size.span.count(), world.travel_least.count(),
                           world.travel_most.count(), world.orders_per_second, world.exchange_settings);
+  if (world.cluster)
+    text += fmt::format("  distances: {}\n", distance_words[static_cast<std::size_t>(world.cluster->apart)]);
   for (const auto& fault : plan.faults)
     text += fmt::format("  {:>9} us  {}\n", fault.at.count(), to_text(fault.what));
   if (plan.lasting)

@@ -1,10 +1,12 @@
 #pragma once
 
+#include "chaos/ways/distances.hpp"
 #include "runtime/base/turn_order.hpp"
 
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,6 +21,7 @@ struct connection_plan {
 /// A node and the computer that it runs on.
 struct node_plan {
   std::string name = "node-1";
+  std::size_t region = 0;            // its place in region_names
   std::uint64_t seed = 0;            // of jitter, nonces, and who runs first when several could
   std::int64_t drift_ppm = 0;        // its clocks run that much fast, in millionths
   std::chrono::microseconds ahead{}; // its wall clock, at the beginning
@@ -26,6 +29,14 @@ struct node_plan {
   std::size_t messages_per_turn = 300;       // that a process handles before another one gets its turn
   std::size_t orders_remembered = 1'000'000; // ended ones of each connection
   std::vector<connection_plan> connections;
+};
+
+/// How the nodes of a world are one cluster.
+struct cluster_plan {
+  distances apart = distances::none;
+  std::uint64_t seed = 0;      // of the network
+  bool is_punctual = true;     // their hosts keep heartbeats of a millisecond
+  bool writes_letters = false; // a process on each node talks to one on each other
 };
 
 /// What the exchange does when an account would trade with itself.
@@ -44,7 +55,20 @@ struct world_plan {
   std::size_t exchange_remembers = 2'000; // closed orders and trades of each account
   self_trade_rule self_trades = self_trade_rule::reject_taker;
   std::vector<node_plan> nodes;
+  std::optional<cluster_plan> cluster; // none: they know nothing of each other
 };
+
+[[nodiscard]] inline std::vector<std::string> node_names(const world_plan& plan) {
+  std::vector<std::string> all(plan.nodes.size());
+  std::ranges::transform(plan.nodes, all.begin(), &node_plan::name);
+  return all;
+}
+
+[[nodiscard]] inline std::vector<std::size_t> node_regions(const world_plan& plan) {
+  std::vector<std::size_t> all(plan.nodes.size());
+  std::ranges::transform(plan.nodes, all.begin(), &node_plan::region);
+  return all;
+}
 
 /// All connections of a world, node by node: what users of a plan count by.
 [[nodiscard]] inline std::vector<connection_plan> connections_of(const world_plan& plan) {

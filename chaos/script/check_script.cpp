@@ -2,6 +2,7 @@
 
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/script/map_reader.hpp"
+#include "chaos/ways/way_map.hpp"
 #include "conf/scalar.hpp"
 
 #include <fmt/format.h>
@@ -73,11 +74,15 @@ public:
     const auto struck = struck_by(one.what, there_);
     if (kind->type == "flood_actor")
       check_flood(one, struck.size());
-    if (struck.empty())
+    if ((kind->at == aim::link || kind->type == "kill_agent") && there_.nodes.size() < 2)
+      refuse_alone(one.where);
+    else if (kind->type == "push_config" && !struck.empty() && struck.front() != there_.nodes.front())
+      refuse(one.where, "changes are pushed to " + there_.nodes.front() + ", which has the connections");
+    else if (struck.empty())
       blame(one.where, one.what.target,
-            kind->at == aim::actor  ? there_.actors
-            : kind->at == aim::node ? there_.nodes
-                                    : there_.connections);
+            kind->at == aim::actor                           ? there_.actors
+            : kind->at == aim::node || kind->at == aim::link ? there_.nodes
+                                                             : there_.connections);
   }
 
   void check(const script_check& one) {
@@ -91,6 +96,10 @@ public:
       means(one.name, there_.actors, means_actor);
     else if (one.subject == looks_at::event && !one.of.empty() && !one.name.starts_with("node_"))
       means(one.of, there_.actors, means_actor);
+    else if (one.subject == looks_at::node)
+      check_view(one);
+    else if (one.subject == looks_at::event && one.name == "node_changed")
+      there_.nodes.size() < 2 ? refuse_alone(one.where) : means(one.of, there_.nodes, means_connection);
     else if (one.subject == looks_at::count)
       check_count(one);
     else if (one.subject == looks_at::metric && world_ == simulation)
@@ -101,6 +110,19 @@ public:
 private:
   void refuse(conf::position where, std::string why, std::string hint = {}) {
     sink_.add(fault_code::contradiction, where, {}, std::move(why), std::move(hint));
+  }
+
+  void refuse_alone(conf::position where) {
+    refuse(where, "this needs a cluster that the runner has started", "add 'stage: {nodes: 3}', and leave out --node");
+  }
+
+  void check_view(const script_check& one) {
+    const auto views = names_of(ways_named("all", there_.nodes), there_.nodes);
+    if (views.empty())
+      refuse_alone(one.where);
+    else if (std::ranges::none_of(views, [&one](const std::string& view) { return means_view(one, view); }))
+      refuse(one.where, "'node' and 'seen_by' name no two nodes",
+             fmt::format("there are {}", fmt::join(there_.nodes, ", ")));
   }
 
   /// A node takes so many messages for all that it floods at once.

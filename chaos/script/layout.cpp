@@ -2,6 +2,8 @@
 
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/plan/life_plan.hpp"
+#include "chaos/script/stage_plan.hpp"
+#include "chaos/ways/way_map.hpp"
 #include "runtime/faults/path_pattern.hpp"
 
 #include <fmt/format.h>
@@ -30,7 +32,7 @@ std::vector<std::string> those(const std::vector<std::string>& names, Means mean
 
 layout layout_of(const script_stage& stage) {
   layout there;
-  there.nodes = {"node-1"};
+  there.nodes = node_names(plan_of(stage, 1));
   there.actors = {"tokyo", std::string{exchange_path}};
   for (std::size_t i = 0; i < stage.connections; ++i) {
     there.connections.push_back(connection_name(i));
@@ -56,6 +58,11 @@ bool means_connection(std::string_view target, std::string_view name) {
   return is_all(target) || faults::matches(target, name);
 }
 
+bool means_view(const script_check& what, std::string_view view) {
+  const auto sign = view.find('>');
+  return means_connection(what.of, view.substr(0, sign)) && means_connection(what.name, view.substr(sign + 1));
+}
+
 std::vector<std::string> struck_by(const fault_order& order, const layout& there) {
   const auto* kind = find_fault_kind(order.type);
   if (kind == nullptr)
@@ -65,6 +72,8 @@ std::vector<std::string> struck_by(const fault_order& order, const layout& there
     return those(there.actors, [&](const std::string& path) { return means_actor(order.target, path); });
   case aim::node:
     return those(there.nodes, [&](const std::string& name) { return is_all(order.target) || order.target == name; });
+  case aim::link:
+    return names_of(ways_named(order.target, there.nodes), there.nodes);
   case aim::connection:
   case aim::exchange:
     return those(there.connections,

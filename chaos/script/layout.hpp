@@ -29,6 +29,9 @@ struct layout {
 /// Whether a target means the connection of this name: "c1", "c*", "all".
 [[nodiscard]] bool means_connection(std::string_view target, std::string_view name);
 
+/// Whether a check of nodes means how one sees another, "node-1>node-2".
+[[nodiscard]] bool means_view(const script_check& what, std::string_view view);
+
 /// What a fault of this kind and target would strike, by name; of actors by path. Empty: nothing.
 [[nodiscard]] std::vector<std::string> struck_by(const fault_order& order, const layout& there);
 

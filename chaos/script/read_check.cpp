@@ -2,6 +2,7 @@
 
 #include "chaos/script/words.hpp"
 #include "conf/scalar.hpp"
+#include "runtime/cluster/members/member.hpp"
 
 #include <fmt/format.h>
 
@@ -23,10 +24,10 @@ struct subject_key {
 };
 
 constexpr std::array subjects{subject_key{"connection", looks_at::connection}, subject_key{"actor", looks_at::actor},
-                              subject_key{"event", looks_at::event}, subject_key{"count", looks_at::count},
-                              subject_key{"metric", looks_at::metric}};
+                              subject_key{"event", looks_at::event},           subject_key{"count", looks_at::count},
+                              subject_key{"metric", looks_at::metric},         subject_key{"node", looks_at::node}};
 
-constexpr std::string_view subject_hint = "say what is looked at: connection, actor, event, count or metric";
+constexpr std::string_view subject_hint = "say what is looked at: connection, actor, node, event, count or metric";
 
 struct bound_key {
   std::string_view key;
@@ -37,7 +38,7 @@ constexpr std::array bounds{bound_key{"within", bound::within}, bound_key{"never
                             bound_key{"throughout", bound::throughout}};
 
 std::vector<std::string_view> known_keys(bool has_bound) {
-  std::vector<std::string_view> keys{"id", "is", "of", "at_least", "at_most"};
+  std::vector<std::string_view> keys{"id", "is", "of", "seen_by", "at_least", "at_most"};
   for (const auto& one : subjects)
     keys.push_back(one.key);
   for (const auto& one : bounds)
@@ -73,6 +74,15 @@ void read_state(const map_reader& in, script_check& into) {
   in.read_word("is", into.state, is_actor ? actor_words() : phase_words());
   for (const auto key : {"of", "at_least", "at_most", "rises_at_most"})
     refuse(in, key, is_actor ? "an actor" : "a connection");
+}
+
+void read_node(const map_reader& in, script_check& into) {
+  in.read("node", into.name);
+  into.state = "up";
+  in.read_word("is", into.state, {cluster::state_words.begin(), cluster::state_words.end()});
+  in.read("seen_by", into.of);
+  for (const auto key : {"of", "at_least", "at_most", "rises_at_most"})
+    refuse(in, key, "a node");
 }
 
 void read_event(const map_reader& in, script_check& into) {
@@ -114,7 +124,11 @@ script_check read_what(const map_reader& in) {
   what.rises_at_most = read_limit(in, "rises_at_most");
   if (what.at_least && what.at_most && *what.at_least > *what.at_most)
     in.blame("at_least", fault_code::contradiction, "at_least is more than at_most: this never holds");
-  if (what.subject == looks_at::event)
+  if (what.subject != looks_at::node)
+    refuse(in, "seen_by", "what is no node");
+  if (what.subject == looks_at::node)
+    read_node(in, what);
+  else if (what.subject == looks_at::event)
     read_event(in, what);
   else if (what.subject == looks_at::count || what.subject == looks_at::metric)
     read_figure(in, what);
@@ -194,6 +208,8 @@ std::string to_text(const script_check& what) {
     return fmt::format("connection {} is {}", what.name, what.state);
   case looks_at::actor:
     return fmt::format("actor {} is {}", what.name, what.state);
+  case looks_at::node:
+    return fmt::format("node {} is {}{}", what.name, what.state, what.of.empty() ? "" : " to " + what.of);
   case looks_at::event: {
     const auto whose = what.of.empty() ? std::string{} : " of " + what.of;
     const bool is_once = !what.at_most && what.at_least.value_or(1) == 1;

@@ -22,6 +22,7 @@ namespace {
 constexpr std::string_view api_version = "caf-node/v1";
 constexpr std::string_view script_kind = "Chaos";
 constexpr std::uint64_t connections_max = 32;
+constexpr std::uint64_t nodes_max = 15;
 constexpr std::uint64_t accounts_max = 5; // that exchange-sim has, unless told otherwise
 
 boost::json::value value_of(const document_node& scalar) {
@@ -48,7 +49,7 @@ void read_settings_of_exchange(const map_reader& in, script_stage& into) {
 }
 
 script_stage read_stage(const document_node& from, conf::fault_sink& sink) {
-  const map_reader in{from, "stage", sink, {"connections", "accounts", "exchange"}};
+  const map_reader in{from, "stage", sink, {"connections", "accounts", "exchange", "nodes", "distances"}};
   script_stage out;
   std::uint64_t connections = out.connections, accounts = out.accounts;
   in.read("connections", connections, 1, connections_max);
@@ -57,6 +58,14 @@ script_stage read_stage(const document_node& from, conf::fault_sink& sink) {
     in.blame("accounts", fault_code::contradiction, "there are more accounts than connections");
   out.connections = connections;
   out.accounts = accounts;
+  std::uint64_t nodes = out.nodes;
+  std::string apart{distance_words.front()};
+  in.read("nodes", nodes, 1, nodes_max);
+  in.read_word("distances", apart, {distance_words.begin(), distance_words.end()});
+  if (nodes == 1 && in.has("distances"))
+    in.blame("distances", fault_code::contradiction, "one node is far from nobody", "add 'nodes: 3'");
+  out.nodes = nodes;
+  out.apart = distances_of(apart);
   read_settings_of_exchange(in, out);
   return out;
 }
@@ -83,7 +92,7 @@ script_check usual(looks_at subject, std::string name, std::string state) {
   return what;
 }
 
-steady_state read_steady(const map_reader& top) {
+steady_state read_steady(const map_reader& top, const script_stage& stage) {
   steady_state out;
   if (const auto* from = top.find("steady_state")) {
     const map_reader in{*from, "steady_state", top.sink(), {"within", "hold", "checks"}};
@@ -99,6 +108,8 @@ steady_state read_steady(const map_reader& top) {
     out.checks = {usual(looks_at::connection, "all", "live"), usual(looks_at::actor, "all", "running"),
                   usual(looks_at::count, "orders_in_doubt", "")};
     out.checks.back().at_most = 0;
+    if (stage.nodes > 1)
+      out.checks.push_back(usual(looks_at::node, "all", "up"));
   }
   return out;
 }
@@ -177,7 +188,7 @@ script read_top(const document_node& root, conf::fault_sink& sink) {
     out.stage = read_stage(*stage, sink);
   read_checks(in, "guard", out.guard);
   read_checks(in, "invariants", out.invariants);
-  out.steady = read_steady(in);
+  out.steady = read_steady(in, out.stage);
   read_what_happens(in, out);
   if (const auto* heal = in.find("heal"))
     map_reader{*heal, "heal", sink, {"within"}}.read("within", out.heal_within);

@@ -1,6 +1,7 @@
 #include "chaos/script/scene.hpp"
 
 #include "chaos/script/layout.hpp"
+#include "chaos/ways/way_map.hpp"
 
 #include <fmt/format.h>
 
@@ -14,6 +15,8 @@ constexpr std::string_view client = "/exchange_client";
 constexpr std::size_t named_max = 3; // in a sentence
 
 bool means(const script_check& what, std::string_view name) {
+  if (what.subject == looks_at::node)
+    return means_view(what, name);
   return what.subject == looks_at::actor ? means_actor(what.name, name) : means_connection(what.name, name);
 }
 
@@ -58,6 +61,9 @@ void scene::set_actor(const std::string& path, const std::string& state) {
 
 void scene::lose_node(const std::string& name) {
   up_.erase(name);
+  std::erase_if(views_, [&name](const auto& each) { return each.first.starts_with(name + ">"); });
+  if (has_looked_ && name != first_)
+    return;
   for (auto& [path, state] : actors_) {
     state = "gone";
     touched_.insert(path);
@@ -70,6 +76,8 @@ void scene::take(const told_event& happened) {
   const auto& what = happened.what;
   if (what.kind == "phase_changed")
     set_phase(what.subject, text_field(what, "to"));
+  else if (what.kind == "node_changed")
+    views_[*touched_.insert(happened.node + ">" + what.subject).first] = text_field(what, "to");
   else if (what.kind == "node_down")
     lose_node(what.subject);
   else if (what.kind == "supervisor_started" || what.kind == "supervisor_stopped")
@@ -99,22 +107,25 @@ void scene::take(const sight& seen, std::int64_t at_us) {
   }
   for (const auto& one : seen.actors)
     believe(actors_, one.path, one.state);
+  for (const auto& one : seen.members)
+    if (one.by != one.node)
+      believe(views_, one.by + ">" + one.node, one.state);
+  for (const auto& view : names_of(ways_named("all", seen.nodes), seen.nodes))
+    views_.try_emplace(view, "unknown");
+  if (first_.empty() && !seen.nodes.empty())
+    first_ = seen.nodes.front();
   has_looked_ = true;
   touched_.clear();
 }
 
 std::string scene::silent() const {
-  std::string names;
-  for (const auto& name : up_)
-    if (std::ranges::find(seen_.nodes, name) == seen_.nodes.end())
-      names += (names.empty() ? "" : ", ") + name;
-  return names.empty() ? names : "no answer from " + names;
+  return up_.contains(first_) && std::ranges::count(seen_.nodes, first_) == 0 ? "no answer from " + first_ : "";
 }
 
 // -- what is asked ----------------------------------------------------------------------------------------------------
 
 const scene::states& scene::of(const script_check& what) const {
-  return what.subject == looks_at::actor ? actors_ : phases_;
+  return what.subject == looks_at::actor ? actors_ : what.subject == looks_at::node ? views_ : phases_;
 }
 
 std::uint64_t scene::count(std::string_view name) const {

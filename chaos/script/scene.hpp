@@ -20,8 +20,8 @@ public:
   void take(const told_event& happened);
   void take(const sight& seen, std::int64_t at_us);
 
-  /// The nodes that do not answer and were not told to be down, in words: what is known of them is old. Empty: there is
-  /// none.
+  /// That the first node does not answer and was not told to be down, in words: what is known of connections and actors
+  /// is old then. Empty: it is not so.
   [[nodiscard]] std::string silent() const;
 
   /// Until when all is known: the latest look that was answered.
@@ -53,6 +53,8 @@ private:
   states phases_;                                                 // by connection
   states actors_;                                                 // by path
   std::map<std::string, std::string, std::less<>> connection_at_; // by path
+  states views_;                                                  // of nodes, by who sees whom: "node-1>node-2"
+  std::string first_;                                             // the node that has the connections and actors
   sight seen_;
   states looked_;                 // what the look before said
   std::set<std::string> touched_; // by events since then

@@ -2,6 +2,7 @@
 
 #include "chaos/plan/fault_order.hpp"
 #include "chaos/plan/user_operation.hpp"
+#include "chaos/ways/distances.hpp"
 #include "conf/document.hpp"
 
 #include <chrono>
@@ -20,6 +21,7 @@ enum class looks_at : std::uint8_t {
   event,      // how often something happened
   count,      // a figure that every world has: see count_names()
   metric,     // a metric of the node, summed over its labels
+  node,       // in which state other nodes show it
 };
 
 /// Something that can be seen to be so or not.
@@ -28,7 +30,7 @@ struct script_check {
   looks_at subject = looks_at::connection;
   std::string name;  // "c1", "c1/order_gate", "link_closed", "orders_in_doubt"
   std::string state; // of a connection or an actor; "live", "running"
-  std::string of;    // of an event: whose, as actors are named; empty: anybody's
+  std::string of;    // of an event: whose, as actors are named; of a node: who sees it so; empty: all
   std::optional<std::uint64_t> at_least;
   std::optional<std::uint64_t> at_most;
   std::optional<std::uint64_t> rises_at_most; // of a figure: above what it was before the first step
@@ -94,6 +96,8 @@ struct script_stage {
   std::size_t connections = 4;
   std::size_t accounts = 1;
   std::string exchange_settings = "{}"; // JSON
+  std::size_t nodes = 1;                // the first has the connections, the others are its neighbours in a cluster
+  distances apart = distances::none;
 };
 
 struct steady_state {

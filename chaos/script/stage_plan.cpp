@@ -31,6 +31,14 @@ world_plan plan_of(const script_stage& wanted, std::uint64_t seed) {
   for (std::size_t i = 0; i < wanted.connections; ++i)
     node.connections.push_back({connection_name(i), i % wanted.accounts, {channel_of(i)}});
   plan.nodes.push_back(std::move(node));
+  for (std::size_t i = 1; i < wanted.nodes; ++i) {
+    auto& neighbour = plan.nodes.emplace_back();
+    neighbour.name = fmt::format("node-{}", i + 1);
+    neighbour.region = i % region_names.size();
+    neighbour.seed = chance.next() >> 1U;
+  }
+  if (wanted.nodes > 1)
+    plan.cluster = {wanted.apart, chance.next()};
   return plan;
 }
 

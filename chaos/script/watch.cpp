@@ -1,5 +1,7 @@
 #include "chaos/script/watch.hpp"
 
+#include "chaos/script/layout.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -29,6 +31,8 @@ void watch::decide(bool good, std::int64_t at_us, std::string found) {
 void watch::take(const told_event& happened, const scene& now) {
   if (is_decided() || happened.at_us < since_us_)
     return;
+  if (wanted_->what.subject == looks_at::node && happened.what.kind == "node_changed") // it may be so for a moment only
+    was_otherwise_ = was_otherwise_ || means_view(wanted_->what, happened.node + ">" + happened.what.subject);
   if (wanted_->what.subject == looks_at::event)
     count(happened);
   else

@@ -22,7 +22,7 @@ std::vector<std::string_view> make_event_words() {
   add_all(words, supervision::transition::change_undone,
           [](supervision::transition value) { return supervision::to_string(value); });
   for (const std::string_view kind : {"config_planned", "config_applied", "config_undone", "config_refused",
-                                      "log_failing", "journal_alarm", "node_down", "node_up"})
+                                      "log_failing", "journal_alarm", "node_changed", "node_down", "node_up"})
     words.push_back(kind);
   return words;
 }

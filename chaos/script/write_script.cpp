@@ -43,6 +43,8 @@ public:
 
   /// A target of the life as it is called here: "tokyo/deribit/c3/order_gate" is "c5/order_gate".
   [[nodiscard]] std::string name_of(std::string_view target) const {
+    if (target.starts_with("*/")) // of a cluster, in whichever region
+      return name_of("tokyo" + std::string{target.substr(1)});
     if (target.starts_with(exchange_path))
       target.remove_prefix(exchange_path.size());
     const auto end = std::min(target.find('/'), target.size());
@@ -82,7 +84,7 @@ std::string text_of(const user_operation& asked, const seating& seats) {
 std::string text_of(const planned_fault& fault, const seating& seats) {
   const auto& what = fault.what;
   auto text = fmt::format("  - {{at: {}us, fault: {{type: {}", fault.at.count(), what.type);
-  if (!what.target.empty() && find_fault_kind(what.type)->at != aim::node) // there is one node only
+  if (!what.target.empty() && what.type != "push_config") // the first node has all connections
     text += fmt::format(", target: {}", seats.name_of(what.target));
   for (const auto& [name, value] : what.params)
     text += fmt::format(", {}: {}", name, value);
@@ -100,11 +102,18 @@ std::string exchange_text(const world_plan& world) {
   return text.empty() ? text : fmt::format(", exchange: {{{}}}", text);
 }
 
+std::string cluster_text(const world_plan& world) {
+  if (!world.cluster)
+    return {};
+  return fmt::format(", nodes: {}, distances: {}", world.nodes.size(),
+                     distance_words[static_cast<std::size_t>(world.cluster->apart)]);
+}
+
 std::vector<std::string> left_out(const life_plan& plan) {
   std::vector<std::string> all;
   const auto& world = plan.world;
   if (world.nodes.size() > 1)
-    all.push_back(fmt::format("that there were {} nodes: here one has all connections", world.nodes.size()));
+    all.push_back(fmt::format("that each of the {} nodes had connections: here the first has all", world.nodes.size()));
   if (!plan.others.empty())
     all.push_back(fmt::format("what others did on the same accounts, {} times", plan.others.size()));
   if (plan.lasting)
@@ -129,8 +138,8 @@ std::string script_text(const life_plan& plan, std::uint64_t seed, const std::ve
   for (const auto& one : left_out(plan))
     text += fmt::format("# - {}\n", one);
   text += fmt::format("apiVersion: caf-node/v1\nkind: Chaos\nname: life-{}\nseed: {}\n", plan.seed, seed);
-  text += fmt::format("stage: {{connections: {}, accounts: {}{}}}\n", seats.connections(), seats.accounts(),
-                      exchange_text(plan.world));
+  text += fmt::format("stage: {{connections: {}, accounts: {}{}{}}}\n", seats.connections(), seats.accounts(),
+                      cluster_text(plan.world), exchange_text(plan.world));
   if (!plan.operations.empty())
     text += "workload:\n  operations:\n";
   for (const auto& one : plan.operations)

@@ -32,8 +32,10 @@ hunt_result hunt(const mutant& wanted, std::uint64_t first, std::uint64_t lives_
                  const living& live) {
   hunt_result result;
   std::uint64_t red = 0;
+  auto enough = size;
+  enough.nodes = std::max(size.nodes, wanted.nodes);
   while (result.lives < lives_max) {
-    auto plan = plan_of(first + result.lives++, size);
+    auto plan = plan_of(first + result.lives++, enough);
     plan.mutant = wanted.name;
     const auto with = live(plan);
     if (with.mutant_reached == 0)

@@ -11,6 +11,7 @@ struct mutant {
   std::string_view file;    // where it stands
   std::string_view mistake; // what it does wrong
   std::string_view rule;    // of the judge, which it must break
+  std::size_t nodes = 1;    // of the lives in which it is looked for
 };
 
 /// All there are. scripts/checks/points.py holds the table to the code, and the page of tests to the table.
@@ -89,6 +90,13 @@ inline constexpr std::array mutants{
            "connection_away"},
     mutant{"dials_never_due", "actors/session/dial_pace.cpp", "puts each dial a thousand times too far off",
            "connection_away"},
+    // Between nodes.
+    mutant{"dead_link_kept", "runtime/cluster/members/membership.cpp", "keeps the link to an earlier run of a node",
+           "dead_heard", 3},
+    mutant{"half_open_kept", "runtime/cluster/node_link.cpp", "keeps a link that carries nothing while heartbeats come",
+           "out_of_touch", 3},
+    mutant{"datagrams_only", "runtime/cluster/node_link.cpp", "sends no heartbeats over TCP where UDP is closed",
+           "views_differ", 3},
 };
 
 } // namespace cafnode::chaos

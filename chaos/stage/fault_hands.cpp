@@ -95,6 +95,10 @@ void node_hand::push(const std::string& text) const {
   static_cast<void>(json_caller{api_.address(), patience}.call("POST", "/api/v1/config/apply?who=caf-chaos", text));
 }
 
+bool node_hand::kill_agent() const {
+  return static_cast<bool>(api_.call("POST", "/api/v1/tree/kill", R"({"path":"cluster/agent","how":"kill"})"));
+}
+
 bool node_hand::make_ask(const std::string& connection) const {
   return static_cast<bool>(api_.call("POST", fmt::format("/api/v1/connections/{}/reconcile", connection)));
 }

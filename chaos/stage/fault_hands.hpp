@@ -54,6 +54,9 @@ public:
   /// Any thread.
   void push(const std::string& text) const;
 
+  /// False: it has none now.
+  [[nodiscard]] bool kill_agent() const;
+
   /// Makes one of its connections ask the exchange something. False: it cannot.
   [[nodiscard]] bool make_ask(const std::string& connection) const;
 

@@ -13,25 +13,25 @@ constexpr std::int64_t second_us = 1'000'000;
 } // namespace
 
 void node_keeper::kill(std::int64_t now_us, std::int64_t back_us) {
-  house_.node_program().kill();
+  house_.node_program(place_).kill();
   wake();
   window_.lose(now_us);
   back_us_ = back_us;
 }
 
 void node_keeper::stop(std::int64_t back_us) {
-  house_.node_program().signal(SIGTERM);
+  house_.node_program(place_).signal(SIGTERM);
   back_us_ = back_us;
 }
 
 void node_keeper::freeze(std::int64_t until_us) {
-  house_.node_program().signal(SIGSTOP);
+  house_.node_program(place_).signal(SIGSTOP);
   wake_us_ = std::max(until_us, wake_us_.value_or(until_us));
-  window_.leave_alone(*wake_us_);
+  window_.leave_alone(std::numeric_limits<std::int64_t>::max()); // who waits for its answer cannot wake it
 }
 
 void node_keeper::wake() {
-  house_.node_program().signal(SIGCONT);
+  house_.node_program(place_).signal(SIGCONT);
   wake_us_.reset();
   window_.leave_alone(0);
 }
@@ -48,18 +48,18 @@ std::optional<trouble> node_keeper::pass(std::int64_t now_us) {
   std::optional<trouble> found;
   if (wake_us_ && now_us >= *wake_us_)
     wake();
-  if (!back_us_ && !house_.node_program().is_running()) {
+  if (!back_us_ && !house_.node_program(place_).is_running()) {
     window_.lose(now_us);
     back_us_ = now_us + second_us;
     found = trouble{now_us, *back_us_, "kill_node", window_.name()}; // whoever struck what, it is gone
   }
   if (!back_us_ || now_us < *back_us_)
     return found;
-  if (house_.node_program().is_running())
+  if (house_.node_program(place_).is_running())
     back_us_ = now_us + second_us / 20; // it was asked to end, and does
   else {
     back_us_.reset();
-    static_cast<void>(house_.start_node()); // one that does not start is missed by every check
+    static_cast<void>(house_.start_node(place_)); // one that does not start is missed by every check
   }
   return found;
 }

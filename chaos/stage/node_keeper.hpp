@@ -14,7 +14,8 @@ namespace cafnode::chaos {
 class node_keeper {
 public:
   /// Both outlive it.
-  node_keeper(own_house& house, node_window& window) noexcept : house_{house}, window_{window} {}
+  node_keeper(own_house& house, std::size_t place, node_window& window) noexcept
+      : house_{house}, place_{place}, window_{window} {}
 
   [[nodiscard]] bool is_running() const noexcept { return !back_us_; }
 
@@ -40,6 +41,7 @@ private:
   void wake();
 
   own_house& house_;
+  std::size_t place_; // of the node in it
   node_window& window_;
   std::optional<std::int64_t> back_us_; // when it is started again
   std::optional<std::int64_t> wake_us_; // when it goes on

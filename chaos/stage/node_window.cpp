@@ -63,8 +63,8 @@ json::array all_pages(const json_caller& api, const std::string& path, std::stri
 
 } // namespace
 
-node_window::node_window(std::string address, std::int64_t offset_us)
-    : api_{std::move(address), patience}, offset_us_{offset_us} {}
+node_window::node_window(std::string address, std::int64_t offset_us, bool is_neighbour)
+    : api_{std::move(address), patience}, offset_us_{offset_us}, is_neighbour_{is_neighbour} {}
 
 void node_window::note(std::vector<told_event>& into, std::int64_t at_us, std::string kind, std::string cause) const {
   told_event told;
@@ -104,7 +104,8 @@ std::vector<told_event> node_window::news(std::int64_t now_us) {
     note(all, now_us, "node_up", "");
   has_looked_ = true;
   for (const auto& one : list_in(answer.value(), "events"))
-    all.push_back(event_of(one, name_, offset_us_));
+    if (!is_neighbour_ || text_in(one, "kind") == "node_changed")
+      all.push_back(event_of(one, name_, offset_us_));
   since_ = std::max<std::uint64_t>(since_, static_cast<std::uint64_t>(number_in(answer.value(), "last_seq")));
   std::ranges::stable_sort(all, {}, &told_event::at_us);
   return all;
@@ -131,6 +132,12 @@ void node_window::look(sight& into, std::int64_t now_us) {
   into.orders_in_doubt += static_cast<std::size_t>(number_in(body.at("orders"), "in_doubt"));
   if (const auto* chaos = body.if_contains("chaos"))
     into.faults += static_cast<std::size_t>(number_in(*chaos, "faults"));
+  if (body.contains("cluster"))
+    if (const auto nodes = api_.call("GET", "/api/v1/nodes"))
+      for (const auto& row : list_in(nodes.value(), "nodes"))
+        into.members.push_back({name_, text_in(row, "name"), text_in(row, "state"), text_in(row, "incarnation")});
+  if (is_neighbour_)
+    return;
   for (const auto& row : all_pages(api_, "/api/v1/connections", "connections"))
     into.connections.push_back({text_in(row, "name"), text_in(row, "path"), text_in(row, "phase")});
   for (const auto& row : all_pages(api_, "/api/v1/tree", "rows"))

@@ -14,8 +14,9 @@ namespace cafnode::chaos {
 /// that does not answer is down, and one that has started anew tells its events from the beginning. One thread.
 class node_window {
 public:
-  /// `offset_us` is what its steady clock shows more than the clock of the stage.
-  node_window(std::string address, std::int64_t offset_us);
+  /// `offset_us` is what its steady clock shows more than the clock of the stage. Of a neighbour only what concerns the
+  /// cluster is told.
+  node_window(std::string address, std::int64_t offset_us, bool is_neighbour = false);
 
   /// The events since the last call, `node_down` and `node_up` among them.
   [[nodiscard]] std::vector<told_event> news(std::int64_t now_us);
@@ -48,6 +49,7 @@ private:
 
   json_caller api_;
   std::int64_t offset_us_;
+  bool is_neighbour_;
   std::string name_;
   std::uint64_t since_ = 0;
   bool is_up_ = true;

@@ -3,6 +3,7 @@
 #include "chaos/life/node_text.hpp"
 #include "chaos/script/stage_plan.hpp"
 #include "chaos/stage/json_caller.hpp"
+#include "chaos/stage/own_cluster.hpp"
 #include "conf/loader.hpp"
 
 #include <fmt/format.h>
@@ -69,6 +70,11 @@ std::string write(const std::filesystem::path& file, const std::string& text) {
   return out.flush() ? std::string{} : fmt::format("{} cannot be written", file.string());
 }
 
+/// A file of one node: "caf-node.log" of the first, "caf-node-2.log" of the second.
+std::string file_of(const house_plan& plan, std::size_t place, std::string_view stem, std::string_view ending = {}) {
+  return plan.folder / fmt::format("{}{}{}", stem, place == 0 ? "" : fmt::format("-{}", place + 1), ending);
+}
+
 } // namespace
 
 std::string why_no_house(const std::filesystem::path& programs, const std::filesystem::path& where) {
@@ -76,21 +82,24 @@ std::string why_no_house(const std::filesystem::path& programs, const std::files
     if (const auto file = programs / name; ::access(file.c_str(), X_OK) != 0)
       return fmt::format("there is no program {}: --programs names the folder of caf-node and exchange-sim",
                          file.string());
-  const auto socket = where / "caf-chaos-XXXXXX" / "control" / "node.sock";
+  const auto socket = where / "caf-chaos-XXXXXX" / "control" / "node-15.sock";
   if (socket.string().size() >= sizeof(sockaddr_un::sun_path))
     return fmt::format("{} is too long for the path of a socket: TMPDIR names another place", where.string());
   return {};
 }
 
-std::string node_text(const house_plan& plan, std::uint16_t exchange_port) {
+std::string node_text(const house_plan& plan, std::uint16_t exchange_port, std::size_t place) {
   const auto world = plan_of(plan.stage, plan.seed);
   conf::loaded made;
-  made.config = node_config_of(world, world.nodes.front());
-  made.config.seed = world.nodes.front().seed;
+  made.config = node_config_of(world, world.nodes[place]);
+  made.config.seed = world.nodes[place].seed;
   made.config.control.port = 0;
-  made.config.control.socket = (plan.folder / "control" / "node.sock").string();
+  made.config.control.socket = file_of(plan, place, "control/node", ".sock");
   made.config.log_format = conf::log_format::json;
-  made.config.exchanges.front().url.port = exchange_port;
+  for (auto& each : made.config.exchanges)
+    each.url.port = exchange_port;
+  if (world.cluster)
+    made.config.cluster = cluster_config_of(world, place, plan.folder);
   return conf::print_config(made, false);
 }
 
@@ -116,37 +125,62 @@ std::string own_house::start_exchange() {
   if (!is_up)
     return fmt::format("exchange-sim did not start: {}", last_words(log.string()));
   exchange_control_ = fmt::format("127.0.0.1:{}", control);
-  return write(plan_.folder / "node.yaml", node_text(plan_, port));
-}
-
-std::string own_house::start_node() {
-  node_.stop(std::chrono::seconds{15});
-  auto started = program::run({plan_.programs / "caf-node",
-                               {"--config", log_of("node.yaml"), "--state", log_of("state"), "--allow-chaos"},
-                               plan_.folder / "caf-node.log"});
-  if (!started)
-    return started.fault();
-  node_ = std::move(started.value());
+  for (std::size_t place = 0; place < nodes_.size(); ++place)
+    if (auto why = write(file_of(plan_, place, "node", ".yaml"), node_text(plan_, port, place)); !why.empty())
+      return why;
   return {};
 }
 
-std::string own_house::wait_for_node() {
-  const json_caller node{this->node(), 1s};
-  if (wait_for(node_, [&] { return static_cast<bool>(node.text("GET", "/readyz")); }))
+std::string own_house::start_shim() {
+  if (nodes_.size() == 1)
     return {};
-  return fmt::format("caf-node did not start: {}", last_words(log_of("caf-node.log")));
+  auto opened = open_cluster(plan_of(plan_.stage, plan_.seed), plan_.folder);
+  if (!opened)
+    return opened.fault();
+  shim_ = std::move(opened).value();
+  return {};
+}
+
+std::string own_house::node(std::size_t place) const {
+  return file_of(plan_, place, "control/node", ".sock");
+}
+
+std::string own_house::start_node(std::size_t place) {
+  nodes_[place].stop(std::chrono::seconds{15});
+  auto started = program::run(
+      {plan_.programs / "caf-node",
+       {"--config", file_of(plan_, place, "node", ".yaml"), "--state", file_of(plan_, place, "state"), "--allow-chaos"},
+       file_of(plan_, place, "caf-node", ".log")});
+  if (!started)
+    return started.fault();
+  nodes_[place] = std::move(started.value());
+  return {};
+}
+
+std::string own_house::start_nodes() {
+  for (std::size_t place = 0; place < nodes_.size(); ++place) {
+    if (auto why = start_node(place); !why.empty())
+      return why;
+    const json_caller api{node(place), 1s};
+    if (!wait_for(nodes_[place], [&] { return static_cast<bool>(api.text("GET", "/readyz")); }))
+      return fmt::format("caf-node did not start: {}", last_words(file_of(plan_, place, "caf-node", ".log")));
+  }
+  return {};
 }
 
 base::result<own_house, std::string> own_house::open(house_plan plan) {
   own_house made{std::move(plan)};
   std::error_code bad;
-  std::filesystem::create_directories(made.plan_.folder / "control", bad);
-  std::filesystem::create_directories(made.plan_.folder / "state", bad);
-  for (const std::string_view own : {"control", "state"})
-    std::filesystem::permissions(made.plan_.folder / own, std::filesystem::perms::owner_all, bad);
+  std::vector<std::string> folders{file_of(made.plan_, 0, "control")};
+  for (std::size_t place = 0; place < made.nodes_.size(); ++place)
+    folders.push_back(file_of(made.plan_, place, "state"));
+  for (const auto& own : folders) {
+    std::filesystem::create_directories(own, bad);
+    std::filesystem::permissions(own, std::filesystem::perms::owner_all, bad);
+  }
   if (bad)
     return base::failure{fmt::format("{} cannot be used: {}", made.plan_.folder.string(), bad.message())};
-  for (auto start : {&own_house::start_exchange, &own_house::start_node, &own_house::wait_for_node})
+  for (auto start : {&own_house::start_exchange, &own_house::start_shim, &own_house::start_nodes})
     if (auto why = (made.*start)(); !why.empty())
       return base::failure{std::move(why)};
   return made;

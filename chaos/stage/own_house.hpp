@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/script/script.hpp"
+#include "chaos/shim/link_shim.hpp"
 #include "chaos/stage/program.hpp"
 #include "runtime/base/result.hpp"
 
@@ -20,39 +21,42 @@ struct house_plan {
   std::filesystem::path folder;   // an empty one of its own, for what they write
 };
 
-/// An exchange and a node of our own, on free ports of loopback. They end with this object, and with this process. Of
+/// An exchange and nodes of our own, on free ports of loopback. They end with this object, and with this process. Of
 /// one thread.
 class own_house {
 public:
-  /// Both run and answer; the fault says what does not, and where its log is.
+  /// All run and answer; the fault says what does not, and where its log is.
   [[nodiscard]] static base::result<own_house, std::string> open(house_plan plan);
 
   /// HOST:PORT of the exchange's control API.
   [[nodiscard]] const std::string& exchange() const noexcept { return exchange_control_; }
 
-  /// Path of the node's unix socket.
-  [[nodiscard]] std::string node() const { return (plan_.folder / "control" / "node.sock").string(); }
+  /// Path of a node's unix socket.
+  [[nodiscard]] std::string node(std::size_t place) const;
+
+  /// What is between the nodes; null: there is one only.
+  [[nodiscard]] link_shim* shim() noexcept { return shim_.get(); }
 
   [[nodiscard]] std::filesystem::path audit_file() const { return plan_.folder / "audit.jsonl"; }
 
-  [[nodiscard]] program& node_program() noexcept { return node_; }
+  [[nodiscard]] program& node_program(std::size_t place) noexcept { return nodes_[place]; }
 
   [[nodiscard]] program& exchange_program() noexcept { return exchange_; }
 
   /// Starts the node again, after its end; it need not answer yet. Empty: done.
-  [[nodiscard]] std::string start_node();
+  [[nodiscard]] std::string start_node(std::size_t place);
 
 private:
-  explicit own_house(house_plan plan) : plan_{std::move(plan)} {}
+  explicit own_house(house_plan plan) : plan_{std::move(plan)}, nodes_(plan_.stage.nodes) {}
 
   [[nodiscard]] std::string start_exchange();
-  [[nodiscard]] std::string wait_for_node();
-
-  [[nodiscard]] std::string log_of(std::string_view name) const { return (plan_.folder / name).string(); }
+  [[nodiscard]] std::string start_shim();
+  [[nodiscard]] std::string start_nodes();
 
   house_plan plan_;
   program exchange_;
-  program node_; // ends before its exchange
+  std::unique_ptr<link_shim> shim_;
+  std::vector<program> nodes_; // end before what they talk to
   std::string exchange_control_;
 };
 
@@ -61,6 +65,6 @@ private:
 [[nodiscard]] std::string why_no_house(const std::filesystem::path& programs, const std::filesystem::path& where);
 
 /// The configuration of a node of ours.
-[[nodiscard]] std::string node_text(const house_plan& plan, std::uint16_t exchange_port);
+[[nodiscard]] std::string node_text(const house_plan& plan, std::uint16_t exchange_port, std::size_t place = 0);
 
 } // namespace cafnode::chaos

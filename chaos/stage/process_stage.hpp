@@ -1,7 +1,6 @@
 #pragma once
 
 #include "chaos/life/exchange_desk.hpp"
-#include "chaos/script/script.hpp"
 #include "chaos/stage/crowd.hpp"
 #include "chaos/stage/fault_hands.hpp"
 #include "chaos/stage/life_sign.hpp"
@@ -11,6 +10,7 @@
 #include "chaos/stage/stage.hpp"
 
 #include <chrono>
+#include <deque>
 #include <filesystem>
 #include <functional>
 #include <map>
@@ -40,8 +40,8 @@ struct process_options {
   bool wants_metrics = false;
 };
 
-/// Real processes: a node and an exchange-sim, our own or others'. Everything goes over their control APIs, but that
-/// the processes of our own are killed and started again as a service manager would.
+/// Real processes: nodes and an exchange-sim of our own, or one node and the exchange-sim of others. Everything goes
+/// over their control APIs, but that the processes of our own are killed and started again as a service manager would.
 class process_stage final : public stage {
 public:
   [[nodiscard]] static base::result<std::unique_ptr<process_stage>, stage_failure> open(process_options options);
@@ -63,11 +63,27 @@ public:
 private:
   using begun = base::result<begun_fault, std::string>;
 
+  static constexpr std::int64_t second_us = 1'000'000;
+
+  struct staged_node {
+    node_window window;
+    node_hand hand;
+    std::optional<node_keeper> keeper{}; // of a node of ours
+  };
+
   explicit process_stage(process_options options) : options_{std::move(options)} {}
 
   [[nodiscard]] std::optional<stage_failure> set_up();
+  [[nodiscard]] std::optional<stage_failure> take_node(const std::string& address);
+
+  /// The one that has the connections.
+  staged_node& first() { return nodes_.front(); }
+
   begun strike(const fault_order& order);
-  begun strike_own_node(const fault_order& order);
+  begun strike_nodes(const fault_order& order);
+  begun strike_node(staged_node& node, const fault_order& order);
+  begun strike_network(const fault_order& order);
+  begun strike_own_node(staged_node& node, const fault_order& order);
   begun freeze_others_node(begun_fault done, const fault_order& order);
   begun push_config(const fault_order& order);
   begun strike_lines(const fault_order& order);
@@ -78,14 +94,12 @@ private:
   begun keep(begun_fault done, std::function<std::string()> heal);
   void keep_going();
   void end_pushes();
-  void look_at_orders();
+  void look_at_orders(const sight& seen);
 
   process_options options_;
   std::optional<own_house> house_;
   std::int64_t offset_us_ = 0; // of the steady clock to that of the exchange's log
-  std::unique_ptr<node_window> window_;
-  std::optional<node_keeper> keeper_; // of a node of ours
-  std::unique_ptr<node_hand> node_;
+  std::deque<staged_node> nodes_;
   std::unique_ptr<exchange_lines> lines_;
   std::unique_ptr<exchange_desk> desk_;
   std::unique_ptr<crowd> crowd_;

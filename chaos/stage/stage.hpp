@@ -30,8 +30,9 @@ struct seen_connection {
 /// What can be seen of all nodes at one moment.
 struct sight {
   std::vector<std::string> nodes; // that answer
-  std::vector<seen_actor> actors; // of all of them
+  std::vector<seen_actor> actors; // of the first: the others are its neighbours
   std::vector<seen_connection> connections;
+  std::vector<shown_member> members;
   std::size_t orders_in_doubt = 0;
   std::map<std::string, double, std::less<>> metrics; // by name, summed over their labels; where there are any
   std::size_t faults = 0;                             // that nodes and exchange say are under way

@@ -36,10 +36,11 @@ void virtual_stage::follow(computer& who) {
   auto made = std::make_unique<followed>();
   made->who = &who;
   made->tree = std::make_unique<control::tree_view>();
-  who.told().on_transition = [this, one = made.get()](const supervision::event& happened) {
-    one->tree->publish(happened);
-    news_.push_back({now_us(), one->who->name(), control::to_event(happened)});
-  };
+  if (nodes_.empty())
+    who.told().on_transition = [this, one = made.get()](const supervision::event& happened) {
+      one->tree->publish(happened);
+      news_.push_back({now_us(), one->who->name(), control::to_event(happened)});
+    };
   nodes_.push_back(std::move(made));
 }
 
@@ -88,6 +89,10 @@ std::vector<told_event> virtual_stage::news() {
       const auto& notice = told.notices[one->notices];
       news_.push_back({told.us(notice.at.steady), one->who->name(), session::to_event(notice)});
     }
+    for (; one->of_cluster < told.of_cluster.size(); ++one->of_cluster) {
+      const auto& happened = told.of_cluster[one->of_cluster];
+      news_.push_back({told.us(happened.at.steady), one->who->name(), happened});
+    }
     for (; one->config < told.config.size(); ++one->config) {
       const auto& happened = told.config[one->config];
       news_.push_back({told.us(happened.at.steady), one->who->name(), control::to_event(happened)});
@@ -102,6 +107,7 @@ void virtual_stage::look_into(const followed& one, sight& into) {
   if (node == nullptr || one.who->is_frozen(world_.time().now()))
     return;
   into.nodes.push_back(one.who->name());
+  add_members(into.members, *one.who);
   for (const auto& record : node->board().all()) {
     const auto view = record->view();
     into.connections.push_back({record->name(), view.path, std::string{session::to_string(view.phase)}});

@@ -42,6 +42,7 @@ private:
     std::unique_ptr<control::tree_view> tree; // of the process that runs
     std::size_t notices = 0;                  // that were told on
     std::size_t config = 0;
+    std::size_t of_cluster = 0;
     std::uint64_t starts = 0;
     bool is_up = false;
   };

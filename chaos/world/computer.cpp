@@ -55,7 +55,8 @@ void computer::start() {
   birth.messages_per_turn = traits_.messages_per_turn;
   way_to_disk_ = std::make_unique<disk_vfs>(disk_, io_, chance.next());
   node_ = std::make_unique<virtual_node>(open_config(disk_, *way_to_disk_, file_, birth.now.wall), std::move(orders),
-                                         std::move(birth), node_surroundings{exchange_, io_, weather_, told_});
+                                         std::move(birth),
+                                         node_surroundings{exchange_, io_, weather_, told_, traits_.cluster});
 }
 
 std::shared_ptr<orders::order_records> computer::open_orders(std::uint64_t seed) {

@@ -17,6 +17,7 @@ struct computer_traits {
   base::order_policy order = base::order_policy::uniform;
   std::size_t messages_per_turn = process::system_config::throughput_max;
   std::size_t orders_remembered = 1'000'000; // ended ones of each connection
+  cluster_place cluster{};
 };
 
 /// The computer of one node: its clocks, its disk and its network are there whether the node's process runs or not. The

@@ -51,6 +51,8 @@ void told_log::forget() {
   notices = {};
   answers = {};
   config = {};
+  of_cluster = {};
+  letters = {};
 }
 
 } // namespace cafnode::chaos

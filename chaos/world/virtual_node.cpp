@@ -2,6 +2,7 @@
 
 #include "actors/session/wanted.hpp"
 #include "runtime/base/invariant.hpp"
+#include "runtime/cluster/links/actor_link.hpp"
 #include "runtime/process/tell.hpp"
 #include "supervisors/supervisor.hpp"
 
@@ -75,7 +76,11 @@ virtual_node::virtual_node(kept_config config, std::shared_ptr<orders::order_rec
       drain_{config_.start.read.config.drain_timeout},
       around_{around},
       mouth_{std::make_shared<mouth>(around.told)},
-      world_{std::move(birth.order), birth.now},
+      world_{std::move(birth.order), birth.now,
+             [&](process::system_config& wanted) {
+               if (around.cluster.network != nullptr)
+                 cluster::prepare_actor_links(wanted, birth.seed | 1U);
+             }},
       faults_{faults::fault_desk::open(world_.system(), {config_.start.read.config.region})} {
   world_.home().set_messages_per_turn(birth.messages_per_turn);
   session::depot_inputs inputs;
@@ -89,7 +94,17 @@ virtual_node::virtual_node(kept_config config, std::shared_ptr<orders::order_rec
   depot_ = std::make_shared<session::depot>(std::move(inputs));
   depot_->want(session::wanted_of(config_.start.read.config), 1);
   keep_config();
+  if (around_.cluster.network != nullptr)
+    join(birth);
   start_tree();
+}
+
+void virtual_node::join(const node_birth& birth) {
+  cluster::member self;
+  self.node = self.address = config_.start.read.config.name;
+  self.region = config_.start.read.config.region;
+  self.life = {static_cast<std::uint64_t>(base::to_unix_ms(birth.now.wall)), birth.seed | 1U};
+  member_ = std::make_unique<virtual_member>(world_, around_.cluster, std::move(self), around_.io, around_.told);
 }
 
 void virtual_node::keep_config() {
@@ -125,6 +140,8 @@ void virtual_node::start_tree() {
 /// First nothing can be heard or said any more; then CAF takes it down, which runs what was pending.
 virtual_node::~virtual_node() {
   mouth_->shut();
+  if (member_)
+    member_->seal();
   around_.told.hang_up();
   around_.weather.sealed = true;
   for (const auto& link : links_)
@@ -152,6 +169,8 @@ caf::actor virtual_node::find(const std::string& path) {
 void virtual_node::stop() {
   is_ending_ = true;
   faults_->close();
+  if (member_)
+    member_->leave();
   process::ask_to_stop(keeper_);
   process::ask_to_stop(root_);
 }

@@ -4,6 +4,7 @@
 #include "chaos/world/kept_config.hpp"
 #include "chaos/world/memory_link.hpp"
 #include "chaos/world/told_log.hpp"
+#include "chaos/world/virtual_member.hpp"
 #include "runtime/faults/fault_desk.hpp"
 #include "runtime/virtual/virtual_world.hpp"
 #include "sim/virtual/virtual_exchange.hpp"
@@ -22,6 +23,7 @@ struct node_surroundings {
   sim::agenda& io; // what its links wait for
   link_weather& weather;
   told_log& told;
+  cluster_place& cluster;
 };
 
 /// How one start of a node differs from another.
@@ -48,6 +50,9 @@ public:
   /// The link that the connection opened last; null: there is none now.
   [[nodiscard]] memory_link* link_of(const std::string& connection);
 
+  /// Null: it is in no cluster.
+  [[nodiscard]] virtual_member* member() noexcept { return member_.get(); }
+
   /// Strikes its actors.
   [[nodiscard]] const std::shared_ptr<faults::fault_desk>& faults() const noexcept { return faults_; }
 
@@ -72,6 +77,7 @@ private:
 
   void start_tree();
   void keep_config();
+  void join(const node_birth& birth);
   [[nodiscard]] caf::actor find(const std::string& path);
 
   kept_config config_;
@@ -84,6 +90,7 @@ private:
   std::vector<std::weak_ptr<memory_link*>> links_;                         // all that may be there
   std::shared_ptr<session::board> board_ = std::make_shared<session::board>();
   std::shared_ptr<session::depot> depot_;
+  std::unique_ptr<virtual_member> member_;
   caf::actor root_;
   caf::actor keeper_;
   bool is_ending_ = false;

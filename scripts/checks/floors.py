@@ -33,6 +33,8 @@ MARKET = "sim/market"
 DERIBIT = "sim/deribit"
 WIRE = "sim/wire"
 VIRTUAL_SIM = "sim/virtual"
+WAYS = "chaos/ways"
+SHIM = "chaos/shim"
 EXAMPLES = "docs/examples"
 
 # folder -> the folders that it may include, beside itself
@@ -50,7 +52,7 @@ EDGES = {
     SUPERVISORS: {BASE, PROCESS},
     FAULTS: {BASE, PROCESS},
     IDENTITY: {BASE},
-    CLUSTER: {BASE, OBSERVE, PROCESS, IDENTITY, NET},
+    CLUSTER: {BASE, OBSERVE, PROCESS, SUPERVISORS, IDENTITY, NET, HOST},
     NET: {BASE, OBSERVE},
     HOST: {BASE, OBSERVE, CONF, PROCESS, SUPERVISORS, NET},
     SESSION: {BASE, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, NET, HOST},
@@ -70,9 +72,12 @@ EDGES = {
     "sim": {BASE, LINE, MARKET, DERIBIT, WIRE},
     # A node and an exchange in one virtual time: what is real in each, and nothing of the programs around them.
     "chaos": {BASE, TERMINAL, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
-              NET, CLUSTER, SESSION, CONTROL, LINE, MARKET, DERIBIT, VIRTUAL_SIM},
+              NET, IDENTITY, CLUSTER, SESSION, CONTROL, LINE, MARKET, DERIBIT, VIRTUAL_SIM, SHIM, WAYS},
+    # What a network does to what it carries, and the same for real sockets.
+    WAYS: {BASE},
+    SHIM: {BASE, CLUSTER, WAYS},
     "bench": {BASE, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, NET, CLUSTER, HOST,
-              SESSION, CONTROL, "apps", "sim", "chaos"},
+              IDENTITY, SESSION, CONTROL, "apps", "sim", "chaos"},
 }
 ANYTHING = "tests"
 ALONE = {EXAMPLES}  # projects of their own: they include their own headers as they lie beside each other
@@ -80,7 +85,7 @@ ALONE = {EXAMPLES}  # projects of their own: they include their own headers as t
 # library -> (what its includes look like, the folders from which it may be reached)
 WALLS = {
     "Beast": (r"boost/beast", {NET, WIRE, "bench"}),
-    "Asio": (r"boost/asio", {NET, CLUSTER, HOST, CONTROL, SESSION, "apps", WIRE, "sim", "bench"}),
+    "Asio": (r"boost/asio", {NET, CLUSTER, HOST, CONTROL, SESSION, "apps", WIRE, "sim", SHIM, "bench"}),
     "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", MARKET, DERIBIT, VIRTUAL_SIM, "sim", "chaos", "bench"}),
     "CAF": (r"caf/", {PROCESS, VIRTUAL, SUPERVISORS, FAULTS, CLUSTER, HOST, SESSION, CONTROL, EXAMPLES, "apps", "chaos",
                       "bench"}),

@@ -12,7 +12,7 @@ TEXT_SUFFIXES = {".cpp", ".hpp", ".py", ".sh", ".cmake", ".txt", ".md", ".yaml",
 TEXT_NAMES = {".clang-format", ".clang-tidy", ".editorconfig", ".gitignore", "CMakeLists.txt"}
 WRAPPED_SUFFIXES = {".cpp", ".hpp", ".py", ".sh", ".cmake", ".yaml", ".yml", ".js", ".mjs"}
 CLOCK_PLACES = ("runtime/process/timer_thread.cpp", "runtime/host/", "runtime/net/", "sim/", "bench/", "apps/", "e2e/",
-                "chaos/stage/")
+                "chaos/stage/", "chaos/shim/")
 CLOCKLESS_PLACES = ("sim/line/", "sim/market/", "sim/deribit/", "sim/virtual/")
 
 # Written in two halves, so that this file does not hold what it forbids.

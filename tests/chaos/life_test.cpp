@@ -43,3 +43,15 @@ SCENARIO("lives under faults break no rule, and every kind of fault strikes") {
   for (const auto& type : drawn_fault_types())
     CHECK_MESSAGE(hits[type] > 0, type, " never struck");
 }
+
+SCENARIO("whole nodes of a cluster live through its faults, the same way each time") {
+  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+    CAPTURE(seed);
+    const auto plan = plan_of(seed, {.nodes = 3});
+    const auto first = live_through(plan);
+    CHECK(first.written.told.letters.size() > 100);
+    for (const auto& each : verdict_on(first).violations)
+      FAIL_CHECK(to_text(each));
+    CHECK(live(plan).fingerprint == first.fingerprint);
+  }
+}

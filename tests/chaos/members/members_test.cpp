@@ -1,5 +1,6 @@
 #include "chaos/members/member_mutants.hpp"
 #include "chaos/members/member_world.hpp"
+#include "chaos/members/traffic.hpp"
 
 #include <doctest/doctest.h>
 
@@ -47,4 +48,11 @@ SCENARIO("lives notice each mistake that can be switched on") {
     CAPTURE(each.name);
     CHECK(caught(each) > 0);
   }
+}
+
+SCENARIO("with relays 200 nodes need few links, and all hear of the death of a relay within a second") {
+  const auto sent = chaos::simulate_traffic({200, true});
+  CHECK(sent.links < 30);
+  CHECK(sent.uninformed == 0);
+  CHECK(sent.death_known_after.count() < 1000);
 }

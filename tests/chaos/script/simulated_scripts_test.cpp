@@ -78,7 +78,7 @@ SCENARIO("the simulation has every fault that the catalogue says it has") {
     if (!kind.in_simulation)
       continue;
     CAPTURE(kind.type);
-    virtual_stage on{{}, 1};
+    virtual_stage on{{.nodes = 2}, 1};
     on.wait_until(2'000'000);
     user_operation rests;
     rests.ticks_away = 4000;

@@ -1,0 +1,268 @@
+#include "chaos/plan/catalogue.hpp"
+#include "chaos/plan/link_faults.hpp"
+#include "chaos/script/stage_plan.hpp"
+#include "chaos/stage/line_finder.hpp"
+#include "chaos/stage/machine_time.hpp"
+#include "chaos/stage/process_stage.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+// How each fault of the catalogue is done to real processes.
+namespace cafnode::chaos {
+
+namespace {
+
+constexpr std::size_t pushes_max = 64;
+
+std::int64_t us(std::chrono::microseconds span) {
+  return span.count();
+}
+
+} // namespace
+
+process_stage::begun process_stage::keep(begun_fault done, std::function<std::string()> heal) {
+  done.id = ++last_id_;
+  heals_[done.id] = std::move(heal);
+  return done;
+}
+
+process_stage::begun process_stage::begin(const fault_order& order) {
+  if (const auto wrong = why_not(order))
+    return base::failure{*wrong};
+  auto done = strike(order);
+  if (!done)
+    return done;
+  auto& at_us = done.value().at_us;
+  at_us = at_us == 0 ? now_us() : at_us - offset_us_; // a node says when; all else is done when it has answered
+  if (!order.type.starts_with("exchange_"))
+    troubles_.push_back({done.value().at_us, done.value().at_us + us(order.lasts), order.type, order.target});
+  return done;
+}
+
+process_stage::begun process_stage::strike(const fault_order& order) {
+  switch (find_fault_kind(order.type)->at) {
+  case aim::exchange:
+    return strike_exchange(order);
+  case aim::connection:
+    return order.type == "cut_link" || order.type == "hold_link" ? strike_lines(order) : strike_account(order);
+  case aim::link:
+    return strike_network(order);
+  case aim::node:
+    return order.type == "push_config" ? push_config(order) : strike_nodes(order);
+  case aim::actor:
+    break;
+  }
+  return strike_node(first(), order);
+}
+
+process_stage::begun process_stage::strike_network(const fault_order& order) {
+  auto* shim = house_ ? house_->shim() : nullptr;
+  const auto names = shim == nullptr ? std::vector<std::string>{} : node_names(plan_of(options_.own->stage, 1));
+  const auto fault = way_fault_of(order, names);
+  if (shim == nullptr || fault.ways.empty())
+    return base::failure{fmt::format("'{}' is no link between nodes that this runner has started", order.target)};
+  const begun_fault done{0, machine_us(), names_of(fault.ways, names)};
+  const auto number = shim->begin(fault, order.lasts);
+  if (number == 0)
+    return done;
+  return keep(done, [shim, number] {
+    shim->heal(number);
+    return std::string{};
+  });
+}
+
+/// Each that is meant and can be struck; one heal is for all of them.
+process_stage::begun process_stage::strike_nodes(const fault_order& order) {
+  begun_fault all;
+  std::vector<std::uint64_t> ids;
+  auto why = fmt::format("no node is called {}", order.target);
+  auto own_order = order;
+  own_order.target.clear();
+  for (auto& each : nodes_) {
+    if (!order.target.empty() && order.target != each.window.name())
+      continue;
+    const auto done = strike_node(each, own_order);
+    if (!done) {
+      why = done.fault();
+      continue;
+    }
+    all.at_us = all.hits.empty() ? done.value().at_us : all.at_us;
+    all.hits.push_back(each.window.name());
+    if (done.value().id != 0)
+      ids.push_back(done.value().id);
+  }
+  if (ids.empty())
+    return all.hits.empty() ? begun{base::failure{why}} : all;
+  return keep(all, [this, ids] {
+    std::string left;
+    for (const auto id : ids)
+      left += heal(id);
+    return left;
+  });
+}
+
+process_stage::begun process_stage::strike_node(staged_node& node, const fault_order& order) {
+  const auto course = find_fault_kind(order.type)->course;
+  if (node.keeper && (course == course_of::back || order.type == "freeze_node"))
+    return strike_own_node(node, order);
+  if (course == course_of::back)
+    return base::failure{
+        fmt::format("{} needs a node that this runner has started: others it could not start again", order.type)};
+  if (order.type == "kill_agent")
+    return node.hand.kill_agent() ? begun{begun_fault{}} : base::failure{std::string{"the node has no agent now"}};
+  auto done = node.hand.begin(order);
+  if (!done)
+    return done;
+  if (done.value().hits.empty())
+    done.value().hits.push_back(node.window.name());
+  if (order.type == "freeze_node")
+    return freeze_others_node(std::move(done.value()), order);
+  const auto id = std::exchange(done.value().id, 0);
+  if (course == course_of::once)
+    return done;
+  return keep(done.value(), [&node, id] { return node.hand.heal(id); });
+}
+
+process_stage::begun process_stage::strike_own_node(staged_node& node, const fault_order& order) {
+  auto& keeper = *node.keeper;
+  const auto now = now_us();
+  const auto until = now + (order.lasts.count() > 0 ? us(order.lasts) : second_us);
+  if (!keeper.is_running())
+    return base::failure{std::string{"the node does not run now"}};
+  if (order.type == "freeze_node")
+    keeper.freeze(until);
+  else if (order.type == "kill_node")
+    keeper.kill(now, until);
+  else
+    keeper.stop(until);
+  return keep({}, [this, &keeper] {
+    keeper.heal(now_us());
+    return std::string{};
+  });
+}
+
+/// Nobody but itself wakes a node of others: what it could be told it does not hear.
+process_stage::begun process_stage::freeze_others_node(begun_fault done, const fault_order& order) {
+  const auto until = now_us() + us(order.lasts);
+  first().window.leave_alone(until);
+  return keep(std::move(done), [this, until] {
+    return now_us() >= until ? std::string{} : std::string{"it stands still until its time is over"};
+  });
+}
+
+/// The first change of others' node is under way until the heal, which takes back all of them.
+process_stage::begun process_stage::push_config(const fault_order& order) {
+  const auto earlier = first().hand.config();
+  auto text = first().hand.config_with(value_of(order, "change"));
+  if (!text)
+    return base::failure{text.fault()};
+  if (pushes_.size() >= pushes_max)
+    return base::failure{fmt::format("more than {} changes in one run", pushes_max)};
+  pushes_.emplace_back([hand = first().hand, changed = text.value()] { hand.push(changed); });
+  const begun_fault done{0, 0, {first().window.name()}};
+  if (house_ || !earlier)
+    return done;
+  pushed_.push_back({value_of(order, "change"), std::move(text.value())});
+  if (pushed_.size() > 1)
+    return done;
+  return keep(done, [this, before = *earlier] {
+    end_pushes(); // one at a time
+    return first().hand.put_back(before, std::exchange(pushed_, {}));
+  });
+}
+
+/// Each connection of a node of ours has a channel of its own; others' may all have the same.
+std::optional<exchange_lines::line> process_stage::line_of(const std::string& connection) {
+  const auto place = static_cast<std::size_t>(std::ranges::find(connections_, connection) - connections_.begin());
+  const auto counts = [this] {
+    request_counts all;
+    for (const auto& line : lines_->all())
+      all[line.id] = line.requests;
+    return all;
+  };
+  if (!house_)
+    if (const auto heard = find_line(counts, [&] { return first().hand.make_ask(connection); }))
+      heard_on_[connection] = *heard; // one that is held is not heard: it is where it was
+  const auto known = heard_on_.find(connection);
+  for (const auto& line : lines_->all())
+    if (house_ ? std::ranges::find(line.channels, channel_of(place)) != line.channels.end()
+               : known != heard_on_.end() && line.id == known->second)
+      return line;
+  return std::nullopt;
+}
+
+process_stage::begun process_stage::strike_lines(const fault_order& order) {
+  begun_fault done;
+  std::vector<std::int64_t> struck; // found before the first is struck: all at once
+  for (const auto& name : connections_)
+    if (const auto line = order.target.empty() || order.target == name ? line_of(name) : std::nullopt) {
+      done.hits.push_back(name);
+      struck.push_back(line->id);
+    }
+  std::vector<std::uint64_t> ids;
+  for (const auto line : struck) {
+    if (order.type == "cut_link") {
+      static_cast<void>(lines_->strike(line, "close", order.lasts));
+      continue;
+    }
+    for (const std::string_view type : {"mute", "freeze"})
+      if (const auto id = lines_->strike(line, type, order.lasts))
+        ids.push_back(*id);
+  }
+  if (done.hits.empty())
+    return base::failure{fmt::format("'{}' has no link now, or is no connection of a node of ours", order.target)};
+  if (ids.empty())
+    return done;
+  return keep(done, [this, ids] {
+    for (const auto id : ids)
+      desk_->end(id);
+    return std::string{};
+  });
+}
+
+std::string process_stage::account_of(const std::string& connection) {
+  const auto line = connection.empty() ? std::nullopt : line_of(connection);
+  return line ? line->account : std::string{};
+}
+
+process_stage::begun process_stage::strike_account(const fault_order& order) {
+  const auto orders = desk_->open_orders(account_of(order.target));
+  if (orders.empty())
+    return base::failure{std::string{"there is no open order"}};
+  const auto& which = orders.back();
+  const bool done =
+      order.type == "others_fill" ? desk_->fill(which.id, value_of(order, "amount")) : desk_->cancel(which.id);
+  if (!done)
+    return base::failure{std::string{"the order was over already"}};
+  return begun_fault{0, 0, {which.label}};
+}
+
+process_stage::begun process_stage::strike_exchange(const fault_order& order) {
+  const auto account = account_of(order.target);
+  if (!order.target.empty() && account.empty())
+    return base::failure{fmt::format("'{}' is not connected, so its account is not known", order.target)};
+  std::string why;
+  const auto id = desk_->begin(order, account, why);
+  if (!id)
+    return base::failure{std::move(why)};
+  const begun_fault done{0, 0, {account.empty() ? "all" : account}};
+  if (*id == 0)
+    return done;
+  return keep(done, [this, fault = *id] {
+    desk_->end(fault);
+    return std::string{};
+  });
+}
+
+std::string process_stage::heal(std::uint64_t fault) {
+  const auto found = heals_.find(fault);
+  if (found == heals_.end())
+    return {};
+  const auto how = std::move(found->second);
+  heals_.erase(found);
+  return how();
+}
+
+} // namespace cafnode::chaos

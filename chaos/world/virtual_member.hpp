@@ -1,0 +1,48 @@
+#pragma once
+
+#include "chaos/world/told_log.hpp"
+#include "runtime/cluster/cluster_board.hpp"
+#include "runtime/virtual/virtual_world.hpp"
+#include "sim/virtual/agenda.hpp"
+
+namespace cafnode::chaos {
+
+class virtual_network;
+
+/// The place of a computer in a cluster; outlives its processes.
+struct cluster_place {
+  virtual_network* network = nullptr; // null: it has none
+  std::size_t place = 0;
+  bool is_punctual = false;
+  bool writes_letters = false;
+  std::vector<std::string> remembered{}; // addresses, as a state folder has them
+};
+
+/// The cluster's part of one virtual node: the real agent and CAF's real broker, over the virtual network. It knows the
+/// first node to begin with, and those that it remembers. Its world was made with prepare_actor_links, and has ended
+/// before this goes.
+class virtual_member {
+public:
+  /// All that is given by reference outlives it.
+  virtual_member(virtual_time::virtual_world& world, cluster_place& where, cluster::member self, sim::agenda& io,
+                 told_log& told);
+  ~virtual_member();
+
+  [[nodiscard]] std::shared_ptr<const cluster::cluster_view> view() const;
+
+  /// Says good-bye.
+  void leave();
+
+  /// False: none runs.
+  bool kill_agent();
+
+  /// The process is killed: nothing is heard of it any more.
+  void seal();
+
+private:
+  struct parts;
+
+  std::unique_ptr<parts> parts_;
+};
+
+} // namespace cafnode::chaos
