@@ -84,12 +84,21 @@ void add_orders(CLI::App& app, std::function<report()>& bench) {
 
 void add_cluster(CLI::App& app, std::function<report()>& bench) {
   const auto options = std::make_shared<cluster_options>();
-  auto* cluster = app.add_subcommand("cluster", "How soon nodes notice that another one is gone, or stands still");
-  cluster->add_option("--case", options->cases, "kill, freeze, idle; all unless said")->delimiter(',');
+  auto* cluster = app.add_subcommand(
+      "cluster", "Messages between nodes beside OTP, how soon a death is noticed, and what that costs");
+  cluster->add_option("--case", options->cases, "All unless said")
+      ->delimiter(',')
+      ->check(CLI::IsMember({"remote_ask", "messages", "growth", "kill", "freeze", "idle", "busy"}));
+  cluster->add_option("--asks", options->asks, "Of remote_ask; twenty times as many messages")
+      ->check(CLI::Range(100, 200'000))
+      ->capture_default_str();
+  cluster->add_option("--nodes", options->nodes, "Of growth; several counts")->delimiter(',')->check(CLI::Range(2, 15));
+  cluster->add_option("--otp-source", options->otp_source, "The Erlang program")->capture_default_str();
   cluster->add_option("--rounds", options->rounds, "Of kill and of freeze")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
-  cluster->add_option("--idle", options->idle_seconds, "Seconds in which nobody is to be suspected")
+  cluster
+      ->add_option("--idle", options->idle_seconds, "Seconds of idle and of busy, in which nobody is to be suspected")
       ->capture_default_str();
   cluster->add_option("--beats", options->beats)->delimiter(',')->group(""); // for the process that is killed
   cluster->callback([options, &bench] { bench = [options] { return run_cluster(*options); }; });

@@ -21,7 +21,7 @@ std::filesystem::path own_folder() {
 
 } // namespace
 
-otp_peer::otp_peer(const std::string& source) : folder_{own_folder()} {
+otp_peer::otp_peer(const std::string& source) : folder_{own_folder()}, module_{std::filesystem::path{source}.stem()} {
   if (!std::filesystem::exists(source)) {
     absent_ = "no " + source + ": run from the root of the tree, or name it with --otp-source";
     return;
@@ -40,8 +40,8 @@ otp_peer::~otp_peer() {
 
 figures otp_peer::run(const std::vector<std::string>& words) const {
   // One scheduler, as ours has one thread; room for two million processes.
-  std::vector<std::string> command{"erl",     "-noshell", "-noinput",       "+S",   "1:1",           "+P",
-                                   "4000000", "-pa",      folder_.string(), "-run", "supervise_otp", "main"};
+  std::vector<std::string> command{"erl",     "-noshell", "-noinput",       "+S",   "1:1",   "+P",
+                                   "4000000", "-pa",      folder_.string(), "-run", module_, "main"};
   command.insert(command.end(), words.begin(), words.end());
   return measure_program(command, case_limit);
 }

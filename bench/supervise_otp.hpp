@@ -8,7 +8,7 @@
 
 namespace cafnode::bench {
 
-/// OTP's supervisor as a contestant: an Erlang program, compiled into a folder of its own for as long as this lives.
+/// OTP as a contestant: an Erlang program, compiled into a folder of its own for as long as this lives.
 class otp_peer {
 public:
   /// Why it cannot take part; empty when it can.
@@ -24,6 +24,7 @@ public:
 
 private:
   std::filesystem::path folder_;
+  std::string module_;
   std::string absent_;
 };
 
