@@ -5,6 +5,8 @@ if(NOT CAFNODE_TESTS)
   return()
 endif()
 
+add_compile_options($<$<CONFIG:Release>:-O1>) # they run for less time than more would take to compile
+
 add_library(cafnode_test_main STATIC support/doctest_main.cpp support/source_tree.cpp)
 target_link_libraries(cafnode_test_main PUBLIC doctest::doctest)
 target_include_directories(cafnode_test_main PRIVATE "${PROJECT_SOURCE_DIR}")

@@ -11,9 +11,37 @@ add_test(NAME chaos_node COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_D
                                  --bin $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(chaos_node PROPERTIES LABELS "e2e;full" TIMEOUT 300)
 
-add_test(NAME cluster COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/cluster.py"
-                              --bin $<TARGET_FILE_DIR:caf-node>)
-set_tests_properties(cluster PROPERTIES LABELS e2e TIMEOUT 180)
+# caf-node as a later version might be: each member says more of itself, and agents tell what today's do not know.
+function(cafnode_later_source source old new)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/${source}")
+  file(READ "${PROJECT_SOURCE_DIR}/${source}" today)
+  string(REPLACE "${old}" "${new}" later "${today}")
+  if(later STREQUAL today)
+    message(FATAL_ERROR "${source} has no '${old}' any more: say here how its later version differs")
+  endif()
+  file(CONFIGURE OUTPUT "later/${source}" CONTENT "@later@" @ONLY)
+  target_sources(caf-node-later PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/later/${source}")
+endfunction()
+cafnode_program(caf-node-later PRECOMPILED caf SOURCES $<TARGET_OBJECTS:caf-node> DEPS cafnode::daemon)
+set_target_properties(caf-node-later PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
+cafnode_later_source(runtime/cluster/members/greeting.cpp "to(one);" "to(one, std::string{\"and more\"});")
+cafnode_later_source(runtime/cluster/node_agent.cpp "process::tell(*this, one.agent(), news);"
+  "for (const auto& each : {parcel{parcel_schema::agent, 999}, news}) process::tell(*this, one.agent(), each);")
+
+foreach(name IN ITEMS cluster cluster_hostile)
+  add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py"
+                                --bin $<TARGET_FILE_DIR:caf-node>)
+  set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 300)
+endforeach()
+add_test(NAME three_machines COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/three_machines.py"
+                                     $<TARGET_FILE_DIR:caf-node>)
+set_tests_properties(three_machines PROPERTIES LABELS "e2e;full" TIMEOUT 180 SKIP_RETURN_CODE 77)
+
+add_test(NAME run_smoke COMMAND "${PROJECT_SOURCE_DIR}/scripts/run.sh" --smoke)
+add_test(NAME cluster_bench COMMAND caf-bench cluster --asks 200 --rounds 2 --idle 1 --nodes 3
+         WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+set_tests_properties(run_smoke cluster_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300
+                     ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin")
 
 add_test(NAME chaos_runner COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/chaos_runner.py"
                                    --bin $<TARGET_FILE_DIR:caf-chaos>)

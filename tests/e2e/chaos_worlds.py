@@ -11,7 +11,7 @@ import sys
 import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
-SCRIPTS = ["kill-one-actor", "crash-each-actor", "exchange-maintenance", "kill-under-load"]
+SCRIPTS = ["kill-one-actor", "crash-each-actor", "exchange-maintenance", "kill-under-load", "bad-network"]
 RUN_SECONDS = 240
 # Passes nowhere: what both worlds have to find alike is not only what is well.
 HOPELESS = """apiVersion: caf-node/v1

@@ -3,90 +3,15 @@
 
 Python's standard library only.
 """
-import json
-import os
-import pathlib
+import http.client
+import re
 import signal
-import socket
 import subprocess
-import sys
-import tempfile
 import time
+import urllib.request
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "scripts"))
-import regions  # noqa: E402
-from real_processes import check, expect, wait_for  # noqa: E402
-
-
-def free_ports(count):
-    """Ports that TCP and UDP have free."""
-    held = []
-    while len(held) < 2 * count:
-        tcp, udp = socket.socket(), socket.socket(type=socket.SOCK_DGRAM)
-        tcp.bind(("127.0.0.1", 0))
-        try:
-            udp.bind(tcp.getsockname())
-        except OSError:
-            continue
-        held += [tcp, udp]
-    ports = [one.getsockname()[1] for one in held[::2]]
-    for one in held:
-        one.close()
-    return ports
-
-
-class ground:
-    """A cluster of real processes; each may be started and ended by name."""
-
-    def __init__(self, binaries, market, folder):
-        self.plan = regions.cluster_plan(binaries, folder, free_ports(3))
-        self.plan.make_certificates()
-        self.market = market
-        self.processes = {}
-
-    def member(self, name):
-        return next(each for each in self.plan.members if each.name == name)
-
-    def start(self, name, *more):
-        each = self.member(name)
-        (self.plan.folder / name).mkdir(mode=0o700, exist_ok=True)
-        log = open(self.plan.folder / f"{name}.log", "ab")
-        self.processes[name] = subprocess.Popen(
-            [*self.plan.watcher_command(each, self.market.port), "--state", self.plan.folder / name, *more],
-            stdout=log, stderr=log)
-
-    def ask(self, name, *words):
-        """What cafctl says to a node, and how it ends."""
-        done = subprocess.run([self.plan.binaries / "cafctl", "--addr", self.plan.folder / f"{name}.sock", *words],
-                              capture_output=True, text=True)
-        return done.returncode, done.stdout + done.stderr
-
-    def states(self, name):
-        """How a node sees all of them."""
-        code, said = self.ask(name, "node", "ls", "-o", "json")
-        return {each["name"]: each["state"] for each in json.loads(said)["nodes"]} if code == 0 else {}
-
-    def wait(self, by, wanted):
-        """Until each of `by` sees the nodes so; gives the seconds that it took."""
-        began = time.monotonic()
-        for name in by:
-            wait_for(f"{name} sees {wanted}; now {self.states(name)}",
-                     lambda name=name: wanted.items() <= self.states(name).items())
-        return time.monotonic() - began
-
-    def signal(self, name, number):
-        os.kill(self.processes[name].pid, number)
-
-    def end(self):
-        for each in self.processes.values():
-            if each.poll() is None:
-                each.send_signal(signal.SIGCONT)
-                each.terminate()
-        return [each.wait(20) for each in self.processes.values()]
-
-
-TOKYO, SINGAPORE, FRANKFURT = "tokyo-1", "singapore-1", "frankfurt-1"
-ALL = (TOKYO, SINGAPORE, FRANKFURT)
+from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO, free_ports, ground
+from real_processes import check, expect, wait_for
 
 
 def everybody_is_up(one):
@@ -101,9 +26,59 @@ def looks_from_anywhere(one):
     wait_for("six views of three links", lambda: one.ask(TOKYO, "link", "ls")[1].count("alive") == 6)
 
 
+def says(one, words, *parts):
+    wait_for(f"`cafctl {words}` says {parts}", lambda: all(part in one.ask(TOKYO, *words.split())[1] for part in parts))
+
+
+def everything_in_one_list(one):
+    says(one, "status", "3 of 3 nodes up, 3 of their 3 connections live")
+    says(one, "conn ls -o json", '"missing":[]', *ALL)
+    says(one, "event tail -n 100 --kind phase_changed", *(f"{name}  phase_changed" for name in ALL))
+    says(one, "sup tree frankfurt-1/frankfurt/deribit", "heartbeat_manager")
+    says(one, "link matrix", "FROM", *ALL)
+    says(one, "node show singapore-1", "1 total, 1 live, 0 failed", "clock error", "suspect after", "to frankfurt-1")
+    says(one, "node show tokyo-1", "this host can keep", "false alarms")
+    for act, state in (("drain", "draining"), ("undrain", "up")):
+        expect(one.ask(TOKYO, "node", act, SINGAPORE)[0] == 0, f"{act} of another node")
+        one.wait(ALL, {SINGAPORE: state})
+
+
+def a_long_answer(one):
+    """More than one message between nodes may have."""
+    def events(*words):
+        return one.ask(*words, "event", "tail", "--since", "0", "-n", "10000", "-o", "json")[1]
+    while len(own := events(FRANKFURT)) < 150_000:
+        for _ in range(10):
+            one.ask(FRANKFURT, "sup", "restart", "frankfurt/deribit/prices/heartbeat_manager")
+    expect(events(TOKYO, "--node", FRANKFURT).startswith(own), "it was not put together as it was cut")
+
+
+def a_renewal(one):
+    ended = one.log(TOKYO).count("a link has ended")
+    one.plan.cafctl("tls", "renew", f"{TOKYO}.pem")
+    one.ask(SINGAPORE, "sup", "kill", "cluster/agent")  # its next link meets the new certificate
+    wait_for("that link ends", lambda: one.log(TOKYO).count("a link has ended") > ended)
+    everybody_is_up(one)
+    expect(f'"member":"{TOKYO}","why"' not in one.log(FRANKFURT), "a renewal has cost a link")
+
+
+def what_must_not_be_taken(one):
+    address = re.search(r'"control":"([^"]+)"', one.log(TOKYO))[1].removeprefix("http://")
+    stranger = http.client.HTTPConnection(address)
+    stranger.request("GET", "/readyz", headers={"Authorization": "Bearer guessed", "X-Caf-Relay": SINGAPORE})
+    expect(stranger.getresponse().status == 401, "a stranger has looked at another node")
+    changed = one.plan.folder / "changed.yaml"
+    changed.write_text((one.plan.folder / "watcher.yaml").read_text() + "cluster: {advertise: nonsense}\n")
+    code, said = one.ask(TOKYO, "config", "apply", changed)
+    expect(code != 0 and "is no HOST:PORT" in said, f"a change was taken with which no node starts: {said}")
+    metrics = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"http://{address}/metrics").read()
+    expect(b'caf_node_member_cpu_usage_ratio{member="tokyo-1"}' in metrics, "no health in the metrics")
+
+
 def a_frozen_node(one):
     one.signal(FRANKFURT, signal.SIGSTOP)
     one.wait((TOKYO, SINGAPORE), {FRANKFURT: "suspect"})
+    says(one, "conn ls", "not those of frankfurt-1: it is suspect")
     one.signal(FRANKFURT, signal.SIGCONT)
     everybody_is_up(one)
 
@@ -119,28 +94,26 @@ def a_killed_node(one):
 
 def a_stolen_name(one):
     """Another process with the same certificate is refused while the owner lives."""
-    thief = one.member(FRANKFURT)
-    port = free_ports(1)[0]
-    command = one.plan.watcher_command(thief, one.market.port)
-    command[command.index("--control-socket") + 1] = one.plan.folder / "thief.sock"
-    command[command.index("--cluster-port") + 1] = str(port)
+    command = one.command(FRANKFURT, control_socket=one.plan.folder / "thief.sock", cluster_port=free_ports(1)[0])
     process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     try:
         wait_for("the thief hears that its name is taken",
                  lambda: "another process is frankfurt-1" in one.ask("thief", "node", "ls")[1])
-        expect(one.states(TOKYO)[FRANKFURT] == "up", "the owner of the name was let go")
+        expect(one.row(TOKYO, FRANKFURT)["incarnation"] == one.row(FRANKFURT, FRANKFURT)["incarnation"],
+               "the owner of the name was let go")
     finally:
         process.terminate()
         process.wait(20)
 
 
+def refused(one, words, *more, **changes):
+    done = subprocess.run([*one.command(TOKYO, control_socket="off", **changes), *more], capture_output=True, text=True)
+    expect(done.returncode == 78 and words in done.stderr, done.stderr)
+
+
 def a_wrong_name(one):
     """The certificate says who a node is, whatever its command line does."""
-    command = one.plan.watcher_command(one.member(TOKYO), one.market.port)
-    command[command.index("--name") + 1] = "osaka-1"
-    command[command.index("--control-socket") + 1] = "off"
-    done = subprocess.run(command, capture_output=True, text=True)
-    expect(done.returncode == 78 and "is the certificate of tokyo-1" in done.stderr, done.stderr)
+    refused(one, "is the certificate of tokyo-1", name="osaka-1")
 
 
 def a_farewell(one):
@@ -154,18 +127,81 @@ def a_farewell(one):
 
 
 def whole_cluster(binaries, market):
-    with tempfile.TemporaryDirectory(prefix="cluster-") as folder:
-        one = ground(binaries, market, pathlib.Path(folder) / "own")
-        try:
+    with ground(binaries, market) as one:
+        for name in ALL:
+            one.start(name)
+        for step in (everybody_is_up, looks_from_anywhere, everything_in_one_list, a_long_answer, a_renewal,
+                     what_must_not_be_taken, a_frozen_node, a_killed_node, a_stolen_name, a_wrong_name, a_farewell):
+            step(one)
+
+
+def two_builds(binaries, market):
+    """One node is of a version that says more, and sends what the others do not know."""
+    with ground(binaries, market) as one:
+        for name in ALL:
+            one.start(name, program=binaries.parent / "tests/caf-node-later" if name == SINGAPORE else None)
+        everybody_is_up(one)
+        everything_in_one_list(one)
+        wait_for("what is not known is counted", lambda: one.nodes(TOKYO)["unknown_parcels"] > 0)
+
+
+def across_the_end_of_a_certificate(binaries, market):
+    """The others' clocks jump to just before it; it was renewed in time, and no link ends."""
+    with ground(binaries, market) as one:
+        one.plan.cafctl("tls", "renew", f"{SINGAPORE}.pem", "--days", "1")
+        ends = time.monotonic() + 10
+        for name in ALL:
+            one.start(name, "--allow-chaos")
+        everybody_is_up(one)
+        one.plan.cafctl("tls", "renew", f"{SINGAPORE}.pem")
+        late = max(0, int(time.monotonic() + 7 - ends))
+        for name in (TOKYO, FRANKFURT):  # one has dialed it, and it has dialed the other
+            jump = {"run": "test", "type": "step_clock", "params": {"by": f"{86_390 - late}s"}, "lease_ms": 60_000}
+            expect(one.post(name, "/api/v1/chaos/faults", jump) < 300, "the clock was not set")
+        wait_for("the old one has ended", lambda: time.monotonic() > ends + late + 1)
+        expect("a link has ended" not in one.log(SINGAPORE), "a link has ended with a certificate that was renewed")
+
+
+def without_certificates(binaries, market):
+    with ground(binaries, market) as one:
+        refused(one, "it needs a certificate", cluster_identity=None)
+        refused(one, "loopback only", "--insecure-dev", cluster_identity=None, cluster_address="0.0.0.0")
+        refused(one, "leave one of them out", "--insecure-dev")
+        one.start(FRANKFURT)
+        for name in (TOKYO, SINGAPORE):
+            one.start(name, "--insecure-dev", cluster_identity=None)
+        one.wait([TOKYO], {SINGAPORE: "up"})
+        for words in ("status", "node ls", "node show singapore-1", "link ls", "link matrix"):
+            says(one, words, "INSECURE")
+        wait_for("one with a certificate turns them away", lambda: "was not let in" in one.log(FRANKFURT))
+        expect(list(one.states(FRANKFURT)) == [FRANKFURT], "a node without a certificate was let in")
+
+
+def behind_the_shim(binaries, market):
+    port, front = free_ports(2)
+    places = [f"{name}=127.0.0.{11 + place}:{port}" for place, name in enumerate(ALL)]
+    command = [binaries / "caf-chaos", "shim", "--distances", "continents", "--front", str(front), *places]
+    shim = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1)
+
+    def order(line, answer):
+        print(line, file=shim.stdin)
+        expect(shim.stdout.readline().startswith(answer), line)
+    try:
+        with ground(binaries, market) as one:
             for name in ALL:
-                one.start(name)
-            for step in (everybody_is_up, looks_from_anywhere, a_frozen_node, a_killed_node, a_stolen_name,
-                         a_wrong_name, a_farewell):
-                step(one)
-        finally:
-            codes = one.end()
-        expect(codes == [0, 0], f"the nodes ended with {codes}")
+                one.start(name, *shim.stdout.readline().split()[1:], cluster_port=None, seed=None)
+            everybody_is_up(one)
+            wait_for("Frankfurt is far", lambda: 230_000 <= (one.row(TOKYO, FRANKFURT)["round_trip_us"] or 0) < 260_000)
+            for wrong in ("net_cut", "kill_node all", "net_cut osaka", "net_loss all percent=0", "net_cut all for=x"):
+                order(wrong, "refused")
+            order(f"net_cut {FRANKFURT}>{TOKYO}", "struck")
+            one.wait([TOKYO], {FRANKFURT: "unreachable", SINGAPORE: "up"})
+            order("heal", "healed")
+            everybody_is_up(one)
+    finally:
+        shim.kill()
 
 
 if __name__ == "__main__":
-    check("cluster", [whole_cluster])
+    check("cluster", [whole_cluster, two_builds, across_the_end_of_a_certificate, without_certificates,
+                      behind_the_shim])

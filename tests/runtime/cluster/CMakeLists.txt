@@ -1,4 +1,21 @@
 cafnode_test(cluster_tests
-  SOURCES beat_table_test.cpp beat_test.cpp greeting_test.cpp silence_test.cpp
+  SOURCES beat_table_test.cpp beat_test.cpp greeting_test.cpp introducer_test.cpp punctuality_test.cpp silence_test.cpp
+          membership_test.cpp socket_line_test.cpp
   DEPS cafnode::cluster
   LABELS unit)
+
+# Agents with CAF's real broker, in virtual time.
+cafnode_test(agent_tests PRECOMPILED caf SOURCES agent_test.cpp DEPS cafnode::chaos_life LABELS unit)
+
+# A program without sanitizers cannot load a library that has them: there all three are the example in C.
+set(language python)
+if(CAFNODE_SANITIZE)
+  set(language c)
+endif()
+add_executable(standby "${PROJECT_SOURCE_DIR}/docs/examples/heartbeat/standby.c")
+target_compile_options(standby PRIVATE -std=c99 -Wall -Wextra -Wpedantic)
+target_link_libraries(standby PRIVATE cafnode_heartbeat)
+set_target_properties(standby PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests" LINKER_LANGUAGE CXX)
+add_test(NAME heartbeat_api COMMAND ${Python3_EXECUTABLE} "${PROJECT_SOURCE_DIR}/tests/e2e/heartbeat_api.py"
+  $<TARGET_FILE:standby> $<TARGET_FILE_DIR:cafnode_heartbeat> ${language})
+set_tests_properties(heartbeat_api PROPERTIES LABELS e2e TIMEOUT 120)

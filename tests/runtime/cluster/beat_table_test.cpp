@@ -29,7 +29,7 @@ struct cluster_of {
     now_us += 1'000;
     const auto due =
         std::stable_partition(on_way.begin(), on_way.end(), [&](const auto& each) { return each.at_us > now_us; });
-    std::for_each(due, on_way.end(), [&](const auto& each) { nodes[each.to]->hear(each.datagram.text(), each.at_us); });
+    std::for_each(due, on_way.end(), [&](const auto& each) { nodes[each.to]->hear(each.datagram, each.at_us); });
     on_way.erase(due, on_way.end());
     for (std::size_t i = 0; i < nodes.size(); ++i)
       turn(i);
@@ -105,15 +105,28 @@ SCENARIO("how often a partner gets heartbeats can be said while they go") {
   CHECK(two.nodes[0]->pace() == beat_table::fast);
 }
 
-SCENARIO("no more than four partners get a heartbeat every millisecond unless it is asked for") {
-  cluster_of seven{7};
-  seven.turns(100);
-  std::size_t sent = 0;
-  for (int i = 0; i < 20; ++i) {
-    seven.turn();
-    sent += seven.nodes[0]->to_send().size();
-  }
-  CHECK(sent == 4 * 20 + 2 * 2);
+SCENARIO("while nobody votes, only a cluster of up to five has heartbeats every millisecond") {
+  cluster_of five{5}, six{6};
+  five.turns(100);
+  six.turns(100);
+  CHECK(five.nodes[0]->pace() == beat_table::fast);
+  CHECK(six.nodes[0]->pace() == beat_table::slow);
+}
+
+SCENARIO("a node whose host promises less is given as long, and a silence that ends is a false alarm") {
+  cluster_of two{2};
+  two.nodes[0]->promise({true, 30ms});
+  two.turns(50);
+  two.news[1].clear();
+  two.is_down = true;
+  two.turns(28);
+  CHECK(two.news[1].empty());
+  two.turns(12);
+  CHECK(two.news[1].size() == 1);
+  two.is_down = false;
+  two.turns(5);
+  CHECK(two.nodes[1]->alarms(two.now_us).count == 1);
+  CHECK(two.nodes[1]->alarms(two.now_us).total_us == 11'000); // 41 ms without one, and 30 were allowed
 }
 
 SCENARIO("what a node becomes is heard at once, and told at once") {

@@ -1,3 +1,4 @@
+#include "runtime/cluster/members/address.hpp"
 #include "runtime/cluster/members/greeting.hpp"
 
 #include <doctest/doctest.h>
@@ -48,9 +49,16 @@ SCENARIO("a later version may say more than this one knows") {
 
 SCENARIO("who has no name, or one without end, is nobody") {
   auto one = tokyo();
-  member read_back;
+  greeting read_back;
   one.node.clear();
-  CHECK_FALSE(read(written(one), read_back));
+  CHECK_FALSE(read(written(greeting{one}), read_back));
   one.node.assign(254, 'x');
-  CHECK_FALSE(read(written(one), read_back));
+  CHECK_FALSE(read(written(greeting{one}), read_back));
+}
+
+SCENARIO("an address is a host and a port, and nothing more") {
+  for (const std::string good : {"tokyo-1.desk:7700", "10.0.0.7:1", "[::1]:65535"})
+    CHECK(split_address(good).value().text() == good);
+  for (const auto* bad : {"", "host", ":1", "a:", "a:0", "a:65536", "a:1x", "a:-1", "::1", "http://a:1", "[]:1"})
+    CHECK_FALSE(split_address(bad));
 }

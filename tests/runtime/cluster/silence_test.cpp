@@ -82,3 +82,21 @@ SCENARIO("the way there and back is what is left of an echo without the time tha
   one.hear({1, 2, 1, 0, 1'000'000, 40'000, 10'000}, 1'114'000);
   CHECK(one.round_trip_us() == 74'000);
 }
+
+SCENARIO("one slow tick is no silence of a node whose heartbeats are fast") {
+  silence fast{8ms};
+  fast.hear({1, 2, 1, 5, 0, 0, 1'000}, 6);
+  fast.tick(10ms);
+  CHECK_FALSE(fast.is_silent());
+  fast.tick(10ms);
+  CHECK(fast.is_silent());
+}
+
+SCENARIO("a node that has stood still for seconds is not given as long from then on") {
+  silence fast{8ms};
+  fast.hear({1, 2, 1, 5, 0, 0, 1'000}, 6);
+  for (int i = 0; i < 3000; ++i)
+    fast.tick(1ms);
+  fast.hear({1, 2, 2, 5, 0, 0, 1'000}, 6);
+  CHECK(fast.limit() < 40ms);
+}
