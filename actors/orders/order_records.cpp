@@ -166,8 +166,16 @@ std::string order_records::note(std::string_view name) const {
 void order_records::write_note(const std::string& name, std::string text) {
   const std::lock_guard guard{mutex_};
   if (journal_)
-    journal_->append(ledger_archive::note(name, text));
+    latest_note_ = journal_->append(ledger_archive::note(name, text));
   found_->notes().insert_or_assign(name, std::move(text));
+}
+
+std::uint64_t order_records::sync_notes() {
+  const std::lock_guard guard{mutex_};
+  if (latest_note_ == 0 || !journal_->trouble().empty())
+    return 0;
+  journal_->when_synced(latest_note_, [] {});
+  return latest_note_;
 }
 
 std::vector<told_fill> order_records::fills_after(std::uint64_t number, std::size_t limit) const {

@@ -85,6 +85,9 @@ public:
 
   void write_note(const std::string& name, std::string text);
 
+  /// Has the notes synced that were written so far. Gives the record to wait for; 0: there is none, or it is in vain.
+  [[nodiscard]] std::uint64_t sync_notes();
+
   // -- fills ----------------------------------------------------------------------------------------------------------
 
   /// The fills behind this number, at most `limit`.
@@ -101,6 +104,7 @@ private:
   std::shared_ptr<store::journal> journal_; // may be null
   std::mutex claims_;                       // locked before any ledger is
   mutable std::mutex mutex_;
+  std::uint64_t latest_note_ = 0;
   std::unique_ptr<ledger_archive> found_; // ledgers that were not opened yet, and the fills
   std::map<std::string, std::shared_ptr<kept_ledger>, std::less<>> open_;
   mutable std::mutex accounts_mutex_; // locked before the one above

@@ -84,6 +84,7 @@ private:
 
   // -- the account's budget: exchange_client_setup.cpp --------------------------------------------------------------
   void wait_for_turn();
+  void dial_once_noted(std::uint64_t record, base::time_point until);
   [[nodiscard]] bool has_machine();
   [[nodiscard]] bool is_held();
   [[nodiscard]] std::string refused(std::string_view text);
@@ -130,6 +131,7 @@ private:
   std::shared_ptr<session_context> context_;
   connection_counters& counters_;
   write_permit permit_;
+  std::uint64_t epoch_ = 0; // of the command that the machine is writing
   phase_track phase_;
   fault_sampler faults_;
   std::unique_ptr<venues::machine> machine_; // null until nothing holds the connection back

@@ -1,3 +1,4 @@
+#include "actors/orders/order_records.hpp"
 #include "actors/session/counting.hpp"
 #include "actors/session/exchange_client.hpp"
 #include "runtime/base/points.hpp"
@@ -14,6 +15,9 @@ namespace {
 
 // A dial that takes longer than this does not keep from others what it cannot use yet.
 constexpr std::chrono::seconds turn_held_max{2};
+
+// No disk keeps a connection away for longer.
+constexpr std::chrono::milliseconds note_wait_max{250};
 
 // A turn for something else than the set-up, which nobody has asked for again.
 constexpr std::chrono::seconds wish_forgotten{2};
@@ -98,7 +102,15 @@ void exchange_client::wait_for_turn() {
     turn_timer_ = after(turn.wait, [this] { wait_for_turn(); });
     return;
   }
-  if (const auto wait = book_dials(); wait > base::duration::zero())
+  dial_once_noted(context_->outside.budget ? context_->orders->records().sync_notes() : 0,
+                  now().steady + note_wait_max);
+}
+
+/// Set-ups take credits faster than the notes run ahead: a process that is killed now must not leave them unknown.
+void exchange_client::dial_once_noted(std::uint64_t record, base::time_point until) {
+  if (record != 0 && !context_->orders->records().is_synced(record) && now().steady < until)
+    turn_timer_ = after(std::chrono::milliseconds{1}, [this, record, until] { dial_once_noted(record, until); });
+  else if (const auto wait = book_dials(); wait > base::duration::zero())
     turn_timer_ = after(wait, [this] { dial(); });
   else
     dial();
