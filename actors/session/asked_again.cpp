@@ -51,6 +51,11 @@ order_outcome answer_again(const orders::intent& known, const place_order& wante
   answer.text = was_refused ? latest.refusal : "this order was placed before: nothing was sent now";
   if (is_rest)
     answer.text += "; a loss took what was left of it, and the exchange refused that: " + known.latest().refusal;
+  if (orders::wants_again(known)) { // whoever takes it for over places another one
+    answer.outcome = outcome::in_doubt;
+    answer.text = "the exchange does not have this order now: this node places it again as soon as it may, unless it "
+                  "is cancelled here";
+  }
   return answer;
 }
 
