@@ -8,13 +8,15 @@ namespace {
 
 constexpr std::uint64_t round_trip_max_us = 10'000'000;
 constexpr std::int64_t fades_over = 4096; // heartbeats
+constexpr std::int64_t outage = 6;        // limits: so long a gap says nothing of jitter
 
 } // namespace
 
 bool silence::hear(const beat& what, std::uint64_t now_us) noexcept {
   if (what.number <= last_)
     return false;
-  if (has_heard()) // before the first one there was no gap, only nobody
+  const bool has_queued = round_trip_us_ != 0 && quiet_.count() == 0;
+  if (has_heard() && quiet_ < outage * limit()) // before the first one there was no gap, only nobody
     longest_ = std::max(std::min(quiet_ - span_ - every_, 3 * limit()), longest_ - longest_ / fades_over);
   last_ = what.number;
   quiet_ = {};
@@ -23,9 +25,11 @@ bool silence::hear(const beat& what, std::uint64_t now_us) noexcept {
   echo_us_ = what.sent_us;
   heard_us_ = now_us;
   const auto way = now_us - what.echo_us - what.held_us;
-  if (what.echo_us != 0 && way < round_trip_max_us) {
+  if (what.echo_us != 0 && way < round_trip_max_us && !has_queued) {
+    // What lay unread while either end stood still must not look like a long way: leases are sized by it.
     const auto fresh = static_cast<std::uint32_t>(std::max<std::uint64_t>(way, 1));
-    round_trip_us_ = round_trip_us_ == 0 ? fresh : (7 * round_trip_us_ + fresh) / 8;
+    round_trip_us_ =
+        round_trip_us_ == 0 ? fresh : (7 * round_trip_us_ + std::min(fresh, 2 * round_trip_us_ + 2000)) / 8;
   }
   return true;
 }

@@ -54,6 +54,15 @@ SCENARIO("after a gap that ended well it takes a longer one to call a node silen
   CHECK(one.silence.is_silent());
 }
 
+SCENARIO("an outage does not make the next death take longer") {
+  listener one;
+  one.hear(10);
+  one.miss(500);
+  one.hear();
+  one.miss(9);
+  CHECK(one.silence.is_silent());
+}
+
 SCENARIO("how long the first heartbeat took says nothing of the way") {
   listener one;
   one.miss(50);
