@@ -10,8 +10,9 @@ namespace cafnode::store {
 /// Why the store did not do it: sentences for the operator.
 struct fault {
   std::string message;
-  std::string hint;   // what to do; may be empty
-  bool lasts = false; // until a person does something: another try fails likewise
+  std::string hint;       // what to do; may be empty
+  bool lasts = false;     // until a person does something: another try fails likewise
+  bool is_damage = false; // the disk does not have what it was given
 };
 
 template<class Value>

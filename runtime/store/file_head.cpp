@@ -58,7 +58,7 @@ result<file_head> read_file_head(const file& from, file_kind kind, std::uint64_t
 
 fault damage(std::string_view path, std::string_view what) {
   return {std::string{path} + " is damaged: " + std::string{what},
-          "put the folder back from a copy, or move it away to begin without what it kept", true};
+          "put the folder back from a copy, or move it away to begin without what it kept", true, true};
 }
 
 fault lost_record(std::string_view path, std::uint64_t number, std::uint64_t at) {

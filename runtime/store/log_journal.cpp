@@ -131,15 +131,18 @@ bool log_journal::write_out() {
   std::vector<record_batch> fresh;
   {
     const std::lock_guard held{mutex_};
-    if (pending_.empty() && waiters_.empty() && log_.is_written())
+    if ((pending_.empty() && waiters_.empty() && log_.is_written()) ||
+        (options_.ends_at_fault && !write_trouble_.empty()))
       return false;
     fresh.swap(pending_);
     log_bytes_ += std::exchange(pending_bytes_, 0);
   }
   auto written = write_and_sync(std::move(fresh));
-  if (!written) // the log has left that segment, and another one may do
+  if (!written && !options_.ends_at_fault) // the log has left that segment, and another one may do
     written = write_and_sync({});
   settle(written);
+  if (written && options_.ends_at_fault) // others count on this write: damage to it must not pass for a torn one
+    log_.mark();
   return written.has_value();
 }
 
@@ -155,9 +158,10 @@ void log_journal::settle(const outcome<done>& written) {
     const std::lock_guard held{mutex_};
     log_bytes_ = held_by_log;
   }
-  note(write_trouble_, written ? std::string{}
-                               : sentence(system_fault(written.fault(), "the journal in " + where_->path_of("") +
-                                                                            " cannot be written to")));
+  if (!written || !options_.ends_at_fault)
+    note(write_trouble_, written ? std::string{}
+                                 : sentence(system_fault(written.fault(), "the journal in " + where_->path_of("") +
+                                                                              " cannot be written to")));
   tell_synced();
 }
 
@@ -190,7 +194,8 @@ void log_journal::tell_synced() {
 // -- who tidies up ----------------------------------------------------------------------------------------------------
 
 void log_journal::tidy_up() {
-  static_cast<void>(log_.sync()); // what that does not take is written anew
+  if (const auto kept = log_.sync(); !kept && options_.ends_at_fault) // else it is written anew
+    return settle(kept);
   tell_synced();
   hold_place();
   make_room(); // the next file says how far the log was synced before it

@@ -25,6 +25,7 @@ struct journal_options {
   std::uint64_t snapshot_bytes = std::uint64_t{64}
                                  << 20U; // of log before the next one; never less than the last one had
   std::size_t waiting_bytes_max = std::size_t{64} << 20U; // held in memory while the disk takes nothing
+  bool ends_at_fault = false; // after a write or sync has failed nothing is written, and `trouble` stays
 };
 
 /// What a journal wants from whoever drives it. Called on any thread, also while it is opened; nothing throws.
