@@ -22,7 +22,7 @@ set(cafnode_folders
   runtime/identity
   runtime/net
   runtime/host
-  runtime/cluster
+  runtime/consensus runtime/cluster
   actors/session
   control
   apps sim chaos bench

@@ -78,6 +78,9 @@ public:
     (take(values), ...);
   }
 
+  /// What was read makes no sense.
+  void refuse() noexcept { ok_ = false; }
+
   /// Whether what was asked for could be read.
   [[nodiscard]] bool is_good() const noexcept { return ok_; }
 

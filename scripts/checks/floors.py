@@ -23,6 +23,7 @@ VIRTUAL = "runtime/virtual"
 SUPERVISORS = "supervisors"
 FAULTS = "runtime/faults"
 IDENTITY = "runtime/identity"
+CONSENSUS = "runtime/consensus"
 CLUSTER = "runtime/cluster"
 NET = "runtime/net"
 HOST = "runtime/host"
@@ -43,7 +44,7 @@ EDGES = {
     TERMINAL: {BASE},
     OBSERVE: {BASE},
     CONF: {BASE},
-    CONFIG_STORE: {BASE},
+    CONFIG_STORE: {BASE, CONSENSUS},
     STORE: {BASE},
     VENUES: {BASE},
     ORDERS: {BASE, STORE, VENUES},
@@ -52,14 +53,15 @@ EDGES = {
     SUPERVISORS: {BASE, PROCESS},
     FAULTS: {BASE, PROCESS},
     IDENTITY: {BASE},
-    CLUSTER: {BASE, OBSERVE, PROCESS, SUPERVISORS, IDENTITY, NET, HOST},
+    CONSENSUS: {BASE, STORE},
+    CLUSTER: {BASE, STORE, CONSENSUS, OBSERVE, PROCESS, SUPERVISORS, IDENTITY, NET, HOST},
     NET: {BASE, OBSERVE},
     HOST: {BASE, OBSERVE, CONF, PROCESS, SUPERVISORS, NET},
     SESSION: {BASE, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, NET, HOST},
     CONTROL: {BASE, OBSERVE, CONF, VENUES, ORDERS, PROCESS, SUPERVISORS, FAULTS, NET, HOST, SESSION, CONFIG_STORE,
-              CLUSTER},
+              CONSENSUS, CLUSTER},
     "apps": {BASE, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS, IDENTITY, NET,
-             CLUSTER, HOST, SESSION, CONFIG_STORE, CONTROL},
+             CONSENSUS, CLUSTER, HOST, SESSION, CONFIG_STORE, CONTROL},
     # What a user of the installed library has.
     EXAMPLES: {BASE, PROCESS, VIRTUAL, SUPERVISORS},
     # The simulator writes its own encoders: it would prove nothing if it shared the node's. What Deribit does and what
@@ -72,12 +74,12 @@ EDGES = {
     "sim": {BASE, LINE, MARKET, DERIBIT, WIRE},
     # A node and an exchange in one virtual time: what is real in each, and nothing of the programs around them.
     "chaos": {BASE, TERMINAL, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
-              NET, IDENTITY, CLUSTER, SESSION, CONTROL, LINE, MARKET, DERIBIT, VIRTUAL_SIM, SHIM, WAYS},
+              NET, IDENTITY, CONSENSUS, CLUSTER, SESSION, CONTROL, LINE, MARKET, DERIBIT, VIRTUAL_SIM, SHIM, WAYS},
     # What a network does to what it carries, and the same for real sockets.
     WAYS: {BASE},
     SHIM: {BASE, CLUSTER, WAYS},
     "bench": {BASE, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, NET, CLUSTER, HOST,
-              IDENTITY, SESSION, CONTROL, "apps", "sim", "chaos"},
+              IDENTITY, CONSENSUS, SESSION, CONTROL, "apps", "sim", "chaos", WAYS},
 }
 ANYTHING = "tests"
 ALONE = {EXAMPLES}  # projects of their own: they include their own headers as they lie beside each other

@@ -1,0 +1,52 @@
+#pragma once
+
+#include "runtime/consensus/core/election.hpp"
+#include "runtime/consensus/group/fitness.hpp"
+#include "runtime/consensus/group/node_role.hpp"
+#include "runtime/consensus/group/placement.hpp"
+#include "runtime/consensus/log/kept_state.hpp"
+
+namespace cafnode::consensus {
+
+struct seat_status {
+  seat sits;
+  node_role role = node_role::standby;
+  bool is_heard = false;
+  fitness fit{};
+  std::optional<std::size_t> rank{}; // among the successors, from 1
+  term_number term = 0;              // the latest that it knows
+  position last{};                   // as it has said last
+  std::optional<log_index> match{};  // on its disk; only the master knows
+  bool is_installing = false;
+};
+
+/// The log and its master as one node knows them, at one moment.
+struct log_status {
+  ownership owner;
+  placement wanted;
+  duration lease{};
+  node_role role = node_role::standby;
+  std::string master;  // empty: none is known
+  std::string why_not; // then, and what to do
+  std::string trouble; // that a person has to mend; empty: none
+  term_number term = 0;
+  bool is_leader = false;
+  bool is_by_hand = false;
+  position base;
+  position last;
+  log_index commit = 0;
+  log_index durable = 0;
+  duration write_took{};
+  std::size_t keys = 0;
+  std::size_t bytes = 0;
+  std::vector<seat_status> seats;
+  std::optional<election> won; // by this node, in this term
+
+  /// Null: it has no seat.
+  [[nodiscard]] const seat_status* find(std::string_view node) const noexcept {
+    const auto found = std::ranges::find_if(seats, [node](const auto& each) { return each.sits.node == node; });
+    return found == seats.end() ? nullptr : &*found;
+  }
+};
+
+} // namespace cafnode::consensus

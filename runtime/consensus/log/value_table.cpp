@@ -1,0 +1,78 @@
+#include "runtime/consensus/log/value_table.hpp"
+
+#include "runtime/base/points.hpp"
+
+namespace cafnode::consensus {
+
+value_table::value_table(const std::vector<shared_value>& values, log_index as_of)
+    : complete_after_{as_of}, revision_{as_of} {
+  for (const auto& each : values)
+    add(each);
+}
+
+effect value_table::apply(command what, position at) {
+  if (what.epoch != at.term && !CAFNODE_MUTANT(stale_epoch_taken))
+    return effect::stale_epoch;
+  const auto* before = find(what.key);
+  if (what.if_revision && *what.if_revision != (before != nullptr ? before->revision : 0))
+    return effect::conflict;
+  const auto next = std::make_shared<const value>(value{std::move(what.key), std::move(what.bytes), at.index});
+  const auto others = bytes_ - (before != nullptr ? before->weight() : 0);
+  if (next->bytes && (others + next->weight() > bytes_max || (before == nullptr && size() >= keys_max)))
+    return effect::full;
+  if (before != nullptr) {
+    retire(before->revision);
+    by_key_.erase(next->key);
+  }
+  bytes_ = others;
+  revision_ = at.index;
+  add(next);
+  return effect::done;
+}
+
+void value_table::add(const shared_value& one) {
+  by_revision_.emplace(one->revision, one);
+  if (!one->bytes)
+    return retire(one->revision);
+  by_key_.emplace(one->key, one);
+  bytes_ += one->weight();
+}
+
+void value_table::retire(log_index revision) {
+  past_.push_back(revision);
+  if (past_.size() <= past_max)
+    return;
+  complete_after_ = std::max(complete_after_, past_.front());
+  by_revision_.erase(past_.front());
+  past_.pop_front();
+}
+
+const value* value_table::find(std::string_view key) const {
+  const auto found = by_key_.find(key);
+  return found == by_key_.end() ? nullptr : found->second.get();
+}
+
+std::vector<shared_value> value_table::all() const {
+  std::vector<shared_value> values;
+  values.reserve(size());
+  for (const auto& [key, one] : by_key_)
+    values.push_back(one);
+  return values;
+}
+
+changes value_table::since(log_index revision, std::string_view prefix) const {
+  changes page{{}, std::max(revision, revision_), revision != 0 && revision < complete_after_};
+  constexpr std::size_t look_bytes = 128; // what does not match takes time, too
+  std::size_t bytes = 0;
+  for (auto next = by_revision_.upper_bound(revision); next != by_revision_.end(); ++next) {
+    bytes +=
+        look_bytes + (next->second->key.starts_with(prefix) ? page.values.emplace_back(*next->second).weight() : 0);
+    if (bytes >= page_bytes) {
+      page.resume = next->first;
+      break;
+    }
+  }
+  return page;
+}
+
+} // namespace cafnode::consensus
