@@ -222,6 +222,7 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   };
   outside.notices = inputs_.notices;
   outside.records = inputs_.records;
+  outside.master = inputs_.master;
   outside.dials = shared_by(dials_, {exchange.name, address},
                             [] { return std::make_shared<dial_pace>(dials_at_once, dial_interval); });
   outside.instruments =

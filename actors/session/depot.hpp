@@ -2,6 +2,7 @@
 
 #include "actors/session/board.hpp"
 #include "actors/session/connection_place.hpp"
+#include "actors/session/mastery.hpp"
 #include "actors/session/notice.hpp"
 #include "actors/session/wanted.hpp"
 #include "runtime/base/result.hpp"
@@ -28,6 +29,7 @@ struct depot_inputs {
   std::shared_ptr<supervision::event_sink> events;
   std::uint64_t seed = 0;                              // of back-off jitter and nonces
   std::shared_ptr<orders::order_records> records = {}; // null: orders are kept in memory
+  mastery master = {};
 };
 
 /// Makes what outlives the processes of connections, once for each name, and keeps it over changes of the

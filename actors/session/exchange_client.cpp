@@ -22,9 +22,9 @@ exchange_client::exchange_client(caf::actor_config& config, std::shared_ptr<sess
     : process_base{config, context->config.path + "/exchange_client"},
       context_{std::move(context)},
       counters_{context_->outside.record->counters},
-      permit_{*this},
+      permit_{*this, context_->outside.master.lease.get()},
       phase_{now().steady},
-      links_{*this},
+      links_{*this, permit_},
       calls_{*this} {}
 
 caf::behavior exchange_client::behave() {
@@ -114,7 +114,7 @@ void exchange_client::on_gone(const link_gone& gone) {
 // -- the machine's effects --------------------------------------------------------------------------------------------
 
 void exchange_client::send(venues::lane to, std::string_view frame) {
-  if (!permit_.holds() || !links_.send(to, frame))
+  if (!permit_.holds(epoch_) || !links_.send(to, frame, epoch_))
     return;
   count(counters_.frames_out);
   context_->answers.spoke(now().steady);

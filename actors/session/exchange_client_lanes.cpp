@@ -35,8 +35,8 @@ void exchange_client::on_ping(venues::lane from) {
 }
 
 bool exchange_client::ask(const venues::http_request& request) {
-  return permit_.holds() && links_ &&
-         calls_.ask(request, context_->outside.make_call, [this] { return permit_.holds(); });
+  return permit_.holds(epoch_) && links_ &&
+         calls_.ask(request, context_->outside.make_call, [this, epoch = epoch_] { return permit_.holds(epoch); });
 }
 
 void exchange_client::on_http_answered(const venues::http_answer& answer) {

@@ -58,13 +58,17 @@ void exchange_client::on_command(const order_command& command) {
   got_on();
   const bool is_query = std::holds_alternative<orders::question>(command.what);
   const bool may = links_ && resumed_ && !stopping_ && (is_query || phase_.current() == phase::live);
-  const auto request = may && !CAFNODE_MAYBE("client.machine_full") ? submit(command) : 0;
+  epoch_ = CAFNODE_MUTANT(lease_unchecked) ? 0 : command.epoch;
+  const bool is_deposed = epoch_ != 0 && !permit_.holds(epoch_); // so that it is refused, and not left in doubt
+  const auto request = may && !is_deposed && !CAFNODE_MAYBE("client.machine_full") ? submit(command) : 0;
+  epoch_ = 0;
   const auto cost = is_query ? venues::credits{0, context_->config.query_credits, 0} : venues::credits{1, 0, 0};
   context_->spending.handed_on(cost, request != 0, now().steady);
   settle_spending();
   if (request == 0) {
-    tell_gate(
-        {command.token, not_sent{may ? "too many requests wait for their answers" : "the connection is not live"}});
+    tell_gate({command.token, not_sent{is_deposed ? "this node's lease as master has run out"
+                                       : may      ? "too many requests wait for their answers"
+                                                  : "the connection is not live"}});
     return;
   }
   tokens_.emplace(request, command.token);

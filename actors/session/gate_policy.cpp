@@ -27,6 +27,8 @@ std::string explain(gate_verdict verdict) {
     return "too many order requests wait for their answers: nothing was sent; try again when some have come";
   case gate_verdict::held:
     return "the configuration of this connection is being changed: nothing was sent; try again when that is done";
+  case gate_verdict::not_master:
+    return "this node is not master now: nothing was sent; `cafctl master show` says which is";
   }
   return "refused";
 }

@@ -24,6 +24,7 @@ enum class gate_verdict : std::uint8_t {
   over_rate,      // the budget is spent; try again later
   too_many_asked, // too many requests wait for their answers
   held,           // the configuration of the connection is being changed
+  not_master,
 };
 
 /// A sentence for whoever was refused.

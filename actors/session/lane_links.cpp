@@ -1,6 +1,7 @@
 #include "actors/session/lane_links.hpp"
 
 #include "actors/session/messages.hpp"
+#include "actors/session/write_permit.hpp"
 #include "runtime/base/invariant.hpp"
 
 #include <caf/mailbox_element.hpp>
@@ -13,8 +14,8 @@ namespace cafnode::session {
 /// One lane: turns callbacks into messages.
 class lane_links::line final : public net::ws_link_handler {
 public:
-  line(caf::abstract_actor& owner, venues::lane lane)
-      : owner_{&owner}, lane_{lane}, frame_ready_{caf::make_message(link_frame_ready{lane})} {}
+  line(caf::abstract_actor& owner, const write_permit& permit, venues::lane lane)
+      : owner_{&owner}, permit_{&permit}, lane_{lane}, frame_ready_{caf::make_message(link_frame_ready{lane})} {}
 
   void on_link_open() override { tell(caf::make_message(link_opened{lane_})); }
 
@@ -24,6 +25,8 @@ public:
     if (!std::exchange(ping_told, true))
       tell(caf::make_message(link_pinged{lane_}));
   }
+
+  bool may_write(std::uint64_t epoch) override { return permit_->holds(epoch); }
 
   void on_link_closed(const net::close_info& info) override { tell(caf::make_message(link_gone{lane_, info})); }
 
@@ -36,11 +39,13 @@ private:
   }
 
   caf::abstract_actor* owner_;
+  const write_permit* permit_;
   venues::lane lane_;
   caf::message frame_ready_; // one message, sent for every frame
 };
 
-lane_links::lane_links(caf::abstract_actor& owner) noexcept : owner_{&owner} {}
+lane_links::lane_links(caf::abstract_actor& owner, const write_permit& permit) noexcept
+    : owner_{&owner}, permit_{&permit} {}
 
 lane_links::~lane_links() = default;
 
@@ -49,7 +54,7 @@ bool lane_links::open(const std::vector<venues::lane_spec>& lanes, const link_ma
   CAFNODE_INVARIANT(!lanes.empty() && lanes.size() <= std::numeric_limits<venues::lane>::max(),
                     "a connection has a lane, and not hundreds");
   for (std::size_t lane = 0; lane < lanes.size(); ++lane)
-    lines_.push_back(std::make_unique<line>(*owner_, static_cast<venues::lane>(lane)));
+    lines_.push_back(std::make_unique<line>(*owner_, *permit_, static_cast<venues::lane>(lane)));
   for (std::size_t lane = 0; lane < lanes.size(); ++lane)
     if (!lanes[lane].later)
       dial(*lines_[lane], lanes[lane], make);
@@ -99,8 +104,8 @@ void lane_links::took_ping(venues::lane lane) {
   lines_[lane]->ping_told = false;
 }
 
-bool lane_links::send(venues::lane lane, std::string_view text) {
-  return lane < lines_.size() && lines_[lane]->link && lines_[lane]->link->send(text);
+bool lane_links::send(venues::lane lane, std::string_view text, std::uint64_t epoch) {
+  return lane < lines_.size() && lines_[lane]->link && lines_[lane]->link->send_marked(text, epoch);
 }
 
 void lane_links::close(std::uint16_t code, std::string_view reason) {

@@ -16,6 +16,8 @@
 
 namespace cafnode::session {
 
+class write_permit;
+
 /// Makes the link of one lane; its calls go to the handler.
 using link_maker =
     std::function<std::unique_ptr<net::ws_link>(const venues::lane_spec& lane, net::ws_link_handler& handler)>;
@@ -24,8 +26,8 @@ using link_maker =
 /// link_frame_ready, link_gone, link_pinged. On the owner's thread only.
 class lane_links {
 public:
-  /// `owner` outlives it.
-  explicit lane_links(caf::abstract_actor& owner) noexcept;
+  /// Both outlive it.
+  lane_links(caf::abstract_actor& owner, const write_permit& permit) noexcept;
   ~lane_links();
   lane_links(const lane_links&) = delete;
   lane_links& operator=(const lane_links&) = delete;
@@ -59,8 +61,8 @@ public:
   /// A link_pinged has been read: the next ping is told again. A peer that only pings fills no mailbox.
   void took_ping(venues::lane lane);
 
-  /// False when the link is not open: nothing was sent.
-  [[nodiscard]] bool send(venues::lane lane, std::string_view text);
+  /// False when the link is not open: nothing was sent. What still waits when its `epoch` is over is not sent either.
+  [[nodiscard]] bool send(venues::lane lane, std::string_view text, std::uint64_t epoch);
 
   // As ws_link's, of all of them.
   void close(std::uint16_t code, std::string_view reason);
@@ -77,6 +79,7 @@ private:
   void dial(line& one, const venues::lane_spec& where, const link_maker& make);
 
   caf::abstract_actor* owner_;
+  const write_permit* permit_;
   std::vector<std::unique_ptr<line>> lines_; // of all lanes
   std::size_t dialed_ = 0;
   std::size_t open_ = 0;   // of these

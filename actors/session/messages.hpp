@@ -105,6 +105,7 @@ struct cancel_by_id {
 struct order_command {
   std::uint64_t token = 0;
   std::variant<venues::order_request, venues::edit_request, cancel_by_id, orders::question> what;
+  std::uint64_t epoch = 0; // of the master that has decided it; 0: it needs none
 };
 
 /// The client did not send a command: nothing reached the exchange.

@@ -77,6 +77,7 @@ private:
   [[nodiscard]] gate_verdict admit(const order_wish& wish, base::time_point at);
   void go_on_waiting(base::time_point at);
   [[nodiscard]] base::time_point waits_until(const order_wish& wish) const;
+  [[nodiscard]] bool may_decide();
   [[nodiscard]] std::int64_t valid_until_ms(const base::moment& asked) const;
   void send(const place_order& wanted, const order_wish& wish);
   void send(const edit_order& wanted, const order_wish& wish);
@@ -169,6 +170,7 @@ private:
   gate_policy policy_;
   orders::caretaker care_;
   bool allowed_ = false;           // the connection is live
+  base::lease lease_;              // under which the latest order or edit was decided, by the steady clock
   bool announced_ = true;          // the client knows that all was found out, or has not asked yet
   std::deque<order_wish> cancels_; // wait for the budget, before the line; at most in_flight_max
   std::deque<order_wish> line_;    // waits for the budget; with what is unanswered at most in_flight_max

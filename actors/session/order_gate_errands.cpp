@@ -168,6 +168,8 @@ void order_gate::place_again() {
       care_.answered(*errand, {}, book(), at);
       continue;
     }
+    if (!may_decide())
+      return care_.put_back(*errand, at.steady + std::chrono::milliseconds{100});
     const bool held = context_->outside.record->orders_held() || !context_->orders->records().trouble().empty();
     if (held || policy_.admit_order(allowed_, at.steady) != gate_verdict::pass)
       return care_.put_back(*errand, at.steady + policy_.order_wait(at.steady));

@@ -108,6 +108,8 @@ gate_verdict order_gate::admit(const order_wish& wish, base::time_point at) {
     return gate_verdict::held;
   if (std::holds_alternative<cancel_order>(wish.wanted))
     return policy_.admit_cancel(allowed_, at);
+  if (!may_decide())
+    return gate_verdict::not_master;
   // What was lost comes before what is new.
   const auto lost = care_.due(orders::lane::orders);
   return allowed_ && lost && *lost <= at ? gate_verdict::over_rate : policy_.admit_order(allowed_, at);
@@ -160,9 +162,23 @@ base::time_point order_gate::waits_until(const order_wish& wish) const {
   return wish.asked.steady + std::min<base::duration>({budget_wait_max, patience, context_->config.gate.valid_for / 2});
 }
 
+/// Before each order and edit. A cancel needs no master: it is of an order that no other node knows.
+bool order_gate::may_decide() {
+  const auto& cell = context_->outside.master.lease;
+  if (!cell)
+    return true;
+  const auto before = now().steady;
+  const auto left = cell->left();
+  lease_ = {left.epoch, before + left.span};
+  return left.epoch != 0;
+}
+
 /// By the exchange's clock, which judges it: ours may be wrong.
 std::int64_t order_gate::valid_until_ms(const base::moment& asked) const {
-  return context_->exchange.ms(asked) + context_->config.gate.valid_for.count();
+  base::duration valid = context_->config.gate.valid_for;
+  if (lease_.epoch != 0 && !CAFNODE_MUTANT(valid_beyond_lease))
+    valid = std::min(valid, lease_.until + context_->outside.master.way - asked.steady);
+  return context_->exchange.ms(asked + valid);
 }
 
 // -- on their way -----------------------------------------------------------------------------------------------------
@@ -247,7 +263,7 @@ void order_gate::send(const cancel_order& wanted, const order_wish& wish) {
 
 void order_gate::command(awaited request,
                          std::variant<venues::order_request, venues::edit_request, cancel_by_id> what) {
-  order_command wanted{next_token(), {}};
+  order_command wanted{next_token(), {}, std::holds_alternative<cancel_by_id>(what) ? 0 : lease_.epoch};
   std::visit([&](auto& one) { wanted.what = std::move(one); }, what);
   const bool is_order = std::holds_alternative<venues::order_request>(wanted.what);
   const auto record = context_->orders->latest_record();

@@ -9,6 +9,7 @@
 #include "actors/session/http_calls.hpp"
 #include "actors/session/lane_links.hpp"
 #include "actors/session/login_hold.hpp"
+#include "actors/session/mastery.hpp"
 #include "actors/session/notice.hpp"
 #include "actors/venues/machine.hpp"
 #include "runtime/base/result.hpp"
@@ -18,7 +19,6 @@
 #include <functional>
 #include <memory>
 #include <string>
-#include <utility>
 #include <vector>
 
 namespace cafnode::orders {
@@ -82,6 +82,8 @@ struct session_outside {
   /// Of its exchange, shared by all connections to it. Null: nothing is known of instruments, and no order is refused
   /// for what its instrument is.
   std::shared_ptr<orders::instrument_book> instruments = {};
+
+  mastery master = {};
 };
 
 /// What the three processes of one connection share, and what outlives them: its orders, and what was learned of its

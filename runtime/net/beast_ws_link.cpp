@@ -138,10 +138,10 @@ void link_core::on_read(const error_code& error) {
     handler_->on_link_frame();
 }
 
-bool link_core::send(std::string_view text) {
+bool link_core::send(std::string_view text, std::uint64_t mark) {
   if (phase_ != phase::open)
     return false;
-  if (!out_.push(text)) {
+  if (!out_.push(text, mark)) {
     finish(judge_full(text.size()));
     return false;
   }
@@ -176,6 +176,8 @@ void link_core::on_written(const error_code& error) {
   if (breaks())
     return;
   out_.pop();
+  while (!out_.empty() && out_.front_mark() != 0 && (handler_ == nullptr || !handler_->may_write(out_.front_mark())))
+    out_.pop();
   if (!out_.empty())
     return write_next();
   if (phase_ == phase::closing)
@@ -314,7 +316,9 @@ public:
 
   [[nodiscard]] std::string_view frame() const noexcept override { return core_->frame(); }
 
-  bool send(std::string_view text) override { return core_->send(text); }
+  bool send(std::string_view text) override { return core_->send(text, 0); }
+
+  bool send_marked(std::string_view text, std::uint64_t mark) override { return core_->send(text, mark); }
 
   void close(std::uint16_t code, std::string_view reason) override { core_->close(code, reason); }
 

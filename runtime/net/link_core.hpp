@@ -33,7 +33,7 @@ public:
   void proven();
   void acquit();
   void read_next();
-  bool send(std::string_view text);
+  bool send(std::string_view text, std::uint64_t mark);
   void close(std::uint16_t code, std::string_view reason);
 
   /// The owner has gone: drops the connection and calls nobody any more.

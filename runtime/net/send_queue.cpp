@@ -10,8 +10,8 @@ namespace cafnode::net {
 void send_queue::block::clear() {
   if (text.capacity() > kept_bytes_max)
     base::wiped_text{}.swap(text);
-  if (ends.capacity() * sizeof(std::size_t) > kept_bytes_max)
-    std::vector<std::size_t>{}.swap(ends);
+  if (ends.capacity() * sizeof(message_end) > kept_bytes_max)
+    std::vector<message_end>{}.swap(ends);
   text.clear();
   ends.clear();
   next = 0;
@@ -19,15 +19,15 @@ void send_queue::block::clear() {
 
 std::string_view send_queue::front() const {
   CAFNODE_INVARIANT(front_.next < front_.ends.size(), "the front of an empty send queue was asked for");
-  const std::size_t begin = front_.next == 0 ? 0 : front_.ends[front_.next - 1];
-  return std::string_view{front_.text}.substr(begin, front_.ends[front_.next] - begin);
+  const std::size_t begin = front_.next == 0 ? 0 : front_.ends[front_.next - 1].at;
+  return std::string_view{front_.text}.substr(begin, front_.ends[front_.next].at - begin);
 }
 
-bool send_queue::push(std::string_view text) {
+bool send_queue::push(std::string_view text, std::uint64_t mark) {
   if (text.size() > bytes_max_ - bytes_ || messages_ == messages_max)
     return false;
   back_.text.append(text);
-  back_.ends.push_back(back_.text.size());
+  back_.ends.push_back({back_.text.size(), mark});
   bytes_ += text.size();
   ++messages_;
   if (front_.ends.empty())

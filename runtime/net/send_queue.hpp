@@ -3,6 +3,7 @@
 #include "runtime/base/wiped_text.hpp"
 
 #include <cstddef>
+#include <cstdint>
 #include <string_view>
 #include <vector>
 
@@ -23,8 +24,11 @@ public:
   /// The oldest message. It stays where it is until pop().
   [[nodiscard]] std::string_view front() const;
 
+  /// What it was pushed with.
+  [[nodiscard]] std::uint64_t front_mark() const { return front_.ends[front_.next].mark; }
+
   /// Copies `text` behind the others; false, and nothing taken, where that would exceed a bound.
-  [[nodiscard]] bool push(std::string_view text);
+  [[nodiscard]] bool push(std::string_view text, std::uint64_t mark = 0);
 
   /// Drops the oldest message, which has been written.
   void pop();
@@ -39,9 +43,14 @@ public:
   [[nodiscard]] std::size_t capacity() const noexcept { return front_.text.capacity() + back_.text.capacity(); }
 
 private:
+  struct message_end {
+    std::size_t at;
+    std::uint64_t mark;
+  };
+
   struct block {
     base::wiped_text text;
-    std::vector<std::size_t> ends;
+    std::vector<message_end> ends;
     std::size_t next = 0; // index of the oldest message still in the block
 
     void clear();

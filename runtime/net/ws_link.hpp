@@ -66,6 +66,9 @@ public:
   /// message is awaited.
   virtual void on_link_ping() {}
 
+  /// Whether a marked message that had to wait behind others is still to be written.
+  virtual bool may_write(std::uint64_t /*mark*/) { return true; }
+
   /// The last call, exactly once for each `open()`.
   virtual void on_link_closed(const close_info& info) = 0;
 };
@@ -98,6 +101,9 @@ public:
   /// Sends `text` as one text message; the bytes are copied. A full queue ends the link with queue_full.
   /// False when the link is not open: nothing was sent.
   virtual bool send(std::string_view text) = 0;
+
+  /// The same. With a mark other than 0 it is left out where it has to wait, and `may_write` says no at its turn.
+  virtual bool send_marked(std::string_view text, std::uint64_t /*mark*/) { return send(text); }
 
   /// Sends a close frame and ends with by_us once the peer answers, or after two seconds without its answer.
   virtual void close(std::uint16_t code, std::string_view reason) = 0;

@@ -51,6 +51,8 @@ public:
 
   void on_link_ping() override { ++pings; }
 
+  bool may_write(std::uint64_t mark) override { return mark == current_mark; }
+
   void on_link_closed(const net::close_info& info) override {
     ++closings;
     closed = info;
@@ -71,6 +73,7 @@ public:
   }
 
   boost::asio::io_context io;
+  std::uint64_t current_mark = 0;
   bool reads_on = true;
   int opened = 0;
   int closings = 0;

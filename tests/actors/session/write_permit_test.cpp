@@ -1,6 +1,6 @@
 #include "actors/session/exchange_client.hpp"
 #include "runtime/process/process_base.hpp"
-#include "tests/actors/session/session_world.hpp"
+#include "tests/actors/session/order_steps.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <doctest/doctest.h>
@@ -51,4 +51,43 @@ SCENARIO("a client that was given up leaves the board and its place to its succe
   world.world.run();
   CHECK(world.context->client == successor);
   CHECK(world.phase() == phase);
+}
+
+SCENARIO("an order is written under the lease under which it was decided, or not at all") {
+  test::session_world world;
+  const auto cell = std::make_shared<base::lease_cell>(world.world.home().timers());
+  world.context->outside.master = {cell, 100ms};
+  process::kill(world.process("exchange_client")); // the next one knows of it
+  world.world.pass(2s);
+  world.go_live();
+  cell->hold({7, cell->now() + 50ms});
+  auto order = test::wanted();
+  order.id = "mine";
+  const auto label = test::rest_one(world, order);
+  CHECK(world.machine().placed.back().valid_until_ms ==
+        world.context->exchange.ms(world.world.home().timers().now()) + 150);
+  const auto& written = world.record->counters.frames_out;
+  const auto before = written.load();
+  WHEN("the lease has run out") {
+    world.world.pass(50ms);
+    CHECK(world.ask_gate(test::wanted())->value().text.starts_with("this node is not master"));
+    CHECK(written == before);
+    THEN("what a loss takes waits, and is not called over") {
+      auto lost = test::report(label, venues::order_state::cancelled);
+      lost.cancel_reason = "cancel_on_disconnect";
+      lost.updated_ms = base::to_unix_ms(world.world.home().timers().now().wall);
+      world.peer_says(venues::order_updated{lost});
+      CHECK(world.ask_gate(order)->value().outcome == session::outcome::in_doubt);
+      CHECK(world.machine().placed.size() == 1);
+    }
+    THEN("what it has placed can still be cancelled") {
+      world.ask_gate(session::cancel_order{label});
+      CHECK(written == before + 1);
+    }
+  }
+  WHEN("it is another one by the time that the frame is ready") {
+    world.machine().before_send = [&] { cell->hold({9, cell->now() + 50ms}); };
+    world.ask_gate(test::wanted());
+    CHECK(written == before);
+  }
 }

@@ -43,6 +43,26 @@ TEST_CASE("a link upgrades, gets each message once, and sends text in order") {
   probe.link = nullptr;
 }
 
+TEST_CASE("what waits in the queue is left out when its mark is over, and nothing else is") {
+  net_peer peer{[](net_conn& conn) {
+    conn.accept_upgrade();
+    for (int each = 0; each < 3; ++each)
+      conn.write(server_frame(conn.read_frame()));
+    conn.wait_for_end();
+  }};
+  link_probe probe{dial_local(peer.port())};
+  probe.at_open = [&probe] {
+    probe.link->send_marked("at once", 1);
+    probe.link->send_marked("too late", 1);
+    probe.link->send("heartbeat");
+    probe.link->send_marked("next epoch", probe.current_mark = 2);
+  };
+  probe.link->open();
+  REQUIRE(probe.run_until_frames(3));
+  CHECK(probe.frames == std::vector<std::string>{"at once", "heartbeat", "next epoch"});
+  probe.link = nullptr;
+}
+
 TEST_CASE("a link over TLS verifies its peer and carries messages both ways") {
   const net_identity identity{"127.0.0.1"};
   net_peer peer{[](net_conn& conn) {
