@@ -8,15 +8,16 @@ add_subdirectory(stage)
 add_subdirectory(report)
 add_subdirectory(judge)
 add_subdirectory(world)
+add_subdirectory(group)
 add_subdirectory(life)
 add_subdirectory(search)
 add_subdirectory(script)
 
 cafnode_program(caf-chaos POINTS PRECOMPILED caf
   SOURCES life_script.cpp main.cpp members_command.cpp report_command.cpp run_again.cpp run_command.cpp
-          script_command.cpp script_line.cpp shim_command.cpp
+          script_command.cpp consensus_command.cpp script_line.cpp shim_command.cpp
           sim_command.cpp sim_line.cpp
           stop_signals.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_life cafnode::chaos_members cafnode::chaos_processes cafnode::chaos_report
-       cafnode::chaos_script
+       cafnode::chaos_group cafnode::chaos_script
        cafnode::chaos_search cafnode::chaos_simulation fmt::fmt)

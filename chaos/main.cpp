@@ -1,3 +1,4 @@
+#include "chaos/consensus_command.hpp"
 #include "chaos/judge/tables.hpp"
 #include "chaos/members_command.hpp"
 #include "chaos/report_command.hpp"
@@ -85,6 +86,7 @@ int main(int argc, char** argv) {
   command chosen;
   add_sim_command(app, chosen);
   add_members_command(app, chosen);
+  add_consensus_command(app, chosen);
   mutants_options mistakes;
   add_mutants(app, mistakes, chosen);
   shim_options between;

@@ -21,6 +21,13 @@ cluster:                   # other nodes, once this one has a certificate: docs/
   # seeds: "10.0.0.8:7700,10.0.0.9:7700"        # some of the others; they name the rest
   address: 127.0.0.1       # where they reach this one, TCP and UDP
   port: 7700
+  voters: 3                # who is master: docs/master.md
+  placement: spread        # a voter a region; or metro, and
+  # metro: tokyo
+  preferred: false
+  lease: 50ms
+  orders_need_lease: true
+  order_way: 500ms
 
 log:
   level: info              # trace, debug, info, warn, error

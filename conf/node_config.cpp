@@ -54,6 +54,11 @@ const std::vector<std::string_view>& words_of(log_level) noexcept {
   return words;
 }
 
+const std::vector<std::string_view>& words_of(placement) noexcept {
+  static const std::vector<std::string_view> words{"spread", "metro"};
+  return words;
+}
+
 const std::vector<std::string_view>& words_of(log_format) noexcept {
   static const std::vector<std::string_view> words{"auto", "json", "text"};
   return words;

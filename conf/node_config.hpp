@@ -14,6 +14,7 @@ namespace cafnode::conf {
 enum class log_level : std::uint8_t { trace = 0, debug = 1, info = 2, warn = 3, error = 4 };
 
 /// `automatic` is text on a terminal and JSON lines otherwise.
+enum class placement : std::uint8_t { spread = 0, metro = 1 };
 enum class log_format : std::uint8_t { automatic = 0, json = 1, text = 2 };
 
 enum class venue : std::uint8_t { deribit = 0 };
@@ -163,6 +164,13 @@ struct cluster_config {
   std::string seeds;     // addresses to begin with, between commas
   std::string identity;  // file with the node's certificate and key; empty: the node is in no cluster
   std::string authority; // file with the certificates to trust
+  std::uint32_t voters = 3;
+  conf::placement placement = placement::spread;
+  std::string metro{}; // the region of the voters; empty: the node's own
+  bool preferred = false;
+  std::chrono::milliseconds lease{50};
+  bool orders_need_lease = true;
+  std::chrono::milliseconds order_way{500};
 };
 
 struct node_config {
@@ -189,6 +197,7 @@ struct node_config {
 /// The words of each choice as they are written in YAML, in the order of the enum's values.
 [[nodiscard]] const std::vector<std::string_view>& words_of(log_level) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(log_format) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(placement) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(venue) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(auth_method) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(secret_origin) noexcept;

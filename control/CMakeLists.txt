@@ -1,6 +1,7 @@
 cafnode_module(control PRECOMPILED caf
   HEADERS access.hpp api_call.hpp api_fault.hpp body_fields.hpp chaos/chaos_json.hpp cluster/relay.hpp
           cluster/cluster_metrics.hpp cluster/member_event.hpp control_actions.hpp
+          cluster/log_settings.hpp cluster/placement_price.hpp cluster/role_event.hpp
           events/event_followers.hpp events/event_kinds.hpp events/event_pages.hpp http_api.hpp json_keys.hpp
           json_writer.hpp node_views.hpp orders/order_finder.hpp orders/order_holders.hpp orders/order_json.hpp
           orders/page_place.hpp push/config_drift.hpp push/config_json.hpp push/config_keeper.hpp
@@ -12,6 +13,7 @@ cafnode_module(control PRECOMPILED caf
           tree/tree_store.hpp tree/tree_view.hpp view_json.hpp
   SOURCES access.cpp api_fault.cpp body_fields.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp cluster/node_routes.cpp
           cluster/cluster_metrics.cpp cluster/member_event.cpp cluster/relay.cpp connection_routes.cpp
+          cluster/log_routes.cpp cluster/master_routes.cpp cluster/placement_price.cpp cluster/role_event.cpp
           events/event_followers.cpp events/event_kinds.cpp events/event_pages.cpp events/event_routes.cpp
           health_routes.cpp http_api.cpp json_keys.cpp json_writer.cpp orders/instrument_routes.cpp
           orders/fill_routes.cpp orders/order_finder.cpp orders/order_holders.cpp orders/order_json.cpp
@@ -26,6 +28,6 @@ cafnode_module(control PRECOMPILED caf
           tree/tree_node.cpp tree/tree_routes.cpp tree/tree_store.cpp tree/tree_view.cpp
           view_json.cpp
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
-       cafnode::process
+       cafnode::consensus cafnode::process
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json
   PRIVATE_DEPS fmt::fmt)

@@ -47,6 +47,10 @@ api_fault bad_request(std::string message, std::string hint) {
   return {400, "bad_request", std::move(message), std::move(hint)};
 }
 
+api_fault in_no_cluster() {
+  return {501, "not_implemented", "this node is in no cluster", "see cluster.identity in its configuration"};
+}
+
 api_fault no_such_connection(std::string_view name) {
   return {404, "not_found", fmt::format("there is no connection '{}'", shown(name)), "cafctl conn ls shows the names"};
 }

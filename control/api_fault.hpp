@@ -24,5 +24,6 @@ struct api_fault {
 [[nodiscard]] api_fault to_fault(const action_failure& failed);
 [[nodiscard]] api_fault bad_request(std::string message, std::string hint = {});
 [[nodiscard]] api_fault no_such_connection(std::string_view name);
+[[nodiscard]] api_fault in_no_cluster();
 
 } // namespace cafnode::control

@@ -58,6 +58,14 @@ std::string body_fields::text(std::string_view name, text_kind kind) {
   return wrong ? std::string{} : text;
 }
 
+std::string body_fields::any_text(std::string_view name) {
+  const boost::json::value* given = take(name);
+  if (given != nullptr && given->is_string())
+    return std::string{std::string_view{given->get_string()}};
+  fail(name, given == nullptr ? "is missing" : "is not a string");
+  return {};
+}
+
 std::optional<base::decimal> body_fields::number(std::string_view name, std::string_view what, bool above_zero) {
   const boost::json::value* given = take(name);
   if (given == nullptr || !given->is_string()) {

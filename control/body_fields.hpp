@@ -25,6 +25,9 @@ public:
   /// A string that must be there, not be empty, and be able to name such a thing.
   [[nodiscard]] std::string text(std::string_view name, text_kind kind);
 
+  /// A string that must be there, whatever is in it.
+  [[nodiscard]] std::string any_text(std::string_view name);
+
   /// A decimal above zero, written as a JSON string, that must be there.
   [[nodiscard]] base::decimal amount(std::string_view name);
 

@@ -3,7 +3,9 @@
 #include "actors/session/order_messages.hpp"
 #include "control/push/config_messages.hpp"
 #include "runtime/base/result.hpp"
+#include "runtime/cluster/master/log_watch.hpp"
 #include "runtime/cluster/members/member.hpp"
+#include "runtime/consensus/group/wish.hpp"
 #include "supervisors/management.hpp"
 
 #include <chrono>
@@ -92,6 +94,9 @@ struct control_actions {
   /// Puts a question (cluster/relay.hpp) to another node's control API.
   std::function<void(const std::string& node, std::string question, milliseconds deadline, completion<std::string>)>
       ask_node;
+
+  std::function<void(consensus::wish, consensus::on_answer)> ask_master;
+  std::function<void(cluster::log_watch)> watch_log;
 };
 
 } // namespace cafnode::control

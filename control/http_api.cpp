@@ -28,6 +28,7 @@ struct route {
 
 constexpr std::chrono::seconds relay_patience{4}; // cafctl waits a little longer
 constexpr std::string_view change = " timeout_ms ";
+constexpr std::string_view of_value = " key epoch if_revision timeout_ms ";
 constexpr std::string_view flags = " follow verbose force attempts all ";
 
 constexpr std::array routes{
@@ -70,6 +71,16 @@ constexpr std::array routes{
     route{"POST", "/api/v1/nodes/", "/drain", true, scope::operate, change, post_node_drain},
     route{"POST", "/api/v1/nodes/", "/undrain", true, scope::operate, change, post_node_undrain},
     route{"POST", "/api/v1/nodes/", "/forget", true, scope::operate, change, post_node_forget},
+    route{"POST", "/api/v1/nodes/", "/promote", true, scope::operate, change, post_node_promote},
+    route{"POST", "/api/v1/nodes/", "/demote", true, scope::operate, change, post_node_demote},
+    route{"GET", "/api/v1/master", "", false, scope::read, " ", get_master},
+    route{"POST", "/api/v1/master/transfer", "", false, scope::operate, " to timeout_ms ", post_master_transfer},
+    route{"GET", "/api/v1/log/value", "", false, scope::read, " key ", get_log_value},
+    route{"POST", "/api/v1/log/value", "", false, scope::operate, of_value, post_log_value},
+    route{"DELETE", "/api/v1/log/value", "", false, scope::operate, of_value, delete_log_value},
+    route{"GET", "/api/v1/log/changes", "", false, scope::read, " prefix after wait_ms ", get_log_changes},
+    route{"POST", "/api/v1/log/recover", "", false, scope::operate, change, post_log_recover},
+    route{"GET", "/healthz/role", "", false, scope::none, " ", get_role},
     route{"GET", "/livez", "", false, scope::none, " ", get_livez},
     route{"GET", "/healthz", "", false, scope::none, " ", get_livez},
     route{"GET", "/readyz", "", false, scope::none, " verbose ", get_readyz},

@@ -15,6 +15,7 @@
 namespace cafnode::cluster {
 
 class cluster_board;
+class master_board;
 
 } // namespace cafnode::cluster
 
@@ -70,6 +71,7 @@ struct node_views {
   std::shared_ptr<const orders::order_records> records = {}; // null: fills are not told here
 
   std::shared_ptr<const cluster::cluster_board> cluster = {}; // null: the node is in none
+  std::shared_ptr<const cluster::master_board> master = {};   // likewise
 };
 
 } // namespace cafnode::control

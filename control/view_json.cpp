@@ -3,6 +3,7 @@
 #include "actors/orders/order_records.hpp"
 #include "control/orders/order_holders.hpp"
 #include "runtime/cluster/cluster_board.hpp"
+#include "runtime/cluster/master/master_board.hpp"
 #include "runtime/faults/fault_desk.hpp"
 
 #include <fmt/format.h>
@@ -57,13 +58,17 @@ std::vector<std::string> what_is_wrong(const node_views& views, const totals& su
     all.push_back(fmt::format("{} of {} connections are not live", sum.connections - sum.live(), sum.connections));
   if (const auto view = views.cluster ? views.cluster->latest() : nullptr; view && !view->trouble.empty())
     all.push_back(view->trouble);
+  if (const auto log = views.master ? views.master->latest() : consensus::log_status{}; !log.why_not.empty())
+    all.push_back("no master is known here: " + log.why_not);
+  else if (!log.trouble.empty())
+    all.push_back(log.trouble);
   if (tree.gave_up != 0)
     all.push_back(fmt::format("{} supervisors gave up", tree.gave_up));
   return all;
 }
 
 /// Connections of a node that is not heard are not known to be live.
-void write_cluster(json_writer& out, const cluster::cluster_board& board) {
+void write_cluster(json_writer& out, const cluster::cluster_board& board, const consensus::log_status& log) {
   std::uint64_t nodes = 0, up = 0, connections = 0, live = 0;
   const auto view = board.latest();
   for (const auto& row : view->rows) {
@@ -75,6 +80,8 @@ void write_cluster(json_writer& out, const cluster::cluster_board& board) {
     live += cluster::is_heard(row.state) ? row.about.health.live : 0;
   }
   out.key("cluster").open_object().field("nodes", nodes).field("up", up).field("connections", connections);
+  out.field("role", word_of(log.role)).field("epoch", log.term);
+  out.field("master", log.master.empty() ? std::nullopt : std::optional{log.master});
   out.field("live", live).field("insecure", board.is_insecure()).close_object();
 }
 
@@ -221,7 +228,7 @@ std::string status_json(const node_views& views) {
   out.key("chaos").open_object().field("allowed", views.chaos != nullptr);
   out.field("faults", views.chaos ? views.chaos->count() : 0).close_object();
   if (views.cluster)
-    write_cluster(out, *views.cluster);
+    write_cluster(out, *views.cluster, views.master->latest());
   out.key("events").open_object().field("last_seq", views.events->last_seq()).close_object();
   out.close_object();
   return std::move(out).take();

@@ -73,6 +73,7 @@ class part:
     def __init__(self, name, command, log=None, environment=None):
         self.name = name
         self.log = log
+        self.again = lambda: part(name, command, log, environment)
         output = open(log, "ab") if log else None
         self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output, cwd=ROOT,
                                         env={**os.environ, **(environment or {})},
@@ -255,8 +256,11 @@ class launch:
         self.start_view()
         while True:
             self.next_signal(1)
-            for each in self.parts:
-                if each.ended():
+            for place, each in enumerate(self.parts):
+                if each.process.poll() == -signal.SIGKILL and each.name not in ("exchange-sim", "status view"):
+                    self.next_signal(3)  # somebody tries what the loss of a node does: time to see it
+                    self.parts[place] = each.again()
+                elif each.ended():
                     each.tell_end()
                     return 1
 

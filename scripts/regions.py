@@ -58,6 +58,8 @@ class cluster_plan:
         seeds = ",".join(f"127.0.0.1:{other.port}" for other in self.members if other is not each)
         flags = ["--name", each.name, "--region", each.region, "--cluster-port", str(each.port),
                  "--cluster-identity", str(self.identity_of(each))]
+        flags += ["--cluster-preferred", "true"] if each is self.members[0] else []  # it has the account
+        flags += ["--cluster-voters", "1"] if len(self.members) < 3 else []
         return flags + (["--seed", seeds] if seeds else [])
 
     def watcher_command(self, each, exchange_port):

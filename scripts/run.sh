@@ -42,7 +42,8 @@ case "${1:-}" in
   "" | --nodes) exec python3 scripts/launcher.py --bin "$CAFNODE_BIN" "$@" ;;
   --smoke)
     "$CAFNODE_BIN/caf-chaos" run conf/chaos/smoke.yaml
-    exec "$CAFNODE_BIN/caf-chaos" run conf/chaos/lose-a-node.yaml
+    "$CAFNODE_BIN/caf-chaos" run conf/chaos/lose-a-node.yaml
+    exec "$CAFNODE_BIN/caf-chaos" run conf/chaos/lose-the-master.yaml
     ;;
   --soak | --orders) exec "$CAFNODE_BIN/caf-chaos" run "conf/chaos/${1#--}.yaml" --for "$2m" ;;
 esac

@@ -30,7 +30,7 @@ needed_packages() {
 
 # Wanted only for --full; where the archive has no such package, that step of the full run is skipped and says so.
 full_packages() {
-  printf '%s\n' clang clang-format-14 erlang-base iproute2 nftables
+  printf '%s\n' clang clang-format-14 erlang-base iproute2 nftables libraft-dev
   # Wherever they come from: another archive's Node.js does not stand beside Debian's npm.
   if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
     printf '%s\n' nodejs npm

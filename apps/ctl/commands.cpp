@@ -1,6 +1,7 @@
 #include "apps/ctl/commands.hpp"
 
 #include "apps/ctl/all_nodes.hpp"
+#include "apps/ctl/master_views.hpp"
 #include "apps/ctl/node_views.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
@@ -97,8 +98,11 @@ exit_code show_status(const options& chosen) {
       return sight{chosen.as_json ? json_line(status.value()) : status_line(status.value()), code};
     const answer connections = node.get("/api/v1/connections?limit=40");
     auto text = status_text(status.value(), connections ? connections.value() : value{}, how);
-    if (const answer nodes = node.get("/api/v1/nodes"); nodes && is_so(nodes.value(), "/clustered"))
+    if (const answer nodes = node.get("/api/v1/nodes"); nodes && is_so(nodes.value(), "/clustered")) {
       text += "\n" + nodes_text(nodes.value(), how);
+      if (const answer master = node.get("/api/v1/master"))
+        text += "\n" + master_text(master.value(), how);
+    }
     return sight{std::move(text), code};
   });
 }

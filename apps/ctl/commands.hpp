@@ -56,7 +56,7 @@ struct event_filter {
 [[nodiscard]] exit_code tail_events(const options& chosen, const event_filter& filter);
 [[nodiscard]] exit_code list_nodes(const options& chosen);
 [[nodiscard]] exit_code show_node(const options& chosen, const std::string& name);
-/// `what` is drain, undrain or forget.
+/// `what` is drain, undrain, promote, demote or forget.
 [[nodiscard]] exit_code change_node(const options& chosen, const std::string& name, const std::string& what);
 [[nodiscard]] exit_code list_links(const options& chosen);
 [[nodiscard]] exit_code show_link_matrix(const options& chosen);

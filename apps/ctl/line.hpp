@@ -3,6 +3,7 @@
 #include "apps/ctl/commands.hpp"
 #include "apps/ctl/config_commands.hpp"
 #include "apps/ctl/find.hpp"
+#include "apps/ctl/master_commands.hpp"
 #include "apps/ctl/order_commands.hpp"
 #include "apps/ctl/tls_commands.hpp"
 
@@ -35,6 +36,7 @@ struct line {
   bool as_csv = false;
   apply_options config;
   tls_wish tls;
+  value_wish of_log;
   std::string other_version;
   node_wish wish;
   std::function<exit_code(const line&)> command;
@@ -67,6 +69,8 @@ void add_positions(CLI::App& app, line& said);
 
 /// The commands about the cluster.
 void add_nodes(CLI::App& app, line& said);
+void add_master(CLI::App& app, line& said);
+void add_log(CLI::App& app, line& said);
 
 /// The commands about what can be traded.
 void add_instruments(CLI::App& app, line& said);

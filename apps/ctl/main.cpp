@@ -237,6 +237,8 @@ int run(int count, char** words) {
   add_fills(app, said);
   add_positions(app, said);
   add_nodes(app, said);
+  add_master(app, said);
+  add_log(app, said);
   add_instruments(app, said);
   add_config(app, said);
   add_tls(app, said);

@@ -19,8 +19,10 @@ void add_nodes(CLI::App& app, line& said) {
         *nodes, name, what, [name](const line& with) { return change_node(with.chosen, with.name, name); }, said);
     change->add_option("NAME", said.name, "The node")->required()->check(check_text);
   };
-  add_change("drain", "Mark it as one that is to be emptied; so far it goes on as before");
+  add_change("drain", "Mark it as one that is to be emptied; a master hands over");
   add_change("undrain", "Take that back");
+  add_change("promote", "Give a learner a vote");
+  add_change("demote", "Make a voter a learner");
   add_change("forget", "Take one that is down or has left off the list, for good");
 
   CLI::App* links = add_group(app, "link", "The links between nodes");

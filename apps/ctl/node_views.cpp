@@ -1,5 +1,6 @@
 #include "apps/ctl/node_views.hpp"
 
+#include "apps/ctl/master_views.hpp"
 #include "runtime/terminal/table.hpp"
 
 #include <fmt/format.h>
@@ -135,6 +136,9 @@ std::string nodes_text(const value& nodes, const look& how) {
   table rows{{{"NODE"},
               {"REGION"},
               {"STATE"},
+              {"ROLE"},
+              {"EPOCH", align::right, 95},
+              {"SEAT", align::left, 65},
               {"FOR", align::right, 80},
               {"ROUND TRIP", align::right, 70},
               {"SEEN BY", align::right, 60},
@@ -149,8 +153,13 @@ std::string nodes_text(const value& nodes, const look& how) {
     rows.add({{text_at(each, "/name"), tint::bold},
               {text_at(each, "/region")},
               {state, tint_of(state)},
+              {of_now(text_at(each, "/role")), role_tint(text_at(each, "/role"))},
+              {text_at(each, "/epoch")},
+              {text_at(each, "/suffrage")},
               {is_self ? "-" : span_text(count_at(each, "/state_ms"))},
-              {is_self ? "this node" : state == "up" || state == "draining" ? way_text(each) : "-"},
+              {is_self                                ? "this node"
+               : state == "up" || state == "draining" ? way_text(each)
+                                                      : "-"},
               {seen_text(each)},
               {of_now(text_at(each, "/health/live")) + "/" + text_at(each, "/health/connections")},
               {of_now(percent_text(each, "/health/cpu_permille"))},
@@ -173,6 +182,10 @@ std::string node_text(const value& nodes, const std::string& name, const look& h
       return out + "it is in no cluster\n";
     for (const value& by : list_at(each, "/seen_by"))
       out += fact_line("seen by", text_at(by, "/node") + " as " + sight_text(by));
+    out += fact_line("role", text_at(each, "/role") == "-"
+                                 ? "none: it has no seat in a log"
+                                 : fmt::format("{} in epoch {}, {}", text_at(each, "/role"), text_at(each, "/epoch"),
+                                               text_at(each, "/suffrage")));
     out += fact_line("address", text_at(each, "/address"));
     out += fact_line("version", text_at(each, "/version") + ", incarnation " + text_at(each, "/incarnation"));
     out += is_self ? detector_text(nodes) : link_text(each);

@@ -9,7 +9,7 @@ cafnode_module(node PRECOMPILED caf
 cafnode_module(daemon PRECOMPILED caf
   HEADERS app.hpp options.hpp
   SOURCES app.cpp cluster_news.cpp cluster_part.cpp cluster_settings.cpp config_desk.cpp end_limit.cpp machine_watch.cpp
-          options.cpp order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
+          master_part.cpp options.cpp order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
   DEPS cafnode::node cafnode::cluster cafnode::control cafnode::conf cafnode::observe cafnode::host cafnode::net
        cafnode::orders cafnode::session fmt::fmt)
 target_compile_definitions(cafnode_daemon PRIVATE CAFNODE_VERSION="${PROJECT_VERSION}")

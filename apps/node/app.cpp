@@ -73,7 +73,8 @@ private:
   std::unique_ptr<host::actor_host> host_;
   std::unique_ptr<control_server> control_;
   std::shared_ptr<cluster::cluster_board> nodes_; // null: the node is in no cluster
-  std::unique_ptr<cluster_part> cluster_;         // likewise
+  std::shared_ptr<cluster::master_board> master_ = is_clustered() ? make_master_board() : nullptr;
+  std::unique_ptr<cluster_part> cluster_; // likewise
   std::shared_ptr<orders::order_records> records_;
   std::shared_ptr<session::depot> depot_; // goes before the host: its seats are of the engine
   caf::actor keeper_;
@@ -141,9 +142,12 @@ bool running_node::make_depot() {
     std::fprintf(stderr, "caf-node: %s\n", lacks->c_str());
     return false;
   }
-  depot_ = std::make_shared<session::depot>(session::depot_inputs{session::seats_on(host_->engine()), &host_->clock(),
-                                                                  sight_->board, sight_->told, sight_->told,
-                                                                  seed_of(config_, clock_), records_});
+  session::mastery master{nullptr, config_.cluster.order_way};
+  if (master_ && config_.cluster.orders_need_lease)
+    master.lease = {master_, &master_->lease};
+  depot_ = std::make_shared<session::depot>(
+      session::depot_inputs{session::seats_on(host_->engine()), &host_->clock(), sight_->board, sight_->told,
+                            sight_->told, seed_of(config_, clock_), records_, std::move(master)});
   depot_->want(std::move(wanted), 1);
   tell_left_behind(*records_, base::to_unix_ms(clock_.now().wall));
   return true;
@@ -175,8 +179,9 @@ std::optional<exit_code> running_node::join() {
   }
   if (!nodes_)
     return std::nullopt;
-  auto joined = join_cluster(
-      {host_.get(), &config_, options_.state_folder, seed_of(config_, clock_), nodes_, sight_.get(), control_.get()});
+  auto joined =
+      join_cluster({host_.get(), &config_, options_.state_folder, seed_of(config_, clock_), nodes_, sight_.get(),
+                    control_.get(), master_, [this] { bell_.ring(news::log_lost, base::clock::now()); }});
   if (!joined) {
     std::fprintf(stderr, "caf-node: %s\n", joined.fault().text.c_str());
     return joined.fault().code;
@@ -190,7 +195,7 @@ std::optional<exit_code> running_node::listen_for_control() {
                                        sight_->metrics, sight_->board);
   add_config(actions, host_->system(), keeper_);
   if (is_clustered()) {
-    sight_->look_at(nodes_ = std::make_shared<cluster::cluster_board>(options_.insecure_dev));
+    sight_->look_at(nodes_ = std::make_shared<cluster::cluster_board>(options_.insecure_dev), master_);
     add_cluster(actions, cluster_); // it answers only once the node has joined
   }
   auto views = sight_->views;
@@ -303,7 +308,7 @@ exit_code running_node::end(news why) {
   sight_->stage->store(control::node_stage::draining);
   if (why == news::asked)
     log.info("asked to stop: draining", {observe::kv("within_ms", drain.count())});
-  else
+  else if (why == news::tree_gone)
     log.error("the supervisor tree gave up: the node ends");
   if (chaos_)
     chaos_->close(); // what is frozen could not end
@@ -326,7 +331,7 @@ exit_code running_node::end(news why) {
   // What is stuck may touch anything: no destructor runs.
   if (!report.stuck.empty())
     std::_Exit(static_cast<int>(exit_code::internal));
-  return why == news::asked ? exit_code::clean : exit_code::internal;
+  return why == news::asked ? exit_code::clean : why == news::log_lost ? exit_code::temporary : exit_code::internal;
 }
 
 } // namespace

@@ -2,9 +2,11 @@
 
 #include "apps/node/cluster_news.hpp"
 #include "apps/node/machine_watch.hpp"
+#include "apps/node/master_part.hpp"
 #include "apps/node/remembered_nodes.hpp"
 #include "runtime/cluster/agent_messages.hpp"
 #include "runtime/cluster/links/actor_link.hpp"
+#include "runtime/cluster/master/lease_clock.hpp"
 #include "runtime/cluster/members/life_id.hpp"
 #include "runtime/cluster/node_ports.hpp"
 #include "runtime/cluster/remote_name.hpp"
@@ -86,8 +88,13 @@ public:
                {observe::kv("flag", "--insecure-dev")});
     else
       tls_ = std::make_shared<identity::link_tls_source>(identity_of(config.cluster));
+    auto desk = open_log_desk(inputs_);
+    if (!desk)
+      return base::failure{desk.fault()};
+    log_ = desk.value().get();
     const auto id = cluster::draw_life_id();
-    auto ports = cluster::node_ports::open(*inputs_.host, {config.cluster.address, config.cluster.port, id, tls_});
+    auto ports = cluster::node_ports::open(
+        *inputs_.host, {config.cluster.address, config.cluster.port, id, tls_, std::move(desk).value()});
     if (!ports)
       return base::failure{control_failure{exit_code::temporary, ports.fault()}};
     ports_ = std::move(ports).value();
@@ -115,6 +122,12 @@ public:
             action_failure{action_fault::unavailable, node + ": " + answer.fault, "`cafctl node ls` shows how it is"}});
     });
   }
+
+  void ask_master(consensus::wish wanted, consensus::on_answer answered) override {
+    log_->ask(std::move(wanted), std::move(answered));
+  }
+
+  void watch_log(cluster::log_watch wanted) override { log_->watch(std::move(wanted)); }
 
   void leave() override { process::ask_to_stop(std::exchange(root_, nullptr)); }
 
@@ -162,10 +175,16 @@ private:
   cluster_inputs inputs_;
   std::shared_ptr<identity::link_tls_source> tls_;
   std::unique_ptr<cluster::node_ports> ports_;
+  cluster::log_desk* log_ = nullptr; // of those
   caf::actor root_;
 };
 
 } // namespace
+
+std::shared_ptr<cluster::master_board> make_master_board() {
+  static const cluster::lease_clock of_machine;
+  return std::make_shared<cluster::master_board>(of_machine);
+}
 
 void prepare_cluster(process::system_config& config) {
   cluster::prepare_actor_links(config, cluster::draw_life_id());
@@ -175,6 +194,10 @@ void add_cluster(control::control_actions& actions, const std::unique_ptr<cluste
   actions.change_member = [&part](cluster::member_wish wish, std::chrono::milliseconds deadline, const auto& finish) {
     part->change(std::move(wish), deadline, finish);
   };
+  actions.ask_master = [&part](auto wanted, auto answered) {
+    part->ask_master(std::move(wanted), std::move(answered));
+  };
+  actions.watch_log = [&part](auto wanted) { part->watch_log(std::move(wanted)); };
   actions.ask_node = [&part](const std::string& node, std::string question, std::chrono::milliseconds deadline,
                              const auto& finish) { part->ask(node, std::move(question), deadline, finish); };
 }

@@ -7,6 +7,7 @@
 #include "control/control_actions.hpp"
 #include "runtime/base/result.hpp"
 #include "runtime/cluster/cluster_board.hpp"
+#include "runtime/cluster/master/master_board.hpp"
 #include "runtime/host/actor_host.hpp"
 #include "runtime/process/system_config.hpp"
 
@@ -25,6 +26,8 @@ struct cluster_inputs {
   std::shared_ptr<cluster::cluster_board> board;
   node_sight* sight = nullptr;
   control_server* control = nullptr; // answers what other nodes ask
+  std::shared_ptr<cluster::master_board> master;
+  std::function<void()> end_node; // any thread
 };
 
 /// The node's place in its cluster: its ports, and the agent that other nodes know.
@@ -35,6 +38,9 @@ public:
   /// Says good-bye to the others.
   virtual void leave() = 0;
 
+  virtual void ask_master(consensus::wish wanted, consensus::on_answer answered) = 0;
+  virtual void watch_log(cluster::log_watch wanted) = 0;
+
   virtual void change(cluster::member_wish wish, std::chrono::milliseconds deadline,
                       const control::completion<control::done>& finish) = 0;
 
@@ -42,6 +48,9 @@ public:
   virtual void ask(const std::string& node, std::string question, std::chrono::milliseconds deadline,
                    const control::completion<std::string>& finish) = 0;
 };
+
+/// With the clock that leases are measured by on this machine.
+[[nodiscard]] std::shared_ptr<cluster::master_board> make_master_board();
 
 /// What CAF has to be told before the system of a cluster's node starts.
 void prepare_cluster(process::system_config& config);

@@ -15,14 +15,21 @@ bool is_local(const std::string& host) {
   return conf::is_loopback_address(host) || host == "localhost";
 }
 
-std::optional<std::string> why_not_its_certificate(const conf::node_config& config) {
-  const auto& file = config.cluster.identity;
+base::result<identity::node_name, std::string> name_in(const std::string& file) {
   const auto own = identity::load_credential(file);
   if (!own)
-    return own.fault().message + "; " + own.fault().hint;
+    return base::failure{own.fault().message + "; " + own.fault().hint};
   const auto name = identity::parse_node_name(own.value().shown.uris.empty() ? "" : own.value().shown.uris.front());
   if (!name)
-    return file + ": " + name.fault().message;
+    return base::failure{file + ": " + name.fault().message};
+  return name.value();
+}
+
+std::optional<std::string> why_not_its_certificate(const conf::node_config& config) {
+  const auto& file = config.cluster.identity;
+  const auto name = name_in(file);
+  if (!name)
+    return name.fault();
   const auto called = config.name.empty() ? host_name() : config.name;
   if (name.value().node == called && name.value().region == config.region)
     return std::nullopt;
@@ -83,6 +90,11 @@ std::optional<std::string> why_not_reached(const conf::node_config& config) {
 identity::identity_files identity_of(const conf::cluster_config& config) {
   const auto beside = config.identity.substr(0, config.identity.rfind('/') + 1) + "ca.crt";
   return {config.identity, config.authority.empty() ? beside : config.authority};
+}
+
+std::string cluster_name_of(const conf::cluster_config& config) {
+  const auto name = name_in(config.identity);
+  return name ? name.value().cluster : "(without certificates)";
 }
 
 std::vector<std::string> seeds_of(const conf::cluster_config& config) {

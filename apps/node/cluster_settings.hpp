@@ -17,6 +17,9 @@ namespace cafnode::node {
 
 [[nodiscard]] identity::identity_files identity_of(const conf::cluster_config& config);
 
+/// As its certificate has it.
+[[nodiscard]] std::string cluster_name_of(const conf::cluster_config& config);
+
 [[nodiscard]] std::vector<std::string> seeds_of(const conf::cluster_config& config);
 
 /// This run of the node, as the others are told of it.

@@ -12,6 +12,7 @@ enum class news {
   reload,    // read the configuration again, and open the log again
   asked,     // end: somebody asked
   tree_gone, // end: there is nothing left to run
+  log_lost,  // end: the cluster's log cannot be kept
 };
 
 /// Lets the main thread wait for what signals and processes have to say; they only ring, so that nothing of the node is

@@ -34,6 +34,8 @@ constexpr flag flags[] = {
     {"--cluster-address", "cluster.address", "Where the other nodes reach this one"},
     {"--cluster-port", "cluster.port", "Its port, TCP and UDP"},
     {"--cluster-advertise", "cluster.advertise", "HOST:PORT that the others dial, where that is something else"},
+    {"--cluster-voters", "cluster.voters", "How many nodes vote for the master; 3 unless told"},
+    {"--cluster-preferred", "cluster.preferred", "true: this node is to be master whenever it is well"},
     {"--log-level", "log.level", "trace, debug, info, warn or error"},
     {"--log-format", "log.format", "auto, json or text"},
     {"--log-file", "log.file", "Appended to; by default standard error"},

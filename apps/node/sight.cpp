@@ -69,10 +69,13 @@ void node_sight::look_at(const std::shared_ptr<const orders::order_records>& rec
   });
 }
 
-void node_sight::look_at(const std::shared_ptr<const cluster::cluster_board>& nodes) {
+void node_sight::look_at(const std::shared_ptr<const cluster::cluster_board>& nodes,
+                         const std::shared_ptr<const cluster::master_board>& master) {
+  views.master = master;
   views.cluster = nodes;
-  views.metrics_text = [this, nodes, render = std::move(views.metrics_text)] {
+  views.metrics_text = [this, nodes, master, render = std::move(views.metrics_text)] {
     control::renew_cluster_metrics(metrics, *nodes);
+    control::renew_master_metrics(metrics, *master);
     return render();
   };
 }

@@ -31,7 +31,8 @@ struct node_sight {
   void look_at(const std::shared_ptr<const orders::order_records>& records);
 
   /// Shows the cluster. Before the control API is opened.
-  void look_at(const std::shared_ptr<const cluster::cluster_board>& nodes);
+  void look_at(const std::shared_ptr<const cluster::cluster_board>& nodes,
+               const std::shared_ptr<const cluster::master_board>& master);
 
   observe::registry metrics;
   std::shared_ptr<control::node_stage_cell> stage;

@@ -1,4 +1,5 @@
 #include "chaos/judge/rules.hpp"
+#include "chaos/judge/standby_times.hpp"
 
 #include <fmt/format.h>
 
@@ -17,7 +18,7 @@ constexpr std::int64_t found_within_us = 12 * log_second;
 std::int64_t undisturbed_for(const testimony& told, std::int64_t at_us) {
   std::int64_t latest = 0;
   for (const auto& one : told.troubles)
-    if (one.from_us <= at_us && !one.type.starts_with("exchange_"))
+    if (one.from_us <= at_us && !one.type.starts_with("exchange_") && one.type != standby_trouble)
       latest = std::max(latest, one.to_us < 0 ? at_us : one.to_us);
   return at_us - latest;
 }
@@ -102,6 +103,82 @@ void find_out_of_touch(const case_file& all, findings& out) {
       out.push_back(
           {{}, at_us, fmt::format("what a process of {} writes to one of {} does not arrive", truth.node, by)});
   });
+}
+
+// -- the master -------------------------------------------------------------------------------------------------------
+
+/// A real node may be frozen between its look at the lease and the time on its event: of events, epochs alone count.
+void find_two_masters(const case_file& all, findings& out) {
+  const auto& leases = all.told().leases;
+  const auto wrong = std::ranges::adjacent_find(leases, [](const told_lease& one, const told_lease& next) {
+    return next.from_us < one.to_us || next.epoch < one.epoch;
+  });
+  if (wrong != leases.end())
+    out.push_back(
+        {{},
+         wrong[1].from_us,
+         fmt::format("{} acts in epoch {}, and {} in {}", wrong[1].node, wrong[1].epoch, wrong->node, wrong->epoch)});
+  std::map<std::string, std::string_view> masters; // by epoch
+  for (const auto& each : all.told().events) {
+    if (each.what.kind != "role_changed" || field_of(each.what, "to") != "MASTER")
+      continue;
+    std::string epoch;
+    observe::append_text(epoch, std::ranges::find(each.what.fields, "epoch", &observe::field::key)->value);
+    if (const auto first = masters.try_emplace(epoch, each.node).first->second; first != each.node)
+      out.push_back({{}, each.at_us, fmt::format("{} and {} are master in epoch {}", first, each.node, epoch)});
+  }
+}
+
+void find_outside_lease(const case_file& all, findings& out) {
+  constexpr std::int64_t estimate_us = 70'000; // of the exchange's clock: a minute of the worst drift
+  const bool is_clock_right = std::ranges::none_of(
+      all.exchange().troubles, [](const trouble& one) { return one.type.find("clock") != std::string::npos; });
+  for (const auto& one : all.told().writes) {
+    const auto held = std::ranges::find_if(all.told().leases, [&one](const told_lease& each) {
+      return each.node == one.node && each.from_us <= one.at_us && one.at_us <= each.to_us;
+    });
+    if (held == all.told().leases.end())
+      out.push_back({{}, one.at_us, fmt::format("{} writes an order, and has no lease", one.node)});
+    else if (is_clock_right && one.valid_us > held->meant_us + estimate_us)
+      out.push_back(
+          {{},
+           one.at_us,
+           fmt::format("an order of {} is valid {} ms too long", one.node, (one.valid_us - held->meant_us) / 1000)});
+  }
+}
+
+/// In two looks in a row: a lease may lapse for a moment.
+void find_no_master(const case_file& all, findings& out) {
+  bool was_without = false;
+  for (const auto& look : all.told().looks) {
+    const auto shows = [&look](std::string_view role) {
+      return std::ranges::count(look.members, role, &shown_member::role) != 0;
+    };
+    const bool is_without =
+        shows("STANDBY") && !shows("MASTER") && undisturbed_for(all.told(), look.at_us) >= agreed_within_us;
+    if (std::exchange(was_without, is_without) && is_without)
+      return out.push_back({{}, look.at_us, "all nodes run, and none is master"});
+  }
+}
+
+// -- what each rule has to find ---------------------------------------------------------------------------------------
+
+bool plant::two_masters(written_life& life) {
+  life.told.leases.push_back({"a", 1000, 1000 * log_second, 1002 * log_second});
+  life.told.leases.push_back({"b", 1001, 1001 * log_second, 1003 * log_second});
+  return true;
+}
+
+bool plant::outside_lease(written_life& life) {
+  life.told.writes.push_back({"a", 1000 * log_second});
+  return true;
+}
+
+bool plant::no_master(written_life& life) {
+  life.told.troubles.clear();
+  for (const std::int64_t at_us : {1000 * log_second, 1001 * log_second})
+    life.told.looks.push_back({at_us, {}, {{"a", "a", "up", "1", "STANDBY"}}});
+  return true;
 }
 
 bool plant::wrong_view(written_life& life) {

@@ -72,6 +72,13 @@ constexpr std::array rules{
          find_dead_heard, plant::dead_heard},
     rule{"out_of_touch", "processes of two nodes do not reach each other, and nothing was wrong for 20 s",
          find_out_of_touch, plant::out_of_touch},
+    rule{"two_masters",
+         "the leases of two nodes overlap, or a node is master in an epoch that is over or another one's",
+         find_two_masters, plant::two_masters},
+    rule{"outside_lease",
+         "an order or an edit was written without a lease, or is valid for longer than the way after it",
+         find_outside_lease, plant::outside_lease},
+    rule{"no_master", "no node is master, and nothing was wrong for 20 s", find_no_master, plant::no_master},
     rule{"line_unclaimed", "the exchange's log has a line that the judge does not know", find_unclaimed_lines,
          plant::unclaimed_line},
 };

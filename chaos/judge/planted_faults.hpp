@@ -54,6 +54,9 @@ bool wrong_view(written_life& life);
 bool living_down(written_life& life);
 bool dead_heard(written_life& life);
 bool out_of_touch(written_life& life);
+bool two_masters(written_life& life);
+bool outside_lease(written_life& life);
+bool no_master(written_life& life);
 
 } // namespace plant
 

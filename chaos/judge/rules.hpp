@@ -81,5 +81,8 @@ void find_wrong_views(const case_file& all, findings& out);
 void find_living_down(const case_file& all, findings& out);
 void find_dead_heard(const case_file& all, findings& out);
 void find_out_of_touch(const case_file& all, findings& out);
+void find_two_masters(const case_file& all, findings& out);
+void find_outside_lease(const case_file& all, findings& out);
+void find_no_master(const case_file& all, findings& out);
 
 } // namespace cafnode::chaos

@@ -55,6 +55,23 @@ struct shown_member {
   std::string node;
   std::string state; // "up", "suspect", ...
   std::string incarnation;
+  std::string role{}; // "MASTER", ...; empty: it is not shown
+};
+
+/// A time in which a node's lease held, by the world's clock.
+struct told_lease {
+  std::string node;
+  std::uint64_t epoch = 0;
+  std::int64_t from_us = 0;
+  std::int64_t to_us = 0;
+  std::int64_t meant_us = 0; // when it would have ended, had it not been given up
+};
+
+/// An order or an edit, as a node that needs a lease for it wrote it to its socket.
+struct told_write {
+  std::string node;
+  std::int64_t at_us = 0;
+  std::int64_t valid_us = 0; // its `valid_until`, less what the node allows for the way
 };
 
 /// A message that a process has got from one on another node.
@@ -89,6 +106,8 @@ struct testimony {
   std::vector<shown_lists> looks;   // by time; the last one is at rest
   std::vector<trouble> troubles;    // but for those of the exchange
   std::vector<told_letter> letters; // by time; only in lives of a cluster
+  std::vector<told_lease> leases;   // by their beginnings; only in a simulated cluster
+  std::vector<told_write> writes;   // likewise
   std::int64_t rest_us = 0;         // what the exchange logged later need not be known yet
 };
 

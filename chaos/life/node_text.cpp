@@ -50,6 +50,14 @@ conf::node_config node_config_of(const world_plan& world, const node_plan& plan)
   conf::node_config config;
   config.name = plan.name;
   config.region = region_names[plan.region];
+  if (world.cluster) { // the first node is to be master, and trades only then; what others trade is their own
+    config.cluster.preferred = config.cluster.orders_need_lease = plan.name == world.nodes.front().name;
+    config.cluster.voters = world.cluster->is_metro
+                                ? 3
+                                : static_cast<std::uint32_t>(std::min<std::size_t>(7, (world.nodes.size() - 1) | 1U));
+    config.cluster.placement = world.cluster->is_metro ? conf::placement::metro : conf::placement::spread;
+    config.cluster.metro = world.cluster->is_metro ? region_names.front() : "";
+  }
   if (!plan.connections.empty())
     config.exchanges.push_back(std::move(exchange));
   return config;

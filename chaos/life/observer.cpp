@@ -1,6 +1,7 @@
 #include "chaos/life/observer.hpp"
 
 #include "actors/orders/kept_ledger.hpp"
+#include "chaos/judge/standby_times.hpp"
 #include "control/cluster/member_event.hpp"
 #include "control/telemetry/to_event.hpp"
 
@@ -65,6 +66,8 @@ void add_told(testimony& into, computer& of) {
     into.events.push_back({told.us(news.at.steady), of.name(), control::to_event(news)});
   for (const auto& news : told.of_cluster)
     into.events.push_back({told.us(news.at.steady), of.name(), news});
+  into.leases.insert(into.leases.end(), told.leases.begin(), told.leases.end());
+  into.writes.insert(into.writes.end(), told.writes.begin(), told.writes.end());
   into.letters.insert(into.letters.end(), told.letters.begin(), told.letters.end());
 }
 
@@ -76,7 +79,8 @@ void add_members(std::vector<shown_member>& into, computer& of) {
   const auto view = of.node()->member()->view();
   for (const auto& row : view->rows)
     into.push_back({of.name(), row.about.node, std::string{cluster::word_of(row.state)},
-                    control::incarnation_text(row.about.life.id)});
+                    control::incarnation_text(row.about.life.id),
+                    std::string{row.is_self ? word_of(of.node()->member()->role()) : ""}});
 }
 
 void observer::look() {
@@ -99,7 +103,10 @@ testimony observer::told() const {
   std::ranges::stable_sort(all.events, {}, &told_event::at_us);
   std::ranges::stable_sort(all.letters, {}, &told_letter::at_us);
   all.looks = looks_;
+  std::ranges::stable_sort(all.leases, {}, &told_lease::from_us);
   all.troubles = troubles_;
+  if (world_.plan().cluster)
+    excuse_standby(all, world_.computers().front()->name());
   all.rest_us = world_.age_us() - word_of_it_us;
   return all;
 }

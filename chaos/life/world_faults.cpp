@@ -215,8 +215,8 @@ world_faults::blow world_faults::fail_disks(const fault_order& order) {
   const int error = order.type == "disk_full" ? ENOSPC : EIO;
   blow done;
   for (auto* each : nodes_at(order.target)) {
-    each->disk().fail_writes(error);
-    done.add(each->name(), [each] { each->disk().fail_writes(0); });
+    each->fail_writes(error);
+    done.add(each->name(), [each] { each->fail_writes(0); });
   }
   return done;
 }

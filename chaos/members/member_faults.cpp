@@ -55,13 +55,8 @@ void member_life::fault() {
     }
     break;
   case 5:
-    if (one == nullptr)
-      break;
-    tell(fmt::format("{} stands still for {} ms", name, span.count()));
-    ++verdict_.freezes;
-    one->frozen_until = std::max(one->frozen_until, now_ + span);
-    disturbed(name);
-    at(one->frozen_until, [this, name] { disturbed(name); });
+    if (one != nullptr)
+      freeze(*one, span);
     break;
   case 6:
     if (one == nullptr)
@@ -80,6 +75,14 @@ void member_life::fault() {
       end(*one, "is killed");
     at(now_ + 7s, [this, name] { forget(name); });
   }
+}
+
+void member_life::freeze(member_process& one, milliseconds span) {
+  tell(fmt::format("{} stands still for {} ms", one.name, span.count()));
+  ++verdict_.freezes;
+  one.frozen_until = std::max(one.frozen_until, now_ + span);
+  disturbed(one.name);
+  at(one.frozen_until, [this, name = one.name] { disturbed(name); });
 }
 
 void member_life::steal(const std::string& name, milliseconds span) {

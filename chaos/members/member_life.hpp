@@ -99,6 +99,7 @@ private:
 
   void cut(const std::string& from, const std::string& to, milliseconds span);
   void fault();
+  void freeze(member_process& one, milliseconds span);
 
   /// Another process with the same certificate, on another machine.
   void steal(const std::string& name, milliseconds span);

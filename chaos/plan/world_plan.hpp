@@ -37,6 +37,7 @@ struct cluster_plan {
   std::uint64_t seed = 0;      // of the network
   bool is_punctual = true;     // their hosts keep heartbeats of a millisecond
   bool writes_letters = false; // a process on each node talks to one on each other
+  bool is_metro = false;       // the voters are the nodes of the first region
 };
 
 /// What the exchange does when an account would trade with itself.

@@ -94,12 +94,13 @@ public:
       means(one.name, there_.connections, means_connection);
     else if (one.subject == looks_at::actor)
       means(one.name, there_.actors, means_actor);
+    else if (one.subject == looks_at::event &&
+             (one.name == "node_changed" || one.name == "role_changed" || one.name == "takeover"))
+      there_.nodes.size() < 2 ? refuse_alone(one.where) : means(one.of, there_.nodes, means_connection);
     else if (one.subject == looks_at::event && !one.of.empty() && !one.name.starts_with("node_"))
       means(one.of, there_.actors, means_actor);
     else if (one.subject == looks_at::node)
       check_view(one);
-    else if (one.subject == looks_at::event && one.name == "node_changed")
-      there_.nodes.size() < 2 ? refuse_alone(one.where) : means(one.of, there_.nodes, means_connection);
     else if (one.subject == looks_at::count)
       check_count(one);
     else if (one.subject == looks_at::metric && world_ == simulation)

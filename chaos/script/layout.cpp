@@ -4,6 +4,7 @@
 #include "chaos/plan/life_plan.hpp"
 #include "chaos/script/stage_plan.hpp"
 #include "chaos/ways/way_map.hpp"
+#include "runtime/consensus/group/node_role.hpp"
 #include "runtime/faults/path_pattern.hpp"
 
 #include <fmt/format.h>
@@ -56,6 +57,10 @@ bool means_actor(std::string_view target, std::string_view path) {
 
 bool means_connection(std::string_view target, std::string_view name) {
   return is_all(target) || faults::matches(target, name);
+}
+
+bool is_of_role(const script_check& what) {
+  return what.subject == looks_at::node && std::ranges::count(consensus::role_words, what.state) != 0;
 }
 
 bool means_view(const script_check& what, std::string_view view) {

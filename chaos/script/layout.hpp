@@ -35,4 +35,7 @@ struct layout {
 /// What a fault of this kind and target would strike, by name; of actors by path. Empty: nothing.
 [[nodiscard]] std::vector<std::string> struck_by(const fault_order& order, const layout& there);
 
+/// Whether it is about a node's role, by that node's own word, and not about how others see it.
+[[nodiscard]] bool is_of_role(const script_check& what);
+
 } // namespace cafnode::chaos

@@ -1,8 +1,10 @@
 #include "chaos/script/read_check.hpp"
 
+#include "chaos/script/layout.hpp"
 #include "chaos/script/words.hpp"
 #include "conf/scalar.hpp"
 #include "runtime/cluster/members/member.hpp"
+#include "runtime/consensus/group/node_role.hpp"
 
 #include <fmt/format.h>
 
@@ -79,7 +81,11 @@ void read_state(const map_reader& in, script_check& into) {
 void read_node(const map_reader& in, script_check& into) {
   in.read("node", into.name);
   into.state = "up";
-  in.read_word("is", into.state, {cluster::state_words.begin(), cluster::state_words.end()});
+  std::vector<std::string_view> words{cluster::state_words.begin(), cluster::state_words.end()};
+  words.insert(words.end(), consensus::role_words.begin(), consensus::role_words.end());
+  in.read_word("is", into.state, {words.begin(), words.end()});
+  if (is_of_role(into))
+    refuse(in, "seen_by", "a role");
   in.read("seen_by", into.of);
   for (const auto key : {"of", "at_least", "at_most", "rises_at_most"})
     refuse(in, key, "a node");

@@ -49,7 +49,7 @@ void read_settings_of_exchange(const map_reader& in, script_stage& into) {
 }
 
 script_stage read_stage(const document_node& from, conf::fault_sink& sink) {
-  const map_reader in{from, "stage", sink, {"connections", "accounts", "exchange", "nodes", "distances"}};
+  const map_reader in{from, "stage", sink, {"connections", "accounts", "exchange", "nodes", "distances", "placement"}};
   script_stage out;
   std::uint64_t connections = out.connections, accounts = out.accounts;
   in.read("connections", connections, 1, connections_max);
@@ -64,6 +64,11 @@ script_stage read_stage(const document_node& from, conf::fault_sink& sink) {
   in.read_word("distances", apart, {distance_words.begin(), distance_words.end()});
   if (nodes == 1 && in.has("distances"))
     in.blame("distances", fault_code::contradiction, "one node is far from nobody", "add 'nodes: 3'");
+  std::string placement = "spread";
+  in.read_word("placement", placement, {"spread", "metro"});
+  out.is_metro = placement == "metro";
+  if (nodes < 3 && in.has("placement"))
+    in.blame("placement", fault_code::contradiction, "it takes three nodes to place voters", "add 'nodes: 3'");
   out.nodes = nodes;
   out.apart = distances_of(apart);
   read_settings_of_exchange(in, out);
@@ -108,8 +113,10 @@ steady_state read_steady(const map_reader& top, const script_stage& stage) {
     out.checks = {usual(looks_at::connection, "all", "live"), usual(looks_at::actor, "all", "running"),
                   usual(looks_at::count, "orders_in_doubt", "")};
     out.checks.back().at_most = 0;
-    if (stage.nodes > 1)
+    if (stage.nodes > 1) {
       out.checks.push_back(usual(looks_at::node, "all", "up"));
+      out.checks.push_back(usual(looks_at::node, "node-1", "MASTER"));
+    }
   }
   return out;
 }

@@ -15,7 +15,7 @@ constexpr std::string_view client = "/exchange_client";
 constexpr std::size_t named_max = 3; // in a sentence
 
 bool means(const script_check& what, std::string_view name) {
-  if (what.subject == looks_at::node)
+  if (what.subject == looks_at::node && !is_of_role(what))
     return means_view(what, name);
   return what.subject == looks_at::actor ? means_actor(what.name, name) : means_connection(what.name, name);
 }
@@ -28,8 +28,19 @@ std::string text_field(const observe::event& from, std::string_view key) {
   return text == nullptr ? std::string{} : *text;
 }
 
+std::string takeover_text(const observe::event& happened) {
+  if (std::ranges::count(happened.fields, "acting_ms", &observe::field::key) == 0)
+    return {};
+  std::string text;
+  for (const auto& [key, value] : happened.fields)
+    if (key == "epoch" || key.ends_with("_ms"))
+      observe::append_text(text += (text.empty() ? "in " : ", ") + key.substr(0, key.find('_')) + " ", value);
+  return text + " ms";
+}
+
 bool is_meant(const script_check& what, const observe::event& happened) {
-  return happened.kind == what.name && (what.of.empty() || means_actor(what.of, happened.subject));
+  const bool is_of_kind = what.name == "takeover" ? !takeover_text(happened).empty() : happened.kind == what.name;
+  return is_of_kind && (what.of.empty() || means_actor(what.of, happened.subject));
 }
 
 // -- what is told -----------------------------------------------------------------------------------------------------
@@ -61,6 +72,7 @@ void scene::set_actor(const std::string& path, const std::string& state) {
 
 void scene::lose_node(const std::string& name) {
   up_.erase(name);
+  roles_[*touched_.insert(name).first] = "gone";
   std::erase_if(views_, [&name](const auto& each) { return each.first.starts_with(name + ">"); });
   if (has_looked_ && name != first_)
     return;
@@ -78,6 +90,8 @@ void scene::take(const told_event& happened) {
     set_phase(what.subject, text_field(what, "to"));
   else if (what.kind == "node_changed")
     views_[*touched_.insert(happened.node + ">" + what.subject).first] = text_field(what, "to");
+  else if (what.kind == "role_changed")
+    roles_[*touched_.insert(what.subject).first] = text_field(what, "to");
   else if (what.kind == "node_down")
     lose_node(what.subject);
   else if (what.kind == "supervisor_started" || what.kind == "supervisor_stopped")
@@ -110,6 +124,8 @@ void scene::take(const sight& seen, std::int64_t at_us) {
   for (const auto& one : seen.members)
     if (one.by != one.node)
       believe(views_, one.by + ">" + one.node, one.state);
+    else
+      believe(roles_, one.node, one.role);
   for (const auto& view : names_of(ways_named("all", seen.nodes), seen.nodes))
     views_.try_emplace(view, "unknown");
   if (first_.empty() && !seen.nodes.empty())
@@ -125,6 +141,8 @@ std::string scene::silent() const {
 // -- what is asked ----------------------------------------------------------------------------------------------------
 
 const scene::states& scene::of(const script_check& what) const {
+  if (is_of_role(what))
+    return roles_;
   return what.subject == looks_at::actor ? actors_ : what.subject == looks_at::node ? views_ : phases_;
 }
 

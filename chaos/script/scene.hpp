@@ -53,6 +53,7 @@ private:
   states phases_;                                                 // by connection
   states actors_;                                                 // by path
   std::map<std::string, std::string, std::less<>> connection_at_; // by path
+  states roles_;                                                  // of nodes
   states views_;                                                  // of nodes, by who sees whom: "node-1>node-2"
   std::string first_;                                             // the node that has the connections and actors
   sight seen_;
@@ -68,5 +69,8 @@ private:
 
 /// Whether an event is what a check of events means.
 [[nodiscard]] bool is_meant(const script_check& what, const observe::event& happened);
+
+/// Its epoch and its steps; empty: it is no takeover.
+[[nodiscard]] std::string takeover_text(const observe::event& happened);
 
 } // namespace cafnode::chaos

@@ -98,6 +98,7 @@ struct script_stage {
   std::string exchange_settings = "{}"; // JSON
   std::size_t nodes = 1;                // the first has the connections, the others are its neighbours in a cluster
   distances apart = distances::none;
+  bool is_metro = false; // the first three nodes are in one region, and vote
 };
 
 struct steady_state {

@@ -34,11 +34,11 @@ world_plan plan_of(const script_stage& wanted, std::uint64_t seed) {
   for (std::size_t i = 1; i < wanted.nodes; ++i) {
     auto& neighbour = plan.nodes.emplace_back();
     neighbour.name = fmt::format("node-{}", i + 1);
-    neighbour.region = i % region_names.size();
+    neighbour.region = !wanted.is_metro ? i % region_names.size() : i < 3 ? 0 : 1 + (i - 3) % (region_names.size() - 1);
     neighbour.seed = chance.next() >> 1U;
   }
   if (wanted.nodes > 1)
-    plan.cluster = {wanted.apart, chance.next()};
+    plan.cluster = {wanted.apart, chance.next(), true, false, wanted.is_metro};
   return plan;
 }
 

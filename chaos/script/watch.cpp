@@ -31,7 +31,7 @@ void watch::decide(bool good, std::int64_t at_us, std::string found) {
 void watch::take(const told_event& happened, const scene& now) {
   if (is_decided() || happened.at_us < since_us_)
     return;
-  if (wanted_->what.subject == looks_at::node && happened.what.kind == "node_changed") // it may be so for a moment only
+  if (wanted_->what.subject == looks_at::node && !is_of_role(wanted_->what) && happened.what.kind == "node_changed")
     was_otherwise_ = was_otherwise_ || means_view(wanted_->what, happened.node + ">" + happened.what.subject);
   if (wanted_->what.subject == looks_at::event)
     count(happened);
@@ -49,8 +49,9 @@ void watch::count(const told_event& happened) {
   if (!is_meant(what, happened.what))
     return;
   ++times_;
-  const auto came = fmt::format("{}: {} {}", span_text(std::max<std::int64_t>(0, happened.at_us - from_us_)),
-                                happened.what.subject, happened.what.cause);
+  const auto came =
+      fmt::format("{}: {} {}", span_text(std::max<std::int64_t>(0, happened.at_us - from_us_)), happened.what.subject,
+                  what.name == "takeover" ? takeover_text(happened.what) : happened.what.cause);
   if (wanted_->when == bound::never_within || (wanted_->when == bound::throughout && times_ > *what.at_most))
     decide(false, happened.at_us, fmt::format("it came after {}", came));
   else if (wanted_->when == bound::within && times_ >= *what.at_least)

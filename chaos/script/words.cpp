@@ -21,8 +21,9 @@ std::vector<std::string_view> make_event_words() {
   std::vector<std::string_view> words(session::fact::kinds.begin(), session::fact::kinds.end());
   add_all(words, supervision::transition::change_undone,
           [](supervision::transition value) { return supervision::to_string(value); });
-  for (const std::string_view kind : {"config_planned", "config_applied", "config_undone", "config_refused",
-                                      "log_failing", "journal_alarm", "node_changed", "node_down", "node_up"})
+  for (const std::string_view kind :
+       {"config_planned", "config_applied", "config_undone", "config_refused", "log_failing", "journal_alarm",
+        "node_changed", "role_changed", "takeover", "node_down", "node_up"})
     words.push_back(kind);
   return words;
 }

@@ -97,6 +97,11 @@ inline constexpr std::array mutants{
            "out_of_touch", 3},
     mutant{"datagrams_only", "runtime/cluster/node_link.cpp", "sends no heartbeats over TCP where UDP is closed",
            "views_differ", 3},
+    // The fence.
+    mutant{"lease_unchecked", "actors/session/exchange_client_orders.cpp",
+           "writes an order without asking for its lease", "outside_lease", 3},
+    mutant{"valid_beyond_lease", "actors/session/order_gate_requests.cpp", "does not tie `valid_until` to the lease",
+           "outside_lease", 3},
 };
 
 } // namespace cafnode::chaos

@@ -104,7 +104,7 @@ std::vector<told_event> node_window::news(std::int64_t now_us) {
     note(all, now_us, "node_up", "");
   has_looked_ = true;
   for (const auto& one : list_in(answer.value(), "events"))
-    if (!is_neighbour_ || text_in(one, "kind") == "node_changed")
+    if (!is_neighbour_ || text_in(one, "kind") == "node_changed" || text_in(one, "kind") == "role_changed")
       all.push_back(event_of(one, name_, offset_us_));
   since_ = std::max<std::uint64_t>(since_, static_cast<std::uint64_t>(number_in(answer.value(), "last_seq")));
   std::ranges::stable_sort(all, {}, &told_event::at_us);
@@ -135,7 +135,8 @@ void node_window::look(sight& into, std::int64_t now_us) {
   if (body.contains("cluster"))
     if (const auto nodes = api_.call("GET", "/api/v1/nodes"))
       for (const auto& row : list_in(nodes.value(), "nodes"))
-        into.members.push_back({name_, text_in(row, "name"), text_in(row, "state"), text_in(row, "incarnation")});
+        into.members.push_back(
+            {name_, text_in(row, "name"), text_in(row, "state"), text_in(row, "incarnation"), text_in(row, "role")});
   if (is_neighbour_)
     return;
   for (const auto& row : all_pages(api_, "/api/v1/connections", "connections"))

@@ -36,11 +36,13 @@ base::result<std::unique_ptr<link_shim>, std::string> open_cluster(const world_p
   return link_shim::open(nodes, {node_regions(plan), plan.cluster->apart, plan.cluster->seed});
 }
 
-conf::cluster_config cluster_config_of(const world_plan& plan, std::size_t place, const std::filesystem::path& folder) {
-  const auto own = behind_shim(place);
-  return {
-      own.address, own.port, front_of(place), front_of(place == 0 ? 1 : 0), folder / (plan.nodes[place].name + ".pem"),
-      {}};
+void put_behind_shim(conf::node_config& node, std::size_t place, const std::filesystem::path& folder) {
+  auto& where = node.cluster;
+  where.address = behind_shim(place).address;
+  where.port = behind_shim(place).port;
+  where.advertise = front_of(place);
+  where.seeds = front_of(0) + "," + front_of(1);
+  where.identity = folder / (node.name + ".pem");
 }
 
 } // namespace cafnode::chaos

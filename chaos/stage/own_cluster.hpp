@@ -13,8 +13,7 @@ namespace cafnode::chaos {
 [[nodiscard]] base::result<std::unique_ptr<link_shim>, std::string> open_cluster(const world_plan& plan,
                                                                                  const std::filesystem::path& folder);
 
-/// How the node at `place` joins it.
-[[nodiscard]] conf::cluster_config cluster_config_of(const world_plan& plan, std::size_t place,
-                                                     const std::filesystem::path& folder);
+/// Tells the node at `place` how to join it.
+void put_behind_shim(conf::node_config& node, std::size_t place, const std::filesystem::path& folder);
 
 } // namespace cafnode::chaos

@@ -99,7 +99,7 @@ std::string node_text(const house_plan& plan, std::uint16_t exchange_port, std::
   for (auto& each : made.config.exchanges)
     each.url.port = exchange_port;
   if (world.cluster)
-    made.config.cluster = cluster_config_of(world, place, plan.folder);
+    put_behind_shim(made.config, place, plan.folder);
   return conf::print_config(made, false);
 }
 

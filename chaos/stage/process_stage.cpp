@@ -1,5 +1,6 @@
 #include "chaos/stage/process_stage.hpp"
 
+#include "chaos/judge/standby_times.hpp"
 #include "chaos/stage/audit_file.hpp"
 #include "chaos/stage/leave_taking.hpp"
 #include "chaos/stage/machine_time.hpp"
@@ -187,6 +188,8 @@ testimony process_stage::told() {
   all.looks = looks_;
   all.looks.push_back({now_us(), first().window.orders()});
   all.troubles = troubles_;
+  if (nodes_.size() > 1)
+    excuse_standby(all, first().window.name());
   all.rest_us = now_us() - second_us;
   return all;
 }

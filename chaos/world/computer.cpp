@@ -4,6 +4,7 @@
 #include "chaos/world/virtual_journal.hpp"
 
 #include <algorithm>
+#include <cerrno>
 #include <utility>
 
 namespace cafnode::chaos {
@@ -25,7 +26,9 @@ computer::computer(const conf::node_config& config, computer_traits traits, sim:
       clock_{world.now(), traits.clock},
       io_{world.now()},
       damage_{~traits.seed},
-      told_{world} {}
+      told_{world} {
+  traits_.cluster.clock = &clock_;
+}
 
 computer::~computer() {
   kill();
@@ -79,6 +82,8 @@ void computer::kill(bool loses_power) {
   if (way_to_disk_)
     way_to_disk_->seal();
   loses_power ? disk_.lose_power(damage_) : disk_.let_go();
+  if (auto& of_log = traits_.cluster.log_disk; traits_.cluster.network != nullptr)
+    loses_power ? of_log.lose_power(damage_) : of_log.let_go();
   node_.reset();
   way_to_disk_.reset();
   frozen_until_ = {};
@@ -95,6 +100,11 @@ void computer::stop() {
     if (starts_ == which && node_)
       end_process();
   });
+}
+
+void computer::fail_writes(int error) {
+  disk_.fail_writes(error);
+  traits_.cluster.log_disk.fail_writes(error == ENOSPC ? EDQUOT : error); // as where blocks are never written over
 }
 
 void computer::end_process() {
@@ -128,6 +138,8 @@ void computer::run_due() {
   if (!node_)
     return;
   node_->world().run_due();
+  if (!is_stopping_ && node_->member() != nullptr && node_->member()->has_failed())
+    return end_process();
   if (!node_->is_over())
     return;
   node_.reset(); // it ends by itself, with its disk at hand

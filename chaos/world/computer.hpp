@@ -62,6 +62,9 @@ public:
 
   [[nodiscard]] virtual_disk& disk() noexcept { return disk_; }
 
+  /// As virtual_disk does, for the log of its cluster as well.
+  void fail_writes(int error);
+
   /// What its node told, over all starts.
   [[nodiscard]] told_log& told() noexcept { return told_; }
 

@@ -86,6 +86,8 @@ void memory_link::read_next() {
 bool memory_link::send(std::string_view text) {
   if (phase_ != phase::open)
     return false;
+  if (weather_.tap)
+    weather_.tap(text);
   if (queued_bytes() + text.size() <= limits_.queue_bytes_max && client_->send(std::string{text}))
     return true;
   phase_ = phase::closing;

@@ -13,10 +13,11 @@ namespace cafnode::chaos {
 
 /// What befell dials and links from outside, for the links of one node.
 struct link_weather {
-  bool nameless = false; // no name can be looked up
-  bool refuses = false;  // nobody listens at the exchange's address
-  bool hangs = false;    // what a dial sends is swallowed
-  bool sealed = false;   // the process is gone: nothing is dialed any more
+  bool nameless = false;                            // no name can be looked up
+  bool refuses = false;                             // nobody listens at the exchange's address
+  bool hangs = false;                               // what a dial sends is swallowed
+  bool sealed = false;                              // the process is gone: nothing is dialed any more
+  std::function<void(std::string_view text)> tap{}; // sees all that is sent; may be empty
 };
 
 /// A node's link to the virtual exchange: what Beast's link does, in memory. Calls to its handler come out of the

@@ -44,6 +44,8 @@ public:
   std::vector<control::config_news> config;                     // bounded by the changes that are pushed
   std::vector<observe::event> of_cluster;                       // bounded by the faults
   std::vector<told_letter> letters;                             // a few per second and node
+  std::vector<told_lease> leases;                               // bounded by the faults
+  std::vector<told_write> writes;                               // and by the orders
   std::size_t transitions = 0;                                  // of supervisors
   std::function<void(const supervision::event&)> on_transition; // who wants to hear each; may be null
   std::size_t lost = 0;

@@ -3,34 +3,96 @@
 #include "chaos/network/virtual_desk.hpp"
 #include "chaos/network/virtual_detector.hpp"
 #include "chaos/world/pen_pal.hpp"
+#include "chaos/world/virtual_journal.hpp"
+#include "control/cluster/log_settings.hpp"
 #include "control/cluster/member_event.hpp"
+#include "control/cluster/role_event.hpp"
 #include "runtime/cluster/agent_tree.hpp"
 #include "runtime/cluster/links/actor_link.hpp"
+#include "runtime/cluster/master/log_desk.hpp"
 #include "runtime/cluster/remote_name.hpp"
+
+#include <charconv>
 
 namespace cafnode::chaos {
 
 struct virtual_member::parts {
-  parts(virtual_time::virtual_world& in, cluster_place& at, std::uint64_t life_id, sim::agenda& io)
+  parts(virtual_time::virtual_world& in, cluster_place& at, const conf::node_config& config, std::uint64_t life_id,
+        sim::agenda& time, told_log& to)
       : world{in},
         where{at},
+        io{time},
+        told{to},
+        name{config.name},
+        settings{config.cluster},
+        log{open_log(config, life_id)},
         desk{*at.network, at.place, io, cluster::calls_to_agent(in.system())},
         beats{*at.network, at.place, life_id,
               at.is_punctual ? cluster::beat_timing{true, std::chrono::milliseconds{8}} : cluster::beat_timing{},
-              cluster::news_to_agent(in.system())} {}
+              cluster::news_to_agent(in.system(), log.get())} {}
+
+  /// Null: the disk does not give it.
+  std::unique_ptr<cluster::log_desk> open_log(const conf::node_config& config, std::uint64_t seed) {
+    constexpr std::uint64_t segment_bytes = 8'192; // so that snapshots are made
+    store::journal_options options{{segment_bytes, seed}, segment_bytes};
+    options.ends_at_fault = true;
+    cluster::log_inputs inputs;
+    auto journal = virtual_journal::open(
+        where.log_disk, io, options, inputs.kept, [] { return std::make_unique<consensus::kept_state>(); },
+        [](std::string_view) {});
+    has_failed = !journal;
+    if (has_failed)
+      return nullptr;
+    inputs.journal = std::move(journal).value();
+    inputs.who = control::participant_of(config, "chaos", seed);
+    inputs.who.limits.kept_bytes = 100; // likewise
+    inputs.who.founding_wait = {};      // a life is short, and loses no disk
+    inputs.is_preferred = settings.preferred;
+    inputs.nodes = board;
+    inputs.board = master;
+    inputs.on_change = [this](const auto& now, auto before, bool is_takeover) {
+      if (!is_sealed)
+        told.of_cluster.push_back(control::to_event(now, before, is_takeover, io.now()));
+    };
+    inputs.on_failure = [this](const std::string& why) {
+      CAFNODE_INVARIANT(why.starts_with("the journal"), why.c_str()); // all else is a broken rule
+      has_failed = true;
+    };
+    inputs.on_lease = [this](base::lease granted) { note(is_sealed ? base::lease{} : granted); };
+    return std::make_unique<cluster::log_desk>(std::move(inputs));
+  }
+
+  void note(base::lease granted) {
+    const auto now_us = told.us(io.now().steady);
+    const auto to_us = granted.holds_at(master->lease.now()) ? told.us(where.clock->when(granted.until)) : now_us;
+    auto& all = told.leases;
+    if (!all.empty() && all.back().to_us > now_us) {
+      all.back().to_us = to_us;
+      all.back().meant_us = std::max(all.back().meant_us, to_us);
+    } else if (to_us > now_us) {
+      all.push_back({name, granted.epoch, now_us, to_us, to_us});
+    }
+  }
 
   virtual_time::virtual_world& world;
   cluster_place& where;
+  sim::agenda& io;
+  told_log& told;
+  std::string name;
+  conf::cluster_config settings;
+  bool is_sealed = false;
+  bool has_failed = false;
+  std::shared_ptr<cluster::cluster_board> board = std::make_shared<cluster::cluster_board>();
+  std::shared_ptr<cluster::master_board> master = std::make_shared<cluster::master_board>(world.home().timers());
+  std::unique_ptr<cluster::log_desk> log;
   virtual_desk desk;
   virtual_detector beats;
-  std::shared_ptr<cluster::cluster_board> board = std::make_shared<cluster::cluster_board>();
   caf::actor root;
-  bool is_sealed = false;
 };
 
-virtual_member::virtual_member(virtual_time::virtual_world& world, cluster_place& where, cluster::member self,
-                               sim::agenda& io, told_log& told)
-    : parts_{std::make_unique<parts>(world, where, self.life.id, io)} {
+virtual_member::virtual_member(virtual_time::virtual_world& world, cluster_place& where,
+                               const conf::node_config& config, cluster::member self, sim::agenda& io, told_log& told)
+    : parts_{std::make_unique<parts>(world, where, config, self.life.id, io, told)} {
   cluster::run_actor_links(world.system(), &world.home());
   cluster::agent_inputs inputs;
   inputs.self = self;
@@ -39,13 +101,14 @@ virtual_member::virtual_member(virtual_time::virtual_world& world, cluster_place
   inputs.seed = self.life.id;
   inputs.links = &parts_->desk;
   inputs.beats = &parts_->beats;
+  inputs.log = parts_->log.get();
   inputs.board = parts_->board;
   inputs.remember = [&where](const auto& addresses) { where.remembered = addresses; };
   inputs.on_change = [this, &told, &io](const cluster::member_row& row, std::optional<cluster::member_state> before) {
     if (!parts_->is_sealed)
       told.of_cluster.push_back(control::to_event(row, before, io.now()));
   };
-  parts_->root = cluster::start_agent(world.system(), world.home(), std::move(inputs), nullptr);
+  parts_->root = cluster::start_agent(world.system(), world.home(), world.home(), std::move(inputs), nullptr);
   if (where.writes_letters)
     start_pen_pal(
         world, self, where.network->nodes(),
@@ -63,6 +126,32 @@ std::shared_ptr<const cluster::cluster_view> virtual_member::view() const {
   return parts_->board->latest();
 }
 
+consensus::node_role virtual_member::role() const {
+  return parts_->master->latest().role;
+}
+
+session::mastery virtual_member::mastery() const {
+  if (!parts_->settings.orders_need_lease)
+    return {};
+  return {{parts_->master, &parts_->master->lease}, parts_->settings.order_way};
+}
+
+bool virtual_member::has_failed() const {
+  return parts_->has_failed;
+}
+
+void virtual_member::note_sent(std::string_view frame) {
+  constexpr std::string_view field = R"("valid_until":)";
+  const auto at = frame.find(field);
+  if (at == std::string_view::npos || !parts_->settings.orders_need_lease)
+    return;
+  std::int64_t valid_ms = 0;
+  std::from_chars(frame.data() + at + field.size(), frame.data() + frame.size(), valid_ms);
+  const auto now = parts_->io.now();
+  const auto left = base::wall_time{std::chrono::milliseconds{valid_ms}} - now.wall - parts_->settings.order_way;
+  parts_->told.writes.push_back({parts_->name, parts_->told.us(now.steady), parts_->told.us(now.steady + left)});
+}
+
 void virtual_member::leave() {
   process::ask_to_stop(parts_->root);
 }
@@ -76,6 +165,7 @@ bool virtual_member::kill_agent() {
 
 void virtual_member::seal() {
   parts_->is_sealed = true;
+  parts_->note({});
   parts_->where.network->close(parts_->where.place);
 }
 

@@ -1,7 +1,12 @@
 #pragma once
 
+#include "actors/session/mastery.hpp"
+#include "chaos/world/skewed_clock.hpp"
 #include "chaos/world/told_log.hpp"
+#include "chaos/world/virtual_disk.hpp"
+#include "conf/node_config.hpp"
 #include "runtime/cluster/cluster_board.hpp"
+#include "runtime/consensus/group/log_status.hpp"
 #include "runtime/virtual/virtual_world.hpp"
 #include "sim/virtual/agenda.hpp"
 
@@ -16,19 +21,30 @@ struct cluster_place {
   bool is_punctual = false;
   bool writes_letters = false;
   std::vector<std::string> remembered{}; // addresses, as a state folder has them
+  virtual_disk log_disk{};
+  const skewed_clock* clock = nullptr;
 };
 
-/// The cluster's part of one virtual node: the real agent and CAF's real broker, over the virtual network. It knows the
-/// first node to begin with, and those that it remembers. Its world was made with prepare_actor_links, and has ended
-/// before this goes.
+/// The cluster's part of one virtual node: the real agent, log and CAF's real broker, over the virtual network. It
+/// knows the first node to begin with, and those that it remembers. Its world was made with prepare_actor_links, and
+/// has ended before this goes.
 class virtual_member {
 public:
   /// All that is given by reference outlives it.
-  virtual_member(virtual_time::virtual_world& world, cluster_place& where, cluster::member self, sim::agenda& io,
-                 told_log& told);
+  virtual_member(virtual_time::virtual_world& world, cluster_place& where, const conf::node_config& config,
+                 cluster::member self, sim::agenda& io, told_log& told);
   ~virtual_member();
 
   [[nodiscard]] std::shared_ptr<const cluster::cluster_view> view() const;
+
+  [[nodiscard]] consensus::node_role role() const;
+  [[nodiscard]] session::mastery mastery() const;
+
+  /// Its log cannot be kept: the node ends.
+  [[nodiscard]] bool has_failed() const;
+
+  /// Sees what the node sends to the exchange.
+  void note_sent(std::string_view frame);
 
   /// Says good-bye.
   void leave();

@@ -91,11 +91,13 @@ virtual_node::virtual_node(kept_config config, std::shared_ptr<orders::order_rec
   inputs.events = mouth_;
   inputs.seed = birth.seed;
   inputs.records = std::move(orders);
+  if (around_.cluster.network != nullptr) {
+    join(birth);
+    inputs.master = member_->mastery();
+  }
   depot_ = std::make_shared<session::depot>(std::move(inputs));
   depot_->want(session::wanted_of(config_.start.read.config), 1);
   keep_config();
-  if (around_.cluster.network != nullptr)
-    join(birth);
   start_tree();
 }
 
@@ -104,7 +106,9 @@ void virtual_node::join(const node_birth& birth) {
   self.node = self.address = config_.start.read.config.name;
   self.region = config_.start.read.config.region;
   self.life = {static_cast<std::uint64_t>(base::to_unix_ms(birth.now.wall)), birth.seed | 1U};
-  member_ = std::make_unique<virtual_member>(world_, around_.cluster, std::move(self), around_.io, around_.told);
+  member_ = std::make_unique<virtual_member>(world_, around_.cluster, config_.start.read.config, std::move(self),
+                                             around_.io, around_.told);
+  around_.weather.tap = [this](std::string_view frame) { member_->note_sent(frame); };
 }
 
 void virtual_node::keep_config() {
@@ -143,6 +147,7 @@ virtual_node::~virtual_node() {
   if (member_)
     member_->seal();
   around_.told.hang_up();
+  around_.weather.tap = {};
   around_.weather.sealed = true;
   for (const auto& link : links_)
     if (const auto open = link.lock())

@@ -1,5 +1,6 @@
 #include "control/cluster/cluster_metrics.hpp"
 
+#include "control/cluster/role_event.hpp"
 #include "runtime/observe/metric_names.hpp"
 
 #include <algorithm>
@@ -57,6 +58,24 @@ void renew_cluster_metrics(observe::registry& to, const cluster::cluster_board& 
   put_figure(to, metric::cluster_refused, {"unknown_parcel"}, view->unknown_parcels);
   put_figure(to, metric::cluster_refused, {"too_long"}, view->too_long);
   put_figure(to, metric::cluster_insecure, {}, board.is_insecure());
+}
+
+void renew_master_metrics(observe::registry& to, const cluster::master_board& board) {
+  const auto log = board.latest();
+  for (const auto each : consensus::role_words)
+    put_figure(to, metric::node_role, {std::string{each}}, each == word_of(log.role));
+  put_figure(to, metric::master_known, {}, !log.master.empty());
+  put_figure(to, metric::master_epoch, {}, log.term);
+  put_figure(to, metric::master_takeovers, {}, board.takeovers.load());
+  put_figure(to, metric::master_lapses, {}, board.lapses.load());
+  if (log.role == consensus::node_role::master)
+    for (const auto& [name, us] : steps_of(log.won->steps))
+      put_figure(to, metric::master_step, {std::string{name}}, us, micro);
+  put_figure(to, metric::log_index, {"last"}, log.last.index);
+  put_figure(to, metric::log_index, {"durable"}, log.durable);
+  put_figure(to, metric::log_index, {"commit"}, log.commit);
+  put_figure(to, metric::log_write, {}, std::chrono::duration<double>{log.write_took}.count());
+  put_figure(to, metric::cluster_refused, {"log_packet"}, board.dropped.load());
 }
 
 } // namespace cafnode::control

@@ -3,6 +3,7 @@
 #include "control/json_writer.hpp"
 #include "control/request_reader.hpp"
 #include "runtime/cluster/cluster_board.hpp"
+#include "runtime/cluster/master/master_board.hpp"
 
 #include <algorithm>
 #include <array>
@@ -47,7 +48,8 @@ void write_beats(json_writer& out, const cluster::beat_figures& beats) {
       .close_object();
 }
 
-void write_row(json_writer& out, const member_row& row, const cluster::cluster_view& view, base::time_point now) {
+void write_row(json_writer& out, const member_row& row, const cluster::cluster_view& view,
+               const consensus::log_status& log, base::time_point now) {
   const auto& who = row.about;
   out.open_object().field("name", who.node).field("region", who.region).field("address", who.address);
   out.field("version", who.version).field("state", cluster::word_of(row.state));
@@ -55,6 +57,8 @@ void write_row(json_writer& out, const member_row& row, const cluster::cluster_v
   out.field("state_ms", row.is_self ? std::nullopt : std::optional{std::max<std::int64_t>(0, since)});
   out.field("self", row.is_self).field("life", who.life.number).field("incarnation", incarnation_text(who.life.id));
   out.field("round_trip_us", row.round_trip_us == 0 ? std::nullopt : std::optional{row.round_trip_us});
+  if (const auto* seat = log.find(who.node))
+    out.field("role", word_of(seat->role)).field("epoch", seat->term).field("suffrage", word_of(seat->sits.has));
   write_health(out, who.health);
   for (const auto& each : view.links)
     if (each.node == who.node)
@@ -87,8 +91,7 @@ std::shared_ptr<const cluster::cluster_view> view_of(const node_views& views) {
 
 void change_member(api_call& call, cluster::member_act what) {
   if (!call.actions.change_member)
-    return call.fail(
-        {501, "not_implemented", "this node is in no cluster", "see cluster.identity in its configuration"});
+    return call.fail(in_no_cluster());
   if (view_of(call.views)->find(call.name) == nullptr)
     return call.fail({404, "not_found", "there is no node of this name", "`cafctl node ls` shows all"});
   call.actions.change_member(
@@ -106,10 +109,11 @@ void get_nodes(api_call& call) {
   const auto now = call.views.clock->now().steady;
   json_writer out;
   const auto view = view_of(call.views);
+  const auto log = call.views.master ? call.views.master->latest() : consensus::log_status{};
   out.open_object().field("clustered", call.views.cluster != nullptr);
   out.field("insecure", call.views.cluster && call.views.cluster->is_insecure()).key("nodes").open_array();
   for (const auto& each : view->rows)
-    write_row(out, each, *view, now);
+    write_row(out, each, *view, log, now);
   out.close_array();
   out.field("trouble", view->trouble.empty() ? std::nullopt : std::optional{view->trouble});
   out.key("unreached").open_array();

@@ -23,6 +23,7 @@ std::set<std::string, std::less<>> known_kinds() {
   kinds.emplace(telemetry::log_failing);
   kinds.emplace(telemetry::journal_alarm);
   kinds.emplace(telemetry::node_changed);
+  kinds.emplace(telemetry::role_changed);
   return kinds;
 }
 

@@ -34,6 +34,7 @@ public:
 
   /// The kind of the event that another node of the cluster is up, down, or in between.
   static constexpr std::string_view node_changed = "node_changed";
+  static constexpr std::string_view role_changed = "role_changed";
 
 private:
   void put(const observe::channel& log, observe::level severity, observe::event happened);

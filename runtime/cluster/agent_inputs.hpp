@@ -9,10 +9,12 @@
 
 namespace cafnode::cluster {
 
+class log_desk;
+
 /// Answers a question of another node, later and from any thread, once.
 using answer_function = std::function<void(const std::string& question, std::function<void(std::string)> answered)>;
 
-/// What an agent works with. The desk and the detector outlive it; each function may be empty, and is quick.
+/// What an agent works with. The desks and the detector outlive it; each function may be empty, and is quick.
 struct agent_inputs {
   member self;
   std::vector<std::string> seeds;
@@ -20,6 +22,7 @@ struct agent_inputs {
   std::uint64_t seed = 1;
   link_desk* links = nullptr;
   detector* beats = nullptr;
+  log_desk* log = nullptr; // null: the node has no part in the log
   std::shared_ptr<cluster_board> board;
   std::function<health()> feel;         // how this node does
   std::function<std::string()> trouble; // what is wrong with this node's own certificate

@@ -1,5 +1,6 @@
 #include "runtime/cluster/agent_tree.hpp"
 
+#include "runtime/cluster/master/log_keeper.hpp"
 #include "runtime/cluster/node_agent.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
@@ -7,7 +8,7 @@
 
 namespace cafnode::cluster {
 
-caf::actor start_agent(caf::actor_system& system, process::home& where, agent_inputs inputs,
+caf::actor start_agent(caf::actor_system& system, process::home& where, process::home& streams, agent_inputs inputs,
                        std::shared_ptr<supervision::event_sink> events) {
   supervision::supervisor_plan plan;
   plan.path = agent_root;
@@ -17,7 +18,7 @@ caf::actor start_agent(caf::actor_system& system, process::home& where, agent_in
   plan.events = std::move(events);
   auto& agent = plan.children.emplace_back();
   agent.id = "agent";
-  agent.start = [&where, inputs = std::move(inputs)](process::process_base& parent) -> supervision::start_outcome {
+  agent.start = [&where, inputs](process::process_base& parent) -> supervision::start_outcome {
     if (find_agent(parent.system()))
       return supervision::start_failed{
           process::make_reason(process::reason_code::start_failed, "a node has one agent at a time")};
@@ -26,6 +27,17 @@ caf::actor start_agent(caf::actor_system& system, process::home& where, agent_in
       return supervision::start_failed{made.fault()};
     return supervision::started{made.value()};
   };
+  if (inputs.log != nullptr) {
+    auto& keeper = plan.children.emplace_back();
+    keeper.id = "log";
+    keeper.start = [&streams, inputs](process::process_base& parent) -> supervision::start_outcome {
+      auto made = process::try_spawn_process<log_keeper>(parent.system(), &streams, std::ref(*inputs.log),
+                                                         std::ref(*inputs.beats));
+      if (!made)
+        return supervision::start_failed{made.fault()};
+      return supervision::started{made.value()};
+    };
+  }
   const auto outcome = supervision::start_supervisor(system, nullptr, std::move(plan));
   CAFNODE_INVARIANT(std::holds_alternative<supervision::started>(outcome), "the plan of the agent's tree is wrong");
   return std::get<supervision::started>(outcome).child;
@@ -40,8 +52,12 @@ link_desk::calls calls_to_agent(const caf::actor_system& system) {
           [tell](std::shared_ptr<new_line> made) { tell(visitor_welcomed{std::move(made)}); }};
 }
 
-detector::on_news news_to_agent(const caf::actor_system& system) {
-  return [&system](const beat_news& news) { process::tell_anonymous(find_agent(system), beats_heard{news}); };
+detector::on_news news_to_agent(const caf::actor_system& system, log_desk* log) {
+  return [&system, log](const beat_news& news) {
+    if (log != nullptr)
+      log->heard(news);
+    process::tell_anonymous(find_agent(system), beats_heard{news});
+  };
 }
 
 } // namespace cafnode::cluster

@@ -32,6 +32,7 @@ struct cluster_view {
   std::vector<member_row> rows;                 // by name
   std::string trouble;                          // what an operator has to mend; empty: nothing
   std::map<std::string, std::string> unreached; // addresses that were dialed in vain, and why
+  std::vector<std::string> unanswered;          // seeds at which nobody is known to be
   std::vector<cluster::forgotten> forgotten;
   std::vector<link_row> links;
   beat_figures beats;

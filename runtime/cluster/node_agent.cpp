@@ -146,6 +146,7 @@ void node_agent::show() {
   view.at = now();
   view.rows = members_.rows();
   view.forgotten = members_.forgotten_nodes();
+  view.unanswered = members_.unanswered();
   view.trouble = members_.trouble().empty() ? own_trouble_ : members_.trouble();
   if (!view.trouble.empty() && view.trouble != inputs_.board->latest()->trouble)
     log.error(view.trouble);
@@ -241,7 +242,7 @@ void node_agent::join(std::shared_ptr<new_line> made, const caf::actor& agent, b
   const auto number = ++last_link_;
   const auto& who = made->from;
   unreached_.erase(who.address);
-  links_.try_emplace(number, number, made, agent, has_dialed, *inputs_.beats);
+  links_.try_emplace(number, number, made, agent, has_dialed, *inputs_.beats, inputs_.log);
   watch(agent, [this, number](const caf::error&) {
     lose(number, "its line has ended");
     settle();

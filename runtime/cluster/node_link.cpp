@@ -1,6 +1,7 @@
 #include "runtime/cluster/node_link.hpp"
 
 #include "runtime/base/points.hpp"
+#include "runtime/cluster/master/log_desk.hpp"
 
 namespace cafnode::cluster {
 
@@ -16,8 +17,13 @@ constexpr std::chrono::seconds ping_every{1};
 } // namespace
 
 node_link::node_link(link_number number, std::shared_ptr<new_line> made, caf::actor agent, bool has_dialed,
-                     detector& beats)
-    : number_{number}, made_{std::move(made)}, agent_{std::move(agent)}, has_dialed_{has_dialed}, beats_{beats} {
+                     detector& beats, log_desk* log)
+    : number_{number},
+      made_{std::move(made)},
+      agent_{std::move(agent)},
+      has_dialed_{has_dialed},
+      beats_{beats},
+      log_{log} {
   beats_.begin({number_, other().life.id, made_->beats_to, made_->key});
 }
 
@@ -26,6 +32,8 @@ node_link::~node_link() {
   if (stream_)
     stream_->cut();
   beats_.end(number_);
+  if (log_ != nullptr)
+    log_->unlinked(number_);
 }
 
 void node_link::told(std::int64_t sent_us, base::wall_time now) {
@@ -73,10 +81,15 @@ void node_link::take_stream(std::shared_ptr<new_line> made) {
     stream_->cut();
   stream_mute_ = {};
   made_->until = made->until;
-  stream_.emplace(std::move(made->line), [&beats = beats_](frame_kind kind, side_stream::content bytes) {
-    if (kind == frame_kind::beat)
-      beats.carried(bytes);
-  });
+  stream_.emplace(std::move(made->line),
+                  [&beats = beats_, log = log_, number = number_](frame_kind kind, side_stream::content bytes) {
+                    if (kind == frame_kind::beat)
+                      beats.carried(bytes);
+                    else if (kind == frame_kind::log && log != nullptr)
+                      log->carried(number, bytes);
+                  });
+  if (log_ != nullptr)
+    log_->linked(number_, other().node, *stream_, news_);
   if (!CAFNODE_MUTANT(datagrams_only))
     beats_.fall_back_on(number_,
                         [stream = *stream_](side_stream::content beat) { stream.send(frame_kind::beat, beat); });

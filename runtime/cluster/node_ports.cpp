@@ -28,7 +28,9 @@ node_ports::~node_ports() {
 base::result<std::unique_ptr<node_ports>, std::string> node_ports::open(host::actor_host& host,
                                                                         const port_options& options) {
   std::unique_ptr<node_ports> made{new node_ports{host}};
-  auto beats = make_beat_thread({options.address, options.port, options.life_id, news_to_agent(host.system())});
+  made->log_ = options.log;
+  auto beats = make_beat_thread(
+      {options.address, options.port, options.life_id, news_to_agent(host.system(), options.log.get())});
   if (!beats)
     return base::failure{beats.fault()};
   made->beats_ = std::move(beats).value();
@@ -44,7 +46,8 @@ base::result<std::unique_ptr<node_ports>, std::string> node_ports::open(host::ac
 caf::actor node_ports::join(agent_inputs inputs, std::shared_ptr<supervision::event_sink> events) {
   inputs.links = desk_.get();
   inputs.beats = beats_.get();
-  return start_agent(host_.system(), host_.aside(), std::move(inputs), std::move(events));
+  inputs.log = log_.get();
+  return start_agent(host_.system(), host_.aside(), streams_, std::move(inputs), std::move(events));
 }
 
 } // namespace cafnode::cluster

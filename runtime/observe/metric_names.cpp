@@ -13,10 +13,14 @@ std::vector<double> powers_of_two_us(std::size_t count) {
 
 namespace {
 
-const std::array of_cluster{&cluster_nodes,           &member_cpu,      &member_memory,   &member_disk,
-                            &member_connections,      &member_answer,   &member_lateness, &member_clock_error,
-                            &member_exchange_latency, &link_latency,    &link_detection,  &false_alarms,
-                            &false_alarm_time,        &cluster_refused, &cluster_insecure};
+const std::array of_cluster{&cluster_nodes,    &member_cpu,         &member_memory,
+                            &member_disk,      &member_connections, &member_answer,
+                            &member_lateness,  &member_clock_error, &member_exchange_latency,
+                            &link_latency,     &link_detection,     &false_alarms,
+                            &false_alarm_time, &cluster_refused,    &cluster_insecure,
+                            &node_role,        &master_known,       &master_epoch,
+                            &master_takeovers, &master_lapses,      &master_step,
+                            &log_index,        &log_write};
 
 } // namespace
 

@@ -201,11 +201,30 @@ inline const metric_spec false_alarm_time{
     metric_kind::counter, "caf_node_detector_false_alarm_seconds_total", "How long they lasted.", {}, {}};
 inline const metric_spec cluster_refused{metric_kind::counter,
                                          "caf_node_cluster_refused_total",
-                                         "What was not taken: datagram, unknown_parcel, too_long.",
+                                         "What was not taken: datagram, unknown_parcel, too_long, log_packet.",
                                          {"what"},
                                          {}};
 inline const metric_spec cluster_insecure{
     metric_kind::gauge, "caf_node_cluster_insecure", "1 when nodes have no certificates (--insecure-dev).", {}, {}};
+inline const metric_spec node_role{
+    metric_kind::gauge, "caf_node_role", "1 for the role that this node has: MASTER, HEDGE, STANDBY.", {"role"}, {}};
+inline const metric_spec master_known{
+    metric_kind::gauge, "caf_node_master_known", "1 while this node knows a master.", {}, {}};
+inline const metric_spec master_epoch{
+    metric_kind::gauge, "caf_node_master_epoch", "The latest epoch that this node knows.", {}, {}};
+inline const metric_spec master_takeovers{
+    metric_kind::counter, "caf_node_master_takeovers_total", "Epochs in which this node has become master.", {}, {}};
+inline const metric_spec master_lapses{metric_kind::counter,
+                                       "caf_node_master_lease_lapses_total",
+                                       "How often its lease ran out and was then renewed.",
+                                       {},
+                                       {}};
+inline const metric_spec master_step{
+    metric_kind::gauge, "caf_node_master_takeover_seconds", "When each step of its takeover was done.", {"step"}, {}};
+inline const metric_spec log_index{
+    metric_kind::gauge, "caf_node_cluster_log_index", "How far its log is: last, durable, commit.", {"what"}, {}};
+inline const metric_spec log_write{
+    metric_kind::gauge, "caf_node_cluster_log_write_seconds", "How long its last synced write took.", {}, {}};
 inline const metric_spec ready{metric_kind::gauge, "caf_node_ready", "1 when /readyz says so.", {}, {}};
 inline const metric_spec chaos_allowed{
     metric_kind::gauge, "caf_node_chaos_allowed", "1 when faults may be asked for (--allow-chaos).", {}, {}};

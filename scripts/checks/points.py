@@ -14,7 +14,7 @@ import sys
 import tree
 
 MACROS = "runtime/base/points.hpp"
-TABLES = ("chaos/search/mutants.hpp", "chaos/members/member_mutants.hpp")
+TABLES = ("chaos/search/mutants.hpp", "chaos/members/member_mutants.hpp", "chaos/group/group_mutants.hpp")
 PAGE = "docs/testing.md"
 USE = re.compile(r'CAFNODE_(MAYBE|MUTANT)\(\s*"?([\w.]+)"?\s*\)')
 ENTRY = re.compile(r'mutant\{\s*"(\w+)",\s*"([\w./]+)"')

@@ -11,7 +11,8 @@ namespace cafnode::cluster {
 /// Append, never renumber: nodes of other versions read it.
 enum class frame_kind : std::uint8_t {
   ping = 1, // shows that the stream carries
-  beat = 2
+  beat = 2,
+  log = 3 // a consensus::packet
 };
 
 /// The second stream of a link, for what must not wait behind the messages of actors. A frame is two bytes of length,

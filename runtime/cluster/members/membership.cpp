@@ -85,6 +85,15 @@ std::vector<std::string> membership::to_dial(base::time_point now) {
   return due;
 }
 
+std::vector<std::string> membership::unanswered() const {
+  std::vector<std::string> silent;
+  for (const auto& each : routes_)
+    if (each.second.is_seed && each.second.leads_to.empty() && each.first != self_.address &&
+        std::ranges::none_of(others_, [&each](const auto& one) { return one.second.about.address == each.first; }))
+      silent.push_back(each.first);
+  return silent;
+}
+
 void membership::dialed(const std::string& address, dial_end how, base::time_point now) {
   const auto found = routes_.find(address);
   if (found == routes_.end())

@@ -91,6 +91,9 @@ public:
   /// Where the others are: what to begin with after a restart, beside the seeds.
   [[nodiscard]] std::vector<std::string> addresses() const;
 
+  /// The seeds, and what was recalled, where no node has answered yet and none is known to be.
+  [[nodiscard]] std::vector<std::string> unanswered() const;
+
   // -- what this node says of itself ----------------------------------------------------------------------------------
 
   void feel(const health& now);

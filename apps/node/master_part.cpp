@@ -1,0 +1,61 @@
+#include "apps/node/master_part.hpp"
+
+#include "control/cluster/log_settings.hpp"
+#include "control/cluster/role_event.hpp"
+#include "runtime/cluster/master/log_folder.hpp"
+#include "runtime/cluster/members/life_id.hpp"
+#include "runtime/observe/log.hpp"
+
+namespace cafnode::node {
+
+namespace {
+
+const observe::channel master_log{"master"};
+
+void tell_role(control::telemetry& told, observe::event happened, const consensus::log_status& now) {
+  if (now.master.empty())
+    master_log.warn("no master is known: " + happened.cause, {observe::kv("epoch", now.term)});
+  else
+    master_log.info("this node is " + std::string{word_of(now.role)} + ": " + happened.cause,
+                    {observe::kv("epoch", now.term)});
+  told.publish_beside_log(std::move(happened));
+}
+
+} // namespace
+
+base::result<std::unique_ptr<cluster::log_desk>, control_failure> open_log_desk(const cluster_inputs& inputs) {
+  const auto& config = *inputs.config;
+  cluster::log_inputs wanted;
+  wanted.who = control::participant_of(config, cluster_name_of(config.cluster), cluster::draw_life_id());
+  wanted.is_preferred = config.cluster.preferred;
+  wanted.nodes = inputs.board;
+  wanted.board = inputs.master;
+  wanted.on_change = [told = inputs.sight->told, clock = &inputs.host->clock()](const auto& now, auto before,
+                                                                                bool is_takeover) {
+    tell_role(*told, control::to_event(now, before, is_takeover, clock->now()), now);
+  };
+  wanted.on_failure = [end = inputs.end_node](const std::string& why) {
+    master_log.error("the cluster's log cannot be kept, so the node ends: " + why);
+    end();
+  };
+  if (inputs.state_folder.empty()) {
+    master_log.warn("the cluster's log is kept in memory only: each start is one with a lost disk; start the node with "
+                    "--state FOLDER");
+    return std::make_unique<cluster::log_desk>(std::move(wanted));
+  }
+  inputs.master->folder = inputs.state_folder + "/log";
+  auto opened = cluster::open_log_folder(inputs.master->folder, wanted.who.cluster, config.name,
+                                         [](std::string_view text) { master_log.warn(std::string{text}); });
+  if (!opened) {
+    const auto& why = opened.fault();
+    return base::failure{control_failure{why.lasts ? exit_code::bad_config : exit_code::temporary,
+                                         why.message + (why.hint.empty() ? "" : ": " + why.hint)}};
+  }
+  auto found = std::move(opened).value();
+  wanted.journal = std::move(found.journal);
+  wanted.kept = std::move(found.kept);
+  wanted.who.has_past = found.has_past;
+  return std::make_unique<cluster::log_desk>(std::move(wanted));
+}
+
+} // namespace cafnode::node

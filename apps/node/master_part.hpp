@@ -1,0 +1,12 @@
+#pragma once
+
+#include "apps/node/cluster_part.hpp"
+#include "runtime/cluster/master/log_desk.hpp"
+
+namespace cafnode::node {
+
+/// The node's part in the log of its cluster, with what its state folder has of it.
+[[nodiscard]] base::result<std::unique_ptr<cluster::log_desk>, control_failure>
+open_log_desk(const cluster_inputs& inputs);
+
+} // namespace cafnode::node

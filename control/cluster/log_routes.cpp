@@ -1,0 +1,122 @@
+#include "control/api_call.hpp"
+#include "control/body_fields.hpp"
+#include "control/json_writer.hpp"
+#include "control/request_reader.hpp"
+
+namespace cafnode::control {
+
+namespace {
+
+using consensus::act;
+using consensus::fate;
+
+constexpr std::string_view users_prefix = "user/"; // the rest is the program's
+constexpr std::uint64_t revision_max = std::uint64_t{1} << 62U;
+
+void pass_on(api_call& call, consensus::wish wanted) {
+  if (!call.actions.ask_master)
+    return call.fail(in_no_cluster());
+  call.actions.ask_master(std::move(wanted), [reply = call.reply](const consensus::wish_answer& answer) {
+    if (answer.was != fate::done)
+      return reply->send(to_response(answer.was == fate::refused       ? api_fault{409, "conflict", answer.text, {}}
+                                     : answer.was == fate::unavailable ? api_fault{503, "unavailable", answer.text, {}}
+                                                                       : api_fault{504, "timed_out", answer.text, {}}));
+    json_writer out;
+    out.open_object().field("epoch", answer.epoch).field("revision", answer.revision).field("value", answer.bytes);
+    out.field("text", answer.text).close_object();
+    reply->send({200, "application/json", std::move(out).take()});
+  });
+}
+
+/// None: the call is answered.
+std::optional<consensus::command> read_command(api_call& call) {
+  const auto key = read_text(call.request, "key", text_kind::path);
+  const auto epoch = read_count(call.request, "epoch", 0, 1, revision_max);
+  const auto revision = read_count(call.request, "if_revision", revision_max, 0, revision_max - 1);
+  if (!key || !epoch || !revision)
+    call.fail(!key ? key.fault() : !epoch ? epoch.fault() : revision.fault());
+  else if (!key.value().starts_with(users_prefix))
+    call.fail(
+        {400, "bad_request", "key does not begin with user/", "all other values of the log are the program's own"});
+  else
+    return consensus::command{epoch.value(),
+                              key.value(),
+                              {},
+                              revision.value() == revision_max ? std::nullopt : std::optional{revision.value()}};
+  return std::nullopt;
+}
+
+std::string changes_json(const consensus::changes& page) {
+  json_writer out;
+  out.open_object().key("changes").open_array();
+  for (const auto& each : page.values) {
+    out.open_object().field("revision", each.revision).field("key", each.key).field("removed", !each.bytes);
+    out.field("value", each.key.starts_with(users_prefix) ? each.bytes : std::nullopt).close_object();
+  }
+  out.close_array().field("resume", page.resume).field("gap", page.has_gap).close_object();
+  return std::move(out).take();
+}
+
+} // namespace
+
+void post_master_transfer(api_call& call) {
+  const auto to = read_text(call.request, "to", text_kind::path);
+  to ? pass_on(call, {act::transfer, to.value()}) : call.fail(to.fault());
+}
+
+void post_node_promote(api_call& call) {
+  pass_on(call, {act::promote, call.name});
+}
+
+void post_node_demote(api_call& call) {
+  pass_on(call, {act::demote, call.name});
+}
+
+void post_log_recover(api_call& call) {
+  body_fields body{call.request.body};
+  const bool is_meant = body.flag("accept_loss");
+  const auto wrong = body.finish();
+  wrong ? call.fail(*wrong) : pass_on(call, {is_meant ? act::recover : act::weigh_recovery});
+}
+
+void get_log_value(api_call& call) {
+  if (auto what = read_command(call))
+    pass_on(call, {act::read, {}, std::move(*what)});
+}
+
+void post_log_value(api_call& call) {
+  body_fields body{call.request.body};
+  auto bytes = body.any_text("value");
+  if (const auto wrong = body.finish())
+    return call.fail(*wrong);
+  if (auto what = read_command(call)) {
+    what->bytes = std::move(bytes);
+    pass_on(call, {act::write, {}, std::move(*what)});
+  }
+}
+
+void delete_log_value(api_call& call) {
+  if (auto what = read_command(call))
+    pass_on(call, {act::write, {}, std::move(*what)});
+}
+
+void get_log_changes(api_call& call) {
+  const auto prefix = read_text(call.request, "prefix", text_kind::path);
+  const auto after = read_count(call.request, "after", 0, 0, revision_max);
+  const auto wait = read_count(call.request, "wait_ms", 0, 0, 30'000);
+  if (!prefix || !after || !wait)
+    return call.fail(!prefix ? prefix.fault() : !after ? after.fault() : wait.fault());
+  if (!call.actions.watch_log)
+    return call.fail(in_no_cluster());
+  call.actions.watch_log({after.value(), prefix.value(), std::chrono::milliseconds{wait.value()},
+                          [reply = call.reply, post = call.views.post](std::optional<consensus::changes> page) {
+                            if (page) // not on the thread of the lease
+                              return post([reply, page = std::move(*page)] {
+                                reply->send({200, "application/json", changes_json(page)});
+                              });
+                            reply->send(to_response(api_fault{
+                                503, "busy", "this node's log does not run, or is behind with its work", {}}));
+                          }});
+}
+
+} // namespace cafnode::control

@@ -1,0 +1,41 @@
+#include "control/cluster/role_event.hpp"
+
+#include "control/telemetry/telemetry.hpp"
+
+namespace cafnode::control {
+
+std::array<std::pair<std::string_view, std::int64_t>, 6> steps_of(const consensus::waterfall& steps) {
+  const auto us = [&steps](base::time_point at) { return (at - steps.last_heard) / std::chrono::microseconds{1}; };
+  return {{{"suspected", us(steps.suspected)},
+           {"asked", us(steps.asked)},
+           {"voted", us(steps.voted)},
+           {"committed", us(steps.committed)},
+           {"barrier", us(std::max(steps.barrier, steps.committed))},
+           {"acting", us(steps.acting)}}};
+}
+
+std::string_view cause_of(const consensus::election& won) {
+  constexpr std::array<std::string_view, 4> sentences{"no master was heard of", "most voters missed the master before",
+                                                      "the master before handed over",
+                                                      "a person had the master before hand over"};
+  return sentences[std::min(static_cast<std::size_t>(won.why), sentences.size() - 1)];
+}
+
+observe::event to_event(const consensus::log_status& now, consensus::node_role before, bool is_takeover,
+                        base::moment at) {
+  observe::event happened;
+  happened.at = at;
+  happened.kind = telemetry::role_changed;
+  happened.subject = now.owner.node;
+  happened.cause = now.master.empty() ? now.why_not : now.master + " is master";
+  happened.fields = {observe::kv("from", word_of(before)), observe::kv("to", word_of(now.role)),
+                     observe::kv("epoch", now.term), observe::kv("master", now.master.empty() ? "none" : now.master)};
+  if (now.role == consensus::node_role::master)
+    happened.cause = is_takeover ? cause_of(*now.won) : "its lease holds again";
+  if (is_takeover)
+    for (const auto& [name, us] : steps_of(now.won->steps))
+      happened.fields.push_back(observe::kv(std::string{name} + "_ms", (us + 500) / 1000));
+  return happened;
+}
+
+} // namespace cafnode::control
