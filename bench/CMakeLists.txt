@@ -7,8 +7,9 @@ cafnode_program(caf-bench PRECOMPILED caf
           order_exchange.cpp order_source.cpp order_wire.cpp orders_bench.cpp place_bench.cpp processor.cpp report.cpp
           scratch_folder.cpp session_bed.cpp sim_bench.cpp simulator.cpp storm_bench.cpp stub_exchange.cpp
           supervise_bare.cpp supervise_bed.cpp supervise_bench.cpp supervise_otp.cpp supervise_ours.cpp
-          cluster_bed.cpp cluster_talk.cpp detection_bench.cpp
+          cluster_bed.cpp cluster_talk.cpp detection_bench.cpp failover_bench.cpp voter_trio.cpp write_load.cpp
   DEPS cafnode::chaos_life cafnode::cluster cafnode::node cafnode::control cafnode::conf cafnode::host cafnode::session
+       cafnode::chaos_group cafnode::chaos_processes
        cafnode::venues cafnode::net cafnode::orders cafnode::store Boost::json simdjson::simdjson fmt::fmt)
 if(CAFNODE_SANITIZE) # there it would measure the sanitizers
   set_target_properties(caf-bench PROPERTIES EXCLUDE_FROM_ALL ON)

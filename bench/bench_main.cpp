@@ -2,6 +2,7 @@
 #include "bench/config_bench.hpp"
 #include "bench/connections_bench.hpp"
 #include "bench/decode_bench.hpp"
+#include "bench/failover_bench.hpp"
 #include "bench/heartbeat_bench.hpp"
 #include "bench/orders_bench.hpp"
 #include "bench/report.hpp"
@@ -104,6 +105,23 @@ void add_cluster(CLI::App& app, std::function<report()>& bench) {
   cluster->callback([options, &bench] { bench = [options] { return run_cluster(*options); }; });
 }
 
+void add_failover(CLI::App& app, std::function<report()>& bench) {
+  const auto options = std::make_shared<failover_options>();
+  auto* failover = app.add_subcommand("failover", "How soon another master acts, and what a commit takes, beside etcd");
+  failover->add_option("--case", options->cases, "All unless said")
+      ->delimiter(',')
+      ->check(CLI::IsMember(options->cases));
+  failover->add_option("--rounds", options->rounds, "Masters that are struck")
+      ->check(CLI::Range(1, 10'000))
+      ->capture_default_str();
+  failover->add_option("--idle", options->idle_seconds, "Seconds of idle and of busy")->capture_default_str();
+  failover->add_option("--folder", options->folder, "On the disk of the logs")
+      ->check(CLI::ExistingDirectory)
+      ->capture_default_str();
+  failover->add_flag("--without-etcd", options->without_etcd, "Though it is installed");
+  failover->callback([options, &bench] { bench = [options] { return run_failover(*options); }; });
+}
+
 int run(int argc, char** argv) {
   CLI::App app{"caf-bench: measures caf-node beside its peers, in one run", "caf-bench"};
   app.require_subcommand(1);
@@ -144,6 +162,7 @@ int run(int argc, char** argv) {
   add_sim(app, bench);
   add_orders(app, bench);
   add_cluster(app, bench);
+  add_failover(app, bench);
 
   try {
     app.parse(argc, argv);

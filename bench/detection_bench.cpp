@@ -1,5 +1,6 @@
 #include "bench/cluster_bed.hpp"
 #include "bench/cluster_bench.hpp"
+#include "bench/processor.hpp"
 #include "runtime/cluster/beats/beat_thread.hpp"
 #include "runtime/cluster/beats/urgent_mutex.hpp"
 
@@ -125,13 +126,7 @@ bench_case struck_case(const std::string& name, int signal, std::size_t rounds, 
 /// How often both say at once that a process is silent which is well, beside `hogs` threads that never rest.
 bench_case well_case(const std::string& name, std::size_t seconds, unsigned hogs, observers& two) {
   const auto node = two.start_node();
-  std::vector<std::jthread> busy;
-  while (busy.size() < hogs)
-    busy.emplace_back([](const std::stop_token& end) {
-      while (!end.stop_requested())
-        continue;
-    });
-  std::this_thread::sleep_for(std::chrono::seconds{seconds});
+  keep_busy(hogs, std::chrono::seconds{seconds});
   two.end_node(node, SIGKILL);
   return {name,
           {{"seconds", static_cast<double>(seconds)}, {"false_alarms", two.false_alarms()}},

@@ -4,6 +4,7 @@
 #include <pthread.h>
 #include <sched.h>
 #include <thread>
+#include <vector>
 
 namespace cafnode::bench {
 
@@ -12,6 +13,16 @@ void stay_on_processor(unsigned index) {
   CPU_ZERO(&only);
   CPU_SET(index % std::max(1U, std::thread::hardware_concurrency()), &only);
   ::pthread_setaffinity_np(::pthread_self(), sizeof only, &only);
+}
+
+void keep_busy(std::size_t threads, std::chrono::seconds lasts) {
+  std::vector<std::jthread> busy;
+  while (busy.size() < threads)
+    busy.emplace_back([](const std::stop_token& end) {
+      while (!end.stop_requested())
+        continue;
+    });
+  std::this_thread::sleep_for(lasts);
 }
 
 } // namespace cafnode::bench

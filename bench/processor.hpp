@@ -1,4 +1,6 @@
 #pragma once
+#include <chrono>
+#include <cstddef>
 
 namespace cafnode::bench {
 
@@ -6,5 +8,8 @@ namespace cafnode::bench {
 /// A wake-up costs several times as much across processors as within one; without this the luck of the scheduler
 /// decides which contestant pays for it.
 void stay_on_processor(unsigned index);
+
+/// Waits so long, while so many threads spin.
+void keep_busy(std::size_t threads, std::chrono::seconds lasts);
 
 } // namespace cafnode::bench

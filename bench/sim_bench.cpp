@@ -1,6 +1,7 @@
 #include "bench/sim_bench.hpp"
 
 #include "bench/processor.hpp"
+#include "chaos/group/group_life.hpp"
 #include "chaos/life/verdict.hpp"
 
 #include <chrono>
@@ -18,6 +19,17 @@ double seconds_used() {
   timespec used{};
   ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
   return static_cast<double>(used.tv_sec) + static_cast<double>(used.tv_nsec) / 1e9;
+}
+
+bench_case consensus_case(std::size_t lives) {
+  const double start = seconds_used();
+  double broken = 0;
+  for (std::uint64_t seed = 1; seed <= lives; ++seed)
+    broken += chaos::live_as_group({seed}).violation.empty() ? 0 : 1;
+  return {"consensus",
+          {{"seeds_per_minute", static_cast<double>(lives) / (seconds_used() - start) * 60}, {"broken", broken}},
+          {},
+          {}};
 }
 
 } // namespace
@@ -47,7 +59,7 @@ report run_sim_bench(const sim_options& options) {
     measured.ours.push_back(figure);
   measured.ours.emplace_back("by_clock_per_minute", count / by_clock.count() * 60);
   measured.ours.emplace_back("orders", static_cast<double>(orders));
-  return {"sim", {std::move(measured)}};
+  return {"sim", {std::move(measured), consensus_case(10 * options.lives)}};
 }
 
 } // namespace cafnode::bench

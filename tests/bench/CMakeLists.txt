@@ -5,4 +5,4 @@ list(TRANSFORM bench_sources PREPEND "${PROJECT_SOURCE_DIR}/bench/")
 list(TRANSFORM bench_sources APPEND ".cpp")
 cafnode_test(bench_tests PRECOMPILED caf
   SOURCES contestant_test.cpp report_test.cpp sim_bench_test.cpp supervise_bench_test.cpp ${bench_sources}
-  DEPS cafnode::chaos_life cafnode::host cafnode::supervision fmt::fmt LABELS bench TIMEOUT 120)
+  DEPS cafnode::chaos_group cafnode::chaos_life cafnode::host cafnode::supervision fmt::fmt LABELS bench TIMEOUT 120)

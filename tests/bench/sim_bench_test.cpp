@@ -6,7 +6,8 @@ using namespace cafnode::bench;
 
 SCENARIO("lives are counted by the minute, and by how much faster than the clock they pass") {
   const report all = run_sim_bench({3, 2, 20, 2});
-  REQUIRE(all.cases.size() == 1);
+  REQUIRE(all.cases.size() == 2);
+  CHECK(find_figure(all.cases.back().ours, "seeds_per_minute") > 0);
   const auto& ours = all.cases.front().ours;
   CHECK(all.cases.front().name == "one_node");
   for (const char* name : {"seeds_per_minute", "speedup", "by_clock_per_minute", "p50_us", "orders"}) {

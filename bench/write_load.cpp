@@ -1,0 +1,89 @@
+#include "bench/write_load.hpp"
+
+#include "runtime/base/time.hpp"
+
+#include <boost/asio/generic/stream_protocol.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/local/stream_protocol.hpp>
+#include <boost/asio/write.hpp>
+#include <fmt/format.h>
+
+#include <deque>
+
+namespace cafnode::bench {
+
+namespace {
+
+namespace asio = boost::asio;
+using any_stream = asio::generic::stream_protocol;
+
+struct tally {
+  std::string request;
+  base::time_point end{};
+  std::vector<double> times_us{};
+  double failed = 0;
+};
+
+struct writer {
+  void ask() {
+    answer.clear();
+    asked = base::clock::now();
+    if (asked >= all.end)
+      return;
+    asio::write(socket, asio::buffer(all.request));
+    read();
+  }
+
+  /// An answer is whole with the brace that closes its JSON, or with its last chunk.
+  void read() {
+    socket.async_read_some(asio::buffer(piece), [this](const boost::system::error_code& error, std::size_t size) {
+      if (error)
+        throw boost::system::system_error{error, "a writer's connection"};
+      answer.append(piece.data(), size);
+      if (!answer.ends_with("}") && !answer.ends_with("}\n") && !answer.ends_with("\r\n0\r\n\r\n"))
+        return read();
+      if (answer.starts_with("HTTP/1.1 200"))
+        all.times_us.push_back(std::chrono::duration<double, std::micro>(base::clock::now() - asked).count());
+      else
+        ++all.failed;
+      ask();
+    });
+  }
+
+  tally& all;
+  any_stream::socket socket;
+  base::time_point asked{};
+  std::string answer{};
+  std::array<char, 2'048> piece{};
+};
+
+} // namespace
+
+figures write_load(const net::http_call& call, std::size_t in_flight, std::chrono::milliseconds lasts) {
+  tally all{fmt::format(
+      "POST {} HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{}",
+      call.target, call.body.size(), call.body)};
+  const auto where = call.socket.empty()
+                         ? any_stream::endpoint{asio::ip::tcp::endpoint{asio::ip::address_v4::loopback(), call.port}}
+                         : any_stream::endpoint{asio::local::stream_protocol::endpoint{call.socket}};
+  asio::io_context io{1};
+  std::deque<writer> writers;
+  while (writers.size() < in_flight)
+    writers.emplace_back(writer{all, any_stream::socket{io}}).socket.connect(where);
+  const auto began = base::clock::now();
+  all.end = began + lasts;
+  for (auto& each : writers)
+    each.ask();
+  io.run();
+  const std::chrono::duration<double> took = base::clock::now() - began;
+  if (all.times_us.empty())
+    throw std::runtime_error{call.target + ": no write was done"};
+  auto out = percentiles(all.times_us);
+  out.resize(2);
+  out.emplace_back("per_s", static_cast<double>(all.times_us.size()) / took.count());
+  out.emplace_back("failed", all.failed);
+  return out;
+}
+
+} // namespace cafnode::bench
