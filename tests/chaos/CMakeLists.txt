@@ -25,9 +25,19 @@ set_tests_properties(chaos_command_line PROPERTIES LABELS unit TIMEOUT 120)
 add_test(NAME mutants COMMAND caf-chaos mutants)
 set_tests_properties(mutants PROPERTIES LABELS "chaos;full" TIMEOUT 900)
 
+# Killed 75 ms after its start, while a slow disk held the note of what it had spent.
+add_test(NAME killed_in_set_up COMMAND caf-chaos sim --replay 6022938)
+
 # Many lives, and one of a day: what the unit tests are too short for.
 add_test(NAME lives COMMAND caf-chaos sim --seeds 2000 --shrink 100)
 add_test(NAME long_life COMMAND caf-chaos sim --hours-virtual 24)
 add_test(NAME lives_of_clusters COMMAND caf-chaos members --seeds 5000 --first 100000)
 add_test(NAME lives_of_three COMMAND caf-chaos sim --nodes 3 --seeds 300 --shrink 0)
-set_tests_properties(lives lives_of_clusters lives_of_three long_life PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+add_test(NAME lives_of_logs COMMAND caf-chaos consensus --seeds 10000)
+set_tests_properties(lives lives_of_clusters lives_of_three lives_of_logs long_life
+  PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+foreach(placement IN ITEMS metro spread)
+  add_test(NAME master_${placement}
+    COMMAND caf-chaos run "${PROJECT_SOURCE_DIR}/conf/chaos/master-${placement}.yaml" --world simulation)
+  set_tests_properties(master_${placement} PROPERTIES LABELS "chaos;full" TIMEOUT 300)
+endforeach()

@@ -1,5 +1,6 @@
 cafnode_test(control_tests PRECOMPILED caf
-  SOURCES access_test.cpp api_rig.cpp chaos/chaos_routes_test.cpp events/event_followers_test.cpp http_api_test.cpp
+  SOURCES cluster/placement_price_test.cpp
+          access_test.cpp api_rig.cpp chaos/chaos_routes_test.cpp events/event_followers_test.cpp http_api_test.cpp
           json_writer_test.cpp orders/instrument_routes_test.cpp orders/order_list_test.cpp
           orders/order_routes_test.cpp orders/order_story_test.cpp orders/positions_test.cpp
           push/config_drift_test.cpp push/config_plan_test.cpp push/config_routes_test.cpp

@@ -28,7 +28,7 @@ cafnode_later_source(runtime/cluster/members/greeting.cpp "to(one);" "to(one, st
 cafnode_later_source(runtime/cluster/node_agent.cpp "process::tell(*this, one.agent(), news);"
   "for (const auto& each : {parcel{parcel_schema::agent, 999}, news}) process::tell(*this, one.agent(), each);")
 
-foreach(name IN ITEMS cluster cluster_hostile)
+foreach(name IN ITEMS cluster cluster_hostile master)
   add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py"
                                 --bin $<TARGET_FILE_DIR:caf-node>)
   set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 300)
@@ -40,7 +40,8 @@ set_tests_properties(three_machines PROPERTIES LABELS "e2e;full" TIMEOUT 180 SKI
 add_test(NAME run_smoke COMMAND "${PROJECT_SOURCE_DIR}/scripts/run.sh" --smoke)
 add_test(NAME cluster_bench COMMAND caf-bench cluster --asks 200 --rounds 2 --idle 1 --nodes 3
          WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-set_tests_properties(run_smoke cluster_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300
+add_test(NAME failover_bench COMMAND caf-bench failover --rounds 2 --idle 1 --without-etcd)
+set_tests_properties(run_smoke cluster_bench failover_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300
                      ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin")
 
 add_test(NAME chaos_runner COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/chaos_runner.py"

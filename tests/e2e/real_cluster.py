@@ -71,12 +71,17 @@ class ground:
         return done.returncode, done.stdout + done.stderr
 
     def post(self, name, target, body):
-        """The status of the answer."""
+        return self.call(name, "POST", target, body)[0]
+
+    def call(self, name, method, target, body=None):
+        """The status of the answer, and its text."""
         connection = http.client.HTTPConnection("localhost")
         connection.sock = socket.socket(socket.AF_UNIX)
         connection.sock.connect(str(self.plan.folder / f"{name}.sock"))
-        connection.request("POST", target, json.dumps(body), {"Content-Type": "application/json"})
-        return connection.getresponse().status
+        connection.request(method, target, None if body is None else json.dumps(body),
+                           {"Content-Type": "application/json"})
+        answer = connection.getresponse()
+        return answer.status, answer.read().decode()
 
     def nodes(self, name):
         code, said = self.ask(name, "node", "ls", "-o", "json")

@@ -45,7 +45,7 @@ class machine:
 
     def own(self, text):
         """What the page says for tokyo-1."""
-        return (text.replace("tokyo-1", self.name).replace("10.0.0.7", MACHINES[self.name])
+        return (text.replace("tokyo-1", self.name).replace("10.0.0.7 ", MACHINES[self.name] + " ")
                 .replace("--region tokyo", f"--region {self.name[:-2]}").replace("/var/lib", str(self.folder)))
 
     def run(self, text, check=True):

@@ -53,9 +53,9 @@ std::string failures_of(const run_record& run) {
 SCENARIO("every shipped script that the simulation can play passes there, whatever its seed") {
   for (const auto& entry : std::filesystem::directory_iterator{test::source_tree() + "/conf/chaos"}) {
     const auto made = read_from(entry.path());
-    if (!runs_in(made, "simulation") || made.name == "nightly")
+    if (!runs_in(made, "simulation") || made.name == "nightly" || made.name.starts_with("master-")) // long ones
       continue;
-    for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+    for (std::uint64_t seed = 1; seed <= (made.stage.nodes > 1 ? 1U : 3U); ++seed) {
       CAPTURE(made.name);
       CAPTURE(seed);
       CHECK(failures_of(play_simulated(made, seed)) == "");

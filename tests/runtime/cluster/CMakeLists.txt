@@ -5,7 +5,7 @@ cafnode_test(cluster_tests
   LABELS unit)
 
 # Agents with CAF's real broker, in virtual time.
-cafnode_test(agent_tests PRECOMPILED caf SOURCES agent_test.cpp DEPS cafnode::chaos_life LABELS unit)
+cafnode_test(agent_tests PRECOMPILED caf SOURCES agent_test.cpp log_desk_test.cpp DEPS cafnode::chaos_life LABELS unit)
 
 # A program without sanitizers cannot load a library that has them: there all three are the example in C.
 set(language python)
