@@ -79,7 +79,8 @@ class points_test(sample_case):
     def faults(self, files=None):
         sample = {"a/b.cpp": 'if (CAFNODE_MUTANT(wrong)) x();\nif (CAFNODE_MAYBE("b.rare")) y();\n',
                   "a/CMakeLists.txt": "cafnode_module(a SOURCES c.cpp\n  POINTS b.cpp\n  DEPS x)\n",
-                  points.TABLES[0]: 'mutant{"wrong",\n "a/b.cpp", "does it", "rule"},\n', **dict.fromkeys(points.TABLES[1:], ""),
+                  points.TABLES[0]: 'mutant{"wrong",\n "a/b.cpp", "does it", "rule"},\n',
+                  **dict.fromkeys(points.TABLES[1:], ""),
                   points.PAGE: "| `wrong` |\n"}
         return points.faults_in(self.tree({**sample, **(files or {})}))
 
