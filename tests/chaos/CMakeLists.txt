@@ -28,6 +28,9 @@ set_tests_properties(mutants PROPERTIES LABELS "chaos;full" TIMEOUT 900)
 # Killed 75 ms after its start, while a slow disk held the note of what it had spent.
 add_test(NAME killed_in_set_up COMMAND caf-chaos sim --replay 6022938)
 
+# A remembered address leads to one who has stolen the name of a node that is linked.
+add_test(NAME impostor_dialed COMMAND caf-chaos members --replay 122584)
+
 # Many lives, and one of a day: what the unit tests are too short for.
 add_test(NAME lives COMMAND caf-chaos sim --seeds 2000 --shrink 100)
 add_test(NAME long_life COMMAND caf-chaos sim --hours-virtual 24)

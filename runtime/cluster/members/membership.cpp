@@ -195,6 +195,8 @@ void membership::linked(link_number link, const std::string& node, std::uint64_t
     one.about.node = node;
     one.about.life.id = life_id;
   }
+  if (is_linked(one) && !one.is_silent && one.linked_id != life_id) // this node has dialed one who has stolen the name
+    return cut_.push_back(link);
   if (one.link != 0)
     cut_.push_back(one.link);
   trouble_.clear();
