@@ -21,7 +21,9 @@ bool punctuality::woke(microseconds span, microseconds late) noexcept {
   tested_for_ += span;
   if (tested_for_ < (is_tested_ ? later_tests : first_test))
     return false;
-  timing_.least = std::clamp(2 * latest_.back(), is_real_time_ ? least_real_time : least_ordinary, least_max);
+  const bool was_stopped = is_real_time_ && 2 * latest_.back() > least_ordinary; // that is what others have to notice
+  timing_.least = std::clamp(was_stopped ? microseconds{} : 2 * latest_.back(),
+                             is_real_time_ ? least_real_time : least_ordinary, least_max);
   timing_.is_punctual = timing_.least < worth_haste;
   worst_before_ = std::exchange(latest_, {}).front();
   tested_for_ = {};

@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::uint64_t round_trip_max_us = 10'000'000;
 constexpr std::int64_t fades_over = 4096; // heartbeats
-constexpr std::int64_t outage = 6;        // limits: so long a gap says nothing of jitter
+constexpr std::int64_t outage = 4;        // usual limits: so long a gap says nothing of jitter
 
 } // namespace
 
@@ -16,7 +16,10 @@ bool silence::hear(const beat& what, std::uint64_t now_us) noexcept {
   if (what.number <= last_)
     return false;
   const bool has_queued = round_trip_us_ != 0 && quiet_.count() == 0;
-  if (has_heard() && quiet_ < outage * limit()) // before the first one there was no gap, only nobody
+  if (has_heard() &&
+      quiet_ <
+          outage * std::max(least_, every_ * static_cast<std::int64_t>(
+                                                 beats_missed))) // before the first one there was no gap, only nobody
     longest_ = std::max(std::min(quiet_ - span_ - every_, 3 * limit()), longest_ - longest_ / fades_over);
   last_ = what.number;
   quiet_ = {};

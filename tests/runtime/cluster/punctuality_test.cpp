@@ -26,6 +26,9 @@ SCENARIO("a host promises milliseconds only once it has kept them") {
     CHECK(tested(host, 1, 3s).least == 8ms);
     CHECK(host.worst() == 3s);
   }
+  WHEN("it is stopped again and again") {
+    CHECK(tested(host, 5, 300ms).least == 8ms);
+  }
   WHEN("it stumbles again and again") {
     CHECK(tested(host, 3, 12ms).least == 24ms);
     CHECK_FALSE(tested(host, 3, 60ms).is_punctual);
