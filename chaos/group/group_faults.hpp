@@ -16,8 +16,11 @@ public:
   /// Ends all of them, or lets some last for good that leave a majority alone.
   void settle();
 
-  /// Since then a vote was taken from that majority, by a wish that was on its way.
-  [[nodiscard]] bool is_majority_gone() const { return !outsiders_.empty() && !can_do_without(outsiders_); }
+  /// Since then a vote was taken from that majority, by a wish that was on its way; or one was given to a disk just
+  /// lost.
+  [[nodiscard]] bool is_majority_gone() const {
+    return (!outsiders_.empty() || world_.judge().commit() > 1) && !can_do_without(outsiders_);
+  }
 
 private:
   using kind = void (group_faults::*)();

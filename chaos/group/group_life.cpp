@@ -122,7 +122,8 @@ private:
 
   void await_master(const group_faults& faults) {
     const auto patience = options_.limits.patience + 8 * reach_;
-    const auto until = world_.now() + bound_patiences * patience + 3 * options_.limits.stall;
+    const auto back_off = 64 * options_.limits.lease; // after five elections in vain
+    const auto until = world_.now() + bound_patiences * patience + 3 * options_.limits.stall + back_off;
     for (; !lasts(lasting_patiences * patience) && !faults.is_majority_gone(); world_.run_for(unit_ / 2))
       insist(world_.now() < until, "a majority lives and is connected, and has no master that lasts and commits");
   }

@@ -166,6 +166,11 @@ void replica::send(member_id to, message_body body) {
     held_.emplace_back(pledge_write_, std::move(what));
 }
 
+void replica::learn_commit(position at) {
+  if (plays() != role::leader && at.index > log().commit() && log().has(at))
+    commit_to(at.index);
+}
+
 void replica::commit_to(log_index index) {
   for (const auto first = log().commit() + 1; log().commit() < index;) {
     const auto had = kept_.log.commit_next();

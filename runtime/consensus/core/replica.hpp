@@ -64,6 +64,9 @@ public:
   /// An ownership or a founding: it begins anew as a follower.
   void restart_with(record what, time_point now);
 
+  /// A master has said that this is committed. Who has that entry has all before it as the master has them.
+  void learn_commit(position at);
+
   // Of a master. What is taken up is the last entry of the log; it has happened once that position is committed.
   [[nodiscard]] hindrance propose(const command& what, time_point now);
   [[nodiscard]] hindrance change(const roster& next, time_point now);
@@ -212,6 +215,7 @@ private:
   std::optional<time_point> backed_;
   bool is_timer_set_ = false;
   time_point election_due_;
+  std::optional<term_number> needed_in_; // somebody has asked for its vote then, with an older log
   unsigned vain_terms_ = 0;
   election election_;
   std::optional<reign> reign_;

@@ -47,7 +47,9 @@ time_point replica::watch_leader() {
 /// its disk does not have.
 bool replica::may_stand() const {
   const bool was_voter = log().committed_members().is_voter(id()) && !CAFNODE_MUTANT(demoted_never_stands);
-  return (was_voter || log().members().is_voter(id())) && writes_.empty() && !has_amnesia_;
+  // So may a learner whose promotion was overwritten: who still has that entry needs its vote, and never gets it.
+  const bool is_needed = needed_in_ == term() && !log().is_changing();
+  return (was_voter || is_needed || log().members().is_voter(id())) && writes_.empty() && !has_amnesia_;
 }
 
 /// By the standing pre-votes of the heartbeats. They serve once for each leader that is lost: they do not show that
@@ -156,6 +158,8 @@ std::optional<objection> replica::objection_to(const message& from, const vote_a
 
 void replica::on(const message& from, const vote_ask& ask) {
   if (const auto why = objection_to(from, ask)) {
+    if (why == objection::newer_log && leader() == 0)
+      needed_in_ = term();
     if (CAFNODE_MUTANT(refusal_echoes_term))
       return out_.send({id(), from.from, std::min(from.term, term()), vote_refused{ask.asked, *why}});
     return send(from.from, vote_refused{ask.asked, *why});

@@ -56,7 +56,7 @@ bool replica::must_resign() const {
   const bool is_alone = now_ - of_majority(now_, &progress::heard_at) > patience() || now_ - reign_->proven > stall;
   return (is_alone && !CAFNODE_MUTANT(leads_without_quorum)) ||
          (writes_.age(now_) > stall && !CAFNODE_MUTANT(leads_without_disk)) ||
-         (!log().is_changing() && !log().members().is_voter(id())) ||
+         (!log().is_changing() && !log().members().is_voter(id()) && log().commit() >= reign_->barrier) ||
          (reign_->has_abdicated && now_ >= reign_->heir_until);
 }
 
@@ -112,6 +112,8 @@ void replica::advance_commit() {
 
 /// Always from the roster in force, and no longer than disks are known to work.
 void replica::renew_lease() {
+  if (!log().members().is_voter(id()) && !log().is_changing()) // it only passes its log on
+    return;
   const bool is_through = log().commit() >= reign_->barrier || CAFNODE_MUTANT(acts_before_barrier);
   if (!is_through || now_ < election_.steps.barrier || reign_->has_abdicated)
     return;

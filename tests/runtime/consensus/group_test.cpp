@@ -32,6 +32,10 @@ SCENARIO("each mistake breaks a rule in a life that is clean without it") {
   }
 }
 
+SCENARIO("a learner whose promotion was overwritten passes its log on, where no voter can win without it") {
+  CHECK(live_as_group({765'197}).violation == "");
+}
+
 SCENARIO("a life that breaks a rule is shrunk to the faults that it takes") {
   const auto& mistake = *std::ranges::find(group_mutants, "lease_from_receipt", &group_mutant::name);
   group_wish failing{1, std::string{mistake.name}};
