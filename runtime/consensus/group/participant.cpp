@@ -63,6 +63,8 @@ void participant::receive(const std::string& node, packet what, time_point now) 
       post(node, answer_passed{token, std::move(answer)});
     });
   } else if (auto& back = std::get<answer_passed>(what.body); const auto open = passed_.extract(back.token)) {
+    if (back.answer.was == fate::done) // sooner than the next heartbeat would say it
+      replica_.learn_commit({back.answer.epoch, back.answer.revision});
     open.mapped().answered(std::move(back.answer));
   }
 }

@@ -1,6 +1,7 @@
 #include "runtime/consensus/log/value_table.hpp"
 
 #include "runtime/base/points.hpp"
+#include "runtime/consensus/log/queue_key.hpp"
 
 namespace cafnode::consensus {
 
@@ -13,6 +14,12 @@ value_table::value_table(const std::vector<shared_value>& values, log_index as_o
 effect value_table::apply(command what, position at) {
   if (what.epoch != at.term && !CAFNODE_MUTANT(stale_epoch_taken))
     return effect::stale_epoch;
+  if (what.key.starts_with(queues) && !what.bytes) {
+    trim(what.key);
+    return effect::done;
+  }
+  if (what.key.starts_with(queues))
+    what.key = key_in(what.key, last_in(what.key) + 1);
   const auto* before = find(what.key);
   if (what.if_revision && *what.if_revision != (before != nullptr ? before->revision : 0))
     return effect::conflict;
@@ -28,6 +35,22 @@ effect value_table::apply(command what, position at) {
   revision_ = at.index;
   add(next);
   return effect::done;
+}
+
+std::uint64_t value_table::last_in(std::string_view queue) const {
+  const auto behind = by_key_.upper_bound(key_in(queue, UINT64_MAX));
+  return behind == by_key_.begin() ? 0 : number_in(queue, std::prev(behind)->first);
+}
+
+/// Who watches is not told: readers of a queue see by its numbers what they have missed.
+void value_table::trim(std::string_view through) {
+  const auto queue = through.substr(0, through.rfind('/') + 1);
+  const auto last = key_in(queue, last_in(queue));
+  for (auto at = by_key_.lower_bound(queue); at != by_key_.end() && at->first <= through && at->first < last;) {
+    bytes_ -= at->second->weight();
+    by_revision_.erase(at->second->revision);
+    at = by_key_.erase(at);
+  }
 }
 
 void value_table::add(const shared_value& one) {

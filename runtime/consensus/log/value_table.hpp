@@ -11,7 +11,8 @@
 
 namespace cafnode::consensus {
 
-/// Sets a value, or removes it.
+/// Sets a value, or removes it. In a queue (queue_key.hpp) it appends one under the next number, or removes all up to
+/// its key but the last.
 struct command {
   term_number epoch = 0; // under which it was decided
   std::string key;
@@ -74,6 +75,8 @@ public:
   [[nodiscard]] std::size_t bytes() const noexcept { return bytes_; }
 
 private:
+  [[nodiscard]] std::uint64_t last_in(std::string_view queue) const;
+  void trim(std::string_view through);
   void add(const shared_value& one);
   void retire(log_index revision);
 
