@@ -1,6 +1,7 @@
 #include "conf/control_check.hpp"
 #include "conf/decoder.hpp"
 #include "conf/loopback.hpp"
+#include "conf/pool_check.hpp"
 #include "conf/scalar.hpp"
 
 #include <fmt/format.h>
@@ -23,8 +24,9 @@ public:
   checker(const positions& where, fault_sink& sink) : where_{&where}, sink_{&sink} {}
 
   void check(const node_config& config) {
-    for (auto& fault : check_control(config.control))
-      add(fault.code, fault.path, std::move(fault.message), std::move(fault.hint));
+    for (auto faults : {check_control(config.control), check_pools(config)})
+      for (auto& fault : faults)
+        add(fault.code, fault.path, std::move(fault.message), std::move(fault.hint));
     for (std::size_t i = 0; i < config.exchanges.size(); ++i)
       check_exchange(config.exchanges[i], entry_path("exchanges", config.exchanges[i].name, i));
     if (connections_ > connections_total_max)
@@ -111,7 +113,8 @@ private:
     if (connections_ > connections_total_max || !is_name(connection.name))
       return;
     for (std::uint32_t i = 1; i <= connection.count; ++i) {
-      const auto name = connection.count > 1 ? fmt::format("{}-{}", connection.name, i) : connection.name;
+      const auto name =
+          connection.count > 1 || connection.is_pool ? fmt::format("{}-{}", connection.name, i) : connection.name;
       if (!is_name(name))
         return add(fault_code::bad_value, path + ".name",
                    fmt::format("'{}' is longer than the 32 characters of a name", name), "take a shorter name");

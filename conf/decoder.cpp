@@ -245,6 +245,8 @@ private:
     target to{scope::connection, {&into_->config, &exchange, &connection}, std::move(path), {}, nullptr};
     read_map(map, to, "");
     note_missing(map, to);
+    connection.is_pool = find_member(map, "pool") != nullptr ||
+                         std::ranges::any_of(to.seen, [](auto key) { return key.starts_with("pool."); });
     connection.own_auth = find_member(map, "auth") != nullptr;
     if (!connection.own_auth)
       connection.auth = exchange.auth;

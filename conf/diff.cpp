@@ -38,6 +38,11 @@ private:
         place.path + ".connections", before.connections, after.connections, before.name,
         [&](connection_config& old, connection_config& young, const change& below) {
           compare_keys(scope::connection, {nullptr, &before, &old}, {nullptr, &after, &young}, below);
+          if (old.is_pool != young.is_pool) {
+            auto& section = changes_.emplace_back(below);
+            section.kind = young.is_pool ? change_kind::added : change_kind::removed;
+            section.path += ".pool";
+          }
         });
   }
 
@@ -49,7 +54,7 @@ private:
       found.before = write_value(key.at(before));
       found.after = write_value(key.at(after));
       found.path = place.path.empty() ? std::string{key.path} : fmt::format("{}.{}", place.path, key.path);
-      found.effect = key.effect;
+      found.effect = is_of_pool(before) || is_of_pool(after) ? apply_effect::restart_node : key.effect;
       found.pusher = key.pusher;
       if (found.before != found.after)
         changes_.push_back(std::move(found));
@@ -73,7 +78,9 @@ private:
       at.path = fmt::format("{}.{}", list, name);
       at.exchange = exchange.empty() ? name : exchange;
       at.connection = exchange.empty() ? std::string{} : name;
-      at.effect = apply_effect::restart_child;
+      const bool is_pool =
+          (old.contains(name) && is_of_pool(*old.at(name))) || (young.contains(name) && is_of_pool(*young.at(name)));
+      at.effect = is_pool ? apply_effect::restart_node : apply_effect::restart_child;
       at.pusher = pushed_by::operate;
       return at;
     };
@@ -89,6 +96,15 @@ private:
         changes_.push_back(place(name, change_kind::added));
         changes_.back().pusher = names_secrets(*entry) ? pushed_by::owner : pushed_by::operate;
       }
+  }
+
+  /// A node offers its cluster the pools that it was started with.
+  static bool is_of_pool(const exchange_config& exchange) { return has_pool(exchange); }
+
+  static bool is_of_pool(const connection_config& connection) { return connection.is_pool; }
+
+  static bool is_of_pool(const scopes& of) {
+    return of.connection != nullptr ? of.connection->is_pool : of.exchange != nullptr && has_pool(*of.exchange);
   }
 
   /// An exchange names secrets and the host that they are sent to, whatever its credentials are now.

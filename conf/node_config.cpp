@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace cafnode::conf {
 
 namespace {
@@ -42,11 +44,15 @@ std::vector<connection_config> expand_connections(const exchange_config& exchang
     for (std::uint32_t i = 1; i <= entry.count; ++i) {
       out.push_back(entry);
       out.back().count = 1;
-      if (entry.count > 1)
+      if (entry.count > 1 || entry.is_pool)
         out.back().name = fmt::format("{}-{}", entry.name, i);
     }
   }
   return out;
+}
+
+bool has_pool(const exchange_config& exchange) noexcept {
+  return std::ranges::any_of(exchange.connections, &connection_config::is_pool);
 }
 
 const std::vector<std::string_view>& words_of(log_level) noexcept {
@@ -71,6 +77,36 @@ const std::vector<std::string_view>& words_of(venue) noexcept {
 
 const std::vector<std::string_view>& words_of(order_durability) noexcept {
   static const std::vector<std::string_view> words{"local", "none"};
+  return words;
+}
+
+const std::vector<std::string_view>& words_of(pool_balance) noexcept {
+  static const std::vector<std::string_view> words{"regions", "nodes", "none"};
+  return words;
+}
+
+const std::vector<std::string_view>& words_of(pool_strategy) noexcept {
+  static const std::vector<std::string_view> words{"first_responder", "distribute"};
+  return words;
+}
+
+const std::vector<std::string_view>& words_of(pool_durability) noexcept {
+  static const std::vector<std::string_view> words{"local", "quorum", "global"};
+  return words;
+}
+
+const std::vector<std::string_view>& words_of(pool_loss) noexcept {
+  static const std::vector<std::string_view> words{"restore", "leave", "cancel"};
+  return words;
+}
+
+const std::vector<std::string_view>& words_of(pool_cover) noexcept {
+  static const std::vector<std::string_view> words{"none", "on_loss", "each_fill"};
+  return words;
+}
+
+const std::vector<std::string_view>& words_of(pool_wait) noexcept {
+  static const std::vector<std::string_view> words{"hold", "refuse"};
   return words;
 }
 

@@ -117,6 +117,30 @@ struct deribit_config {
   std::string scope; // of a login; empty: all that its key may
 };
 
+enum class pool_balance : std::uint8_t { regions = 0, nodes = 1, none = 2 };
+enum class pool_strategy : std::uint8_t { first_responder = 0, distribute = 1 };
+enum class pool_durability : std::uint8_t { local = 0, quorum = 1, global = 2 };
+enum class pool_loss : std::uint8_t { restore = 0, leave = 1, cancel = 2 };
+enum class pool_cover : std::uint8_t { none = 0, on_loss = 1, each_fill = 2 };
+enum class pool_wait : std::uint8_t { hold = 0, refuse = 1 };
+
+/// Connections that belong to the cluster: its master says on which nodes they run, and its log has their orders.
+struct pool_config {
+  std::vector<std::string> regions; // empty: all
+  pool_balance balance = pool_balance::regions;
+  std::uint32_t node_max = 30;
+  std::uint32_t sessions_max = 16;
+  bool rebalance = true;
+  std::chrono::milliseconds lost_after{250};
+  pool_strategy strategy = pool_strategy::first_responder;
+  std::uint32_t part_lots = 1;
+  pool_durability durability = pool_durability::quorum;
+  pool_loss after_loss = pool_loss::restore;
+  pool_wait when_unavailable = pool_wait::hold;
+  pool_cover cover = pool_cover::none;
+  std::string cover_instrument; // empty: that of the position
+};
+
 struct connection_config {
   std::string name;                  // [a-z0-9-]{1,32}, unique in the node
   std::string account = "main";      // connections of one account share its rate budget
@@ -124,6 +148,8 @@ struct connection_config {
   bool own_auth = false;             // whether it was the connection's own
   std::vector<std::string> channels; // as the venue names them; the session adds what it needs itself
   std::uint32_t count = 1;           // more than 1: so many connections, called name-1, name-2, ...
+  bool is_pool = false;
+  pool_config pool;
 };
 
 struct exchange_config {
@@ -173,6 +199,12 @@ struct cluster_config {
   std::chrono::milliseconds order_way{500};
 };
 
+/// Who hears that a pool is degraded, or well again.
+struct alert_config {
+  std::string command; // empty: none
+  std::string webhook; // likewise
+};
+
 struct node_config {
   std::string name; // empty: the host's name
   std::string region = "local";
@@ -180,6 +212,7 @@ struct node_config {
   std::uint64_t seed = 0;       // of the back-off's jitter; 0: from the system
   control_config control;
   cluster_config cluster;
+  alert_config alerts;
   conf::log_level log_level = log_level::info;
   conf::log_format log_format = log_format::automatic;
   std::string log_file; // empty: standard error
@@ -194,6 +227,8 @@ struct node_config {
 /// The connections of `exchange` one by one: an entry with `count` above 1 becomes name-1 to name-count.
 [[nodiscard]] std::vector<connection_config> expand_connections(const exchange_config& exchange);
 
+[[nodiscard]] bool has_pool(const exchange_config& exchange) noexcept;
+
 /// The words of each choice as they are written in YAML, in the order of the enum's values.
 [[nodiscard]] const std::vector<std::string_view>& words_of(log_level) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(log_format) noexcept;
@@ -202,6 +237,12 @@ struct node_config {
 [[nodiscard]] const std::vector<std::string_view>& words_of(auth_method) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(secret_origin) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(order_durability) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(pool_balance) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(pool_strategy) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(pool_durability) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(pool_loss) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(pool_cover) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(pool_wait) noexcept;
 
 template<class Choice>
 [[nodiscard]] std::string_view word_of(Choice value) noexcept {

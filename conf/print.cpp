@@ -61,6 +61,8 @@ private:
   static bool is_shown(const key& key, const scopes& objects) {
     if (key.in == scope::connection && key.path.starts_with("auth.") && !objects.connection->own_auth)
       return false;
+    if (key.in == scope::connection && key.path.starts_with("pool.") && !objects.connection->is_pool)
+      return false;
     if (key.in == scope::exchange && is_foreign(key.path, word_of(objects.exchange->venue)))
       return false;
     const auto value = key.at(objects);

@@ -80,7 +80,7 @@ SCENARIO("the first change that only the owner may push is found by its key") {
           c.log_level = log_level::debug;
           c.exchanges[0].connections.pop_back();
           c.exchanges[0].connections[0].channels = {"x"};
-          c.exchanges[0].connections.push_back({"more", "main", c.exchanges[0].auth, false, {}, 1});
+          c.exchanges[0].connections.push_back({"more", "main", c.exchanges[0].auth, false, {}, 1, false, {}});
         }) == "none");
   CHECK(first([](node_config& c) { c.exchanges.clear(); }) == "none");
   CHECK(first([](node_config& c) { c.control.trade_token = "/mine"; }) == "control.tokens.trade");

@@ -1,0 +1,110 @@
+#include "conf/pool_check.hpp"
+
+#include "conf/scalar.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::conf {
+
+namespace {
+
+constexpr std::size_t pools_max = 8;
+constexpr std::size_t pool_name_max = 24; // the names of its connections have to fit into labels
+
+struct listed_entry {
+  const exchange_config& exchange;
+  const connection_config& entry;
+};
+
+/// As far as a file can tell.
+bool is_one_account(const listed_entry& one, const listed_entry& other) {
+  const bool is_one_place =
+      one.exchange.url.host == other.exchange.url.host && one.exchange.url.port == other.exchange.url.port;
+  return is_one_place && other.entry.auth.method != auth_method::none &&
+         (one.entry.auth.client_id == other.entry.auth.client_id ||
+          (&one.exchange == &other.exchange && one.entry.account == other.entry.account));
+}
+
+bool is_plain_url(std::string_view url) {
+  if (!url.starts_with("http://") && !url.starts_with("https://"))
+    return false;
+  url.remove_prefix(url.find("//") + 2);
+  const auto host = url.substr(0, url.find('/'));
+  return !host.empty() && host.find_first_of("@?# ") == std::string_view::npos;
+}
+
+void check_pool(const listed_entry& pool, const std::vector<listed_entry>& all, std::vector<control_fault>& faults) {
+  const auto& entry = pool.entry;
+  const auto add = [&](std::string_view key, std::string_view message, std::string hint) {
+    faults.push_back({fault_code::contradiction,
+                      fmt::format("exchanges.{}.connections.{}.{}", pool.exchange.name, entry.name, key),
+                      fmt::format("the pool {} {}", entry.name, message), std::move(hint)});
+  };
+  if (entry.auth.method == auth_method::none)
+    return add("pool", "has no login", "a pool is for orders: give it `auth`, or leave `pool` out");
+  if (entry.name.size() > pool_name_max)
+    add("name", fmt::format("has a name of more than {} characters", pool_name_max), "take a shorter one");
+  for (const auto& region : entry.pool.regions)
+    if (!is_name(region))
+      add("pool.regions", fmt::format("names '{}', which no region can be called", region), "see `node.region`");
+  if (entry.pool.durability == pool_durability::local && entry.pool.strategy == pool_strategy::distribute)
+    add("pool.durability", "distributes orders, whose parts have to be committed before they leave", "take `quorum`");
+  if (!entry.pool.cover_instrument.empty() && entry.pool.cover != pool_cover::each_fill)
+    add("pool.cover_instrument", "has no use for an instrument of cover", "it goes with `cover: each_fill`");
+  std::size_t sessions = 0;
+  for (const auto& other : all) {
+    if (&other != &pool && (other.entry.name == entry.name || other.entry.name.starts_with(entry.name + "-")))
+      add("name", "could be taken for " + other.entry.name,
+          "its name, and all that begin with it and '-', are a pool's own");
+    if (!is_one_account(pool, other))
+      continue;
+    sessions += other.entry.count;
+    if (!other.entry.is_pool)
+      add("account",
+          fmt::format("shares its account with {}, which would spend credits that the cluster gives out",
+                      other.entry.name),
+          "make that a pool too, or give it an account and a key of its own");
+    else if (&other.exchange != &pool.exchange || other.entry.account != entry.account)
+      add("account",
+          fmt::format("has the key of {}, and another budget: together they would overdraw the account",
+                      other.entry.name),
+          "put both under one exchange, with one `account`");
+  }
+  if (sessions >= entry.pool.sessions_max)
+    add("count",
+        fmt::format("makes {} sessions of an account that may have {}, and a takeover needs one more", sessions,
+                    entry.pool.sessions_max),
+        "lower `count`, or raise `pool.sessions_max` if the exchange allows more");
+}
+
+} // namespace
+
+std::vector<control_fault> check_pools(const node_config& config) {
+  std::vector<listed_entry> all;
+  for (const auto& exchange : config.exchanges)
+    for (const auto& entry : exchange.connections)
+      all.push_back({exchange, entry});
+  std::vector<control_fault> faults;
+  std::size_t pools = 0;
+  for (const auto& each : all)
+    if (each.entry.is_pool && ++pools <= pools_max)
+      check_pool(each, all, faults);
+  if (pools > pools_max)
+    faults.push_back(
+        {fault_code::out_of_range, "exchanges", fmt::format("there are more than {} pools", pools_max), {}});
+  if (const auto& url = config.alerts.webhook; !url.empty() && !url.starts_with('/') && !is_plain_url(url))
+    faults.push_back({fault_code::bad_value, "alerts.webhook", "alerts.webhook is no URL",
+                      "https://HOST[:PORT]/PATH, or /FILE that has one"});
+  return faults;
+}
+
+std::vector<control_fault> check_beside_pools(const node_config& begun, node_config wanted) {
+  for (auto& exchange : wanted.exchanges)
+    std::erase_if(exchange.connections, [](const connection_config& each) { return each.is_pool; });
+  for (const auto& exchange : begun.exchanges)
+    std::erase_if(wanted.exchanges.emplace_back(exchange).connections,
+                  [](const connection_config& each) { return !each.is_pool; });
+  return check_pools(wanted);
+}
+
+} // namespace cafnode::conf
