@@ -21,6 +21,11 @@ lane lane_of(const step& what) noexcept {
                                               : lane::questions;
 }
 
+/// It stands at the head of its lane when the next credit comes.
+base::duration lead_of(const step& what) noexcept {
+  return what.goes_first ? tick : base::duration{};
+}
+
 bool is_list(const errand& which) noexcept {
   return which.what.act == step::act::ask && which.what.ask.kind == question_kind::open_orders;
 }
@@ -99,7 +104,7 @@ void caretaker::plan(const intent& one, base::moment now, base::duration after) 
     wait = std::max<base::duration>(wait, limits_.trades_grace);
   if (what->act != step::act::ask || wait > base::duration{})
     unheard_.erase(one.number); // the rest takes its time
-  set_due(one.number, of, lane_of(*what), now.steady + wait);
+  set_due(one.number, of, lane_of(*what), now.steady + wait - lead_of(*what));
 }
 
 void caretaker::plan_all(const ledger& book, base::moment now) {
@@ -227,7 +232,7 @@ void caretaker::put_back(const errand& which, base::time_point at) {
   }
   if (const auto found = courses_.find(which.intent); found != courses_.end()) {
     found->second.is_under_way = false;
-    set_due(which.intent, found->second, lane_of(which.what), at);
+    set_due(which.intent, found->second, lane_of(which.what), at - lead_of(which.what));
   }
 }
 

@@ -87,6 +87,16 @@ void fields(Archive& all, wanted_after_all& of) {
 }
 
 template<class Archive>
+void fields(Archive& all, place_ahead& of) {
+  all(of.what);
+}
+
+template<class Archive>
+void fields(Archive& all, named& of) {
+  all(of.intent, of.id, of.terms);
+}
+
+template<class Archive>
 void fields(Archive& all, started& of) {
   all(of.at_ms);
 }

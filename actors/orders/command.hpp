@@ -105,8 +105,22 @@ struct started {
   std::int64_t at_ms = 0; // by our clock
 };
 
-using any = std::variant<place, place_again, unsent, refused, acknowledged, reported, traded, lost, doubted, edit,
-                         edit_settled, absent, forgotten, trades_lost, unwanted, wanted_after_all, started>;
+/// As `place`, for an order that leaves before its record is safe: its label carries a mark of the user's id, by which
+/// a ledger that never got the record knows it.
+struct place_ahead {
+  place what;
+};
+
+/// An order that was found with such a mark is the one that its user asks for again.
+struct named {
+  std::uint64_t intent = 0;
+  std::string id;
+  order_terms terms;
+};
+
+using any =
+    std::variant<place, place_again, unsent, refused, acknowledged, reported, traded, lost, doubted, edit, edit_settled,
+                 absent, forgotten, trades_lost, unwanted, wanted_after_all, started, place_ahead, named>;
 
 /// Writes a command behind what is there.
 void append_to(std::string& text, const any& command);

@@ -119,6 +119,7 @@ std::optional<step> next_step(const intent& one, const evidence& known, const pr
   if (wants_again(one)) {
     step made;
     made.act = step::act::place_again;
+    made.goes_first = one.asked.reduce_only;
     made.label = one.latest().report.label;
     return made;
   }

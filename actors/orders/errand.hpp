@@ -62,6 +62,7 @@ struct step {
   std::string order_id;      // to cancel
   command::any conclusion{}; // what is proven
   std::int64_t from_ms = 0;  // by the exchange's clock: an answer before that proves nothing; 0: now
+  bool goes_first = false;   // it takes risk away
 };
 
 /// None: nothing, but to wait for news. The unknown is never dead: what ends a doubt without the exchange's word on the

@@ -45,7 +45,7 @@ applied kept_ledger::apply(const command::any& what) {
   return done;
 }
 
-std::string kept_ledger::place(const command::place& what, applied& done) {
+std::string kept_ledger::place(const command::place& what, applied& done, bool leaves_ahead) {
   const auto claim = what.id.empty() ? std::unique_lock<std::mutex>{} : records_->claim();
   if (claim.owns_lock())
     if (const auto* other = records_->holder_of(what.id, *this); other != nullptr)
@@ -53,7 +53,7 @@ std::string kept_ledger::place(const command::place& what, applied& done) {
              ": nothing was sent";
   if (auto why = book_.why_not(what); !why.empty())
     return why;
-  done = apply(what);
+  done = leaves_ahead ? apply(command::place_ahead{what}) : apply(what);
   return {};
 }
 

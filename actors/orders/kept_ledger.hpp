@@ -32,7 +32,7 @@ public:
 
   /// Takes in a new intent. Its user's id stands for one order of the node, whichever connection has it. The text is
   /// why not; empty: it is in, and `done` says as what.
-  [[nodiscard]] std::string place(const command::place& what, applied& done);
+  [[nodiscard]] std::string place(const command::place& what, applied& done, bool leaves_ahead = false);
 
   [[nodiscard]] const ledger& book() const noexcept { return book_; }
 

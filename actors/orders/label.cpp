@@ -95,6 +95,11 @@ std::string label_shape::check_of(std::string_view text) const {
   return code_of(hash_of(text, system_), sign_.empty() ? packed.check : spoken.check);
 }
 
+std::uint32_t label_shape::mark_of(std::string_view id) const {
+  const auto marks = (std::uint64_t{1} << (bits_of_digit * (sign_.empty() ? packed : spoken).parts[2])) - 1;
+  return static_cast<std::uint32_t>(1 + hash_of(id, system_) % marks);
+}
+
 std::string label_shape::write(const label_parts& parts) const {
   const std::array<std::uint64_t, 4> numbers{static_cast<std::uint64_t>(parts.birth_ms), parts.intent, parts.epoch,
                                              parts.attempt};

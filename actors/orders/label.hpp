@@ -13,7 +13,7 @@ namespace cafnode::orders {
 struct label_parts {
   std::int64_t birth_ms = 0; // of the ledger whose numbers these are, Unix time: no label is used twice, ever
   std::uint64_t intent = 0;
-  std::uint32_t epoch = 0; // of who placed it
+  std::uint32_t epoch = 0; // of an order that left ahead of its record: the mark of its id; else 0
   std::uint32_t attempt = 0;
 
   friend bool operator==(const label_parts&, const label_parts&) = default;
@@ -35,6 +35,9 @@ public:
 
   /// None: it is no label of this connection.
   [[nodiscard]] std::optional<label_parts> read(std::string_view label) const;
+
+  /// A sum of a user's id that fits into a label; never 0.
+  [[nodiscard]] std::uint32_t mark_of(std::string_view id) const;
 
 private:
   [[nodiscard]] std::string check_of(std::string_view text) const;

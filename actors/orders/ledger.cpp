@@ -55,8 +55,9 @@ std::string ledger::why_not(const command::place& wanted) const {
                                                            : "there is an order with the id " + wanted.id + " already";
 }
 
-void ledger::plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms) {
+void ledger::plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms, std::uint32_t mark) {
   attempt next;
+  next.epoch = mark;
   next.number = one.attempts.empty() ? 1 : one.latest().number + 1;
   next.planned_ms = at_ms;
   next.valid_until_ms = valid_until_ms;
@@ -68,6 +69,14 @@ void ledger::plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms) 
 }
 
 applied ledger::apply(const command::place& what) {
+  return take_in(what, 0);
+}
+
+applied ledger::apply(const command::place_ahead& ahead) {
+  return take_in(ahead.what, labels_.mark_of(ahead.what.id));
+}
+
+applied ledger::take_in(const command::place& what, std::uint32_t mark) {
   intent one;
   one.number = ++last_;
   one.id = what.id;
@@ -75,7 +84,7 @@ applied ledger::apply(const command::place& what) {
   one.asked = what.terms;
   one.amount = what.terms.amount;
   one.price = what.terms.price;
-  plan(one, what.at_ms, what.valid_until_ms);
+  plan(one, what.at_ms, what.valid_until_ms, mark);
   if (!one.id.empty())
     ids_.insert_or_assign(one.id, one.number);
   applied done{true, one.number, one.latest().report.label};
@@ -221,6 +230,17 @@ applied ledger::apply(const command::wanted_after_all& what) {
   return change(what.intent, [](intent& one) { return !std::exchange(one.is_wanted, true); });
 }
 
+applied ledger::apply(const command::named& what) {
+  return change(what.intent, [&](intent& one) {
+    ids_.erase(std::exchange(one.id, what.id));
+    one.asked = what.terms;
+    one.amount = what.terms.amount;
+    one.price = what.terms.price;
+    one.note.clear();
+    return true;
+  });
+}
+
 applied ledger::apply(const command::started& what) {
   const auto seconds = static_cast<std::uint64_t>(std::max<std::int64_t>(0, what.at_ms - birth_ms_) / 1000);
   last_ = std::max(last_ + numbers_left_out, seconds * numbers_per_second);
@@ -251,6 +271,10 @@ std::uint64_t ledger::number_of(std::string_view name) const {
   if (const auto order = order_ids_.find(name); order != order_ids_.end())
     return order->second.intent;
   return name.empty() ? 0 : ended_.number_of_order(name);
+}
+
+std::optional<intent> ledger::find_unnamed(std::string_view id) const {
+  return find(number_of_id(unnamed_id(labels_.mark_of(id))));
 }
 
 bool ledger::has_forgotten(std::string_view label) const {

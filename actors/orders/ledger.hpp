@@ -76,6 +76,8 @@ public:
   applied apply(const command::unwanted& what);
   applied apply(const command::wanted_after_all& what);
   applied apply(const command::started& what);
+  applied apply(const command::place_ahead& ahead);
+  applied apply(const command::named& what);
 
   // -- what is known --------------------------------------------------------------------------------------------------
 
@@ -92,6 +94,9 @@ public:
 
   /// The number of the intent that has this user's id, which is not empty; 0: none.
   [[nodiscard]] std::uint64_t number_of_id(std::string_view id) const;
+
+  /// The order that was found with the mark of this user's id, and has no name yet.
+  [[nodiscard]] std::optional<intent> find_unnamed(std::string_view id) const;
 
   /// Whether this ledger gave the label, to an order that it has forgotten since.
   [[nodiscard]] bool has_forgotten(std::string_view label) const;
@@ -138,7 +143,8 @@ private:
   template<class How>
   applied change_attempt(std::string_view label, How how);
 
-  void plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms);
+  void plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms, std::uint32_t mark = 0);
+  applied take_in(const command::place& what, std::uint32_t mark);
   void count(const intent& one, bool adds);
   void remember_ids(const intent& one);
   void shelve(std::uint64_t number);

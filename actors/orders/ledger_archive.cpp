@@ -7,16 +7,6 @@
 
 namespace cafnode::orders {
 
-template<class Archive>
-void fields(Archive& all, ledger_traits& of) {
-  all(of.connection, of.system, of.label_bytes_max, of.label_signs, of.birth_ms);
-}
-
-template<class Archive>
-void fields(Archive& all, told_fill& of) {
-  all(of.number, of.ledger, of.intent, of.id, of.label, of.instrument, of.side, of.what);
-}
-
 namespace {
 
 /// What a record, or an item of a snapshot, begins with. Append only.
@@ -56,6 +46,14 @@ std::string ledger_archive::telling(std::string_view name, std::uint64_t number)
 
 std::string ledger_archive::note(std::string_view name, std::string_view text) {
   return written(entry::note, std::string{name}).append(text);
+}
+
+std::string_view ledger_archive::command_in(std::string_view record) {
+  record_reader from{record};
+  auto kind = entry::opening;
+  std::string name;
+  from(kind, name);
+  return kind == entry::command ? from.rest() : std::string_view{};
 }
 
 void ledger_archive::open(const std::string& name, const ledger_traits& traits) {

@@ -16,6 +16,11 @@ auto* attempt_in(Intent& one, std::uint32_t number) noexcept {
   return found == one.attempts.end() ? nullptr : &*found;
 }
 
+/// What an order is called that left ahead of a record which was lost, until its user asks for it again.
+inline std::string unnamed_id(std::uint32_t mark) {
+  return "unnamed::" + std::to_string(mark);
+}
+
 /// Whether it is over because it never came to be.
 inline bool is_denied(const attempt& which) noexcept {
   return which.ending == ending::refused || which.ending == ending::unsent || which.ending == ending::absent;

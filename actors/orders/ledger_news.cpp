@@ -217,6 +217,8 @@ applied ledger::take_stray(std::string_view label, const venues::order_report& r
     one->amount = report.amount;
     one->price = report.price;
     one->note = "placed by an earlier run that left no record of it";
+    if (const auto parts = labels_.read(label); parts && parts->epoch != 0)
+      one->id = unnamed_id(parts->epoch);
   }
   one->attempts.push_back(found_as(report, at.attempt, not_yet_seen(one->asked, std::string{label})));
   std::sort(one->attempts.begin(), one->attempts.end(),

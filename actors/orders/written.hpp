@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/orders/intent.hpp"
+#include "actors/orders/ledger_archive.hpp"
 #include "runtime/base/record_codec.hpp"
 
 namespace cafnode::venues {
@@ -51,6 +52,16 @@ template<class Archive>
 void fields(Archive& all, intent& of) {
   all(of.number, of.id, of.placed_ms, of.asked, of.amount, of.price, of.is_wanted, of.filled, of.attempts, of.fills,
       of.note);
+}
+
+template<class Archive>
+void fields(Archive& all, ledger_traits& of) {
+  all(of.connection, of.system, of.label_bytes_max, of.label_signs, of.birth_ms);
+}
+
+template<class Archive>
+void fields(Archive& all, told_fill& of) {
+  all(of.number, of.ledger, of.intent, of.id, of.label, of.instrument, of.side, of.what);
 }
 
 } // namespace cafnode::orders

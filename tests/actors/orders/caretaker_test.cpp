@@ -260,3 +260,17 @@ SCENARIO("the open orders are asked for until they are known, and nothing else i
     CHECK_FALSE(desk.care.is_through());
   }
 }
+
+SCENARIO("what takes risk away is placed again first, also after it has had to wait") {
+  care_desk desk;
+  auto reduces = ledger_desk::terms();
+  reduces.reduce_only = true;
+  desk.lose(desk.place());
+  desk.lose(desk.place(reduces), 0, "2");
+  desk.begin();
+  const auto first = desk.next(lane::orders).value(), second = desk.next(lane::orders).value();
+  CHECK(first.intent == 2);
+  desk.care.put_back(second, desk.now.steady + 1s);
+  desk.care.put_back(first, desk.now.steady + 1s);
+  CHECK(desk.next(lane::orders).value().intent == 2);
+}
