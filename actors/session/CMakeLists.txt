@@ -6,7 +6,7 @@ cafnode_module(session PRECOMPILED caf
     lane_links.hpp link_pulse.hpp login_hold.hpp messages.hpp notice.hpp order_gate.hpp order_messages.hpp
     order_owner.hpp phase.hpp rate_budget.hpp reconcile_summary.hpp round_trips.hpp session_context.hpp
     setup_queue.hpp spender.hpp spent_note.hpp stream_watch.hpp wanted.hpp write_permit.hpp
-          mastery.hpp
+          mastery.hpp label_block.hpp tenure.hpp
   SOURCES
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp
     exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp http_calls.cpp
@@ -16,7 +16,7 @@ cafnode_module(session PRECOMPILED caf
   POINTS
     credit_pool.cpp depot.cpp dial_pace.cpp exchange_client.cpp exchange_client_orders.cpp exchange_client_setup.cpp
     gate_policy.cpp heartbeat_manager.cpp login_hold.cpp order_gate.cpp order_gate_errands.cpp
-    order_gate_requests.cpp rate_budget.cpp setup_queue.cpp
+    order_gate_requests.cpp order_gate_sweep.cpp rate_budget.cpp setup_queue.cpp
   DEPS cafnode::base cafnode::conf cafnode::venues cafnode::orders cafnode::process cafnode::supervision cafnode::net
        cafnode::host cafnode::observe
   PRIVATE_DEPS fmt::fmt)

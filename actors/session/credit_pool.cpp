@@ -19,11 +19,12 @@ credit_pool::credit_pool(base::token_bucket_config config, base::time_point now,
   resize(config, now);
 }
 
-void credit_pool::resize(base::token_bucket_config config, base::time_point now) {
+void credit_pool::resize(base::token_bucket_config config, base::time_point now, std::int64_t pace_permille) {
   CAFNODE_INVARIANT(config.pool >= 1 && config.pool <= 1'000'000'000, "credit pool: its size is 1 to 10^9");
   CAFNODE_INVARIANT(config.per_second >= 1 && config.per_second <= 1'000'000'000, "credit pool: refill is 1 to 10^9");
   advance(now);
   config_ = config;
+  pace_permille_ = pace_permille;
   micro_ = std::min(micro_, std::max<std::int64_t>(0, config_.pool - unanswered_) * micro_per_credit);
 }
 
@@ -48,8 +49,9 @@ void credit_pool::refill(base::time_point to) {
   if (micro_ >= ceiling)
     return;
   // A credit a second is a micro-credit a microsecond; the division keeps the product inside 64 bits.
-  const bool full = elapsed >= (ceiling - micro_) / config_.per_second + 1;
-  micro_ = full ? ceiling : std::min(ceiling, micro_ + elapsed * config_.per_second);
+  const auto paced = elapsed * pace_permille_ / 1000;
+  const bool full = paced >= (ceiling - micro_) / config_.per_second + 1;
+  micro_ = full ? ceiling : std::min(ceiling, micro_ + paced * config_.per_second);
 }
 
 void credit_pool::settle(std::int64_t cost) {
@@ -123,7 +125,8 @@ base::duration credit_pool::wait_for(std::int64_t cost, base::time_point now, st
   const std::int64_t missing = (cost + reserve) * micro_per_credit - micro_;
   if (missing <= 0)
     return base::duration::zero();
-  return std::chrono::microseconds{(missing + config_.per_second - 1) / config_.per_second};
+  const auto per_kilosecond = config_.per_second * pace_permille_;
+  return std::chrono::microseconds{(missing * 1000 + per_kilosecond - 1) / per_kilosecond};
 }
 
 } // namespace cafnode::session

@@ -29,7 +29,7 @@ public:
   credit_pool(base::token_bucket_config config, base::time_point now, base::duration lost_after = lost_after_default);
 
   /// Another size and refill from now on. What is there and does not fit any more is gone.
-  void resize(base::token_bucket_config config, base::time_point now);
+  void resize(base::token_bucket_config config, base::time_point now, std::int64_t pace_permille = 1000);
 
   /// It is full after this if nobody takes any: what an earlier process has left. Never longer than from nothing.
   void refill_for(base::duration left, base::time_point now);
@@ -77,6 +77,7 @@ private:
   void settle(std::int64_t cost);
 
   base::token_bucket_config config_;
+  std::int64_t pace_permille_ = 1000; // of the refill: a share of five a second is no whole number
   base::duration lost_after_;
   std::int64_t micro_ = 0; // millionths of a credit, so that slow refills lose nothing
   std::int64_t unanswered_ = 0;

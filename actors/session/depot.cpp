@@ -115,7 +115,8 @@ void depot::forget_unwanted() {
       return false;
     if (meant == current_.end())
       inputs_.board->close(name);
-    tell_deserted(*each.second->context);
+    if (!each.second->context->outside.tenure) // else another node looks after them
+      tell_deserted(*each.second->context);
     return true;
   });
   std::erase_if(groups_, [&](const auto& each) {
@@ -221,8 +222,9 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
     return session_settings{session_config_of(*now), live_settings_of(*now), version->load()};
   };
   outside.notices = inputs_.notices;
-  outside.records = inputs_.records;
-  outside.master = inputs_.master;
+  outside.tenure = wanted.tenure;
+  outside.records = wanted.tenure ? wanted.tenure->records : inputs_.records;
+  outside.master = wanted.tenure ? wanted.tenure->master : inputs_.master;
   outside.dials = shared_by(dials_, {exchange.name, address},
                             [] { return std::make_shared<dial_pace>(dials_at_once, dial_interval); });
   outside.instruments =
@@ -230,8 +232,9 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   if (entry.auth.method == conf::auth_method::none) // without a login nobody's credits are spent
     return outside;
   const auto& payer = CAFNODE_MUTANT(budget_of_each_connection) ? wanted.name : entry.account;
-  outside.budget =
-      shared_by(budgets_, {exchange.name, payer}, [&] { return make_budget(exchange, exchange.name + "/" + payer); });
+  outside.budget = wanted.tenure ? wanted.tenure->budget : shared_by(budgets_, {exchange.name, payer}, [&] {
+    return make_budget(exchange, exchange.name + "/" + payer);
+  });
   outside.logins =
       shared_by(logins_, {exchange.name, key_name(entry.auth)}, [] { return std::make_shared<login_hold>(); });
   return outside;

@@ -342,7 +342,8 @@ void exchange_client::finish_stop() {
   drain_timer_ = after(context_->config.drain_max, [this] { stop(*stopping_); });
   // With cancel-on-disconnect the user wants no order left alone: the close cancels them. Without it they stay, and a
   // logout tells the exchange that this is meant.
-  if (context_->config.has_orders && !context_->config.cancel_on_disconnect)
+  const bool has_heir = context_->outside.tenure && context_->outside.tenure->leaves_orders; // another node adopts them
+  if (context_->config.has_orders && (has_heir || !context_->config.cancel_on_disconnect))
     machine_->log_out(now(), *this);
   else
     close_link(going_away, "the node is stopping");

@@ -65,8 +65,11 @@ void exchange_client::on_command(const order_command& command) {
   const auto cost = is_query ? venues::credits{0, context_->config.query_credits, 0} : venues::credits{1, 0, 0};
   context_->spending.handed_on(cost, request != 0, now().steady);
   settle_spending();
+  if (is_deposed && context_->outside.tenure)
+    context_->notify(fact::upkeep_failed{{}}, now(),
+                     "an order was stopped before the socket: this node's lease has run out");
   if (request == 0) {
-    tell_gate({command.token, not_sent{is_deposed ? "this node's lease as master has run out"
+    tell_gate({command.token, not_sent{is_deposed ? "this node's lease has run out"
                                        : may      ? "too many requests wait for their answers"
                                                   : "the connection is not live"}});
     return;

@@ -1,5 +1,6 @@
 #include "actors/session/from_config.hpp"
 
+#include "actors/session/tenure.hpp"
 #include "conf/secret_source.hpp"
 #include "runtime/base/invariant.hpp"
 
@@ -59,6 +60,10 @@ session_config session_config_of(const wanted_connection& wanted) {
   session.gate.valid_for = exchange.orders.valid_for;
   session.gate.waits_for_disk = exchange.orders.durability == conf::order_durability::local;
   session.gate.restore_within = exchange.orders.restore_within;
+  if (wanted.tenure) {
+    session.ledger = wanted.tenure->ledger;
+    session.gate.waits_for_disk = true;
+  }
   return session;
 }
 

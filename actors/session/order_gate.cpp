@@ -62,6 +62,8 @@ void order_gate::on_news(const order_news& news) {
     answered(asked, news);
   } else if (news.token != 0 && news.token == positions_asked_) {
     on_positions(news);
+  } else if (news.token != 0 && news.token == sweep_.token) {
+    on_swept(news);
   } else {
     unasked(news);
   }
@@ -263,6 +265,8 @@ void order_gate::unasked(const order_news& news) {
 void order_gate::refresh_counters() {
   auto& counters = context_->outside.record->counters;
   const auto at = now().steady;
+  if (const auto& tenure = context_->outside.tenure)
+    tenure->exchange_lead_ms = context_->exchange.ms(now()) - at.time_since_epoch() / std::chrono::milliseconds{1};
   counters.orders_in_doubt.store(static_cast<std::uint32_t>(book().doubt_count()), std::memory_order_relaxed);
   counters.orders_open.store(static_cast<std::uint32_t>(book().open_count()), std::memory_order_relaxed);
   context_->spending.carries(book().open_count() + book().doubt_count());

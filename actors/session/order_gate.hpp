@@ -74,6 +74,7 @@ private:
   caf::response_promise on_cancel(order_wish wish);
   bool take_back(const std::string& id, caf::response_promise promise);
   void serve_line();
+  void turn_away(const order_wish& wish, gate_verdict why) const;
   [[nodiscard]] gate_verdict admit(const order_wish& wish, base::time_point at);
   void go_on_waiting(base::time_point at);
   [[nodiscard]] base::time_point waits_until(const order_wish& wish) const;
@@ -84,7 +85,8 @@ private:
   void send(const cancel_order& wanted, const order_wish& wish);
   [[nodiscard]] bool is_again(const order_wish& wish) const;
   void allow(bool allowed);
-  void command(awaited request, std::variant<venues::order_request, venues::edit_request, cancel_by_id> what);
+  void command(awaited request, std::variant<venues::order_request, venues::edit_request, cancel_by_id> what,
+               bool leaves_ahead = false);
   static caf::response_promise refuse(caf::response_promise promise, std::string text);
 
   // -- answers: order_gate.cpp ---------------------------------------------------------------------------------------
@@ -159,6 +161,12 @@ private:
   void tell_position(const orders::position_finding& found);
   void learn_found_trades();
 
+  // -- orders that a predecessor in a pool has left no record of: order_gate_sweep.cpp --------------------------------
+  void sweep();
+  void on_swept(const order_news& news);
+  void name_stray(const place_order& wanted);
+  [[nodiscard]] bool is_bygone(const std::string& label) const;
+
   void on_held(orders_held asked);
   void refresh_counters();
 
@@ -185,6 +193,15 @@ private:
   std::vector<std::uint64_t> doubted_before_; // intents, when the connection began
   std::size_t foreign_ = 0;                   // orders in the latest list
   std::uint64_t positions_asked_ = 0;         // the token of a question; 0: none is under way
+
+  struct {
+    std::uint64_t token = 0;         // of the question that is under way
+    std::int64_t listed_ms = 0;      // when the open orders were listed
+    std::size_t instruments = 0;     // whose trades are all known
+    std::int64_t trades_from_ms = 0; // of the next one
+    process::timer timer;
+  } sweep_;
+
   bool attends_ = false;
   stream_watch stream_;
   bool stream_doubted_ = false; // found muted, and it has not spoken since

@@ -42,6 +42,7 @@ void order_gate::begin_reconciliation() {
   announced_ = false;
   asked_.clear();
   positions_asked_ = 0;
+  sweep_.token = 0;
   stream_.heard();
   apply(orders::command::lost{});
   doubted_before_.clear();

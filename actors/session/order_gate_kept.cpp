@@ -44,7 +44,15 @@ void order_gate::tell(notice news) {
 }
 
 void order_gate::carry_out(unkept what) {
-  if (auto* command = std::get_if<order_command>(&what))
+  auto* command = std::get_if<order_command>(&what);
+  const auto& tenure = context_->outside.tenure;
+  const auto asked = command != nullptr && tenure ? awaited_.find(command->token) : awaited_.end();
+  if (asked != awaited_.end() && asked->second.what == awaited::what::place &&
+      tenure->take_refusal(asked->second.label)) {
+    want_no_more(asked->second.intent);
+    context_->spending.handed_on({1, 0, 0}, false, now().steady);
+    settle(take_awaited(asked), {command->token, not_sent{"the cluster's log has refused this order"}});
+  } else if (command != nullptr)
     process::tell(*this, context_->client, std::move(*command));
   else if (auto* news = std::get_if<notice>(&what))
     tell(std::move(*news));
@@ -91,6 +99,7 @@ session_context::untold_fills order_gate::end_unkept(const char* why) {
   session_context::untold_fills fills;
   for (auto& [record, what] : std::exchange(unkept_, {})) {
     if (const auto* command = std::get_if<order_command>(&what)) {
+      context_->spending.handed_on({1, 0, 0}, false, now().steady);
       if (const auto at = awaited_.find(command->token); at != awaited_.end())
         settle(take_awaited(at), {command->token, not_sent{why}});
     } else if (auto* news = std::get_if<notice>(&what)) {

@@ -29,12 +29,15 @@ orders::applied order_gate::apply(const orders::command::any& what) {
 }
 
 void order_gate::tell_alarm(const orders::applied& taken, const venues::order_report& report) {
-  if (taken.alarm != orders::alarm_kind::none)
+  // A node of a pool that is cut off hears of what its successor does.
+  if (taken.alarm != orders::alarm_kind::none && (!context_->outside.tenure || may_decide()))
     context_->notify(fact::order_alarm{taken.label, report.order_id}, now(), std::string{words_of(taken.alarm)});
 }
 
 /// False: it is nothing new, or not about an order of ours.
 bool order_gate::learn(const venues::order_report& report, std::string_view source, std::int64_t asked_ms) {
+  if (orders::is_over(report.state) && is_bygone(report.label))
+    return false;
   const auto taken = apply(orders::command::reported{report, asked_ms});
   if (!taken.changed)
     return false;
@@ -47,6 +50,8 @@ bool order_gate::learn(const venues::order_report& report, std::string_view sour
 }
 
 void order_gate::learn(const venues::fill_report& fill) {
+  if (is_bygone(fill.label))
+    return;
   const auto taken = apply(orders::command::traded{fill});
   if (!taken.fill)
     return;

@@ -36,6 +36,8 @@ bool order_gate::is_too_old(const order_wish& wish) const {
 
 caf::response_promise order_gate::on_order(order_wish wish) {
   auto promise = wish.promise;
+  if (const auto* wanted = std::get_if<place_order>(&wish.wanted); wanted != nullptr && context_->outside.tenure)
+    name_stray(*wanted);
   if (is_again(wish))
     return promise;
   if (is_too_old(wish))
@@ -51,16 +53,17 @@ caf::response_promise order_gate::on_order(order_wish wish) {
   return promise;
 }
 
-/// An order that waits for the budget is taken back before anybody has heard of it.
+/// An order that waits for the budget is taken back before anybody has heard of it, however often it was asked for.
 bool order_gate::take_back(const std::string& id, caf::response_promise promise) {
-  const auto found = std::find_if(line_.begin(), line_.end(), [&id](const order_wish& each) {
+  const auto taken = std::erase_if(line_, [&id](const order_wish& each) {
     const auto* wanted = std::get_if<place_order>(&each.wanted);
-    return wanted != nullptr && !id.empty() && wanted->id == id;
+    if (wanted == nullptr || id.empty() || wanted->id != id)
+      return false;
+    refuse(each.promise, "it was cancelled while it waited for the rate budget: nothing was sent");
+    return true;
   });
-  if (found == line_.end())
+  if (taken == 0)
     return false;
-  refuse(found->promise, "it was cancelled while it waited for the rate budget: nothing was sent");
-  line_.erase(found);
   order_outcome answer;
   answer.outcome = outcome::done;
   answer.id = id;
@@ -72,6 +75,8 @@ bool order_gate::take_back(const std::string& id, caf::response_promise promise)
 caf::response_promise order_gate::on_cancel(order_wish wish) {
   auto promise = wish.promise;
   const auto& name = std::get<cancel_order>(wish.wanted).name;
+  if (context_->outside.tenure)
+    name_stray({name, {}, {}, {}, {}, {}});
   const auto intent = book().number_of(name);
   const auto one = book().find(intent);
   if (!one && take_back(name, promise))
@@ -115,6 +120,12 @@ gate_verdict order_gate::admit(const order_wish& wish, base::time_point at) {
   return allowed_ && lost && *lost <= at ? gate_verdict::over_rate : policy_.admit_order(allowed_, at);
 }
 
+/// One that came twice may have been sent while it waited.
+void order_gate::turn_away(const order_wish& wish, gate_verdict why) const {
+  if (!is_again(wish))
+    refuse(wish.promise, explain(why));
+}
+
 void order_gate::serve_line() {
   while (!cancels_.empty() || !line_.empty()) {
     auto& first = cancels_.empty() ? line_ : cancels_;
@@ -129,7 +140,7 @@ void order_gate::serve_line() {
     if (verdict == gate_verdict::pass)
       std::visit([&](const auto& wanted) { send(wanted, wish); }, wish.wanted);
     else
-      refuse(wish.promise, explain(verdict));
+      turn_away(wish, verdict);
   }
   line_timer_.cancel();
 }
@@ -141,7 +152,7 @@ void order_gate::go_on_waiting(base::time_point at) {
     for (auto& wish : std::exchange(*waiting, {})) {
       const auto until = waits_until(wish);
       if (until <= at) {
-        refuse(wish.promise, explain(gate_verdict::over_rate));
+        turn_away(wish, gate_verdict::over_rate);
         continue;
       }
       next = std::min(next, until);
@@ -162,7 +173,7 @@ base::time_point order_gate::waits_until(const order_wish& wish) const {
   return wish.asked.steady + std::min<base::duration>({budget_wait_max, patience, context_->config.gate.valid_for / 2});
 }
 
-/// Before each order and edit. A cancel needs no master: it is of an order that no other node knows.
+/// Before each order and edit. A cancel needs no lease: whoever has the order next finds it cancelled.
 bool order_gate::may_decide() {
   const auto& cell = context_->outside.master.lease;
   if (!cell)
@@ -196,8 +207,12 @@ bool order_gate::is_again(const order_wish& wish) const {
 }
 
 void order_gate::send(const place_order& wanted, const order_wish& wish) {
-  const orders::command::place what{wanted.id, terms_of(wanted), base::to_unix_ms(wish.asked.wall),
-                                    valid_until_ms(wish.asked)};
+  orders::command::place what{wanted.id, terms_of(wanted), base::to_unix_ms(wish.asked.wall),
+                              valid_until_ms(wish.asked)};
+  const bool leaves_ahead = wanted.ahead_until_ms != 0 &&
+                            wanted.ahead_until_ms >= context_->exchange.ms(now() + context_->outside.master.way);
+  if (leaves_ahead)
+    what.valid_until_ms = std::min(what.valid_until_ms, wanted.ahead_until_ms);
   const auto unsent = [&](std::string why) {
     policy_.unsent(now().steady);
     if (!why.empty())
@@ -209,14 +224,14 @@ void order_gate::send(const place_order& wanted, const order_wish& wish) {
     return unsent("orders cannot be written down: " + trouble + ": nothing was sent");
   orders::applied taken;
   if (auto why = CAFNODE_MAYBE("gate.table_full") ? std::string{"this connection carries as many orders as it may"}
-                                                  : context_->orders->place(what, taken);
+                                                  : context_->orders->place(what, taken, leaves_ahead);
       !why.empty())
     return unsent(std::move(why));
   const auto one = book().live().find(taken.intent);
   auto request = orders::request_of(one->second, one->second.latest());
   if (CAFNODE_MUTANT(no_valid_until))
     request.valid_until_ms = 0;
-  command({awaited::what::place, taken.label, taken.intent, wish.promise}, std::move(request));
+  command({awaited::what::place, taken.label, taken.intent, wish.promise}, std::move(request), leaves_ahead);
 }
 
 void order_gate::send(const edit_order& wanted, const order_wish& wish) {
@@ -261,15 +276,18 @@ void order_gate::send(const cancel_order& wanted, const order_wish& wish) {
   command(std::move(request), cancel_by_id{std::move(id)});
 }
 
-void order_gate::command(awaited request,
-                         std::variant<venues::order_request, venues::edit_request, cancel_by_id> what) {
+void order_gate::command(awaited request, std::variant<venues::order_request, venues::edit_request, cancel_by_id> what,
+                         bool leaves_ahead) {
   order_command wanted{next_token(), {}, std::holds_alternative<cancel_by_id>(what) ? 0 : lease_.epoch};
   std::visit([&](auto& one) { wanted.what = std::move(one); }, what);
   const bool is_order = std::holds_alternative<venues::order_request>(wanted.what);
   const auto record = context_->orders->latest_record();
+  // In a pool this gate may have a successor already. That must know of each edit, and its orders are not this one's to
+  // cancel unless a user says so.
+  const bool waits = is_order ? !leaves_ahead : context_->outside.tenure && (wanted.epoch != 0 || !request.promise);
   request.record = record;
   awaited_.emplace(wanted.token, std::move(request));
-  if (is_order) // nobody forgets an order that the exchange may have
+  if (waits) // nobody forgets an order that the exchange may have
     once_kept(record, std::move(wanted));
   else
     process::tell(*this, context_->client, std::move(wanted));
@@ -281,6 +299,7 @@ void order_gate::allow(bool allowed) {
   allowed_ = allowed;
   if (allowed)
     hurry_positions();
+  sweep();
   serve_line();
   attend();
 }

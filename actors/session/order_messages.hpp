@@ -31,6 +31,8 @@ struct place_order {
   std::optional<orders::after_loss> after_loss = {};         // none: what rests is placed again, what does not is not
   std::chrono::milliseconds waits_at_most = budget_wait_max; // for the account's budget, before it is sent
   std::int64_t asked_ms = 0;                                 // Unix time at which its user asked; 0: now
+  /// The end of a committed label_block that covers it: it need not wait for its own record. 0: there is none.
+  std::int64_t ahead_until_ms = 0;
 };
 
 /// Changes an open order. What is not given stays as it is when the edit leaves, whatever others changed meanwhile.
@@ -60,6 +62,8 @@ struct order_outcome {
   int code = 0;               // the exchange's error code; 0 when the gate itself refused
   std::string text;           // a sentence for the one who asked
   std::string id = {};        // the user's own; empty: none
+  std::string executor = {};  // of a pool: the connection that has it, or several between commas
+  std::string why_there = {}; // and a sentence on that
 };
 
 } // namespace cafnode::session

@@ -17,7 +17,8 @@ constexpr std::chrono::milliseconds poll_max{1000};
 } // namespace
 
 rate_budget::rate_budget(rate_limits limits, base::time_point now)
-    : limits_{limits},
+    : whole_{limits},
+      limits_{limits},
       latest_{now},
       matching_{limits.matching, now, credit_pool::lost_after_orders},
       other_{limits.other, now},
@@ -51,14 +52,40 @@ void rate_budget::use(rate_limits limits, base::time_point now) {
   CAFNODE_INVARIANT(limits.reserve_percent >= 0 && limits.reserve_percent < 100, "the reserve is 0 to 99 %");
   const std::lock_guard guard{mutex_};
   const auto at = latest(now);
-  limits_ = limits;
-  matching_.resize(limits.matching, at);
-  other_.resize(limits.other, at);
-  subscribe_.resize(limits.subscribe, at);
+  whole_ = limits;
+  resize(share_, at);
+}
+
+rate_limits pools_of(rate_limits whole, std::uint32_t share) noexcept {
+  const auto cut = [share](std::int64_t& pool, std::int64_t parts_max) {
+    pool = std::max({pool * share / 1000, pool / parts_max, std::int64_t{1}});
+  };
+  cut(whole.matching.pool, 1000);
+  cut(whole.other.pool, 20);    // a set-up
+  cut(whole.subscribe.pool, 8); // one call
+  return whole;
+}
+
+void rate_budget::hold_share(std::uint32_t share, base::time_point until, std::uint32_t floor, base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  const auto at = latest(now);
+  shared_until_ = until;
+  floor_ = floor;
+  resize(at < until ? share : floor, at);
+}
+
+void rate_budget::resize(std::uint32_t share, base::time_point now) const {
+  share_ = share;
+  limits_ = pools_of(whole_, share);
+  matching_.resize(limits_.matching, now, std::max(share, 1U));
+  other_.resize(limits_.other, now, std::max(share, 1U));
+  subscribe_.resize(limits_.subscribe, now, std::max(share, 1U));
 }
 
 base::time_point rate_budget::latest(base::time_point now) const {
   latest_ = std::max(latest_, now);
+  if (latest_ >= shared_until_ && share_ != floor_)
+    resize(floor_, latest_);
   return latest_;
 }
 
@@ -207,7 +234,7 @@ base::duration rate_budget::restore_time(std::int64_t query_credits) const {
   const std::lock_guard guard{mutex_};
   const auto asking = std::chrono::milliseconds{1000 * (orders_ + 1) * query_credits / limits_.other.per_second};
   const auto placing = std::chrono::milliseconds{1000 * (orders_ + reserve()) / limits_.matching.per_second};
-  return orders_ == 0 ? base::duration{} : base::duration{travel + asking + placing};
+  return orders_ == 0 ? base::duration{} : base::duration{travel + (asking + placing) * 1000 / std::max(share_, 1U)};
 }
 
 void rate_budget::drain(base::time_point now) {

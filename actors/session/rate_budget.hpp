@@ -22,6 +22,14 @@ struct rate_limits {
   base::token_bucket_config subscribe{}; // credits, for subscriptions
 };
 
+/// What is left of a share of an account, in thousandths, when it has run out: enough to cancel with.
+[[nodiscard]] constexpr std::uint32_t floor_of(std::uint32_t share) noexcept {
+  return (share + 4) / 5;
+}
+
+/// The pools of a share of `whole`: none so small that a request does not fit. The refills are left as they are.
+[[nodiscard]] rate_limits pools_of(rate_limits whole, std::uint32_t share) noexcept;
+
 /// The rate budget of one account, shared by all connections of this node that use it, and outliving their restarts: an
 /// exchange that finds it overdrawn ends the session, and cancels its orders. What is taken is unanswered until one of
 /// answered, unsent and lost says otherwise; see credit_pool. Starts empty, or goes on from what an earlier process has
@@ -37,6 +45,10 @@ public:
   /// Other limits from now on, as credit_pool::resize. Who waits for a turn that the pools cannot pay any more asks for
   /// one that they can: affordable().
   void use(rate_limits limits, base::time_point now);
+
+  /// For an account that other nodes use too: so many thousandths of its limits until then, and `floor` after that,
+  /// by the clock alone. A share that grows brings no credits along: who had it before may have spent them.
+  void hold_share(std::uint32_t share, base::time_point until, std::uint32_t floor, base::time_point now);
 
   /// One request that makes or changes an order: leaves the reserve alone.
   bool take_order(base::time_point now);
@@ -111,7 +123,13 @@ private:
   [[nodiscard]] base::duration turn_wait(ticket which, base::time_point now);
   void note_spent(base::time_point now);
 
-  rate_limits limits_;
+  void resize(std::uint32_t share, base::time_point now) const;
+
+  rate_limits whole_;
+  mutable rate_limits limits_; // of the share
+  mutable std::uint32_t share_ = 1000;
+  std::uint32_t floor_ = 1000;
+  base::time_point shared_until_ = base::time_point::max();
   mutable std::mutex mutex_;
   mutable base::time_point latest_;
   mutable credit_pool matching_;

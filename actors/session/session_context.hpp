@@ -9,8 +9,8 @@
 #include "actors/session/http_calls.hpp"
 #include "actors/session/lane_links.hpp"
 #include "actors/session/login_hold.hpp"
-#include "actors/session/mastery.hpp"
 #include "actors/session/notice.hpp"
+#include "actors/session/tenure.hpp"
 #include "actors/venues/machine.hpp"
 #include "runtime/base/result.hpp"
 
@@ -84,6 +84,7 @@ struct session_outside {
   std::shared_ptr<orders::instrument_book> instruments = {};
 
   mastery master = {};
+  std::shared_ptr<session::tenure> tenure = {}; // null: it is of no pool
 };
 
 /// What the three processes of one connection share, and what outlives them: its orders, and what was learned of its
@@ -94,7 +95,7 @@ struct session_context {
       : config{std::move(settings)},
         outside{std::move(world)},
         orders{open_orders(config, outside.records, birth_ms)},
-        positions{join_account(config, *orders)},
+        positions{outside.tenure ? outside.tenure->positions.get() : join_account(config, *orders)},
         spending{outside.budget},
         pulse{{config.heartbeat.interval, config.heartbeat.silence_limit}},
         answers{config.heartbeat} {

@@ -74,7 +74,8 @@ wanted_tree wanted_of(const conf::node_config& config) {
     const exchange_sums sums{conf::fingerprint(*each.config, apply_effect::restart_child),
                              conf::fingerprint(*each.config, apply_effect::live)};
     for (const auto& entry : exchange.connections)
-      add_entry(each, config.region + "/" + config.name, sums, entry);
+      if (!entry.is_pool)
+        add_entry(each, config.region + "/" + config.name, sums, entry);
   }
   return tree;
 }

@@ -9,6 +9,8 @@
 
 namespace cafnode::session {
 
+struct tenure;
+
 /// What one connection is to be: values only, nothing that runs.
 struct wanted_connection {
   std::string name;                                      // "alpha"; "alpha-7" of an entry with `count`
@@ -21,6 +23,7 @@ struct wanted_connection {
   std::uint64_t live = 0;     // of what a running connection takes over
   /// Of whose orders these are: exchange, address, account and key. Under another one nothing that was known holds.
   std::uint64_t identity = 0;
+  std::shared_ptr<session::tenure> tenure{}; // null: it is of no pool
 
   friend bool operator==(const wanted_connection& one, const wanted_connection& other) noexcept {
     return one.name == other.name && one.path == other.path && one.revision == other.revision &&
@@ -43,7 +46,8 @@ struct wanted_tree {
   [[nodiscard]] const wanted_exchange* find(std::string_view exchange) const noexcept; // null: not wanted
 };
 
-/// Reads them out of a configuration that has passed its checks. Pure: the same configuration gives the same tree.
+/// Reads them out of a configuration that has passed its checks, but for its pools. Pure: the same configuration gives
+/// the same tree.
 [[nodiscard]] wanted_tree wanted_of(const conf::node_config& config);
 
 } // namespace cafnode::session

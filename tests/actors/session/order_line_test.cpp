@@ -194,3 +194,22 @@ SCENARIO("a cancel that finds nothing left of the budget goes out as soon as the
     CHECK((*more)->text.find("too many") != std::string::npos);
   }
 }
+
+SCENARIO("an order that waits twice under one id is one order") {
+  spent_world world;
+  auto order = wanted(1);
+  order.id = "twice";
+  order.waits_at_most = 1100ms;
+  static_cast<void>(world.ask_gate(order));
+  const auto second = world.ask_gate(order);
+  THEN("a cancel takes both back") {
+    static_cast<void>(world.ask_gate(session::cancel_order{"twice"}));
+    world.world.pass(2s);
+    CHECK(world.machine().placed.empty());
+  }
+  THEN("the second is not told that nothing was sent when the first was") {
+    world.world.pass(1200ms);
+    CHECK(world.machine().placed.size() == 1);
+    CHECK(second->value().outcome == outcome::in_doubt);
+  }
+}

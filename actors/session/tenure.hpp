@@ -1,0 +1,49 @@
+#pragma once
+
+#include "actors/session/label_block.hpp"
+#include "actors/session/mastery.hpp"
+
+#include <atomic>
+#include <memory>
+#include <mutex>
+#include <set>
+
+namespace cafnode::orders {
+class account_positions;
+class order_records;
+} // namespace cafnode::orders
+
+namespace cafnode::session {
+
+class rate_budget;
+
+/// What a connection of a pool has from the cluster, for as long as it is this node's. Any thread.
+struct tenure {
+  std::shared_ptr<orders::order_records> records; // whose journal is the cluster's log
+  std::string ledger;                             // its name in them
+  std::shared_ptr<orders::account_positions> positions;
+  std::shared_ptr<rate_budget> budget; // this node's share
+  mastery master;
+  label_block unswept; // of those who had it before
+
+  std::atomic<bool> is_swept{false};             // all orders of that block are found
+  std::atomic<bool> leaves_orders{false};        // when it stops, for a successor to adopt
+  std::atomic<std::int64_t> exchange_lead_ms{0}; // of the exchange's clock before the steady one
+
+  /// The log has not taken the plan of this attempt. Said before its record counts as synced.
+  void refuse(std::string label) {
+    const std::lock_guard guard{mutex_};
+    refused_.insert(std::move(label));
+  }
+
+  [[nodiscard]] bool take_refusal(const std::string& label) {
+    const std::lock_guard guard{mutex_};
+    return refused_.erase(label) != 0;
+  }
+
+private:
+  std::mutex mutex_;
+  std::set<std::string> refused_; // bounded by what is in flight
+};
+
+} // namespace cafnode::session
