@@ -23,7 +23,7 @@ set(cafnode_folders
   runtime/net
   runtime/host
   runtime/consensus runtime/cluster
-  actors/session
+  actors/session actors/pool
   control
   apps sim chaos bench
   tests)

@@ -3,6 +3,7 @@
 #include "runtime/cluster/beats/detector.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/links/link_desk.hpp"
+#include "supervisors/child_spec.hpp"
 
 #include <functional>
 #include <memory>
@@ -33,6 +34,8 @@ struct agent_inputs {
 
   /// Hears where the others are, to begin with after a restart.
   std::function<void(const std::vector<std::string>& addresses)> remember;
+  /// What stands on the links and the log: started after them, and stopped before.
+  std::vector<supervision::child_spec> tenants;
 };
 
 } // namespace cafnode::cluster

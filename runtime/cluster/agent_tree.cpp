@@ -38,6 +38,7 @@ caf::actor start_agent(caf::actor_system& system, process::home& where, process:
       return supervision::started{made.value()};
     };
   }
+  plan.children.insert(plan.children.end(), inputs.tenants.begin(), inputs.tenants.end());
   const auto outcome = supervision::start_supervisor(system, nullptr, std::move(plan));
   CAFNODE_INVARIANT(std::holds_alternative<supervision::started>(outcome), "the plan of the agent's tree is wrong");
   return std::get<supervision::started>(outcome).child;

@@ -180,7 +180,8 @@ std::vector<process::live_process> fault_desk::within_reach(fault_kind::aim at) 
       found.push_back({std::move(path), {}});
   const auto below = options_.root + "/";
   std::erase_if(found, [&](const process::live_process& each) {
-    const bool is_above = each.label != options_.root && !each.label.starts_with(below);
+    const bool is_above =
+        each.label != options_.root && !each.label.starts_with(below) && !each.label.starts_with(options_.beside);
     const auto* alive = process::find_process(each.handle);
     return is_above || (alive != nullptr && alive->is_fenced()); // another has its path by now
   });

@@ -22,9 +22,10 @@ namespace cafnode::faults {
 using news_function = std::function<void(const fault_view& fault, base::moment at)>;
 
 struct desk_options {
-  std::string root;        // path of the tree: only this process and those below it can be struck
-  fault_kinds of_node{};   // beside those of actors
-  news_function on_news{}; // on the thread of whoever begins or heals: take it and return
+  std::string root;                     // path of the tree: only this process and those below it can be struck
+  fault_kinds of_node{};                // beside those of actors
+  news_function on_news{};              // on the thread of whoever begins or heals: take it and return
+  std::string beside = "cluster/pools"; // what begins so is within reach, too
 };
 
 /// What is under way of a node, for whoever shows it.

@@ -20,7 +20,8 @@ const std::array of_cluster{&cluster_nodes,    &member_cpu,         &member_memo
                             &false_alarm_time, &cluster_refused,    &cluster_insecure,
                             &node_role,        &master_known,       &master_epoch,
                             &master_takeovers, &master_lapses,      &master_step,
-                            &log_index,        &log_write};
+                            &log_index,        &log_write,          &pool_connections,
+                            &pool_response,    &pool_bound,         &pool_fitness};
 
 } // namespace
 

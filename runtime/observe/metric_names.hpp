@@ -225,6 +225,14 @@ inline const metric_spec log_index{
     metric_kind::gauge, "caf_node_cluster_log_index", "How far its log is: last, durable, commit.", {"what"}, {}};
 inline const metric_spec log_write{
     metric_kind::gauge, "caf_node_cluster_log_write_seconds", "How long its last synced write took.", {}, {}};
+inline const metric_spec pool_connections{
+    metric_kind::gauge, "caf_node_pool_connections", "Of a pool: total, healthy, failed.", {"pool", "state"}, {}};
+inline const metric_spec pool_response{
+    metric_kind::gauge, "caf_node_pool_response_seconds", "Round trips: avg, p99.", {"pool", "of"}, {}};
+inline const metric_spec pool_bound{
+    metric_kind::gauge, "caf_node_pool_bound_seconds", "After a loss: proven, live_again.", {"pool", "until"}, {}};
+inline const metric_spec pool_fitness{
+    metric_kind::gauge, "caf_node_pool_fitness", "Of a node for a pool, 0 to 1.", {"pool", "member"}, {}};
 inline const metric_spec ready{metric_kind::gauge, "caf_node_ready", "1 when /readyz says so.", {}, {}};
 inline const metric_spec chaos_allowed{
     metric_kind::gauge, "caf_node_chaos_allowed", "1 when faults may be asked for (--allow-chaos).", {}, {}};

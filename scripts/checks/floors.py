@@ -28,6 +28,7 @@ CLUSTER = "runtime/cluster"
 NET = "runtime/net"
 HOST = "runtime/host"
 SESSION = "actors/session"
+POOL = "actors/pool"
 CONTROL = "control"
 LINE = "sim/line"
 MARKET = "sim/market"
@@ -58,10 +59,11 @@ EDGES = {
     NET: {BASE, OBSERVE},
     HOST: {BASE, OBSERVE, CONF, PROCESS, SUPERVISORS, NET},
     SESSION: {BASE, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, NET, HOST},
+    POOL: {BASE, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, CONSENSUS, CLUSTER, SESSION},
     CONTROL: {BASE, OBSERVE, CONF, VENUES, ORDERS, PROCESS, SUPERVISORS, FAULTS, NET, HOST, SESSION, CONFIG_STORE,
-              CONSENSUS, CLUSTER},
+              CONSENSUS, CLUSTER, POOL},
     "apps": {BASE, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS, IDENTITY, NET,
-             CONSENSUS, CLUSTER, HOST, SESSION, CONFIG_STORE, CONTROL},
+             CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL},
     # What a user of the installed library has.
     EXAMPLES: {BASE, PROCESS, VIRTUAL, SUPERVISORS},
     # The simulator writes its own encoders: it would prove nothing if it shared the node's. What Deribit does and what
@@ -74,12 +76,13 @@ EDGES = {
     "sim": {BASE, LINE, MARKET, DERIBIT, WIRE},
     # A node and an exchange in one virtual time: what is real in each, and nothing of the programs around them.
     "chaos": {BASE, TERMINAL, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
-              NET, IDENTITY, CONSENSUS, CLUSTER, SESSION, CONTROL, LINE, MARKET, DERIBIT, VIRTUAL_SIM, SHIM, WAYS},
+              NET, IDENTITY, CONSENSUS, CLUSTER, SESSION, CONTROL, LINE, MARKET, DERIBIT, VIRTUAL_SIM, SHIM, WAYS,
+              POOL},
     # What a network does to what it carries, and the same for real sockets.
     WAYS: {BASE},
     SHIM: {BASE, CLUSTER, WAYS},
     "bench": {BASE, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, NET, CLUSTER, HOST,
-              IDENTITY, CONSENSUS, SESSION, CONTROL, "apps", "sim", "chaos", WAYS},
+              IDENTITY, CONSENSUS, SESSION, POOL, CONTROL, "apps", "sim", "chaos", WAYS},
 }
 ANYTHING = "tests"
 ALONE = {EXAMPLES}  # projects of their own: they include their own headers as they lie beside each other
@@ -90,7 +93,7 @@ WALLS = {
     "Asio": (r"boost/asio", {NET, CLUSTER, HOST, CONTROL, SESSION, "apps", WIRE, "sim", SHIM, "bench"}),
     "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", MARKET, DERIBIT, VIRTUAL_SIM, "sim", "chaos", "bench"}),
     "CAF": (r"caf/", {PROCESS, VIRTUAL, SUPERVISORS, FAULTS, CLUSTER, HOST, SESSION, CONTROL, EXAMPLES, "apps", "chaos",
-                      "bench"}),
+                      POOL, "bench"}),
     "yaml-cpp": (r"yaml-cpp/", {CONF}),
     "spdlog": (r"spdlog/", {OBSERVE}),
     "prometheus-cpp": (r"prometheus/", {OBSERVE}),

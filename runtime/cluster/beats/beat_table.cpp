@@ -95,7 +95,7 @@ bool beat_table::is_urgent(const partner& one) const {
 
 void beat_table::turn(std::uint64_t now_us, silence::microseconds span, bool tells_all) {
   leaving_count_ = told_count_ = 0;
-  pace_ = slow;
+  pace_ = slow * timing_.slower;
   for (auto& one : taken()) {
     if (one.link == 0)
       continue;
@@ -104,7 +104,7 @@ void beat_table::turn(std::uint64_t now_us, silence::microseconds span, bool tel
       one.stream.tick(span);
     }
     judge(one, now_us, tells_all);
-    const auto every = is_urgent(one) ? fast : slow;
+    const auto every = is_urgent(one) ? fast : slow * timing_.slower;
     pace_ = std::min(pace_, every);
     if (now_us >= one.due_us)
       one.due_us = send(one, beat_way::datagram, every, now_us);

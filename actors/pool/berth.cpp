@@ -1,0 +1,121 @@
+#include "actors/pool/berth.hpp"
+
+#include "runtime/base/points.hpp"
+
+namespace cafnode::pool {
+
+namespace {
+
+constexpr std::int64_t block_ahead_ms = 2'000;
+constexpr std::int64_t block_slack_ms = 1'000;
+constexpr std::size_t block_instruments_max = 8; // each costs a successor a question
+constexpr std::uint64_t ahead_max = 1'000;       // records: far less than a successor leaves out of the numbers
+constexpr std::chrono::seconds idle_after{5};
+
+} // namespace
+
+berth::berth(keeper_context& context, std::string name, const pool_spec& pool,
+             std::shared_ptr<session::rate_budget> budget)
+    : at_{context},
+      pool_{pool},
+      lease_{std::make_shared<base::lease_cell>(*context.inputs.depot.clock)},
+      journal_{std::make_shared<tenure_journal>([post = context.post] { post({}); })} {
+  const auto& row = at_.tables().connections.at(name);
+  auto archive = std::make_unique<orders::ledger_archive>();
+  archive->ledgers().emplace(name, orders::ledger_archive::kept{row.traits, at_.picture.state.ledger(name)->book()});
+  archive->fills() = orders::fill_feed{1}; // the log tells them
+  tenure_->records = std::make_shared<orders::order_records>(std::move(archive), journal_);
+  tenure_->ledger = name;
+  tenure_->positions = at_.picture.state.positions(pool.account);
+  tenure_->budget = std::move(budget);
+  tenure_->master = {lease_, at_.inputs.depot.master.way};
+  tenure_->unswept = row.unswept;
+  tenure_->is_swept = row.unswept.instruments.empty();
+  said_ = {std::move(name), row.epoch};
+}
+
+void berth::exchange_records() {
+  const bool is_global = pool_.rules.durability == conf::pool_durability::global;
+  const bool holds = is_current();
+  lease_->hold(holds ? base::lease{epoch(), at_.picture.lease_until} : base::lease{});
+  for (auto& each : journal_->take())
+    if (holds)
+      at_.out.push(command::record{said_.connection, epoch(), ++pushed_, std::move(each)}, is_global);
+  while (!kept_.empty() && (!is_global || kept_.begin()->first <= witnessed()))
+    journal_->reach(kept_.extract(kept_.begin()).mapped());
+  if (CAFNODE_MUTANT(sent_uncommitted))
+    journal_->reach(pushed_);
+}
+
+/// The last entry that a node of another region has.
+std::uint64_t berth::witnessed() const {
+  std::uint64_t last = 0;
+  for (const auto& [name, node] : at_.tables().nodes)
+    last = node.is.region != at_.inputs.region ? std::max(last, node.seen) : last;
+  return last;
+}
+
+void berth::kept(const kept_record& what, std::uint64_t entry) {
+  kept_[entry] = what.number;
+  if (what.refused.empty())
+    return;
+  tenure_->refuse(what.refused);
+  record->orders()->cancel_later(what.refused, [] {}); // whatever becomes of the gate that waits for it
+}
+
+void berth::answered(const std::string& instrument, base::duration after) {
+  latency_.add(after, at_.now());
+  auto& covered = said_.block.instruments;
+  if (goes_ahead(pool_, {}) && covered.size() < block_instruments_max && std::ranges::count(covered, instrument) == 0)
+    covered.push_back(instrument);
+}
+
+std::int64_t berth::ahead_until_ms(const std::string& instrument) const {
+  const auto& block = at_.tables().connections.at(said_.connection).said.block;
+  return std::ranges::count(block.instruments, instrument) != 0 && journal_->appended() - journal_->synced() < ahead_max
+             ? block.until_ms
+             : 0;
+}
+
+/// An idle session is measured by a probe, and by what a commit takes.
+void berth::measure() {
+  const bool is_idle = at_.now() - latency_.measured() >= idle_after;
+  if (const auto trip = trips_.take(*record); trip && is_idle)
+    latency_.add(*trip + (goes_ahead(pool_, {}) ? base::duration{} : at_.out.commit_time()), at_.now());
+  else if (is_idle && said_.is_live && at_.has_lease())
+    trips_.probe(at_.self, *record, idle_after);
+  const auto& trips = record->counters.round_trip;
+  said_.latency_us = latency_.us();
+  said_.mean_us = static_cast<std::uint32_t>(trips.sum_us() / std::max<std::uint64_t>(1, trips.count()));
+  said_.p99_us = static_cast<std::uint32_t>(std::min(trips.quantile_us(990), trips.max_us()));
+}
+
+void berth::report(bool is_due) {
+  const auto gist = [this] {
+    return std::tuple{said_.is_live, said_.is_swept, said_.is_proven,     said_.latency_us,
+                      said_.mean_us, said_.trouble,  said_.block.until_ms};
+  };
+  const auto before = gist();
+  const auto view = record->view();
+  said_.is_live = view.phase == session::phase::live;
+  said_.is_swept = tenure_->is_swept;
+  said_.is_proven = said_.is_live && said_.is_swept && record->counters.orders_in_doubt == 0;
+  if (is_due) {
+    said_.trouble =
+        said_.is_live
+            ? ""
+            : (view.closed.cause.empty() ? view.cause : view.closed.cause + ": " + view.closed.text).substr(0, 200);
+    measure();
+  }
+  if (auto& block = said_.block; is_due && !block.instruments.empty()) {
+    const auto exchange_ms = at_.stamp_ms() + tenure_->exchange_lead_ms;
+    block.from_ms = exchange_ms - block_slack_ms;
+    block.until_ms = std::max(block.until_ms, exchange_ms + block_ahead_ms);
+  }
+  if (gist() == before || is_stopping)
+    return;
+  exchange_records(); // it speaks of all before it
+  at_.out.push(said_);
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,59 @@
+#pragma once
+
+#include "actors/pool/keeper_context.hpp"
+#include "actors/pool/plan/peak_ewma.hpp"
+#include "actors/pool/tenure_journal.hpp"
+#include "actors/pool/trip_meter.hpp"
+#include "actors/session/tenure.hpp"
+
+namespace cafnode::pool {
+
+/// One connection of a pool under one epoch, on the node that has it: between its session and the log.
+class berth {
+public:
+  /// Goes on from the ledger as the log has it now.
+  berth(keeper_context& context, std::string name, const pool_spec& pool, std::shared_ptr<session::rate_budget> budget);
+
+  /// No order leaves any more.
+  ~berth() { lease_->hold({}); }
+
+  [[nodiscard]] std::uint64_t epoch() const noexcept { return said_.epoch; }
+
+  [[nodiscard]] const pool_spec& pool() const noexcept { return pool_; }
+
+  [[nodiscard]] const std::shared_ptr<session::tenure>& tenure() const noexcept { return tenure_; }
+
+  [[nodiscard]] tenure_journal& journal() noexcept { return *journal_; }
+
+  /// The log knows no later epoch.
+  [[nodiscard]] bool is_current() const { return at_.tables().connections.at(said_.connection).epoch == epoch(); }
+
+  /// Its records go to the log, and what that has done to its session.
+  void exchange_records();
+  void kept(const kept_record& what, std::uint64_t entry);
+  /// Tells the log what has changed; `is_due`: its figures, too.
+  void report(bool is_due);
+  void answered(const std::string& instrument, base::duration after);
+  /// For place_order::ahead_until_ms.
+  [[nodiscard]] std::int64_t ahead_until_ms(const std::string& instrument) const;
+
+  std::shared_ptr<session::connection_record> record; // of its session; set before anything else is called
+  bool is_stopping = false;
+
+private:
+  void measure();
+  [[nodiscard]] std::uint64_t witnessed() const;
+
+  keeper_context& at_;
+  const pool_spec& pool_;
+  std::shared_ptr<base::lease_cell> lease_;
+  std::shared_ptr<tenure_journal> journal_;
+  std::shared_ptr<session::tenure> tenure_ = std::make_shared<session::tenure>();
+  std::uint64_t pushed_ = 0;
+  std::map<std::uint64_t, std::uint64_t> kept_; // the last record of each entry that its session has not heard of
+  command::connection_report said_;
+  peak_ewma latency_;
+  trip_meter trips_;
+};
+
+} // namespace cafnode::pool

@@ -1,0 +1,82 @@
+#include "actors/pool/cover_holder.hpp"
+
+#include "runtime/cluster/master/master_board.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::pool {
+
+bool cover_holder::is_its_turn() const {
+  const auto log = at_.inputs.master->latest();
+  return log.role == consensus::node_role::hedge ||
+         (log.role == consensus::node_role::master && std::ranges::none_of(log.seats, [this](const auto& each) {
+            const auto* node = row_of(at_.tables().nodes, each.sits.node);
+            return each.role == consensus::node_role::hedge && each.is_heard && node != nullptr && !node->has_lapsed;
+          }));
+}
+
+void cover_holder::settle() {
+  const auto& covers = at_.tables().covers;
+  std::erase_if(*courses_, [&covers](const auto& each) { return !covers.contains(each.first); });
+  if (covers.empty() || !at_.has_lease() || !is_its_turn())
+    return;
+  std::size_t count = 0;
+  for (auto next = covers.begin(); next != covers.end() && count++ < at_once; ++next)
+    if (auto& so_far = (*courses_)[next->first];
+        !so_far.is_asked && so_far.command <= at_.out.committed() && at_.now() >= so_far.not_before)
+      step(next->first, next->second, so_far);
+}
+
+void cover_holder::step(std::uint64_t number, const cover_row& cover, course& so_far) {
+  const auto id = cover_id(number, cover);
+  const auto& terms = cover.terms;
+  const auto known = at_.picture.state.order(cover.pool, id);
+  const auto end = [&](bool tries_again, std::string failure) {
+    so_far.not_before = at_.now() + 2 * pool_tick * cover.attempt * cover.attempt; // all tries outlast a settlement
+    so_far.command = at_.out.push(command::cover_ended{number, cover.attempt, tries_again, std::move(failure)});
+  };
+  if (known && orders::is_settled(*known)) {
+    const auto& last = known->latest();
+    const bool is_missing = cover.is_wanted && known->filled < terms.amount;
+    const bool never_came = known->filled.is_zero() && (last.ending == orders::ending::unsent || last.may_again);
+    // The exchange cuts what is reduce-only down to the position, or refuses it where there is none.
+    const bool is_needless =
+        terms.reduce_only && !never_came &&
+        (last.report.state == venues::order_state::filled || last.refusal.find("reduce_only") != std::string::npos);
+    return end(is_missing && never_came && cover.attempt < tries_max,
+               !is_missing || is_needless
+                   ? ""
+                   : fmt::format("{} of {} {} are covered, see to the rest: {}{}", known->filled.to_string(),
+                                 terms.amount.to_string(), terms.instrument, last.refusal, last.report.cancel_reason));
+  }
+  if (!known && at_.tables().claim_of(cover.pool, id) != nullptr)
+    return end(false, cover.is_wanted ? "it was not placed: " + so_far.refusal : "");
+  if (known ? !cover.is_wanted && known->is_wanted : !cover.is_wanted || so_far.refusals >= tries_max)
+    ask(number, cover, session::cancel_order{id});
+  else if (!known)
+    ask(number, cover,
+        session::place_order{id, terms.instrument, terms.side, terms.kind, terms.amount, terms.price, terms.tif, false,
+                             terms.reduce_only, terms.after_loss});
+}
+
+void cover_holder::ask(std::uint64_t number, const cover_row& cover, order_wish wish) {
+  auto& so_far = courses_->at(number);
+  so_far.is_asked = true;
+  so_far.not_before = at_.now() + 5 * pool_tick;
+  std::string own;
+  for (const auto& [name, row] : at_.tables().connections)
+    own = row.pool == cover.pool && row.node == at_.inputs.node && row.takes_orders() && so_far.refusals == 0 ? name
+                                                                                                              : own;
+  router_.ask_own({cover.pool, std::move(wish), at_.now() + std::chrono::seconds{5}}, std::move(own),
+                  [courses = courses_, number](const pool_answer& answer) {
+                    if (auto* still = row_of(*courses, number)) {
+                      still->is_asked = false;
+                      if (answer.end == request_end::answered && answer.what.outcome == session::outcome::refused) {
+                        ++still->refusals;
+                        still->refusal = answer.what.text;
+                      }
+                    }
+                  });
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,68 @@
+#include "actors/pool/move_desk.hpp"
+
+#include "actors/pool/plan/coordinator.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::pool {
+
+/// Chooses the node, where none is named.
+std::optional<pool_answer> move_desk::why_not(move_request& wanted) const {
+  const auto& name = wanted.connection;
+  const auto* row = row_of(at_.tables().connections, name);
+  if (!at_.has_lease())
+    return answer_of(request_end::unavailable, "this node does not reach a master");
+  if (row == nullptr || row->cause == move_cause::retired)
+    return answer_of(request_end::not_found, "no connection of a pool has the name " + name);
+  if (row->node.empty() || !row->heir.empty() || open_.contains(name))
+    return answer_of(request_end::unavailable, name + " is between two nodes");
+  if (row->node == wanted.node)
+    return answer_of(request_end::answered, name + " is there already", session::outcome::done);
+  node_selector nodes{at_.tables(), at_.picture.seen, at_.tables().spec_of(*row)};
+  nodes.add(row->node, -1);
+  const auto* heir = wanted.node.empty() ? nodes.best(row->node) : nodes.find(wanted.node);
+  if (heir == nullptr)
+    return wanted.node.empty() ? answer_of(request_end::answered, nodes.why_nobody())
+                               : answer_of(request_end::not_found, "no node has the name " + wanted.node);
+  if (!nodes.why_not(*heir).empty())
+    return answer_of(request_end::answered, fmt::format("{} {}", heir->node, nodes.why_not(*heir)));
+  if (const auto bound = orders_bound_to(at_.picture.state, name); bound != 0 && !wanted.by_force)
+    return answer_of(request_end::answered, fmt::format("a move would cancel the orders of {} that are to end with "
+                                                        "their session (after_loss: cancel), {} now: --force does it",
+                                                        name, bound));
+  wanted.node = heir->node;
+  return std::nullopt;
+}
+
+void move_desk::ask(move_request wanted, on_answer done) {
+  if (auto answer = why_not(wanted))
+    return done(std::move(*answer));
+  const auto name = wanted.connection;
+  const auto epoch = at_.tables().connections.at(name).epoch;
+  at_.out.push(command::assign{name, epoch, wanted.node, move_cause::asked, "a person asked for it", true});
+  open_.emplace(name, open_move{std::move(wanted), std::move(done), epoch, at_.now()});
+}
+
+void move_desk::settle() {
+  std::erase_if(open_, [this](const auto& each) {
+    const auto& [name, one] = each;
+    const auto& row = at_.tables().connections.at(name);
+    const bool has_arrived = row.epoch != one.epoch && row.said.is_live;
+    if (!has_arrived && at_.now() < one.wanted.until)
+      return false;
+    if (!has_arrived)
+      one.done(answer_of(request_end::unknown,
+                         fmt::format("{} is not live on {} yet; the move goes on", name, one.wanted.node)));
+    else if (row.node != one.wanted.node)
+      one.done(answer_of(request_end::answered, fmt::format("{} has gone to {} instead: {}", name, row.node, row.why)));
+    else
+      one.done(answer_of(request_end::answered,
+                         fmt::format("{} is live on {} after {} ms; orders: {}", name, row.node,
+                                     (at_.now() - one.asked) / std::chrono::milliseconds{1},
+                                     at_.picture.state.ledger(name)->live_count()),
+                         session::outcome::done));
+    return true;
+  });
+}
+
+} // namespace cafnode::pool

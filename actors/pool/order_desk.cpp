@@ -1,0 +1,142 @@
+#include "actors/pool/order_desk.hpp"
+
+#include "runtime/base/points.hpp"
+#include "runtime/process/ask.hpp"
+
+namespace cafnode::pool {
+
+namespace {
+
+constexpr std::chrono::seconds desk_patience{20}; // longer than a gate waits for budget, log and exchange
+
+} // namespace
+
+std::string order_desk::why_not_now(const routed_wish& wanted, const berth* here) const {
+  const auto& name = wanted.connection;
+  if (here == nullptr || here->is_stopping || !here->is_current())
+    return name + " is changing nodes";
+  if (open_.size() >= open_max)
+    return "too many requests wait at " + at_.inputs.node;
+  if (const auto* cancel = std::get_if<session::cancel_order>(&wanted.wish);
+      cancel != nullptr &&
+      ((here->tenure()->is_swept && here->record->gate()) || here->record->orders()->find(cancel->name)))
+    return {};
+  if (!at_.has_lease())
+    return at_.inputs.node + " does not reach the master";
+  if (at_.stamp_ms() - wanted.stamp_ms > node_lease.count())
+    return "the request took too long to get to " + at_.inputs.node;
+  if (here->record->view().phase != session::phase::live || !here->record->gate())
+    return name + " is not live";
+  return here->tenure()->is_swept || std::holds_alternative<session::edit_order>(wanted.wish)
+             ? ""
+             : name + " looks for orders that its last node has left no record of";
+}
+
+void order_desk::serve(routed_wish wanted, on_routed done) {
+  auto* here = sessions_.find(wanted.connection, wanted.epoch);
+  if (auto why = why_not_now(wanted, here); !why.empty())
+    return done({answer_of(request_end::unavailable, std::move(why))});
+  auto& one = open_.emplace_back(open_wish{std::move(wanted), std::move(done), at_.now()});
+  std::visit([&](const auto& wish) { begin(one, *here, wish); }, one.wanted.wish);
+}
+
+void order_desk::begin(open_wish& one, berth& here, session::place_order order) {
+  const auto& pool = at_.tables().pools.at(here.pool().name).spec;
+  const auto* claim = at_.tables().claim_of(pool.name, order.id);
+  if (claim != nullptr && (claim->connection != one.wanted.connection || !here.record->orders()->has_id(order.id)))
+    return answer(one, answer_of(request_end::unavailable, "its id is taken"));
+  if (claim == nullptr && at_.picture.state.live_orders() >= live_orders_max)
+    return answer(one, answer_of(request_end::answered,
+                                 "the pools carry as many orders as they may: nothing was sent; cancel some first"));
+  if (goes_ahead(pool, order.id) && home_of(pool, order.id) == one.wanted.connection &&
+      std::ranges::none_of(open_, &open_wish::bars))
+    order.ahead_until_ms = here.ahead_until_ms(order.instrument);
+  ask_gate(one, here, order);
+}
+
+void order_desk::begin(open_wish& one, berth& here, const session::edit_order& order) {
+  ask_gate(one, here, order);
+}
+
+void order_desk::begin(open_wish& one, berth& here, const session::cancel_order& order) {
+  const auto orders = here.record->orders();
+  one.bars = !orders->find(order.name);
+  if (here.record->gate())
+    return ask_gate(one, here, order);
+  const auto found = orders->cancel_later(order.name, [] {});
+  answer(one, !found ? answer_of(request_end::answered, "this order is over")
+                     : pool_answer{request_end::answered,
+                                   {session::outcome::in_doubt, found->latest().report, 0,
+                                    one.wanted.connection +
+                                        " is down: the order is cancelled as soon as it is found, and not placed again",
+                                    found->id}});
+}
+
+void order_desk::begin(open_wish& one, berth& here, reconcile_wish) {
+  process::tell(at_.self, here.record->gate(), session::look_now{});
+  answer(one, answer_of(request_end::answered, {}, session::outcome::done));
+}
+
+void order_desk::begin(open_wish& one, berth& here, close_wish) {
+  process::tell(at_.self, here.record->client(), session::close_connection{"asked for through the control API"});
+  answer(one, answer_of(request_end::answered, {}, session::outcome::done));
+}
+
+template<class Order>
+void order_desk::ask_gate(open_wish& one, berth& here, const Order& order) {
+  process::ask(
+      at_.self, here.record->gate(), desk_patience, order,
+      [this, &one](const session::order_outcome& outcome) {
+        answer(one, {request_end::answered, outcome});
+      },
+      [this, &one](const caf::error&) {
+        answer(one, answer_of(request_end::unknown, "the order gate did not answer"));
+      });
+}
+
+void order_desk::answer(open_wish& one, pool_answer with) {
+  const auto& wanted = one.wanted;
+  auto* here = sessions_.find(wanted.connection, wanted.epoch);
+  const auto* order = std::get_if<session::place_order>(&wanted.wish);
+  const bool is_cancel = std::holds_alternative<session::cancel_order>(wanted.wish);
+  const bool is_done = with.what.outcome == session::outcome::done;
+  if (here == nullptr) {
+    with = answer_of(request_end::unknown, wanted.connection + " has changed nodes");
+  } else if (with.end == request_end::answered) {
+    // The gate has turned it away for what the next one may not.
+    if (auto why =
+            with.what.outcome == session::outcome::refused && with.what.code == 0 ? why_not_now(wanted, here) : "";
+        !why.empty())
+      with = answer_of(request_end::unavailable, std::move(why));
+    if (order != nullptr && is_done && with.what.text.empty())
+      here->answered(order->instrument, at_.now() - one.asked);
+    // What the exchange has done of a committed plan, a successor finds there.
+    const bool stands = is_done && !is_cancel && !(order != nullptr && goes_ahead(here->pool(), order->id));
+    one.record = stands || CAFNODE_MUTANT(answered_uncommitted) ? 0 : here->journal().appended();
+    here->exchange_records();
+    if (one.bars)
+      one.command = at_.out.push(
+          command::bar{wanted.connection, wanted.epoch, std::get<session::cancel_order>(wanted.wish).name});
+  }
+  one.answer = std::move(with);
+  at_.post({});
+}
+
+void order_desk::settle() {
+  std::erase_if(open_, [this](open_wish& one) {
+    if (!one.answer)
+      return false;
+    auto* here = sessions_.find(one.wanted.connection, one.wanted.epoch);
+    const bool holds = here != nullptr && here->is_current();
+    const bool is_kept = (one.record == 0 || (here != nullptr && here->journal().synced() >= one.record)) &&
+                         (one.command == 0 || (holds && at_.out.committed() >= one.command));
+    // While a bar is on its way nothing leaves ahead.
+    if (!is_kept && holds && (one.bars || at_.now() - one.asked < desk_patience))
+      return false;
+    one.done({is_kept ? std::move(*one.answer) : answer_of(request_end::unknown, "the log did not take it in time"),
+              at_.tables().applied});
+    return true;
+  });
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,52 @@
+#pragma once
+
+#include "actors/pool/order_parcels.hpp"
+#include "actors/pool/tenancy.hpp"
+
+#include <list>
+
+namespace cafnode::pool {
+
+/// Takes requests for the connections that this node has to their gates. An answer is given only when the log has what
+/// it rests on: so a node that has lost a connection, and does not know it yet, promises nothing.
+class order_desk {
+public:
+  static constexpr std::size_t open_max = 2'048;
+  static constexpr std::size_t live_orders_max = 20'000; // of all pools: a checkpoint has to fit into the log
+
+  using on_routed = std::function<void(routed_answer)>;
+
+  order_desk(keeper_context& context, tenancy& sessions) : at_{context}, sessions_{sessions} {}
+
+  /// `done` is called once, perhaps at once.
+  void serve(routed_wish wanted, on_routed done);
+  /// Gives the answers whose time has come.
+  void settle();
+
+private:
+  struct open_wish {
+    routed_wish wanted;
+    on_routed done;
+    base::time_point asked;
+    bool bars = false; // a cancel of an id that the log does not know
+    std::optional<pool_answer> answer{};
+    std::uint64_t record = 0;  // that it waits for
+    std::uint64_t command = 0; // likewise
+  };
+
+  [[nodiscard]] std::string why_not_now(const routed_wish& wanted, const berth* here) const;
+  void begin(open_wish& one, berth& here, session::place_order order);
+  void begin(open_wish& one, berth& here, const session::edit_order& order);
+  void begin(open_wish& one, berth& here, const session::cancel_order& order);
+  void begin(open_wish& one, berth& here, reconcile_wish);
+  void begin(open_wish& one, berth& here, close_wish);
+  template<class Order>
+  void ask_gate(open_wish& one, berth& here, const Order& order);
+  void answer(open_wish& one, pool_answer with);
+
+  keeper_context& at_;
+  tenancy& sessions_;
+  std::list<open_wish> open_;
+};
+
+} // namespace cafnode::pool

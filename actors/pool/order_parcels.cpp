@@ -1,0 +1,86 @@
+#include "actors/pool/order_parcels.hpp"
+
+#include "actors/orders/written.hpp"
+#include "runtime/consensus/log/bytes.hpp"
+
+namespace cafnode::session {
+
+template<class Archive>
+void wait_field(Archive& all, std::chrono::milliseconds& of) {
+  auto ms = of.count();
+  all(ms);
+  if constexpr (std::is_same_v<Archive, base::record_reader>)
+    of = std::chrono::milliseconds{ms};
+}
+
+template<class Archive>
+void fields(Archive& all, place_order& of) {
+  all(of.id, of.instrument, of.side, of.kind, of.amount, of.price, of.tif, of.post_only, of.reduce_only, of.after_loss);
+  wait_field(all, of.waits_at_most);
+}
+
+template<class Archive>
+void fields(Archive& all, edit_order& of) {
+  all(of.name, of.amount, of.price);
+  wait_field(all, of.waits_at_most);
+}
+
+template<class Archive>
+void fields(Archive& all, cancel_order& of) {
+  all(of.name);
+  wait_field(all, of.waits_at_most);
+}
+
+} // namespace cafnode::session
+
+namespace cafnode::pool {
+
+using consensus::fields; // of a variant
+
+template<class Archive>
+void fields(Archive&, reconcile_wish&) {}
+
+template<class Archive>
+void fields(Archive&, close_wish&) {}
+
+template<class Archive>
+void fields(Archive& all, routed_wish& of) {
+  all(of.connection, of.epoch, of.stamp_ms, of.wish);
+}
+
+template<class Archive>
+void fields(Archive& all, routed_answer& of) {
+  auto& what = of.answer.what;
+  all(of.seen, of.answer.end, what.outcome, what.order, what.code, what.text, what.id);
+}
+
+namespace {
+
+constexpr std::uint16_t wish_kind = 1, answer_kind = 2, parcel_version = 1;
+
+template<class Content>
+std::optional<Content> opened(const cluster::parcel& what, std::uint16_t kind) {
+  const bool is_known =
+      what.schema == cluster::parcel_schema::pool && what.kind == kind && what.version <= parcel_version;
+  return is_known ? consensus::read_as<Content>(what.bytes) : std::nullopt;
+}
+
+} // namespace
+
+cluster::parcel parcel_of(const routed_wish& what) {
+  return {cluster::parcel_schema::pool, wish_kind, parcel_version, consensus::bytes_of(what)};
+}
+
+cluster::parcel parcel_of(const routed_answer& what) {
+  return {cluster::parcel_schema::pool, answer_kind, parcel_version, consensus::bytes_of(what)};
+}
+
+std::optional<routed_wish> wish_in(const cluster::parcel& what) {
+  return opened<routed_wish>(what, wish_kind);
+}
+
+std::optional<routed_answer> answer_in(const cluster::parcel& what) {
+  return opened<routed_answer>(what, answer_kind);
+}
+
+} // namespace cafnode::pool

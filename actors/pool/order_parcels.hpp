@@ -1,0 +1,27 @@
+#pragma once
+
+#include "actors/pool/pool_messages.hpp"
+#include "runtime/cluster/links/parcel.hpp"
+
+namespace cafnode::pool {
+
+/// A request on its way to the node that has the connection.
+struct routed_wish {
+  std::string connection;
+  std::uint64_t epoch = 0;
+  std::int64_t stamp_ms = 0; // of that node's last report
+  order_wish wish;
+};
+
+struct routed_answer {
+  pool_answer answer;
+  std::uint64_t seen = 0; // who has read the queue so far knows what the answer speaks of
+};
+
+[[nodiscard]] cluster::parcel parcel_of(const routed_wish& what);
+[[nodiscard]] cluster::parcel parcel_of(const routed_answer& what);
+// None: it is something else, or of a later version.
+[[nodiscard]] std::optional<routed_wish> wish_in(const cluster::parcel& what);
+[[nodiscard]] std::optional<routed_answer> answer_in(const cluster::parcel& what);
+
+} // namespace cafnode::pool

@@ -1,0 +1,220 @@
+// Tries, and what comes of them. Where a request goes: order_router_choice.cpp.
+#include "actors/pool/order_router.hpp"
+
+#include "actors/session/asked_again.hpp"
+#include "runtime/cluster/remote_name.hpp"
+#include "runtime/process/ask.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::pool {
+
+namespace {
+
+constexpr std::chrono::seconds owner_patience{25};
+constexpr std::size_t id_bytes_max = 60; // those of its parts are longer
+
+/// Of the order that a wish is about; empty: of none.
+std::string name_in(const order_wish& wish) {
+  return std::visit(
+      [](const auto& one) -> std::string {
+        if constexpr (requires { one.id; })
+          return one.id;
+        else if constexpr (requires { one.name; })
+          return one.name;
+        else
+          return {};
+      },
+      wish);
+}
+
+} // namespace
+
+order_router::~order_router() {
+  for (auto& [number, one] : jobs_)
+    if (one.done) {
+      one.hindrance = "the pools of this node have stopped";
+      give_up(one);
+    }
+}
+
+void order_router::ask(pool_request wanted, on_answer done) {
+  const auto* order = std::get_if<session::place_order>(&wanted.wish);
+  if (order != nullptr && (order->id.size() > id_bytes_max || order->id.find(own_id_sign) != std::string::npos))
+    return done(answer_of(request_end::answered,
+                          fmt::format("in a pool an id has {} characters at most, and no '{}': nothing was sent",
+                                      id_bytes_max, own_id_sign)));
+  if (const auto name = name_in(wanted.wish);
+      name.starts_with("cover::") && holders_of({}, name).empty()) // is not to be barred
+    return done(answer_of(request_end::not_found, "there is no " + name));
+  if (jobs_.size() >= jobs_max)
+    return done(answer_of(request_end::unavailable, "too many requests wait at this node: nothing was sent"));
+  ask_own(std::move(wanted), {}, std::move(done));
+}
+
+void order_router::ask_own(pool_request wanted, std::string preferred, on_answer done) {
+  const auto sent_by =
+      wanted.until - std::clamp<base::duration>((wanted.until - at_.now()) / 4, {}, std::chrono::seconds{1});
+  ++last_;
+  jobs_.emplace(last_, job{last_, std::move(wanted), std::move(done), sent_by, {}, std::move(preferred)});
+}
+
+void order_router::settle() {
+  for (auto at = jobs_.begin(); at != jobs_.end(); at = at->second.done ? std::next(at) : jobs_.erase(at))
+    step(at->second);
+}
+
+void order_router::step(job& one) {
+  const auto now = at_.now();
+  if (const auto* row = one.out_under ? &at_.tables().connections.at(one.connection) : nullptr;
+      row != nullptr && row->epoch != *one.out_under && !row->was_released) {
+    one.out_under.reset();
+    one.heard = {answer_of(request_end::unknown, row->why)};
+  }
+  // Who has an answer finds what it speaks of in this node's lists.
+  if (one.heard && (at_.tables().applied >= one.heard->seen ||
+                    (now >= one.wanted.until && one.heard->answer.what.outcome == session::outcome::done)))
+    conclude(one, std::exchange(one.heard, std::nullopt)->answer);
+  if (!one.done)
+    return;
+  const bool is_under_way = one.out_under || one.heard || one.command > at_.out.committed();
+  if (now >= (is_under_way ? one.wanted.until : one.sent_by))
+    return give_up(one);
+  if (is_under_way || now < one.not_before)
+    return;
+  const auto& target = one.wanted.target;
+  if (!at_.picture.has_caught_up)
+    return wait(one, "this node has not caught up with the cluster's log");
+  if (const auto* pool = at_.tables().spec_named(target))
+    one.pool = pool->name;
+  else if (!target.empty())
+    return wait(one, "the master has not taken up " + target);
+  if (auto* order = std::get_if<session::place_order>(&one.wanted.wish))
+    place(one, *order);
+  else if (const auto name = name_in(one.wanted.wish); !name.empty())
+    change(one, name);
+  else if (target != one.pool)
+    send(one, target);
+  else
+    finish(one, answer_of(request_end::not_found, target + " is a pool: name one of its connections"));
+}
+
+void order_router::send(job& one, const std::string& connection) {
+  const auto& row = at_.tables().connections.at(connection);
+  const auto* node = row_of(at_.tables().nodes, row.node);
+  const auto* sight = row_of(at_.picture.seen.nodes, row.node);
+  if (node == nullptr || sight == nullptr || !sight->link.is_heard)
+    return wait(one, row.node.empty() ? fmt::format("{} is on no node ({})", connection,
+                                                    row.hindrance.empty() ? row.why : row.hindrance)
+                                      : fmt::format("{} is on {}, which is not heard", connection, row.node));
+  routed_wish wanted{connection, row.epoch, node->said.stamp_ms, one.wanted.wish};
+  std::visit(
+      [&](auto& wish) {
+        if constexpr (requires { wish.waits_at_most; })
+          wish.waits_at_most = std::min(
+              wish.waits_at_most, std::chrono::ceil<std::chrono::milliseconds>((one.wanted.until - at_.now()) / 2));
+      },
+      wanted.wish);
+  one.connection = connection;
+  one.out_under = row.epoch;
+  one.hindrance = row.node + " has not answered";
+  send_to(row.node, wanted, [this, number = one.number, which = ++one.tries](routed_answer answer) {
+    if (auto* still = row_of(jobs_, number);
+        still != nullptr && still->tries == which && std::exchange(still->out_under, std::nullopt)) {
+      still->heard = std::move(answer);
+      at_.post({});
+    }
+  });
+}
+
+void order_router::send_to(const std::string& node, const routed_wish& wanted, const order_desk::on_routed& done) {
+  if (node == at_.inputs.node)
+    return desk_.serve(wanted, done);
+  if (const auto* keeper = row_of(keepers_, node))
+    return process::ask(
+        at_.self, *keeper, owner_patience, parcel_of(wanted),
+        [done, node](const cluster::parcel& said) {
+          done(
+              answer_in(said).value_or(routed_answer{answer_of(request_end::unknown, node + " runs another version")}));
+        },
+        [done, node](const caf::error&) { done({answer_of(request_end::unknown, node + " did not answer")}); });
+  cluster::find_process(
+      at_.self, {node, 0, std::string{keeper_name}},
+      [this, node, wanted, done](const cluster::remote_process& found) {
+        if (keepers_.try_emplace(node, found.handle).second)
+          at_.self.watch(found.handle, [this, node](const caf::error&) { keepers_.erase(node); });
+        send_to(node, wanted, done);
+      },
+      [done, node](const caf::error&) {
+        done({answer_of(request_end::unavailable, "this node has no way to the pools of " + node)});
+      });
+}
+
+void order_router::conclude(job& one, pool_answer answer) {
+  const bool is_place = std::holds_alternative<session::place_order>(one.wanted.wish);
+  const bool is_cancel = std::holds_alternative<session::cancel_order>(one.wanted.wish);
+  auto& what = answer.what;
+  if (answer.end != request_end::answered) {
+    one.is_doubtful |= answer.end == request_end::unknown;
+    one.not_before = at_.now() + pool_tick / 5;
+    one.hindrance = what.text;
+    // An edit that is done twice may undo another one.
+    return one.is_doubtful && !is_place && !is_cancel ? give_up(one) : wait(one, what.text);
+  }
+  const auto name = name_in(one.wanted.wish);
+  const auto* claim = at_.tables().claim_of(one.pool, name);
+  const bool is_refused = what.outcome == session::outcome::refused;
+  const bool is_barred = claim != nullptr && claim->connection.empty() && claim->parts.empty();
+  if (claim != nullptr && claim->connection != one.connection &&
+      !(is_cancel && is_barred && (!is_refused || what.code != 0)))
+    return;                                                            // the log has decided otherwise meanwhile
+  if (is_place && is_refused && claim == nullptr && one.is_doubtful) { // the try before may still wait there
+    one.not_before = at_.now() + 4 * pool_tick;
+    return wait(one, what.text);
+  }
+  if (!is_place && is_refused)
+    tell_if_over(one, name, what);
+  what.executor = one.connection;
+  what.why_there = fmt::format("on {}{}{}", at_.tables().connections.at(one.connection).node,
+                               one.why_there.empty() ? "" : ", ", one.why_there);
+  finish(one, std::move(answer));
+}
+
+/// A cancel or an edit that is refused because nothing is left says so by the state of its order.
+void order_router::tell_if_over(const job& one, const std::string& name, session::order_outcome& refusal) const {
+  const auto known = at_.picture.state.ledger(one.connection)->find(name);
+  if (!known || !orders::is_settled(*known))
+    return;
+  refusal.order = known->latest().report;
+  session::speak_of_whole(refusal.order, *known);
+  if (one.is_doubtful && !known->is_wanted &&
+      refusal.order.state == venues::order_state::cancelled) // by the try before
+    refusal = {session::outcome::done, refusal.order, 0, {}, known->id};
+}
+
+/// A cancel always waits, and so does what may have been done.
+void order_router::wait(job& one, std::string why) {
+  one.hindrance = std::move(why);
+  const auto* pool = at_.tables().spec_named(one.pool);
+  if (pool != nullptr && pool->rules.when_unavailable == conf::pool_wait::refuse && !one.is_doubtful &&
+      !std::holds_alternative<session::cancel_order>(one.wanted.wish))
+    give_up(one);
+}
+
+void order_router::give_up(job& one) {
+  const auto name = name_in(one.wanted.wish);
+  const bool is_place = std::holds_alternative<session::place_order>(one.wanted.wish);
+  const auto why = one.hindrance.empty() ? "the request was too old when it was read" : one.hindrance;
+  if (one.out_under || one.heard || one.is_doubtful || one.command > at_.out.committed() ||
+      (is_place && at_.tables().claim_of(one.pool, name) != nullptr))
+    finish(one, answer_of(request_end::unknown,
+                          fmt::format("{}: it is not known what has become of {}", why, name.empty() ? "this" : name)));
+  else
+    finish(one, answer_of(request_end::unavailable, why + ": this request has sent nothing"));
+}
+
+void order_router::finish(job& one, pool_answer answer) {
+  std::exchange(one.done, nullptr)(std::move(answer));
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,75 @@
+#pragma once
+
+#include "actors/pool/order_desk.hpp"
+
+namespace cafnode::pool {
+
+/// Takes a request from this node to the one that has its connection, or will have it, and has one outcome for it
+/// whatever happens on the way. An order can be sent on any number of times: its id makes it one.
+class order_router {
+public:
+  static constexpr std::size_t jobs_max = 2'048;
+
+  order_router(keeper_context& context, tenancy& sessions, order_desk& desk)
+      : at_{context}, sessions_{sessions}, desk_{desk}, ids_{context.run} {}
+
+  /// Whoever waits is answered.
+  ~order_router();
+
+  /// Of a user. `done` is called once, perhaps at once.
+  void ask(pool_request wanted, on_answer done);
+  /// Of the cluster itself. An order goes to `preferred` if that takes it.
+  void ask_own(pool_request wanted, std::string preferred, on_answer done);
+  /// Gets on with all that can.
+  void settle();
+
+private:
+  struct job {
+    std::uint64_t number = 0;
+    pool_request wanted;
+    on_answer done; // empty: it is over
+    base::time_point sent_by{};
+    std::string pool{};
+    std::string connection{}; // of the last try
+    std::string why_there{};
+    std::string hindrance{};
+    std::uint64_t tries = 0;
+    std::optional<std::uint64_t> out_under{}; // the epoch of a try that has no answer yet
+    bool is_doubtful = false;                 // one has never had one
+    std::uint64_t command = 0;                // that has to be committed first
+    base::time_point not_before{};
+    std::optional<routed_answer> heard{};
+  };
+
+  // order_router.cpp
+  void step(job& one);
+  void send(job& one, const std::string& connection);
+  void send_to(const std::string& node, const routed_wish& wanted, const order_desk::on_routed& done);
+  void conclude(job& one, pool_answer answer);
+  void tell_if_over(const job& one, const std::string& name, session::order_outcome& refusal) const;
+  void wait(job& one, std::string why);
+  void give_up(job& one);
+  static void finish(job& one, pool_answer answer);
+
+  // order_router_choice.cpp
+  void place(job& one, session::place_order& order);
+  [[nodiscard]] bool goes_to_stray(job& one, const std::string& id);
+  void place_anew(job& one, const pool_spec& pool, session::place_order& order);
+  void place_known(job& one, const claim_row& claim, const session::place_order& order);
+  void change(job& one, const std::string& name);
+  void cancel_unowned(job& one, const std::string& connection, const std::string& name);
+  [[nodiscard]] std::vector<std::pair<std::string, std::string>> holders_of(const job& one,
+                                                                            const std::string& name) const;
+  void fan_out(job& one, const std::string& id, const claim_row& claim);
+
+  keeper_context& at_;
+  tenancy& sessions_;
+  order_desk& desk_;
+  base::rng ids_;
+  std::map<std::uint64_t, job> jobs_;
+  std::uint64_t last_ = 0;
+  by_name<caf::actor> keepers_;     // of other nodes
+  by_name<std::string> incumbents_; // by pool
+};
+
+} // namespace cafnode::pool

@@ -1,0 +1,213 @@
+// Where a request goes.
+#include "actors/orders/instrument_table.hpp"
+#include "actors/orders/number_rules.hpp"
+#include "actors/pool/order_router.hpp"
+#include "actors/pool/part_answers.hpp"
+#include "actors/pool/plan/distribution.hpp"
+#include "actors/session/asked_again.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::pool {
+
+namespace {
+
+constexpr const char* no_master = "this node does not reach a master (see `cafctl master show`)";
+
+} // namespace
+
+void order_router::place(job& one, session::place_order& order) {
+  const auto& pool = at_.tables().pools.at(one.pool).spec;
+  if (!order.after_loss && session::terms_of(order).after_loss == orders::after_loss::restore)
+    order.after_loss = static_cast<orders::after_loss>(pool.rules.after_loss);
+  if (const auto* claim = at_.tables().claim_of(pool.name, order.id))
+    return place_known(one, *claim, order);
+  const auto* named = row_of(at_.tables().connections, one.wanted.target);
+  if (pool.count == 0 || (named != nullptr && named->number > pool.count))
+    return finish(one, answer_of(request_end::not_found,
+                                 one.wanted.target + " was taken out of the configuration: nothing was sent"));
+  if (!at_.has_lease())
+    return wait(one, no_master);
+  if (one.is_doubtful) // only that one can know
+    return send(one, one.connection);
+  if (order.id.empty() || !goes_to_stray(one, order.id))
+    place_anew(one, pool, order);
+}
+
+/// For an id that the log does not know. False: no order that left ahead of its record can have it, but at its home.
+bool order_router::goes_to_stray(job& one, const std::string& id) {
+  for (const auto& [name, row] : at_.tables().connections) {
+    const auto stray = row.pool == one.pool ? at_.picture.state.ledger(name)->book().find_unnamed(id) : std::nullopt;
+    if (row.pool == one.pool && row.has_other_ids)
+      wait(one, name + " has to account for its orders from before the pool was changed");
+    else if (stray && row.cause == move_cause::retired)
+      finish(one, answer_of(request_end::unknown,
+                            fmt::format("{} was placed before the pool was changed: it is {}", id, stray->id)));
+    else if (stray)
+      send(one, name);
+    else
+      continue;
+    return true;
+  }
+  return false;
+}
+
+void order_router::place_anew(job& one, const pool_spec& pool, session::place_order& order) {
+  const bool is_named = one.wanted.target != pool.name;
+  if (!order.id.empty() && goes_ahead(pool, order.id)) {
+    const auto home = home_of(pool, order.id);
+    if (is_named && home != one.wanted.target)
+      return finish(
+          one,
+          answer_of(request_end::answered,
+                    fmt::format("with durability local the id {} belongs to {}: name the pool, or leave the id out",
+                                order.id, home)));
+    one.why_there = "where its id belongs (durability local)";
+    return send(one, home);
+  }
+  by_name<std::uint32_t> in_flight;
+  for (const auto& [number, other] : jobs_)
+    if (other.out_under)
+      ++in_flight[other.connection];
+  const auto ranked = responders(at_.tables(), at_.picture.seen, pool, in_flight, incumbents_[pool.name]);
+  if (ranked.empty() && !is_named)
+    return wait(one, fmt::format("no connection of {0} is live (see `cafctl pool show {0}`)", pool.name));
+  const bool is_preferred = one.tries == 0 && std::ranges::count(ranked, one.connection, &responder::connection) != 0;
+  const auto chosen = is_named       ? one.wanted.target
+                      : is_preferred ? one.connection
+                                     : incumbents_[pool.name] = ranked.front().connection;
+  one.why_there = is_named || is_preferred ? "" : why_first(ranked);
+  while (order.id.empty() || (goes_ahead(pool, order.id) && home_of(pool, order.id) != chosen))
+    order.id = fmt::format("o-{:016x}", ids_.next());
+  if (is_named || pool.rules.strategy != conf::pool_strategy::distribute ||
+      order.id.find(own_id_sign) != std::string::npos || order.tif == venues::time_in_force::fill_or_kill)
+    return send(one, chosen);
+  // What cannot be right stays whole, and is refused by a gate.
+  const auto table = sessions_.instruments(pool.exchange);
+  const auto* rules = table ? table->find(order.instrument) : nullptr;
+  const bool fits =
+      rules != nullptr && (order.kind != venues::order_kind::limit || !orders::wrong_price(*rules, order.price));
+  auto parts = fits ? parts_of(order.amount, *rules, pool.rules.part_lots, ranked) : std::vector<order_part>{};
+  if (parts.empty()) {
+    one.why_there += rules == nullptr ? "; whole, as this node does not know its lots" : "";
+    return send(one, chosen);
+  }
+  one.hindrance = no_master;
+  one.command = at_.out.push(command::split{pool.name, order.id, session::terms_of(order), std::move(parts)});
+}
+
+void order_router::place_known(job& one, const claim_row& claim, const session::place_order& order) {
+  const auto refuse = [&](std::string_view why) {
+    finish(one, answer_of(request_end::answered,
+                          fmt::format("the id {} {}: nothing was sent; take a new id for a new order", order.id, why)));
+  };
+  if (claim.terms)
+    return *claim.terms == session::terms_of(order) ? fan_out(one, order.id, claim)
+                                                    : refuse("stands for another order");
+  const auto known = at_.picture.state.order(one.pool, order.id);
+  if (!known)
+    return refuse(claim.connection.empty() ? "was cancelled" : "stands for an order that was over long ago");
+  one.why_there = claim.connection == one.connection ? one.why_there : "";
+  if (known->asked == session::terms_of(order) && !orders::is_settled(*known) &&
+      at_.tables().connections.at(claim.connection).takes_orders())
+    return send(one, claim.connection);
+  auto answer = session::answer_again(*known, order);
+  answer.executor = claim.connection;
+  if (answer.text.empty())
+    return refuse("stands for an order that never came to be");
+  finish(one, {request_end::answered, std::move(answer)});
+}
+
+/// Pools and connections that have an order of this name; without a connection where it has several, or none.
+std::vector<std::pair<std::string, std::string>> order_router::holders_of(const job& one,
+                                                                          const std::string& name) const {
+  std::vector<std::pair<std::string, std::string>> found;
+  const auto is_meant = [&one](const std::string& pool) { return one.wanted.target.empty() || pool == one.pool; };
+  for (const auto& [pool, row] : at_.tables().pools)
+    if (const auto* claim = is_meant(pool) ? at_.tables().claim_of(pool, name) : nullptr)
+      found.emplace_back(pool, claim->connection);
+  if (found.empty())
+    for (const auto& [connection, row] : at_.tables().connections)
+      if (is_meant(row.pool) && at_.picture.state.ledger(connection)->find(name))
+        found.emplace_back(row.pool, connection);
+  return found;
+}
+
+void order_router::change(job& one, const std::string& name) {
+  const bool is_cancel = std::holds_alternative<session::cancel_order>(one.wanted.wish);
+  const auto holders = holders_of(one, name);
+  if (holders.size() > 1)
+    return finish(
+        one, answer_of(request_end::answered,
+                       fmt::format("{} and {} both have an order that is called {}: say which is meant (--connection)",
+                                   holders[0].first, holders[1].first, name)));
+  if (holders.empty() && one.command == 0) { // another node may have placed it a moment ago
+    one.hindrance = no_master;
+    one.command = at_.out.push(command::sign{});
+    return;
+  }
+  const auto is_there = [](const auto& each) { return each.second.spec.count != 0; };
+  if (one.pool.empty() && std::ranges::count_if(at_.tables().pools, is_there) == 1)
+    one.pool = std::ranges::find_if(at_.tables().pools, is_there)->first;
+  if (holders.empty() && (!is_cancel || one.pool.empty() || at_.tables().pools.at(one.pool).spec.count == 0))
+    return finish(one,
+                  answer_of(request_end::not_found,
+                            fmt::format("no order has the id, the label or the exchange's id '{}'{}", name,
+                                        is_cancel ? "; name its pool (--connection) to be sure that none will" : "")));
+  if (holders.empty() && goes_to_stray(one, name))
+    return;
+  if (holders.empty())
+    return send(one, home_of(at_.tables().pools.at(one.pool).spec, name));
+  const auto& [pool, connection] = holders.front();
+  one.pool = pool;
+  if (!connection.empty())
+    return is_cancel && at_.tables().connections.at(connection).node.empty() ? cancel_unowned(one, connection, name)
+                                                                             : send(one, connection);
+  if (const auto& claim = *at_.tables().claim_of(pool, name); claim.terms)
+    return fan_out(one, name, claim);
+  finish(one,
+         answer_of(request_end::not_found,
+                   fmt::format("no order of {} that lives has the id '{}', and from now on none will", pool, name)));
+}
+
+void order_router::cancel_unowned(job& one, const std::string& connection, const std::string& name) {
+  const auto known = at_.picture.state.ledger(connection)->find(name);
+  one.connection = connection;
+  if (!known || (orders::is_settled(*known) && one.command == 0))
+    return conclude(one, answer_of(request_end::answered, "this order is over"));
+  if (!known->is_wanted)
+    return finish(one,
+                  {request_end::answered,
+                   {session::outcome::in_doubt, known->latest().report, 0,
+                    connection + " is on no node: the order is cancelled as soon as it is found, and not placed again",
+                    known->id, connection}});
+  one.hindrance = no_master;
+  one.command = at_.out.push(command::unwanted{connection, known->number});
+}
+
+/// The same wish for each part.
+void order_router::fan_out(job& one, const std::string& id, const claim_row& claim) {
+  if (const auto* edit = std::get_if<session::edit_order>(&one.wanted.wish); edit != nullptr && edit->amount)
+    return finish(one,
+                  answer_of(request_end::answered, fmt::format("{} has {} parts: change the amount of one, such as {}",
+                                                               id, claim.parts.size(), part_id(id, 0))));
+  const auto answers =
+      std::make_shared<part_answers>(id, one.wanted.wish, claim.parts.size(), std::exchange(one.done, nullptr));
+  for (std::size_t part = 0; part < claim.parts.size(); ++part) {
+    auto wish = one.wanted.wish;
+    std::visit(
+        [&](auto& own) {
+          if constexpr (requires { own.id; }) {
+            own.id = part_id(id, part);
+            own.amount = claim.parts[part].amount;
+          } else if constexpr (requires { own.name; }) {
+            own.name = part_id(id, part);
+          }
+        },
+        wish);
+    ask_own({one.pool, std::move(wish), one.wanted.until}, claim.parts[part].connection,
+            [answers, part](pool_answer said) { answers->take(part, std::move(said)); });
+  }
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,61 @@
+#include "actors/pool/part_answers.hpp"
+
+#include "actors/pool/state/pool_tables.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::pool {
+
+part_answers::part_answers(std::string id, const order_wish& wish, std::size_t parts, on_answer done)
+    : id_{std::move(id)},
+      is_place_{std::holds_alternative<session::place_order>(wish)},
+      is_cancel_{std::holds_alternative<session::cancel_order>(wish)},
+      answers_(parts),
+      left_{parts},
+      done_{std::move(done)} {}
+
+void part_answers::take(std::size_t part, pool_answer answer) {
+  answers_[part] = std::move(answer);
+  if (--left_ == 0)
+    done_(whole());
+}
+
+pool_answer part_answers::whole() const {
+  session::order_outcome sum{session::outcome::done, {}, 0, {}, id_};
+  std::vector<std::string> executors, troubles;
+  bool is_sure = true;
+  for (std::size_t part = 0; part < answers_.size(); ++part) {
+    const auto& [end, what] = answers_[part];
+    is_sure = is_sure && end != request_end::unknown && end != request_end::unavailable;
+    if (end != request_end::answered || what.outcome == session::outcome::refused) {
+      const bool is_barred =
+          is_cancel_ && end == request_end::not_found; // one that an edit does not find may still come
+      if (is_place_ || (!is_barred && !orders::is_over(what.order.state)))
+        troubles.push_back(fmt::format("{}: {}", part_id(id_, part), what.text));
+      sum.order.amount = sum.order.amount + what.order.amount;
+      sum.order.filled = sum.order.filled + what.order.filled;
+      continue;
+    }
+    const auto amount = sum.order.amount + what.order.amount, filled = sum.order.filled + what.order.filled;
+    if (executors.empty() || !orders::is_over(what.order.state) || sum.order.state == venues::order_state::filled)
+      sum.order = what.order;
+    sum.order.amount = amount;
+    sum.order.filled = filled;
+    sum.outcome = std::max(sum.outcome, what.outcome);
+    sum.text = sum.text.empty() ? what.text : sum.text;
+    executors.push_back(what.executor);
+  }
+  if (executors.empty() && is_sure)
+    return answer_of(request_end::answered, troubles.empty() ? "this order is over" : troubles.front());
+  if (!troubles.empty())
+    return answer_of(request_end::unknown, fmt::format("done for {} of {} parts; {}", executors.size(), answers_.size(),
+                                                       fmt::join(troubles, "; ")));
+  sum.order.label = id_;
+  sum.order.order_id.clear();
+  sum.order.average_price = {};
+  sum.executor = fmt::format("{}", fmt::join(executors, ","));
+  sum.why_there = fmt::format("distributed: {} to {}", part_id(id_, 0), part_id(id_, answers_.size() - 1));
+  return {request_end::answered, std::move(sum)};
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,231 @@
+#include "actors/pool/plan/coordinator.hpp"
+
+#include "actors/pool/plan/shares.hpp"
+#include "runtime/base/points.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::pool {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr auto gathering = 2s;  // for the other nodes, before the first one gets all connections
+constexpr auto start_max = 10s; // then a connection is tried elsewhere, or taken from a node that does not release it
+constexpr auto dark_max = 2s;   // likewise, where its node's probe fails too
+constexpr auto paced_for = 3s;
+
+/// Why a connection has to change hands; none: it has not.
+std::optional<command::assign> need_of(const pool_state& state, const lookout& seen, const std::string& name,
+                                       const connection_row& row) {
+  const auto& pool = state.tables().spec_of(row);
+  const auto& sight = seen.connections.at(name);
+  const auto need = [&](move_cause cause, std::string why, bool is_planned = false) {
+    return std::optional{command::assign{name, row.epoch, {}, cause, std::move(why), is_planned}};
+  };
+  if (row.number > pool.count && state.ledger(name)->live_count() == 0 &&
+      (pool.count == 0 || row.unswept.instruments.empty()) &&
+      std::ranges::none_of(state.tables().covers, [&name](const auto& each) {
+        return each.second.is_wanted && each.second.until_proven == name;
+      }))
+    return row.node.empty() ? std::nullopt : need(move_cause::retired, "the pool has become smaller");
+  if (row.node.empty() && seen.strangers != 0 && seen.now - sight.known_since < gathering)
+    return std::nullopt;
+  if (row.node.empty())
+    return row.before.empty() || row.cause == move_cause::retired ? need(move_cause::first, "it is new")
+                                                                  : need(row.cause, row.why);
+  const auto* node = row_of(state.tables().nodes, row.node);
+  const auto* link = row_of(seen.nodes, row.node);
+  if (node == nullptr || node->has_lapsed ||
+      (!link->link.is_heard && seen.now - link->link_since >= pool.rules.lost_after))
+    return CAFNODE_MUTANT(loss_unnoticed) ? std::nullopt : need(move_cause::lost, row.node + " is not heard");
+  const auto age = seen.now - sight.since;
+  if (!row.heir.empty())
+    return age < start_max ? std::nullopt : need(move_cause::failed, row.node + " does not hand it over");
+  if (const auto why = why_unwelcome(*node, pool); !why.empty())
+    return need(move_cause::drained, fmt::format("{} {}", row.node, why), true);
+  const auto patience =
+      (node->reach_of(pool.exchange) != nullptr ? start_max : dark_max) * (1U << std::min(sight.vain_moves, 5U));
+  if (!row.said.is_live && age >= patience)
+    return need(move_cause::failed, fmt::format("it does not become live on {}: {}", row.node, row.said.trouble), true);
+  return std::nullopt;
+}
+
+} // namespace
+
+std::size_t orders_bound_to(const pool_state& state, const std::string& connection) {
+  return static_cast<std::size_t>(state.ledger(connection)->read([](const orders::ledger& book) {
+    return std::ranges::count_if(
+        book.live(), [](const auto& each) { return each.second.asked.after_loss == orders::after_loss::cancel; });
+  }));
+}
+
+struct coordinator::round {
+  const pool_state& state;
+  const pool_tables& tables;
+  const lookout& seen;
+  std::vector<command::any> decided{};
+  by_name<std::size_t> starts{}; // by account, and by exchange
+
+  [[nodiscard]] bool may_start(const pool_spec& pool) {
+    return starts[pool.account] < starts_max && starts[pool.exchange] < exchange_starts_max;
+  }
+
+  void count_start(const pool_spec& pool) {
+    ++starts[pool.account];
+    ++starts[pool.exchange];
+  }
+};
+
+std::vector<command::any> coordinator::decide(const pool_state& state, const lookout& seen, bool is_second,
+                                              std::int64_t unix_ms) {
+  round now{state, state.tables(), seen};
+  define_pools(now, unix_ms);
+  end_leases(now);
+  if (!now.decided.empty()) // all else depends on these
+    return std::move(now.decided);
+  for (const auto& [name, row] : now.tables.connections)
+    if ((row.is_starting || !row.heir.empty()) && seen.now - seen.connections.at(name).since < paced_for)
+      now.count_start(now.tables.spec_of(row));
+  for (const auto& [name, pool] : now.tables.pools) {
+    replace(now, pool.spec);
+    if (is_second && pool.spec.rules.rebalance && pool.grade == pool_grade::healthy &&
+        now.starts[pool.spec.account] == 0)
+      rebalance(now, pool.spec);
+    grade(now, pool);
+  }
+  if (now.decided.empty())
+    for (auto& each : next_grants(now.tables, seen))
+      now.decided.emplace_back(std::move(each));
+  return std::move(now.decided);
+}
+
+/// The version that most nodes have counts, absent ones included: a loss changes no pool. Ties stay.
+void coordinator::define_pools(round& now, std::int64_t unix_ms) {
+  const auto votes = [&now](const pool_spec& pool) {
+    return std::ranges::count_if(now.tables.nodes, [&pool](const auto& each) {
+      const auto* offer = each.second.offer(pool.name);
+      return offer != nullptr && offer->version == pool.version;
+    });
+  };
+  // Two pools of one account under other limits would have two budgets.
+  const auto fits = [&now](const pool_spec& pool, const node_row& node) {
+    return std::ranges::none_of(now.tables.pools, [&](const auto& each) {
+      const auto& other = each.second.spec;
+      return other.count != 0 && other.identity == pool.identity && other.account != pool.account &&
+             node.offer(other.name) == nullptr;
+    });
+  };
+  for (const auto& [name, node] : now.tables.nodes)
+    for (const auto& offer : node.is.offers) {
+      const auto* known = row_of(now.tables.pools, offer.name);
+      const bool wins =
+          known == nullptr || (known->spec.version != offer.version && votes(offer) > votes(known->spec) &&
+                               (known->spec.identity == offer.identity || now.state.live_orders(offer.name) == 0));
+      if (wins && fits(offer, node))
+        return now.decided.push_back(command::define{offer, unix_ms});
+    }
+  for (const auto& [name, pool] : now.tables.pools)
+    if (pool.spec.count != 0 && votes(pool.spec) == 0 && now.state.live_orders(name) == 0) {
+      auto gone = pool.spec;
+      gone.version = gone.count = 0;
+      now.decided.emplace_back(command::define{std::move(gone), unix_ms});
+    }
+}
+
+void coordinator::end_leases(round& now) const {
+  const auto lease = CAFNODE_MUTANT(share_taken_early) ? node_lease / 3 : node_lease * 103 / 100; // clocks drift
+  for (const auto& [name, node] : now.tables.nodes)
+    if (const auto& sight = now.seen.nodes.at(name);
+        (!node.has_lapsed || sight.link.is_forgotten) && now.seen.now - std::max(sight.spoke, since_) > lease)
+      now.decided.emplace_back(command::lapse{name, node.heard_at, sight.link.is_forgotten});
+}
+
+/// What is lost comes before what is planned, and then who has the most orders.
+void coordinator::replace(round& now, const pool_spec& pool) {
+  std::vector<command::assign> needs;
+  for (const auto& [name, row] : now.tables.connections)
+    if (auto need = row.pool == pool.name ? need_of(now.state, now.seen, name, row) : std::nullopt)
+      needs.push_back(std::move(*need));
+  if (needs.empty())
+    return;
+  std::ranges::stable_sort(needs, std::greater{}, [&now](const command::assign& each) {
+    return std::pair{!each.is_planned, now.state.ledger(each.connection)->live_count()};
+  });
+  node_selector nodes{now.tables, now.seen, pool};
+  for (const auto& need : needs) {
+    const auto& row = now.tables.connections.at(need.connection);
+    nodes.add(row.heir.empty() ? row.node : row.heir, -1);
+  }
+  for (auto& need : needs) {
+    const auto& row = now.tables.connections.at(need.connection);
+    const bool is_wanted = need.cause != move_cause::retired;
+    const auto* best = nodes.best(row.node);
+    if (is_wanted && best != nullptr && now.may_start(pool)) {
+      need.node = best->node;
+      nodes.add(need.node, 1);
+      now.count_start(pool);
+    } else if (is_wanted && best == nullptr) {
+      need.hindrance = nodes.why_nobody();
+    }
+    if (!need.node.empty() || (!need.is_planned && (!row.node.empty() || need.hindrance != row.hindrance)))
+      now.decided.emplace_back(std::move(need));
+  }
+}
+
+/// One connection at a time, of each node the one with the fewest orders, and none that a person has put there.
+void coordinator::rebalance(round& now, const pool_spec& pool) {
+  by_name<std::pair<std::size_t, std::string>> lightest;
+  for (const auto& [name, row] : now.tables.connections)
+    if (row.pool == pool.name && row.takes_orders() && row.cause != move_cause::asked &&
+        now.seen.nodes.contains(row.node) && orders_bound_to(now.state, name) == 0) {
+      const std::pair load{now.state.ledger(name)->live_count(), name};
+      auto& least = lightest.try_emplace(row.node, load).first->second;
+      least = std::min(least, load);
+    }
+  node_selector nodes{now.tables, now.seen, pool};
+  for (const auto& [name, sight] : now.seen.nodes)
+    if (now.seen.now < sight.calm_from || !sight.noises.contains(pool.name))
+      nodes.veto(name, "has just had trouble");
+  for (const auto& [node, load] : lightest) {
+    nodes.add(node, -1);
+    const auto *own = nodes.find(node), *best = nodes.best(node);
+    const auto* wanders = row_of(now.seen.nodes.at(node).noises, pool.name);
+    if (best != nullptr && wanders != nullptr) {
+      const auto gain = nodes.crowding(*best) == nodes.crowding(*own) ? best->fit.log - own->fit.log : 0;
+      const bool is_fitter = patience_[pool.name + "/" + node].look(
+          gain, *wanders, now.seen.nodes.at(best->node).noises.at(pool.name), now.seen.now);
+      if (is_fitter || nodes.crowding(*best) < nodes.crowding(*own))
+        return now.decided.push_back(command::assign{
+            load.second, now.tables.connections.at(load.second).epoch, best->node,
+            is_fitter ? move_cause::fitness : move_cause::balance,
+            is_fitter ? fmt::format("{} is fitter by {:.0f} %", best->node, 100 * std::expm1(gain)) : "for the balance",
+            true});
+    }
+    nodes.add(node, 1);
+  }
+}
+
+/// A first start and a planned move are no news unless they take long; a recovery has to last for a second.
+void coordinator::grade(round& now, const pool_row& pool) const {
+  std::uint32_t failed = 0, steady = 0;
+  for (const auto& [name, row] : now.tables.connections) {
+    if (row.pool != pool.spec.name || row.number > pool.spec.count)
+      continue;
+    const auto age = now.seen.now - now.seen.connections.at(name).since;
+    const bool is_expected =
+        row.cause != move_cause::failed && (!row.heir.empty() || pool.grade == pool_grade::starting ||
+                                            (row.is_starting && (row.was_released || row.cause == move_cause::first)));
+    failed += !row.said.is_live && (!is_expected || age > start_max) ? 1 : 0;
+    steady += row.said.is_live && (age >= 1s || pool.grade == pool_grade::starting) ? 1 : 0;
+  }
+  const auto next = steady == pool.spec.count   ? pool_grade::healthy
+                    : failed == pool.spec.count ? pool_grade::down
+                    : failed != 0               ? pool_grade::degraded
+                                                : pool.grade;
+  if (next != pool.grade)
+    now.decided.emplace_back(command::grade{pool.spec.name, next});
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,52 @@
+#include "actors/pool/plan/distribution.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::pool {
+
+std::vector<responder> responders(const pool_tables& tables, const lookout& seen, const pool_spec& pool,
+                                  const by_name<std::uint32_t>& in_flight, std::string_view incumbent) {
+  std::vector<responder> all;
+  for (const auto& [name, row] : tables.connections) {
+    const auto* node = row_of(seen.nodes, row.node);
+    if (row.pool != pool.name || row.number > pool.count || !row.takes_orders() || node == nullptr ||
+        !node->link.is_heard)
+      continue;
+    const auto* busy = row_of(in_flight, name);
+    all.push_back({name,
+                   std::uint64_t{row.said.latency_us} * (1 + (busy != nullptr ? *busy : 0)) + node->link.round_trip_us,
+                   row.said.latency_us != 0});
+  }
+  std::ranges::stable_sort(all, {}, [incumbent](const responder& each) {
+    return std::pair{!each.is_measured, each.connection == incumbent ? each.cost_us : each.cost_us * 11 / 10 + 500};
+  });
+  return all;
+}
+
+std::string why_first(const std::vector<responder>& ranked) {
+  const auto ms = [](const responder& of) {
+    return of.is_measured ? fmt::format("{:.1f} ms", static_cast<double>(of.cost_us) / 1e3) : "not measured";
+  };
+  if (ranked.size() == 1)
+    return "the only one that takes orders now";
+  return fmt::format("first responder: {}, {} {}{}", ms(ranked[0]), ranked[1].connection, ms(ranked[1]),
+                     ranked[1].is_measured && ranked[1].cost_us < ranked[0].cost_us ? "; a tie, so it stays" : "");
+}
+
+std::vector<order_part> parts_of(base::decimal amount, const venues::instrument_rules& rules, std::uint32_t part_lots,
+                                 const std::vector<responder>& ranked) {
+  constexpr std::int64_t parts_max = 32;
+  const auto step = rules.amount_step.is_zero() ? rules.amount_min : rules.amount_step;
+  if (!amount.is_multiple_of(step))
+    return {};
+  const auto lots = amount.raw() / step.raw();
+  const auto least = std::max<std::int64_t>(1, (rules.amount_min.raw() + step.raw() - 1) / step.raw());
+  const auto count = std::min({lots / least / part_lots, static_cast<std::int64_t>(ranked.size()), parts_max});
+  std::vector<order_part> parts;
+  for (std::int64_t each = 0; count > 1 && each < count; ++each)
+    parts.push_back({ranked[parts.size()].connection,
+                     base::decimal::from_raw((lots / count + (each < lots % count ? 1 : 0)) * step.raw())});
+  return parts;
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,71 @@
+#include "actors/pool/plan/lookout.hpp"
+
+namespace cafnode::pool {
+
+namespace {
+
+constexpr std::chrono::seconds calm_after_return{10};
+constexpr std::chrono::minutes calm_after_failure{10};
+constexpr double failures_kept_each_second = 1 - 1.0 / (6 * 3600);
+
+} // namespace
+
+bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& links, base::time_point at) {
+  now = at;
+  std::erase_if(nodes, [&](const auto& each) { return !tables.nodes.contains(each.first); });
+  for (const auto& [name, row] : tables.nodes) {
+    auto& seen = nodes[name];
+    const auto found = std::ranges::find(links, name, &linked_node::node);
+    const auto before = std::exchange(seen.link, found != links.end() ? *found : linked_node{name});
+    if (before.node.empty() || before.is_heard != seen.link.is_heard)
+      seen.link_since = now;
+    if (std::exchange(seen.run, row.run) != row.run || row.has_lapsed)
+      seen.calm_from = now + calm_after_return;
+    if (std::exchange(seen.heard_at, row.heard_at) != row.heard_at)
+      seen.spoke = now;
+  }
+  strangers = static_cast<std::size_t>(std::ranges::count_if(links, [&](const linked_node& each) {
+    const auto* row = row_of(tables.nodes, each.node);
+    return each.is_heard && (row == nullptr || (!row->is.offers.empty() && row->said.reaches.empty()));
+  }));
+  for (const auto& [name, row] : tables.connections)
+    look_at_connection(name, row);
+  if (now < second_due_)
+    return false;
+  second_due_ = now + std::chrono::seconds{1};
+  for (auto& [name, seen] : nodes) {
+    seen.failures *= failures_kept_each_second;
+    for (const auto& [pool, row] : tables.pools)
+      if (seen.link.is_heard && tables.nodes.at(name).reach_of(row.spec.exchange) != nullptr)
+        seen.noises[pool].add(fitness_of(tables, name, row.spec, 0).log);
+  }
+  return true;
+}
+
+void lookout::look_at_connection(const std::string& name, const connection_row& row) {
+  auto& seen = connections.try_emplace(name, connection_sight{now, row.epoch, false, false, now}).first->second;
+  auto* loser = seen.epoch != row.epoch ? row_of(nodes, row.before) : nullptr;
+  const bool has_failed = row.cause == move_cause::failed;
+  if (loser != nullptr && (has_failed || row.cause == move_cause::lost)) {
+    loser->failures += now - std::exchange(loser->failed, now) > node_lease ? 1 : 0; // once for all that it had
+    loser->calm_from = std::max(loser->calm_from, now + (has_failed ? calm_after_failure : calm_after_return));
+    seen.vain_moves += has_failed ? 1 : 0;
+  }
+  const std::tuple is{row.epoch, row.said.is_live, !row.heir.empty()};
+  if (auto was = std::tie(seen.epoch, seen.is_live, seen.is_moving); was != is) {
+    was = is;
+    seen.since = now;
+  }
+  seen.vain_moves = seen.is_live ? 0 : seen.vain_moves;
+}
+
+fitness lookout::fitness_of(const pool_tables& tables, const std::string& node, const pool_spec& pool,
+                            std::uint32_t count) const {
+  const auto& row = tables.nodes.at(node);
+  const auto* way = row.reach_of(pool.exchange);
+  return fitness{{way != nullptr ? way->round_trip_us : 1'000'000,
+                  (way != nullptr ? way->jitter_us : 0) + row.said.lateness_us, row.said.cpu_permille, count,
+                  pool.rules.node_max, row.said.memory_permille, row.said.clock_error_us, nodes.at(node).failures}};
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,108 @@
+#include "actors/pool/plan/loss_bounds.hpp"
+
+#include "actors/orders/errand.hpp"
+#include "actors/pool/plan/coordinator.hpp"
+#include "actors/pool/plan/shares.hpp"
+
+namespace cafnode::pool {
+
+namespace {
+
+using std::chrono::microseconds;
+
+constexpr std::int64_t setup_trips = 9; // TCP, TLS, upgrade, login, heartbeats, cancel-on-disconnect, channels, list
+constexpr std::int64_t asked_at_once = 8;
+constexpr std::chrono::milliseconds own_work{30};
+
+struct inheritance {
+  std::int64_t connections = 0;
+  std::int64_t orders = 0;
+  std::uint32_t later_share = 0; // once the leases of the lost are over
+  microseconds later{};
+};
+
+/// The time that the credits take, from full pools or from empty ones.
+loss_bound paid(const pool_spec& pool, std::uint32_t share, const inheritance& gets, bool is_at_rest) {
+  const auto own = session::pools_of(pool.limits, share);
+  const auto wait = [&](const base::token_bucket_config& of, std::int64_t cost) {
+    const auto missing = std::max<std::int64_t>(0, cost - (is_at_rest ? of.pool : 0));
+    return microseconds{missing * 1'000'000'000 / (of.per_second * std::max(share, 1U))};
+  };
+  const auto questions = 3 * gets.connections + gets.orders * (is_at_rest ? 1 : 3);
+  const auto proven = wait(own.subscribe, gets.connections * pool.setup.subscribe) +
+                      wait(own.other, gets.connections * pool.setup.other + questions * pool.query_credits);
+  const auto later_share = std::max({gets.later_share, share, 1U});
+  const auto sooner = [&](microseconds all) {
+    return std::min(all, gets.later + (all - gets.later) * std::max(share, 1U) / later_share);
+  };
+  const auto reserve = session::pools_of(pool.limits, later_share).matching.pool * own.reserve_percent / 100;
+  return {sooner(proven), sooner(proven + wait(own.matching, gets.orders + reserve))};
+}
+
+/// At least: other pools of the account may bring the heir more.
+std::uint32_t share_after(const pool_tables& tables, const pool_spec& pool, const node_selector& nodes,
+                          const std::string& heir, const std::vector<std::string>& lost) {
+  std::uint32_t whole = 1000, takers = 0, connections = 0;
+  for (const auto& [name, node] : tables.nodes)
+    if (const auto share = node.share_of(pool.account); node.has_lapsed || std::ranges::count(lost, name) != 0)
+      whole -= node.has_lapsed ? share : session::floor_of(share);
+    else
+      takers += share != 0 || name == heir ? 1 : 0;
+  for (const auto& [name, row] : tables.connections)
+    connections += !row.node.empty() && tables.spec_of(row).account == pool.account ? 1 : 0;
+  return whole * parts_for(nodes.find(heir)->connections, connections, takers) / (2 * connections * takers);
+}
+
+void raise(loss_bound& bound, const loss_bound& credits, microseconds asking, microseconds placing) {
+  bound.proven = std::max(bound.proven, asking + credits.proven);
+  bound.live_again = std::max(bound.live_again, asking + placing + credits.live_again);
+}
+
+} // namespace
+
+std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& seen, const pool_spec& pool,
+                                     const std::vector<std::string>& lost) {
+  const auto& tables = state.tables();
+  node_selector nodes{tables, seen, pool};
+  for (const auto& each : lost)
+    nodes.veto(each, "is lost");
+  std::vector<std::size_t> loads; // of the whole account: its other pools pay from the same shares
+  for (const auto& [name, row] : tables.connections)
+    if (tables.spec_of(row).account == pool.account && std::ranges::count(lost, row.node) != 0) {
+      loads.push_back(state.ledger(name)->live_count());
+      nodes.add(row.node, row.pool == pool.name ? -1 : 0);
+    }
+  std::ranges::sort(loads, std::greater{});
+  by_name<inheritance> heirs;
+  for (const auto orders : loads) {
+    const auto* heir = nodes.best();
+    if (heir == nullptr)
+      return std::nullopt;
+    ++heirs[heir->node].connections;
+    heirs[heir->node].orders += static_cast<std::int64_t>(orders);
+    nodes.add(heir->node, 1);
+  }
+  loss_bounds worst;
+  const auto waves = static_cast<std::int64_t>((loads.size() + coordinator::starts_max - 1) / coordinator::starts_max);
+  const std::chrono::milliseconds lag{orders::proof_rules{}.lag_max_ms};
+  const auto unheard = node_lease + conf::cluster_config{}.order_way +
+                       lag * (pool.rules.durability == conf::pool_durability::local ? 2 : 1);
+  for (auto& [name, gets] : heirs) {
+    const auto& node = tables.nodes.at(name);
+    const auto& way = *node.reach_of(pool.exchange);
+    const microseconds trip{way.round_trip_us + way.jitter_us}, voters{node.said.voter_trip_us},
+        lease{node.said.master_lease_us};
+    const auto commit = std::max(2 * voters, microseconds{node.said.commit_us}) + lease / 5;
+    const auto notice = std::max<microseconds>(pool.rules.lost_after + voters, lease + voters * 7 / 2) + 2 * pool_tick;
+    const auto rounds = 1 + gets.orders / asked_at_once;
+    const auto asking = notice + (2 * waves - 1) * commit + (waves * setup_trips + rounds) * trip + own_work;
+    const auto placing = rounds * (commit * (pool.rules.durability == conf::pool_durability::global ? 3 : 1) + trip);
+    gets.later_share = share_after(tables, pool, nodes, name, lost);
+    gets.later = node_lease + 2 * commit;
+    raise(worst.at_rest, paid(pool, node.share_of(pool.account), gets, true), asking, placing);
+    raise(worst.at_worst, paid(pool, node.share_of(pool.account), gets, false), asking + unheard, placing);
+  }
+  return worst;
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "actors/pool/plan/lookout.hpp"
+#include "actors/pool/state/pool_state.hpp"
+
+namespace cafnode::pool {
+
+/// From a loss until it is known what became of each order, and until those that are wanted live again.
+struct loss_bound {
+  std::chrono::microseconds proven{};
+  std::chrono::microseconds live_again{};
+};
+
+struct loss_bounds {
+  loss_bound at_rest;  // the heirs have their credits, and no request was on its way
+  loss_bound at_worst; // they have none, and one was
+};
+
+/// For the orders that the pool has now, if these nodes were lost at once, the master among them: the connections are
+/// placed as the coordinator would, and paid from the shares that their heirs have. docs/pools.md has the formula.
+/// None: nobody could take them. Pure.
+[[nodiscard]] std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& seen, const pool_spec& pool,
+                                                   const std::vector<std::string>& lost);
+
+} // namespace cafnode::pool

@@ -1,0 +1,52 @@
+#pragma once
+
+#include "actors/pool/plan/lookout.hpp"
+#include "actors/pool/state/pool_state.hpp"
+
+#include <mutex>
+
+namespace cafnode::pool {
+
+/// The pools as one node knows them.
+struct pool_picture {
+  pool_state state{};
+  lookout seen{};
+  std::vector<std::string> offered{}; // by this node
+  bool has_caught_up = false;         // the log has taken a batch of this run: all before that is known
+  base::time_point lease_until{};     // after that the picture may be old
+
+  [[nodiscard]] const pool_tables& tables() const noexcept { return state.tables(); }
+
+  /// Whether that is a pool or one of its connections, or will be once the log is read.
+  [[nodiscard]] bool knows(std::string_view name) const {
+    const auto* known = tables().spec_named(name);
+    return (known != nullptr && known->count != 0) || std::ranges::any_of(offered, [&](const std::string& pool) {
+             return name == pool || (!has_caught_up && name.starts_with(pool + "-"));
+           });
+  }
+};
+
+/// Where the keeper of the pools has its picture. Any thread.
+class pool_board {
+public:
+  /// Gives what `how` makes of it. The keeper waits meanwhile.
+  template<class How>
+  auto read(How how) const {
+    const std::lock_guard guard{mutex_};
+    return how(*shown_);
+  }
+
+  /// For the keeper, which reads its own picture without a lock.
+  [[nodiscard]] std::unique_lock<std::mutex> changing() { return std::unique_lock{mutex_}; }
+
+  void show(std::shared_ptr<const pool_picture> picture) {
+    const std::lock_guard guard{mutex_};
+    shown_.swap(picture);
+  }
+
+private:
+  mutable std::mutex mutex_;
+  std::shared_ptr<const pool_picture> shown_ = std::make_shared<const pool_picture>();
+};
+
+} // namespace cafnode::pool

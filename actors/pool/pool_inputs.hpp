@@ -1,0 +1,42 @@
+#pragma once
+
+#include "actors/pool/pool_offer.hpp"
+#include "actors/session/depot.hpp"
+#include "runtime/observe/event.hpp"
+
+namespace cafnode::cluster {
+class cluster_board;
+class log_desk;
+class master_board;
+} // namespace cafnode::cluster
+
+namespace cafnode::pool {
+
+class pool_board;
+
+inline constexpr std::string_view pools_path = "cluster/pools";
+inline constexpr std::string_view sessions_path = "cluster/pools/sessions";
+
+/// What the pools of a node work with. All of it outlives their processes.
+struct pool_inputs {
+  std::string node;
+  std::string region;
+  std::string host;
+  std::uint32_t cores = 1;
+  std::uint64_t seed = 0; // another one at each start of any node
+  std::vector<pool_offer> offers;
+  session::depot_inputs depot; // without records and lease
+  cluster::log_desk* log = nullptr;
+  std::shared_ptr<const cluster::cluster_board> nodes;
+  std::shared_ptr<const cluster::master_board> master;
+  std::shared_ptr<pool_board> board;
+  /// Quick. `is_alert`: it is this node's to wake somebody with.
+  std::function<void(observe::event happened, bool is_alert)> tell;
+  std::uint64_t checkpoint_entries = 10'000;
+};
+
+/// The child `pools` of the tree `cluster`: a supervisor of the sessions, and the keeper, pinned to `where`. The end of
+/// either is a loss of all that this node has of pools, and is mended as one.
+[[nodiscard]] supervision::child_spec pools_child(process::home& where, pool_inputs inputs);
+
+} // namespace cafnode::pool

@@ -1,0 +1,215 @@
+#include "actors/pool/pool_keeper.hpp"
+
+#include "actors/pool/cover_holder.hpp"
+#include "actors/pool/move_desk.hpp"
+#include "actors/pool/pool_log.hpp"
+#include "actors/pool/pool_master.hpp"
+#include "actors/pool/self_report.hpp"
+#include "runtime/cluster/master/master_board.hpp"
+#include "runtime/process/services.hpp"
+#include "runtime/process/system_config.hpp"
+
+namespace cafnode::pool {
+struct keeper_call {
+  std::function<void()> what;
+};
+} // namespace cafnode::pool
+
+CAFNODE_LOCAL_MESSAGE(cafnode::pool::keeper_call)
+
+namespace cafnode::pool {
+
+namespace {
+
+constexpr std::chrono::milliseconds report_every{500};
+constexpr std::chrono::seconds hand_over_max{4};
+constexpr std::uint64_t backlog_max = 200'000; // of what the exchange says while the log is away
+
+} // namespace
+
+struct pool_keeper::parts {
+  explicit parts(pool_keeper& self)
+      : at{self, *self.inputs_, self.run_, *picture,
+           [address = self.address()](std::function<void()> what) {
+             if (const auto still = caf::actor_cast<caf::actor>(address))
+               process::tell_anonymous(still, keeper_call{std::move(what)});
+           }},
+        log{at, [&self](const batch& entry, pool_news news) { self.on_applied(entry, std::move(news)); }},
+        sessions{at, [this] { sessions.report(false); }} {}
+
+  std::shared_ptr<pool_picture> picture = std::make_shared<pool_picture>();
+  keeper_context at;
+  pool_log log;
+  tenancy sessions;
+  pool_master master{at};
+  order_desk desk{at, sessions};
+  order_router router{at, sessions, desk};
+  cover_holder cover{at, router};
+  move_desk moves{at};
+};
+
+pool_keeper::pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run)
+    : process_base{config, std::string{keeper_name}}, inputs_{std::move(inputs)}, run_{run} {}
+
+pool_keeper::~pool_keeper() = default;
+
+caf::behavior pool_keeper::behave() {
+  if (const auto named = process::services_of(system()).names().claim(keeper_name, caf::actor{this}); !named)
+    throw std::runtime_error{named.fault().text};
+  parts_ = std::make_unique<parts>(*this);
+  parts_->picture->offered = inputs_->board->read([](const pool_picture& before) { return before.offered; });
+  inputs_->board->show(parts_->picture);
+  log_id_ = inputs_->master->latest().owner.id;
+  tick();
+  const auto asked = [this](auto& desk, const auto& wanted) {
+    auto promise = make_response_promise();
+    desk.ask(wanted, [promise](pool_answer answer) mutable { promise.deliver(std::move(answer)); });
+    settle();
+    return promise;
+  };
+  return {
+      [this](const keeper_call& call) {
+        if (call.what)
+          call.what();
+        settle();
+      },
+      [this, asked](const pool_request& wanted) { return asked(parts_->router, wanted); },
+      [this, asked](const move_request& wanted) { return asked(parts_->moves, wanted); },
+      [this](const cluster::parcel& what) {
+        auto promise = make_response_promise();
+        if (auto wanted = wish_in(what))
+          parts_->desk.serve(std::move(*wanted),
+                             [promise](const routed_answer& answer) mutable { promise.deliver(parcel_of(answer)); });
+        else
+          promise.deliver(cluster::not_known(what));
+        return promise;
+      },
+  };
+}
+
+/// The sessions first: a batch says that its node has acted on all that it has read.
+void pool_keeper::settle() {
+  parts_->sessions.follow();
+  parts_->desk.settle();
+  parts_->cover.settle();
+  parts_->router.settle();
+  parts_->moves.settle();
+  if (std::exchange(looks_now_, false))
+    look();
+  parts_->log.send();
+}
+
+void pool_keeper::tick() {
+  auto& at = parts_->at;
+  const bool has_pools = !inputs_->offers.empty() || !at.tables().nodes.empty();
+  timer_ = after(has_pools ? pool_tick : 10 * pool_tick, [this] { tick(); });
+  parts_->log.tick();
+  if (has_pools)
+    report();
+  looks_now_ = has_pools;
+  settle();
+  tell_if_cut_off();
+  if (at.out.backlog() > backlog_max)
+    stop(process::make_reason(process::reason_code::peer_unavailable, "the log has been away for too long"));
+  if (stopping_ && (at.now() >= stopping_->second || !parts_->sessions.can_hand_over()))
+    stop(stopping_->first);
+}
+
+void pool_keeper::look() {
+  auto guard = inputs_->board->changing();
+  const bool is_second =
+      parts_->picture->seen.look(parts_->at.tables(), links_of(*inputs_->nodes->latest()), now().steady);
+  guard.unlock();
+  parts_->master.act(is_second);
+}
+
+/// No second report is made while the log has not taken the first.
+void pool_keeper::report() {
+  auto& at = parts_->at;
+  if (reported_ == 0) {
+    command::enrol first{inputs_->region, inputs_->host, {}};
+    for (const auto& each : inputs_->offers)
+      first.offers.push_back(each.spec);
+    reported_ = at.out.push(std::move(first));
+  }
+  auto reaches = parts_->sessions.reaches();
+  const bool is_time = at.now() >= report_due_ || reaches.size() != reached_;
+  const bool is_due = is_time && at.out.committed() >= reported_;
+  parts_->sessions.report(is_due);
+  if (!is_time)
+    return;
+  const auto log = inputs_->master->latest();
+  if (log.owner.id != log_id_)
+    return stop(process::make_reason(process::reason_code::peer_unavailable,
+                                     "this node has let go of its log, and reads the pools anew"));
+  if (!is_due)
+    return;
+  auto made = report_of(*inputs_->nodes->latest(), log, inputs_->cores);
+  made.stamp_ms = at.stamp_ms();
+  made.is_draining |= stopping_.has_value();
+  made.commit_us = static_cast<std::uint32_t>(at.out.commit_time() / std::chrono::microseconds{1});
+  reached_ = reaches.size();
+  made.reaches = std::move(reaches);
+  reported_ = at.out.push(std::move(made));
+  report_due_ = at.now() + report_every;
+}
+
+void pool_keeper::on_applied(const batch& entry, pool_news news) {
+  auto& at = parts_->at;
+  const bool is_own = entry.node == inputs_->node;
+  parts_->master.saw(entry);
+  looks_now_ |= entry.number == 0 && is_own;
+  for (const auto& each : news.kept)
+    if (auto* here = is_own ? parts_->sessions.find(each.connection, each.epoch) : nullptr)
+      here->kept(each, at.tables().applied);
+  if (news.is_taken && entry.wants_witness && at.tables().nodes.at(entry.node).is.region != inputs_->region)
+    at.out.push(command::sign{});
+  for (const auto& each : news.fills)
+    inputs_->depot.notices->publish({session::fact::seen(each), at.tables().spec_named(each.ledger)->exchange,
+                                     std::string{sessions_path} + "/" + each.ledger, now(), "filled"});
+  for (auto& each : news.events) {
+    const bool is_alert = is_own && (each.kind == happened::degraded || each.kind == happened::recovered ||
+                                     each.kind == happened::cover_failed);
+    each.at = now();
+    inputs_->tell(std::move(each), is_alert);
+  }
+}
+
+/// No master tells of a cluster that has none.
+void pool_keeper::tell_if_cut_off() {
+  const auto& picture = *parts_->picture;
+  const bool is_cut_off = picture.has_caught_up && now().steady > picture.lease_until + node_lease;
+  if (std::exchange(is_cut_off_, is_cut_off) == is_cut_off)
+    return;
+  for (const auto& [name, pool] : picture.tables().pools)
+    if (pool.spec.count != 0 && (is_cut_off || pool.grade == pool_grade::healthy))
+      inputs_->tell(
+          {0,
+           now(),
+           std::string{is_cut_off ? happened::degraded : happened::recovered},
+           name,
+           inputs_->node + (is_cut_off ? " does not reach a master, and places no orders" : " reaches a master again"),
+           {},
+           {}},
+          true);
+}
+
+void pool_keeper::on_stop(const caf::error& reason) {
+  if (stopping_)
+    return;
+  stopping_ = {reason, now().steady + hand_over_max};
+  parts_->sessions.leave();
+  report_due_ = {};
+  tick();
+}
+
+void pool_keeper::on_end(const caf::error&) {
+  if (!parts_)
+    return;
+  const auto picture = parts_->picture;
+  parts_.reset();
+  const auto guard = inputs_->board->changing();
+  picture->lease_until = {};
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,48 @@
+#pragma once
+
+#include "actors/pool/pool_inputs.hpp"
+#include "actors/pool/state/pool_command.hpp"
+#include "actors/pool/state/pool_news.hpp"
+#include "runtime/process/process_base.hpp"
+
+namespace cafnode::pool {
+
+/// A node's part in the pools of its cluster. It reads the log, runs the connections that this gives it, takes requests
+/// to whoever has theirs, and, on the master, coordinates. In a cluster without pools it only listens.
+///
+/// Accepts: pool_request, move_request (from its node); parcels (from other keepers).
+/// Stops: when asked, after it has handed its connections over; safe to kill, as its node is.
+class pool_keeper final : public process::process_base {
+public:
+  pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run);
+  ~pool_keeper() override;
+
+protected:
+  caf::behavior behave() override;
+  void on_stop(const caf::error& reason) override;
+  void on_end(const caf::error& reason) override;
+
+private:
+  struct parts;
+
+  void settle();
+  void tick();
+  void look();
+  void report();
+  void on_applied(const batch& entry, pool_news news);
+  void tell_if_cut_off();
+
+  std::shared_ptr<const pool_inputs> inputs_;
+  std::uint64_t run_;
+  std::unique_ptr<parts> parts_;
+  process::timer timer_;
+  std::uint64_t log_id_ = 0;
+  std::uint64_t reported_ = 0; // the place of its last report in the outbox; 0: it has not enrolled
+  base::time_point report_due_{};
+  std::size_t reached_ = 0; // exchanges, by that report
+  bool looks_now_ = false;
+  bool is_cut_off_ = false;
+  std::optional<std::pair<caf::error, base::time_point>> stopping_; // why, and by when
+};
+
+} // namespace cafnode::pool

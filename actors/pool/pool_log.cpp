@@ -1,0 +1,79 @@
+#include "actors/pool/pool_log.hpp"
+
+#include "runtime/cluster/master/log_desk.hpp"
+#include "runtime/consensus/log/queue_key.hpp"
+
+namespace cafnode::pool {
+
+pool_log::pool_log(keeper_context& context, std::function<void(const batch&, pool_news)> applied)
+    : at_{context}, applied_{std::move(applied)} {}
+
+void pool_log::tick() {
+  if (!is_watching_)
+    watch();
+  if (std::exchange(has_failed_, false) || at_.out.is_overdue(at_.now()))
+    at_.out.send_again();
+}
+
+void pool_log::send() {
+  while (auto bytes = at_.out.next(at_.tables().applied, at_.now()))
+    at_.inputs.log->ask({consensus::act::write, {}, {0, std::string{pool_queue}, std::move(bytes)}},
+                        [this, post = at_.post](const consensus::wish_answer& answer) {
+                          if (answer.was == consensus::fate::unavailable)
+                            post([this] { has_failed_ = true; });
+                        });
+}
+
+void pool_log::watch() {
+  is_watching_ = true;
+  at_.inputs.log->watch({cursor_, std::string{pool_queue}, std::chrono::seconds{30},
+                         [this, post = at_.post](std::optional<consensus::changes> page) {
+                           post([this, page = std::move(page)] {
+                             is_watching_ = false;
+                             if (page)
+                               read(*page);
+                           });
+                         }});
+}
+
+void pool_log::read(const consensus::changes& page) {
+  for (const auto& each : page.values) {
+    auto entry = read_batch(each.bytes.value_or(""));
+    if (!entry)
+      throw std::runtime_error{"the log has an entry on pools that a later version wrote: run that version here"};
+    if (!take(consensus::number_in(pool_queue, each.key), std::move(*entry)))
+      return at_.self.stop(process::make_reason(process::reason_code::peer_unavailable,
+                                                "this node was away for so long that it reads the pools anew"));
+  }
+  cursor_ = page.resume;
+  watch();
+}
+
+/// False: this run cannot know any more what has become of its own batches.
+bool pool_log::take(std::uint64_t number, batch entry) {
+  auto& picture = at_.picture;
+  const auto is_enrolled = [this] {
+    const auto* own = row_of(at_.tables().nodes, at_.inputs.node);
+    return own != nullptr && own->run == at_.run;
+  };
+  auto guard = at_.inputs.board->changing();
+  if (number != at_.tables().applied + 1) {
+    if (auto state = reader_.take(number, std::move(entry)))
+      picture.state = std::move(*state);
+    return !picture.has_caught_up && !is_enrolled();
+  }
+  auto news = picture.state.apply(entry);
+  if (entry.number != 0 && entry.run == at_.run && news.is_taken) {
+    picture.lease_until = at_.out.taken(entry.number, at_.now()) + node_lease;
+    picture.has_caught_up = true;
+  }
+  guard.unlock();
+  if (entry.number == 0 && std::exchange(epoch_, entry.run) != entry.run) // what went to the master before may be lost
+    at_.out.send_again();
+  if (!picture.has_caught_up || !is_enrolled())
+    return !picture.has_caught_up;
+  applied_(entry, std::move(news));
+  return true;
+}
+
+} // namespace cafnode::pool

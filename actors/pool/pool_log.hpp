@@ -1,0 +1,32 @@
+#pragma once
+
+#include "actors/pool/keeper_context.hpp"
+#include "actors/pool/state/queue_reader.hpp"
+#include "runtime/consensus/log/value_table.hpp"
+
+namespace cafnode::pool {
+
+/// The keeper's way to the queue of the pools: applies what is committed, and sends what its node has to say.
+class pool_log {
+public:
+  /// `applied` hears of each batch once this node has caught up.
+  pool_log(keeper_context& context, std::function<void(const batch&, pool_news)> applied);
+
+  void send();
+  void tick();
+
+private:
+  void watch();
+  void read(const consensus::changes& page);
+  [[nodiscard]] bool take(std::uint64_t number, batch entry);
+
+  keeper_context& at_;
+  std::function<void(const batch&, pool_news)> applied_;
+  queue_reader reader_;
+  consensus::log_index cursor_ = 0;
+  std::uint64_t epoch_ = 0; // of the last decree
+  bool is_watching_ = false;
+  bool has_failed_ = false; // since the last tick
+};
+
+} // namespace cafnode::pool

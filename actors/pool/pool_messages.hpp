@@ -1,0 +1,59 @@
+#pragma once
+
+#include "actors/session/order_messages.hpp"
+#include "runtime/base/time.hpp"
+
+#include <variant>
+
+namespace cafnode::pool {
+
+/// What the keeper of the pools is called on each node.
+inline constexpr std::string_view keeper_name = "cluster/pools/keeper";
+
+struct reconcile_wish {};
+
+struct close_wish {};
+
+/// Crosses nodes: append, never move.
+using order_wish =
+    std::variant<session::place_order, session::edit_order, session::cancel_order, reconcile_wish, close_wish>;
+
+/// Asked of any node's keeper; answered with a pool_answer by `until`.
+struct pool_request {
+  std::string target; // a pool or one of its connections; empty: whichever has the order
+  order_wish wish;
+  base::time_point until{};
+};
+
+/// Likewise. The sentence is in `what.text`.
+struct move_request {
+  std::string connection;
+  std::string node; // empty: the fittest
+  bool by_force = false;
+  base::time_point until{};
+};
+
+enum class request_end : std::uint8_t {
+  answered,
+  not_found,
+  unavailable, // nothing was done
+  unknown      // it may have been done, or still be
+};
+
+struct pool_answer {
+  request_end end = request_end::answered;
+  session::order_outcome what{}; // unless it was answered, only its text
+};
+
+[[nodiscard]] inline pool_answer answer_of(request_end end, std::string text,
+                                           session::outcome as = session::outcome::refused) {
+  return {end, {as, {}, 0, std::move(text)}};
+}
+
+using on_answer = std::function<void(pool_answer)>;
+
+} // namespace cafnode::pool
+
+CAFNODE_LOCAL_MESSAGE(cafnode::pool::pool_request)
+CAFNODE_LOCAL_MESSAGE(cafnode::pool::move_request)
+CAFNODE_LOCAL_MESSAGE(cafnode::pool::pool_answer)

@@ -1,0 +1,35 @@
+#include "actors/pool/self_report.hpp"
+
+namespace cafnode::pool {
+
+command::node_report report_of(const cluster::cluster_view& nodes, const consensus::log_status& log,
+                               std::uint32_t cores) {
+  constexpr std::uint32_t unkept_clock_us = 1'000'000;
+  command::node_report made;
+  made.master_lease_us = static_cast<std::uint32_t>(log.lease / std::chrono::microseconds{1});
+  for (const auto& row : nodes.rows) {
+    if (const auto* seat = log.find(row.about.node); seat != nullptr && seat->sits.votes())
+      made.voter_trip_us = std::max(made.voter_trip_us, row.round_trip_us);
+    if (!row.is_self)
+      continue;
+    const auto& how = row.about.health;
+    made.is_draining = row.about.said != cluster::standing::up;
+    made.cpu_permille = how.cpu_permille / cores;
+    made.memory_permille = how.memory_permille;
+    made.lateness_us = how.lateness_us;
+    made.clock_error_us = how.clock_error_us.value_or(unkept_clock_us);
+  }
+  return made;
+}
+
+std::vector<linked_node> links_of(const cluster::cluster_view& nodes) {
+  std::vector<linked_node> all;
+  for (const auto& row : nodes.rows)
+    all.push_back({row.about.node, row.is_self || cluster::is_heard(row.state), false, row.round_trip_us});
+  for (const auto& gone : nodes.forgotten)
+    if (nodes.find(gone.node) == nullptr)
+      all.push_back({gone.node, false, true});
+  return all;
+}
+
+} // namespace cafnode::pool

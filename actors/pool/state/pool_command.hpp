@@ -1,0 +1,180 @@
+#pragma once
+
+#include "actors/orders/intent.hpp"
+#include "actors/pool/state/pool_spec.hpp"
+#include "actors/session/label_block.hpp"
+
+#include <variant>
+
+namespace cafnode::pool {
+
+/// All that can happen to the pools of a cluster. Alternatives and enumerators are appended, never moved.
+
+/// From when a node sent a batch that was committed: so long it sends orders and has its shares.
+inline constexpr std::chrono::milliseconds node_lease{3000};
+
+/// How a node's probe finds an exchange.
+struct reach {
+  std::string exchange;
+  std::uint32_t round_trip_us = 0;
+  std::uint32_t jitter_us = 0;
+};
+
+enum class pool_grade : std::uint8_t { starting, healthy, degraded, down };
+enum class move_cause : std::uint8_t { first, lost, failed, drained, balance, fitness, asked, retired };
+
+struct order_part {
+  std::string connection;
+  base::decimal amount;
+};
+
+namespace command {
+
+// -- of any node ------------------------------------------------------------------------------------------------------
+
+/// The first of each run. What the run before it had is lost.
+struct enrol {
+  std::string region;
+  std::string host;
+  std::vector<pool_spec> offers;
+};
+
+struct node_report {
+  std::int64_t stamp_ms = 0; // by its own steady clock: a request that quotes it shows its age
+  bool is_draining = false;
+  std::uint32_t cpu_permille = 0; // of its machine
+  std::uint32_t memory_permille = 0;
+  std::uint32_t lateness_us = 0;
+  std::uint32_t clock_error_us = 0;
+  std::uint32_t commit_us = 0;
+  std::uint32_t voter_trip_us = 0; // to the farthest voter
+  std::uint32_t master_lease_us = 0;
+  std::vector<reach> reaches{}; // of the exchanges that answer it
+};
+
+/// Changes nothing. Who reads its own knows all that was committed before; others know how far it has read.
+struct sign {};
+
+/// One order is to be several.
+struct split {
+  std::string pool;
+  std::string id;
+  orders::order_terms terms;
+  std::vector<order_part> parts;
+};
+
+/// A cancel of an order whose connection nobody has.
+struct unwanted {
+  std::string connection;
+  std::uint64_t intent = 0;
+};
+
+struct cover_ended {
+  std::uint64_t number = 0;
+  std::uint32_t attempt = 0;
+  bool tries_again = false;
+  std::string failure{}; // empty: none
+};
+
+// -- of who has the connection under that epoch -----------------------------------------------------------------------
+
+struct connection_report {
+  std::string connection;
+  std::uint64_t epoch = 0;
+  bool is_live = false;
+  bool is_swept = false;
+  bool is_proven = false;       // and no order is in doubt
+  std::string trouble{};        // why it is not live
+  std::uint32_t latency_us = 0; // of orders, peak EWMA; 0: not measured
+  std::uint32_t mean_us = 0;    // of heartbeats
+  std::uint32_t p99_us = 0;
+  session::label_block block{};
+};
+
+/// A command of the connection's ledger, as a journal has it.
+struct record {
+  std::string connection;
+  std::uint64_t epoch = 0;
+  std::uint64_t number = 0; // within the tenure
+  std::string bytes;
+};
+
+/// A cancel of an id that no order has: none will have it.
+struct bar {
+  std::string connection;
+  std::uint64_t epoch = 0;
+  std::string id;
+};
+
+/// It has logged out, and all its records stand before this.
+struct release {
+  std::string connection;
+  std::uint64_t epoch = 0;
+};
+
+// -- of the master ----------------------------------------------------------------------------------------------------
+
+struct define {
+  pool_spec pool;
+  std::int64_t at_ms = 0;
+};
+
+/// Also of an operator's node. Nothing happens unless the connection still has that epoch.
+struct assign {
+  std::string connection;
+  std::uint64_t epoch = 0;
+  std::string node; // empty: nobody
+  move_cause cause = move_cause::first;
+  std::string why{};
+  bool is_planned = false; // it waits for a release
+  std::string hindrance{}; // why nobody can have it
+};
+
+/// Never more than is free.
+struct grant {
+  std::string node;
+  std::string account;
+  std::uint32_t share = 0; // thousandths
+};
+
+/// The lease of a node is over, unless it was heard after that entry.
+struct lapse {
+  std::string node;
+  std::uint64_t heard_at = 0;
+  bool is_forgotten = false; // by an operator: its floors are free, too
+};
+
+struct grade {
+  std::string pool;
+  pool_grade now = pool_grade::starting;
+};
+
+/// A piece of the whole state as it was after the entry `base`.
+struct checkpoint {
+  std::uint64_t base = 0;
+  std::uint64_t offset = 0;
+  std::uint64_t total = 0;
+  std::string bytes;
+};
+
+using any = std::variant<enrol, node_report, sign, split, unwanted, cover_ended, connection_report, record, bar,
+                         release, define, assign, grant, lapse, grade, checkpoint>;
+
+} // namespace command
+
+/// One entry of the queue.
+struct batch {
+  std::string node;
+  std::uint64_t run = 0;      // drawn when its keeper starts; of a decree, the master's epoch
+  std::uint64_t number = 0;   // counts only right after the one before it, so it can be sent again; 0: a decree
+  std::uint64_t seen = 0;     // the last entry that its node has acted on
+  bool wants_witness = false; // nodes of other regions say at once that they have seen it
+  std::vector<command::any> commands{};
+};
+
+[[nodiscard]] std::string written(const batch& what);
+[[nodiscard]] std::string written(const command::any& what);
+/// None: it is none that this version knows.
+[[nodiscard]] std::optional<batch> read_batch(std::string_view bytes);
+
+} // namespace cafnode::pool

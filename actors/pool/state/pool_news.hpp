@@ -1,0 +1,37 @@
+#pragma once
+
+#include "actors/orders/fill_feed.hpp"
+#include "runtime/observe/event.hpp"
+
+#include <array>
+#include <vector>
+
+namespace cafnode::pool {
+
+/// The kinds of events of pools. Every node tells each of them, as its log comes to it.
+namespace happened {
+inline constexpr std::string_view assigned = "connection_assigned", lost = "connection_lost", replaced = "replaced",
+                                  replacement_failed = "replacement_failed", moved = "connection_moved",
+                                  degraded = "pool_degraded", recovered = "pool_recovered", cover_held = "cover_held",
+                                  cover_ended = "cover_ended", cover_failed = "cover_failed";
+inline constexpr std::array kinds{assigned, lost,      replaced,   replacement_failed, moved,
+                                  degraded, recovered, cover_held, cover_ended,        cover_failed};
+} // namespace happened
+
+/// A record that the log has taken from the node that sent the batch.
+struct kept_record {
+  std::string connection;
+  std::uint64_t epoch = 0;
+  std::uint64_t number = 0;
+  std::string refused; // the label of an attempt that must not leave; empty: none
+};
+
+/// What one batch has done.
+struct pool_news {
+  bool is_taken = false;
+  std::vector<kept_record> kept;
+  std::vector<orders::told_fill> fills;
+  std::vector<observe::event> events; // without their times
+};
+
+} // namespace cafnode::pool

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "actors/session/rate_budget.hpp"
+#include "conf/node_config.hpp"
+
+#include <string>
+
+namespace cafnode::pool {
+
+/// A pool as a node offers it and as the log has it: all that decisions need, and no secret.
+struct pool_spec {
+  std::string name;
+  std::string exchange;
+  std::string account;        // with its exchange: "deribit/main"
+  std::uint32_t count = 0;    // 0: no node has it in its configuration any more
+  std::uint64_t identity = 0; // of whose orders these are: venue, account and client id
+  conf::pool_config rules{};
+  session::rate_limits limits{};
+  std::int64_t query_credits = 0;
+  venues::credits setup{}; // of one connection
+  std::uint32_t label_bytes_max = 64;
+  std::string label_signs = ".-";
+  std::uint64_t version = 0; // a sum of all that
+
+  /// From 1.
+  [[nodiscard]] std::string connection(std::uint64_t number) const { return name + "-" + std::to_string(number); }
+};
+
+/// FNV-1a: the same on every node.
+[[nodiscard]] constexpr std::uint64_t sum_of(std::string_view text) noexcept {
+  std::uint64_t sum = 0xcbf29ce484222325ULL;
+  for (const char each : text)
+    sum = (sum ^ static_cast<unsigned char>(each)) * 0x100000001b3ULL;
+  return sum ^ sum >> 32U;
+}
+
+/// The only connection that may send an order of this id ahead of its record: so a repeated request finds it.
+[[nodiscard]] inline std::string home_of(const pool_spec& pool, std::string_view id) {
+  return pool.connection(1 + sum_of(id) % std::max(pool.count, 1U));
+}
+
+/// Ids with this in them are given by the cluster: "big::2" is a part of "big", "cover::7.1" is cover.
+inline constexpr std::string_view own_id_sign = "::";
+
+[[nodiscard]] inline bool goes_ahead(const pool_spec& pool, std::string_view id) noexcept {
+  return pool.rules.durability == conf::pool_durability::local && id.find(own_id_sign) == std::string_view::npos;
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,249 @@
+// Nodes, their shares, and who has which connection.
+#include "actors/pool/state/pool_state.hpp"
+
+#include "actors/orders/account_positions.hpp"
+#include "runtime/base/points.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::pool {
+
+using observe::kv;
+
+namespace {
+
+void widen(session::label_block& block, const session::label_block& by) {
+  if (by.instruments.empty())
+    return;
+  block.from_ms = block.instruments.empty() ? by.from_ms : std::min(block.from_ms, by.from_ms);
+  block.until_ms = std::max(block.until_ms, by.until_ms);
+  for (const auto& each : by.instruments)
+    if (std::ranges::count(block.instruments, each) == 0)
+      block.instruments.push_back(each);
+}
+
+} // namespace
+
+pool_state::pool_state() : shelf_{std::make_shared<shelf>()} {
+  shelf_->records = std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>());
+}
+
+pool_news pool_state::apply(const batch& what) {
+  ++is_.applied;
+  sender_ = what.node;
+  news_.is_taken = what.number == 0 || admit(what);
+  if (news_.is_taken)
+    for (const auto& each : what.commands)
+      std::visit([this](const auto& one) { take(one); }, each);
+  return std::exchange(news_, {});
+}
+
+bool pool_state::admit(const batch& what) {
+  auto* node = what.number == 1 ? &is_.nodes[what.node] : row_of(is_.nodes, what.node);
+  if (node == nullptr)
+    return false;
+  // A late word of a run that is over has not seen its successor.
+  if (what.number == 1 && node->run != what.run && what.seen >= node->enrolled_at) {
+    node->run = what.run;
+    node->batches = 0;
+    node->enrolled_at = is_.applied;
+  }
+  const bool is_next =
+      what.number == node->batches + 1 || (what.number > node->batches && CAFNODE_MUTANT(batch_skipped));
+  if (node->run != what.run || !is_next)
+    return false;
+  node->batches = what.number;
+  node->heard_at = is_.applied;
+  node->seen = std::max(node->seen, what.seen);
+  node->has_lapsed = false;
+  for (auto& [account, share] : node->shares)
+    share.held = what.seen >= share.since ? share.granted : share.held;
+  return true;
+}
+
+void pool_state::tell(std::string_view kind, std::string subject, std::string cause, observe::field_list fields) {
+  news_.events.push_back({0, {}, std::string{kind}, std::move(subject), std::move(cause), {}, std::move(fields)});
+}
+
+// -- nodes ------------------------------------------------------------------------------------------------------------
+
+void pool_state::take(const command::enrol& what) {
+  auto& node = is_.nodes[sender_];
+  node.is = what;
+  node.said = {};
+  for (auto& [name, row] : is_.connections)
+    if (row.node == sender_)
+      take(command::assign{name, row.epoch, {}, move_cause::lost, sender_ + " has begun anew"});
+}
+
+void pool_state::take(const command::node_report& what) {
+  is_.nodes[sender_].said = what;
+}
+
+void pool_state::take(const command::grant& what) {
+  auto* node = row_of(is_.nodes, what.node);
+  if (node == nullptr || node->has_lapsed)
+    return;
+  auto& share = node->shares[what.account];
+  share.granted = std::min(what.share, share.held + is_.free_of(what.account));
+  share.held = CAFNODE_MUTANT(share_taken_unseen) ? share.granted : std::max(share.held, share.granted);
+  share.since = is_.applied;
+}
+
+void pool_state::take(const command::lapse& what) {
+  auto* node = row_of(is_.nodes, what.node);
+  if (node == nullptr || node->heard_at != what.heard_at)
+    return;
+  if (what.is_forgotten)
+    is_.nodes.erase(what.node);
+  else if (!std::exchange(node->has_lapsed, true))
+    for (auto& [account, share] : node->shares)
+      share.granted = share.held = session::floor_of(share.held);
+}
+
+// -- pools ------------------------------------------------------------------------------------------------------------
+
+void pool_state::take(const command::define& what) {
+  const auto& spec = what.pool;
+  auto& pool = is_.pools[spec.name];
+  if (pool.spec.identity != spec.identity && live_orders(spec.name) != 0)
+    return;
+  const bool moves_homes = goes_ahead(pool.spec, {}) && (pool.spec.count != spec.count || !goes_ahead(spec, {}));
+  pool.spec = spec;
+  for (auto& [name, row] : is_.connections)
+    if (row.pool == spec.name) {
+      row.has_other_ids |= moves_homes && (!row.node.empty() || !row.unswept.instruments.empty());
+      positions(spec.account)->join(shelf_->ledgers.at(name));
+    }
+  for (std::uint32_t number = 1; number <= spec.count; ++number) {
+    const auto name = spec.connection(number);
+    if (is_.connections.contains(name))
+      continue;
+    auto& row = is_.connections[name];
+    row.pool = spec.name;
+    row.number = number;
+    row.traits = {name, "pool", spec.label_bytes_max, spec.label_signs, what.at_ms};
+    row.remembered = std::max(remembered_of_pool / spec.count, 32U);
+    shelve(name, orders::make_ledger(row.traits, {.ended_max = row.remembered}));
+  }
+}
+
+void pool_state::shelve(const std::string& connection, orders::ledger book) {
+  const auto& made =
+      shelf_->ledgers.try_emplace(connection, connection, std::move(book), *shelf_->records).first->second;
+  positions(is_.spec_named(connection)->account)->join(made);
+}
+
+void pool_state::take(const command::grade& what) {
+  auto* pool = row_of(is_.pools, what.pool);
+  const auto before = pool != nullptr ? std::exchange(pool->grade, what.now) : what.now;
+  const bool is_well = what.now == pool_grade::healthy;
+  if (before == what.now || (is_well && before == pool_grade::starting))
+    return;
+  const auto total = pool->spec.count;
+  std::uint32_t healthy = 0;
+  for (const auto& [name, row] : is_.connections)
+    healthy += row.pool == what.pool && row.number <= total && row.said.is_live ? 1 : 0;
+  tell(is_well ? happened::recovered : happened::degraded, what.pool,
+       fmt::format("{} of {} connections are live", healthy, total),
+       {kv("total_connections", total), kv("healthy_connections", healthy), kv("failed_connections", total - healthy)});
+}
+
+// -- connections ------------------------------------------------------------------------------------------------------
+
+/// Null: it is not the sender's, or not under that epoch.
+connection_row* pool_state::own(const std::string& connection, std::uint64_t epoch) {
+  auto* row = row_of(is_.connections, connection);
+  return row != nullptr && ((row->node == sender_ && row->epoch == epoch) || CAFNODE_MUTANT(stale_tenure_writes))
+             ? row
+             : nullptr;
+}
+
+void pool_state::take(const command::assign& what) {
+  auto* row = row_of(is_.connections, what.connection);
+  if (row == nullptr || row->epoch != what.epoch || (what.is_planned && row->node.empty()))
+    return;
+  if (row->is_starting && row->heir.empty() && (what.cause == move_cause::lost || what.cause == move_cause::failed))
+    tell(happened::replacement_failed, what.connection, what.why, {kv("node", row->node)});
+  if (std::exchange(row->hindrance, what.hindrance).empty() && !what.hindrance.empty())
+    tell(happened::replacement_failed, what.connection, what.hindrance, {kv("node", "none")});
+  row->cause = what.cause;
+  row->why = what.why;
+  if (what.is_planned)
+    row->heir = what.node;
+  else if (!row->node.empty() || !what.node.empty())
+    hand_over(what.connection, *row, what.node, false);
+}
+
+void pool_state::take(const command::release& what) {
+  if (auto* row = own(what.connection, what.epoch))
+    hand_over(what.connection, *row, row->heir, true);
+}
+
+void pool_state::hand_over(const std::string& name, connection_row& row, std::string node, bool is_released) {
+  if (!is_released)
+    widen(row.unswept, row.said.block);
+  if (!row.node.empty() && !is_released && row.cause != move_cause::retired) {
+    tell(happened::lost, name, row.why, {kv("node", row.node), kv("orders", ledger(name)->live_count())});
+    cover_loss(name, row);
+  }
+  if (!row.node.empty())
+    row.before = row.node;
+  row.has_other_ids &= !row.unswept.instruments.empty();
+  ++row.epoch;
+  row.node = std::move(node);
+  row.heir.clear();
+  row.said = {};
+  row.was_released = is_released;
+  row.is_starting = !row.node.empty();
+  change(name, orders::command::lost{});
+  if (row.is_starting)
+    tell(happened::assigned, name, row.why, {kv("node", row.node), kv("epoch", row.epoch)});
+}
+
+void pool_state::take(const command::connection_report& what) {
+  auto* row = own(what.connection, what.epoch);
+  if (row == nullptr)
+    return;
+  if (std::exchange(row->said, what).is_live && !what.is_live && row->heir.empty())
+    cover_loss(what.connection, *row);
+  if (what.is_swept)
+    row->unswept = {};
+  row->has_other_ids &= !what.is_swept || !what.block.instruments.empty();
+  if (what.is_proven)
+    for (auto& [number, cover] : is_.covers)
+      cover.is_wanted = cover.is_wanted && cover.until_proven != what.connection;
+  if (what.is_live && std::exchange(row->is_starting, false) && !row->before.empty())
+    tell(row->was_released && row->cause != move_cause::failed ? happened::moved : happened::replaced, what.connection,
+         row->why, {kv("from", row->before), kv("to", row->node), kv("epoch", row->epoch)});
+}
+
+// -- what is known ----------------------------------------------------------------------------------------------------
+
+std::shared_ptr<const orders::kept_ledger> pool_state::ledger(const std::string& connection) const {
+  return {shelf_, &shelf_->ledgers.at(connection)};
+}
+
+std::shared_ptr<const orders::order_records> pool_state::records() const {
+  return {shelf_, shelf_->records.get()};
+}
+
+std::shared_ptr<orders::account_positions> pool_state::positions(const std::string& account) const {
+  return {shelf_, &shelf_->records->account(account)};
+}
+
+std::optional<orders::intent> pool_state::order(const std::string& pool, const std::string& id) const {
+  const auto* claimed = is_.claim_of(pool, id);
+  return claimed != nullptr && !claimed->connection.empty() ? ledger(claimed->connection)->find(id) : std::nullopt;
+}
+
+std::size_t pool_state::live_orders(std::string_view pool) const {
+  std::size_t count = 0;
+  for (const auto& [name, row] : is_.connections)
+    count += pool.empty() || row.pool == pool ? shelf_->ledgers.at(name).live_count() : 0;
+  return count;
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,90 @@
+#pragma once
+
+#include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/order_records.hpp"
+#include "actors/pool/state/pool_news.hpp"
+#include "actors/pool/state/pool_tables.hpp"
+
+namespace cafnode::pool {
+
+/// The replicated state machine of the pools: who has which connection, the ledger of each, the ids of users, shares of
+/// accounts, cover. The same batches make the same state on every node. What holds in it:
+///
+/// - only who has a connection under its latest epoch changes its ledger, and a new epoch puts all its orders in doubt;
+/// - an id stands for one order of a pool, and an order has one attempt at a time;
+/// - the shares of an account never add up to more than the whole.
+///
+/// Pure. Its ledgers and fills can be copied from by any thread.
+class pool_state {
+public:
+  static constexpr std::size_t claims_max = 50'000;
+  static constexpr std::size_t covers_max = 10'000;
+  static constexpr std::size_t fills_kept = 10'000; // by a checkpoint
+  static constexpr std::uint32_t remembered_of_pool = 10'000;
+
+  pool_state();
+  /// From what `checkpoint` gave; none: it cannot be read.
+  [[nodiscard]] static std::optional<pool_state> recall(std::string_view checkpoint);
+  [[nodiscard]] std::string checkpoint() const;
+
+  /// The next entry of the queue.
+  pool_news apply(const batch& what);
+
+  [[nodiscard]] const pool_tables& tables() const noexcept { return is_; }
+
+  /// Of a connection that there is. It can outlive this, as can the next two.
+  [[nodiscard]] std::shared_ptr<const orders::kept_ledger> ledger(const std::string& connection) const;
+  /// For the fills and the positions of all.
+  [[nodiscard]] std::shared_ptr<const orders::order_records> records() const;
+  [[nodiscard]] std::shared_ptr<orders::account_positions> positions(const std::string& account) const;
+  /// The order that has this user's id; none: there is none, or it is forgotten.
+  [[nodiscard]] std::optional<orders::intent> order(const std::string& pool, const std::string& id) const;
+  /// That are not settled; of all pools, where that is empty.
+  [[nodiscard]] std::size_t live_orders(std::string_view pool = {}) const;
+
+private:
+  struct shelf {
+    std::shared_ptr<orders::order_records> records;
+    by_name<orders::kept_ledger> ledgers;
+  };
+
+  // pool_state.cpp
+  [[nodiscard]] bool admit(const batch& what);
+  void take(const command::enrol& what);
+  void take(const command::node_report& what);
+  void take(const command::connection_report& what);
+  void take(const command::release& what);
+  void take(const command::define& what);
+  void take(const command::assign& what);
+  void take(const command::grant& what);
+  void take(const command::lapse& what);
+  void take(const command::grade& what);
+
+  void take(const command::checkpoint&) {}
+
+  void take(const command::sign&) {}
+
+  void hand_over(const std::string& name, connection_row& row, std::string node, bool is_released);
+  [[nodiscard]] connection_row* own(const std::string& connection, std::uint64_t epoch);
+  void shelve(const std::string& connection, orders::ledger book);
+  void tell(std::string_view kind, std::string subject, std::string cause, observe::field_list fields);
+
+  // pool_state_orders.cpp
+  void take(const command::record& what);
+  void take(const command::bar& what);
+  void take(const command::split& what);
+  void take(const command::unwanted& what);
+  void take(const command::cover_ended& what);
+  orders::applied change(const std::string& connection, const orders::command::any& what);
+  bool claim(const std::string& pool, const std::string& id, claim_row as);
+  void count_fill(const connection_row& row, orders::told_fill fill);
+  void cover_loss(const std::string& name, const connection_row& row);
+  void owe(cover_row cover);
+
+  pool_tables is_;
+  std::shared_ptr<shelf> shelf_;
+  std::string sender_; // of the batch that is being applied
+  pool_news news_;     // likewise
+};
+
+} // namespace cafnode::pool

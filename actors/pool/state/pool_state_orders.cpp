@@ -1,0 +1,174 @@
+// Ledgers, the ids of users, and cover.
+#include "actors/pool/state/pool_state.hpp"
+#include "runtime/base/points.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <stdexcept>
+
+namespace cafnode::pool {
+
+namespace {
+
+/// The user's id that a command gives to an order; null: none.
+std::string* id_in(orders::command::any& what) {
+  if (auto* placed = std::get_if<orders::command::place>(&what))
+    return &placed->id;
+  if (auto* ahead = std::get_if<orders::command::place_ahead>(&what))
+    return &ahead->what.id;
+  auto* named = std::get_if<orders::command::named>(&what);
+  return named != nullptr ? &named->id : nullptr;
+}
+
+/// What takes a position of that size away; short is negative.
+orders::order_terms against(const std::string& instrument, base::decimal size) {
+  orders::order_terms terms;
+  terms.instrument = instrument;
+  terms.side = size > base::decimal{} ? venues::side::sell : venues::side::buy;
+  terms.amount = std::max(size, -size);
+  terms.reduce_only = true;
+  return terms;
+}
+
+bool is_cover(std::string_view id) noexcept {
+  return id.starts_with("cover::") && id.find('.') != std::string_view::npos;
+}
+
+} // namespace
+
+orders::applied pool_state::change(const std::string& connection, const orders::command::any& what) {
+  auto& kept = shelf_->ledgers.at(connection);
+  auto done = kept.apply(what);
+  static_cast<void>(kept.take_touched());
+  return done;
+}
+
+/// An order under an id that is taken is written down all the same, as one that nobody wants: its sender has given it a
+/// number, and counts on from there.
+void pool_state::take(const command::record& what) {
+  const auto* row = own(what.connection, what.epoch);
+  if (row == nullptr)
+    return;
+  orders::command::any wanted;
+  if (!orders::command::read_from(what.bytes, wanted))
+    throw std::runtime_error{"the log has a record of orders that a later version wrote: run that version here"};
+  auto* id = id_in(wanted);
+  const bool is_taken = id != nullptr && !claim(row->pool, *id, {what.connection}) && !CAFNODE_MUTANT(id_unclaimed);
+  if (is_taken && !std::holds_alternative<orders::command::place_ahead>(wanted))
+    id->clear();
+  auto done = change(what.connection, wanted);
+  auto& kept = news_.kept.emplace_back(kept_record{what.connection, what.epoch, what.number, {}});
+  const auto& book = shelf_->ledgers.at(what.connection).book();
+  if (const auto second = is_taken ? book.find(done.intent) : std::nullopt) {
+    kept.refused = second->latest().report.label;
+    change(what.connection, orders::command::unwanted{done.intent, "its id was another order's, or was cancelled"});
+  }
+  if (const auto* again = std::get_if<orders::command::place_again>(&wanted); again != nullptr && !done.changed)
+    if (const auto one = book.find(again->intent))
+      kept.refused = book.labels().write({row->traits.birth_ms, one->number, 0, one->latest().number + 1});
+  if (done.fill)
+    count_fill(*row, std::move(*done.fill));
+}
+
+void pool_state::take(const command::unwanted& what) {
+  if (const auto* row = row_of(is_.connections, what.connection); row != nullptr && row->node.empty())
+    change(what.connection, orders::command::unwanted{what.intent, {}});
+}
+
+// -- ids --------------------------------------------------------------------------------------------------------------
+
+/// False: it is taken. The oldest make room, unless something of them still lives.
+bool pool_state::claim(const std::string& pool, const std::string& id, claim_row as) {
+  if (!is_.claims.try_emplace(pool + "/" + id, std::move(as)).second)
+    return false;
+  is_.claim_order.push_back(pool + "/" + id);
+  for (int looks = 0; looks < 4 && is_.claim_order.size() > claims_max; ++looks) {
+    const auto key = std::move(is_.claim_order.front());
+    is_.claim_order.pop_front();
+    const auto slash = key.find('/');
+    const auto one = order(key.substr(0, slash), key.substr(slash + 1));
+    bool lives = one && !orders::is_settled(*one);
+    for (std::size_t part = 0; part < is_.claims.at(key).parts.size(); ++part)
+      lives = lives || is_.claims.contains(part_id(key, part));
+    if (lives)
+      is_.claim_order.push_back(key);
+    else
+      is_.claims.erase(key);
+  }
+  return true;
+}
+
+void pool_state::take(const command::bar& what) {
+  if (const auto* row = own(what.connection, what.epoch))
+    claim(row->pool, what.id, {});
+}
+
+void pool_state::take(const command::split& what) {
+  claim(what.pool, what.id, {{}, what.parts, what.terms});
+}
+
+// -- cover ------------------------------------------------------------------------------------------------------------
+
+void pool_state::count_fill(const connection_row& row, orders::told_fill fill) {
+  auto& pool = is_.pools.at(row.pool);
+  const auto& rules = pool.spec.rules;
+  pool.last_prices[fill.instrument] = fill.what.price;
+  if (rules.cover == conf::pool_cover::each_fill && !is_cover(fill.id) && !CAFNODE_MUTANT(fill_uncovered)) {
+    auto terms = against(rules.cover_instrument.empty() ? fill.instrument : rules.cover_instrument,
+                         fill.side == venues::side::buy ? fill.what.amount : -fill.what.amount);
+    terms.kind = venues::order_kind::market;
+    terms.reduce_only = terms.instrument == fill.instrument;
+    owe({row.pool, std::move(terms)});
+  }
+  news_.fills.push_back(std::move(fill));
+}
+
+/// For what the pool holds of each instrument that the lost session has traded, at the last price that it got.
+void pool_state::cover_loss(const std::string& name, const connection_row& row) {
+  auto& pool = is_.pools.at(row.pool);
+  if (pool.spec.rules.cover != conf::pool_cover::on_loss)
+    return;
+  for (const auto& traded : shelf_->ledgers.at(name).book().positions()) {
+    base::decimal size;
+    for (const auto& [other, beside] : is_.connections)
+      if (const auto* held = row_of(shelf_->ledgers.at(other).book().positions(), traded.first);
+          held != nullptr && beside.pool == row.pool)
+        size = size + *held;
+    const bool is_covered = std::ranges::any_of(is_.covers, [&](const auto& each) {
+      return each.second.is_wanted && each.second.pool == row.pool && each.second.terms.instrument == traded.first;
+    });
+    if (size.is_zero() || is_covered)
+      continue;
+    auto terms = against(traded.first, size);
+    terms.price = pool.last_prices[traded.first];
+    owe({row.pool, std::move(terms), name});
+  }
+}
+
+void pool_state::owe(cover_row cover) {
+  const auto& terms = cover.terms;
+  const auto text = fmt::format("{} {} {}", terms.side == venues::side::buy ? "buy" : "sell", terms.amount.to_string(),
+                                terms.instrument);
+  if (is_.covers.size() >= covers_max)
+    return tell(happened::cover_failed, cover.pool, "too much cover waits: " + text + " by hand", {});
+  tell(happened::cover_held, cover.pool,
+       text + (cover.until_proven.empty() ? " for a fill" : " until " + cover.until_proven + " is proven"),
+       {observe::kv("id", cover_id(++is_.last_cover, cover))});
+  is_.covers.emplace(is_.last_cover, std::move(cover));
+}
+
+void pool_state::take(const command::cover_ended& what) {
+  auto* cover = row_of(is_.covers, what.number);
+  if (cover == nullptr || cover->attempt != what.attempt)
+    return;
+  if (what.tries_again) {
+    ++cover->attempt;
+    return;
+  }
+  tell(what.failure.empty() ? happened::cover_ended : happened::cover_failed, cover->pool, what.failure,
+       {observe::kv("id", cover_id(what.number, *cover)), observe::kv("node", sender_)});
+  is_.covers.erase(what.number);
+}
+
+} // namespace cafnode::pool

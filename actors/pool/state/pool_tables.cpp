@@ -1,0 +1,50 @@
+#include "actors/pool/state/pool_tables.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::pool {
+
+const pool_spec* node_row::offer(std::string_view pool) const noexcept {
+  const auto found = std::ranges::find(is.offers, pool, &pool_spec::name);
+  return found == is.offers.end() ? nullptr : &*found;
+}
+
+const reach* node_row::reach_of(std::string_view exchange) const noexcept {
+  const auto found = std::ranges::find(said.reaches, exchange, &reach::exchange);
+  return found == said.reaches.end() ? nullptr : &*found;
+}
+
+std::uint32_t node_row::share_of(std::string_view account) const noexcept {
+  const auto* share = row_of(shares, account);
+  return share != nullptr ? share->granted : 0;
+}
+
+std::string cover_id(std::uint64_t number, const cover_row& cover) {
+  return fmt::format("cover{}{}.{}", own_id_sign, number, cover.attempt);
+}
+
+std::string part_id(std::string_view parent, std::size_t part) {
+  return fmt::format("{}{}{}", parent, own_id_sign, part + 1);
+}
+
+const pool_spec* pool_tables::spec_named(std::string_view name) const {
+  const auto* connection = row_of(connections, name);
+  const auto* pool = row_of(pools, connection != nullptr ? connection->pool : name);
+  return pool != nullptr ? &pool->spec : nullptr;
+}
+
+const claim_row* pool_tables::claim_of(const std::string& pool, const std::string& id) const {
+  return row_of(claims, pool + "/" + id);
+}
+
+std::uint32_t pool_tables::free_of(std::string_view account) const {
+  std::uint32_t left = 1000;
+  for (const auto& [name, node] : nodes)
+    if (const auto* share = row_of(node.shares, account))
+      left -= std::min(left, share->held);
+  return left;
+}
+
+} // namespace cafnode::pool

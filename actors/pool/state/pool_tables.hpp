@@ -1,0 +1,113 @@
+#pragma once
+
+#include "actors/orders/ledger_archive.hpp"
+#include "actors/pool/state/pool_command.hpp"
+
+#include <deque>
+#include <map>
+
+namespace cafnode::pool {
+
+template<class Row>
+using by_name = std::map<std::string, Row, std::less<>>;
+
+/// Null: there is none.
+template<class Table, class Key>
+[[nodiscard]] auto* row_of(Table& table, const Key& key) {
+  const auto found = table.find(key);
+  return found == table.end() ? nullptr : &found->second;
+}
+
+struct pool_row {
+  pool_spec spec;
+  pool_grade grade = pool_grade::starting;
+  by_name<base::decimal> last_prices; // of fills, by instrument
+};
+
+/// Thousandths of an account's limits. Of all nodes together no more than 1000 are held.
+struct share_row {
+  std::uint32_t granted = 0;
+  std::uint32_t held = 0; // more than that, until its node has seen the entry `since`
+  std::uint64_t since = 0;
+};
+
+struct node_row {
+  command::enrol is;
+  command::node_report said;
+  std::uint64_t run = 0;
+  std::uint64_t batches = 0;
+  std::uint64_t enrolled_at = 0; // entries of the queue, all three
+  std::uint64_t heard_at = 0;
+  std::uint64_t seen = 0;
+  bool has_lapsed = false;
+  by_name<share_row> shares; // by account
+
+  /// Null: its configuration has no such pool.
+  [[nodiscard]] const pool_spec* offer(std::string_view pool) const noexcept;
+  /// Null: that exchange does not answer it.
+  [[nodiscard]] const reach* reach_of(std::string_view exchange) const noexcept;
+  [[nodiscard]] std::uint32_t share_of(std::string_view account) const noexcept;
+};
+
+struct connection_row {
+  std::string pool;
+  std::uint32_t number = 0;
+  orders::ledger_traits traits;
+  std::uint32_t remembered = 0; // orders that are over
+  std::uint64_t epoch = 0;      // rises whenever it changes hands
+  std::string node;             // empty: nobody has it
+  std::string heir;             // of a planned move
+  std::string before;           // who had it last
+  move_cause cause = move_cause::first;
+  std::string why;
+  std::string hindrance;
+  bool was_released = false;
+  bool is_starting = false; // it has not been live under this epoch
+  command::connection_report said;
+  session::label_block unswept;
+  bool has_other_ids = false; // its blocks are from when ids had other homes: any id may be among their orders
+
+  [[nodiscard]] bool takes_orders() const noexcept { return said.is_live && said.is_swept && heir.empty(); }
+};
+
+/// What a user's id stands for in a pool: an order of a connection, several parts, or, with neither, nothing for good.
+struct claim_row {
+  std::string connection;
+  std::vector<order_part> parts{};
+  std::optional<orders::order_terms> terms{}; // of those together
+};
+
+/// An order that the cluster owes.
+struct cover_row {
+  std::string pool;
+  orders::order_terms terms;
+  std::string until_proven{}; // a connection; empty: it is for a fill
+  std::uint32_t attempt = 1;
+  bool is_wanted = true;
+};
+
+[[nodiscard]] std::string cover_id(std::uint64_t number, const cover_row& cover);
+/// `part` counts from 0.
+[[nodiscard]] std::string part_id(std::string_view parent, std::size_t part);
+
+/// All that the entries of the queue add up to, but for the ledgers.
+struct pool_tables {
+  std::uint64_t applied = 0;
+  by_name<pool_row> pools;
+  by_name<node_row> nodes;
+  by_name<connection_row> connections;
+  by_name<claim_row> claims; // by "POOL/ID"
+  std::deque<std::string> claim_order;
+  std::map<std::uint64_t, cover_row> covers;
+  std::uint64_t last_cover = 0;
+
+  [[nodiscard]] const pool_spec& spec_of(const connection_row& row) const { return pools.at(row.pool).spec; }
+
+  /// Of a pool, or of one of its connections; null: there is neither.
+  [[nodiscard]] const pool_spec* spec_named(std::string_view name) const;
+  [[nodiscard]] const claim_row* claim_of(const std::string& pool, const std::string& id) const;
+  /// Thousandths of the account that nobody holds.
+  [[nodiscard]] std::uint32_t free_of(std::string_view account) const;
+};
+
+} // namespace cafnode::pool

@@ -1,0 +1,233 @@
+// How batches and checkpoints are written down: see record_codec.hpp.
+#include "actors/orders/written.hpp"
+#include "actors/pool/state/pool_state.hpp"
+#include "runtime/consensus/log/bytes.hpp"
+
+namespace cafnode::pool {
+
+template<class Archive>
+void fields(Archive& all, pool_spec& of) {
+  auto& rules = of.rules;
+  auto lost_after_ms = rules.lost_after.count();
+  all(of.name, of.exchange, of.account, of.count, of.identity, of.query_credits, of.setup.other, of.setup.subscribe,
+      of.label_bytes_max, of.label_signs, of.version);
+  all(rules.regions, rules.balance, rules.node_max, rules.rebalance, lost_after_ms, rules.strategy, rules.part_lots,
+      rules.durability, rules.after_loss, rules.when_unavailable, rules.cover, rules.cover_instrument);
+  for (auto* each : {&of.limits.matching, &of.limits.other, &of.limits.subscribe})
+    all(each->pool, each->per_second);
+  if constexpr (std::is_same_v<Archive, base::record_reader>)
+    rules.lost_after = std::chrono::milliseconds{lost_after_ms};
+}
+
+template<class Archive>
+void fields(Archive& all, reach& of) {
+  all(of.exchange, of.round_trip_us, of.jitter_us);
+}
+
+template<class Archive>
+void fields(Archive& all, order_part& of) {
+  all(of.connection, of.amount);
+}
+
+template<class Archive>
+void fields(Archive& all, batch& of) {
+  all(of.node, of.run, of.number, of.seen, of.wants_witness, of.commands);
+}
+
+namespace command {
+
+using consensus::fields; // of a variant
+
+template<class Archive>
+void fields(Archive&, sign&) {}
+
+template<class Archive>
+void fields(Archive& all, enrol& of) {
+  all(of.region, of.host, of.offers);
+}
+
+template<class Archive>
+void fields(Archive& all, node_report& of) {
+  all(of.stamp_ms, of.is_draining, of.cpu_permille, of.memory_permille, of.lateness_us, of.clock_error_us, of.commit_us,
+      of.voter_trip_us, of.master_lease_us, of.reaches);
+}
+
+template<class Archive>
+void fields(Archive& all, split& of) {
+  all(of.pool, of.id, of.terms, of.parts);
+}
+
+template<class Archive>
+void fields(Archive& all, unwanted& of) {
+  all(of.connection, of.intent);
+}
+
+template<class Archive>
+void fields(Archive& all, cover_ended& of) {
+  all(of.number, of.attempt, of.tries_again, of.failure);
+}
+
+template<class Archive>
+void fields(Archive& all, connection_report& of) {
+  all(of.connection, of.epoch, of.is_live, of.is_swept, of.is_proven, of.trouble, of.latency_us, of.mean_us, of.p99_us,
+      of.block);
+}
+
+template<class Archive>
+void fields(Archive& all, record& of) {
+  all(of.connection, of.epoch, of.number, of.bytes);
+}
+
+template<class Archive>
+void fields(Archive& all, bar& of) {
+  all(of.connection, of.epoch, of.id);
+}
+
+template<class Archive>
+void fields(Archive& all, release& of) {
+  all(of.connection, of.epoch);
+}
+
+template<class Archive>
+void fields(Archive& all, define& of) {
+  all(of.pool, of.at_ms);
+}
+
+template<class Archive>
+void fields(Archive& all, assign& of) {
+  all(of.connection, of.epoch, of.node, of.cause, of.why, of.is_planned, of.hindrance);
+}
+
+template<class Archive>
+void fields(Archive& all, grant& of) {
+  all(of.node, of.account, of.share);
+}
+
+template<class Archive>
+void fields(Archive& all, lapse& of) {
+  all(of.node, of.heard_at, of.is_forgotten);
+}
+
+template<class Archive>
+void fields(Archive& all, grade& of) {
+  all(of.pool, of.now);
+}
+
+template<class Archive>
+void fields(Archive& all, checkpoint& of) {
+  all(of.base, of.offset, of.total, of.bytes);
+}
+
+} // namespace command
+
+std::string written(const batch& what) {
+  return consensus::bytes_of(what);
+}
+
+std::string written(const command::any& what) {
+  return consensus::bytes_of(what);
+}
+
+std::optional<batch> read_batch(std::string_view bytes) {
+  return consensus::read_as<batch>(bytes);
+}
+
+// -- checkpoints ------------------------------------------------------------------------------------------------------
+
+template<class Key, class Row, class Less>
+void fields(base::record_writer& all, std::map<Key, Row, Less>& of) {
+  all(of.size());
+  for (const auto& [key, row] : of)
+    all(key, row);
+}
+
+template<class Key, class Row, class Less>
+void fields(base::record_reader& all, std::map<Key, Row, Less>& of) {
+  std::size_t left = 0;
+  for (all(left); left > 0 && all.is_good(); --left) {
+    Key key{};
+    all(key);
+    all(of[key]);
+  }
+}
+
+template<class Archive>
+void fields(Archive& all, pool_row& of) {
+  all(of.spec, of.grade);
+  fields(all, of.last_prices);
+}
+
+template<class Archive>
+void fields(Archive& all, share_row& of) {
+  all(of.granted, of.held, of.since);
+}
+
+template<class Archive>
+void fields(Archive& all, node_row& of) {
+  all(of.is, of.said, of.run, of.batches, of.enrolled_at, of.heard_at, of.seen, of.has_lapsed, of.shares);
+}
+
+template<class Archive>
+void fields(Archive& all, connection_row& of) {
+  all(of.pool, of.number, of.traits, of.remembered, of.epoch, of.node, of.heir, of.before, of.cause, of.why,
+      of.hindrance, of.was_released, of.is_starting, of.said, of.unswept, of.has_other_ids);
+}
+
+template<class Archive>
+void fields(Archive& all, claim_row& of) {
+  all(of.connection, of.parts, of.terms);
+}
+
+template<class Archive>
+void fields(Archive& all, cover_row& of) {
+  all(of.pool, of.terms, of.until_proven, of.attempt, of.is_wanted);
+}
+
+template<class Archive>
+void fields(Archive& all, pool_tables& of) {
+  all(of.applied, of.pools, of.nodes, of.connections, of.covers, of.last_cover);
+}
+
+std::string pool_state::checkpoint() const {
+  std::string bytes;
+  base::record_writer to{bytes};
+  to(is_, shelf_->records->latest_fills(fills_kept), shelf_->records->fill_numbers().second, is_.claim_order.size());
+  for (const auto& key : is_.claim_order)
+    to(key, is_.claims.at(key));
+  for (const auto& [name, kept] : shelf_->ledgers) {
+    std::vector<std::string> items;
+    kept.book().write([&items](std::string_view item) { items.emplace_back(item); });
+    to(items);
+  }
+  return bytes;
+}
+
+std::optional<pool_state> pool_state::recall(std::string_view checkpoint) {
+  pool_state made;
+  base::record_reader from{checkpoint};
+  std::vector<orders::told_fill> fills;
+  std::uint64_t last_fill = 0, claims = 0;
+  for (from(made.is_, fills, last_fill, claims); claims > 0 && from.is_good(); --claims) {
+    from(made.is_.claim_order.emplace_back());
+    from(made.is_.claims[made.is_.claim_order.back()]);
+  }
+  auto archive = std::make_unique<orders::ledger_archive>();
+  for (auto& each : fills)
+    archive->fills().recall(std::move(each));
+  archive->fills().recall_last(last_fill);
+  made.shelf_->records = std::make_shared<orders::order_records>(std::move(archive));
+  for (const auto& [name, row] : made.is_.connections) {
+    std::vector<std::string> items;
+    from(items);
+    if (!from.is_good())
+      return std::nullopt;
+    auto book = orders::make_ledger(row.traits, {.ended_max = row.remembered});
+    for (const auto& item : items)
+      if (!book.recall(item))
+        return std::nullopt;
+    made.shelve(name, std::move(book));
+  }
+  return from.at_end() ? std::optional{std::move(made)} : std::nullopt;
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,41 @@
+#include "actors/pool/state/queue_reader.hpp"
+
+namespace cafnode::pool {
+
+namespace {
+
+const command::checkpoint* piece_in(const batch& entry) noexcept {
+  return entry.commands.empty() ? nullptr : std::get_if<command::checkpoint>(&entry.commands.front());
+}
+
+} // namespace
+
+const command::checkpoint* checkpoint_end(const batch& entry) noexcept {
+  const auto* piece = piece_in(entry);
+  return piece != nullptr && piece->offset + piece->bytes.size() == piece->total ? piece : nullptr;
+}
+
+std::optional<pool_state> queue_reader::take(std::uint64_t number, batch entry) {
+  if (number != first_ + entries_.size()) {
+    entries_.clear();
+    first_ = number;
+  }
+  const auto& last = entries_.emplace_back(std::move(entry));
+  const auto* end = checkpoint_end(last);
+  if (end == nullptr || end->base + 1 < first_)
+    return std::nullopt;
+  std::string whole;
+  for (const auto& each : entries_)
+    if (const auto* piece = piece_in(each);
+        piece != nullptr && each.run == last.run && piece->base == end->base && piece->offset == whole.size())
+      whole += piece->bytes;
+  auto state = pool_state::recall(whole);
+  if (!state)
+    return std::nullopt;
+  for (auto at = end->base + 1; at <= number; ++at)
+    state->apply(entries_[at - first_]);
+  entries_ = {};
+  return state;
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "actors/pool/state/pool_state.hpp"
+
+namespace cafnode::pool {
+
+inline constexpr std::string_view pool_queue = "queue/pools/";
+
+/// Where the beginning of the queue is trimmed away: gathers entries until a whole checkpoint and all that came after
+/// it are among them. Pure; bounded by the log.
+class queue_reader {
+public:
+  /// The state after this entry, once it can be known.
+  [[nodiscard]] std::optional<pool_state> take(std::uint64_t number, batch entry);
+
+private:
+  std::uint64_t first_ = 0;
+  std::vector<batch> entries_;
+};
+
+/// The last piece of a checkpoint; null: this entry is something else.
+[[nodiscard]] const command::checkpoint* checkpoint_end(const batch& entry) noexcept;
+
+} // namespace cafnode::pool

@@ -1,0 +1,126 @@
+#include "actors/pool/plan/loss_bounds.hpp"
+#include "tests/actors/pool/pool_rig.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::pool {
+
+SCENARIO("connections are dealt out to regions, then to nodes, a few at a time") {
+  pool_rig rig;
+  rig.spec.count = 8;
+  rig.spec.rules.regions = {"a", "b"};
+  rig.starts = false;
+  rig.join({"a1", "a2", "b1", "c1"});
+  rig.pass(1s);
+  CHECK(rig.on("") == coordinator::starts_max);
+  rig.starts = true;
+  rig.pass(1s);
+  CHECK((rig.on("a1") == 2 && rig.on("a2") == 2 && rig.on("b1") == 4));
+  CHECK(rig.state.tables().nodes.at("c1").share_of("deribit/main") == 0);
+  CHECK(rig.told(happened::degraded) == 0);
+}
+
+SCENARIO("a node is lost") {
+  pool_rig rig;
+  rig.spec.rules.node_max = 2;
+  rig.join({"a1", "b1", "c1"});
+  rig.pass(2s);
+  const auto& lost = rig.state.tables().nodes.at("a1");
+  const auto share = lost.share_of("deribit/main");
+  rig.up.erase("a1");
+  rig.pass(200ms);
+  CHECK(rig.on("a1") == 2);
+  rig.starts = false;
+  rig.pass(300ms);
+  rig.starts = true;
+  rig.pass(2s);
+  THEN("others have its connections soon, and its share only after its lease") {
+    CHECK(
+        (rig.told(happened::replaced) == 2 && rig.told(happened::degraded) == 1 && rig.told(happened::recovered) == 1));
+    CHECK(lost.share_of("deribit/main") == share);
+    rig.pass(1s);
+    CHECK(lost.share_of("deribit/main") == session::floor_of(share));
+    CHECK(rig.state.tables().free_of("deribit/main") < 5);
+  }
+  THEN("what nobody has room for is told once, with the reasons") {
+    rig.up.erase("b1");
+    rig.pass(20s);
+    CHECK(rig.told(happened::replacement_failed) == 2);
+    CHECK(rig.row("q-2").hindrance.find("c1 has as many") != std::string::npos);
+  }
+  THEN("it gets one back when it has been there for a while") {
+    rig.join({"a1"});
+    rig.pass(9s);
+    CHECK(rig.on("a1") == 0);
+    rig.pass(60s);
+    CHECK((rig.on("a1") == 1 && rig.told(happened::moved) == 1));
+  }
+}
+
+SCENARIO("a connection that is live nowhere is moved less and less often") {
+  pool_rig rig;
+  rig.spec.count = 1;
+  rig.starts = false;
+  rig.join({"a1", "b1"});
+  rig.pass(10min, 500ms);
+  CHECK(rig.told(happened::replacement_failed) == 5);
+}
+
+SCENARIO("the version of a pool that most nodes have counts") {
+  pool_rig rig;
+  rig.join({"a1", "b1", "c1"});
+  rig.pass(1s);
+  rig.write("q-4", rig.order("x"));
+  rig.spec.count = 2;
+  rig.spec.version = 2;
+  rig.join({"a1"});
+  rig.pass(20s);
+  CHECK((rig.on("") == 4 && rig.on("a1") == 0));
+  THEN("a smaller one keeps the connections that have orders") {
+    rig.join({"b1"});
+    rig.pass(2s);
+    CHECK((rig.on("") == 3 && rig.on("c1") == 0 && rig.row("q-3").node.empty()));
+  }
+  THEN("one of another account does not, while an order lives") {
+    rig.spec.identity = rig.spec.version = 3;
+    rig.join({"a1", "b1", "c1"});
+    rig.pass(2s);
+    CHECK(rig.on("") == 0);
+  }
+}
+
+SCENARIO("a connection whose block was lost is swept before it is retired") {
+  pool_rig rig;
+  rig.spec.rules.durability = conf::pool_durability::local;
+  rig.join({"a1"});
+  rig.pass(1s);
+  rig.say("a1", command::connection_report{.connection = "q-4", .epoch = 1, .block = {1, 2, {"BTC"}}});
+  rig.spec.version = rig.spec.count = 3;
+  rig.starts = false;
+  rig.join({"a1"});
+  rig.pass(1s);
+  CHECK((rig.row("q-4").node == "a1" && rig.row("q-4").has_other_ids));
+  rig.starts = true;
+  rig.pass(1s);
+  CHECK((rig.row("q-4").node.empty() && !rig.row("q-4").has_other_ids));
+}
+
+SCENARIO("the stated time grows by what the heir's share pays for an order") {
+  pool_rig rig;
+  rig.spec.count = 2;
+  rig.join({"a1", "b1"});
+  rig.pass(2s);
+  const auto bound_with = [&](int more) {
+    while (more-- > 0)
+      rig.write("q-1", rig.order(std::to_string(rig.state.tables().applied)));
+    return bounds_of(rig.state, rig.seen, rig.spec, {"a1"}).value().at_rest.live_again;
+  };
+  CHECK(bound_with(6) < 500ms);
+  const auto before = bound_with(1);
+  CHECK((bound_with(4) - before) / 100ms == 20); // half of four a second
+  const auto late = bound_with(20);
+  CHECK((bound_with(18) - late) / 1s == 5); // all but the floor of the lost one
+  CHECK_FALSE(bounds_of(rig.state, rig.seen, rig.spec, {"a1", "b1"}));
+}
+
+} // namespace cafnode::pool

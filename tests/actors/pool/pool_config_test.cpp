@@ -1,0 +1,42 @@
+#include "conf/diff.hpp"
+#include "conf/loader.hpp"
+#include "conf/pool_check.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::conf {
+
+namespace {
+
+loaded with(const std::string& entries) {
+  return load_text("pool.yaml", "apiVersion: caf-node/v1\nkind: Node\nexchanges:\n"
+                                "  - {name: d, venue: deribit, url: {host: localhost, port: 1, tls: false},\n"
+                                "     auth: {client_id: a, client_secret: {from: env, name: S}}, connections: [" +
+                                    entries + "]}\n");
+}
+
+} // namespace
+
+SCENARIO("a pool that cannot work is refused with the reason") {
+  for (const auto& each : {std::pair{"{name: q, count: 16, pool: {}}", "a takeover needs one more"},
+                           {"{name: q, count: 8, pool: {}}, {name: r, count: 8, pool: {}}", "16 sessions"},
+                           {"{name: q, pool: {}}, {name: r, account: other, pool: {}}", "another budget"},
+                           {"{name: q, pool: {}}, {name: r}", "shares its account"},
+                           {"{name: q, pool: {}}, {name: q-probe, auth: {method: none}}", "could be taken for"},
+                           {"{name: q, auth: {method: none}, pool: {}}", "no login"},
+                           {"{name: q, pool: {regions: [Tokyo]}}", "no region"},
+                           {"{name: q, pool: {durability: local, strategy: distribute}}", "committed before"}}) {
+    CAPTURE(each.first);
+    CHECK(with(each.first).faults.at(0).message.find(each.second) != std::string::npos);
+  }
+}
+
+SCENARIO("an empty section makes a pool, which stays one in print, and changes with a restart only") {
+  const auto pool = with("{name: q, pool: {}}");
+  CHECK(load_text("printed", print_config(pool, false)).config.exchanges.at(0).connections.at(0).is_pool);
+  for (const auto* other : {"{name: q}", "{name: q, count: 2, pool: {}}", "{name: r, pool: {}}"})
+    CHECK(diff(pool.config, with(other).config).at(0).effect == apply_effect::restart_node);
+  CHECK_FALSE(check_beside_pools(pool.config, with("{name: q}").config).empty());
+}
+
+} // namespace cafnode::conf

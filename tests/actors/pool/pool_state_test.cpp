@@ -1,0 +1,148 @@
+#include "actors/pool/state/outbox.hpp"
+#include "actors/pool/state/queue_reader.hpp"
+#include "runtime/consensus/log/queue_key.hpp"
+#include "runtime/consensus/log/value_table.hpp"
+#include "tests/actors/pool/pool_rig.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::pool {
+
+SCENARIO("the log takes of an order only what cannot double it") {
+  pool_rig rig;
+  rig.join({"a1", "b1", "c1"});
+  rig.pass(1s);
+  REQUIRE(rig.write("q-1", rig.order("x")).kept.at(0).refused.empty());
+  THEN("another connection may not send the same id") {
+    CHECK(rig.write("q-2", rig.order("x")).kept.at(0).refused.starts_with("q-2."));
+    CHECK(rig.state.tables().claim_of("q", "x")->connection == "q-1");
+  }
+  THEN("a second attempt beside the first is refused") {
+    CHECK_FALSE(rig.write("q-1", orders::command::place_again{1}).kept.at(0).refused.empty());
+    CHECK(rig.state.order("q", "x")->attempts.size() == 1);
+  }
+  THEN("an id that was cancelled before it came is never sent") {
+    rig.say(rig.row("q-1").node, command::bar{"q-1", 1, "late"});
+    CHECK_FALSE(rig.write("q-2", rig.order("late")).kept.at(0).refused.empty());
+  }
+  WHEN("the connection has changed hands, even back to the same node") {
+    const auto old = rig.record_of("q-1", rig.order("y"));
+    rig.decree(command::assign{"q-1", 1, rig.row("q-1").node, move_cause::lost});
+    CHECK(rig.say(rig.row("q-1").node, old).kept.empty());
+    CHECK(orders::is_in_doubt(*rig.state.order("q", "x")));
+  }
+  WHEN("the first batch of a run that is over comes late") {
+    CHECK_FALSE(rig.apply({"a1", 777, 1, 0, false, {command::enrol{}}}).is_taken);
+  }
+  WHEN("more ids have come than are remembered") {
+    const auto& node = rig.state.tables().nodes.at("a1");
+    batch many{"a1", node.run, node.batches + 1};
+    for (std::size_t each = 0; each < pool_state::claims_max + 10; ++each)
+      many.commands.emplace_back(command::bar{"q-1", 1, std::to_string(each)});
+    rig.state.apply(many);
+    CHECK(rig.state.tables().claims.size() == pool_state::claims_max);
+    CHECK(rig.state.order("q", "x")); // it lives
+  }
+}
+
+SCENARIO("batches that are lost, repeated and passed by others are taken once each, in their order") {
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    CAPTURE(seed);
+    base::rng chance{seed};
+    pool_state state;
+    outbox out{"a", 7};
+    std::vector<std::string> wire;
+    std::int64_t pushed = 0, taken = 0;
+    for (int step = 0; step < 20'000 && taken < 100; ++step) {
+      if (pushed < 100)
+        out.push(command::node_report{++pushed});
+      if (wire.empty())
+        out.send_again();
+      while (auto bytes = out.next(0, {}))
+        wire.push_back(*bytes);
+      std::swap(wire.back(), wire[static_cast<std::size_t>(chance.between(0, std::ssize(wire) - 1))]);
+      const auto one = read_batch(wire.back()).value();
+      if (chance.chance(3, 4))
+        wire.pop_back();
+      if (chance.chance(1, 4) || !state.apply(one).is_taken)
+        continue;
+      out.taken(one.number, {});
+      for (const auto& each : one.commands)
+        REQUIRE(std::get<command::node_report>(each).stamp_ms == ++taken);
+    }
+    CHECK(out.committed() == 100);
+  }
+}
+
+SCENARIO("a node that begins at a checkpoint knows what the others know") {
+  pool_rig rig;
+  rig.join({"a1"});
+  rig.pass(1s);
+  rig.write("q-1", rig.order("x"));
+  rig.fill("q-1", "x", 30);
+  const auto base = rig.state.tables().applied;
+  const auto bytes = rig.state.checkpoint();
+  const auto& node = rig.state.tables().nodes.at("a1");
+  const auto piece = [&](std::size_t from, std::size_t count) {
+    return batch{"m", 1, 0, 0, false, {command::checkpoint{base, from, bytes.size(), bytes.substr(from, count)}}};
+  };
+  const std::array tail{batch{"a1", node.run, node.batches + 1, 0, false, {rig.record_of("q-2", rig.order("y"))}},
+                        piece(0, 50), piece(0, 50), piece(50, bytes.size())};
+  queue_reader all, late;
+  std::optional<pool_state> read;
+  for (auto number = base; const auto& each : tail) {
+    rig.apply(each);
+    read = all.take(++number, each);
+    CHECK_FALSE((number > base + 1 && late.take(number, each)));
+  }
+  REQUIRE(read);
+  CHECK(read->checkpoint() == rig.state.checkpoint());
+  CHECK(read->records()->fills_after(0, 9).size() == 1);
+  for (std::size_t size = 0; size < bytes.size(); size += 7)
+    CHECK_FALSE(pool_state::recall(bytes.substr(0, size)));
+}
+
+SCENARIO("a queue of the log counts on after all of it was trimmed") {
+  consensus::value_table table;
+  consensus::log_index index = 0;
+  for (const auto* key : {"queue/a/", "queue/b/", "queue/b/", "queue/b/", "user/x"})
+    table.apply({1, key, "bytes"}, {1, ++index});
+  table.apply({1, consensus::key_in("queue/b/", 99)}, {1, ++index});
+  table.apply({1, "queue/b/", "bytes"}, {1, ++index});
+  const auto left = table.since(0, "queue/b/").values;
+  REQUIRE(left.size() == 2);
+  CHECK(consensus::number_in("queue/b/", left.back().key) == 4);
+  CHECK(table.size() == 4);
+}
+
+SCENARIO("cover is owed while a lost session leaves a position open") {
+  pool_rig rig;
+  rig.spec.rules.cover = conf::pool_cover::on_loss;
+  rig.join({"a1", "b1"});
+  rig.pass(1s);
+  rig.write("q-1", rig.order("x"));
+  rig.fill("q-1", "x", 30);
+  rig.decree(command::assign{"q-2", 1, {}, move_cause::lost});
+  CHECK(rig.state.tables().covers.empty()); // it has traded nothing
+  rig.decree(command::assign{"q-1", 1, {}, move_cause::lost});
+  const auto& cover = rig.state.tables().covers.at(1);
+  CHECK((cover.is_wanted && cover.terms.reduce_only && cover.terms.side == venues::side::sell));
+  CHECK((cover.terms.amount == whole(30) && cover.terms.price == whole(99)));
+  rig.pass(1s);
+  CHECK_FALSE(cover.is_wanted);
+}
+
+SCENARIO("a share of an account runs out by the clock alone") {
+  const base::time_point start{1h};
+  session::rate_budget budget{pool_rig{}.spec.limits, start};
+  budget.hold_share(125, start + 100s, session::floor_of(125), start);
+  std::array<int, 2> taken{};
+  for (auto at = start; at < start + 200s; at += 10ms)
+    if (budget.take_cancel(at)) {
+      budget.answered({1, 0, 0}, at);
+      ++taken[at < start + 100s ? 0 : 1];
+    }
+  CHECK(taken == std::array{49, 10});
+}
+
+} // namespace cafnode::pool
