@@ -1,4 +1,5 @@
 #include "control/api_call.hpp"
+#include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
 #include "control/view_json.hpp"
 
@@ -36,7 +37,7 @@ void get_connections(api_call& call) {
 void get_connection(api_call& call) {
   const auto record = call.views.board->find(call.name);
   if (record == nullptr)
-    return call.fail(no_such_connection(call.name));
+    return call.fail(not_here(call.views, call.name));
   json_writer out;
   write_connection(out, *record, call.views.clock->now());
   call.answer(std::move(out).take());
@@ -48,7 +49,7 @@ namespace {
 void change_connection(
     api_call& call, std::string_view word,
     const std::function<void(const std::string&, std::chrono::milliseconds, completion<done>)>& change) {
-  if (call.views.board->find(call.name) == nullptr)
+  if (call.views.board->find(call.name) == nullptr && !is_pooled(call.views, call.name))
     return call.fail(no_such_connection(call.name));
   const auto deadline = read_deadline(call.request);
   if (!deadline)

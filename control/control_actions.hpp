@@ -97,6 +97,10 @@ struct control_actions {
 
   std::function<void(consensus::wish, consensus::on_answer)> ask_master;
   std::function<void(cluster::log_watch)> watch_log;
+  /// Moves a connection of a pool to that node, or to the fittest. Completes with a sentence when it is live there.
+  std::function<void(const std::string& connection, std::string node, bool by_force, milliseconds deadline,
+                     completion<std::string>)>
+      move_connection;
 };
 
 } // namespace cafnode::control

@@ -1,4 +1,5 @@
 #include "control/api_call.hpp"
+#include "control/pools/pool_summary.hpp"
 #include "control/request_reader.hpp"
 #include "control/view_json.hpp"
 
@@ -53,10 +54,12 @@ void get_livez(api_call& call) {
 }
 
 void get_readyz(api_call& call) {
-  const std::string_view why_not = stage_fault(call.views.stage->load());
+  std::string why_not{stage_fault(call.views.stage->load())};
+  if (why_not.empty() && call.views.pools)
+    why_not = why_behind(*call.views.pools);
   const std::string_view status = why_not.empty() ? to_string(health_of(call.views)) : "not_ready";
   // Cancels and all that looks are taken even where no order can be written down: that alone sends nobody away.
-  const checks all{std::pair{"stage", std::string{why_not}}, std::pair{"journal", why_no_orders(call.views)}};
+  const checks all{std::pair{"stage", why_not}, std::pair{"journal", why_no_orders(call.views)}};
   call.answer(readiness_json(status, all, has_flag(call.request, "verbose")), why_not.empty() ? 200 : 503);
 }
 

@@ -29,7 +29,7 @@ struct route {
 constexpr std::chrono::seconds relay_patience{4}; // cafctl waits a little longer
 constexpr std::string_view change = " timeout_ms ";
 constexpr std::string_view of_value = " key epoch if_revision timeout_ms ";
-constexpr std::string_view flags = " follow verbose force attempts all ";
+constexpr std::string_view flags = " follow verbose force attempts all own ";
 
 constexpr std::array routes{
     route{"GET", "/api/v1/status", "", false, scope::read, " ", get_status},
@@ -41,12 +41,15 @@ constexpr std::array routes{
     route{"GET", "/api/v1/connections/", "", true, scope::read, " ", get_connection},
     route{"POST", "/api/v1/connections/", "/close", true, scope::operate, change, post_connection_close},
     route{"POST", "/api/v1/connections/", "/reconcile", true, scope::operate, change, post_connection_reconcile},
+    route{"POST", "/api/v1/connections/", "/move", true, scope::operate, " to force timeout_ms ", post_connection_move},
+    route{"GET", "/api/v1/pools", "", false, scope::read, " ", get_pools},
+    route{"GET", "/api/v1/pools/", "", true, scope::read, " ", get_pool},
     route{"GET", "/api/v1/events", "", false, scope::read, " limit since kind follow ", get_events},
     route{"GET", "/api/v1/events/kinds", "", false, scope::read, " ", get_event_kinds},
     route{"GET", "/api/v1/orders", "", false, scope::read,
           " connection state instrument side attempts all limit after ", get_orders},
     route{"GET", "/api/v1/orders/", "", true, scope::read, " connection ", get_order},
-    route{"GET", "/api/v1/fills", "", false, scope::read, " limit after ", get_fills},
+    route{"GET", "/api/v1/fills", "", false, scope::read, " limit after own ", get_fills},
     route{"GET", "/api/v1/positions", "", false, scope::read, " ", get_positions},
     route{"POST", "/api/v1/orders", "", false, scope::trade, change, post_orders},
     route{"PATCH", "/api/v1/orders", "", false, scope::trade, change, patch_orders},

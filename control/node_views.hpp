@@ -19,6 +19,10 @@ class master_board;
 
 } // namespace cafnode::cluster
 
+namespace cafnode::pool {
+class pool_board;
+}
+
 namespace cafnode::faults {
 
 class fault_desk;
@@ -72,6 +76,7 @@ struct node_views {
 
   std::shared_ptr<const cluster::cluster_board> cluster = {}; // null: the node is in none
   std::shared_ptr<const cluster::master_board> master = {};   // likewise
+  std::shared_ptr<const pool::pool_board> pools = {};         // likewise
 };
 
 } // namespace cafnode::control

@@ -2,6 +2,7 @@
 
 #include "actors/orders/order_records.hpp"
 #include "control/orders/order_holders.hpp"
+#include "control/pools/pool_summary.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
 #include "runtime/faults/fault_desk.hpp"
@@ -62,6 +63,8 @@ std::vector<std::string> what_is_wrong(const node_views& views, const totals& su
     all.push_back("no master is known here: " + log.why_not);
   else if (!log.trouble.empty())
     all.push_back(log.trouble);
+  if (views.pools)
+    std::ranges::move(pool_troubles(*views.pools, views.clock->now().steady), std::back_inserter(all));
   if (tree.gave_up != 0)
     all.push_back(fmt::format("{} supervisors gave up", tree.gave_up));
   return all;

@@ -3,6 +3,7 @@
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/messages.hpp"
+#include "apps/node/asker.hpp"
 #include "apps/node/node_faults.hpp"
 #include "control/tree/restart_answer.hpp"
 #include "runtime/process/ask.hpp"
@@ -23,52 +24,6 @@ using control::action_failure;
 using control::action_fault;
 using control::completion;
 using std::chrono::milliseconds;
-
-/// Asks one actor one question for somebody who is no actor, and ends with its outcome.
-template<class Answer, class Question>
-class asker final : public process::process_base {
-public:
-  /// `name` is that of `whom`, for the sentence that says why there is no answer.
-  asker(caf::actor_config& config, caf::actor whom, std::string name, Question question, milliseconds deadline,
-        completion<Answer> finish)
-      : process_base{config, "control_asker"},
-        whom_{std::move(whom)},
-        name_{std::move(name)},
-        question_{std::move(question)},
-        deadline_{deadline},
-        finish_{std::move(finish)} {}
-
-protected:
-  caf::behavior behave() override {
-    if constexpr (requires { question_.asked_ms; })
-      question_.asked_ms = base::to_unix_ms(now().wall);
-    process::ask(
-        *this, whom_, deadline_, question_, [this](const Answer& answer) { end(answer); },
-        [this](const caf::error& reason) { end(base::failure{explain(reason)}); });
-    return {[](caf::unit_t) {}};
-  }
-
-private:
-  [[nodiscard]] action_failure explain(const caf::error& reason) const {
-    // One that had read the question would have answered in its last moment.
-    if (reason == caf::sec::request_receiver_down)
-      return {action_fault::unavailable, name_ + " ended before it read this: nothing was done; try again"};
-    if (reason == caf::sec::request_timeout)
-      return {action_fault::timed_out, fmt::format("{} did not answer within {} ms", name_, deadline_.count())};
-    return {action_fault::timed_out, name_ + " did not answer: " + process::text_of(reason)};
-  }
-
-  void end(base::result<Answer, action_failure> outcome) {
-    finish_(std::move(outcome));
-    stop({});
-  }
-
-  caf::actor whom_;
-  std::string name_;
-  Question question_;
-  milliseconds deadline_;
-  completion<Answer> finish_;
-};
 
 template<class Value>
 void fail(const completion<Value>& finish, action_fault fault, std::string text) {
@@ -93,10 +48,7 @@ struct node_access {
   template<class Answer, class Question>
   void ask(caf::actor whom, std::string name, Question question, milliseconds deadline,
            completion<Answer> finish) const {
-    const auto asked = process::try_spawn_process<asker<Answer, Question>>(
-        *system, nullptr, std::move(whom), std::move(name), std::move(question), deadline, finish);
-    if (!asked)
-      fail(finish, action_fault::unavailable, process::text_of(asked.fault()));
+    ask_once<Answer>(*system, std::move(whom), std::move(name), std::move(question), deadline, finish);
   }
 
   template<class Answer, class Question>

@@ -2,6 +2,7 @@
 
 #include "actors/session/board.hpp"
 #include "control/control_actions.hpp"
+#include "control/node_views.hpp"
 #include "control/telemetry/telemetry.hpp"
 #include "control/tree/tree_view.hpp"
 #include "runtime/faults/fault_desk.hpp"
@@ -23,6 +24,9 @@ namespace cafnode::node {
 [[nodiscard]] control::control_actions make_actions(caf::actor_system& system, process::services& services,
                                                     std::shared_ptr<session::board> board,
                                                     std::shared_ptr<const control::tree_view> tree);
+
+/// Has what is meant for a pool go to the keeper of the pools. `views` outlives the actions.
+void add_pools(control::control_actions& actions, caf::actor_system& system, const control::node_views& views);
 
 /// Lets the control API ask `keeper` for the configuration.
 void add_config(control::control_actions& actions, caf::actor_system& system, caf::actor keeper);

@@ -191,13 +191,14 @@ std::optional<exit_code> running_node::join() {
 }
 
 std::optional<exit_code> running_node::listen_for_control() {
-  auto actions = control::count_orders(make_actions(host_->system(), host_->services(), sight_->board, sight_->tree),
-                                       sight_->metrics, sight_->board);
+  auto actions = make_actions(host_->system(), host_->services(), sight_->board, sight_->tree);
   add_config(actions, host_->system(), keeper_);
   if (is_clustered()) {
     sight_->look_at(nodes_ = std::make_shared<cluster::cluster_board>(options_.insecure_dev), master_);
     add_cluster(actions, cluster_); // it answers only once the node has joined
+    add_pools(actions, host_->system(), sight_->views);
   }
+  actions = control::count_orders(std::move(actions), sight_->metrics, sight_->board);
   auto views = sight_->views;
   views.records = records_;
   views.instruments = [known = std::weak_ptr{depot_}] {

@@ -1,8 +1,10 @@
 #include "apps/node/cluster_part.hpp"
 
+#include "apps/node/asker.hpp"
 #include "apps/node/cluster_news.hpp"
 #include "apps/node/machine_watch.hpp"
 #include "apps/node/master_part.hpp"
+#include "apps/node/pool_part.hpp"
 #include "apps/node/remembered_nodes.hpp"
 #include "runtime/cluster/agent_messages.hpp"
 #include "runtime/cluster/links/actor_link.hpp"
@@ -11,8 +13,6 @@
 #include "runtime/cluster/node_ports.hpp"
 #include "runtime/cluster/remote_name.hpp"
 #include "runtime/observe/log.hpp"
-#include "runtime/process/ask.hpp"
-#include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
 
 #include <utility>
@@ -25,42 +25,6 @@ using control::action_failure;
 using control::action_fault;
 
 const observe::channel log{"cluster"};
-
-/// Asks the agent once for the control API.
-template<class Question>
-class agent_asker final : public process::process_base {
-public:
-  using finish_function = std::function<void(cluster::node_answer)>;
-
-  agent_asker(caf::actor_config& config, caf::actor agent, Question question, std::chrono::milliseconds deadline,
-              finish_function finish)
-      : process_base{config, "cluster_asker"},
-        agent_{std::move(agent)},
-        question_{std::move(question)},
-        deadline_{deadline},
-        finish_{std::move(finish)} {}
-
-protected:
-  caf::behavior behave() override {
-    process::ask(
-        *this, agent_, deadline_, question_, [this](const cluster::node_answer& answer) { end(answer); },
-        [this](const caf::error&) {
-          end({{}, "this node's part of the cluster did not answer in time"});
-        });
-    return {[](caf::unit_t) {}};
-  }
-
-private:
-  void end(cluster::node_answer answer) {
-    finish_(std::move(answer));
-    stop({});
-  }
-
-  caf::actor agent_;
-  Question question_;
-  std::chrono::milliseconds deadline_;
-  finish_function finish_;
-};
 
 /// What an operator has to do about the certificate, before it ends or while it is not taken.
 std::string trouble_of(identity::link_tls_source& tls, const base::clock_source& clock) {
@@ -98,7 +62,10 @@ public:
     if (!ports)
       return base::failure{control_failure{exit_code::temporary, ports.fault()}};
     ports_ = std::move(ports).value();
-    start(describe(config, inputs_.host->clock().now().wall, id));
+    auto pools = pools_of(inputs_, ports_->home(), *log_, alerts_);
+    if (!pools)
+      return base::failure{control_failure{exit_code::bad_config, pools.fault()}};
+    start(describe(config, inputs_.host->clock().now().wall, id), std::move(pools).value());
     return true;
   }
 
@@ -132,7 +99,7 @@ public:
   void leave() override { process::ask_to_stop(std::exchange(root_, nullptr)); }
 
 private:
-  void start(cluster::member self) {
+  void start(cluster::member self, supervision::child_spec pools) {
     cluster::agent_inputs wanted;
     wanted.self = std::move(self);
     const remembered_nodes known{inputs_.state_folder};
@@ -157,6 +124,7 @@ private:
       tell_member(*told, row, before, clock->now());
     };
     wanted.remember = [known](const std::vector<std::string>& addresses) { known.write(addresses); };
+    wanted.tenants.push_back(std::move(pools));
     root_ = ports_->join(std::move(wanted), inputs_.sight->told);
   }
 
@@ -166,13 +134,14 @@ private:
     const auto agent = cluster::find_agent(inputs_.host->system());
     if (!agent)
       return done({{}, "this node's part of the cluster has crashed and begins anew: try again"});
-    const auto asked = process::try_spawn_process<agent_asker<Question>>(inputs_.host->system(), nullptr, agent,
-                                                                         std::move(question), deadline, done);
-    if (!asked)
-      done({{}, process::text_of(asked.fault())});
+    ask_once<cluster::node_answer>(inputs_.host->system(), agent, "this node's part of the cluster",
+                                   std::move(question), deadline, [done](const auto& said) {
+                                     done(said ? said.value() : cluster::node_answer{{}, said.fault().text});
+                                   });
   }
 
   cluster_inputs inputs_;
+  alert_sink alerts_{inputs_.config->alerts};
   std::shared_ptr<identity::link_tls_source> tls_;
   std::unique_ptr<cluster::node_ports> ports_;
   cluster::log_desk* log_ = nullptr; // of those

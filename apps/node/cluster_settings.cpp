@@ -59,6 +59,9 @@ std::optional<std::string> why_no_cluster(const conf::node_config& config, bool 
     return wrong;
   if (!config.cluster.identity.empty())
     return why_not_its_certificate(config);
+  if (std::ranges::any_of(config.exchanges, conf::has_pool))
+    return "a pool needs a cluster: give the node a certificate (--cluster-identity), or --insecure-dev for a trial on "
+           "this machine; with `cluster.voters: 1` one node is enough";
   if (config.cluster.seeds.empty())
     return std::nullopt;
   return "to join a cluster it needs a certificate (--cluster-identity; `cafctl tls` makes them), or --insecure-dev "

@@ -4,6 +4,7 @@
 #include "apps/node/cluster_settings.hpp"
 #include "apps/node/own_machine.hpp"
 #include "apps/node/rehearsal.hpp"
+#include "conf/pool_check.hpp"
 #include "control/config/sqlite_config_store.hpp"
 #include "control/telemetry/board_metrics.hpp"
 #include "runtime/observe/log.hpp"
@@ -96,6 +97,8 @@ caf::actor spawn_keeper(const keeper_inputs& inputs) {
   outside.file = options->config_file;
   outside.why_not = [begun = start.read.config, options](const conf::node_config& wanted) {
     auto lacks = what_lacks(wanted);
+    if (const auto faults = conf::check_beside_pools(begun, wanted); !faults.empty())
+      lacks = "until this node is restarted " + faults.front().message;
     // A certificate that is being replaced just now stands in the way of no change that has nothing to do with it.
     if (auto wrong = why_no_cluster(wanted, options->insecure_dev);
         wrong && wrong != why_no_cluster(begun, options->insecure_dev))

@@ -1,5 +1,6 @@
 #include "apps/node/own_machine.hpp"
 
+#include "actors/pool/pool_offer.hpp"
 #include "actors/session/depot.hpp"
 #include "apps/node/file_plan.hpp"
 #include "runtime/host/process_files.hpp"
@@ -58,6 +59,8 @@ file_needs needs_of(const conf::node_config& config) {
 std::optional<std::string> what_lacks(const conf::node_config& config) {
   if (auto lacks = session::depot::why_not(session::wanted_of(config)))
     return lacks;
+  if (const auto pools = pool::offers_of(config); !pools)
+    return pools.fault();
   const auto needs = needs_of(config);
   const auto plan = plan_files(host::raise_file_limit(), needs);
   return plan.fits() ? std::nullopt : std::optional{explain(plan, needs)};

@@ -1,7 +1,9 @@
 #include "apps/node/sight.hpp"
 
 #include "actors/orders/order_records.hpp"
+#include "actors/pool/pool_board.hpp"
 #include "control/cluster/cluster_metrics.hpp"
+#include "control/pools/pool_metrics.hpp"
 #include "control/telemetry/board_metrics.hpp"
 #include "control/telemetry/tree_metrics.hpp"
 #include "runtime/net/dial_service.hpp"
@@ -73,9 +75,11 @@ void node_sight::look_at(const std::shared_ptr<const cluster::cluster_board>& no
                          const std::shared_ptr<const cluster::master_board>& master) {
   views.master = master;
   views.cluster = nodes;
+  views.pools = pools = std::make_shared<pool::pool_board>();
   views.metrics_text = [this, nodes, master, render = std::move(views.metrics_text)] {
     control::renew_cluster_metrics(metrics, *nodes);
     control::renew_master_metrics(metrics, *master);
+    control::renew_pool_metrics(metrics, views);
     return render();
   };
 }

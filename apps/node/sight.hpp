@@ -39,7 +39,8 @@ struct node_sight {
   std::shared_ptr<session::board> board;
   std::shared_ptr<control::tree_view> tree;
   std::shared_ptr<control::telemetry> told;
-  control::node_views views; // refers to `metrics`
+  std::shared_ptr<pool::pool_board> pools; // null: the node is in no cluster
+  control::node_views views;               // refers to `metrics`
 };
 
 } // namespace cafnode::node

@@ -1,5 +1,6 @@
 #include "control/events/event_kinds.hpp"
 
+#include "actors/pool/state/pool_news.hpp"
 #include "actors/session/notice.hpp"
 #include "control/push/config_news.hpp"
 #include "control/telemetry/telemetry.hpp"
@@ -20,6 +21,7 @@ std::set<std::string, std::less<>> known_kinds() {
     kinds.emplace(supervision::to_string(static_cast<supervision::transition>(number)));
   kinds.insert(config_kinds.begin(), config_kinds.end());
   kinds.insert(fault_event_kinds.begin(), fault_event_kinds.end());
+  kinds.insert(pool::happened::kinds.begin(), pool::happened::kinds.end());
   kinds.emplace(telemetry::log_failing);
   kinds.emplace(telemetry::journal_alarm);
   kinds.emplace(telemetry::node_changed);

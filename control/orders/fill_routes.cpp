@@ -2,6 +2,8 @@
 #include "control/api_call.hpp"
 #include "control/json_writer.hpp"
 #include "control/orders/order_json.hpp"
+#include "control/pools/pool_orders.hpp"
+#include "control/pools/pool_summary.hpp"
 #include "control/request_reader.hpp"
 
 #include <fmt/format.h>
@@ -42,7 +44,10 @@ void get_fills(api_call& call) {
   if (!call.views.records)
     return call.fail(
         {503, "unavailable", "this node keeps no record of fills", "cafctl order show has those of an order"});
-  const auto& records = *call.views.records;
+  const auto pooled = has_flag(call.request, "own") ? nullptr : pool_records(call.views);
+  if (auto behind = pooled ? why_behind(*call.views.pools) : ""; !behind.empty())
+    return call.fail({503, "unavailable", std::move(behind), "ask another node: the numbers are the same there"});
+  const auto& records = pooled ? *pooled : *call.views.records;
   const bool goes_on = after.value() != nowhere;
   const auto fills = goes_on ? records.fills_after(after.value(), limit.value()) : records.latest_fills(limit.value());
   const auto [first, last] = records.fill_numbers();
@@ -51,11 +56,14 @@ void get_fills(api_call& call) {
   for (const auto& each : fills)
     write_told(out, each);
   out.close_array().field("first", first).field("last", last);
+  if (pooled) // those of its own connections have numbers of their own
+    out.field("own_last", call.views.records->latest_fills(1).empty() ? 0 : call.views.records->fill_numbers().second);
   // Where no record outlives the node, each of its lives begins to count anew.
-  out.field("numbered_since_ms",
-            records.is_durable() ? std::nullopt : std::optional{base::to_unix_ms(call.views.facts.started.wall)});
+  out.field("numbered_since_ms", pooled || records.is_durable()
+                                     ? std::nullopt
+                                     : std::optional{base::to_unix_ms(call.views.facts.started.wall)});
   // A number that was never given comes from a life of which this node has no record.
-  out.field("missed", goes_on && after.value() > 0 && (after.value() + 1 < first || after.value() > last));
+  out.field("missed", goes_on && after.value() > 0 && (after.value() + 1 < first || (after.value() > last && !pooled)));
   const bool has_more = goes_on && fills.size() == limit.value() && fills.back().number < last;
   out.field("next", has_more ? std::optional{std::to_string(fills.back().number)} : std::nullopt).close_object();
   call.answer(std::move(out).take());

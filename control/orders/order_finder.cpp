@@ -1,5 +1,7 @@
 #include "control/orders/order_finder.hpp"
 
+#include "control/pools/pool_orders.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -22,10 +24,11 @@ std::optional<order_holder> holder_of_waiting(const std::vector<order_holder>& h
 
 reading<held_order> find_order(const node_views& views, const std::string& connection, const std::string& name) {
   auto holders = order_holders(views);
+  const auto behind = not_read_yet(views, connection);
   if (!connection.empty()) {
-    std::erase_if(holders, [&](const order_holder& each) { return each.connection != connection; });
+    std::erase_if(holders, [&](const order_holder& each) { return !each.is_called(connection); });
     if (holders.empty())
-      return base::failure{no_such_connection(connection)};
+      return base::failure{behind.value_or(no_such_connection(connection))};
   }
   const auto waiting = holder_of_waiting(holders, name);
   std::optional<held_order> found;
@@ -40,6 +43,13 @@ reading<held_order> find_order(const node_views& views, const std::string& conne
                                      "say which connection is meant"}};
     found = held_order{std::move(holder), std::move(*one)};
   }
+  if (auto whole = find_distributed(views, connection, name); whole && std::exchange(found, whole))
+    return base::failure{api_fault{
+        409, "ambiguous",
+        fmt::format("{} is not the only one with an order that is called {}", whole->holder.connection, shown(name)),
+        "say which connection is meant"}};
+  if (behind && (found ? !found->holder.pool.empty() : !waiting))
+    return base::failure{*behind};
   if (!found && waiting)
     return base::failure{api_fault{409, "waiting",
                                    fmt::format("the order '{}' of {} waits for the account's rate budget: nothing was "

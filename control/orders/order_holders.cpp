@@ -1,6 +1,7 @@
 #include "control/orders/order_holders.hpp"
 
 #include "actors/orders/order_records.hpp"
+#include "control/pools/pool_orders.hpp"
 
 #include <algorithm>
 #include <set>
@@ -32,11 +33,12 @@ std::vector<std::shared_ptr<const orders::kept_ledger>> deserted(const node_view
 } // namespace
 
 std::vector<order_holder> order_holders(const node_views& views) {
-  std::vector<order_holder> all;
+  auto all = pool_holders(views);
   for (auto& each : deserted(views))
     all.push_back(gone_holder(std::move(each)));
   for (auto& record : views.board->all())
-    all.push_back({record->name(), record->name(), record->orders(), record});
+    if (!is_pooled(views, record->name()))
+      all.push_back({record->name(), record->name(), record->orders(), record});
   std::ranges::sort(all, {}, &order_holder::place);
   return all;
 }

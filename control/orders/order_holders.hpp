@@ -15,6 +15,10 @@ struct order_holder {
   std::string connection;                                   // its name
   std::shared_ptr<const orders::kept_ledger> orders;        // null: none yet
   std::shared_ptr<const session::connection_record> record; // null: it is not configured any more
+  std::string pool{};                                       // empty: it is this node's own
+  bool may_be_old = false;                                  // this node is cut off from the log that has its orders
+
+  [[nodiscard]] bool is_called(std::string_view name) const noexcept { return name == connection || name == pool; }
 
   [[nodiscard]] bool is_gone() const noexcept { return record == nullptr; }
 };

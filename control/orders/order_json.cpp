@@ -115,7 +115,9 @@ std::string order_outcome_json(std::string_view connection, const session::order
       .field("code", outcome.code)
       .field("text", outcome.text)
       .field("id", outcome.id)
-      .field("connection", connection);
+      .field("connection", outcome.executor.empty() ? connection : outcome.executor);
+  if (!outcome.why_there.empty())
+    out.field("why_there", outcome.why_there);
   out.key("order").open_object();
   write_order(out, outcome.order);
   out.close_object().close_object();

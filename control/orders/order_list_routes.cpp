@@ -3,6 +3,7 @@
 #include "control/orders/order_finder.hpp"
 #include "control/orders/order_json.hpp"
 #include "control/orders/page_place.hpp"
+#include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
 
 #include <fmt/format.h>
@@ -113,7 +114,7 @@ void write_phase(json_writer& out, const order_holder& of, base::moment now) {
     return;
   }
   const auto view = of.record->view();
-  out.field("phase", session::to_string(view.phase));
+  out.field("phase", of.may_be_old ? "cut_off" : session::to_string(view.phase));
   out.field("in_phase_ms",
             std::chrono::duration_cast<std::chrono::milliseconds>(now.steady - view.since.steady).count());
 }
@@ -146,7 +147,7 @@ public:
     }
     out.close_array().key("connections").open_array();
     for (const auto& each : holders)
-      if (shown.contains(&each) || each.connection == filter_.connection) {
+      if (shown.contains(&each) || each.may_be_old || each.connection == filter_.connection) {
         out.open_object();
         write_phase(out, each, now);
         out.close_object();
@@ -167,7 +168,7 @@ private:
   static constexpr std::size_t weight_max = 50'000;   // orders that are looked at, attempts and fills, on one page
 
   [[nodiscard]] bool is_ahead(bool is_over, const order_holder& holder) const {
-    if ((is_over && !filter_.wants_over()) || (!filter_.connection.empty() && holder.connection != filter_.connection))
+    if ((is_over && !filter_.wants_over()) || (!filter_.connection.empty() && !holder.is_called(filter_.connection)))
       return false;
     return !filter_.after ||
            std::tie(is_over, holder.place) >= std::tie(filter_.after->is_over, filter_.after->connection);
@@ -221,8 +222,11 @@ void get_orders(api_call& call) {
   if (!filter)
     return call.fail(filter.fault());
   const std::string& wanted = filter.value().connection;
+  if (const auto behind = not_read_yet(call.views, wanted))
+    return call.fail(*behind);
   const auto holders = order_holders(call.views);
-  if (!wanted.empty() && std::ranges::find(holders, wanted, &order_holder::connection) == holders.end())
+  if (!wanted.empty() &&
+      std::ranges::none_of(holders, [&](const order_holder& each) { return each.is_called(wanted); }))
     return call.fail(no_such_connection(wanted));
   order_page page{filter.value(), base::to_unix_ms(call.views.facts.started.wall)};
   page.fill(holders);

@@ -1,6 +1,7 @@
 #include "control/api_call.hpp"
 #include "control/orders/order_finder.hpp"
 #include "control/orders/order_json.hpp"
+#include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
 
 #include <fmt/format.h>
@@ -46,9 +47,17 @@ void forward(api_call& call, const Action& action, const std::string& connection
   const auto deadline = read_deadline(call.request);
   if (!deadline)
     return call.fail(deadline.fault());
-  if (call.views.board->find(connection) == nullptr)
+  if (!connection.empty() && call.views.board->find(connection) == nullptr && !is_pooled(call.views, connection))
     return call.fail(no_such_connection(connection));
   action(connection, std::move(order), deadline.value(), answer_with(call.reply, connection));
+}
+
+/// The connection that has an order. Empty: it is for the pools to say, which may know more than this node has read.
+reading<std::string> connection_with(const node_views& views, const std::string& name) {
+  const auto found = find_order_in_care(views, {}, name);
+  if (!found && ((found.fault().code != "not_found" && found.fault().code != "behind") || !has_pools(views)))
+    return base::failure{found.fault()};
+  return found && found.value().holder.pool.empty() ? found.value().holder.connection : std::string{};
 }
 
 } // namespace
@@ -66,10 +75,10 @@ void patch_orders(api_call& call) {
     return call.fail(read.fault());
   auto asked = read.value();
   if (asked.connection.empty()) {
-    const auto found = find_order_in_care(call.views, asked.connection, asked.name);
+    const auto found = connection_with(call.views, asked.name);
     if (!found)
       return call.fail(found.fault());
-    asked.connection = found.value().holder.connection;
+    asked.connection = found.value();
   }
   forward(call, call.actions.edit_order, asked.connection, session::edit_order{asked.name, asked.amount, asked.price});
 }
@@ -82,10 +91,10 @@ void delete_orders(api_call& call) {
   if (id.value().empty())
     return call.fail(bad_request("which order?", "DELETE /api/v1/orders?id=ID, its label or the exchange's id"));
   if (connection.value().empty()) {
-    const auto found = find_order_in_care(call.views, {}, id.value());
+    const auto found = connection_with(call.views, id.value());
     if (!found)
       return call.fail(found.fault());
-    connection = found.value().holder.connection;
+    connection = found.value();
   }
   session::cancel_order order;
   order.name = id.value();

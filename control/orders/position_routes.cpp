@@ -2,6 +2,7 @@
 #include "actors/orders/order_records.hpp"
 #include "control/api_call.hpp"
 #include "control/json_writer.hpp"
+#include "control/pools/pool_orders.hpp"
 
 #include <optional>
 #include <string>
@@ -31,8 +32,8 @@ void write_row(json_writer& out, const std::string& account, const orders::posit
 void get_positions(api_call& call) {
   json_writer out;
   out.open_object().key("positions").open_array();
-  if (call.views.records)
-    for (const auto* account : call.views.records->accounts())
+  for (const auto& records : {call.views.records, pool_records(call.views)})
+    for (const auto* account : records ? records->accounts() : std::vector<const orders::account_positions*>{})
       for (const auto& each : account->rows())
         write_row(out, account->name(), each);
   out.close_array().close_object();

@@ -151,7 +151,7 @@ void add_board_metrics(observe::registry& to, const std::shared_ptr<session::boa
     to.add_histogram_reading(metric::exchange_rtt, {exchange.name},
                              durations(board, exchange.name, &connection_counters::round_trip));
     for (const auto& connection : conf::expand_connections(exchange))
-      if (own++ < own_series_max)
+      if (!connection.is_pool && own++ < own_series_max)
         add_own_series(to, board, clock, exchange.name, connection.name);
   }
   add_sums(to, board, exchanges);

@@ -35,7 +35,8 @@ auto counted_requests(
                                                   std::chrono::milliseconds deadline,
                                                   completion<session::order_outcome> finish) {
     const auto record = board->find(connection);
-    const std::string exchange = record ? record->exchange() : "unknown";
+    const std::string exchange =
+        record ? record->exchange() : "pool"; // whose connection is elsewhere, or not chosen yet
     ask(connection, std::move(wanted), deadline,
         [&to, kind, exchange,
          finish = std::move(finish)](base::result<session::order_outcome, action_failure> answered) {

@@ -1,0 +1,156 @@
+#include "apps/node/alert_sink.hpp"
+
+#include "conf/secret_source.hpp"
+#include "runtime/net/http_client.hpp"
+#include "runtime/net/tls_context.hpp"
+#include "runtime/observe/log.hpp"
+
+#include <fmt/format.h>
+
+#include <charconv>
+#include <csignal>
+#include <cstring>
+#include <spawn.h>
+#include <sys/wait.h>
+
+namespace cafnode::node {
+
+namespace {
+
+const observe::channel alert_log{"alert"};
+
+constexpr std::chrono::seconds command_max{10};
+constexpr std::chrono::seconds webhook_max{3};
+constexpr int webhook_tries = 3;
+
+/// Why not; empty: it was taken.
+std::string post_to(std::string_view url, const std::string& json) {
+  if (url.starts_with('/')) { // a URL may be a secret
+    const auto kept = conf::resolve_text({{}, {conf::secret_origin::file, std::string{url}}});
+    return !kept                              ? kept.fault()
+           : kept.value().starts_with("http") ? post_to(kept.value(), json)
+                                              : "its file holds no URL";
+  }
+  const bool is_encrypted = url.starts_with("https://");
+  url.remove_prefix(url.find("//") + 2);
+  auto host = url.substr(0, url.find('/'));
+  net::http_call call;
+  call.target = host.size() < url.size() ? url.substr(host.size()) : "/";
+  call.port = is_encrypted ? 443 : 80;
+  if (const auto colon = host.find_last_of(":]"); colon != std::string_view::npos && host[colon] == ':') {
+    if (std::from_chars(host.data() + colon + 1, host.data() + host.size(), call.port).ec != std::errc{})
+      return "its port is no number";
+    host = host.substr(0, colon);
+  }
+  call.host = host.starts_with('[') ? host.substr(1, host.size() - 2) : host;
+  call.method = "POST";
+  call.headers = {{"Content-Type", "application/json"}};
+  call.body = json;
+  call.timeout = webhook_max;
+  if (is_encrypted) {
+    const auto trust = net::make_tls_client({});
+    if (!trust)
+      return trust.fault();
+    call.tls = trust.value();
+  }
+  const auto answer = net::http_fetch(call);
+  return !answer                            ? answer.fault().detail
+         : answer.value().status / 100 == 2 ? ""
+                                            : fmt::format("it answers {}", answer.value().status);
+}
+
+/// In a group of its own, without this node's descriptors, blocked signals and variables: secrets are among those.
+int spawn_shell(pid_t& child, std::string command, const std::string& json) {
+  const auto* path = std::getenv("PATH");
+  std::string shell = "/bin/sh", flag = "-c", alert = "CAF_NODE_ALERT=" + json,
+              search = fmt::format("PATH={}", path != nullptr ? path : "/usr/bin:/bin");
+  const std::array<char*, 4> words{shell.data(), flag.data(), command.data()}, variables{alert.data(), search.data()};
+  posix_spawnattr_t how;
+  posix_spawn_file_actions_t files;
+  sigset_t none;
+  ::sigemptyset(&none);
+  ::posix_spawnattr_init(&how);
+  ::posix_spawnattr_setsigmask(&how, &none);
+  ::posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETPGROUP);
+  ::posix_spawn_file_actions_init(&files);
+  ::posix_spawn_file_actions_addclosefrom_np(&files, 3);
+  const int error = ::posix_spawn(&child, words[0], &files, &how, words.data(), variables.data());
+  ::posix_spawn_file_actions_destroy(&files);
+  ::posix_spawnattr_destroy(&how);
+  return error;
+}
+
+} // namespace
+
+alert_sink::alert_sink(conf::alert_config where) : where_{std::move(where)} {
+  if (!where_.command.empty() || !where_.webhook.empty())
+    thread_ = std::thread{[this] { run(); }};
+}
+
+alert_sink::~alert_sink() {
+  {
+    const std::lock_guard guard{mutex_};
+    is_over_ = true;
+  }
+  bell_.notify_all();
+  if (thread_.joinable())
+    thread_.join();
+  for (const auto& each : waiting_)
+    alert_log.error("an alert is dropped: the node ends", {observe::kv("alert", each)});
+}
+
+void alert_sink::raise(const observe::event& happened) {
+  if (!thread_.joinable())
+    return;
+  const std::lock_guard guard{mutex_};
+  waiting_.push_back(observe::to_json(happened));
+  if (waiting_.size() > waiting_max) {
+    alert_log.error("an alert is dropped: too many wait", {observe::kv("alert", waiting_.front())});
+    waiting_.pop_front();
+  }
+  bell_.notify_all();
+}
+
+/// False: the node ends.
+bool alert_sink::rest(std::chrono::milliseconds span) {
+  std::unique_lock guard{mutex_};
+  return !bell_.wait_for(guard, span, [this] { return is_over_; });
+}
+
+std::string alert_sink::run_command(const std::string& json) {
+  constexpr std::chrono::milliseconds between_looks{20};
+  pid_t child = 0;
+  if (const int error = spawn_shell(child, where_.command, json))
+    return std::strerror(error);
+  int status = 0;
+  for (auto looks = command_max / between_looks; ::waitpid(child, &status, WNOHANG) == 0; --looks)
+    if (!rest(between_looks))
+      return {};
+    else if (looks == 0)
+      ::kill(-child, SIGKILL);
+  return status == 0         ? ""
+         : WIFEXITED(status) ? fmt::format("it ended with {}", WEXITSTATUS(status))
+                             : "it was killed, as after 10 s";
+}
+
+void alert_sink::run() {
+  while (true) {
+    std::unique_lock guard{mutex_};
+    bell_.wait(guard, [this] { return is_over_ || !waiting_.empty(); });
+    if (is_over_)
+      return;
+    const auto json = std::move(waiting_.front());
+    waiting_.pop_front();
+    guard.unlock();
+    for (int tried = 0; !where_.webhook.empty() && tried < webhook_tries && rest(std::chrono::seconds{tried}); ++tried)
+      if (const auto why = post_to(where_.webhook, json); !why.empty())
+        alert_log.error("alerts.webhook did not take an alert",
+                        {observe::kv("err", why), observe::kv("tries_left", webhook_tries - 1 - tried)});
+      else
+        break;
+    if (const auto why = where_.command.empty() ? "" : run_command(json); !why.empty())
+      alert_log.error("alerts.command failed", {observe::kv("err", why)});
+  }
+}
+
+} // namespace cafnode::node

@@ -1,0 +1,42 @@
+#include "control/pools/pool_metrics.hpp"
+
+#include "actors/pool/plan/node_selector.hpp"
+#include "control/pools/pool_summary.hpp"
+#include "runtime/cluster/master/master_board.hpp"
+#include "runtime/observe/metric_names.hpp"
+
+namespace cafnode::control {
+
+void renew_pool_metrics(observe::registry& to, const node_views& views) {
+  namespace metric = observe::metric;
+  to.forget_readings({&metric::pool_connections, &metric::pool_response, &metric::pool_bound, &metric::pool_fitness});
+  const auto log = views.master->latest();
+  views.pools->read([&](const pool::pool_picture& picture) {
+    for (const auto& [name, pool] : picture.tables().pools) {
+      const auto put = [&to, &name = name](const observe::metric_spec& spec, const std::string& label, double value) {
+        to.add_reading(spec, {name, label}, [value] { return value; });
+      };
+      const auto how = health_of(picture, pool, views.clock->now().steady);
+      if (how.state == "unknown" || how.total == 0)
+        continue;
+      put(metric::pool_connections, "total", how.total);
+      put(metric::pool_connections, "healthy", how.healthy);
+      put(metric::pool_connections, "failed", how.total - how.healthy);
+      put(metric::pool_response, "avg", how.mean_us / 1e6);
+      put(metric::pool_response, "p99", how.p99_us / 1e6);
+      double proven = 0, live_again = 0;
+      for (const auto& each : losses_of(picture, pool.spec, log)) {
+        using seconds = std::chrono::duration<double>;
+        proven = each.bounds ? std::max(proven, seconds{each.bounds->at_worst.proven}.count()) : HUGE_VAL;
+        live_again = each.bounds ? std::max(live_again, seconds{each.bounds->at_worst.live_again}.count()) : HUGE_VAL;
+      }
+      put(metric::pool_bound, "proven", proven);
+      put(metric::pool_bound, "live_again", live_again);
+      const pool::node_selector nodes{picture.tables(), picture.seen, pool.spec};
+      for (const auto& each : nodes.all())
+        put(metric::pool_fitness, each.node, each.veto.empty() ? std::exp(each.fit.log) : 0);
+    }
+  });
+}
+
+} // namespace cafnode::control

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "control/api_fault.hpp"
+#include "control/orders/order_finder.hpp"
+
+namespace cafnode::control {
+
+/// The orders of pools, from this node's copy of the log. Each is empty, null or false on a node of no cluster.
+
+[[nodiscard]] bool has_pools(const node_views& views);
+/// Whether that is a pool, or a connection of one, wherever it runs.
+[[nodiscard]] bool is_pooled(const node_views& views, std::string_view name);
+[[nodiscard]] std::vector<order_holder> pool_holders(const node_views& views);
+/// For their fills and positions.
+[[nodiscard]] std::shared_ptr<const orders::order_records> pool_records(const node_views& views);
+/// An order that was distributed, with the amounts and fills of all its parts. `pool` may be empty.
+[[nodiscard]] std::optional<held_order> find_distributed(const node_views& views, const std::string& pool,
+                                                         const std::string& id);
+/// That this node cannot know the orders of that connection yet; of all, where it is empty.
+[[nodiscard]] std::optional<api_fault> not_read_yet(const node_views& views, const std::string& connection);
+/// That a name is of no connection here; with its node, where it is one of a pool.
+[[nodiscard]] api_fault not_here(const node_views& views, std::string_view connection);
+
+} // namespace cafnode::control

@@ -1,0 +1,108 @@
+#include "control/pools/pool_summary.hpp"
+
+#include "actors/pool/plan/node_selector.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::control {
+
+pool_health health_of(const pool::pool_picture& picture, const pool::pool_row& pool, base::time_point now) {
+  pool_health sum{{}, pool.spec.count};
+  std::uint64_t all_us = 0, measured = 0;
+  for (const auto& [name, row] : picture.tables().connections) {
+    if (row.pool != pool.spec.name)
+      continue;
+    picture.state.ledger(name)->read([&sum](const orders::ledger& book) {
+      sum.open += book.open_count();
+      sum.in_doubt += book.doubt_count();
+    });
+    sum.healthy += row.said.is_live && row.number <= sum.total ? 1 : 0;
+    all_us += row.said.mean_us;
+    measured += row.said.mean_us != 0 ? 1 : 0;
+    sum.p99_us = std::max(sum.p99_us, row.said.p99_us);
+  }
+  sum.mean_us = static_cast<std::uint32_t>(all_us / std::max<std::uint64_t>(measured, 1));
+  sum.state = now >= picture.lease_until                 ? "unknown"
+              : sum.total == 0                           ? "removed"
+              : sum.healthy == sum.total                 ? "healthy"
+              : pool.grade == pool::pool_grade::starting ? "starting"
+              : sum.healthy == 0                         ? "down"
+                                                         : "degraded";
+  return sum;
+}
+
+std::vector<foreseen_loss> losses_of(const pool::pool_picture& picture, const pool::pool_spec& pool,
+                                     const consensus::log_status& log) {
+  const auto& tables = picture.tables();
+  std::map<std::pair<std::string_view, std::string>, std::vector<std::string>> cases;
+  for (const auto& [name, row] : tables.connections)
+    if (const auto* node = pool::row_of(tables.nodes, row.node); node != nullptr && row.pool == pool.name) {
+      cases[{"node", row.node}] = {row.node};
+      cases.try_emplace({"region", node->is.region});
+    }
+  for (const auto& [name, node] : tables.nodes)
+    if (const auto found = cases.find({"region", node.is.region}); found != cases.end())
+      found->second.push_back(name);
+  std::vector<foreseen_loss> all;
+  for (const auto& [what, lost] : cases) {
+    int majority = 0;
+    for (const auto& each : log.seats)
+      majority += !each.sits.votes() ? 0 : each.is_heard && std::ranges::count(lost, each.sits.node) == 0 ? 1 : -1;
+    auto& one = all.emplace_back(foreseen_loss{what.first, what.second});
+    one.bounds = majority > 0 ? pool::bounds_of(picture.state, picture.seen, pool, lost) : std::nullopt;
+    one.why_not = one.bounds     ? ""
+                  : majority > 0 ? "no other node could take its connections"
+                                 : "there would be no master";
+  }
+  return all;
+}
+
+std::vector<std::string> troubles_of(const pool::pool_picture& picture, const pool::pool_spec& pool) {
+  std::vector<std::string> all;
+  std::map<std::string, bool> has_node;
+  for (const auto& [name, node] : picture.tables().nodes) {
+    if (!node.has_lapsed)
+      has_node[node.is.region] = true;
+    if (const auto* offer = node.offer(pool.name); offer != nullptr && offer->version != pool.version)
+      all.push_back(fmt::format("{} {}, and gets none of its connections: that of most nodes counts{}", name,
+                                pool::why_unwelcome(node, pool),
+                                offer->identity != pool.identity ? ", once no order lives" : ""));
+  }
+  const pool::node_selector nodes{picture.tables(), picture.seen, pool};
+  for (const auto& each : nodes.all())
+    if (each.connections != 0 && each.row.said.is_draining && nodes.best() == nullptr)
+      all.push_back(fmt::format("what {} has stays there, as {}", each.node, nodes.why_nobody()));
+  if (pool.rules.durability == conf::pool_durability::global && has_node.size() < 2)
+    all.emplace_back("its durability is global, and one region is left: no order leaves");
+  for (const auto& region : pool.rules.regions)
+    if (!has_node[region])
+      all.push_back("no node runs in its region " + region);
+  return all;
+}
+
+std::vector<std::string> pool_troubles(const pool::pool_board& board, base::time_point now) {
+  return board.read([now](const pool::pool_picture& picture) {
+    std::vector<std::string> all;
+    for (const auto& name : picture.offered)
+      if (!picture.tables().pools.contains(name))
+        all.push_back(fmt::format(
+            "the pool {} is not taken up: there is no master yet, or another pool has its key under another account",
+            name));
+    for (const auto& [name, pool] : picture.tables().pools) {
+      if (const auto how = health_of(picture, pool, now); how.total != 0 && how.state != "healthy")
+        all.push_back(fmt::format("the pool {0} is {1}: see `cafctl pool show {0}`", name, how.state));
+      for (const auto& each : troubles_of(picture, pool.spec))
+        all.push_back(fmt::format("the pool {}: {}", name, each));
+    }
+    return all;
+  });
+}
+
+std::string why_behind(const pool::pool_board& board) {
+  return board.read([](const pool::pool_picture& picture) {
+    return picture.offered.empty() || picture.has_caught_up ? ""
+                                                            : "the node has not caught up with the orders of its pools";
+  });
+}
+
+} // namespace cafnode::control
