@@ -1,7 +1,7 @@
 cafnode_module(ctl PRECOMPILED net
   HEADERS client.hpp commands.hpp completion.hpp config_commands.hpp config_offline.hpp config_views.hpp fault.hpp
           find.hpp grammar.hpp instrument_views.hpp last_words.hpp node_views.hpp order_commands.hpp order_views.hpp
-          all_nodes.hpp master_commands.hpp master_views.hpp output.hpp
+          all_nodes.hpp master_commands.hpp master_views.hpp pool_commands.hpp pool_views.hpp output.hpp
           position_views.hpp show.hpp tls_commands.hpp tree.hpp views.hpp words.hpp
   SOURCES chaos_commands.cpp client.cpp commands.cpp completion.cpp config_commands.cpp config_offline.cpp
           config_views.cpp fault.cpp file_offers.cpp fill_commands.cpp find.cpp grammar.cpp
@@ -9,7 +9,8 @@ cafnode_module(ctl PRECOMPILED net
           instrument_views.cpp last_words.cpp node_commands.cpp node_views.cpp order_commands.cpp order_story.cpp
           order_views.cpp output.cpp
           position_commands.cpp position_views.cpp show.cpp tls_commands.cpp tls_inspect.cpp tree.cpp views.cpp
-          all_nodes.cpp master_commands.cpp master_views.cpp words.cpp
+          all_nodes.cpp master_commands.cpp master_views.cpp pool_commands.cpp pool_views.cpp
+    rolling_restart.cpp words.cpp
   DEPS cafnode::base cafnode::conf cafnode::identity cafnode::net cafnode::terminal Boost::json
   PRIVATE_DEPS fmt::fmt)
 

@@ -4,6 +4,7 @@
 #include "apps/ctl/master_views.hpp"
 #include "apps/ctl/node_views.hpp"
 #include "apps/ctl/output.hpp"
+#include "apps/ctl/pool_views.hpp"
 #include "apps/ctl/show.hpp"
 #include "apps/ctl/tree.hpp"
 #include "apps/ctl/views.hpp"
@@ -99,6 +100,8 @@ exit_code show_status(const options& chosen) {
     const answer connections = node.get("/api/v1/connections?limit=40");
     auto text = status_text(status.value(), connections ? connections.value() : value{}, how);
     if (const answer nodes = node.get("/api/v1/nodes"); nodes && is_so(nodes.value(), "/clustered")) {
+      if (const answer pools = node.get("/api/v1/pools"))
+        text += pool_connections_text(pools.value(), how);
       text += "\n" + nodes_text(nodes.value(), how);
       if (const answer master = node.get("/api/v1/master"))
         text += "\n" + master_text(master.value(), how);

@@ -26,13 +26,17 @@ std::int64_t number_of(const std::string& text) {
 class fill_reader {
 public:
   fill_reader(const options& chosen, const fill_filter& filter)
-      : chosen_{chosen}, node_{chosen.where, chosen.timeout}, count_{filter.count}, after_{filter.after} {}
+      : chosen_{chosen},
+        node_{chosen.where, chosen.timeout},
+        count_{filter.count},
+        own_{filter.own ? "own&" : ""},
+        after_{filter.after} {}
 
   /// Shows those behind the last one that was shown.
   std::optional<ctl_fault> read() {
     while (true) {
       const answer page =
-          node_.get("/api/v1/fills?" + (after_.empty() ? fmt::format("limit={}", count_) : "after=" + after_));
+          node_.get("/api/v1/fills?" + own_ + (after_.empty() ? fmt::format("limit={}", count_) : "after=" + after_));
       if (!page)
         return page.fault();
       if (begins_anew(page.value()))
@@ -64,6 +68,8 @@ private:
       base::write_error(
           fmt::format("cafctl: not all fills behind number {} are there any more: the node has {} to {}\n", after_,
                       text_at(page, "/first"), text_at(page, "/last")));
+    if (count_at(page, "/own_last") != 0 && !std::exchange(has_told_of_own_, true))
+      base::write_error("cafctl: these are the fills of pools; --own shows those of this node's own connections\n");
     std::string lines;
     for (const value& each : list_at(page, "/fills")) {
       lines += chosen_.as_json ? json_line(each) : fill_line(each, chosen_.how);
@@ -77,6 +83,8 @@ private:
   const options& chosen_;
   client node_;
   std::uint32_t count_;
+  std::string own_;
+  bool has_told_of_own_ = false;
   std::string after_; // empty: begin with the latest
   std::string since_;
 };

@@ -23,8 +23,8 @@ struct line {
   options chosen;
   std::string timeout = "5s", output = "table", watch;
   bool no_color = false, market = false;
-  std::string path, name, amount, price, shell, fault, run;
-  bool ask = false, renew = false, sure = false;
+  std::string path, name, amount, price, shell, fault, run, to, with;
+  bool ask = false, renew = false, sure = false, fitness = false;
   bool needs_node = true;
   tree_part tree;
   event_filter filter;
@@ -69,6 +69,7 @@ void add_positions(CLI::App& app, line& said);
 
 /// The commands about the cluster.
 void add_nodes(CLI::App& app, line& said);
+void add_pools(CLI::App& app, line& said);
 void add_master(CLI::App& app, line& said);
 void add_log(CLI::App& app, line& said);
 

@@ -237,6 +237,7 @@ int run(int count, char** words) {
   add_fills(app, said);
   add_positions(app, said);
   add_nodes(app, said);
+  add_pools(app, said);
   add_master(app, said);
   add_log(app, said);
   add_instruments(app, said);

@@ -1,8 +1,60 @@
 #include "apps/ctl/line.hpp"
+#include "apps/ctl/pool_commands.hpp"
+#include "apps/ctl/show.hpp"
 
 #include <CLI/CLI.hpp>
 
 namespace cafnode::ctl {
+
+namespace {
+
+constexpr const char* by_force = "Though that cancels orders that are to end with their sessions";
+
+exit_code drain_node(const line& with) {
+  const auto fault = with.sure ? std::nullopt : why_not_drained(with.chosen, with.name);
+  return fault ? fail(with.chosen, *fault) : change_node(with.chosen, with.name, "drain");
+}
+
+void add_drains(CLI::App& nodes, line& said) {
+  CLI::App* drain =
+      add(nodes, "drain", "Have it hand over its connections of pools, and being master", drain_node, said);
+  drain->add_option("NAME", said.name, "The node")->required()->check(check_text);
+  CLI::App* roll = add(
+      nodes, "roll", "Restart all of them in turn, and lose no order of a pool",
+      [](const line& with) { return roll_nodes(with.chosen, with.with, with.sure); }, said);
+  roll->add_option("--with", said.with, "What restarts one: 'ssh {node} systemctl restart caf-node'")
+      ->required()
+      ->check([](const std::string& text) {
+        return text.find("{node}") == std::string::npos ? "does not name {node}" : "";
+      });
+  for (auto* each : {drain, roll})
+    each->add_flag("--force", said.sure, by_force);
+}
+
+} // namespace
+
+void add_pools(CLI::App& app, line& said) {
+  CLI::App* pools = add_group(app, "pool", "Connections that belong to the cluster");
+  add_watch(
+      *add(
+          *pools, "ls", "All pools, and their health", [](const line& with) { return list_pools(with.chosen); }, said),
+      said);
+  for (CLI::App* each : {add(
+                             *pools, "show", "Where its connections are, and how long a loss would take",
+                             [](const line& with) { return show_pool(with.chosen, with.name); }, said),
+                         add(
+                             *pools, "explain", "Why there: the fitness and the share of each node",
+                             [](const line& with) { return explain_pool(with.chosen, with.name); }, said)}) {
+    each->add_option("NAME", said.name, "The pool; by default each")->check(check_text);
+    add_watch(*each, said);
+  }
+  CLI::App* move = add(
+      *app.get_subcommand("conn"), "move", "Take one of a pool to another node; its orders keep their places",
+      [](const line& with) { return move_connection(with.chosen, with.name, with.to, with.sure); }, said);
+  move->add_option("NAME", said.name, "The connection")->required()->check(check_text);
+  move->add_option("NODE", said.to, "By default the fittest")->check(check_text);
+  move->add_flag("--force", said.sure, by_force);
+}
 
 void add_nodes(CLI::App& app, line& said) {
   CLI::App* nodes = add_group(app, "node", "The nodes of the cluster");
@@ -11,15 +63,16 @@ void add_nodes(CLI::App& app, line& said) {
   add_watch(*list, said);
   CLI::App* show = add(
       *nodes, "show", "One of them: how it does, and who sees it how",
-      [](const line& with) { return show_node(with.chosen, with.name); }, said);
+      [](const line& with) { return (with.fitness ? show_fitness : show_node)(with.chosen, with.name); }, said);
   show->add_option("NAME", said.name, "The node")->required()->check(check_text);
+  show->add_flag("--fitness", said.fitness, "Instead: how fit it is for each pool, factor by factor");
   add_watch(*show, said);
   const auto add_change = [&](const char* name, const char* what) {
     CLI::App* change = add(
         *nodes, name, what, [name](const line& with) { return change_node(with.chosen, with.name, name); }, said);
     change->add_option("NAME", said.name, "The node")->required()->check(check_text);
   };
-  add_change("drain", "Mark it as one that is to be emptied; a master hands over");
+  add_drains(*nodes, said);
   add_change("undrain", "Take that back");
   add_change("promote", "Give a learner a vote");
   add_change("demote", "Make a voter a learner");

@@ -30,6 +30,7 @@ struct fill_filter {
   std::uint32_t count = 20; // of the latest
   std::string after;        // behind this number, instead
   bool follow = false;
+  bool own = false;
 };
 
 // Each does one command: data to standard output, faults to standard error.

@@ -104,6 +104,7 @@ void add_fills(CLI::App& app, line& said) {
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
   fills->add_option("--after", said.fills.after, "All behind this number, instead")->check(check_sequence);
+  fills->add_flag("--own", said.fills.own, "Where there are pools: those of this node's own connections instead");
   fills->add_flag("-f,--follow", said.fills.follow, "Go on with those that come");
 }
 

@@ -58,8 +58,10 @@ std::string not_live_text(const value& orders, const look& how) {
     if (phase == "live" || !told.insert(name + phase).second)
       continue;
     const auto text = phase == "removed" ? removed_text(name)
-                                         : fmt::format("{} is {} for {}: its orders are shown as they were last known",
-                                                       name, phase, span_text(count_at(each, "/in_phase_ms")));
+                      : phase == "cut_off"
+                          ? "this node does not reach a master: the orders of " + name + " may have changed"
+                          : fmt::format("{} is {} for {}: its orders are shown as they were last known", name, phase,
+                                        span_text(count_at(each, "/in_phase_ms")));
     out += tinted(wrapped(text, 2, how), tint::warn, how) + "\n";
   }
   return out;
@@ -174,7 +176,8 @@ std::string order_outcome_text(const value& outcome, const look& how) {
   cells[3].text = text_at(outcome, "/connection");
   table rows = order_table();
   rows.add(std::move(cells));
-  return rows.text(how) + said;
+  const auto why = text_at(outcome, "/why_there");
+  return rows.text(how) + (why == "-" ? "" : wrapped(why, 2, how) + "\n") + said;
 }
 
 std::string fill_line(const value& fill, const look& how) {

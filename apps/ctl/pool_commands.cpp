@@ -1,0 +1,89 @@
+#include "apps/ctl/pool_commands.hpp"
+
+#include "apps/ctl/output.hpp"
+#include "apps/ctl/pool_views.hpp"
+#include "apps/ctl/show.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::ctl {
+
+namespace {
+
+exit_code show_each(const options& chosen, const std::string& name, std::string (*text)(const value&, const look&)) {
+  return show_document(
+      chosen,
+      [&name](const client& node) {
+        return node.get("/api/v1/pools" + (name.empty() ? "" : "/" + percent_encoded(name)));
+      },
+      [&](const value& found, const look& how) {
+        if (!name.empty())
+          return text(found, how);
+        std::string out;
+        for (const value& each : list_at(found, "/pools"))
+          out += (out.empty() ? "" : "\n") + text(each, how);
+        return out.empty() ? pools_text(found, how) : out;
+      });
+}
+
+} // namespace
+
+exit_code list_pools(const options& chosen) {
+  return show_document(
+      chosen, [](const client& node) { return node.get("/api/v1/pools"); }, pools_text);
+}
+
+exit_code show_pool(const options& chosen, const std::string& name) {
+  return show_each(chosen, name, pool_text);
+}
+
+exit_code explain_pool(const options& chosen, const std::string& name) {
+  return show_each(chosen, name, placement_text);
+}
+
+exit_code show_fitness(const options& chosen, const std::string& node) {
+  const auto find = [&node](const client& asked) -> answer {
+    const auto all = asked.get("/api/v1/pools");
+    if (!all)
+      return all;
+    boost::json::array found;
+    for (const value& pool : list_at(all.value(), "/pools"))
+      for (const value& each : list_at(pool, "/nodes"))
+        if (text_at(each, "/name") == node)
+          found.emplace_back(each).as_object()["pool"] = text_at(pool, "/name");
+    if (found.empty())
+      return base::failure{ctl_fault{exit_code::not_found, "not_found", "no pool knows a node " + node,
+                                     "see `cafctl node ls` and `cafctl pool ls`"}};
+    return value(boost::json::object{{"fitness", std::move(found)}});
+  };
+  return show_document(chosen, find, fitness_text);
+}
+
+exit_code move_connection(const options& chosen, const std::string& name, const std::string& node, bool by_force) {
+  const auto done = client{chosen.where, chosen.timeout}.change(
+      "POST", fmt::format("/api/v1/connections/{}/move?force={}{}", percent_encoded(name), by_force,
+                          node.empty() ? "" : "&to=" + percent_encoded(node)));
+  if (!done)
+    return fail(chosen, done.fault());
+  put(chosen.as_json ? json_line(done.value()) : text_at(done.value(), "/text") + "\n");
+  return exit_code::ok;
+}
+
+std::optional<ctl_fault> why_not_drained(const options& chosen, const std::string& node) {
+  const auto all = client{chosen.where, chosen.timeout}.get("/api/v1/pools");
+  if (!all)
+    return all.fault().code == exit_code::not_found ? std::nullopt : std::optional{all.fault()};
+  std::int64_t bound = 0;
+  for (const value& pool : list_at(all.value(), "/pools"))
+    for (const value& each : list_at(pool, "/connections"))
+      bound += node.empty() || text_at(each, "/node") == node ? count_at(each, "/ends_with_session") : 0;
+  if (bound == 0)
+    return std::nullopt;
+  return ctl_fault{
+      exit_code::conflict, "refused",
+      fmt::format("that would cancel the orders that are to end with their sessions (after_loss: cancel), {} now",
+                  bound),
+      "--force does it"};
+}
+
+} // namespace cafnode::ctl

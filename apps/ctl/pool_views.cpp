@@ -1,0 +1,194 @@
+#include "apps/ctl/pool_views.hpp"
+
+#include "runtime/terminal/table.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::ctl {
+
+namespace {
+
+cell state_cell(const value& of) {
+  const auto state = text_at(of, "/state");
+  return {state, state == "healthy" || state == "live"                         ? tint::good
+                 : state == "down" || state == "failed" || state == "unplaced" ? tint::bad
+                                                                               : tint::warn};
+}
+
+cell worry_cell(const value& of, std::string_view pointer) {
+  return {text_at(of, pointer), count_at(of, pointer) != 0 ? tint::warn : tint::dim};
+}
+
+std::string measured_at(const value& of, std::string_view pointer) {
+  return count_at(of, pointer) == 0 ? "-" : micro_text(count_at(of, pointer));
+}
+
+std::string part_at(const value& of, std::string_view pointer) {
+  return fmt::format("{:.2f}", static_cast<double>(count_at(of, pointer)) / 1000);
+}
+
+std::string percent_at(const value& of, std::string_view pointer) {
+  return fmt::format("{} %", (count_at(of, pointer) + 5) / 10);
+}
+
+std::string story_of(const value& connection) {
+  const auto at = [&connection](const char* pointer) { return text_at(connection, pointer); };
+  return at("/trouble") != "-" ? at("/trouble")
+         : at("/to") != "-"    ? "to " + at("/to") + ": " + at("/why")
+         : at("/from") != "-"  ? "from " + at("/from") + ": " + at("/why")
+                               : "";
+}
+
+std::string members_text(const value& pool, const look& how) {
+  table rows{{{"CONNECTION"},
+              {"NODE"},
+              {"STATE"},
+              {"FOR", align::right, 60},
+              {"EPOCH", align::right, 30},
+              {"OPEN", align::right},
+              {"DOUBT", align::right},
+              {"AGAIN", align::right},
+              {"LATENCY", align::right, 40},
+              {"REMARK", align::left, 70, 20}}};
+  for (const value& each : list_at(pool, "/connections"))
+    rows.add({{text_at(each, "/name"), tint::bold},
+              {text_at(each, "/node")},
+              state_cell(each),
+              {span_text(count_at(each, "/for_ms"))},
+              {text_at(each, "/epoch")},
+              {text_at(each, "/open")},
+              worry_cell(each, "/in_doubt"),
+              worry_cell(each, "/to_place_again"),
+              {measured_at(each, "/order_latency_us")},
+              {story_of(each), tint::dim}});
+  return rows.text(how) +
+         (text_at(pool, "/state") == "unknown"
+              ? tinted("this node does not reach a master: all of that may be old", tint::bad, how) + "\n"
+              : "");
+}
+
+std::string losses_text(const value& pool, const look& how) {
+  table rows{{{"IF LOST"}, {"PROVEN", align::right}, {"LIVE AGAIN", align::right}, {"AT WORST"}}};
+  for (const value& each : list_at(pool, "/losses")) {
+    const auto why = text_at(each, "/why_not");
+    const auto span = [&](const char* pointer) {
+      return why == "-" ? fmt::format("{:.2f} s", static_cast<double>(count_at(each, pointer)) / 1000) : "-";
+    };
+    rows.add({{text_at(each, "/of") + " " + text_at(each, "/name")},
+              {span("/proven_ms")},
+              {span("/live_again_ms")},
+              why == "-" ? cell{span("/proven_at_worst_ms") + " and " + span("/live_again_at_worst_ms")}
+                         : cell{why, tint::bad}});
+  }
+  return list_at(pool, "/losses").empty()
+             ? ""
+             : "\n" + rows.text(how) +
+                   tinted("At worst: no credits are left, and a request was on its way.", tint::dim, how) + "\n";
+}
+
+} // namespace
+
+std::string pools_text(const value& pools, const look& how) {
+  table rows{{{"POOL"},
+              {"STATE"},
+              {"TOTAL", align::right},
+              {"HEALTHY", align::right},
+              {"FAILED", align::right},
+              {"AVG", align::right, 70},
+              {"P99", align::right, 60},
+              {"OPEN", align::right},
+              {"DOUBT", align::right},
+              {"DURABILITY", align::left, 50},
+              {"ACCOUNT", align::left, 40}}};
+  for (const value& each : list_at(pools, "/pools"))
+    rows.add({{text_at(each, "/name"), tint::bold},
+              state_cell(each),
+              {text_at(each, "/total_connections")},
+              {text_at(each, "/healthy_connections")},
+              worry_cell(each, "/failed_connections"),
+              {measured_at(each, "/avg_response_time_us")},
+              {measured_at(each, "/p99_response_time_us")},
+              {text_at(each, "/open")},
+              worry_cell(each, "/in_doubt"),
+              {text_at(each, "/durability")},
+              {text_at(each, "/account")}});
+  const auto behind = text_at(pools, "/behind");
+  return !list_at(pools, "/pools").empty() ? rows.text(how)
+         : behind != "-"                   ? behind + "\n"
+                         : "there is no pool: an entry of `connections` with a section `pool` is one\n";
+}
+
+std::string pool_text(const value& pool, const look& how) {
+  const auto at = [&pool](const char* pointer) { return text_at(pool, pointer); };
+  auto out = fmt::format("pool      {} of {} is {}; coordinator {}\n", tinted(at("/name"), tint::bold, how),
+                         at("/account"), tinted(at("/state"), state_cell(pool).with, how), at("/coordinator"));
+  out += fmt::format("health    {} connections, {} healthy, {} failed; response avg {}, p99 {}\n",
+                     at("/total_connections"), at("/healthy_connections"), at("/failed_connections"),
+                     measured_at(pool, "/avg_response_time_us"), measured_at(pool, "/p99_response_time_us"));
+  out +=
+      fmt::format("orders    {}, durability {}, after a loss {}, cover {}{}\n", at("/strategy"), at("/durability"),
+                  at("/after_loss"), at("/cover"), at("/cover") == "none" ? "" : " (" + at("/cover_owed") + " held)");
+  for (const value& each : list_at(pool, "/troubles"))
+    out += tinted(text_at(each, ""), tint::bad, how) + "\n";
+  return out + "\n" + members_text(pool, how) + losses_text(pool, how);
+}
+
+std::string pool_connections_text(const value& pools, const look& how) {
+  std::string out;
+  for (const value& each : list_at(pools, "/pools"))
+    out += "\n" + members_text(each, how);
+  return out;
+}
+
+std::string placement_text(const value& pool, const look& how) {
+  std::vector<column> columns{{"NODE"}, {"HAS", align::right}, {"SHARE", align::right, 90}, {"FITNESS", align::right}};
+  for (const char* each : {"NET", "JITTER", "CPU", "CONN", "MEM", "CLOCK", "PAST"})
+    columns.push_back({each, align::right, 80 - static_cast<int>(columns.size())});
+  table rows{columns};
+  std::string remarks;
+  for (const value& each : list_at(pool, "/nodes")) {
+    std::vector<cell> row{{text_at(each, "/name"), tint::bold},
+                          {text_at(each, "/connections")},
+                          {percent_at(each, "/share_permille")},
+                          {part_at(each, "/fitness_permille"), tint::bold}};
+    for (const value& factor : list_at(each, "/factors"))
+      row.push_back({part_at(factor, "/utility_permille"),
+                     count_at(factor, "/utility_permille") < 500 ? tint::warn : tint::none});
+    row.resize(columns.size());
+    rows.add(std::move(row));
+    if (const auto why = text_at(each, "/why_not"); why != "-")
+      remarks += tinted(text_at(each, "/name") + " " + why, tint::warn, how) + "\n";
+  }
+  return fmt::format("pool      {}, balance: {}; the next connection would go to {}\n\n{}{}{}\n",
+                     tinted(text_at(pool, "/name"), tint::bold, how), text_at(pool, "/balance"),
+                     text_at(pool, "/next_node") == "-" ? "no node" : text_at(pool, "/next_node"), rows.text(how),
+                     remarks,
+                     tinted("\nThe balance counts first, then the fitness: a weighted product of the factors.\nSHARE "
+                            "is of the account's credits. `node show NAME --fitness` has the figures.",
+                            tint::dim, how));
+}
+
+std::string fitness_text(const value& node, const look& how) {
+  std::string out;
+  for (const value& each : list_at(node, "/fitness")) {
+    table rows{{{"FACTOR"}, {"MEASURED", align::right}, {"UTILITY", align::right}, {"WEIGHT", align::right}}};
+    for (const value& factor : list_at(each, "/factors")) {
+      const auto unit = text_at(factor, "/unit");
+      rows.add({{text_at(factor, "/name")},
+                {unit == "us"         ? micro_text(count_at(factor, "/measured"))
+                 : unit == "permille" ? percent_at(factor, "/measured")
+                                      : text_at(factor, "/measured")},
+                {part_at(factor, "/utility_permille")},
+                {part_at(factor, "/weight_permille")}});
+    }
+    const auto why = text_at(each, "/why_not");
+    out += fmt::format(
+        "{}{} for {}: fitness {}{}\nnoise {}: a node like it has to be {} fitter to be given its connections\n\n{}",
+        out.empty() ? "" : "\n", tinted(text_at(each, "/name"), tint::bold, how), text_at(each, "/pool"),
+        part_at(each, "/fitness_permille"), why == "-" ? "" : "; it " + why, percent_at(each, "/noise_permille"),
+        percent_at(each, "/margin_permille"), rows.text(how));
+  }
+  return out;
+}
+
+} // namespace cafnode::ctl
