@@ -12,6 +12,8 @@ add_subdirectory(group)
 add_subdirectory(life)
 add_subdirectory(search)
 add_subdirectory(script)
+add_subdirectory(pool)
+add_subdirectory(pool_life)
 
 cafnode_program(caf-chaos POINTS PRECOMPILED caf
   SOURCES life_script.cpp main.cpp members_command.cpp report_command.cpp run_again.cpp run_command.cpp
@@ -19,5 +21,5 @@ cafnode_program(caf-chaos POINTS PRECOMPILED caf
           sim_command.cpp sim_line.cpp
           stop_signals.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_life cafnode::chaos_members cafnode::chaos_processes cafnode::chaos_report
-       cafnode::chaos_group cafnode::chaos_script
+       cafnode::chaos_group cafnode::chaos_pool_life cafnode::chaos_script
        cafnode::chaos_search cafnode::chaos_simulation fmt::fmt)

@@ -1,6 +1,7 @@
 #include "chaos/consensus_command.hpp"
 #include "chaos/judge/tables.hpp"
 #include "chaos/members_command.hpp"
+#include "chaos/pool_life/pool_search.hpp"
 #include "chaos/report_command.hpp"
 #include "chaos/script_line.hpp"
 #include "chaos/search/mutants_command.hpp"
@@ -13,6 +14,7 @@
 #include <cstdio>
 #include <exception>
 #include <functional>
+#include <thread>
 
 namespace {
 
@@ -35,6 +37,23 @@ void add_mutants(CLI::App& app, mutants_options& options, command& chosen) {
   mutants->add_option("--processes", options.processes, "At once; one for each core")->check(CLI::Range(1, 256));
   mutants->add_option("--only", options.only, "One mutant");
   mutants->callback([&options, &chosen] { chosen = [&options] { return run_mutants(options); }; });
+}
+
+void add_pools(CLI::App& app, pool_search& options, command& chosen) {
+  auto* lives = app.add_subcommand("pools", "Lives of 3 and 5 nodes with a pool, under orders");
+  options.processes = std::max(1U, std::thread::hardware_concurrency());
+  lives->add_option("--first", options.first, "The first seed")
+      ->capture_default_str()
+      ->check(CLI::Range(1, 2'000'000'000));
+  lives->add_option("--seeds", options.seeds, "How many lives")
+      ->capture_default_str()
+      ->check(CLI::Range(1, 100'000'000));
+  lives->add_option("--processes", options.processes, "At once; one for each core")->check(CLI::Range(1, 256));
+  lives->add_option("--replay", options.replay, "One life again, with its story; shrunk, if it breaks a rule")
+      ->check(CLI::Range(1, 2'100'000'000));
+  lives->add_option("--mutant", options.mutant, "With this mistake switched on");
+  lives->add_flag("--mutants", options.hunts, "Instead: after how many lives each mistake is noticed");
+  lives->callback([&options, &chosen] { chosen = [&options] { return search_pools(options); }; });
 }
 
 void add_report(CLI::App& app, report_options& options, command& chosen) {
@@ -87,6 +106,8 @@ int main(int argc, char** argv) {
   add_sim_command(app, chosen);
   add_members_command(app, chosen);
   add_consensus_command(app, chosen);
+  pool_search pools;
+  add_pools(app, pools, chosen);
   mutants_options mistakes;
   add_mutants(app, mistakes, chosen);
   shim_options between;

@@ -58,7 +58,13 @@ conf::node_config node_config_of(const world_plan& world, const node_plan& plan)
     config.cluster.placement = world.cluster->is_metro ? conf::placement::metro : conf::placement::spread;
     config.cluster.metro = world.cluster->is_metro ? region_names.front() : "";
   }
-  if (!plan.connections.empty())
+  if (world.pool) { // any node may be master
+    config.cluster.preferred = config.cluster.orders_need_lease = false;
+    config.cluster.lease = world.pool->master_lease;
+    exchange.connections.push_back(
+        {std::string{pool_name}, account_name(0), auth_of(0), true, {}, world.pool->count, true, world.pool->rules});
+  }
+  if (!exchange.connections.empty())
     config.exchanges.push_back(std::move(exchange));
   return config;
 }

@@ -36,14 +36,23 @@ void world_faults::blow::add_heal(std::function<void()> then) {
 
 const std::vector<world_faults::hand>& world_faults::hands() {
   static const std::vector<hand> all{
-      {"cut_link", &world_faults::cut_links},        {"disk_full", &world_faults::fail_disks},
-      {"disk_fails", &world_faults::fail_disks},     {"freeze_node", &world_faults::freeze_nodes},
-      {"hold_link", &world_faults::hold_links},      {"kill_node", &world_faults::end_nodes},
-      {"lose_names", &world_faults::darken_dials},   {"others_cancel", &world_faults::strike_market},
-      {"others_fill", &world_faults::strike_market}, {"push_config", &world_faults::push_configs},
-      {"refuse_dials", &world_faults::darken_dials}, {"step_clock", &world_faults::step_clocks},
-      {"stop_node", &world_faults::end_nodes},       {"swallow_dials", &world_faults::darken_dials},
+      {"cut_link", &world_faults::cut_links},
+      {"disk_full", &world_faults::fail_disks},
+      {"disk_fails", &world_faults::fail_disks},
+      {"freeze_node", &world_faults::freeze_nodes},
+      {"hold_link", &world_faults::hold_links},
+      {"kill_node", &world_faults::end_nodes},
+      {"lose_names", &world_faults::darken_dials},
+      {"others_cancel", &world_faults::strike_market},
+      {"others_fill", &world_faults::strike_market},
+      {"push_config", &world_faults::push_configs},
+      {"refuse_dials", &world_faults::darken_dials},
+      {"step_clock", &world_faults::step_clocks},
+      {"stop_node", &world_faults::end_nodes},
+      {"swallow_dials", &world_faults::darken_dials},
       {"kill_agent", &world_faults::kill_agents},
+      {"drain_node", &world_faults::drain_nodes},
+      {"move_connection", &world_faults::move_connections},
   };
   return all;
 }
@@ -106,9 +115,11 @@ std::vector<connection_plan> world_faults::connections_at(const std::string& tar
 
 std::vector<computer*> world_faults::nodes_at(const std::string& target) const {
   std::vector<computer*> found;
-  for (const auto& each : world_.computers())
-    if (target.empty() || each->name() == target)
+  for (std::size_t place = 0; const auto& each : world_.computers()) {
+    const auto* member = each->node() != nullptr ? each->node()->member() : nullptr;
+    if (means_node(target, world_.plan().nodes[place++], member != nullptr ? word_of(member->role()) : ""))
       found.push_back(each.get());
+  }
   return found;
 }
 
@@ -149,8 +160,9 @@ world_faults::blow world_faults::strike_market(const fault_order& order) {
 world_faults::blow world_faults::cut_links(const fault_order& order) {
   blow done;
   for (const auto& each : connections_at(order.target))
-    if (auto* node = world_.find_connection(each.name)->node())
-      if (auto* link = node->link_of(each.name); link != nullptr && link->is_open()) {
+    for (const auto& at : world_.computers())
+      if (auto* link = at->node() != nullptr ? at->node()->link_of(each.name) : nullptr;
+          link != nullptr && link->is_open()) {
         link->cut();
         done.hits.push_back(each.name);
       }
@@ -160,8 +172,9 @@ world_faults::blow world_faults::cut_links(const fault_order& order) {
 world_faults::blow world_faults::hold_links(const fault_order& order) {
   blow done;
   for (const auto& each : connections_at(order.target))
-    if (auto* node = world_.find_connection(each.name)->node())
-      if (auto* link = node->link_of(each.name); link != nullptr && link->is_open())
+    for (const auto& at : world_.computers())
+      if (auto* link = at->node() != nullptr ? at->node()->link_of(each.name) : nullptr;
+          link != nullptr && link->is_open())
         done.add(each.name, link->hold());
   return done;
 }
@@ -252,6 +265,30 @@ world_faults::blow world_faults::kill_agents(const fault_order& order) {
   for (auto* each : nodes_at(order.target))
     if (each->node() != nullptr && each->node()->member() != nullptr && each->node()->member()->kill_agent())
       done.hits.push_back(each->name());
+  return done;
+}
+
+world_faults::blow world_faults::drain_nodes(const fault_order& order) {
+  blow done;
+  for (auto* each : nodes_at(order.target))
+    if (each->node() != nullptr && each->node()->member() != nullptr) {
+      each->node()->member()->drain(true);
+      done.add(each->name(), [each] {
+        if (each->node() != nullptr)
+          each->node()->member()->drain(false);
+      });
+    }
+  return done;
+}
+
+world_faults::blow world_faults::move_connections(const fault_order& order) {
+  blow done;
+  for (const auto& each : connections_at(order.target))
+    for (const auto& at : world_.computers())
+      if (world_.plan().pool && at->node() != nullptr && at->node()->board().find(each.name)) {
+        at->node()->member()->move(each.name);
+        done.hits.push_back(each.name);
+      }
   return done;
 }
 

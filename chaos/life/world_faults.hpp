@@ -66,6 +66,8 @@ private:
   blow strike_actors(const fault_order& order);
   blow strike_network(const fault_order& order);
   blow kill_agents(const fault_order& order);
+  blow drain_nodes(const fault_order& order);
+  blow move_connections(const fault_order& order);
   blow cut_links(const fault_order& order);
   blow hold_links(const fault_order& order);
   blow darken_dials(const fault_order& order);

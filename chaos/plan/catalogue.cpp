@@ -75,6 +75,7 @@ constexpr std::array all_kinds{
     fault_kind{"disk_fails", node, lasts, true, false, {}, "every write ends with an error of the disk, EIO"},
     fault_kind{"disk_full", node, lasts, true, true, {}, "nothing more can be written"},
     fault_kind{"disk_slow", node, lasts, false, true, write_param, "the disk takes long"},
+    fault_kind{"drain_node", node, lasts, true, true, {}, "an operator drains it"},
     fault_kind{"freeze_node", node, lasts, true, true, {}, "the process stands still, as by SIGSTOP"},
     fault_kind{"kill_agent", node, once, true, true, {}, "its agent in the cluster ends, and with it all its links"},
     fault_kind{"kill_node", node, back, true, true, {}, "the process is killed, as by SIGKILL, and started again"},
@@ -97,6 +98,7 @@ constexpr std::array all_kinds{
     fault_kind{"hold_link", connection, lasts, true, true, {}, "nothing comes through, and nobody hears of it"},
     fault_kind{"refuse_dials", node, lasts, true, false, {}, "nobody listens at the exchange's address"},
     fault_kind{"swallow_dials", node, lasts, true, false, {}, "what a dial sends is swallowed"},
+    fault_kind{"move_connection", connection, once, true, true, {}, "an operator moves one of a pool"},
     fault_kind{"others_cancel", connection, once, true, true, {}, "the exchange cancels one open order"},
     fault_kind{"others_fill", connection, once, true, true, amount_param, "somebody trades against an open order"},
     // -- the exchange: as docs/simulator.md has them ------------------------------------------------------------------

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/ways/distances.hpp"
+#include "conf/node_config.hpp"
 #include "runtime/base/turn_order.hpp"
 
 #include <chrono>
@@ -40,6 +41,20 @@ struct cluster_plan {
   bool is_metro = false;       // the voters are the nodes of the first region
 };
 
+inline constexpr std::string_view pool_name = "quotes";
+
+/// `place` counts from 0.
+[[nodiscard]] inline std::string pool_connection(std::size_t place) {
+  return std::string{pool_name} + "-" + std::to_string(place + 1);
+}
+
+/// A pool on the first account, which all nodes offer.
+struct pool_plan {
+  std::uint32_t count = 4;
+  conf::pool_config rules{};
+  std::chrono::milliseconds master_lease = conf::cluster_config{}.lease; // a longer one costs a life fewer heartbeats
+};
+
 /// What the exchange does when an account would trade with itself.
 enum class self_trade_rule : std::uint8_t { reject_taker, cancel_maker, allow };
 
@@ -55,8 +70,9 @@ struct world_plan {
   std::int64_t orders_burst = 20;
   std::size_t exchange_remembers = 2'000; // closed orders and trades of each account
   self_trade_rule self_trades = self_trade_rule::reject_taker;
-  std::vector<node_plan> nodes;
-  std::optional<cluster_plan> cluster; // none: they know nothing of each other
+  std::vector<node_plan> nodes{};
+  std::optional<cluster_plan> cluster{}; // none: they know nothing of each other
+  std::optional<pool_plan> pool{};
 };
 
 [[nodiscard]] inline std::vector<std::string> node_names(const world_plan& plan) {
@@ -71,11 +87,19 @@ struct world_plan {
   return all;
 }
 
+/// Whether the target of a fault means this node: by its name, its region, or, as "master" or "hedge", its role.
+[[nodiscard]] inline bool means_node(std::string_view target, const node_plan& node, std::string_view role) {
+  return target.empty() || target == node.name || target == region_names[node.region] ||
+         (target == "master" && role == "MASTER") || (target == "hedge" && role == "HEDGE");
+}
+
 /// All connections of a world, node by node: what users of a plan count by.
 [[nodiscard]] inline std::vector<connection_plan> connections_of(const world_plan& plan) {
   std::vector<connection_plan> all;
   for (const auto& node : plan.nodes)
     all.insert(all.end(), node.connections.begin(), node.connections.end());
+  for (std::size_t place = 0; plan.pool && place < plan.pool->count; ++place)
+    all.push_back({pool_connection(place)});
   return all;
 }
 

@@ -17,6 +17,7 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::string_view exchange_path = "tokyo/deribit";
+constexpr std::string_view pool_path = "cluster/pools/sessions";
 
 bool is_all(std::string_view target) {
   return target.empty() || target == "all";
@@ -34,15 +35,26 @@ std::vector<std::string> those(const std::vector<std::string>& names, Means mean
 layout layout_of(const script_stage& stage) {
   layout there;
   there.nodes = node_names(plan_of(stage, 1));
-  there.actors = {"tokyo", std::string{exchange_path}};
+  there.actors = stage.pool ? std::vector<std::string>{"cluster/pools/keeper"}
+                            : std::vector<std::string>{"tokyo", std::string{exchange_path}};
   for (std::size_t i = 0; i < stage.connections; ++i) {
-    there.connections.push_back(connection_name(i));
-    const auto path = fmt::format("{}/{}", exchange_path, there.connections.back());
+    there.connections.push_back(stage.pool ? pool_connection(i) : connection_name(i));
+    const auto path = fmt::format("{}/{}", stage.pool ? pool_path : exchange_path, there.connections.back());
     there.actors.push_back(path);
     for (const std::string_view child : {"exchange_client", "heartbeat_manager", "order_gate"})
       there.actors.push_back(fmt::format("{}/{}", path, child));
   }
   return there;
+}
+
+void lay_out_pool(const script_stage& stage, sight& into) {
+  const auto there = layout_of(stage);
+  into.connections.clear();
+  into.actors.clear();
+  for (const auto& name : there.connections)
+    into.connections.push_back({name, fmt::format("{}/{}", pool_path, name), "closed"});
+  for (const auto& path : there.actors)
+    into.actors.push_back({path, "running"});
 }
 
 std::string pattern_of(std::string_view target) {
@@ -76,6 +88,9 @@ std::vector<std::string> struck_by(const fault_order& order, const layout& there
   case aim::actor:
     return those(there.actors, [&](const std::string& path) { return means_actor(order.target, path); });
   case aim::node:
+    if (there.nodes.size() > 1 &&
+        (order.target == "master" || order.target == "hedge" || std::ranges::count(region_names, order.target) != 0))
+      return {order.target};
     return those(there.nodes, [&](const std::string& name) { return is_all(order.target) || order.target == name; });
   case aim::link:
     return names_of(ways_named(order.target, there.nodes), there.nodes);

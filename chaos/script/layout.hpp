@@ -1,6 +1,8 @@
 #pragma once
 
+#include "chaos/plan/world_plan.hpp"
 #include "chaos/script/script.hpp"
+#include "chaos/stage/stage.hpp"
 
 #include <string>
 #include <string_view>
@@ -18,6 +20,10 @@ struct layout {
 
 /// What a stage of that size will have, in both worlds.
 [[nodiscard]] layout layout_of(const script_stage& stage);
+
+/// Actors of a pool come and go with its connections, and are there to be struck, not looked at: puts them into a sight
+/// in the place of what one node has, and its connections as not live.
+void lay_out_pool(const script_stage& stage, sight& into);
 
 /// As faults and events name actors: the end of a path means every path that ends so, "c1/order_gate" is
 /// "**/c1/order_gate"; nothing and "all" mean all there are.

@@ -118,7 +118,8 @@ void judge_run(stage& on, run_record& record, std::int64_t began_us, const play_
   all.wants = "the exchange's log and what was told agree";
   all.result = finding::passed;
   all.at_us = on.now_us() - began_us;
-  auto told = on.told();
+  const auto pool = on.told_of_pool();
+  auto told = pool ? testimony{} : on.told();
   if (auto none = judge_workload(told, all.at_us))
     record.checks.push_back(std::move(*none));
   const auto log = on.audit();
@@ -129,8 +130,13 @@ void judge_run(stage& on, run_record& record, std::int64_t began_us, const play_
     return;
   }
   auto exchange = read_audit(log);
-  forget_earlier(exchange, told, began_us);
-  const auto broken = judge(exchange, told).violations;
+  if (pool)
+    all.wants += ": " + pool_tally(exchange, *pool);
+  else
+    forget_earlier(exchange, told, began_us);
+  auto broken = pool ? judge_pool(exchange, *pool) : judge(exchange, told).violations;
+  if (pool && !pool->orders.empty() && exchange.orders.empty())
+    broken.push_back({"workload", {}, on.now_us(), "users could place nothing", pool->orders.back().story});
   if (broken.empty())
     record.checks.push_back(all);
   for (const auto& one : broken) {

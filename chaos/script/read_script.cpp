@@ -48,8 +48,27 @@ void read_settings_of_exchange(const map_reader& in, script_stage& into) {
   into.exchange_settings = boost::json::serialize(all);
 }
 
+conf::pool_config read_pool(const document_node& from, conf::fault_sink& sink) {
+  const map_reader in{from, "stage.pool", sink, {"durability", "strategy", "cover"}};
+  conf::pool_config out;
+  const auto read = [&in]<class Choice>(std::string_view key, Choice& into) {
+    const auto& words = conf::words_of(into);
+    std::string word{conf::word_of(into)};
+    in.read_word(key, word, words);
+    into = static_cast<Choice>(std::ranges::find(words, word) - words.begin());
+  };
+  read("durability", out.durability);
+  read("strategy", out.strategy);
+  read("cover", out.cover);
+  out.cover_instrument = out.cover == conf::pool_cover::each_fill ? "ETH-PERPETUAL" : "";
+  if (out.durability == conf::pool_durability::local && out.strategy == conf::pool_strategy::distribute)
+    in.blame("durability", fault_code::contradiction, "what is distributed has to be committed first", "take quorum");
+  return out;
+}
+
 script_stage read_stage(const document_node& from, conf::fault_sink& sink) {
-  const map_reader in{from, "stage", sink, {"connections", "accounts", "exchange", "nodes", "distances", "placement"}};
+  const map_reader in{
+      from, "stage", sink, {"connections", "accounts", "exchange", "nodes", "distances", "placement", "pool"}};
   script_stage out;
   std::uint64_t connections = out.connections, accounts = out.accounts;
   in.read("connections", connections, 1, connections_max);
@@ -69,6 +88,11 @@ script_stage read_stage(const document_node& from, conf::fault_sink& sink) {
   out.is_metro = placement == "metro";
   if (nodes < 3 && in.has("placement"))
     in.blame("placement", fault_code::contradiction, "it takes three nodes to place voters", "add 'nodes: 3'");
+  if (const auto* pool = in.find("pool"))
+    out.pool = read_pool(*pool, sink);
+  if (out.pool && (nodes < 3 || accounts > 1 || connections >= out.pool->sessions_max))
+    in.blame("pool", fault_code::contradiction,
+             "a pool is for three nodes or more, one account, and 15 connections at most");
   out.nodes = nodes;
   out.apart = distances_of(apart);
   read_settings_of_exchange(in, out);
@@ -115,7 +139,8 @@ steady_state read_steady(const map_reader& top, const script_stage& stage) {
     out.checks.back().at_most = 0;
     if (stage.nodes > 1) {
       out.checks.push_back(usual(looks_at::node, "all", "up"));
-      out.checks.push_back(usual(looks_at::node, "node-1", "MASTER"));
+      if (!stage.pool)
+        out.checks.push_back(usual(looks_at::node, "node-1", "MASTER"));
     }
   }
   return out;

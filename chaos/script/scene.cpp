@@ -74,7 +74,7 @@ void scene::lose_node(const std::string& name) {
   up_.erase(name);
   roles_[*touched_.insert(name).first] = "gone";
   std::erase_if(views_, [&name](const auto& each) { return each.first.starts_with(name + ">"); });
-  if (has_looked_ && name != first_)
+  if ((has_looked_ && name != first_) || phases_.contains(pool_connection(0)))
     return;
   for (auto& [path, state] : actors_) {
     state = "gone";
@@ -86,7 +86,9 @@ void scene::lose_node(const std::string& name) {
 
 void scene::take(const told_event& happened) {
   const auto& what = happened.what;
-  if (what.kind == "phase_changed")
+  if (what.kind == "connection_lost")
+    phases_[*touched_.insert(what.subject).first] = "closed";
+  else if (what.kind == "phase_changed")
     set_phase(what.subject, text_field(what, "to"));
   else if (what.kind == "node_changed")
     views_[*touched_.insert(happened.node + ">" + what.subject).first] = text_field(what, "to");
@@ -135,7 +137,9 @@ void scene::take(const sight& seen, std::int64_t at_us) {
 }
 
 std::string scene::silent() const {
-  return up_.contains(first_) && std::ranges::count(seen_.nodes, first_) == 0 ? "no answer from " + first_ : "";
+  return !phases_.contains(pool_connection(0)) && up_.contains(first_) && std::ranges::count(seen_.nodes, first_) == 0
+             ? "no answer from " + first_
+             : "";
 }
 
 // -- what is asked ----------------------------------------------------------------------------------------------------

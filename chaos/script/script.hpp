@@ -4,6 +4,7 @@
 #include "chaos/plan/user_operation.hpp"
 #include "chaos/ways/distances.hpp"
 #include "conf/document.hpp"
+#include "conf/node_config.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -98,7 +99,8 @@ struct script_stage {
   std::string exchange_settings = "{}"; // JSON
   std::size_t nodes = 1;                // the first has the connections, the others are its neighbours in a cluster
   distances apart = distances::none;
-  bool is_metro = false; // the first three nodes are in one region, and vote
+  bool is_metro = false;                   // the first three nodes are in one region, and vote
+  std::optional<conf::pool_config> pool{}; // the connections are those of a pool, on whichever nodes
 };
 
 struct steady_state {

@@ -28,7 +28,7 @@ world_plan plan_of(const script_stage& wanted, std::uint64_t seed) {
   plan.exchange_settings = wanted.exchange_settings;
   node_plan node;
   node.seed = chance.next() >> 1U; // as a configuration may have it
-  for (std::size_t i = 0; i < wanted.connections; ++i)
+  for (std::size_t i = 0; i < wanted.connections && !wanted.pool; ++i)
     node.connections.push_back({connection_name(i), i % wanted.accounts, {channel_of(i)}});
   plan.nodes.push_back(std::move(node));
   for (std::size_t i = 1; i < wanted.nodes; ++i) {
@@ -39,6 +39,8 @@ world_plan plan_of(const script_stage& wanted, std::uint64_t seed) {
   }
   if (wanted.nodes > 1)
     plan.cluster = {wanted.apart, chance.next(), true, false, wanted.is_metro};
+  if (wanted.pool)
+    plan.pool = {static_cast<std::uint32_t>(wanted.connections), *wanted.pool};
   return plan;
 }
 

@@ -99,6 +99,11 @@ bool node_hand::kill_agent() const {
   return static_cast<bool>(api_.call("POST", "/api/v1/tree/kill", R"({"path":"cluster/agent","how":"kill"})"));
 }
 
+bool node_hand::post(const std::string& target) const {
+  const auto answer = api_.call("POST", target);
+  return answer || answer.fault().status == 504;
+}
+
 bool node_hand::make_ask(const std::string& connection) const {
   return static_cast<bool>(api_.call("POST", fmt::format("/api/v1/connections/{}/reconcile", connection)));
 }

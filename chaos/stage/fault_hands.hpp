@@ -56,6 +56,8 @@ public:
 
   /// False: it has none now.
   [[nodiscard]] bool kill_agent() const;
+  /// Whether it was done, or goes on.
+  [[nodiscard]] bool post(const std::string& target) const;
 
   /// Makes one of its connections ask the exchange something. False: it cannot.
   [[nodiscard]] bool make_ask(const std::string& connection) const;

@@ -1,5 +1,7 @@
 #include "chaos/stage/node_window.hpp"
 
+#include "chaos/plan/world_plan.hpp"
+
 #include <boost/json.hpp>
 #include <fmt/format.h>
 
@@ -40,6 +42,14 @@ told_event event_of(const json::value& from, const std::string& node, std::int64
     for (const auto& one : fields->get_object())
       told.what.fields.push_back(field_of(one));
   return told;
+}
+
+/// Of nodes, of pools, and of the sessions of those; not of supervisors.
+bool concerns_cluster(const json::value& event) {
+  const auto kind = text_in(event, "kind");
+  return kind == "node_changed" || kind == "role_changed" ||
+         (text_in(event, "subject").find(pool_name) != std::string::npos && !kind.starts_with("supervisor_") &&
+          (!event.get_object().contains("fields") || text_in(event.at("fields"), "child").empty()));
 }
 
 /// Every row of a list that comes in pages.
@@ -104,7 +114,7 @@ std::vector<told_event> node_window::news(std::int64_t now_us) {
     note(all, now_us, "node_up", "");
   has_looked_ = true;
   for (const auto& one : list_in(answer.value(), "events"))
-    if (!is_neighbour_ || text_in(one, "kind") == "node_changed" || text_in(one, "kind") == "role_changed")
+    if (!is_neighbour_ || concerns_cluster(one))
       all.push_back(event_of(one, name_, offset_us_));
   since_ = std::max<std::uint64_t>(since_, static_cast<std::uint64_t>(number_in(answer.value(), "last_seq")));
   std::ranges::stable_sort(all, {}, &told_event::at_us);
@@ -114,6 +124,15 @@ std::vector<told_event> node_window::news(std::int64_t now_us) {
 void node_window::skip_past() {
   if (const auto latest = api_.call("GET", "/api/v1/events?limit=1"))
     since_ = static_cast<std::uint64_t>(number_in(latest.value(), "last_seq"));
+}
+
+std::string node_window::role(std::int64_t now_us) const {
+  if (now_us >= alone_until_us_)
+    if (const auto nodes = api_.call("GET", "/api/v1/nodes"))
+      for (const auto& row : list_in(nodes.value(), "nodes"))
+        if (text_in(row, "name") == name_)
+          return text_in(row, "role");
+  return {};
 }
 
 bool node_window::answers() const {
@@ -164,13 +183,13 @@ void node_window::look_at_metrics(sight& into, std::int64_t now_us) const {
   }
 }
 
-std::vector<shown_order> node_window::orders() const {
+std::vector<shown_order> node_window::orders(bool however_old) const {
   std::vector<shown_order> all;
   const auto decimal_in = [](const auto& row, std::string_view key) {
     const auto read = base::decimal::parse(text_in(row, key));
     return read ? read.value() : base::decimal{};
   };
-  for (const auto& row : all_pages(api_, "/api/v1/orders?attempts=1", "orders"))
+  for (const auto& row : all_pages(api_, fmt::format("/api/v1/orders?attempts=1&all={}", however_old), "orders"))
     for (const auto& each : list_in(row, "attempts")) {
       shown_order shown;
       shown.node = name_;

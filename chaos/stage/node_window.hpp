@@ -34,7 +34,9 @@ public:
   [[nodiscard]] bool answers() const;
 
   /// All orders that its lists show.
-  [[nodiscard]] std::vector<shown_order> orders() const;
+  [[nodiscard]] std::vector<shown_order> orders(bool however_old = false) const;
+  /// In its cluster; empty: it does not answer, or is in none.
+  [[nodiscard]] std::string role(std::int64_t now_us) const;
 
   [[nodiscard]] const std::string& name() const noexcept { return name_; }
 

@@ -162,7 +162,8 @@ std::string own_house::start_nodes() {
     if (auto why = start_node(place); !why.empty())
       return why;
     const json_caller api{node(place), 1s};
-    if (!wait_for(nodes_[place], [&] { return static_cast<bool>(api.text("GET", "/readyz")); }))
+    if (!wait_for(nodes_[place],
+                  [&] { return static_cast<bool>(api.text("GET", plan_.stage.pool ? "/livez" : "/readyz")); }))
       return fmt::format("caf-node did not start: {}", last_words(file_of(plan_, place, "caf-node", ".log")));
   }
   return {};

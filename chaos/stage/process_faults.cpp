@@ -1,3 +1,4 @@
+#include "chaos/life/node_text.hpp"
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/plan/link_faults.hpp"
 #include "chaos/script/stage_plan.hpp"
@@ -46,6 +47,8 @@ process_stage::begun process_stage::strike(const fault_order& order) {
   case aim::exchange:
     return strike_exchange(order);
   case aim::connection:
+    if (order.type == "move_connection")
+      return move_connections(order);
     return order.type == "cut_link" || order.type == "hold_link" ? strike_lines(order) : strike_account(order);
   case aim::link:
     return strike_network(order);
@@ -54,7 +57,31 @@ process_stage::begun process_stage::strike(const fault_order& order) {
   case aim::actor:
     break;
   }
-  return strike_node(first(), order);
+  if (!pool_)
+    return strike_node(first(), order);
+  begun done = base::failure{std::string{"no node runs"}};
+  for (auto& each : nodes_) // on the first that has it
+    if (!done && !each.window.role(now_us()).empty())
+      done = strike_node(each, order);
+  return done;
+}
+
+/// Posts it to the first node that answers; true also where that does not wait for the end.
+bool process_stage::ask_any(const std::string& target) {
+  for (auto& each : nodes_)
+    if (!each.window.role(now_us()).empty())
+      return each.hand.post(target);
+  return false;
+}
+
+process_stage::begun process_stage::move_connections(const fault_order& order) {
+  begun_fault done{0, machine_us(), {}};
+  for (const auto& name : connections_)
+    if (pool_ && (order.target.empty() || order.target == name) &&
+        ask_any("/api/v1/connections/" + name + "/move?timeout_ms=20"))
+      done.hits.push_back(name);
+  return done.hits.empty() ? begun{base::failure{fmt::format("'{}' is nothing that can be moved now", order.target)}}
+                           : done;
 }
 
 process_stage::begun process_stage::strike_network(const fault_order& order) {
@@ -80,8 +107,13 @@ process_stage::begun process_stage::strike_nodes(const fault_order& order) {
   auto why = fmt::format("no node is called {}", order.target);
   auto own_order = order;
   own_order.target.clear();
-  for (auto& each : nodes_) {
-    if (!order.target.empty() && order.target != each.window.name())
+  const auto planned = house_ ? plan_of(options_.own->stage, 1).nodes : std::vector<node_plan>{};
+  const bool is_by_role = order.target == "master" || order.target == "hedge";
+  for (std::size_t place = 0; auto& each : nodes_) {
+    const bool is_meant = house_ ? means_node(order.target, planned[place++],
+                                              is_by_role && all.hits.empty() ? each.window.role(now_us()) : "")
+                                 : order.target.empty() || order.target == each.window.name();
+    if (!is_meant)
       continue;
     const auto done = strike_node(each, own_order);
     if (!done) {
@@ -110,6 +142,15 @@ process_stage::begun process_stage::strike_node(staged_node& node, const fault_o
   if (course == course_of::back)
     return base::failure{
         fmt::format("{} needs a node that this runner has started: others it could not start again", order.type)};
+  if (order.type == "drain_node") {
+    const auto path = "/api/v1/nodes/" + node.window.name();
+    if (node.window.role(now_us()).empty() || !node.hand.post(path + "/drain"))
+      return base::failure{std::string{"the node does not answer, or is in no cluster"}};
+    return keep({}, [&node, path] {
+      static_cast<void>(node.hand.post(path + "/undrain")); // one that has ended has forgotten it
+      return std::string{};
+    });
+  }
   if (order.type == "kill_agent")
     return node.hand.kill_agent() ? begun{begun_fault{}} : base::failure{std::string{"the node has no agent now"}};
   auto done = node.hand.begin(order);
@@ -182,13 +223,16 @@ std::optional<exchange_lines::line> process_stage::line_of(const std::string& co
       all[line.id] = line.requests;
     return all;
   };
-  if (!house_)
-    if (const auto heard = find_line(counts, [&] { return first().hand.make_ask(connection); }))
+  if (!house_ || pool_)
+    if (const auto heard = find_line(counts, [&] {
+          return pool_ ? ask_any("/api/v1/connections/" + connection + "/reconcile?timeout_ms=500")
+                       : first().hand.make_ask(connection);
+        }))
       heard_on_[connection] = *heard; // one that is held is not heard: it is where it was
   const auto known = heard_on_.find(connection);
   for (const auto& line : lines_->all())
-    if (house_ ? std::ranges::find(line.channels, channel_of(place)) != line.channels.end()
-               : known != heard_on_.end() && line.id == known->second)
+    if (house_ && !pool_ ? std::ranges::find(line.channels, channel_of(place)) != line.channels.end()
+                         : known != heard_on_.end() && line.id == known->second)
       return line;
   return std::nullopt;
 }
@@ -223,6 +267,8 @@ process_stage::begun process_stage::strike_lines(const fault_order& order) {
 }
 
 std::string process_stage::account_of(const std::string& connection) {
+  if (pool_ && !connection.empty())
+    return account_name(0);
   const auto line = connection.empty() ? std::nullopt : line_of(connection);
   return line ? line->account : std::string{};
 }

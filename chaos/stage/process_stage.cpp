@@ -1,6 +1,7 @@
 #include "chaos/stage/process_stage.hpp"
 
 #include "chaos/judge/standby_times.hpp"
+#include "chaos/script/layout.hpp"
 #include "chaos/stage/audit_file.hpp"
 #include "chaos/stage/leave_taking.hpp"
 #include "chaos/stage/machine_time.hpp"
@@ -64,6 +65,15 @@ std::optional<stage_failure> process_stage::set_up() {
   sight seen;
   for (auto& each : nodes_)
     each.window.look(seen, now_us());
+  if (house_ && options_.own->stage.pool) {
+    std::vector<std::string> addresses;
+    while (addresses.size() < nodes_.size())
+      addresses.push_back(house_->node(addresses.size()));
+    pool_ = std::make_unique<pool_crowd>(addresses, *options_.own->stage.pool, options_.own->seed,
+                                         [offset = offset_us_] { return machine_us() - offset; });
+    connections_ = layout_of(options_.own->stage).connections;
+    return std::nullopt;
+  }
   for (const auto& one : seen.connections)
     connections_.push_back(one.name);
   // "c2" comes before "c10", as operations count them.
@@ -76,7 +86,8 @@ std::optional<stage_failure> process_stage::set_up() {
 
 std::optional<stage_failure> process_stage::take_node(const std::string& address) {
   const auto place = nodes_.size();
-  nodes_.push_back({{address, offset_us_, place != 0}, {address, options_.run}});
+  nodes_.push_back(
+      {{address, offset_us_, place != 0 || (house_ && options_.own->stage.pool)}, {address, options_.run}});
   auto& node = nodes_.back();
   if (const auto why = node.hand.claim())
     return failure_of(*why, address);
@@ -152,7 +163,14 @@ sight process_stage::look() {
   seen.faults += desk_->active();
   if (options_.wants_metrics)
     first().window.look_at_metrics(seen, now_us());
-  if (std::ranges::count(seen.nodes, first().window.name()) != 0 && now_us() - listed_us_ >= between_us_)
+  if (pool_) {
+    lay_out_pool(options_.own->stage, seen);
+    seen.orders_in_doubt += pool_->waiting();
+    for (std::size_t place = 0; place < nodes_.size(); ++place)
+      if (std::ranges::count(seen.nodes, nodes_[place].window.name()) != 0 &&
+          pool_crowd::look(house_->node(place), seen))
+        break;
+  } else if (std::ranges::count(seen.nodes, first().window.name()) != 0 && now_us() - listed_us_ >= between_us_)
     look_at_orders(seen);
   return seen;
 }
@@ -177,7 +195,7 @@ void process_stage::look_at_orders(const sight& seen) {
 // -- users and the end ------------------------------------------------------------------------------------------------
 
 void process_stage::ask(std::size_t index, const user_operation& wanted) {
-  crowd_->ask(index, wanted);
+  pool_ ? pool_->ask(wanted) : crowd_->ask(index, wanted);
 }
 
 testimony process_stage::told() {

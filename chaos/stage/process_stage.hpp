@@ -7,9 +7,9 @@
 #include "chaos/stage/node_keeper.hpp"
 #include "chaos/stage/node_window.hpp"
 #include "chaos/stage/own_house.hpp"
+#include "chaos/stage/pool_crowd.hpp"
 #include "chaos/stage/stage.hpp"
 
-#include <chrono>
 #include <deque>
 #include <filesystem>
 #include <functional>
@@ -47,6 +47,9 @@ public:
   [[nodiscard]] static base::result<std::unique_ptr<process_stage>, stage_failure> open(process_options options);
   ~process_stage() override;
 
+  /// Of a node of ours.
+  [[nodiscard]] std::string address_of(std::size_t place) const { return house_->node(place); }
+
   [[nodiscard]] std::string_view world() const noexcept override { return "processes"; }
 
   [[nodiscard]] std::int64_t now_us() const override;
@@ -57,6 +60,11 @@ public:
   std::string heal(std::uint64_t fault) override;
   void ask(std::size_t index, const user_operation& wanted) override;
   [[nodiscard]] testimony told() override;
+
+  [[nodiscard]] std::optional<pool_testimony> told_of_pool() override {
+    return pool_ ? std::optional{pool_->told()} : std::nullopt;
+  }
+
   [[nodiscard]] std::string audit() override;
   [[nodiscard]] std::vector<std::string> leave(std::chrono::milliseconds patience) override;
 
@@ -86,6 +94,8 @@ private:
   begun strike_own_node(staged_node& node, const fault_order& order);
   begun freeze_others_node(begun_fault done, const fault_order& order);
   begun push_config(const fault_order& order);
+  begun move_connections(const fault_order& order);
+  [[nodiscard]] bool ask_any(const std::string& target);
   begun strike_lines(const fault_order& order);
   begun strike_account(const fault_order& order);
   begun strike_exchange(const fault_order& order);
@@ -103,6 +113,7 @@ private:
   std::unique_ptr<exchange_lines> lines_;
   std::unique_ptr<exchange_desk> desk_;
   std::unique_ptr<crowd> crowd_;
+  std::unique_ptr<pool_crowd> pool_;                            // in its place
   std::map<std::uint64_t, std::function<std::string()>> heals_; // of what is under way
   std::uint64_t last_id_ = 0;
   std::int64_t listed_us_ = 0;

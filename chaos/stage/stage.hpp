@@ -3,6 +3,7 @@
 #include "chaos/judge/testimony.hpp"
 #include "chaos/plan/fault_order.hpp"
 #include "chaos/plan/user_operation.hpp"
+#include "chaos/pool/pool_judge.hpp"
 #include "runtime/base/result.hpp"
 
 #include <chrono>
@@ -77,6 +78,10 @@ public:
 
   /// What was told until now, and the exchange's audit log, a JSON object a line. For the end: all lists are looked at.
   [[nodiscard]] virtual testimony told() = 0;
+
+  /// In its place, where the connections are a pool.
+  [[nodiscard]] virtual std::optional<pool_testimony> told_of_pool() { return std::nullopt; }
+
   [[nodiscard]] virtual std::string audit() = 0;
 
   /// The very end: what users of this run left on processes that go on without it is taken back, within `patience`.

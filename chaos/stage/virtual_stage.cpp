@@ -1,6 +1,8 @@
 #include "chaos/stage/virtual_stage.hpp"
 
+#include "actors/pool/pool_board.hpp"
 #include "chaos/plan/chance.hpp"
+#include "chaos/script/layout.hpp"
 #include "chaos/script/stage_plan.hpp"
 #include "control/telemetry/to_event.hpp"
 #include "supervisors/words.hpp"
@@ -19,10 +21,13 @@ constexpr std::int64_t between_lists_us = 1'000'000;
 } // namespace
 
 virtual_stage::virtual_stage(const script_stage& wanted, std::uint64_t seed)
-    : world_{plan_of(wanted, seed)},
+    : wanted_{wanted},
+      world_{plan_of(wanted, seed)},
       users_{world_},
       faults_{world_, stream(seed, "strikes").next()},
       observer_{world_} {
+  if (wanted.pool)
+    pool_.emplace(world_, seed);
   for (const auto& each : world_.computers())
     follow(*each);
 }
@@ -36,7 +41,7 @@ void virtual_stage::follow(computer& who) {
   auto made = std::make_unique<followed>();
   made->who = &who;
   made->tree = std::make_unique<control::tree_view>();
-  if (nodes_.empty())
+  if (nodes_.empty() && !pool_)
     who.told().on_transition = [this, one = made.get()](const supervision::event& happened) {
       one->tree->publish(happened);
       news_.push_back({now_us(), one->who->name(), control::to_event(happened)});
@@ -123,6 +128,16 @@ sight virtual_stage::look() {
   for (const auto& one : nodes_)
     look_into(*one, seen);
   seen.faults = faults_.active();
+  if (!pool_)
+    return seen;
+  lay_out_pool(wanted_, seen);
+  const auto* picture = picture_of(world_);
+  for (auto& each : seen.connections)
+    if (const auto* row = picture != nullptr ? pool::row_of(picture->tables().connections, each.name) : nullptr) {
+      each.phase = row->takes_orders() ? "live" : "closed";
+      seen.orders_in_doubt += unsettled_of(*picture, each.name);
+    }
+  seen.orders_in_doubt += pool_->is_idle() && picture != nullptr ? picture->tables().covers.size() : 1;
   return seen;
 }
 
@@ -144,6 +159,8 @@ std::string virtual_stage::heal(std::uint64_t fault) {
 }
 
 void virtual_stage::ask(std::size_t index, const user_operation& wanted) {
+  if (pool_)
+    return pool_->ask(wanted);
   static_cast<void>(users_.ask(index, wanted));
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/life/observer.hpp"
+#include "chaos/life/pool_desk.hpp"
 #include "chaos/life/users.hpp"
 #include "chaos/life/world.hpp"
 #include "chaos/life/world_faults.hpp"
@@ -33,6 +34,11 @@ public:
   std::string heal(std::uint64_t fault) override;
   void ask(std::size_t index, const user_operation& wanted) override;
   [[nodiscard]] testimony told() override;
+
+  [[nodiscard]] std::optional<pool_testimony> told_of_pool() override {
+    return pool_ ? std::optional{pool_->told()} : std::nullopt;
+  }
+
   [[nodiscard]] std::string audit() override;
 
 private:
@@ -52,7 +58,9 @@ private:
   void look_into(const followed& one, sight& into);
   void note(const std::string& node, std::string kind);
 
+  script_stage wanted_;
   chaos::world world_;
+  std::optional<pool_desk> pool_;
   users users_;
   world_faults faults_;
   observer observer_;

@@ -46,6 +46,7 @@ public:
   std::vector<told_letter> letters;                             // a few per second and node
   std::vector<told_lease> leases;                               // bounded by the faults
   std::vector<told_write> writes;                               // and by the orders
+  std::map<std::string, std::string> breaches;                  // of rules on what a pool sends: the first of each
   std::size_t transitions = 0;                                  // of supervisors
   std::function<void(const supervision::event&)> on_transition; // who wants to hear each; may be null
   std::size_t lost = 0;

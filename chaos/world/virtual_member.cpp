@@ -1,16 +1,21 @@
 #include "chaos/world/virtual_member.hpp"
 
+#include "actors/pool/pool_inputs.hpp"
+#include "actors/pool/pool_messages.hpp"
 #include "chaos/network/virtual_desk.hpp"
 #include "chaos/network/virtual_detector.hpp"
 #include "chaos/world/pen_pal.hpp"
+#include "chaos/world/pool_tap.hpp"
 #include "chaos/world/virtual_journal.hpp"
 #include "control/cluster/log_settings.hpp"
 #include "control/cluster/member_event.hpp"
 #include "control/cluster/role_event.hpp"
+#include "runtime/cluster/agent_messages.hpp"
 #include "runtime/cluster/agent_tree.hpp"
 #include "runtime/cluster/links/actor_link.hpp"
 #include "runtime/cluster/master/log_desk.hpp"
 #include "runtime/cluster/remote_name.hpp"
+#include "runtime/process/tell.hpp"
 
 #include <charconv>
 
@@ -28,12 +33,14 @@ struct virtual_member::parts {
         log{open_log(config, life_id)},
         desk{*at.network, at.place, io, cluster::calls_to_agent(in.system())},
         beats{*at.network, at.place, life_id,
-              at.is_punctual ? cluster::beat_timing{true, std::chrono::milliseconds{8}} : cluster::beat_timing{},
+              at.is_punctual ? cluster::beat_timing{true, std::chrono::milliseconds{8}}
+                             : cluster::beat_timing{.slower = static_cast<int>(1 + settings.lease.count() / 100)},
               cluster::news_to_agent(in.system(), log.get())} {}
 
   /// Null: the disk does not give it.
   std::unique_ptr<cluster::log_desk> open_log(const conf::node_config& config, std::uint64_t seed) {
-    constexpr std::uint64_t segment_bytes = 8'192; // so that snapshots are made
+    const bool has_pool = std::ranges::any_of(config.exchanges, conf::has_pool);
+    const std::uint64_t segment_bytes = has_pool ? 65'536 : 8'192; // so that snapshots are made
     store::journal_options options{{segment_bytes, seed}, segment_bytes};
     options.ends_at_fault = true;
     cluster::log_inputs inputs;
@@ -45,8 +52,8 @@ struct virtual_member::parts {
       return nullptr;
     inputs.journal = std::move(journal).value();
     inputs.who = control::participant_of(config, "chaos", seed);
-    inputs.who.limits.kept_bytes = 100; // likewise
-    inputs.who.founding_wait = {};      // a life is short, and loses no disk
+    inputs.who.limits.kept_bytes = has_pool ? 8'192 : 100; // likewise
+    inputs.who.founding_wait = {};                         // a life is short, and loses no disk
     inputs.is_preferred = settings.preferred;
     inputs.nodes = board;
     inputs.board = master;
@@ -60,6 +67,19 @@ struct virtual_member::parts {
     };
     inputs.on_lease = [this](base::lease granted) { note(is_sealed ? base::lease{} : granted); };
     return std::make_unique<cluster::log_desk>(std::move(inputs));
+  }
+
+  supervision::child_spec pools_of(const conf::node_config& config, session::depot_inputs depot) {
+    constexpr std::uint64_t checkpoint_entries = 100; // so that nodes begin from checkpoints
+    depot.records = nullptr;
+    depot.master = {nullptr, settings.order_way};
+    const auto tell = [this](observe::event happened, bool) {
+      happened.at = io.now();
+      if (!is_sealed)
+        told.of_cluster.push_back(std::move(happened));
+    };
+    return pool::pools_child(world.home(), {name, config.region, name, 1, depot.seed, pool::offers_of(config).value(),
+                                            depot, log.get(), board, master, pools, tell, checkpoint_entries});
   }
 
   void note(base::lease granted) {
@@ -85,13 +105,15 @@ struct virtual_member::parts {
   std::shared_ptr<cluster::cluster_board> board = std::make_shared<cluster::cluster_board>();
   std::shared_ptr<cluster::master_board> master = std::make_shared<cluster::master_board>(world.home().timers());
   std::unique_ptr<cluster::log_desk> log;
+  std::shared_ptr<pool::pool_board> pools = std::make_shared<pool::pool_board>();
   virtual_desk desk;
   virtual_detector beats;
   caf::actor root;
 };
 
 virtual_member::virtual_member(virtual_time::virtual_world& world, cluster_place& where,
-                               const conf::node_config& config, cluster::member self, sim::agenda& io, told_log& told)
+                               const conf::node_config& config, cluster::member self, sim::agenda& io, told_log& told,
+                               const session::depot_inputs& depot)
     : parts_{std::make_unique<parts>(world, where, config, self.life.id, io, told)} {
   cluster::run_actor_links(world.system(), &world.home());
   cluster::agent_inputs inputs;
@@ -108,6 +130,8 @@ virtual_member::virtual_member(virtual_time::virtual_world& world, cluster_place
     if (!parts_->is_sealed)
       told.of_cluster.push_back(control::to_event(row, before, io.now()));
   };
+  if (parts_->log && std::ranges::any_of(config.exchanges, conf::has_pool))
+    inputs.tenants.push_back(parts_->pools_of(config, depot));
   parts_->root = cluster::start_agent(world.system(), world.home(), world.home(), std::move(inputs), nullptr);
   if (where.writes_letters)
     start_pen_pal(
@@ -143,6 +167,9 @@ bool virtual_member::has_failed() const {
 void virtual_member::note_sent(std::string_view frame) {
   constexpr std::string_view field = R"("valid_until":)";
   const auto at = frame.find(field);
+  if (at != std::string_view::npos && !pools().offered.empty() && !parts_->is_sealed)
+    if (auto broken = breach_by(frame, pools(), parts_->name, parts_->master->lease.now()))
+      parts_->told.breaches.emplace(*broken, parts_->name + " has sent " + std::string{frame});
   if (at == std::string_view::npos || !parts_->settings.orders_need_lease)
     return;
   std::int64_t valid_ms = 0;
@@ -150,6 +177,25 @@ void virtual_member::note_sent(std::string_view frame) {
   const auto now = parts_->io.now();
   const auto left = base::wall_time{std::chrono::milliseconds{valid_ms}} - now.wall - parts_->settings.order_way;
   parts_->told.writes.push_back({parts_->name, parts_->told.us(now.steady), parts_->told.us(now.steady + left)});
+}
+
+const pool::pool_picture& virtual_member::pools() const {
+  return *parts_->pools->read([](const pool::pool_picture& picture) { return &picture; });
+}
+
+void virtual_member::drain(bool is_drained) {
+  process::tell_anonymous(
+      cluster::find_agent(parts_->world.system()),
+      cluster::member_wish{is_drained ? cluster::member_act::drain : cluster::member_act::undrain, parts_->name});
+}
+
+void virtual_member::move(const std::string& connection) {
+  process::tell_anonymous(cluster::find_here(parts_->world.system(), pool::keeper_name),
+                          pool::move_request{connection, {}});
+}
+
+bool virtual_member::hands_over() const {
+  return !pools().offered.empty() && cluster::find_here(parts_->world.system(), cluster::agent_root);
 }
 
 void virtual_member::leave() {

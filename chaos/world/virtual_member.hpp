@@ -10,6 +10,14 @@
 #include "runtime/virtual/virtual_world.hpp"
 #include "sim/virtual/agenda.hpp"
 
+namespace cafnode::pool {
+struct pool_picture;
+}
+
+namespace cafnode::session {
+struct depot_inputs;
+}
+
 namespace cafnode::chaos {
 
 class virtual_network;
@@ -32,7 +40,7 @@ class virtual_member {
 public:
   /// All that is given by reference outlives it.
   virtual_member(virtual_time::virtual_world& world, cluster_place& where, const conf::node_config& config,
-                 cluster::member self, sim::agenda& io, told_log& told);
+                 cluster::member self, sim::agenda& io, told_log& told, const session::depot_inputs& depot);
   ~virtual_member();
 
   [[nodiscard]] std::shared_ptr<const cluster::cluster_view> view() const;
@@ -46,6 +54,13 @@ public:
   /// Sees what the node sends to the exchange.
   void note_sent(std::string_view frame);
 
+  /// Good until its node has its next turn.
+  [[nodiscard]] const pool::pool_picture& pools() const;
+  // As an operator would; nobody waits for the answer.
+  void drain(bool is_drained);
+  void move(const std::string& connection);
+  /// It has pools, and its tree has not ended.
+  [[nodiscard]] bool hands_over() const;
   /// Says good-bye.
   void leave();
 

@@ -92,7 +92,7 @@ virtual_node::virtual_node(kept_config config, std::shared_ptr<orders::order_rec
   inputs.seed = birth.seed;
   inputs.records = std::move(orders);
   if (around_.cluster.network != nullptr) {
-    join(birth);
+    join(birth, inputs);
     inputs.master = member_->mastery();
   }
   depot_ = std::make_shared<session::depot>(std::move(inputs));
@@ -101,13 +101,13 @@ virtual_node::virtual_node(kept_config config, std::shared_ptr<orders::order_rec
   start_tree();
 }
 
-void virtual_node::join(const node_birth& birth) {
+void virtual_node::join(const node_birth& birth, const session::depot_inputs& depot) {
   cluster::member self;
   self.node = self.address = config_.start.read.config.name;
   self.region = config_.start.read.config.region;
   self.life = {static_cast<std::uint64_t>(base::to_unix_ms(birth.now.wall)), birth.seed | 1U};
   member_ = std::make_unique<virtual_member>(world_, around_.cluster, config_.start.read.config, std::move(self),
-                                             around_.io, around_.told);
+                                             around_.io, around_.told, depot);
   around_.weather.tap = [this](std::string_view frame) { member_->note_sent(frame); };
 }
 

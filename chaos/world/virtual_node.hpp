@@ -69,7 +69,7 @@ public:
   [[nodiscard]] std::chrono::milliseconds drain_timeout() const noexcept { return drain_; }
 
   /// Whether the tree has ended, after a stop or by itself.
-  [[nodiscard]] bool is_over() const noexcept { return over_; }
+  [[nodiscard]] bool is_over() const noexcept { return over_ && !(is_ending_ && member_ && member_->hands_over()); }
 
 private:
   class seat;
@@ -77,7 +77,7 @@ private:
 
   void start_tree();
   void keep_config();
-  void join(const node_birth& birth);
+  void join(const node_birth& birth, const session::depot_inputs& depot);
   [[nodiscard]] caf::actor find(const std::string& path);
 
   kept_config config_;

@@ -14,7 +14,8 @@ import sys
 import tree
 
 MACROS = "runtime/base/points.hpp"
-TABLES = ("chaos/search/mutants.hpp", "chaos/members/member_mutants.hpp", "chaos/group/group_mutants.hpp")
+TABLES = ("chaos/search/mutants.hpp", "chaos/members/member_mutants.hpp", "chaos/group/group_mutants.hpp",
+          "chaos/pool_life/pool_mutants.hpp")
 PAGE = "docs/testing.md"
 USE = re.compile(r'CAFNODE_(MAYBE|MUTANT)\(\s*"?([\w.]+)"?\s*\)')
 ENTRY = re.compile(r'mutant\{\s*"(\w+)",\s*"([\w./]+)"')

@@ -37,7 +37,11 @@ add_test(NAME long_life COMMAND caf-chaos sim --hours-virtual 24)
 add_test(NAME lives_of_clusters COMMAND caf-chaos members --seeds 5000 --first 100000)
 add_test(NAME lives_of_three COMMAND caf-chaos sim --nodes 3 --seeds 300 --shrink 0)
 add_test(NAME lives_of_logs COMMAND caf-chaos consensus --seeds 10000)
-set_tests_properties(lives lives_of_clusters lives_of_three lives_of_logs long_life
+add_test(NAME lives_of_pools COMMAND caf-chaos pools --seeds 3000)
+add_test(NAME pool_mutants COMMAND caf-chaos pools --mutants)
+add_test(NAME some_pools COMMAND caf-chaos pools --seeds 30) # with sanitizers, too
+set_tests_properties(some_pools PROPERTIES LABELS chaos TIMEOUT 600)
+set_tests_properties(lives_of_pools pool_mutants lives lives_of_clusters lives_of_three lives_of_logs long_life
   PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 foreach(placement IN ITEMS metro spread)
   add_test(NAME master_${placement}

@@ -75,7 +75,7 @@ SCENARIO("a script played twice in the simulation leaves the same record") {
 
 SCENARIO("the simulation has every fault that the catalogue says it has") {
   for (const auto& kind : fault_kinds()) {
-    if (!kind.in_simulation)
+    if (!kind.in_simulation || kind.type == "move_connection") // pool-moves.yaml has that
       continue;
     CAPTURE(kind.type);
     virtual_stage on{{.nodes = 2}, 1};

@@ -1,0 +1,124 @@
+#include "chaos/life/pool_desk.hpp"
+
+#include "actors/pool/pool_board.hpp"
+#include "actors/pool/pool_messages.hpp"
+#include "control/orders/order_json.hpp"
+#include "runtime/cluster/remote_name.hpp"
+#include "runtime/process/ask.hpp"
+
+namespace cafnode::chaos {
+
+namespace {
+
+constexpr std::chrono::seconds pool_patience{3};
+
+last_word heard_of(const pool::pool_answer& answer) {
+  constexpr std::array outcomes{last_word::done, last_word::refused, last_word::promised};
+  constexpr std::array ends{last_word::never_asked, last_word::no_such, last_word::unavailable, last_word::unknown};
+  return answer.end == pool::request_end::answered ? outcomes.at(static_cast<std::size_t>(answer.what.outcome))
+                                                   : ends.at(static_cast<std::size_t>(answer.end));
+}
+
+pool::order_wish wish_of(const pool_order& order, user_act act) {
+  if (act == user_act::cancel)
+    return session::cancel_order{order.id};
+  if (act == user_act::edit)
+    return session::edit_order{order.id, std::nullopt, order.edited_price};
+  return session::place_order{
+      order.id,     "BTC-PERPETUAL", order.buys ? venues::side::buy : venues::side::sell, venues::order_kind::limit,
+      order.amount, order.price};
+}
+
+} // namespace
+
+pool_desk::pool_desk(world& where, std::uint64_t seed)
+    : world_{where}, users_{seed, where.plan().pool->rules.durability != conf::pool_durability::local} {}
+
+void pool_desk::ask(const user_operation& wanted) {
+  for (const auto& each : users_.calls_for(wanted)) {
+    ++open_;
+    call(each);
+  }
+}
+
+void pool_desk::call(const pool_call& what) {
+  const auto hear = [this, what, is_over = std::make_shared<bool>()](last_word how, const std::string& text) {
+    if (std::exchange(*is_over, true))
+      return;
+    if (const auto next = users_.hear(what, how, text, world_.age_us()))
+      world_.time().agenda().at(world_.time().now() + std::chrono::milliseconds{50}, [this, next] { call(*next); });
+    else
+      --open_;
+  };
+  auto& at = *world_.computers()[what.via % world_.computers().size()];
+  const auto keeper =
+      at.node() != nullptr ? cluster::find_here(at.node()->world().system(), pool::keeper_name) : nullptr;
+  if (!keeper)
+    return hear(last_word::unavailable, at.name() + " does not run");
+  world_.time().agenda().at(world_.time().now() + pool_patience + std::chrono::milliseconds{200},
+                            [hear] { hear(last_word::unknown, "no answer"); });
+  const auto& order = users_.orders()[what.order];
+  const pool::pool_request wanted{order.target, wish_of(order, what.act),
+                                  at.node()->world().home().timers().now().steady + pool_patience};
+  at.node()->world().spawn_function("user", [keeper, wanted, hear, &at](process::process_base& self) {
+    process::ask(
+        self, keeper, 2 * pool_patience, wanted,
+        [&self, hear, &at](const pool::pool_answer& answer) {
+          if (!at.weather().sealed) // a process that is killed says nothing
+            hear(heard_of(answer), "via " + at.name() + ": " + answer.what.text);
+          self.quit();
+        },
+        [&self](const caf::error&) { self.quit(); });
+    return caf::behavior{[](caf::unit_t) {}};
+  });
+}
+
+pool_testimony pool_desk::told() const {
+  pool_testimony all{world_.plan().pool->rules, users_.orders(), {}, world_.age_us() - log_second};
+  for (const auto& node : world_.computers()) {
+    all.cover_failed |=
+        std::ranges::count(node->told().of_cluster, pool::happened::cover_failed, &observe::event::kind) != 0;
+    auto& lists = all.lists.emplace_back(pool_lists{node->name()});
+    const auto* picture = picture_at(world_, *node);
+    if (picture == nullptr)
+      continue;
+    lists.cover_owed = picture->tables().covers.size();
+    for (const auto& each : picture->state.records()->fills_after(0, pool::pool_state::fills_kept))
+      lists.fills.push_back({each.number, each.what.trade_id, each.what.order_id});
+    for (const auto& [name, row] : picture->tables().connections)
+      for (const auto& some :
+           {picture->state.ledger(name)->live_after(0, SIZE_MAX), picture->state.ledger(name)->latest_ended(SIZE_MAX)})
+        for (const auto& one : some)
+          for (const auto& each : one.attempts)
+            lists.attempts.push_back({node->name(), name, each.report.label, each.report.order_id, !each.is_over(),
+                                      each.standing == orders::standing::in_doubt, each.report.filled,
+                                      std::string{control::word_of(each.report.state)}});
+  }
+  return all;
+}
+
+const pool::pool_picture* picture_at(world& where, computer& node) {
+  if (node.node() == nullptr || node.is_frozen(where.time().now()))
+    return nullptr;
+  const auto& picture = node.node()->member()->pools();
+  return node.node()->world().home().timers().now().steady < picture.lease_until ? &picture : nullptr;
+}
+
+const pool::pool_picture* picture_of(world& where) {
+  const pool::pool_picture* newest = nullptr;
+  for (const auto& each : where.computers())
+    if (const auto* one = picture_at(where, *each);
+        one != nullptr && (newest == nullptr || one->tables().applied > newest->tables().applied))
+      newest = one;
+  return newest;
+}
+
+std::size_t unsettled_of(const pool::pool_picture& picture, const std::string& connection) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(picture.state.ledger(connection)->book().live(), [](const auto& each) {
+        const auto& last = each.second.latest();
+        return last.standing != orders::standing::open || !each.second.is_wanted || last.lacks_trades();
+      }));
+}
+
+} // namespace cafnode::chaos

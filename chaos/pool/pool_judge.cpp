@@ -1,0 +1,206 @@
+#include "chaos/pool/pool_judge.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+namespace cafnode::chaos {
+
+namespace {
+
+using base::decimal;
+using logged_orders = std::vector<const logged_order*>;
+
+/// "quotes-2.BIRTH.INTENT"
+std::string intent_in(const std::string& label) {
+  return label.substr(0, label.find('.', label.find('.', label.find('.') + 1) + 1));
+}
+
+bool was_lost(const logged_order& order) {
+  return !order.lives() && order.reason == "cancel_on_disconnect";
+}
+
+/// What was filled by then, and what could still be.
+decimal at_stake(const logged_orders& orders, std::int64_t at_us) {
+  decimal sum;
+  for (const auto* each : orders)
+    sum = sum + (each->lived_at(at_us) ? each->amount : each->placed_us <= at_us ? each->filled : decimal{});
+  return sum;
+}
+
+class pool_court {
+public:
+  pool_court(const exchange_story& exchange, const pool_testimony& told) : exchange_{exchange}, told_{told} {
+    std::map<decimal, const pool_order*> by_price;
+    for (const auto& each : told.orders)
+      by_price[each.price] = by_price[each.edited_price] = &each;
+    for (const auto& [id, order] : exchange.orders) {
+      const auto found = order.steps.front().reduce_only ? by_price.end() : by_price.find(order.steps.front().price);
+      logged_[owners_[order.label] = found != by_price.end() ? found->second : nullptr].push_back(&order);
+    }
+  }
+
+  std::vector<violation> judge() {
+    const pool_order* before = nullptr;
+    for (const auto& each : told_.orders) {
+      once(each);
+      as_wished(each);
+      if (before != nullptr && before->id == each.id && !at_stake(logged_[before], told_.rest_us).is_zero() &&
+          !at_stake(logged_[&each], told_.rest_us).is_zero())
+        blame("I1_one_id_two_orders", &each, told_.rest_us,
+              "both that were asked for under this id live or have traded");
+      before = &each;
+    }
+    for (const auto& each : told_.lists) {
+      accounted(each);
+      fills_told(each);
+    }
+    covered();
+    if (told_.lists.empty())
+      blame("I8_unaccounted", nullptr, told_.rest_us, "no node shows the orders");
+    if (!exchange_.too_many_us.empty() &&
+        std::ranges::none_of(exchange_.troubles, [](const trouble& each) { return each.type.ends_with("rate_limit"); }))
+      blame("I11_account_overdrawn", nullptr, exchange_.too_many_us.front(), "the exchange has answered 10028");
+    return std::move(found_);
+  }
+
+private:
+  void blame(const std::string& rule, const pool_order* of, std::int64_t at_us, std::string why) {
+    if (!blamed_.emplace(rule, of).second)
+      return;
+    auto story = of != nullptr ? of->story : "";
+    for (const auto* each : logged_[of])
+      story += fmt::format(
+          "{:10.3f} ms  exchange: {} for {} at {}, {} filled; {}\n", static_cast<double>(each->placed_us) / 1000,
+          each->label, each->amount.to_string(), each->price.to_string(), each->filled.to_string(),
+          each->lives() ? "lives" : fmt::format("{} at {} ms {}", each->end, each->over_us / 1000, each->reason));
+    found_.push_back({rule, of != nullptr ? of->id : "", at_us, std::move(why), std::move(story)});
+  }
+
+  void once(const pool_order& wish) {
+    const auto& orders = logged_[&wish];
+    for (const auto* one : orders) {
+      if (std::ranges::any_of(orders, [one](const auto* other) {
+            return other != one && other->lived_at(one->placed_us) && intent_in(other->label) == intent_in(one->label);
+          }))
+        blame("I1_doubled", &wish, one->placed_us, "two attempts of it live at once");
+      if (const auto sum = at_stake(orders, one->placed_us); sum > wish.amount)
+        blame("I2_too_much", &wish, one->placed_us,
+              fmt::format("{} are open or filled, and {} were asked for", sum.to_string(), wish.amount.to_string()));
+      if (wish.place == last_word::refused)
+        blame("I12_refused_and_placed", &wish, one->placed_us, "its user was told that nothing was placed");
+      if ((wish.cancel == last_word::done || wish.cancel == last_word::no_such) &&
+          (one->lives() || one->over_us > wish.cancelled_us))
+        blame("I3_lives_after_cancel", &wish, wish.cancelled_us, "its user was told that it is gone");
+    }
+  }
+
+  void as_wished(const pool_order& wish) {
+    const auto& orders = logged_[&wish];
+    const bool lives = std::ranges::any_of(orders, &logged_order::lives);
+    if (lives && wish.cancel == last_word::promised)
+      blame("I3_lives_after_cancel", &wish, told_.rest_us, "its user was told that it would be cancelled");
+    for (const auto* each : orders)
+      if (each->lives() && wish.edit != last_word::unknown && wish.edit != last_word::promised &&
+          each->price != (wish.edit == last_word::done ? wish.edited_price : wish.price))
+        blame("I3_wrong_price", &wish, told_.rest_us, "it is not at the price that its user was told");
+    // Where the answer was a doubt, the exchange may have refused it since.
+    const bool is_owed = wish.place == last_word::done || (wish.place == last_word::promised && !orders.empty() &&
+                                                           told_.rules.strategy != conf::pool_strategy::distribute);
+    const bool has_ended =
+        std::ranges::any_of(orders, [](const auto* each) { return each->end == "cancelled" && !was_lost(*each); });
+    if (is_owed && !has_ended && (wish.cancel == last_word::never_asked || wish.cancel == last_word::refused) &&
+        at_stake(orders, INT64_MAX) != wish.amount)
+      blame("I3_lost", &wish, told_.rest_us,
+            fmt::format("{} of {} are open or filled at rest", at_stake(orders, INT64_MAX).to_string(),
+                        wish.amount.to_string()));
+  }
+
+  void accounted(const pool_lists& lists) {
+    std::set<std::string_view> shown;
+    for (const auto& each : lists.attempts) {
+      shown.insert(each.label);
+      const auto* truth = exchange_.find(each.label);
+      if (truth != nullptr && truth->changed_us > told_.rest_us)
+        continue;
+      const bool is_right = truth == nullptr ? !each.is_live
+                                             : each.is_live == truth->lives() && each.filled == truth->filled &&
+                                                   each.order_id == truth->order_id;
+      if (each.in_doubt || !is_right)
+        blame("I12_shown_wrong", owners_[each.label], told_.rest_us,
+              fmt::format("{} shows {} as {}, {} filled", lists.node, each.label,
+                          each.in_doubt ? "in doubt" : each.state, each.filled.to_string()));
+    }
+    for (const auto& [id, order] : exchange_.orders)
+      if (const bool matters = order.lives() || !order.filled.is_zero();
+          !shown.contains(order.label) && order.placed_us <= told_.rest_us &&
+          (matters || told_.rules.durability != conf::pool_durability::local))
+        blame(matters ? "I8_unaccounted" : "I7_never_committed", owners_[order.label], order.placed_us,
+              lists.node + " does not know " + order.label);
+  }
+
+  void fills_told(const pool_lists& lists) {
+    std::map<std::pair<std::string, std::string>, int> times;
+    for (const auto& each : lists.fills)
+      ++times[{each.trade_id, each.order_id}];
+    for (const auto& [id, order] : exchange_.orders)
+      for (const auto& step : order.steps)
+        if (step.what == order_step::filled && step.at_us <= told_.rest_us && times[{step.trade_id, id}] != 1)
+          blame("I9_fill_not_once", owners_[order.label], step.at_us,
+                fmt::format("{} tells the trade {} {} times", lists.node, step.trade_id, times[{step.trade_id, id}]));
+    const auto& first = told_.lists.front();
+    if (const auto [one, other] = std::ranges::mismatch(lists.fills, first.fills);
+        one != lists.fills.end() && other != first.fills.end())
+      blame("I10_nodes_differ", nullptr, told_.rest_us,
+            fmt::format("{} and {} number the fills differently from {} on", first.node, lists.node, one->number));
+  }
+
+  /// Orders that no user has asked for are cover.
+  void covered() {
+    decimal traded, lately;
+    for (const auto& [wish, orders] : logged_)
+      for (const auto* each : wish != nullptr ? orders : logged_orders{}) {
+        traded = traded + each->filled;
+        lately = lately + (each->changed_us > told_.rest_us ? each->filled : decimal{});
+      }
+    const auto& cover = logged_[nullptr];
+    const auto sum = at_stake(cover, INT64_MAX);
+    if (told_.rules.cover == conf::pool_cover::none && !cover.empty())
+      blame("I8_unasked", nullptr, cover.front()->placed_us, "nobody has asked for " + cover.front()->label);
+    if (told_.rules.cover == conf::pool_cover::each_fill &&
+        (sum > traded || (sum < traded - lately && !told_.cover_failed)))
+      blame("cover_wrong", nullptr, told_.rest_us,
+            fmt::format("{} were filled, and {} covered", traded.to_string(), sum.to_string()));
+    if (lately.is_zero() &&
+        (std::ranges::any_of(cover, &logged_order::lives) || std::ranges::any_of(told_.lists, &pool_lists::cover_owed)))
+      blame("cover_stays", nullptr, told_.rest_us, "cover is still held at rest");
+  }
+
+  const exchange_story& exchange_;
+  const pool_testimony& told_;
+  std::map<const pool_order*, logged_orders> logged_; // null: nobody's
+  std::map<std::string, const pool_order*> owners_;   // by label
+  std::set<std::pair<std::string, const pool_order*>> blamed_;
+  std::vector<violation> found_;
+};
+
+} // namespace
+
+std::vector<violation> judge_pool(const exchange_story& exchange, const pool_testimony& told) {
+  return pool_court{exchange, told}.judge();
+}
+
+std::string pool_tally(const exchange_story& exchange, const pool_testimony& told) {
+  std::set<std::string> intents;
+  std::size_t lost = 0;
+  for (const auto& [id, order] : exchange.orders) {
+    intents.insert(intent_in(order.label));
+    lost += was_lost(order) ? 1 : 0;
+  }
+  return fmt::format("{} orders, {} losses, {} placed again, {} fills, on {} nodes alike", intents.size(), lost,
+                     exchange.orders.size() - intents.size(), told.lists.empty() ? 0 : told.lists.front().fills.size(),
+                     told.lists.size());
+}
+
+} // namespace cafnode::chaos

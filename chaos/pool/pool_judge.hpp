@@ -1,0 +1,40 @@
+#pragma once
+
+#include "chaos/judge/judge.hpp"
+#include "chaos/pool/pool_users.hpp"
+#include "conf/node_config.hpp"
+
+namespace cafnode::chaos {
+
+struct shown_fill {
+  std::uint64_t number = 0;
+  std::string trade_id;
+  std::string order_id;
+
+  friend bool operator==(const shown_fill&, const shown_fill&) = default;
+};
+
+/// What one node shows of the pool at rest.
+struct pool_lists {
+  std::string node;
+  std::vector<shown_order> attempts{};
+  std::vector<shown_fill> fills{};
+  std::size_t cover_owed = 0;
+};
+
+struct pool_testimony {
+  conf::pool_config rules;
+  std::vector<pool_order> orders{};
+  std::vector<pool_lists> lists{};
+  std::int64_t rest_us = 0;  // what the exchange logged later need not be known yet
+  bool cover_failed = false; // a person was told
+};
+
+/// Holds what users were told, and what each node shows, against the exchange's log. docs/testing.md has the rules.
+/// Pure.
+[[nodiscard]] std::vector<violation> judge_pool(const exchange_story& exchange, const pool_testimony& told);
+
+/// What there was to judge, in a sentence.
+[[nodiscard]] std::string pool_tally(const exchange_story& exchange, const pool_testimony& told);
+
+} // namespace cafnode::chaos

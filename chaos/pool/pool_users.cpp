@@ -1,0 +1,85 @@
+#include "chaos/pool/pool_users.hpp"
+
+#include "chaos/life/prices.hpp"
+#include "chaos/plan/world_plan.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::chaos {
+
+namespace {
+
+constexpr std::size_t kept_max = 16;
+constexpr unsigned tries_max = 8;
+constexpr std::int64_t takers_max = 500; // their prices stay within the exchange's band, and off those that rest
+
+} // namespace
+
+std::size_t pool_users::add(const user_operation& wanted, std::string id) {
+  const auto away =
+      wanted.ticks_away < 0 && takers_ < takers_max ? -100 - 2 * takers_++ : 2'000 + 2 * std::ssize(orders_);
+  orders_.push_back(
+      {std::move(id),
+       names_connections_ && chance_.chance(1, 2) ? pool_connection(wanted.connection) : std::string{pool_name},
+       wanted.buys, wanted.amount, price_at(wanted.buys, away), price_at(wanted.buys, away + 1)});
+  return orders_.size() - 1;
+}
+
+std::vector<pool_call> pool_users::calls_for(const user_operation& wanted) {
+  const auto via = static_cast<std::size_t>(chance_.between(0, 104));
+  if (kept_.empty() || (wanted.act == user_act::place && kept_.size() < kept_max)) {
+    const auto id = fmt::format("u{}", orders_.size());
+    const auto made = add(wanted, id);
+    kept_.push_back(made);
+    if (chance_.chance(1, 12)) {
+      const auto twin = add(wanted, id);
+      orders_[made].edit = last_word::refused; // nobody knows which of the two an edit would change
+      return {{made, user_act::place, via}, {twin, user_act::place, via + 1}};
+    }
+    if (chance_.chance(1, 12))
+      return {{made, user_act::place, via, 1, true}, {made, user_act::place, via + 1, 1, true}};
+    return {{made, user_act::place, via}};
+  }
+  const auto place =
+      kept_.begin() +
+      static_cast<std::ptrdiff_t>(wanted.act == user_act::place ? 0 : kept_.size() - 1 - wanted.aims_at % kept_.size());
+  const auto which = *place;
+  auto& order = orders_[which];
+  if (wanted.act == user_act::edit) {
+    if (order.edit != last_word::never_asked)
+      return {};
+    order.edit = last_word::unknown;
+    return {{which, user_act::edit, via}};
+  }
+  kept_.erase(place);
+  for (auto& each : orders_)
+    each.cancel = each.id == order.id ? last_word::unknown : each.cancel;
+  return {{which, user_act::cancel, via}};
+}
+
+std::optional<pool_call> pool_users::hear(pool_call call, last_word what, const std::string& text, std::int64_t at_us) {
+  constexpr std::array acts{"place", "edit", "cancel"};
+  constexpr std::array words{"", "unknown", "unavailable", "refused", "no such order", "in doubt", "done"};
+  auto& order = orders_[call.order];
+  order.story +=
+      fmt::format("{:10.3f} ms  user: {}: {}: {}\n", static_cast<double>(at_us) / 1000,
+                  acts.at(static_cast<std::size_t>(call.act)), words.at(static_cast<std::size_t>(what)), text);
+  call.was_unknown |= what == last_word::unknown;
+  auto& known = call.act == user_act::place ? order.place : call.act == user_act::edit ? order.edit : order.cancel;
+  // A refusal speaks of its own request, not of one before it that had no answer.
+  if (what > last_word::refused || (what == last_word::refused && !call.was_unknown))
+    known = std::max(known, what);
+  order.cancelled_us = call.act == user_act::cancel ? at_us : order.cancelled_us;
+  const bool goes_on = call.act == user_act::cancel
+                           ? what <= last_word::refused && text.find(" over") == std::string::npos
+                           : what <= last_word::unavailable && call.act == user_act::place;
+  if (goes_on && call.tries < tries_max) {
+    known = call.act == user_act::cancel ? last_word::unknown : known;
+    return pool_call{call.order, call.act, call.via + 1, call.tries + 1, call.was_unknown};
+  }
+  if (what == last_word::unavailable && !call.was_unknown)
+    known = last_word::refused;
+  return std::nullopt;
+}
+
+} // namespace cafnode::chaos

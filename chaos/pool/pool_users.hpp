@@ -1,0 +1,64 @@
+#pragma once
+
+#include "chaos/plan/user_operation.hpp"
+#include "runtime/base/rng.hpp"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace cafnode::chaos {
+
+/// What a user has heard last of one thing that he wanted.
+enum class last_word : std::uint8_t { never_asked, unknown, unavailable, refused, no_such, promised, done };
+
+/// An order as its user knows it. No other has either of its prices: so the judge knows it in the exchange's log, and
+/// needs no word of the cluster for that.
+struct pool_order {
+  std::string id;
+  std::string target; // the pool, or a connection
+  bool buys = true;
+  base::decimal amount;
+  base::decimal price;
+  base::decimal edited_price;
+  last_word place = last_word::unknown;
+  last_word edit = last_word::never_asked;
+  last_word cancel = last_word::never_asked;
+  std::int64_t cancelled_us = 0; // when that was heard
+  std::string story{};
+};
+
+/// One request, to whichever node `via` counts to.
+struct pool_call {
+  std::size_t order = 0;
+  user_act act = user_act::place;
+  std::size_t via = 0;
+  unsigned tries = 1;
+  bool was_unknown = false;
+};
+
+/// Users of a pool. They ask any node, and another one when they hear nothing; now and then two ask at once with one
+/// id, for the same order or for another. Pure.
+class pool_users {
+public:
+  /// Where ids choose the connection, none is named.
+  pool_users(std::uint64_t seed, bool names_connections) : chance_{seed}, names_connections_{names_connections} {}
+
+  [[nodiscard]] std::vector<pool_call> calls_for(const user_operation& wanted);
+  /// Gives what is asked after that.
+  [[nodiscard]] std::optional<pool_call> hear(pool_call call, last_word what, const std::string& text,
+                                              std::int64_t at_us);
+
+  [[nodiscard]] const std::vector<pool_order>& orders() const noexcept { return orders_; }
+
+private:
+  std::size_t add(const user_operation& wanted, std::string id);
+
+  base::rng chance_;
+  bool names_connections_;
+  std::vector<pool_order> orders_;
+  std::vector<std::size_t> kept_; // that nobody has wanted to cancel
+  std::int64_t takers_ = 0;
+};
+
+} // namespace cafnode::chaos

@@ -1,0 +1,222 @@
+#include "chaos/pool_life/pool_life.hpp"
+
+#include "actors/pool/plan/loss_bounds.hpp"
+#include "actors/pool/pool_board.hpp"
+#include "chaos/life/point_table.hpp"
+#include "chaos/life/pool_desk.hpp"
+#include "chaos/life/world_faults.hpp"
+#include "chaos/plan/catalogue.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::chaos {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+class pool_life {
+public:
+  pool_life(const pool_life_plan& plan, point_table& points)
+      : plan_{plan}, points_{points}, world_{plan.world}, desk_{world_, plan.seed}, faults_{world_, plan.seed} {}
+
+  pool_verdict run(bool tells) {
+    if (!pass_until(60s, [this] { return is_at_rest(); }))
+      blame("never_healthy", "the pool does not come up");
+    const auto begins = world_.time().now();
+    auto ends = begins + plan_.span + 1ms;
+    for (const auto& each : plan_.operations)
+      world_.time().agenda().at(begins + each.at, [this, &each] { desk_.ask(each); });
+    for (const auto& [at, what] : plan_.faults) {
+      world_.time().agenda().at(begins + at, [this, &what = what] { strike(what); });
+      ends = std::max(ends, begins + at + (what.lasts < 1min ? what.lasts : 0ms));
+    }
+    pass_until(1min, [&] { return world_.time().now() >= ends; });
+    if (bound_)
+      hold_to_bound();
+    faults_.heal_all();
+    points_.silence();
+    judge_at_rest();
+    count_teeth();
+    if (tells)
+      tell();
+    return std::move(verdict_);
+  }
+
+private:
+  void blame(const std::string& rule, std::string why) {
+    if (std::ranges::count(verdict_.violations, rule, &violation::rule) == 0)
+      verdict_.violations.push_back({rule, {}, world_.age_us(), std::move(why), {}});
+  }
+
+  bool pass_until(base::duration most, const std::function<bool()>& holds) {
+    for (const auto end = world_.time().now() + most; !holds(); check_shares()) {
+      if (world_.time().now() >= end)
+        return false;
+      world_.time().pass(50ms);
+    }
+    return true;
+  }
+
+  /// By what each node takes for its own at this moment, whether it stands still or not.
+  void check_shares() {
+    std::uint32_t sum = 0;
+    for (const auto& each : world_.computers()) {
+      const auto* picture = each->node() != nullptr ? &each->node()->member()->pools() : nullptr;
+      const auto* row =
+          picture != nullptr && picture->has_caught_up ? pool::row_of(picture->tables().nodes, each->name()) : nullptr;
+      const auto share = row != nullptr && !row->shares.empty() ? row->shares.begin()->second.granted : 0;
+      sum += share == 0 || picture->lease_until == base::time_point{}         ? 0
+             : world_.time().now() < each->clock().when(picture->lease_until) ? share
+                                                                              : session::floor_of(share);
+    }
+    if (sum > 1000)
+      blame("I11_shares_exceed", fmt::format("the nodes hold {} thousandths of the account", sum));
+  }
+
+  void strike(fault_order what) {
+    const auto* picture = picture_of(world_);
+    if (plan_.mood == pool_mood::one_loss && what.type == "kill_node" && picture != nullptr) {
+      for (const auto& each : plan_.world.nodes)
+        if (each.name == what.target || region_names[each.region] == what.target)
+          lost_.push_back(each.name);
+      bound_ = pool::bounds_of(picture->state, picture->seen, picture->tables().pools.begin()->second.spec, lost_);
+      for (const auto& [name, row] : picture->tables().connections)
+        if (const auto& live = picture->state.ledger(name)->book().live(); std::ranges::count(lost_, row.node) != 0)
+          owed_[name] = live.empty() ? 0 : live.rbegin()->first;
+    }
+    what.lasts = find_fault_kind(what.type)->course == course_of::once ? 0ms : what.lasts;
+    const auto struck = faults_.strike(what);
+    lines_.emplace(world_.age_us(), fmt::format("FAULT {} {} {} ms: {}{}", what.type, what.target, what.lasts.count(),
+                                                fmt::join(struck.hits, " "), struck.trouble));
+  }
+
+  void hold_to_bound() {
+    const auto is_back = [this](const auto& owed) {
+      const auto* picture = picture_of(world_);
+      const auto* row = picture != nullptr ? &picture->tables().connections.at(owed.first) : nullptr;
+      return row != nullptr && row->said.is_live && std::ranges::count(lost_, row->node) == 0 &&
+             std::ranges::all_of(picture->state.ledger(owed.first)->book().live(), [&owed](const auto& each) {
+               return each.first > owed.second || !each.second.is_wanted ||
+                      each.second.latest().standing == orders::standing::open;
+             });
+    };
+    verdict_.teeth["held_to_bound"] += owed_.empty() ? 0 : 1;
+    if (!pass_until(bound_->at_worst.live_again, [&] { return std::ranges::all_of(owed_, is_back); }))
+      blame("I3_late",
+            fmt::format("not all is live again after the {} ms that were stated", bound_->at_worst.live_again / 1ms));
+  }
+
+  [[nodiscard]] bool is_at_rest() {
+    return desk_.is_idle() && std::ranges::all_of(world_.computers(), [this](const auto& node) {
+             const auto* picture = picture_at(world_, *node);
+             return picture != nullptr && !picture->tables().connections.empty() && picture->tables().covers.empty() &&
+                    std::ranges::all_of(picture->tables().connections, [picture](const auto& each) {
+                      return each.second.takes_orders() && unsettled_of(*picture, each.first) == 0;
+                    });
+           });
+  }
+
+  /// What is wrong for good stays in the exchange's log; what nodes cannot know yet, as after events that were lost,
+  /// has three minutes to become right.
+  void judge_at_rest() {
+    std::vector<violation> broken;
+    const auto end = world_.time().now() + 3min;
+    for (auto pause = 300ms; world_.time().now() < end; pause *= 3) {
+      if (!pass_until(3min, [this] { return is_at_rest(); }))
+        blame("I3_no_rest", "three minutes after the last fault connections are away, or orders in doubt");
+      world_.time().pass(pause);
+      auto told = desk_.told();
+      told.rest_us = world_.age_us();
+      story_ = read_audit(world_.exchange().audit());
+      broken = judge_pool(story_, told);
+      if (broken.empty() ? is_at_rest() : !plan_.mutant.empty() && pause > 8s)
+        break;
+    }
+    verdict_.violations.insert(verdict_.violations.end(), broken.begin(), broken.end());
+    verdict_.fingerprint = pool::sum_of(world_.exchange().audit());
+    for (const auto& [id, order] : story_.orders)
+      if (plan_.mood == pool_mood::gentle && order.reason == "cancel_on_disconnect")
+        blame("place_lost", order.label + " was cancelled by a planned move");
+    std::vector<told_lease> leases;
+    for (const auto& node : world_.computers()) {
+      leases.insert(leases.end(), node->told().leases.begin(), node->told().leases.end());
+      for (const auto& [rule, why] : node->told().breaches)
+        blame(rule, why);
+    }
+    std::ranges::stable_sort(leases, {}, &told_lease::from_us);
+    if (std::ranges::adjacent_find(leases, [](const auto& one, const auto& next) {
+          return next.from_us < one.to_us || next.epoch < one.epoch;
+        }) != leases.end())
+      blame("I6_two_masters", "the leases of two masters overlap");
+  }
+
+  void count_teeth() {
+    auto& teeth = verdict_.teeth;
+    teeth["refused_by_valid_until"] = story_.refusals[13888];
+    for (const auto& node : world_.computers()) {
+      for (const auto& each : node->told().of_cluster)
+        if (each.fields.size() > 1 && each.fields[1] == observe::kv("to", node->name()))
+          ++teeth[each.kind == pool::happened::moved ? "moved" : "replaced"];
+      for (const auto& each : node->told().notices)
+        if (const auto* known = std::get_if<session::fact::reconciled>(&each.what))
+          teeth["adopted"] += known->orders.adopted;
+        else
+          teeth["stopped_by_fence"] += each.cause.find("lease has run out") != std::string::npos ? 1 : 0;
+    }
+    if (const auto* picture = picture_of(world_))
+      for (const auto& [name, row] : picture->tables().connections)
+        for (const auto& some : {picture->state.ledger(name)->live_after(0, SIZE_MAX),
+                                 picture->state.ledger(name)->latest_ended(SIZE_MAX)})
+          for (const auto& one : some) {
+            ++teeth["orders"];
+            teeth["placed_again"] += one.attempts.size() - 1;
+            teeth["proven_absent"] += static_cast<std::size_t>(
+                std::ranges::count(one.attempts, orders::ending::absent, &orders::attempt::ending));
+            teeth["hedged"] += one.id.starts_with("cover::") && one.latest().is_known() ? 1 : 0;
+            teeth["distributed"] += one.id.ends_with("::1") ? 1 : 0;
+            teeth["found_without_record"] += one.attempts.front().planned_ms == 0 ? 1 : 0;
+          }
+  }
+
+  void tell() {
+    for (const auto& node : world_.computers()) {
+      auto events = node->told().of_cluster;
+      for (const auto& each : node->told().notices)
+        events.push_back(session::to_event(each));
+      for (const auto& each : events) {
+        auto text = fmt::format("{} {} {}: {}", node->name(), each.kind,
+                                each.subject.substr(each.subject.rfind('/') + 1), each.cause);
+        for (const auto& [key, value] : each.fields)
+          observe::append_text(text += " " + key + "=", value);
+        lines_.emplace(node->told().us(each.at.steady), std::move(text));
+      }
+    }
+    for (const auto& [at_us, text] : lines_)
+      verdict_.story += fmt::format("{:10.3f} ms  {}\n", static_cast<double>(at_us) / 1000, text);
+  }
+
+  const pool_life_plan& plan_;
+  point_table& points_;
+  world world_;
+  pool_desk desk_;
+  world_faults faults_;
+  std::vector<std::string> lost_;
+  std::optional<pool::loss_bounds> bound_;
+  std::map<std::string, std::uint64_t> owed_; // of each lost connection, its last order
+  exchange_story story_;
+  std::multimap<std::int64_t, std::string> lines_;
+  pool_verdict verdict_;
+};
+
+} // namespace
+
+pool_verdict live_pool(const pool_life_plan& plan, bool tells) {
+  point_table points{plan.seed, plan.mutant};
+  if (plan.mood != pool_mood::storm)
+    points.silence();
+  const base::point_scope asked{points};
+  return pool_life{plan, points}.run(tells);
+}
+
+} // namespace cafnode::chaos

@@ -1,0 +1,32 @@
+#pragma once
+
+#include "chaos/judge/judge.hpp"
+#include "chaos/pool_life/pool_plan.hpp"
+
+namespace cafnode::chaos {
+
+/// What the lives have to go through to prove anything: over a few hundred each is above zero.
+inline constexpr std::array<std::string_view, 12> pool_teeth{"orders",
+                                                             "placed_again",
+                                                             "replaced",
+                                                             "moved",
+                                                             "adopted",
+                                                             "proven_absent",
+                                                             "refused_by_valid_until",
+                                                             "stopped_by_fence",
+                                                             "hedged",
+                                                             "distributed",
+                                                             "found_without_record",
+                                                             "held_to_bound"};
+
+struct pool_verdict {
+  std::vector<violation> violations;
+  std::map<std::string_view, std::size_t> teeth;
+  std::uint64_t fingerprint = 0; // of the exchange's log
+  std::string story;             // where it was asked for
+};
+
+/// Real nodes, log, pools and ledgers against the simulator, in virtual time; the same plan gives the same.
+[[nodiscard]] pool_verdict live_pool(const pool_life_plan& plan, bool tells = false);
+
+} // namespace cafnode::chaos

@@ -1,0 +1,167 @@
+#include "chaos/pool_life/pool_plan.hpp"
+
+#include "chaos/plan/chance.hpp"
+#include "chaos/script/draw.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::chaos {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+template<class List>
+auto any_of(base::rng& chance, const List& all) {
+  return all[static_cast<std::size_t>(chance.between(0, std::ssize(all) - 1))];
+}
+
+conf::pool_config draw_rules(base::rng& chance) {
+  using enum conf::pool_durability;
+  conf::pool_config rules;
+  rules.durability = any_of(chance, std::array{local, local, quorum, quorum, quorum, global});
+  rules.balance = static_cast<conf::pool_balance>(chance.between(0, 2));
+  rules.strategy = rules.durability != local && chance.chance(1, 4) ? conf::pool_strategy::distribute : rules.strategy;
+  rules.part_lots = 5;
+  rules.when_unavailable = chance.chance(1, 4) ? conf::pool_wait::refuse : conf::pool_wait::hold;
+  rules.cover = static_cast<conf::pool_cover>(std::max<std::int64_t>(0, chance.between(-2, 2)));
+  rules.cover_instrument = rules.cover == conf::pool_cover::each_fill ? "ETH-PERPETUAL" : "";
+  return rules;
+}
+
+world_plan draw_world(base::rng& chance, pool_mood mood) {
+  world_plan world{chance.next(), chance.next()};
+  world.travel_most = any_of(chance, std::array{500us, 5'000us, 20'000us});
+  if (chance.chance(2, 3)) { // else credits run out in a takeover
+    world.orders_per_second = 30;
+    world.orders_burst = 50;
+  }
+  const std::size_t nodes = chance.chance(1, 8) ? 5 : 3,
+                    regions = mood != pool_mood::storm || chance.chance(1, 2) ? 3 : 2;
+  for (std::size_t place = 0; place < nodes; ++place) {
+    auto& node = world.nodes.emplace_back();
+    node.name = fmt::format("node-{}", place + 1);
+    node.region = place % regions;
+    node.seed = chance.next() >> 1U;
+    node.drift_ppm = chance.between(-500, 500);
+    node.ahead = chance.chance(1, 4) ? 1ms * chance.between(-20'000, 20'000) : 0ms;
+    node.messages_per_turn = any_of(chance, std::array<std::size_t, 3>{1, 5, 300});
+  }
+  const bool is_fine = chance.chance(1, 32); // with the heartbeats of real nodes, which cost ten times the rest
+  world.cluster = {chance.chance(1, 3) ? distances::continents : distances::metro, chance.next(), is_fine};
+  world.pool = {static_cast<std::uint32_t>(chance.between(2, 4)), draw_rules(chance), is_fine ? 50ms : 450ms};
+  return world;
+}
+
+/// Of the exchange: none by which it refuses for good what is placed again.
+fault_order draw_trouble(base::rng& chance, const world_plan& world) {
+  const auto node = any_of(chance, node_names(world));
+  const auto connection = any_of(chance, connections_of(world)).name;
+  const auto whom =
+      any_of(chance, std::array<std::string, 5>{node, node, "master", "hedge",
+                                                std::string{region_names[any_of(chance, world.nodes).region]}});
+  const auto lasts = 1ms * (chance.chance(1, 4) ? chance.between(3'000, 7'000) : chance.between(20, 1'500));
+  switch (chance.between(0, 11)) {
+  case 0:
+  case 1:
+  case 2:
+    return {
+        any_of(chance, std::array{"kill_node", "kill_node", "kill_node", "freeze_node", "freeze_node", "stop_node"}),
+        whom,
+        {},
+        lasts};
+  case 3:
+  case 4:
+    return {
+        "net_cut", any_of(chance, std::array{node, node, node + ">" + any_of(chance, node_names(world))}), {}, lasts};
+  case 5:
+    return {any_of(chance, std::array{"net_delay", "net_loss", "net_half_open", "net_reset", "net_no_udp", "net_narrow",
+                                      "kill_agent", "disk_full", "refuse_dials", "drain_node"}),
+            node,
+            {},
+            lasts};
+  case 6:
+    return {any_of(chance, std::array{"kill_actor", "crash_actor", "freeze_actor"}),
+            "**/" +
+                any_of(chance, std::array<std::string, 5>{connection + "/order_gate", connection + "/exchange_client",
+                                                          connection + "/heartbeat_manager", connection, "keeper"}),
+            {},
+            lasts};
+  case 7:
+    return {any_of(chance, std::array{"cut_link", "hold_link"}), connection, {}, lasts};
+  case 8:
+    return {"move_connection", connection};
+  case 9:
+    return any_of(chance,
+                  std::array<fault_order, 4>{
+                      {{"exchange_execute_late", "", {{"ms", std::to_string(chance.between(50, 4'000))}}, lasts},
+                       {"exchange_late_cod", "", {{"ms", std::to_string(chance.between(50, 2'000))}}, lasts},
+                       {"step_clock", node, {{"by", "30s"}}, lasts},
+                       {"others_cancel", ""}}});
+  default:
+    return {std::string{"exchange_"} +
+                any_of(chance, std::array{"close", "delay", "delay_events", "drop_acks", "duplicate_events",
+                                          "duplicate_replies", "expire_tokens", "freeze", "garble", "lose_events",
+                                          "maintenance", "mute", "no_cod", "query_lag", "rate_limit", "refuse_upgrade",
+                                          "reorder_events"}),
+            "",
+            {},
+            lasts};
+  }
+}
+
+/// Every other one comes while the one before it is being mended, and most just after a request.
+void draw_storm(base::rng& chance, pool_life_plan& plan) {
+  std::chrono::microseconds at{};
+  for (auto left = chance.between(2, 7); left > 0; --left) {
+    const auto soon = 1us * chance.between(0, any_of(chance, std::array{5'000, 50'000, 600'000}));
+    at = std::min<std::chrono::microseconds>(
+        plan.span, soon + (at != 0us && chance.chance(1, 2) ? at : any_of(chance, plan.operations).at));
+    plan.faults.emplace_back(at, draw_trouble(chance, plan.world));
+  }
+  if (chance.chance(2, 3))
+    return;
+  // A node goes on trading while nothing of it gets into the log, and takes that to its grave.
+  const auto node = any_of(chance, node_names(plan.world));
+  const auto alone = 1ms * chance.between(100, 1'500);
+  at = 1ms * chance.between(1'000, 3'000);
+  plan.faults.emplace_back(at, fault_order{"net_cut", node, {}, alone + 100ms});
+  plan.faults.emplace_back(at + alone, fault_order{"kill_node", node, {}, 500ms});
+}
+
+} // namespace
+
+pool_life_plan draw_pool_life(std::uint64_t seed) {
+  auto chance = stream(seed, "pool");
+  pool_life_plan plan{seed, static_cast<pool_mood>(std::min<std::int64_t>(chance.between(0, 9), 2))};
+  plan.world = draw_world(chance, plan.mood);
+  plan.span = 4s;
+  script_workload load;
+  load.per_minute = 360;
+  for (std::size_t index = 0; index < 24; ++index)
+    plan.operations.push_back(draw_operation(load, seed, index, plan.world.pool->count));
+  for (int fills = 0; fills < 4; ++fills)
+    plan.faults.emplace_back(1ms * chance.between(0, plan.span.count()), fault_order{"others_fill", ""});
+  const auto& node = any_of(chance, plan.world.nodes);
+  if (plan.mood == pool_mood::storm)
+    draw_storm(chance, plan);
+  else if (plan.mood == pool_mood::one_loss)
+    plan.faults.emplace_back(
+        plan.span,
+        fault_order{"kill_node", chance.chance(1, 2) ? node.name : std::string{region_names[node.region]}, {}, 1h});
+  else
+    plan.faults.emplace_back(any_of(chance, plan.operations).at,
+                             any_of(chance, std::array<fault_order, 3>{{{"move_connection", ""},
+                                                                        {"drain_node", node.name, {}, 2s},
+                                                                        {"stop_node", node.name, {}, 1s}}}));
+  if (plan.mood == pool_mood::storm && seed % 50 == 7) { // users want far more than the account allows
+    plan.world.orders_per_second = 5;
+    plan.world.orders_burst = 20;
+    load.per_minute = 1'500;
+    for (std::size_t index = 0; index < 100; ++index)
+      plan.operations.push_back(draw_operation(load, ~seed, index, plan.world.pool->count));
+  }
+  return plan;
+}
+
+} // namespace cafnode::chaos

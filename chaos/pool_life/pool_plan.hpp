@@ -1,0 +1,30 @@
+#pragma once
+
+#include "chaos/plan/fault_order.hpp"
+#include "chaos/plan/user_operation.hpp"
+#include "chaos/plan/world_plan.hpp"
+
+namespace cafnode::chaos {
+
+/// What more than the rules of all lives holds in one.
+enum class pool_mood : std::uint8_t {
+  gentle,   // moves, drains and restarts: no order loses its place
+  one_loss, // all is live again within the time that was stated
+  storm
+};
+
+/// One life of a cluster with a pool. Times count from when that is healthy.
+struct pool_life_plan {
+  std::uint64_t seed = 0;
+  pool_mood mood = pool_mood::storm;
+  world_plan world{};
+  std::chrono::milliseconds span{};
+  std::vector<user_operation> operations{};
+  std::vector<std::pair<std::chrono::microseconds, fault_order>> faults{};
+  std::string mutant{};
+};
+
+/// Three or five nodes in two or three regions.
+[[nodiscard]] pool_life_plan draw_pool_life(std::uint64_t seed);
+
+} // namespace cafnode::chaos

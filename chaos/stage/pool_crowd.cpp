@@ -1,0 +1,116 @@
+#include "chaos/stage/pool_crowd.hpp"
+
+#include "chaos/script/layout.hpp"
+#include "chaos/stage/node_window.hpp"
+
+#include <boost/json/serialize.hpp>
+#include <fmt/format.h>
+
+#include <thread>
+
+namespace cafnode::chaos {
+
+namespace {
+
+const std::string pool_target = "/api/v1/pools/" + std::string{pool_name};
+
+base::result<boost::json::value, call_failure> request(const json_caller& node, const pool_order& order, user_act act) {
+  const std::string target = "/api/v1/orders?timeout_ms=3000";
+  if (act == user_act::cancel)
+    return node.call("DELETE", fmt::format("{}&connection={}&id={}", target, order.target, order.id));
+  if (act == user_act::edit)
+    return node.call(
+        "PATCH", target,
+        boost::json::serialize(boost::json::object{{"id", order.id}, {"price", order.edited_price.to_string()}}));
+  return node.call("POST", target,
+                   boost::json::serialize(boost::json::object{{"connection", order.target},
+                                                              {"id", order.id},
+                                                              {"instrument", "BTC-PERPETUAL"},
+                                                              {"side", order.buys ? "buy" : "sell"},
+                                                              {"amount", order.amount.to_string()},
+                                                              {"price", order.price.to_string()}}));
+}
+
+last_word heard_in(const base::result<boost::json::value, call_failure>& answer) {
+  if (answer)
+    return text_in(answer.value(), "outcome") == "done" ? last_word::done : last_word::promised;
+  const auto& [status, text, may_be_done] = answer.fault();
+  return status == 422                                    ? last_word::refused
+         : status == 404                                  ? last_word::no_such
+         : status == 409 || (status == 0 && !may_be_done) ? last_word::unavailable
+                                                          : last_word::unknown;
+}
+
+} // namespace
+
+pool_crowd::pool_crowd(std::vector<std::string> nodes, conf::pool_config rules, std::uint64_t seed,
+                       std::function<std::int64_t()> clock_us)
+    : nodes_{std::move(nodes)},
+      rules_{std::move(rules)},
+      clock_us_{std::move(clock_us)},
+      users_{seed, rules_.durability != conf::pool_durability::local} {}
+
+std::size_t pool_crowd::waiting() {
+  asking_.remove_if([](auto& each) {
+    return each.wait_for(std::chrono::seconds{0}) == std::future_status::ready && (each.get(), true);
+  });
+  return asking_.size();
+}
+
+void pool_crowd::ask(const user_operation& wanted) {
+  if (waiting() >= users_max)
+    return;
+  const std::lock_guard guard{mutex_};
+  for (const auto& each : users_.calls_for(wanted))
+    asking_.push_back(std::async(std::launch::async, [this, each] { call(each); }));
+}
+
+void pool_crowd::call(pool_call what) {
+  std::unique_lock guard{mutex_};
+  const auto order = users_.orders()[what.order];
+  guard.unlock();
+  const auto via = what.via % nodes_.size();
+  const auto answer = request(json_caller{nodes_[via], std::chrono::milliseconds{3'500}}, order, what.act);
+  guard.lock();
+  const auto next = users_.hear(
+      what, heard_in(answer),
+      fmt::format("via node-{}: {}", via + 1, answer ? text_in(answer.value(), "text") : answer.fault().text),
+      clock_us_());
+  guard.unlock();
+  if (!next)
+    return;
+  std::this_thread::sleep_for(std::chrono::milliseconds{50});
+  call(*next);
+}
+
+bool pool_crowd::look(const std::string& node, sight& into) {
+  const auto pool = json_caller{node, std::chrono::seconds{1}}.call("GET", pool_target);
+  if (!pool || text_in(pool.value(), "state") == "unknown")
+    return false;
+  into.orders_in_doubt += static_cast<std::size_t>(number_in(pool.value(), "cover_owed"));
+  for (const auto& each : list_in(pool.value(), "connections")) {
+    for (auto& known : into.connections)
+      known.phase = known.name == text_in(each, "name") && text_in(each, "state") == "live" ? "live" : known.phase;
+    into.orders_in_doubt += static_cast<std::size_t>(number_in(each, "in_doubt") + number_in(each, "to_place_again"));
+  }
+  return true;
+}
+
+pool_testimony pool_crowd::told() {
+  asking_.clear();
+  pool_testimony all{rules_, users_.orders(), {}, clock_us_() - log_second};
+  for (const auto& node : nodes_) {
+    auto& lists = all.lists.emplace_back(
+        pool_lists{fmt::format("node-{}", all.lists.size() + 1), node_window{node, 0}.orders(true)});
+    const json_caller api{node};
+    if (const auto pool = api.call("GET", pool_target))
+      lists.cover_owed = static_cast<std::size_t>(number_in(pool.value(), "cover_owed"));
+    if (const auto page = api.call("GET", "/api/v1/fills?after=0&limit=10000"))
+      for (const auto& each : list_in(page.value(), "fills"))
+        lists.fills.push_back({static_cast<std::uint64_t>(number_in(each, "number")), text_in(each, "trade_id"),
+                               text_in(each, "order_id")});
+  }
+  return all;
+}
+
+} // namespace cafnode::chaos

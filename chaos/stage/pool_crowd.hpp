@@ -1,0 +1,40 @@
+#pragma once
+
+#include "chaos/pool/pool_judge.hpp"
+#include "chaos/stage/json_caller.hpp"
+#include "chaos/stage/stage.hpp"
+
+#include <future>
+#include <list>
+#include <mutex>
+
+namespace cafnode::chaos {
+
+/// The users of a pool of real nodes, each on a thread of his own, and what those nodes show of it.
+class pool_crowd {
+public:
+  static constexpr std::size_t users_max = 64; // at once; beyond it nothing is asked for
+
+  /// `clock_us` may be called from any thread.
+  pool_crowd(std::vector<std::string> nodes, conf::pool_config rules, std::uint64_t seed,
+             std::function<std::int64_t()> clock_us);
+
+  void ask(const user_operation& wanted);
+  /// Adds the pool as the node at this address shows it. False: that does not know how it is.
+  static bool look(const std::string& node, sight& into);
+  [[nodiscard]] std::size_t waiting();
+  /// Waits for those who still ask.
+  [[nodiscard]] pool_testimony told();
+
+private:
+  void call(pool_call what);
+
+  std::vector<std::string> nodes_;
+  conf::pool_config rules_;
+  std::function<std::int64_t()> clock_us_;
+  std::mutex mutex_; // of the next
+  pool_users users_;
+  std::list<std::future<void>> asking_;
+};
+
+} // namespace cafnode::chaos
