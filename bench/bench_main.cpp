@@ -5,6 +5,7 @@
 #include "bench/failover_bench.hpp"
 #include "bench/heartbeat_bench.hpp"
 #include "bench/orders_bench.hpp"
+#include "bench/pools_bench.hpp"
 #include "bench/report.hpp"
 #include "bench/sim_bench.hpp"
 #include "bench/supervise_bench.hpp"
@@ -73,7 +74,8 @@ void add_sim(CLI::App& app, std::function<report()>& bench) {
 void add_orders(CLI::App& app, std::function<report()>& bench) {
   const auto options = std::make_shared<orders_options>();
   auto* orders = app.add_subcommand("orders", "What an order costs on its way out, after a loss, and once it is over");
-  orders->add_option("--case", options->cases, "place, place_local, ledger, storm; all unless said")->delimiter(',');
+  orders->add_option("--case", options->cases, "place, place_local, place_quorum, ledger, storm; all unless said")
+      ->delimiter(',');
   orders->add_option("--rounds", options->place.rounds, "Orders of place and place_local")->capture_default_str();
   orders->add_option("--ended", options->ledger.ended, "Orders of ledger that are over")->capture_default_str();
   orders->add_option("--folder", options->folder, "Where its journals are: on the disk that is meant; by default here");
@@ -122,6 +124,19 @@ void add_failover(CLI::App& app, std::function<report()>& bench) {
   failover->callback([options, &bench] { bench = [options] { return run_failover(*options); }; });
 }
 
+void add_pools(CLI::App& app, std::function<report()>& bench) {
+  const auto options = std::make_shared<pools_options>();
+  auto* pools = app.add_subcommand("pools", "How soon the orders of a lost node live again, beside what was stated");
+  pools->add_option("--case", options->cases, "All unless said")->delimiter(',')->check(CLI::IsMember(options->cases));
+  pools->add_option("--rounds", options->rounds, "Of some eight seconds each")
+      ->check(CLI::Range(1, 900))
+      ->capture_default_str();
+  pools->add_option("--folder", options->folder, "On the disk of the logs")
+      ->check(CLI::ExistingDirectory)
+      ->capture_default_str();
+  pools->callback([options, &bench] { bench = [options] { return run_pools(*options); }; });
+}
+
 int run(int argc, char** argv) {
   CLI::App app{"caf-bench: measures caf-node beside its peers, in one run", "caf-bench"};
   app.require_subcommand(1);
@@ -163,6 +178,7 @@ int run(int argc, char** argv) {
   add_orders(app, bench);
   add_cluster(app, bench);
   add_failover(app, bench);
+  add_pools(app, bench);
 
   try {
     app.parse(argc, argv);

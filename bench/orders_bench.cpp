@@ -1,5 +1,8 @@
 #include "bench/orders_bench.hpp"
 
+#include "bench/pools_bench.hpp"
+
+#include <algorithm>
 #include <stdexcept>
 #include <utility>
 
@@ -11,13 +14,15 @@ report run_orders(orders_options options) {
   for (const auto& name : options.cases) {
     if (name == "place" || name == "place_local")
       out.cases.push_back(place_case(options.place, name == "place_local"));
+    else if (name == "place_quorum")
+      out.cases.push_back(place_quorum_case(std::clamp<std::size_t>(options.place.rounds / 20, 1, 60), options.folder));
     else if (name == "ledger")
       out.cases.push_back(ledger_case(options.ledger));
     else if (name == "storm")
       for (auto& one : storm_cases(options.storm))
         out.cases.push_back(std::move(one));
     else
-      throw std::runtime_error{"no case is called " + name + ": place, place_local, ledger, storm"};
+      throw std::runtime_error{"no case is called " + name + ": place, place_local, place_quorum, ledger, storm"};
   }
   return out;
 }

@@ -11,7 +11,7 @@
 namespace cafnode::bench {
 
 struct orders_options {
-  std::vector<std::string> cases{"place", "place_local", "ledger", "storm"};
+  std::vector<std::string> cases{"place", "place_local", "place_quorum", "ledger", "storm"};
   place_options place;
   ledger_options ledger;
   storm_options storm;

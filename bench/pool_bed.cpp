@@ -1,0 +1,58 @@
+#include "bench/pool_bed.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::bench {
+
+pool_bed::pool_bed(const chaos::script_stage& wanted, const std::string& folder)
+    : folder_{folder}, nodes_{wanted.nodes} {
+  chaos::process_options options;
+  options.run = "bench";
+  options.own = {wanted, 1, std::filesystem::read_symlink("/proc/self/exe").parent_path(),
+                 std::filesystem::absolute(folder_.path())};
+  auto opened = chaos::process_stage::open(std::move(options));
+  if (!opened)
+    throw std::runtime_error{opened.fault().text};
+  stage_ = std::move(opened).value();
+  rest({});
+}
+
+boost::json::value pool_bed::ask(const std::string& node, const std::string& method, const std::string& target,
+                                 const std::string& body) const {
+  auto answer =
+      chaos::json_caller{stage_->address_of(std::stoul(node.substr(node.find('-') + 1)) - 1), std::chrono::seconds{10}}
+          .call(method, target, body);
+  if (!answer)
+    throw std::runtime_error{target + ": " + answer.fault().text};
+  return std::move(answer).value();
+}
+
+std::string pool_bed::place(const std::string& node, const std::string& connection) {
+  return chaos::text_in(
+      ask(node, "POST", "/api/v1/orders",
+          fmt::format(
+              R"({{"connection":"{}","instrument":"BTC-PERPETUAL","side":"buy","amount":"10","price":"40000"}})",
+              connection))
+          .at("order"),
+      "label");
+}
+
+void pool_bed::wait_for(const std::string& what, const std::function<bool()>& holds) {
+  for (const auto end = stage_->now_us() + 60 * chaos::log_second; !holds(); stage_->wait_until(end))
+    if (stage_->now_us() >= end)
+      throw std::runtime_error{"never came true: " + what};
+}
+
+void pool_bed::rest(std::chrono::milliseconds more) {
+  wait_for("the pool is healthy", [this] {
+    const auto shown = chaos::json_caller{stage_->address_of(0)}.call("GET", "/api/v1/pools/quotes");
+    return shown && chaos::text_in(shown.value(), "state") == "healthy" &&
+           nodes_ == static_cast<std::size_t>(
+                         std::ranges::count_if(chaos::list_in(shown.value(), "nodes"), [](const auto& each) {
+                           return chaos::text_in(each, "why_not").empty();
+                         }));
+  });
+  wait_for("time passes", [this, end = stage_->now_us() + more.count() * 1000] { return stage_->now_us() >= end; });
+}
+
+} // namespace cafnode::bench

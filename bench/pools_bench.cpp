@@ -1,0 +1,224 @@
+#include "bench/pools_bench.hpp"
+
+#include "actors/pool/plan/node_selector.hpp"
+#include "bench/pool_bed.hpp"
+#include "chaos/plan/world_plan.hpp"
+#include "chaos/script/scene.hpp"
+
+#include <fmt/format.h>
+
+#include <set>
+
+namespace cafnode::bench {
+
+using namespace std::chrono_literals;
+using chaos::list_in;
+using chaos::number_in;
+using chaos::text_in;
+
+namespace {
+
+constexpr std::size_t resting = 12;
+constexpr auto refill = 5500ms; // of all credits
+
+double quantile(std::vector<double> all, std::size_t percent) {
+  std::ranges::sort(all);
+  return all[std::min(all.size() - 1, all.size() * percent / 100)];
+}
+
+double ms_of(std::int64_t us) {
+  return static_cast<double>(us) / 1000;
+}
+
+chaos::script_stage stage_for(const std::string& name) {
+  chaos::script_stage stage;
+  stage.nodes = name.starts_with("region") ? 5 : 3;
+  stage.apart = name.ends_with("continents") ? chaos::distances::continents : chaos::distances::metro;
+  stage.pool.emplace().rebalance = false;
+  return stage;
+}
+
+void fill_book(pool_bed& bed) {
+  bed.rest(refill);
+  for (std::size_t each = 0; each < resting; ++each)
+    bed.place("node-1", chaos::pool_connection(each % 4));
+}
+
+/// A node or a region that has connections, and is master or not as the case wants it.
+std::string choose_victim(pool_bed& bed, const std::string& name, std::size_t round) {
+  bed.rest({});
+  const auto pool = bed.pool();
+  const auto& member = list_in(pool, "connections")[round % 4];
+  const auto node = text_in(member, "node");
+  if (name.starts_with("master") || (name.starts_with("node") && text_in(pool, "coordinator") == node))
+    bed.wait_for("another node is master", [&] {
+      return static_cast<bool>(chaos::json_caller{bed.stage().address_of(0)}.call(
+          "POST", "/api/v1/master/transfer" + (name.starts_with("master") ? "?to=" + node : "")));
+    });
+  return name.starts_with("region") ? text_in(member, "region") : node;
+}
+
+struct loss_times {
+  std::vector<double> proven, live_again;
+};
+
+void lose(pool_bed& bed, const std::string& victim, loss_times& ours, loss_times& stated) {
+  auto& stage = bed.stage();
+  const auto before = bed.pool();
+  for (const auto& each : list_in(before, "losses"))
+    if (text_in(each, "name") == victim && text_in(each, "why_not").empty()) {
+      stated.proven.push_back(static_cast<double>(number_in(each, "proven_ms")));
+      stated.live_again.push_back(static_cast<double>(number_in(each, "live_again_ms")));
+    }
+  if (stated.proven.size() == ours.proven.size()) // a false alarm has just changed things
+    return;
+  static_cast<void>(stage.news());
+  const auto at = stage.now_us();
+  const auto fault = stage.begin({"kill_node", victim, {}, 2min}).value();
+  std::int64_t proven = at, placed = at;
+  bed.wait_for("all orders live again", [&] {
+    for (const auto& each : stage.news())
+      if (each.what.kind == "order_changed" && chaos::text_field(each.what, "source") == "query")
+        proven = std::max(proven, each.at_us);
+    std::size_t live = 0;
+    for (const auto& [id, order] : chaos::read_audit(stage.audit()).orders) {
+      live += order.lives() ? 1 : 0;
+      placed = std::max(placed, order.placed_us);
+    }
+    return live == resting && proven > at;
+  });
+  ours.proven.push_back(ms_of(proven - at));
+  ours.live_again.push_back(ms_of(std::max(placed, proven) - at));
+  stage.heal(fault.id);
+}
+
+bench_case loss_case(const std::string& name, const pools_options& options) {
+  pool_bed bed{stage_for(name), options.folder};
+  fill_book(bed);
+  loss_times ours, stated;
+  for (std::size_t round = 0; ours.proven.size() < options.rounds; ++round) {
+    if (round > 2 * options.rounds + 2)
+      throw std::runtime_error{"no bound is stated"};
+    const auto victim = choose_victim(bed, name, round);
+    bed.rest(refill);
+    lose(bed, victim, ours, stated);
+  }
+  const auto figures_of = [](const loss_times& of) -> figures {
+    return {{"proven_p50_ms", quantile(of.proven, 50)},
+            {"proven_p99_ms", quantile(of.proven, 99)},
+            {"live_again_p50_ms", quantile(of.live_again, 50)},
+            {"live_again_p99_ms", quantile(of.live_again, 99)}};
+  };
+  bench_case done{name,
+                  figures_of(ours),
+                  {{"bound", figures_of(stated)}},
+                  {{"proven_p99_ms", "proven"}, {"live_again_p99_ms", "live_again"}},
+                  {{"bound", "live_again", 1.15}, {{}, "worst_round_percent", 115}}};
+  std::ranges::transform(ours.live_again, stated.live_again, ours.live_again.begin(), std::divides{});
+  done.ours.emplace_back("worst_round_percent", 100 * quantile(ours.live_again, 100)); // each beside its own bound
+  return done;
+}
+
+/// An order that the exchange has done nothing to since it came has its place in the queue.
+bench_case move_case(const pools_options& options) {
+  pool_bed bed{stage_for("move"), options.folder};
+  fill_book(bed);
+  std::vector<double> gaps;
+  for (std::size_t round = 0; round < options.rounds; ++round) {
+    bed.rest(2500ms);
+    const auto at = bed.stage().now_us();
+    bed.ask("node-1", "POST", "/api/v1/connections/" + chaos::pool_connection(round % 4) + "/move");
+    gaps.push_back(ms_of(bed.stage().now_us() - at));
+  }
+  bed.rest(1s);
+  const auto all = chaos::read_audit(bed.stage().audit()).orders;
+  const auto lost =
+      static_cast<double>(std::ranges::count_if(all, [](const auto& each) { return each.second.steps.size() > 1; }));
+  return {"move",
+          {{"gap_p50_ms", quantile(gaps, 50)},
+           {"gap_p99_ms", quantile(gaps, 99)},
+           {"orders_lost", lost},
+           {"queue_position_kept", resting - lost}},
+          {},
+          {},
+          {{{}, "orders_lost", 0}}};
+}
+
+bench_case placement_case(const pools_options& options) {
+  pool::pool_tables tables;
+  std::vector<pool::linked_node> links;
+  auto& spec = tables.pools["quotes"].spec = {"quotes", "deribit", "deribit/main", 1000};
+  spec.rules.node_max = 100;
+  for (std::uint32_t each = 0; each < 15; ++each) {
+    auto& node = tables.nodes[links.emplace_back(pool::linked_node{fmt::format("node-{}", each), true}).node];
+    node.is = {std::string{chaos::region_names[each % 3]}, fmt::format("10.0.0.{}", each), {spec}};
+    node.said.reaches = {{"deribit", 1000 + 9000 * each, 300 * each}};
+  }
+  pool::lookout seen;
+  seen.look(tables, links, {});
+  std::vector<double> times;
+  while (times.size() < options.rounds) {
+    const auto began = base::clock::now();
+    pool::node_selector nodes{tables, seen, spec};
+    for (std::uint32_t each = 0; each < spec.count; ++each)
+      nodes.add(nodes.best()->node, 1);
+    times.push_back(ms_of((base::clock::now() - began) / 1us));
+  }
+  return {
+      "placement", {{"p50_ms", quantile(times, 50)}, {"p99_ms", quantile(times, 99)}}, {}, {}, {{{}, "p99_ms", 50}}};
+}
+
+/// On the node that has the connection, which is made master: the times of orders and of bare commits, in microseconds.
+std::pair<std::vector<double>, std::vector<double>> place_times(conf::pool_durability durability, std::size_t rounds,
+                                                                const std::string& folder) {
+  auto wanted = stage_for({});
+  wanted.connections = 1;
+  wanted.pool->durability = durability;
+  pool_bed bed{wanted, folder};
+  const auto node = choose_victim(bed, "master", 0);
+  bed.place(node, "quotes"); // a block of labels is for what has been traded
+  bed.rest(refill);
+  std::map<std::string, std::int64_t> asked;
+  std::vector<double> orders, commits;
+  while (asked.size() < rounds) {
+    bed.rest(210ms);
+    const auto before = bed.stage().now_us();
+    bed.ask(node, "POST", "/api/v1/log/value?key=user/bench", R"({"value":"1"})");
+    const auto between = bed.stage().now_us();
+    bed.ask(node, "GET", "/api/v1/log/value?key=user/bench"); // the same way, without a commit
+    commits.push_back(static_cast<double>(2 * between - before - bed.stage().now_us()));
+    bed.rest(210ms);
+    const auto at = bed.stage().now_us();
+    asked[bed.place(node, "quotes")] = at;
+  }
+  bed.rest(1s);
+  const auto logged = chaos::read_audit(bed.stage().audit());
+  for (const auto& [label, at] : asked)
+    orders.push_back(static_cast<double>(logged.orders.at(logged.ids_by_label.at(label).front()).placed_us - at));
+  return {orders, commits};
+}
+
+} // namespace
+
+report run_pools(const pools_options& options) {
+  report out{"pools", {}};
+  for (const auto& name : options.cases)
+    out.cases.push_back(name == "move"        ? move_case(options)
+                        : name == "placement" ? placement_case(options)
+                                              : loss_case(name, options));
+  return out;
+}
+
+bench_case place_quorum_case(std::size_t rounds, const std::string& folder) {
+  auto [ours, commits] = place_times(conf::pool_durability::quorum, rounds, folder);
+  auto ahead = place_times(conf::pool_durability::local, rounds, folder).first;
+  return {"place_quorum",
+          percentiles(ours),
+          {{"local", percentiles(ahead)},
+           {"commit", percentiles(commits)},
+           {"bound", {{"p50_us", quantile(ahead, 50) + quantile(commits, 50)}}}},
+          {{"p50_us", "p50"}},
+          {{"bound", "p50", 1.15}}};
+}
+
+} // namespace cafnode::bench

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "bench/report.hpp"
+
+namespace cafnode::bench {
+
+struct pools_options {
+  std::vector<std::string> cases{"node_killed",
+                                 "master_killed",
+                                 "region_lost",
+                                 "node_killed_continents",
+                                 "master_killed_continents",
+                                 "region_lost_continents",
+                                 "move",
+                                 "placement"};
+  std::size_t rounds = 30;
+  std::string folder = "/var/tmp";
+};
+
+/// Real nodes with 4 connections and 12 orders at the default credits: from a loss until all is proven and live again,
+/// by the exchange's log, beside what `pool show` had stated.
+[[nodiscard]] report run_pools(const pools_options& options);
+
+/// From a request to the exchange's book with durability quorum, beside the same without waiting for the log, and one
+/// commit.
+[[nodiscard]] bench_case place_quorum_case(std::size_t rounds, const std::string& folder);
+
+} // namespace cafnode::bench
