@@ -24,7 +24,7 @@ STATE = ROOT / "var"
 WATCHED = {signal.SIGCHLD, signal.SIGINT, signal.SIGTERM, signal.SIGHUP}
 START_SECONDS = 20
 STOP_SECONDS = 20
-CONNECT_SECONDS = 5
+CONNECT_SECONDS = 15
 LOG_TAIL_LINES = 15
 PR_SET_PDEATHSIG = 1
 
@@ -73,6 +73,7 @@ class part:
     def __init__(self, name, command, log=None, environment=None):
         self.name = name
         self.log = log
+        self.is_asked = False
         self.again = lambda: part(name, command, log, environment)
         output = open(log, "ab") if log else None
         self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output, cwd=ROOT,
@@ -84,10 +85,15 @@ class part:
     def ended(self):
         return self.process.poll() is not None
 
+    def ask_to_stop(self):
+        """Once: a node that is asked twice does not wait for anything."""
+        if not self.ended() and not self.is_asked:
+            self.process.terminate()
+        self.is_asked = True
+
     def stop(self):
         """Asks it to end, and ends it if it does not. Whether it ended by itself."""
-        if not self.ended():
-            self.process.terminate()
+        self.ask_to_stop()
         try:
             self.process.wait(STOP_SECONDS)
             return True
@@ -137,6 +143,7 @@ class launch:
         self.arguments = arguments
         self.bin = pathlib.Path(arguments.bin).resolve()
         self.parts = []
+        self.pool = regions.POOL if arguments.nodes > 1 else ""
         self.port = choose_port(9443, "exchange simulator")
         self.sim_control = choose_port(9444, "the simulator's control API")
         self.control = choose_port(7601, "caf-node's control API")
@@ -175,30 +182,32 @@ class launch:
         command = [self.bin / "caf-node", "--control-port", str(self.control)]
         first = self.cluster.members[0]
         command += self.cluster.flags_of(first) if self.arguments.nodes > 1 else ["--region", first.region]
-        if self.port != 9443:  # the built-in configuration dials 9443: the same one, with another port
+        if self.port != 9443 or self.pool:  # else the built-in configuration is the same
             config = STATE / "node.yaml"
             text = (ROOT / "conf" / "node.yaml").read_text()
-            config.write_text(text.replace("port: 9443", f"port: {self.port}"))
+            config.write_text(text.replace("port: 9443", f"port: {self.port}") + self.pool)
             command += ["--config", config]
         return command
 
     def start_node(self):
         node = self.start("caf-node", self.node_command(), log=self.fresh_log("caf-node"), environment={
-            "CAF_DERIBIT_CLIENT_ID": "sim-key", "CAF_DERIBIT_CLIENT_SECRET": "sim-secret"})
-        self.wait_for(node, f"http://127.0.0.1:{self.control}/readyz")
+            "CAF_DERIBIT_CLIENT_ID": "sim-key", "CAF_DERIBIT_CLIENT_SECRET": "sim-secret", **regions.POOL_SECRET})
+        self.wait_for(node, f"http://127.0.0.1:{self.control}/livez")
         self.socket = self.find_socket(node)
 
     def start_others(self):
-        """The other regions: they watch the market, and each other."""
+        """The other regions: they watch the market, and share the pool."""
         for each in self.cluster.members[1:]:
-            self.start(each.name, self.cluster.watcher_command(each, self.port), log=self.fresh_log(each.name))
+            self.start(each.name, self.cluster.watcher_command(each, self.port, self.pool),
+                       log=self.fresh_log(each.name), environment=regions.POOL_SECRET)
 
-    @staticmethod
-    def find_socket(node):
+    def find_socket(self, node):
         """The unix socket of the node, as its log tells: over TCP one may only look."""
-        told = re.findall(r'"socket":"([^"]+)"', node.log.read_text(errors="replace"))
-        if not told:
-            raise broken_start(f"{node.name} did not say where its control socket is; see {node.log}")
+        deadline = time.monotonic() + START_SECONDS
+        while not (told := re.findall(r'"socket":"([^"]+)"', node.log.read_text(errors="replace"))):
+            if time.monotonic() > deadline:
+                raise broken_start(f"{node.name} did not say where its control socket is; see {node.log}")
+            self.next_signal(0.05)
         return told[-1]
 
     def wait_for(self, child, url):
@@ -226,6 +235,8 @@ class launch:
             f"audit log {self.relative(self.audit)}")
         address = "" if self.control == 7601 else f"CAF_ADDR={self.socket} "
         say(f"ask it yourself      {address}{self.relative(self.bin)}/cafctl status | sup tree | conn ls | event tail")
+        if self.arguments.nodes > 2:
+            say("see a pool survive   pkill -9 -f 'name singapore-1'")
         say()
 
     @staticmethod
@@ -237,6 +248,16 @@ class launch:
         deadline = time.monotonic() + CONNECT_SECONDS
         while not is_well(self.control) and time.monotonic() < deadline:
             self.next_signal(0.05)
+
+    def rest_orders(self):
+        """Twelve orders of the pool, far from the market: what a loss takes, and what comes back."""
+        for number in range(12 if self.pool else 0):
+            line = f"order place --id demo-{number + 1} quotes-{number % 4 + 1} buy 10 BTC-PERPETUAL --price 50000"
+            done = subprocess.run([self.bin / "cafctl", "--addr", self.socket, *line.split()], capture_output=True,
+                                  text=True)
+            if done.returncode != 0:
+                return complain(f"{line}: {done.stderr.strip()}")
+            self.next_signal(0)
 
     def start_view(self):
         every = "1s" if sys.stdout.isatty() else "10s"
@@ -254,6 +275,7 @@ class launch:
         self.announce()
         self.wait_for_connections()
         self.start_view()
+        self.rest_orders()
         while True:
             self.next_signal(1)
             for place, each in enumerate(self.parts):
@@ -266,6 +288,8 @@ class launch:
 
     def stop(self):
         clean = True
+        for each in self.parts[1:]:  # together, so that no node leaves its orders to another
+            each.ask_to_stop()
         for each in reversed(self.parts):  # the node before its exchange
             clean = each.stop() and clean
         return clean

@@ -17,6 +17,13 @@ exchanges:
     connections:
       - {{name: prices, channels: [ticker.BTC-PERPETUAL.100ms]}}
 """
+POOL = """      - name: quotes
+        account: pooled
+        auth: {client_id: sim-key-1, client_secret: {from: env, name: CAF_POOL_SECRET}}
+        count: 4
+        pool: {durability: quorum}
+"""
+POOL_SECRET = {"CAF_POOL_SECRET": "sim-secret-1"}
 
 
 class member:
@@ -62,11 +69,11 @@ class cluster_plan:
         flags += ["--cluster-voters", "1"] if len(self.members) < 3 else []
         return flags + (["--seed", seeds] if seeds else [])
 
-    def watcher_command(self, each, exchange_port):
-        """A node that only watches the market."""
+    def watcher_command(self, each, exchange_port, more=""):
+        """A node that watches the market, and has `more` entries of connections."""
         config = self.folder / "watcher.yaml"
         if not self.is_written:  # a node may be reading it
-            config.write_text(CONFIG.format(port=exchange_port))
+            config.write_text(CONFIG.format(port=exchange_port) + more)
         self.is_written = True
         return [self.binaries / "caf-node", "--config", config, "--control-port", "0", "--control-socket",
                 self.folder / f"{each.name}.sock", *self.flags_of(each)]

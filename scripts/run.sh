@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds caf-node and runs it against the exchange simulator on this machine: three nodes, four supervised connections,
-# a live view.
+# a pool with twelve orders, a live view.
 #
 #   scripts/run.sh            a cluster in three regions, until Ctrl-C; --nodes N for another number
 #   scripts/run.sh --smoke    unattended: breaks things on purpose, waits until they heal, ends with 0 if all did
@@ -14,7 +14,7 @@ programs=(caf-node exchange-sim)
 case "${1:-}" in
   "" | --nodes) programs+=(cafctl) ;;
   --smoke) programs+=(caf-chaos) ;;
-  --soak | --orders)
+  --soak | --orders | --pool-soak)
     [[ $# -eq 2 ]] || { printf 'usage: scripts/run.sh %s MINUTES\n' "$1" >&2; exit 2; }
     programs+=(caf-chaos)
     ;;
@@ -43,7 +43,8 @@ case "${1:-}" in
   --smoke)
     "$CAFNODE_BIN/caf-chaos" run conf/chaos/smoke.yaml
     "$CAFNODE_BIN/caf-chaos" run conf/chaos/lose-a-node.yaml
-    exec "$CAFNODE_BIN/caf-chaos" run conf/chaos/lose-the-master.yaml
+    "$CAFNODE_BIN/caf-chaos" run conf/chaos/lose-the-master.yaml
+    exec "$CAFNODE_BIN/caf-chaos" run conf/chaos/pool-smoke.yaml
     ;;
-  --soak | --orders) exec "$CAFNODE_BIN/caf-chaos" run "conf/chaos/${1#--}.yaml" --for "$2m" ;;
+  --soak | --orders | --pool-soak) exec "$CAFNODE_BIN/caf-chaos" run "conf/chaos/${1#--}.yaml" --for "$2m" ;;
 esac

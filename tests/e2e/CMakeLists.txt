@@ -28,7 +28,7 @@ cafnode_later_source(runtime/cluster/members/greeting.cpp "to(one);" "to(one, st
 cafnode_later_source(runtime/cluster/node_agent.cpp "process::tell(*this, one.agent(), news);"
   "for (const auto& each : {parcel{parcel_schema::agent, 999}, news}) process::tell(*this, one.agent(), each);")
 
-foreach(name IN ITEMS cluster cluster_hostile master)
+foreach(name IN ITEMS cluster cluster_hostile master pools)
   add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py"
                                 --bin $<TARGET_FILE_DIR:caf-node>)
   set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 300)
@@ -41,7 +41,8 @@ add_test(NAME run_smoke COMMAND "${PROJECT_SOURCE_DIR}/scripts/run.sh" --smoke)
 add_test(NAME cluster_bench COMMAND caf-bench cluster --asks 200 --rounds 2 --idle 1 --nodes 3
          WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 add_test(NAME failover_bench COMMAND caf-bench failover --rounds 2 --idle 1 --without-etcd)
-set_tests_properties(run_smoke cluster_bench failover_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300
+add_test(NAME pools_bench COMMAND caf-bench pools --rounds 1 --case master_killed,move,placement)
+set_tests_properties(run_smoke cluster_bench failover_bench pools_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300
                      ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin")
 
 add_test(NAME chaos_runner COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/chaos_runner.py"

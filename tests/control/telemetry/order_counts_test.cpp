@@ -51,8 +51,8 @@ SCENARIO("an order request is counted by what became of it, and its answer goes 
   CHECK(rig.heard == 5);
 }
 
-SCENARIO("a request for a connection that is none is counted, and adds no exchange of its own") {
+SCENARIO("a request for a connection that is not here is counted as one of a pool, and adds no exchange of its own") {
   order_rig rig;
   rig.cancel("nobody", outcome(session::outcome::refused));
-  CHECK(rig.counted("unknown", "refused") == 1);
+  CHECK(rig.counted("pool", "refused") == 1);
 }
