@@ -83,8 +83,15 @@ int spawn_shell(pid_t& child, std::string command, const std::string& json) {
 } // namespace
 
 alert_sink::alert_sink(conf::alert_config where) : where_{std::move(where)} {
-  if (!where_.command.empty() || !where_.webhook.empty())
-    thread_ = std::thread{[this] { run(); }};
+  if (!where_.webhook.empty())
+    open(&alert_sink::to_webhook);
+  if (!where_.command.empty())
+    open(&alert_sink::to_command);
+}
+
+void alert_sink::open(delivery deliver) {
+  auto& made = lanes_.emplace_back();
+  made.thread = std::thread{[this, &made, deliver] { run(made, deliver); }};
 }
 
 alert_sink::~alert_sink() {
@@ -93,20 +100,21 @@ alert_sink::~alert_sink() {
     is_over_ = true;
   }
   bell_.notify_all();
-  if (thread_.joinable())
-    thread_.join();
-  for (const auto& each : waiting_)
-    alert_log.error("an alert is dropped: the node ends", {observe::kv("alert", each)});
+  for (auto& [waiting, thread] : lanes_) {
+    thread.join();
+    for (const auto& each : waiting)
+      alert_log.error("an alert is dropped: the node ends", {observe::kv("alert", each)});
+  }
 }
 
 void alert_sink::raise(const observe::event& happened) {
-  if (!thread_.joinable())
-    return;
   const std::lock_guard guard{mutex_};
-  waiting_.push_back(observe::to_json(happened));
-  if (waiting_.size() > waiting_max) {
-    alert_log.error("an alert is dropped: too many wait", {observe::kv("alert", waiting_.front())});
-    waiting_.pop_front();
+  for (auto& [waiting, thread] : lanes_) {
+    waiting.push_back(observe::to_json(happened));
+    if (waiting.size() > waiting_max) {
+      alert_log.error("an alert is dropped: too many wait", {observe::kv("alert", waiting.front())});
+      waiting.pop_front();
+    }
   }
   bell_.notify_all();
 }
@@ -133,23 +141,31 @@ std::string alert_sink::run_command(const std::string& json) {
                              : "it was killed, as after 10 s";
 }
 
-void alert_sink::run() {
+void alert_sink::to_command(const std::string& json) {
+  if (const auto why = run_command(json); !why.empty())
+    alert_log.error("alerts.command failed", {observe::kv("err", why)});
+}
+
+void alert_sink::to_webhook(const std::string& json) {
+  for (int tried = 0; tried < webhook_tries && rest(std::chrono::seconds{tried}); ++tried) {
+    const auto why = post_to(where_.webhook, json);
+    if (why.empty())
+      return;
+    alert_log.error("alerts.webhook did not take an alert",
+                    {observe::kv("err", why), observe::kv("tries_left", webhook_tries - 1 - tried)});
+  }
+}
+
+void alert_sink::run(lane& own, delivery deliver) {
   while (true) {
     std::unique_lock guard{mutex_};
-    bell_.wait(guard, [this] { return is_over_ || !waiting_.empty(); });
+    bell_.wait(guard, [&] { return is_over_ || !own.waiting.empty(); });
     if (is_over_)
       return;
-    const auto json = std::move(waiting_.front());
-    waiting_.pop_front();
+    const auto json = std::move(own.waiting.front());
+    own.waiting.pop_front();
     guard.unlock();
-    for (int tried = 0; !where_.webhook.empty() && tried < webhook_tries && rest(std::chrono::seconds{tried}); ++tried)
-      if (const auto why = post_to(where_.webhook, json); !why.empty())
-        alert_log.error("alerts.webhook did not take an alert",
-                        {observe::kv("err", why), observe::kv("tries_left", webhook_tries - 1 - tried)});
-      else
-        break;
-    if (const auto why = where_.command.empty() ? "" : run_command(json); !why.empty())
-      alert_log.error("alerts.command failed", {observe::kv("err", why)});
+    (this->*deliver)(json);
   }
 }
 

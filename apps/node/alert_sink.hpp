@@ -10,7 +10,8 @@
 
 namespace cafnode::node {
 
-/// Hands alerts to a command and a webhook, in their order, on a thread of its own. What fails is logged.
+/// Hands alerts to a command and a webhook, in their order. Each has a thread, so that one that hangs does not hold
+/// up the other. What fails is logged.
 class alert_sink {
 public:
   static constexpr std::size_t waiting_max = 64; // the oldest make room: the latest says how things are
@@ -23,16 +24,25 @@ public:
   void raise(const observe::event& happened);
 
 private:
-  void run();
+  using delivery = void (alert_sink::*)(const std::string& json);
+
+  struct lane {
+    std::deque<std::string> waiting;
+    std::thread thread;
+  };
+
+  void open(delivery deliver);
+  void run(lane& own, delivery deliver);
+  void to_webhook(const std::string& json);
+  void to_command(const std::string& json);
   [[nodiscard]] std::string run_command(const std::string& json);
   [[nodiscard]] bool rest(std::chrono::milliseconds span);
 
   conf::alert_config where_;
   std::mutex mutex_;
   std::condition_variable bell_;
-  std::deque<std::string> waiting_;
   bool is_over_ = false;
-  std::thread thread_;
+  std::deque<lane> lanes_;
 };
 
 } // namespace cafnode::node
