@@ -77,6 +77,11 @@ exit_code send(const options& chosen, target where, const apply_options& how, st
   if (!done)
     return fail(chosen, done.fault());
   put(chosen.as_json ? json_line(done.value()) : config_report_text(done.value()));
+  if (!chosen.as_json) {
+    const answer status = client{chosen.where, chosen.timeout}.get("/api/v1/config");
+    put(status ? config_waiting_text(status.value(), chosen.how)
+               : "whether some of it waits for a restart: cafctl config status\n");
+  }
   return exit_code::ok;
 }
 

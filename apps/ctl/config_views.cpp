@@ -142,7 +142,11 @@ std::string config_status_text(const value& status, const look& how) {
   line("trouble", text_at(status, "/trouble"));
   if (text_at(status, "/stage") != "idle")
     line("now", fmt::format("version {}: {}", text_at(status, "/proposed"), text_at(status, "/stage")));
-  return out + changes_text(status, "/after_restart", "waits for a restart of the node:", how);
+  return out + config_waiting_text(status, how);
+}
+
+std::string config_waiting_text(const value& status, const look& how) {
+  return changes_text(status, "/after_restart", "waits for a restart of the node:", how);
 }
 
 std::string config_plan_text(const value& plan, const std::string& file, const look& how) {

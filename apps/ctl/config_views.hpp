@@ -15,6 +15,8 @@ namespace cafnode::ctl {
 
 /// `report` is the answer of /api/v1/config/apply and rollback.
 [[nodiscard]] std::string config_report_text(const value& report);
+/// What of the version that runs is not in force yet; empty: all is.
+[[nodiscard]] std::string config_waiting_text(const value& status, const look& how);
 
 [[nodiscard]] std::string config_history_text(const value& history, const look& how);
 

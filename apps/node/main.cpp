@@ -73,6 +73,8 @@ int run(const node_options& options) {
       std::fprintf(stderr, "caf-node: %s\n", wrong->c_str());
       return static_cast<int>(exit_code::bad_config);
     }
+    if (const auto lacks = why_no_cluster(config.config, options.insecure_dev)) // its machine or its flags may have it
+      std::fprintf(stderr, "caf-node: warning: it would not start here as it is: %s\n", lacks->c_str());
     return print_text(options.json ? "{\"ok\":true}\n"
                                    : (options.config_file.empty() ? "built-in" : options.config_file) + ": ok\n");
   case node_options::what::print_config:
