@@ -51,6 +51,8 @@ void check_pool(const listed_entry& pool, const std::vector<listed_entry>& all, 
     add("pool.durability", "distributes orders, whose parts have to be committed before they leave", "take `quorum`");
   if (!entry.pool.cover_instrument.empty() && entry.pool.cover != pool_cover::each_fill)
     add("pool.cover_instrument", "has no use for an instrument of cover", "it goes with `cover: each_fill`");
+  if (entry.pool.cover == pool_cover::on_loss && entry.count < 2)
+    add("pool.cover", "has no second connection to cover the loss of its first", "raise `count`");
   std::size_t sessions = 0;
   for (const auto& other : all) {
     if (&other != &pool && (other.entry.name == entry.name || other.entry.name.starts_with(entry.name + "-")))

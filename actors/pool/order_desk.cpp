@@ -45,6 +45,8 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
   const auto* claim = at_.tables().claim_of(pool.name, order.id);
   if (claim != nullptr && (claim->connection != one.wanted.connection || !here.record->orders()->has_id(order.id)))
     return answer(one, answer_of(request_end::unavailable, "its id is taken"));
+  if (claim == nullptr && at_.tables().is_withdrawn(order.id))
+    return answer(one, answer_of(request_end::answered, "this cover is not needed any more: nothing was sent"));
   if (claim == nullptr && at_.picture.state.live_orders() >= live_orders_max)
     return answer(one, answer_of(request_end::answered,
                                  "the pools carry as many orders as they may: nothing was sent; cancel some first"));

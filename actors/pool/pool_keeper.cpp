@@ -171,6 +171,10 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
     const bool is_alert = is_own && (each.kind == happened::degraded || each.kind == happened::recovered ||
                                      each.kind == happened::cover_failed);
     each.at = now();
+    if (each.kind == happened::cover_failed) {
+      const auto guard = inputs_->board->changing();
+      parts_->picture->failed_covers[each.subject] = each;
+    }
     inputs_->tell(std::move(each), is_alert);
   }
 }

@@ -67,6 +67,14 @@ std::string members_text(const value& pool, const look& how) {
               : "");
 }
 
+std::string adopted_text(const value& pool, const look& how) {
+  std::string out;
+  for (const value& each : list_at(pool, "/connections"))
+    if (const auto count = count_at(each, "/adopted"); count != 0)
+      out += fmt::format("{} {} of {}", out.empty() ? "" : ",", count, text_at(each, "/name"));
+  return out.empty() ? out : tinted("Adopted, so under no cancel-on-disconnect:" + out, tint::warn, how) + "\n";
+}
+
 std::string losses_text(const value& pool, const look& how) {
   table rows{{{"IF LOST"}, {"PROVEN", align::right}, {"LIVE AGAIN", align::right}, {"AT WORST"}}};
   for (const value& each : list_at(pool, "/losses")) {
@@ -130,7 +138,7 @@ std::string pool_text(const value& pool, const look& how) {
                   at("/after_loss"), at("/cover"), at("/cover") == "none" ? "" : " (" + at("/cover_owed") + " held)");
   for (const value& each : list_at(pool, "/troubles"))
     out += tinted(text_at(each, ""), tint::bad, how) + "\n";
-  return out + "\n" + members_text(pool, how) + losses_text(pool, how);
+  return out + "\n" + members_text(pool, how) + adopted_text(pool, how) + losses_text(pool, how);
 }
 
 std::string pool_connections_text(const value& pools, const look& how) {

@@ -32,10 +32,15 @@ void write_row(json_writer& out, const std::string& account, const orders::posit
 void get_positions(api_call& call) {
   json_writer out;
   out.open_object().key("positions").open_array();
-  for (const auto& records : {call.views.records, pool_records(call.views)})
-    for (const auto* account : records ? records->accounts() : std::vector<const orders::account_positions*>{})
-      for (const auto& each : account->rows())
-        write_row(out, account->name(), each);
+  const auto write = [&out](const orders::account_positions& account) {
+    for (const auto& each : account.rows())
+      write_row(out, account.name(), each);
+  };
+  if (call.views.records)
+    for (const auto* each : call.views.records->accounts())
+      write(*each);
+  for (const auto& each : pool_accounts(call.views))
+    write(*each);
   out.close_array().close_object();
   call.answer(std::move(out).take());
 }

@@ -67,6 +67,17 @@ std::shared_ptr<const orders::order_records> pool_records(const node_views& view
                           : nullptr;
 }
 
+std::vector<std::shared_ptr<const orders::account_positions>> pool_accounts(const node_views& views) {
+  std::vector<std::shared_ptr<const orders::account_positions>> all;
+  if (views.pools)
+    views.pools->read([&all](const pool::pool_picture& picture) {
+      for (const auto& [name, row] : picture.tables().pools)
+        if (auto one = picture.state.positions(row.spec.account); std::count(all.begin(), all.end(), one) == 0)
+          all.push_back(std::move(one));
+    });
+  return all;
+}
+
 std::optional<held_order> find_distributed(const node_views& views, const std::string& pool, const std::string& id) {
   std::optional<held_order> found;
   if (views.pools)

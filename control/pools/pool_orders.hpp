@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/orders/account_positions.hpp"
 #include "control/api_fault.hpp"
 #include "control/orders/order_finder.hpp"
 
@@ -13,6 +14,8 @@ namespace cafnode::control {
 [[nodiscard]] std::vector<order_holder> pool_holders(const node_views& views);
 /// For their fills and positions.
 [[nodiscard]] std::shared_ptr<const orders::order_records> pool_records(const node_views& views);
+/// Under the names that the pools have for them now.
+[[nodiscard]] std::vector<std::shared_ptr<const orders::account_positions>> pool_accounts(const node_views& views);
 /// An order that was distributed, with the amounts and fills of all its parts. `pool` may be empty.
 [[nodiscard]] std::optional<held_order> find_distributed(const node_views& views, const std::string& pool,
                                                          const std::string& id);

@@ -15,13 +15,15 @@ std::int64_t permille_of(double part) {
   return std::lround(1000 * part);
 }
 
-std::string_view state_word(const pool::connection_row& row) {
-  return row.node.empty()    ? "unplaced"
-         : !row.heir.empty() ? "moving"
-         : row.is_starting   ? "starting"
-         : !row.said.is_live ? "failed"
-         : row.said.is_swept ? "live"
-                             : "sweeping";
+std::string_view state_word(const pool::connection_row& row, base::duration age) {
+  const bool has_hope =
+      row.said.trouble.empty() || (row.cause != pool::move_cause::failed && age < std::chrono::seconds{5});
+  return row.node.empty()              ? "unplaced"
+         : !row.heir.empty()           ? "moving"
+         : row.is_starting && has_hope ? "starting"
+         : !row.said.is_live           ? "failed"
+         : row.said.is_swept           ? "live"
+                                       : "sweeping";
 }
 
 void write_members(json_writer& out, const pool_picture& picture, const pool::pool_spec& pool) {
@@ -32,20 +34,22 @@ void write_members(json_writer& out, const pool_picture& picture, const pool::po
     const auto ledger = picture.state.ledger(name);
     const auto* node = pool::row_of(picture.tables().nodes, row->node);
     const auto* sight = pool::row_of(picture.seen.connections, name);
+    const auto age = sight != nullptr ? picture.seen.now - sight->since : base::duration{};
     if (number > pool.count && ledger->live_count() == 0)
       continue;
     out.open_object()
         .field("name", name)
-        .field("state", state_word(*row))
+        .field("state", state_word(*row, age))
         .field("node", row->node)
         .field("region", node != nullptr ? node->is.region : "");
-    out.field("for_ms", sight != nullptr ? (picture.seen.now - sight->since) / std::chrono::milliseconds{1} : 0);
+    out.field("for_ms", age / std::chrono::milliseconds{1});
     out.field("epoch", row->epoch).field("from", row->before).field("to", row->heir).field("why", row->why);
     out.field("trouble", row->node.empty()   ? row->hindrance
                          : row->said.is_live ? ""
                                              : row->said.trouble)
         .field("order_latency_us", row->said.latency_us);
     out.field("ends_with_session", pool::orders_bound_to(picture.state, name));
+    out.field("adopted", picture.state.adopted_orders(name));
     ledger->read([&out](const orders::ledger& book) {
       out.field("open", book.open_count()).field("in_doubt", book.doubt_count());
       out.field("to_place_again",

@@ -74,6 +74,9 @@ std::vector<std::string> troubles_of(const pool::pool_picture& picture, const po
       all.push_back(fmt::format("what {} has stays there, as {}", each.node, nodes.why_nobody()));
   if (pool.rules.durability == conf::pool_durability::global && has_node.size() < 2)
     all.emplace_back("its durability is global, and one region is left: no order leaves");
+  if (const auto* failed = pool::row_of(picture.failed_covers, pool.name);
+      failed != nullptr && picture.seen.now - failed->at.steady < std::chrono::hours{1})
+    all.push_back("cover has failed within the last hour, look at `cafctl position ls`: " + failed->cause);
   for (const auto& region : pool.rules.regions)
     if (!has_node[region])
       all.push_back("no node runs in its region " + region);

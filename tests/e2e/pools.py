@@ -76,6 +76,8 @@ def any_node_answers(binaries, _):
         says(one, SINGAPORE, "order place --id late quotes buy 10 BTC-PERPETUAL --price 50000", "was cancelled")
         expect(not one.book(), "nothing rests")
         expect('pool="quotes",state="healthy"} 4' in one.call(TOKYO, "GET", "/metrics")[1], "metrics have the pool")
+        one.write("more.yaml", ("count: 4", "count: 5"))
+        says(one, TOKYO, f"config apply {one.plan.folder / 'more.yaml'}", "waits for a restart")
         one.place(TOKYO, "last")
         for name in ALL:
             one.signal(name, signal.SIGTERM)
@@ -94,6 +96,7 @@ def moves_keep_the_queue(binaries, _):
         ends_with(one, TOKYO, f"node drain {one.where(TOKYO)['quotes-1']}", 6)
         ends_with(one, TOKYO, "order cancel bound", 0)
         ends_with(one, TOKYO, "conn move quotes-1 --timeout 15s", 0)
+        says(one, TOKYO, "pool show quotes", "under no cancel-on-disconnect: 1 of quotes-1")
         roll = subprocess.Popen([binaries / "cafctl", "--addr", one.plan.folder / f"{TOKYO}.sock", "node", "roll",
                                  "--with", "echo {node}"], stdout=subprocess.PIPE, text=True)
         for name in (line.strip() for line in roll.stdout if line.strip() in ALL):
@@ -142,5 +145,26 @@ def alerts_and_bad_input(binaries, _):
         wait_for("the order outlives the loss of all nodes", lambda: len(one.book()) == 1)
 
 
+def cover_is_for_losses(binaries, _):
+    with healthy(binaries, ("cover: none", "cover: on_loss")) as one:
+        one.place(TOKYO, "long", "quotes-1", more="--market")
+        says(one, TOKYO, "fills", "bought 10")
+        for name in ALL:
+            one.signal(name, signal.SIGSTOP)
+        for name in ALL:
+            end(one, name)
+        for name in ALL:
+            one.start(name)
+        says(one, TOKYO, "pool show quotes", "is healthy", "(0 held)")
+        ends_with(one, TOKYO, "order show cover::1.1", 5)
+        lost = one.where(TOKYO)["quotes-1"]
+        other = next(name for name in ALL if name != lost)
+        before = one.log(other).count("cover_held")
+        end(one, lost)
+        wait_for("a loss is covered", lambda: one.log(other).count("cover_held") > before)
+        says(one, other, "pool show quotes", "is healthy", "(0 held)")
+        expect(not one.book(), "and no cover stays")
+
+
 if __name__ == "__main__":
-    check("pools", [any_node_answers, moves_keep_the_queue, alerts_and_bad_input])
+    check("pools", [any_node_answers, moves_keep_the_queue, alerts_and_bad_input, cover_is_for_losses])

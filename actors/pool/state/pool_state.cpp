@@ -199,6 +199,7 @@ void pool_state::hand_over(const std::string& name, connection_row& row, std::st
   row.was_released = is_released;
   row.is_starting = !row.node.empty();
   change(name, orders::command::lost{});
+  note_inherited(name, row);
   if (row.is_starting)
     tell(happened::assigned, name, row.why, {kv("node", row.node), kv("epoch", row.epoch)});
 }

@@ -41,6 +41,8 @@ public:
   [[nodiscard]] std::optional<orders::intent> order(const std::string& pool, const std::string& id) const;
   /// That are not settled; of all pools, where that is empty.
   [[nodiscard]] std::size_t live_orders(std::string_view pool = {}) const;
+  /// That are open, and were placed by an earlier owner: no cancel-on-disconnect is left to end them.
+  [[nodiscard]] std::size_t adopted_orders(const std::string& connection) const;
 
 private:
   struct shelf {
@@ -76,6 +78,7 @@ private:
   void take(const command::unwanted& what);
   void take(const command::cover_ended& what);
   orders::applied change(const std::string& connection, const orders::command::any& what);
+  void note_inherited(const std::string& name, connection_row& row) const;
   bool claim(const std::string& pool, const std::string& id, claim_row as);
   void count_fill(const connection_row& row, orders::told_fill fill);
   void cover_loss(const std::string& name, const connection_row& row);

@@ -76,6 +76,22 @@ void pool_state::take(const command::unwanted& what) {
     change(what.connection, orders::command::unwanted{what.intent, {}});
 }
 
+void pool_state::note_inherited(const std::string& name, connection_row& row) const {
+  row.inherited.clear();
+  for (const auto& [number, one] : shelf_->ledgers.at(name).book().live())
+    row.inherited.push_back({number, one.latest().number});
+}
+
+std::size_t pool_state::adopted_orders(const std::string& connection) const {
+  const auto& live = shelf_->ledgers.at(connection).book().live();
+  return static_cast<std::size_t>(
+      std::ranges::count_if(is_.connections.at(connection).inherited, [&live](const attempt_name& each) {
+        const auto* one = row_of(live, each.intent);
+        return one != nullptr && one->latest().number == each.attempt &&
+               one->latest().standing == orders::standing::open;
+      }));
+}
+
 // -- ids --------------------------------------------------------------------------------------------------------------
 
 /// False: it is taken. The oldest make room, unless something of them still lives.
@@ -124,11 +140,23 @@ void pool_state::count_fill(const connection_row& row, orders::told_fill fill) {
   news_.fills.push_back(std::move(fill));
 }
 
-/// For what the pool holds of each instrument that the lost session has traded, at the last price that it got.
+/// For what the pool holds of each instrument that the lost session has traded, at the last price that it got. Where
+/// no session is left, cover could not leave before the proof is at hand, and would only close the position after
+/// each maintenance and each start of the cluster.
 void pool_state::cover_loss(const std::string& name, const connection_row& row) {
   auto& pool = is_.pools.at(row.pool);
   if (pool.spec.rules.cover != conf::pool_cover::on_loss)
     return;
+  if (std::ranges::none_of(is_.connections, [&](const auto& each) {
+        const auto& other = each.second;
+        const bool is_moving = !other.heir.empty() || (other.is_starting && other.was_released);
+        return other.pool == row.pool && each.first != name &&
+               (other.said.is_live || (is_moving && other.cause != move_cause::failed));
+      })) {
+    for (auto& [number, cover] : is_.covers)
+      cover.is_wanted &= cover.pool != row.pool || cover.until_proven.empty();
+    return;
+  }
   for (const auto& traded : shelf_->ledgers.at(name).book().positions()) {
     base::decimal size;
     for (const auto& [other, beside] : is_.connections)

@@ -39,6 +39,12 @@ const claim_row* pool_tables::claim_of(const std::string& pool, const std::strin
   return row_of(claims, pool + "/" + id);
 }
 
+bool pool_tables::is_withdrawn(std::string_view id) const {
+  return id.find(own_id_sign) != std::string_view::npos && std::ranges::any_of(covers, [id](const auto& each) {
+           return !each.second.is_wanted && cover_id(each.first, each.second) == id;
+         });
+}
+
 std::uint32_t pool_tables::free_of(std::string_view account) const {
   std::uint32_t left = 1000;
   for (const auto& [name, node] : nodes)

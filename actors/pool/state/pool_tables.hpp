@@ -49,6 +49,11 @@ struct node_row {
   [[nodiscard]] std::uint32_t share_of(std::string_view account) const noexcept;
 };
 
+struct attempt_name {
+  std::uint64_t intent = 0;
+  std::uint32_t attempt = 0;
+};
+
 struct connection_row {
   std::string pool;
   std::uint32_t number = 0;
@@ -65,7 +70,8 @@ struct connection_row {
   bool is_starting = false; // it has not been live under this epoch
   command::connection_report said;
   session::label_block unswept;
-  bool has_other_ids = false; // its blocks are from when ids had other homes: any id may be among their orders
+  bool has_other_ids = false;          // its blocks are from when ids had other homes: any id may be among their orders
+  std::vector<attempt_name> inherited; // what was not settled when this epoch began
 
   [[nodiscard]] bool takes_orders() const noexcept { return said.is_live && said.is_swept && heir.empty(); }
 };
@@ -106,6 +112,8 @@ struct pool_tables {
   /// Of a pool, or of one of its connections; null: there is neither.
   [[nodiscard]] const pool_spec* spec_named(std::string_view name) const;
   [[nodiscard]] const claim_row* claim_of(const std::string& pool, const std::string& id) const;
+  /// Whether that is the id of cover for which the need has passed.
+  [[nodiscard]] bool is_withdrawn(std::string_view id) const;
   /// Thousandths of the account that nobody holds.
   [[nodiscard]] std::uint32_t free_of(std::string_view account) const;
 };

@@ -168,9 +168,14 @@ void fields(Archive& all, node_row& of) {
 }
 
 template<class Archive>
+void fields(Archive& all, attempt_name& of) {
+  all(of.intent, of.attempt);
+}
+
+template<class Archive>
 void fields(Archive& all, connection_row& of) {
   all(of.pool, of.number, of.traits, of.remembered, of.epoch, of.node, of.heir, of.before, of.cause, of.why,
-      of.hindrance, of.was_released, of.is_starting, of.said, of.unswept, of.has_other_ids);
+      of.hindrance, of.was_released, of.is_starting, of.said, of.unswept, of.has_other_ids, of.inherited);
 }
 
 template<class Archive>

@@ -24,6 +24,7 @@ SCENARIO("a pool that cannot work is refused with the reason") {
                            {"{name: q, pool: {}}, {name: r}", "shares its account"},
                            {"{name: q, pool: {}}, {name: q-probe, auth: {method: none}}", "could be taken for"},
                            {"{name: q, auth: {method: none}, pool: {}}", "no login"},
+                           {"{name: q, pool: {cover: on_loss}}", "no second connection"},
                            {"{name: q, pool: {regions: [Tokyo]}}", "no region"},
                            {"{name: q, pool: {durability: local, strategy: distribute}}", "committed before"}}) {
     CAPTURE(each.first);

@@ -40,10 +40,12 @@ struct pool_rig {
     return news;
   }
 
-  pool_news say(const std::string& node, command::any what) {
+  [[nodiscard]] batch next_of(const std::string& node, command::any what) const {
     const auto& row = state.tables().nodes.at(node);
-    return apply({node, row.run, row.batches + 1, state.tables().applied, false, {std::move(what)}});
+    return {node, row.run, row.batches + 1, state.tables().applied, false, {std::move(what)}};
   }
+
+  pool_news say(const std::string& node, command::any what) { return apply(next_of(node, std::move(what))); }
 
   void decree(command::any what) { apply({"master", 1, 0, 0, false, {std::move(what)}}); }
 
@@ -107,13 +109,17 @@ struct pool_rig {
     return made;
   }
 
-  void fill(const std::string& connection, const std::string& id, std::int64_t amount) {
+  [[nodiscard]] orders::command::traded trade_of(const orders::intent& one, std::int64_t amount) const {
     venues::fill_report trade;
     trade.trade_id = std::to_string(state.tables().applied);
-    trade.order_id = trade.label = state.order("q", id)->latest().report.label;
+    trade.order_id = trade.label = one.latest().report.label;
     trade.amount = whole(amount);
     trade.price = whole(99);
-    write(connection, orders::command::traded{trade});
+    return {trade};
+  }
+
+  void fill(const std::string& connection, const std::string& id, std::int64_t amount) {
+    write(connection, trade_of(state.order("q", id).value(), amount));
   }
 };
 

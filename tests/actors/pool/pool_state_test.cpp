@@ -128,8 +128,15 @@ SCENARIO("cover is owed while a lost session leaves a position open") {
   const auto& cover = rig.state.tables().covers.at(1);
   CHECK((cover.is_wanted && cover.terms.reduce_only && cover.terms.side == venues::side::sell));
   CHECK((cover.terms.amount == whole(30) && cover.terms.price == whole(99)));
-  rig.pass(1s);
-  CHECK_FALSE(cover.is_wanted);
+  CHECK_FALSE(rig.state.tables().is_withdrawn("cover::1.1"));
+  WHEN("its orders are proven") {
+    rig.pass(1s);
+  }
+  WHEN("all other sessions are lost too, as at a start of the whole cluster") {
+    rig.join({"a1", "b1"});
+  }
+  CHECK(rig.state.tables().is_withdrawn("cover::1.1"));
+  CHECK(rig.state.tables().covers.size() == 1);
 }
 
 SCENARIO("a share of an account runs out by the clock alone") {
