@@ -38,10 +38,36 @@ chaos::script_stage stage_for(const std::string& name) {
   return stage;
 }
 
-void fill_book(pool_bed& bed) {
+/// Gives their labels.
+std::vector<std::string> fill_book(pool_bed& bed) {
   bed.rest(refill);
-  for (std::size_t each = 0; each < resting; ++each)
-    bed.place("node-1", chaos::pool_connection(each % 4));
+  std::vector<std::string> labels;
+  while (labels.size() < resting)
+    labels.push_back(bed.place("node-1", chaos::pool_connection(labels.size() % 4)));
+  return labels;
+}
+
+/// Gives what has come back its part again, as a pool does by itself after 10 s. The orders are placed anew there: the
+/// next loss would not cancel adopted ones.
+void even_out(pool_bed& bed, std::vector<std::string>& labels) {
+  bed.rest(2s); // a node is heard before it has enrolled anew
+  const auto pool = bed.pool();
+  const auto& members = list_in(pool, "connections");
+  std::map<std::string, int> in_region;
+  for (const auto& each : members)
+    ++in_region[text_in(each, "region")];
+  if (in_region.size() == 3)
+    return;
+  const auto crowded = static_cast<std::size_t>(
+      std::ranges::max_element(members, {}, [&](const auto& each) { return in_region[text_in(each, "region")]; }) -
+      members.begin());
+  const auto name = chaos::pool_connection(crowded);
+  bed.ask("node-1", "POST", "/api/v1/connections/" + name + "/move");
+  for (auto each = crowded; each < resting; each += 4) {
+    bed.rest(1s);
+    bed.ask("node-1", "DELETE", "/api/v1/orders?id=" + labels[each]);
+    labels[each] = bed.place("node-1", name);
+  }
 }
 
 /// A node or a region that has connections, and is master or not as the case wants it.
@@ -94,11 +120,13 @@ void lose(pool_bed& bed, const std::string& victim, loss_times& ours, loss_times
 
 bench_case loss_case(const std::string& name, const pools_options& options) {
   pool_bed bed{stage_for(name), options.folder};
-  fill_book(bed);
+  auto labels = fill_book(bed);
   loss_times ours, stated;
   for (std::size_t round = 0; ours.proven.size() < options.rounds; ++round) {
     if (round > 2 * options.rounds + 2)
       throw std::runtime_error{"no bound is stated"};
+    if (!name.ends_with("again"))
+      even_out(bed, labels);
     const auto victim = choose_victim(bed, name, round);
     bed.rest(refill);
     lose(bed, victim, ours, stated);

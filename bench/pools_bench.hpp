@@ -8,6 +8,7 @@ struct pools_options {
   std::vector<std::string> cases{"node_killed",
                                  "master_killed",
                                  "region_lost",
+                                 "node_killed_again", // before the last one has got connections back
                                  "node_killed_continents",
                                  "master_killed_continents",
                                  "region_lost_continents",
