@@ -59,7 +59,8 @@ bool pool_state::admit(const batch& what) {
   node->seen = std::max(node->seen, what.seen);
   node->has_lapsed = false;
   for (auto& [account, share] : node->shares)
-    share.held = what.seen >= share.since ? share.granted : share.held;
+    if (what.seen >= share.since)
+      share = {share.granted, share.granted, share.since};
   return true;
 }
 
@@ -99,8 +100,10 @@ void pool_state::take(const command::lapse& what) {
   if (what.is_forgotten)
     is_.nodes.erase(what.node);
   else if (!std::exchange(node->has_lapsed, true))
-    for (auto& [account, share] : node->shares)
-      share.granted = share.held = session::floor_of(share.held);
+    for (auto& [account, share] : node->shares) {
+      const auto left = std::max(session::floor_of(share.held), share.floor);
+      share = {left, left, is_.applied, left};
+    }
 }
 
 // -- pools ------------------------------------------------------------------------------------------------------------

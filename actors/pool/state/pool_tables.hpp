@@ -29,6 +29,7 @@ struct share_row {
   std::uint32_t granted = 0;
   std::uint32_t held = 0; // more than that, until its node has seen the entry `since`
   std::uint64_t since = 0;
+  std::uint32_t floor = 0; // what a lapse has left, likewise: a second one cannot make that less
 };
 
 struct node_row {

@@ -159,7 +159,7 @@ void fields(Archive& all, pool_row& of) {
 
 template<class Archive>
 void fields(Archive& all, share_row& of) {
-  all(of.granted, of.held, of.since);
+  all(of.granted, of.held, of.since, of.floor);
 }
 
 template<class Archive>

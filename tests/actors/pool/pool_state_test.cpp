@@ -139,6 +139,18 @@ SCENARIO("cover is owed while a lost session leaves a position open") {
   CHECK(rig.state.tables().covers.size() == 1);
 }
 
+SCENARIO("a node that is heard and does not hear keeps the floor that it knows of") {
+  pool_rig rig;
+  rig.join({"a1", "b1"});
+  rig.pass(1s);
+  const auto& node = rig.state.tables().nodes.at("a1");
+  const auto late = rig.next_of("a1", command::sign{});
+  rig.decree(command::lapse{"a1", node.heard_at});
+  REQUIRE(rig.apply(late).is_taken);
+  rig.decree(command::lapse{"a1", node.heard_at});
+  CHECK(node.shares.at(rig.spec.account).held == session::floor_of(500));
+}
+
 SCENARIO("a share of an account runs out by the clock alone") {
   const base::time_point start{1h};
   session::rate_budget budget{pool_rig{}.spec.limits, start};
