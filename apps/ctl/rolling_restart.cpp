@@ -1,10 +1,12 @@
 // `cafctl node roll`.
+#include "apps/ctl/last_words.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/pool_commands.hpp"
 #include "apps/ctl/show.hpp"
 
 #include <fmt/format.h>
 
+#include <set>
 #include <thread>
 
 namespace cafnode::ctl {
@@ -18,7 +20,7 @@ public:
   roller(const options& chosen, bool by_force) : node_{chosen.where, chosen.timeout}, by_force_{by_force} {}
 
   /// Each gives why it has not gone on; empty: it has.
-  [[nodiscard]] std::string roll(const std::string& name, std::string command) const {
+  [[nodiscard]] std::string roll(const std::string& name, std::string command) {
     if (auto why = until([&] { return why_unwell({}); }); !why.empty())
       return why;
     const auto before = incarnation_of(name);
@@ -34,6 +36,7 @@ public:
         const auto now = incarnation_of(name);
         return now.empty() || now == before ? name + " has not begun anew" : why_unwell({});
       });
+    restarted_.insert(name);
     return why.empty() || node_.change("POST", "/api/v1/nodes/" + name + "/undrain")
                ? why
                : why + "; it may still be marked as drained";
@@ -79,15 +82,30 @@ private:
     return {};
   }
 
-  static std::string until(const std::function<std::string()>& why_not) {
+  /// What the restarted nodes have now does not work, such as a secret: the others are not to get it.
+  [[nodiscard]] std::string why_in_vain() const {
+    if (const auto pools = node_.get("/api/v1/pools"))
+      for (const value& pool : list_at(pools.value(), "/pools"))
+        for (const value& each : list_at(pool, "/nodes"))
+          if (restarted_.contains(text_at(each, "/name")) && text_at(each, "/setback") != "-")
+            return text_at(each, "/name") + " does not work since its restart: " + text_at(each, "/setback");
+    return {};
+  }
+
+  [[nodiscard]] std::string until(const std::function<std::string()>& why_not) const {
     for (const auto end = std::chrono::steady_clock::now() + step_max;;
-         std::this_thread::sleep_for(std::chrono::milliseconds{100}))
-      if (auto why = why_not(); why.empty() || std::chrono::steady_clock::now() > end)
+         std::this_thread::sleep_for(std::chrono::milliseconds{100})) {
+      auto why = why_not();
+      if (auto worse = why_in_vain(); !worse.empty())
+        return worse;
+      if (why.empty() || std::chrono::steady_clock::now() > end)
         return why;
+    }
   }
 
   client node_;
   bool by_force_;
+  std::set<std::string> restarted_;
 };
 
 } // namespace
@@ -99,7 +117,8 @@ exit_code roll_nodes(const options& chosen, const std::string& command, bool by_
   const auto log = client{chosen.where, chosen.timeout}.get("/api/v1/master");
   if (const auto fault = !log ? log.fault() : by_force ? std::nullopt : why_not_drained(chosen, {}))
     return fail(chosen, *fault);
-  const roller nodes{chosen, by_force};
+  const last_words at_interrupt{"cafctl: a node may still be marked as drained: cafctl node ls\n"};
+  roller nodes{chosen, by_force};
   if (const auto why = nodes.why_unwell({}); !why.empty())
     return stop("nothing was restarted: " + why);
   std::vector<std::string> names;

@@ -86,7 +86,8 @@ void write_candidates(json_writer& out, const pool_picture& picture, const pool:
     out.open_object()
         .field("name", each.node)
         .field("region", each.row.is.region)
-        .field("why_not", nodes.why_not(each));
+        .field("why_not", nodes.why_not(each))
+        .field("setback", each.setback != nullptr ? each.setback->why : "");
     out.field("connections", each.connections).field("share_permille", each.row.share_of(pool.account));
     out.field("fitness_permille", permille_of(std::exp(each.fit.log)))
         .field("noise_permille", permille_of(wanders.sigma()));

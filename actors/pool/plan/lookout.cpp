@@ -19,6 +19,8 @@ bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& li
     const auto before = std::exchange(seen.link, found != links.end() ? *found : linked_node{name});
     if (before.node.empty() || before.is_heard != seen.link.is_heard)
       seen.link_since = now;
+    std::erase_if(seen.setbacks,
+                  [&, is_anew = seen.run != row.run](const auto& each) { return is_anew || now >= each.second.until; });
     if (std::exchange(seen.run, row.run) != row.run || row.has_lapsed)
       seen.calm_from = now + calm_after_return;
     if (std::exchange(seen.heard_at, row.heard_at) != row.heard_at)
@@ -50,7 +52,11 @@ void lookout::look_at_connection(const std::string& name, const connection_row& 
     loser->failures += now - std::exchange(loser->failed, now) > node_lease ? 1 : 0; // once for all that it had
     loser->calm_from = std::max(loser->calm_from, now + (has_failed ? calm_after_failure : calm_after_return));
     seen.vain_moves += has_failed ? 1 : 0;
+    if (has_failed)
+      loser->setbacks[row.pool] = {now + calm_after_failure, name + ": " + row.why};
   }
+  if (auto* owner = row.said.is_live && (!seen.is_live || seen.epoch != row.epoch) ? row_of(nodes, row.node) : nullptr)
+    owner->setbacks.erase(row.pool);
   const std::tuple is{row.epoch, row.said.is_live, !row.heir.empty()};
   if (auto was = std::tie(seen.epoch, seen.is_live, seen.is_moving); was != is) {
     was = is;

@@ -20,6 +20,12 @@ struct linked_node {
 /// What the log cannot have: since when things are as they are, by this node's clock. Every node keeps it, so that a
 /// new master has nothing to learn. Pure.
 struct lookout {
+  /// A connection has failed on a node that seemed well, as with a wrong secret, and none has become live there since.
+  struct setback {
+    base::time_point until{};
+    std::string why;
+  };
+
   struct node_sight {
     linked_node link;
     base::time_point link_since{}; // heard, or missed
@@ -29,7 +35,8 @@ struct lookout {
     base::time_point calm_from{}; // no connection that is well goes there before
     base::time_point failed{};
     double failures = 0;
-    by_name<noise> noises; // by pool
+    by_name<noise> noises;     // by pool
+    by_name<setback> setbacks; // likewise
   };
 
   struct connection_sight {

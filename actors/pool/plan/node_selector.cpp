@@ -35,7 +35,8 @@ node_selector::node_selector(const pool_tables& tables, const lookout& seen, con
     : tables_{tables}, seen_{seen}, pool_{pool} {
   for (const auto& [name, row] : tables.nodes)
     if (const auto* sight = row_of(seen.nodes, name))
-      all_.push_back({name, row, std::string{veto_of(row, *sight, pool)}, fitness{{}}});
+      all_.push_back(
+          {name, row, std::string{veto_of(row, *sight, pool)}, fitness{{}}, row_of(sight->setbacks, pool.name)});
   for (const auto& [name, row] : tables.connections)
     if (const auto* at = find(row.heir.empty() ? row.node : row.heir))
       count(*at, tables.spec_of(row), 1);
@@ -82,10 +83,13 @@ std::string_view node_selector::why_not(const candidate& one) const noexcept {
 }
 
 const node_selector::candidate* node_selector::best(std::string_view besides) const {
+  const auto rank = [this](const candidate& one) {
+    return std::tuple{one.setback != nullptr ? one.setback->until : base::time_point::min(), crowding(one),
+                      -one.fit.log};
+  };
   const candidate* found = nullptr;
   for (const auto& each : all_)
-    if (each.node != besides && why_not(each).empty() &&
-        (found == nullptr || std::pair{crowding(each), -each.fit.log} < std::pair{crowding(*found), -found->fit.log}))
+    if (each.node != besides && why_not(each).empty() && (found == nullptr || rank(each) < rank(*found)))
       found = &each;
   return found;
 }

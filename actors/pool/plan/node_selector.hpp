@@ -14,7 +14,8 @@ public:
     const node_row& row;
     std::string veto; // empty: none
     fitness fit;
-    std::uint32_t connections = 0; // of the pool
+    const lookout::setback* setback = nullptr; // then it is the last resort
+    std::uint32_t connections = 0;             // of the pool
     std::uint32_t on_host = 0;
     std::uint32_t in_region = 0;
     std::uint32_t active = 0;  // of all pools

@@ -20,6 +20,28 @@ SCENARIO("connections are dealt out to regions, then to nodes, a few at a time")
   CHECK(rig.told(happened::degraded) == 0);
 }
 
+SCENARIO("a node on which a connection has failed is the last resort") {
+  pool_rig rig;
+  rig.spec.count = 3;
+  rig.join({"a1", "b1", "c1"});
+  rig.pass(2s);
+  rig.say("c1", command::connection_report{"q-3", 1, false, true, false, "wrong secret"});
+  rig.pass(12s);
+  REQUIRE(rig.on("c1") == 0);
+  rig.up.erase("a1");
+  rig.pass(2s);
+  CHECK(rig.on("b1") == 3);
+  WHEN("no other is left") {
+    rig.up.erase("b1");
+  }
+  WHEN("it has begun anew") {
+    rig.join({"c1"});
+  }
+  rig.pass(15s);
+  CHECK(rig.on("c1") != 0);
+  CHECK(rig.seen.nodes.at("c1").setbacks.empty());
+}
+
 SCENARIO("a node is lost") {
   pool_rig rig;
   rig.spec.rules.node_max = 2;
