@@ -104,9 +104,10 @@ void order_router::send(job& one, const std::string& connection) {
   const auto* node = row_of(at_.tables().nodes, row.node);
   const auto* sight = row_of(at_.picture.seen.nodes, row.node);
   if (node == nullptr || sight == nullptr || !sight->link.is_heard)
-    return wait(one, row.node.empty() ? fmt::format("{} is on no node ({})", connection,
-                                                    row.hindrance.empty() ? row.why : row.hindrance)
-                                      : fmt::format("{} is on {}, which is not heard", connection, row.node));
+    return wait(
+        one, row.node.empty()
+                 ? fmt::format("{} is on no node ({})", connection, row.hindrance.empty() ? row.why : row.hindrance)
+                 : fmt::format("{} is on {}, which this node does not hear (another one may)", connection, row.node));
   routed_wish wanted{connection, row.epoch, node->said.stamp_ms, one.wanted.wish};
   std::visit(
       [&](auto& wish) {
@@ -167,8 +168,13 @@ void order_router::conclude(job& one, pool_answer answer) {
   const bool is_barred = claim != nullptr && claim->connection.empty() && claim->parts.empty();
   if (claim != nullptr && claim->connection != one.connection &&
       !(is_cancel && is_barred && (!is_refused || what.code != 0)))
-    return;                                                            // the log has decided otherwise meanwhile
-  if (is_place && is_refused && claim == nullptr && one.is_doubtful) { // the try before may still wait there
+    return; // the log has decided otherwise meanwhile
+  const auto is_being_cancelled = [&] {
+    const auto known = at_.picture.state.ledger(one.connection)->find(name);
+    return known && !orders::is_settled(*known) && (!known->is_wanted || what.code == 0);
+  };
+  // The try before may still wait there, or be at work.
+  if (is_refused && one.is_doubtful && (is_place ? claim == nullptr : is_cancel && is_being_cancelled())) {
     one.not_before = at_.now() + 4 * pool_tick;
     return wait(one, what.text);
   }
