@@ -14,10 +14,11 @@ constexpr std::chrono::seconds idle_after{5};
 
 } // namespace
 
-berth::berth(keeper_context& context, std::string name, const pool_spec& pool,
+berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
              std::shared_ptr<session::rate_budget> budget)
     : at_{context},
-      pool_{pool},
+      pool_{offer.spec},
+      exchange_{*offer.each.exchange},
       lease_{std::make_shared<base::lease_cell>(*context.inputs.depot.clock)},
       journal_{std::make_shared<tenure_journal>([post = context.post] { post({}); })} {
   const auto& row = at_.tables().connections.at(name);
@@ -26,10 +27,11 @@ berth::berth(keeper_context& context, std::string name, const pool_spec& pool,
   archive->fills() = orders::fill_feed{1}; // the log tells them
   tenure_->records = std::make_shared<orders::order_records>(std::move(archive), journal_);
   tenure_->ledger = name;
-  tenure_->positions = at_.picture.state.positions(pool.account);
+  tenure_->positions = at_.picture.state.positions(pool_.account);
   tenure_->budget = std::move(budget);
   tenure_->master = {lease_, at_.inputs.depot.master.way};
   tenure_->unswept = row.unswept;
+  tenure_->planned = row.planned;
   tenure_->is_swept = row.unswept.instruments.empty();
   said_ = {std::move(name), row.epoch};
 }
@@ -68,6 +70,11 @@ void berth::answered(const std::string& instrument, base::duration after) {
   auto& covered = said_.block.instruments;
   if (goes_ahead(pool_, {}) && covered.size() < block_instruments_max && std::ranges::count(covered, instrument) == 0)
     covered.push_back(instrument);
+}
+
+void berth::unanswered(base::duration since) {
+  if (since > std::chrono::microseconds{latency_.us()})
+    latency_.add(since, at_.now());
 }
 
 std::int64_t berth::ahead_until_ms(const std::string& instrument) const {

@@ -12,7 +12,8 @@ namespace cafnode::pool {
 class berth {
 public:
   /// Goes on from the ledger as the log has it now.
-  berth(keeper_context& context, std::string name, const pool_spec& pool, std::shared_ptr<session::rate_budget> budget);
+  berth(keeper_context& context, std::string name, const pool_offer& offer,
+        std::shared_ptr<session::rate_budget> budget);
 
   /// No order leaves any more.
   ~berth() { lease_->hold({}); }
@@ -20,6 +21,8 @@ public:
   [[nodiscard]] std::uint64_t epoch() const noexcept { return said_.epoch; }
 
   [[nodiscard]] const pool_spec& pool() const noexcept { return pool_; }
+
+  [[nodiscard]] const conf::exchange_config& exchange() const noexcept { return exchange_; }
 
   [[nodiscard]] const std::shared_ptr<session::tenure>& tenure() const noexcept { return tenure_; }
 
@@ -34,6 +37,8 @@ public:
   /// Tells the log what has changed; `is_due`: its figures, too.
   void report(bool is_due);
   void answered(const std::string& instrument, base::duration after);
+  /// A request has had no answer for so long: a session that gives none must not look fast.
+  void unanswered(base::duration since);
   /// For place_order::ahead_until_ms.
   [[nodiscard]] std::int64_t ahead_until_ms(const std::string& instrument) const;
 
@@ -46,6 +51,7 @@ private:
 
   keeper_context& at_;
   const pool_spec& pool_;
+  const conf::exchange_config& exchange_;
   std::shared_ptr<base::lease_cell> lease_;
   std::shared_ptr<tenure_journal> journal_;
   std::shared_ptr<session::tenure> tenure_ = std::make_shared<session::tenure>();

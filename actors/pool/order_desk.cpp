@@ -8,6 +8,7 @@ namespace cafnode::pool {
 namespace {
 
 constexpr std::chrono::seconds desk_patience{20}; // longer than a gate waits for budget, log and exchange
+constexpr std::uint64_t listed_order_bytes = 640; // in a list of the exchange's, with room to spare
 
 } // namespace
 
@@ -32,6 +33,21 @@ std::string order_desk::why_not_now(const routed_wish& wanted, const berth* here
              : name + " looks for orders that its last node has left no record of";
 }
 
+/// An heir reads all open orders of the account in one message.
+std::string order_desk::why_full(const berth& here) const {
+  std::size_t all = 0, of_account = 0;
+  for (const auto& [name, pool] : at_.tables().pools) {
+    const auto count = at_.picture.state.live_orders(name);
+    all += count;
+    of_account += pool.spec.account == here.pool().account ? count : 0;
+  }
+  if (all >= live_orders_max)
+    return "the pools carry as many orders as they may";
+  return of_account >= here.exchange().limits.frame_bytes_max / listed_order_bytes
+             ? "a list of more orders of this account would not fit into limits.frame_max"
+             : "";
+}
+
 void order_desk::serve(routed_wish wanted, on_routed done) {
   auto* here = sessions_.find(wanted.connection, wanted.epoch);
   if (auto why = why_not_now(wanted, here); !why.empty())
@@ -47,9 +63,8 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
     return answer(one, answer_of(request_end::unavailable, "its id is taken"));
   if (claim == nullptr && at_.tables().is_withdrawn(order.id))
     return answer(one, answer_of(request_end::answered, "this cover is not needed any more: nothing was sent"));
-  if (claim == nullptr && at_.picture.state.live_orders() >= live_orders_max)
-    return answer(one, answer_of(request_end::answered,
-                                 "the pools carry as many orders as they may: nothing was sent; cancel some first"));
+  if (auto why = claim == nullptr ? why_full(here) : ""; !why.empty())
+    return answer(one, answer_of(request_end::answered, why + ": nothing was sent; cancel some first"));
   if (goes_ahead(pool, order.id) && home_of(pool, order.id) == one.wanted.connection &&
       std::ranges::none_of(open_, &open_wish::bars))
     order.ahead_until_ms = here.ahead_until_ms(order.instrument);
@@ -91,7 +106,13 @@ void order_desk::ask_gate(open_wish& one, berth& here, const Order& order) {
       [this, &one](const session::order_outcome& outcome) {
         answer(one, {request_end::answered, outcome});
       },
-      [this, &one](const caf::error&) {
+      [this, &one, is_enough = here.exchange().orders.answer_deadline < desk_patience / 2](const caf::error& why) {
+        if (why == caf::sec::request_timeout && is_enough && at_.has_lease())
+          at_.out.push(command::assign{one.wanted.connection,
+                                       one.wanted.epoch,
+                                       {},
+                                       move_cause::failed,
+                                       "its order gate on " + at_.inputs.node + " is stuck"});
         answer(one, answer_of(request_end::unknown, "the order gate did not answer"));
       });
 }
@@ -122,6 +143,12 @@ void order_desk::answer(open_wish& one, pool_answer with) {
   }
   one.answer = std::move(with);
   at_.post({});
+}
+
+void order_desk::tick() {
+  for (const auto& one : open_)
+    if (auto* here = one.answer ? nullptr : sessions_.find(one.wanted.connection, one.wanted.epoch))
+      here->unanswered(at_.now() - one.asked);
 }
 
 void order_desk::settle() {

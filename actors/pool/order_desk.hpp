@@ -22,6 +22,8 @@ public:
   void serve(routed_wish wanted, on_routed done);
   /// Gives the answers whose time has come.
   void settle();
+  /// What still waits counts as latency.
+  void tick();
 
 private:
   struct open_wish {
@@ -35,6 +37,7 @@ private:
   };
 
   [[nodiscard]] std::string why_not_now(const routed_wish& wanted, const berth* here) const;
+  [[nodiscard]] std::string why_full(const berth& here) const;
   void begin(open_wish& one, berth& here, session::place_order order);
   void begin(open_wish& one, berth& here, const session::edit_order& order);
   void begin(open_wish& one, berth& here, const session::cancel_order& order);

@@ -182,6 +182,7 @@ void order_router::cancel_unowned(job& one, const std::string& connection, const
                     connection + " is on no node: the order is cancelled as soon as it is found, and not placed again",
                     known->id, connection}});
   one.hindrance = no_master;
+  one.is_doubtful = true; // whatever is found from now on may be the work of this
   one.command = at_.out.push(command::unwanted{connection, known->number});
 }
 
@@ -194,6 +195,10 @@ void order_router::fan_out(job& one, const std::string& id, const claim_row& cla
   const auto answers =
       std::make_shared<part_answers>(id, one.wanted.wish, claim.parts.size(), std::exchange(one.done, nullptr));
   for (std::size_t part = 0; part < claim.parts.size(); ++part) {
+    if (const auto filled = at_.picture.state.forgotten_part(one.pool, part_id(id, part))) {
+      answers->take_ended(part, claim.parts[part], *filled);
+      continue;
+    }
     auto wish = one.wanted.wish;
     std::visit(
         [&](auto& own) {

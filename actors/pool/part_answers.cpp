@@ -20,6 +20,15 @@ void part_answers::take(std::size_t part, pool_answer answer) {
     done_(whole());
 }
 
+void part_answers::take_ended(std::size_t part, const order_part& was, base::decimal filled) {
+  auto answer = answer_of(request_end::answered, {}, is_place_ ? session::outcome::done : session::outcome::refused);
+  answer.what.order.amount = std::max(was.amount, filled);
+  answer.what.order.filled = filled;
+  answer.what.order.state = filled < was.amount ? venues::order_state::cancelled : venues::order_state::filled;
+  answer.what.executor = was.connection;
+  take(part, std::move(answer));
+}
+
 pool_answer part_answers::whole() const {
   session::order_outcome sum{session::outcome::done, {}, 0, {}, id_};
   std::vector<std::string> executors, troubles;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/pool/pool_messages.hpp"
+#include "actors/pool/state/pool_command.hpp"
 
 namespace cafnode::pool {
 
@@ -11,6 +12,8 @@ public:
   part_answers(std::string id, const order_wish& wish, std::size_t parts, on_answer done);
 
   void take(std::size_t part, pool_answer answer);
+  /// For a part that has long been over.
+  void take_ended(std::size_t part, const order_part& was, base::decimal filled);
 
 private:
   [[nodiscard]] pool_answer whole() const;

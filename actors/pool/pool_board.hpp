@@ -11,10 +11,10 @@ namespace cafnode::pool {
 struct pool_picture {
   pool_state state{};
   lookout seen{};
-  std::vector<std::string> offered{};      // by this node
-  bool has_caught_up = false;              // the log has taken a batch of this run: all before that is known
-  base::time_point lease_until{};          // after that the picture may be old
-  by_name<observe::event> failed_covers{}; // the latest of each pool
+  std::vector<std::string> offered{};       // by this node
+  bool has_caught_up = false;               // the log has taken a batch of this run: all before that is known
+  base::time_point lease_until{};           // after that the picture may be old
+  by_name<observe::event> calls_for_help{}; // of each pool the latest that needs a person
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return state.tables(); }
 

@@ -23,6 +23,7 @@ namespace {
 
 constexpr std::chrono::milliseconds report_every{500};
 constexpr std::chrono::seconds hand_over_max{4};
+constexpr std::chrono::seconds first_master_max{30};
 constexpr std::uint64_t backlog_max = 200'000; // of what the exchange says while the log is away
 
 } // namespace
@@ -48,8 +49,9 @@ struct pool_keeper::parts {
   move_desk moves{at};
 };
 
-pool_keeper::pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run)
-    : process_base{config, std::string{keeper_name}}, inputs_{std::move(inputs)}, run_{run} {}
+pool_keeper::pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run,
+                         std::shared_ptr<supervision::progress> beats)
+    : process_base{config, std::string{keeper_name}}, inputs_{std::move(inputs)}, run_{run}, beats_{std::move(beats)} {}
 
 pool_keeper::~pool_keeper() = default;
 
@@ -59,6 +61,7 @@ caf::behavior pool_keeper::behave() {
   parts_ = std::make_unique<parts>(*this);
   parts_->picture->offered = inputs_->board->read([](const pool_picture& before) { return before.offered; });
   inputs_->board->show(parts_->picture);
+  begun_ = now().steady;
   log_id_ = inputs_->master->latest().owner.id;
   tick();
   const auto asked = [this](auto& desk, const auto& wanted) {
@@ -89,6 +92,7 @@ caf::behavior pool_keeper::behave() {
 
 /// The sessions first: a batch says that its node has acted on all that it has read.
 void pool_keeper::settle() {
+  beats_->beat();
   parts_->sessions.follow();
   parts_->desk.settle();
   parts_->cover.settle();
@@ -104,6 +108,7 @@ void pool_keeper::tick() {
   const bool has_pools = !inputs_->offers.empty() || !at.tables().nodes.empty();
   timer_ = after(has_pools ? pool_tick : 10 * pool_tick, [this] { tick(); });
   parts_->log.tick();
+  parts_->desk.tick();
   if (has_pools)
     report();
   looks_now_ = has_pools;
@@ -169,11 +174,11 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
                                      std::string{sessions_path} + "/" + each.ledger, now(), "filled"});
   for (auto& each : news.events) {
     const bool is_alert = is_own && (each.kind == happened::degraded || each.kind == happened::recovered ||
-                                     each.kind == happened::cover_failed);
+                                     happened::needs_person(each.kind));
     each.at = now();
-    if (each.kind == happened::cover_failed) {
+    if (happened::needs_person(each.kind)) {
       const auto guard = inputs_->board->changing();
-      parts_->picture->failed_covers[each.subject] = each;
+      parts_->picture->calls_for_help[each.subject] = each;
     }
     inputs_->tell(std::move(each), is_alert);
   }
@@ -182,11 +187,13 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
 /// No master tells of a cluster that has none.
 void pool_keeper::tell_if_cut_off() {
   const auto& picture = *parts_->picture;
-  const bool is_cut_off = picture.has_caught_up && now().steady > picture.lease_until + node_lease;
+  const bool is_cut_off =
+      now().steady > (picture.has_caught_up ? picture.lease_until + node_lease : begun_ + first_master_max);
   if (std::exchange(is_cut_off_, is_cut_off) == is_cut_off)
     return;
-  for (const auto& [name, pool] : picture.tables().pools)
-    if (pool.spec.count != 0 && (is_cut_off || pool.grade == pool_grade::healthy))
+  for (const auto& name : picture.offered)
+    if (const auto* pool = row_of(picture.tables().pools, name);
+        is_cut_off || pool == nullptr || pool->grade <= pool_grade::healthy)
       inputs_->tell(
           {0,
            now(),

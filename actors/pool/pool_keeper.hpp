@@ -4,6 +4,7 @@
 #include "actors/pool/state/pool_command.hpp"
 #include "actors/pool/state/pool_news.hpp"
 #include "runtime/process/process_base.hpp"
+#include "supervisors/progress.hpp"
 
 namespace cafnode::pool {
 
@@ -14,7 +15,8 @@ namespace cafnode::pool {
 /// Stops: when asked, after it has handed its connections over; safe to kill, as its node is.
 class pool_keeper final : public process::process_base {
 public:
-  pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run);
+  pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run,
+              std::shared_ptr<supervision::progress> beats);
   ~pool_keeper() override;
 
 protected:
@@ -34,6 +36,8 @@ private:
 
   std::shared_ptr<const pool_inputs> inputs_;
   std::uint64_t run_;
+  std::shared_ptr<supervision::progress> beats_;
+  base::time_point begun_{};
   std::unique_ptr<parts> parts_;
   process::timer timer_;
   std::uint64_t log_id_ = 0;

@@ -41,6 +41,7 @@ void pool_log::read(const consensus::changes& page) {
     auto entry = read_batch(each.bytes.value_or(""));
     if (!entry)
       throw std::runtime_error{"the log has an entry on pools that a later version wrote: run that version here"};
+    entry->revision = each.revision;
     if (!take(consensus::number_in(pool_queue, each.key), std::move(*entry)))
       return at_.self.stop(process::make_reason(process::reason_code::peer_unavailable,
                                                 "this node was away for so long that it reads the pools anew"));

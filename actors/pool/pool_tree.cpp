@@ -41,13 +41,16 @@ supervision::child_spec pools_child(process::home& where, pool_inputs inputs) {
   plan.children.push_back(supervisor_of(plan_at(sessions_path, inputs)));
   auto& keeper = plan.children.emplace_back();
   keeper.id = "keeper";
+  if (!inputs.offers.empty()) // while that of the master is stuck, nothing is replaced
+    keeper.progress_within = std::chrono::seconds{5};
   const auto runs = std::make_shared<base::rng>(inputs.seed);
   keeper.start = [&where, runs, shared = std::make_shared<const pool_inputs>(std::move(inputs))](
                      process::process_base& parent) -> supervision::start_outcome {
-    auto made = process::try_spawn_process<pool_keeper>(parent.system(), &where, shared, runs->next() | 1U);
+    const auto beats = std::make_shared<supervision::progress>();
+    auto made = process::try_spawn_process<pool_keeper>(parent.system(), &where, shared, runs->next() | 1U, beats);
     if (!made)
       return supervision::start_failed{made.fault()};
-    return supervision::started{made.value()};
+    return supervision::started{made.value(), supervision::readiness::at_once, beats};
   };
   return supervisor_of(std::move(plan));
 }

@@ -42,11 +42,18 @@ bool has_heir(const keeper_context& at, const connection_row& row) {
   return at.has_lease() && nodes.best(at.inputs.node) != nullptr;
 }
 
+void close_records(session::board& board) {
+  for (const auto& each : board.all())
+    if (each->view().path.starts_with(sessions_path))
+      board.close(each->name());
+}
+
 } // namespace
 
 tenancy::tenancy(keeper_context& context, std::function<void()> changed)
     : at_{context}, sessions_{cluster::find_here(context.self.system(), sessions_path)} {
   auto inputs = at_.inputs.depot;
+  close_records(*inputs.board);
   inputs.notices =
       std::make_shared<session_ear>(inputs.notices, [post = at_.post, changed = std::move(changed)] { post(changed); });
   inputs.seed = at_.run;
@@ -69,9 +76,8 @@ tenancy::~tenancy() {
   for (auto& [name, one] : berths_)
     if (!is_leaving() || has_heir(at_, at_.tables().connections.at(name)))
       one.tenure()->leaves_orders = true;
-  for (const auto& exchange : wanted_.exchanges)
-    for (const auto& each : exchange.connections)
-      at_.inputs.depot.board->close(each.name);
+  if (!at_.self.is_fenced()) // else they may be those of its successor by now
+    close_records(*at_.inputs.depot.board);
 }
 
 void tenancy::follow() {
@@ -106,7 +112,7 @@ void tenancy::hold_shares() {
 }
 
 void tenancy::take_up(const std::string& name, const pool_offer& offer) {
-  auto& made = berths_.try_emplace(name, at_, name, offer.spec, budgets_.at(offer.spec.account)).first->second;
+  auto& made = berths_.try_emplace(name, at_, name, offer, budgets_.at(offer.spec.account)).first->second;
   auto wanted = offer.each;
   wanted.identity = made.epoch();
   wanted.tenure = made.tenure();

@@ -89,13 +89,7 @@ bool order_gate::is_bygone(const std::string& label) const {
   const auto& tenure = context_->outside.tenure;
   if (!tenure || book().find_attempt(label) != nullptr || !book().has_forgotten(label))
     return false;
-  bool is_old = tenure->is_swept;
-  if (!is_old)
-    book().ended().for_latest([&is_old, number = book().labels().read(label)->intent](const orders::intent& one) {
-      is_old = one.number > number && one.attempts.front().planned_ms != 0;
-      return !is_old;
-    });
-  return is_old;
+  return tenure->is_swept || book().labels().read(label)->intent <= tenure->planned;
 }
 
 } // namespace cafnode::session

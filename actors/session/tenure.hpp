@@ -24,7 +24,8 @@ struct tenure {
   std::shared_ptr<orders::account_positions> positions;
   std::shared_ptr<rate_budget> budget; // this node's share
   mastery master;
-  label_block unswept; // of those who had it before
+  label_block unswept;       // of those who had it before
+  std::uint64_t planned = 0; // the number of their latest order that the log has
 
   std::atomic<bool> is_swept{false};             // all orders of that block are found
   std::atomic<bool> leaves_orders{false};        // when it stops, for a successor to adopt

@@ -16,7 +16,7 @@ const observe::channel pool_log{"pool"};
 
 void log_news(const observe::event& happened) {
   namespace kind = pool::happened;
-  const auto level = happened.kind == kind::cover_failed || happened.kind == kind::replacement_failed
+  const auto level = kind::needs_person(happened.kind) || happened.kind == kind::replacement_failed
                          ? observe::level::error
                      : happened.kind == kind::degraded || happened.kind == kind::lost ? observe::level::warn
                                                                                       : observe::level::info;

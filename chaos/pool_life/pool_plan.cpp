@@ -161,6 +161,9 @@ pool_life_plan draw_pool_life(std::uint64_t seed) {
     for (std::size_t index = 0; index < 100; ++index)
       plan.operations.push_back(draw_operation(load, ~seed, index, plan.world.pool->count));
   }
+  if (plan.mood == pool_mood::storm && seed % 100 == 9) // it wakes when another has taken its place
+    plan.faults.emplace_back(any_of(chance, plan.operations).at,
+                             fault_order{"freeze_actor", seed % 200 == 9 ? "**/keeper" : "**/order_gate", {}, 35s});
   return plan;
 }
 

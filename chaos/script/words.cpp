@@ -26,7 +26,7 @@ std::vector<std::string_view> make_event_words() {
         "journal_alarm",   "node_changed",   "role_changed",       "takeover",         "connection_assigned",
         "connection_lost", "replaced",       "replacement_failed", "connection_moved", "pool_degraded",
         "pool_recovered",  "cover_held",     "cover_ended",        "cover_failed",     "node_down",
-        "node_up"})
+        "node_up",         "orders_given_up"})
     words.push_back(kind);
   return words;
 }

@@ -43,11 +43,12 @@ reading<held_order> find_order(const node_views& views, const std::string& conne
                                      "say which connection is meant"}};
     found = held_order{std::move(holder), std::move(*one)};
   }
-  if (auto whole = find_distributed(views, connection, name); whole && std::exchange(found, whole))
-    return base::failure{api_fault{
-        409, "ambiguous",
-        fmt::format("{} is not the only one with an order that is called {}", whole->holder.connection, shown(name)),
-        "say which connection is meant"}};
+  for (const auto& whole : find_distributed(views, connection, name))
+    if (std::exchange(found, whole))
+      return base::failure{api_fault{
+          409, "ambiguous",
+          fmt::format("{} is not the only one with an order that is called {}", whole.holder.connection, shown(name)),
+          "say which connection is meant"}};
   if (behind && (found ? !found->holder.pool.empty() : !waiting))
     return base::failure{*behind};
   if (!found && waiting)

@@ -39,6 +39,41 @@ void add_part(orders::intent& whole, const orders::intent& part) {
   whole.fills.insert(whole.fills.end(), part.fills.begin(), part.fills.end());
 }
 
+/// None: that pool has no such order, or remembers none of its parts.
+std::optional<held_order> whole_of(const pool::pool_picture& picture, const std::string& pool, const std::string& id,
+                                   base::moment now) {
+  std::optional<held_order> found;
+  base::decimal old_amount, old_filled;
+  std::vector<std::string> told;
+  const auto* claim = picture.tables().claim_of(pool, id);
+  for (std::size_t at = 0; claim != nullptr && at < claim->parts.size(); ++at) {
+    const auto name = pool::part_id(id, at);
+    if (const auto part = picture.state.order(pool, name)) {
+      if (found)
+        add_part(found->order, *part);
+      else
+        found = held_order{holder_at(picture, claim->parts[at].connection, now), *part};
+      told.push_back(fmt::format("{} {}, {} of {} filled", name, word_of(state_of(*part)), part->filled.to_string(),
+                                 part->amount.to_string()));
+    } else if (const auto filled = picture.state.forgotten_part(pool, name)) {
+      old_amount = old_amount + std::max(claim->parts[at].amount, *filled);
+      old_filled = old_filled + *filled;
+      told.push_back(fmt::format("{} over long ago, {} filled", name, filled->to_string()));
+    }
+  }
+  if (!found)
+    return found;
+  auto& whole = found->order;
+  found->holder.connection = pool;
+  whole.id = id;
+  whole.asked = *claim->terms;
+  whole.amount = whole.amount + old_amount;
+  whole.filled = whole.filled + old_filled;
+  whole.note += fmt::format("{}distributed, and one part is told here: {}", whole.note.empty() ? "" : "; ",
+                            fmt::join(told, "; "));
+  return found;
+}
+
 } // namespace
 
 bool has_pools(const node_views& views) {
@@ -78,28 +113,13 @@ std::vector<std::shared_ptr<const orders::account_positions>> pool_accounts(cons
   return all;
 }
 
-std::optional<held_order> find_distributed(const node_views& views, const std::string& pool, const std::string& id) {
-  std::optional<held_order> found;
+std::vector<held_order> find_distributed(const node_views& views, const std::string& pool, const std::string& id) {
+  std::vector<held_order> found;
   if (views.pools)
     views.pools->read([&](const pool::pool_picture& picture) {
-      for (const auto& [name, row] : picture.tables().pools) {
-        const auto* claim = !found && (pool.empty() || pool == name) ? picture.tables().claim_of(name, id) : nullptr;
-        for (std::size_t at = 0; claim != nullptr && at < claim->parts.size(); ++at) {
-          const auto part = picture.state.order(name, pool::part_id(id, at));
-          if (!part)
-            continue;
-          if (found)
-            add_part(found->order, *part);
-          else
-            found = held_order{holder_at(picture, claim->parts[at].connection, views.clock->now()), *part};
-          found->holder.connection = name;
-          found->order.id = id;
-          found->order.asked = *claim->terms;
-          found->order.note += fmt::format(
-              "{}{} {}, {} of {} filled", found->order.note.empty() ? "distributed, and one part is told here: " : "; ",
-              part->id, word_of(state_of(*part)), part->filled.to_string(), part->amount.to_string());
-        }
-      }
+      for (const auto& [name, row] : picture.tables().pools)
+        if (auto one = pool.empty() || pool == name ? whole_of(picture, name, id, views.clock->now()) : std::nullopt)
+          found.push_back(std::move(*one));
     });
   return found;
 }

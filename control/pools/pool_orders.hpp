@@ -16,9 +16,10 @@ namespace cafnode::control {
 [[nodiscard]] std::shared_ptr<const orders::order_records> pool_records(const node_views& views);
 /// Under the names that the pools have for them now.
 [[nodiscard]] std::vector<std::shared_ptr<const orders::account_positions>> pool_accounts(const node_views& views);
-/// An order that was distributed, with the amounts and fills of all its parts. `pool` may be empty.
-[[nodiscard]] std::optional<held_order> find_distributed(const node_views& views, const std::string& pool,
-                                                         const std::string& id);
+/// Of each pool the order that was distributed under this id, with the amounts and fills of all its parts. `pool` may
+/// be empty.
+[[nodiscard]] std::vector<held_order> find_distributed(const node_views& views, const std::string& pool,
+                                                       const std::string& id);
 /// That this node cannot know the orders of that connection yet; of all, where it is empty.
 [[nodiscard]] std::optional<api_fault> not_read_yet(const node_views& views, const std::string& connection);
 /// That a name is of no connection here; with its node, where it is one of a pool.

@@ -72,11 +72,14 @@ std::vector<std::string> troubles_of(const pool::pool_picture& picture, const po
   for (const auto& each : nodes.all())
     if (each.connections != 0 && each.row.said.is_draining && nodes.best() == nullptr)
       all.push_back(fmt::format("what {} has stays there, as {}", each.node, nodes.why_nobody()));
+  for (const auto& each : nodes.all())
+    if (each.setback != nullptr)
+      all.push_back(fmt::format("{} is the last resort for now: {}", each.node, each.setback->why));
   if (pool.rules.durability == conf::pool_durability::global && has_node.size() < 2)
     all.emplace_back("its durability is global, and one region is left: no order leaves");
-  if (const auto* failed = pool::row_of(picture.failed_covers, pool.name);
+  if (const auto* failed = pool::row_of(picture.calls_for_help, pool.name);
       failed != nullptr && picture.seen.now - failed->at.steady < std::chrono::hours{1})
-    all.push_back("cover has failed within the last hour, look at `cafctl position ls`: " + failed->cause);
+    all.push_back(failed->kind + " within the last hour, look at `cafctl position ls`: " + failed->cause);
   for (const auto& region : pool.rules.regions)
     if (!has_node[region])
       all.push_back("no node runs in its region " + region);

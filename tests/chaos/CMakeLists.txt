@@ -40,6 +40,10 @@ add_test(NAME lives_of_logs COMMAND caf-chaos consensus --seeds 10000)
 add_test(NAME lives_of_pools COMMAND caf-chaos pools --seeds 3000)
 add_test(NAME pool_mutants COMMAND caf-chaos pools --mutants)
 add_test(NAME some_pools COMMAND caf-chaos pools --seeds 30) # with sanitizers, too
+foreach(seed IN ITEMS 209 309 1007836 1015285 1022557 1025498) # stuck actors, and lives that once broke a rule
+  add_test(NAME pool_life_${seed} COMMAND caf-chaos pools --first ${seed} --seeds 1)
+  set_tests_properties(pool_life_${seed} PROPERTIES LABELS chaos TIMEOUT 300)
+endforeach()
 set_tests_properties(some_pools PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(lives_of_pools pool_mutants lives lives_of_clusters lives_of_three lives_of_logs long_life
   PROPERTIES LABELS "chaos;full" TIMEOUT 1200)

@@ -41,6 +41,9 @@ add_test(NAME run_smoke COMMAND "${PROJECT_SOURCE_DIR}/scripts/run.sh" --smoke)
 add_test(NAME cluster_bench COMMAND caf-bench cluster --asks 200 --rounds 2 --idle 1 --nodes 3
          WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 add_test(NAME failover_bench COMMAND caf-bench failover --rounds 2 --idle 1 --without-etcd)
+add_test(NAME pools_in_trouble COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/pools_in_trouble.py"
+                                       --bin $<TARGET_FILE_DIR:caf-node>)
+set_tests_properties(pools_in_trouble PROPERTIES LABELS "e2e;full" TIMEOUT 400)
 add_test(NAME pools_bench COMMAND caf-bench pools --rounds 1 --case master_killed,move,placement)
 set_tests_properties(run_smoke cluster_bench failover_bench pools_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300
                      ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin")

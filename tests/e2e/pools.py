@@ -24,7 +24,7 @@ class pooled(ground):
         (self.plan.folder / file).write_text(text)
 
     def start(self, name, file="pool.yaml"):
-        super().start(name, config=self.plan.folder / file, cluster_preferred=None)
+        super().start(name, "--allow-chaos", config=self.plan.folder / file, cluster_preferred=None)
 
     def json(self, name, line):
         code, said = self.ask(name, *line.split(), "-o", "json")

@@ -170,6 +170,7 @@ struct batch {
   std::uint64_t seen = 0;     // the last entry that its node has acted on
   bool wants_witness = false; // nodes of other regions say at once that they have seen it
   std::vector<command::any> commands{};
+  std::uint64_t revision = 0; // where the log has it; set by its reader
 };
 
 [[nodiscard]] std::string written(const batch& what);

@@ -13,9 +13,15 @@ namespace happened {
 inline constexpr std::string_view assigned = "connection_assigned", lost = "connection_lost", replaced = "replaced",
                                   replacement_failed = "replacement_failed", moved = "connection_moved",
                                   degraded = "pool_degraded", recovered = "pool_recovered", cover_held = "cover_held",
-                                  cover_ended = "cover_ended", cover_failed = "cover_failed";
-inline constexpr std::array kinds{assigned, lost,      replaced,   replacement_failed, moved,
-                                  degraded, recovered, cover_held, cover_ended,        cover_failed};
+                                  cover_ended = "cover_ended", cover_failed = "cover_failed",
+                                  orders_given_up = "orders_given_up";
+inline constexpr std::array kinds{assigned,  lost,       replaced,    replacement_failed, moved,          degraded,
+                                  recovered, cover_held, cover_ended, cover_failed,       orders_given_up};
+
+/// Nothing but a person can mend these.
+[[nodiscard]] constexpr bool needs_person(std::string_view kind) noexcept {
+  return kind == cover_failed || kind == orders_given_up;
+}
 } // namespace happened
 
 /// A record that the log has taken from the node that sent the batch.

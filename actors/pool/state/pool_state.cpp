@@ -3,6 +3,7 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "runtime/base/points.hpp"
+#include "runtime/consensus/log/queue_key.hpp"
 
 #include <fmt/format.h>
 
@@ -33,6 +34,8 @@ pool_state::pool_state() : shelf_{std::make_shared<shelf>()} {
 pool_news pool_state::apply(const batch& what) {
   ++is_.applied;
   sender_ = what.node;
+  if (what.revision >= std::exchange(is_.revision, what.revision) + consensus::revision_leap)
+    give_up_orders();
   news_.is_taken = what.number == 0 || admit(what);
   if (news_.is_taken)
     for (const auto& each : what.commands)
@@ -241,6 +244,12 @@ std::shared_ptr<orders::account_positions> pool_state::positions(const std::stri
 std::optional<orders::intent> pool_state::order(const std::string& pool, const std::string& id) const {
   const auto* claimed = is_.claim_of(pool, id);
   return claimed != nullptr && !claimed->connection.empty() ? ledger(claimed->connection)->find(id) : std::nullopt;
+}
+
+std::optional<base::decimal> pool_state::forgotten_part(const std::string& pool, const std::string& id) const {
+  const auto* claimed = is_.claim_of(pool, id);
+  return claimed != nullptr && !claimed->connection.empty() && !order(pool, id) ? std::optional{claimed->filled}
+                                                                                : std::nullopt;
 }
 
 std::size_t pool_state::live_orders(std::string_view pool) const {

@@ -39,6 +39,8 @@ public:
   [[nodiscard]] std::shared_ptr<orders::account_positions> positions(const std::string& account) const;
   /// The order that has this user's id; none: there is none, or it is forgotten.
   [[nodiscard]] std::optional<orders::intent> order(const std::string& pool, const std::string& id) const;
+  /// What was filled of a part that is over and that its ledger has forgotten; none: it is no such part.
+  [[nodiscard]] std::optional<base::decimal> forgotten_part(const std::string& pool, const std::string& id) const;
   /// That are not settled; of all pools, where that is empty.
   [[nodiscard]] std::size_t live_orders(std::string_view pool = {}) const;
   /// That are open, and were placed by an earlier owner: no cancel-on-disconnect is left to end them.
@@ -78,6 +80,8 @@ private:
   void take(const command::unwanted& what);
   void take(const command::cover_ended& what);
   orders::applied change(const std::string& connection, const orders::command::any& what);
+  void give_up_orders();
+  [[nodiscard]] bool lives(const std::string& pool, const std::string& id) const;
   void note_inherited(const std::string& name, connection_row& row) const;
   bool claim(const std::string& pool, const std::string& id, claim_row as);
   void count_fill(const connection_row& row, orders::told_fill fill);

@@ -47,7 +47,7 @@ orders::applied pool_state::change(const std::string& connection, const orders::
 /// An order under an id that is taken is written down all the same, as one that nobody wants: its sender has given it a
 /// number, and counts on from there.
 void pool_state::take(const command::record& what) {
-  const auto* row = own(what.connection, what.epoch);
+  auto* row = own(what.connection, what.epoch);
   if (row == nullptr)
     return;
   orders::command::any wanted;
@@ -58,6 +58,8 @@ void pool_state::take(const command::record& what) {
   if (is_taken && !std::holds_alternative<orders::command::place_ahead>(wanted))
     id->clear();
   auto done = change(what.connection, wanted);
+  if (id != nullptr && !std::holds_alternative<orders::command::named>(wanted))
+    row->planned = done.intent;
   auto& kept = news_.kept.emplace_back(kept_record{what.connection, what.epoch, what.number, {}});
   const auto& book = shelf_->ledgers.at(what.connection).book();
   if (const auto second = is_taken ? book.find(done.intent) : std::nullopt) {
@@ -74,6 +76,28 @@ void pool_state::take(const command::record& what) {
 void pool_state::take(const command::unwanted& what) {
   if (const auto* row = row_of(is_.connections, what.connection); row != nullptr && row->node.empty())
     change(what.connection, orders::command::unwanted{what.intent, {}});
+}
+
+/// Entries before this one may be lost, and with them any cancel, fill or later attempt: what looks wanted may not be.
+void pool_state::give_up_orders() {
+  for (const auto& [name, pool] : is_.pools)
+    if (pool.spec.count != 0)
+      tell(happened::orders_given_up, name,
+           "the log was recovered: its orders are cancelled and not placed again, no cover is placed for them, and "
+           "fills may be missing",
+           {observe::kv("orders", live_orders(name))});
+  is_.covers.clear();
+  for (auto& [name, row] : is_.connections) {
+    row.said.is_live = row.is_starting = false; // all at once, so that no loss is covered
+    row.heir.clear();
+  }
+  for (auto& [name, row] : is_.connections) {
+    if (!row.node.empty())
+      take(command::assign{name, row.epoch, {}, move_cause::lost, "the log was recovered"});
+    row.given_up = row.planned;
+    for (const auto& each : row.inherited)
+      change(name, orders::command::unwanted{each.intent, "given up when the log was recovered"});
+  }
 }
 
 void pool_state::note_inherited(const std::string& name, connection_row& row) const {
@@ -94,6 +118,20 @@ std::size_t pool_state::adopted_orders(const std::string& connection) const {
 
 // -- ids --------------------------------------------------------------------------------------------------------------
 
+/// A part counts as living as long as any of its order does: else a repeated request would place it again.
+bool pool_state::lives(const std::string& pool, const std::string& id) const {
+  const auto is_unsettled = [&](const std::string& name) {
+    const auto one = order(pool, name);
+    return one && !orders::is_settled(*one);
+  };
+  const auto parent = id.substr(0, id.rfind(own_id_sign));
+  const auto* whole = is_.claim_of(pool, parent);
+  for (std::size_t part = 0; whole != nullptr && part < whole->parts.size(); ++part)
+    if (parent == id ? is_.claim_of(pool, part_id(id, part)) != nullptr : is_unsettled(part_id(parent, part)))
+      return true;
+  return is_unsettled(id);
+}
+
 /// False: it is taken. The oldest make room, unless something of them still lives.
 bool pool_state::claim(const std::string& pool, const std::string& id, claim_row as) {
   if (!is_.claims.try_emplace(pool + "/" + id, std::move(as)).second)
@@ -103,11 +141,7 @@ bool pool_state::claim(const std::string& pool, const std::string& id, claim_row
     const auto key = std::move(is_.claim_order.front());
     is_.claim_order.pop_front();
     const auto slash = key.find('/');
-    const auto one = order(key.substr(0, slash), key.substr(slash + 1));
-    bool lives = one && !orders::is_settled(*one);
-    for (std::size_t part = 0; part < is_.claims.at(key).parts.size(); ++part)
-      lives = lives || is_.claims.contains(part_id(key, part));
-    if (lives)
+    if (lives(key.substr(0, slash), key.substr(slash + 1)))
       is_.claim_order.push_back(key);
     else
       is_.claims.erase(key);
@@ -130,7 +164,11 @@ void pool_state::count_fill(const connection_row& row, orders::told_fill fill) {
   auto& pool = is_.pools.at(row.pool);
   const auto& rules = pool.spec.rules;
   pool.last_prices[fill.instrument] = fill.what.price;
-  if (rules.cover == conf::pool_cover::each_fill && !is_cover(fill.id) && !CAFNODE_MUTANT(fill_uncovered)) {
+  if (auto* part =
+          fill.id.find(own_id_sign) != std::string::npos ? row_of(is_.claims, row.pool + "/" + fill.id) : nullptr)
+    part->filled = part->filled + fill.what.amount;
+  if (rules.cover == conf::pool_cover::each_fill && fill.intent > row.given_up && !is_cover(fill.id) &&
+      !CAFNODE_MUTANT(fill_uncovered)) {
     auto terms = against(rules.cover_instrument.empty() ? fill.instrument : rules.cover_instrument,
                          fill.side == venues::side::buy ? fill.what.amount : -fill.what.amount);
     terms.kind = venues::order_kind::market;

@@ -73,6 +73,8 @@ struct connection_row {
   session::label_block unswept;
   bool has_other_ids = false;          // its blocks are from when ids had other homes: any id may be among their orders
   std::vector<attempt_name> inherited; // what was not settled when this epoch began
+  std::uint64_t planned = 0;           // the number of its latest order
+  std::uint64_t given_up = 0;          // what that was at the last recovery of the log
 
   [[nodiscard]] bool takes_orders() const noexcept { return said.is_live && said.is_swept && heir.empty(); }
 };
@@ -82,6 +84,7 @@ struct claim_row {
   std::string connection;
   std::vector<order_part> parts{};
   std::optional<orders::order_terms> terms{}; // of those together
+  base::decimal filled{};                     // of a part, which its ledger may forget while others live
 };
 
 /// An order that the cluster owes.
@@ -100,6 +103,7 @@ struct cover_row {
 /// All that the entries of the queue add up to, but for the ledgers.
 struct pool_tables {
   std::uint64_t applied = 0;
+  std::uint64_t revision = 0; // of that entry
   by_name<pool_row> pools;
   by_name<node_row> nodes;
   by_name<connection_row> connections;

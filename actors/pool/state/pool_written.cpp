@@ -175,12 +175,13 @@ void fields(Archive& all, attempt_name& of) {
 template<class Archive>
 void fields(Archive& all, connection_row& of) {
   all(of.pool, of.number, of.traits, of.remembered, of.epoch, of.node, of.heir, of.before, of.cause, of.why,
-      of.hindrance, of.was_released, of.is_starting, of.said, of.unswept, of.has_other_ids, of.inherited);
+      of.hindrance, of.was_released, of.is_starting, of.said, of.unswept, of.has_other_ids, of.inherited, of.planned,
+      of.given_up);
 }
 
 template<class Archive>
 void fields(Archive& all, claim_row& of) {
-  all(of.connection, of.parts, of.terms);
+  all(of.connection, of.parts, of.terms, of.filled);
 }
 
 template<class Archive>
@@ -190,7 +191,7 @@ void fields(Archive& all, cover_row& of) {
 
 template<class Archive>
 void fields(Archive& all, pool_tables& of) {
-  all(of.applied, of.pools, of.nodes, of.connections, of.covers, of.last_cover);
+  all(of.applied, of.revision, of.pools, of.nodes, of.connections, of.covers, of.last_cover);
 }
 
 std::string pool_state::checkpoint() const {

@@ -1,5 +1,6 @@
 #include "runtime/base/points.hpp"
 #include "runtime/consensus/group/participant.hpp"
+#include "runtime/consensus/log/queue_key.hpp"
 
 #include <fmt/format.h>
 
@@ -170,12 +171,15 @@ wish_answer participant::recover(bool is_meant) {
   for (const auto& each : members().seats)
     if (each.votes() && !is_heard(each.id))
       lost.push_back(each.node);
+  const bool has_pools = std::ranges::any_of(replica_.log().values().all(),
+                                             [](const auto& each) { return each->key.starts_with(queues); });
   const auto loss = fmt::format(
       "{} goes on from entry {} of epoch {}, as the only voter. What {} committed after that is lost, though it was "
       "acknowledged; entries that were not known to be committed count from now on ({}). If those nodes still run "
       "anywhere, there are two "
-      "masters",
-      options_.node, last.index, last.term, fmt::join(lost, ", "), last.index - replica_.log().commit());
+      "masters{}",
+      options_.node, last.index, last.term, fmt::join(lost, ", "), last.index - replica_.log().commit(),
+      has_pools ? ". All orders of pools are given up: cancelled where they rest, and not placed again" : "");
   if (is_meant) {
     out_.tell("a person recovers the log: " + loss);
     const log_name anew{owner().log.founded_ms, owner().log.id, owner().log.recoveries + 1, owner().id};

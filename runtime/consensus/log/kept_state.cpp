@@ -3,6 +3,7 @@
 #include "runtime/base/points.hpp"
 #include "runtime/consensus/log/bytes.hpp"
 #include "runtime/consensus/log/insist.hpp"
+#include "runtime/consensus/log/queue_key.hpp"
 
 #include <utility>
 
@@ -30,7 +31,6 @@ void fields(Archive& all, founding& of) {
 
 namespace {
 
-constexpr log_index revision_leap = 1'000'000'000; // beyond what lost voters may have told anybody
 constexpr std::size_t item_bytes = 16'384;
 constexpr std::size_t recalled_bytes = std::size_t{1} << 20U; // of committed entries, for followers that lag
 

@@ -11,6 +11,10 @@ namespace cafnode::consensus {
 /// the log of a state machine that runs on another thread than the lease, and makes its own checkpoints.
 inline constexpr std::string_view queues = "queue/";
 
+/// A recovery goes on so many revisions later: beyond what lost voters may have told anybody. The numbers of a queue do
+/// not show it, so this is how its readers know that entries may be lost.
+inline constexpr std::uint64_t revision_leap = 1'000'000'000;
+
 [[nodiscard]] inline std::string key_in(std::string_view queue, std::uint64_t number) {
   constexpr std::size_t digits = 20; // keys stand in the order of their numbers
   const auto text = std::to_string(number);

@@ -139,6 +139,56 @@ SCENARIO("cover is owed while a lost session leaves a position open") {
   CHECK(rig.state.tables().covers.size() == 1);
 }
 
+SCENARIO("after a recovery of the log nothing is placed on the word of what is left of it") {
+  pool_rig rig;
+  GIVEN("cover of losses") {
+    rig.spec.rules.cover = conf::pool_cover::on_loss;
+  }
+  GIVEN("cover of fills") {
+    rig.spec.rules.cover = conf::pool_cover::each_fill;
+  }
+  rig.join({"a1", "b1"});
+  rig.pass(1s);
+  rig.write("q-1", rig.order("x"));
+  rig.fill("q-1", "x", 30);
+  auto first = rig.next_of(rig.row("q-1").node, rig.record_of("q-1", rig.order("y")));
+  first.revision = consensus::revision_leap;
+  const auto news = rig.state.apply(first);
+  CHECK(news.kept.empty());
+  CHECK(news.events.at(0).kind == happened::orders_given_up);
+  CHECK_FALSE(rig.state.order("q", "x")->is_wanted);
+  rig.pass(1s);
+  rig.fill("q-1", "x", 10);
+  CHECK(rig.state.tables().covers.empty());
+  CHECK(rig.on("") == 4);
+}
+
+SCENARIO("a part that is over is not forgotten while another one lives") {
+  pool_rig rig;
+  rig.spec.count = 400; // each remembers few
+  rig.join({"a1"});
+  rig.pass(200ms);
+  rig.say("a1", command::split{"q", "big", {}, {{"q-1", whole(100)}, {"q-1", whole(100)}}});
+  const auto trade = [&rig](const std::string& id) {
+    rig.write("q-1", rig.order(id));
+    rig.fill("q-1", id, 100);
+    auto report = rig.state.order("q", id)->latest().report;
+    report.state = venues::order_state::filled;
+    rig.write("q-1", orders::command::reported{report});
+  };
+  trade("big::1");
+  rig.write("q-1", rig.order("big::2"));
+  for (int each = 0; each < 100; ++each)
+    trade("other" + std::to_string(each));
+  auto many = rig.next_of("a1", command::sign{});
+  for (std::size_t each = 0; each < pool_state::claims_max; ++each)
+    many.commands.emplace_back(command::bar{"q-1", 1, std::to_string(each)});
+  rig.state.apply(many);
+  CHECK(rig.state.tables().claim_of("q", "other0") == nullptr);
+  CHECK(rig.state.forgotten_part("q", "big::1") == whole(100));
+  CHECK_FALSE(rig.state.forgotten_part("q", "big::2"));
+}
+
 SCENARIO("a node that is heard and does not hear keeps the floor that it knows of") {
   pool_rig rig;
   rig.join({"a1", "b1"});

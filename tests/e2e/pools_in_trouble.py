@@ -1,0 +1,127 @@
+#!/usr/bin/env python3
+"""Pools on three real nodes, with troubles that are no clean loss and take a while to show."""
+import http.client
+import itertools
+import os
+import signal
+import subprocess
+
+import real_processes
+from master import end, ends_with, says
+from pools import healthy
+from real_cluster import ALL, TOKYO
+from real_processes import check, expect, node, wait_for
+
+real_processes.PATIENCE_SECONDS = 60
+FAST = ("    connections:", "    rate: {matching: {per_second: 5000, burst: 5000}}\n    connections:")
+
+
+def freeze(one, name, path):
+    fault = {"run": "test", "type": "freeze_actor", "target": f"cluster/pools/{path}", "lease_ms": 120_000}
+    expect(one.call(name, "POST", "/api/v1/chaos/faults", fault)[0] < 300, f"{path} is frozen")
+
+
+def lift_limits(one):
+    limits = {"credits": False, "matching_per_second": 10_000, "matching_burst": 10_000}
+    node.answer_of(http.client.HTTPConnection(one.market.control), "POST", "/settings", limits)
+
+
+def buy(one, by, **more):
+    order = {"connection": "quotes-1", "side": "buy", "amount": "10", "instrument": "BTC-PERPETUAL", **more}
+    return one.call(by, "POST", "/api/v1/orders", order)
+
+
+def stuck_keeper_of_the_master(binaries, _):
+    with healthy(binaries) as one:
+        master = one.json(TOKYO, "pool show quotes")["coordinator"]
+        connection, lost = next(each for each in one.where(TOKYO).items() if each[1] != master)
+        one.place(TOKYO, "a", connection)
+        before = one.book()
+        freeze(one, master, "keeper")
+        end(one, lost)
+        wait_for("the order is placed again", lambda: one.book() not in ([], before))
+        says(one, master, "pool ls", "healthy")
+        ends_with(one, master, "chaos heal", 0)
+        one.place(master, "b")
+        says(one, master, "conn ls", "quotes-probe")
+
+
+def stuck_gate(binaries, _):
+    with healthy(binaries) as one:
+        one.place(TOKYO, "a", "quotes-1")
+        owner = one.where(TOKYO)["quotes-1"]
+        freeze(one, owner, "sessions/quotes-1/order_gate")
+        one.ask(TOKYO, *"order cancel a --timeout 1s".split())
+        wait_for("it looks as slow as it is",
+                 lambda: one.json(TOKYO, "pool show quotes")["connections"][0]["order_latency_us"] > 3_000_000)
+        expect(one.place(TOKYO, "b")["connection"] != "quotes-1", "another one executes")
+        wait_for("it is replaced", lambda: one.where(TOKYO)["quotes-1"] not in ("", owner))
+        says(one, TOKYO, "order cancel a", "cancelled")
+
+
+def roll_of_a_wrong_secret(binaries, _):
+    os.environ["WRONG"] = "wrong"
+    with healthy(binaries) as one:
+        one.write("wrong.yaml", ("balance: regions", "lost_after: 1s\n          balance: regions"),
+                  ("CAF_DERIBIT_CLIENT_SECRET", "WRONG"))
+        one.place(TOKYO, "a")
+        roll = subprocess.Popen([binaries / "cafctl", "--addr", one.plan.folder / f"{TOKYO}.sock", "node", "roll",
+                                 "--with", "echo {node}"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        first = roll.stdout.readline().strip()
+        end(one, first, signal.SIGTERM)
+        one.start(first, "wrong.yaml")
+        said = roll.stdout.read()
+        expect(roll.wait() == 6 and f"{first} does not work since" in said, f"the roll stops: {said}")
+        says(one, TOKYO, "pool show quotes", "is healthy", f"{first} is the last resort")
+        expect(len(one.book()) == 1, "the order rests")
+
+
+def recovered_log(binaries, _):
+    with healthy(binaries) as one:
+        owner = one.where(TOKYO)["quotes-1"]
+        behind, third = (name for name in ALL if name != owner)
+        one.place(behind, "a", "quotes-1")
+        before = one.book()
+        end(one, behind)
+        says(one, owner, "pool show quotes", "no node runs", "is healthy")
+        ends_with(one, owner, "conn close quotes-1", 0)
+        wait_for("it is placed again", lambda: one.book() not in ([], before))
+        says(one, owner, "order cancel a", "cancelled")
+        end(one, owner)
+        end(one, third)
+        one.start(behind)
+        says(one, behind, "log recover", "orders of pools are given up")
+        ends_with(one, behind, "log recover --accept-loss", 0)
+        says(one, behind, "pool show quotes", "is healthy", "orders_given_up")
+        says(one, behind, "order show a", "given up", "cancelled")
+        one.place(behind, "b", "quotes-1")
+        expect(len(one.book()) == 1, "what was cancelled in the lost entries does not come back")
+
+
+def more_than_a_list_holds(binaries, _):
+    with healthy(binaries, FAST, ("    venue: deribit", "    venue: deribit\n    limits: {frame_max: 128KiB}")) as one:
+        lift_limits(one)
+        full = next(n for n in itertools.count() if "frame_max" in buy(one, TOKYO, price="20000")[1] or n > 400)
+        expect(full <= 400, "there is an end")
+        ends_with(one, TOKYO, "conn move quotes-1 --timeout 15s", 0)
+        wait_for("all are adopted", lambda: one.json(TOKYO, "pool show quotes")["connections"][0]["adopted"] == 204)
+
+
+def forgotten_fills_are_not_told_again(binaries, _):
+    with healthy(binaries, FAST, ("quorum ", "local "), ("count: 4", "count: 8"),
+                 ("5000}}", "5000}, other: {credits: 5000000, per_second: 1000000}}")) as one:
+        lift_limits(one)
+        owner = one.where(TOKYO)["quotes-1"]
+        other = next(name for name in ALL if name != owner)
+        for _ in range(1_300):  # more than a connection remembers, and all end with it
+            buy(one, owner, price="20000", after_loss="leave")
+        expect(buy(one, owner, type="market")[0] == 200, "one trades")
+        says(one, other, "fills", "bought 10")
+        end(one, owner)
+        wait_for("the heir has swept", lambda: buy(one, other, price="20000")[0] == 200)
+        expect(one.ask(other, "fills")[1].count("bought 10") == 1, "the fill is told once")
+
+
+if __name__ == "__main__":
+    check("pools_in_trouble", [stuck_keeper_of_the_master, stuck_gate, roll_of_a_wrong_secret, recovered_log,
+                               more_than_a_list_holds, forgotten_fills_are_not_told_again])
