@@ -189,8 +189,14 @@ void order_router::conclude(job& one, pool_answer answer) {
 /// A cancel or an edit that is refused because nothing is left says so by the state of its order.
 void order_router::tell_if_over(const job& one, const std::string& name, session::order_outcome& refusal) const {
   const auto known = at_.picture.state.ledger(one.connection)->find(name);
-  if (!known || !orders::is_settled(*known))
+  if (!known)
     return;
+  if (!orders::is_settled(*known)) {
+    if (known->is_wanted && refusal.order.state != venues::order_state::filled &&
+        orders::is_over(refusal.order.state)) // one attempt is, and the next may follow
+      refusal.order.state = venues::order_state::unknown;
+    return;
+  }
   refusal.order = known->latest().report;
   session::speak_of_whole(refusal.order, *known);
   if (one.is_doubtful && !known->is_wanted &&
