@@ -106,8 +106,8 @@ void order_desk::ask_gate(open_wish& one, berth& here, const Order& order) {
       [this, &one](const session::order_outcome& outcome) {
         answer(one, {request_end::answered, outcome});
       },
-      [this, &one, is_enough = here.exchange().orders.answer_deadline < desk_patience / 2](const caf::error& why) {
-        if (why == caf::sec::request_timeout && is_enough && at_.has_lease())
+      [this, &one, is_enough = here.exchange().orders.answer_deadline < desk_patience / 2](const caf::error&) {
+        if (at_.now() - one.asked > desk_patience - pool_tick && is_enough && at_.has_lease())
           at_.out.push(command::assign{one.wanted.connection,
                                        one.wanted.epoch,
                                        {},

@@ -199,8 +199,7 @@ void order_router::tell_if_over(const job& one, const std::string& name, session
   }
   refusal.order = known->latest().report;
   session::speak_of_whole(refusal.order, *known);
-  if (one.is_doubtful && !known->is_wanted &&
-      refusal.order.state == venues::order_state::cancelled) // by the try before
+  if (one.is_doubtful && !known->is_wanted && refusal.order.state != venues::order_state::filled) // by the try before
     refusal = {session::outcome::done, refusal.order, 0, {}, known->id};
 }
 
