@@ -134,7 +134,9 @@ void order_desk::answer(open_wish& one, pool_answer with) {
     if (order != nullptr && is_done && with.what.text.empty())
       here->answered(order->instrument, at_.now() - one.asked);
     // What the exchange has done of a committed plan, a successor finds there.
-    const bool stands = is_done && !is_cancel && !(order != nullptr && goes_ahead(here->pool(), order->id));
+    const bool is_planned = order == nullptr || (!goes_ahead(here->pool(), order->id) &&
+                                                 at_.tables().claim_of(here->pool().name, order->id) != nullptr);
+    const bool stands = is_done && !is_cancel && is_planned;
     one.record = stands || CAFNODE_MUTANT(answered_uncommitted) ? 0 : here->journal().appended();
     here->exchange_records();
     if (one.bars)

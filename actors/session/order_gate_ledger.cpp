@@ -30,7 +30,10 @@ orders::applied order_gate::apply(const orders::command::any& what) {
 
 void order_gate::tell_alarm(const orders::applied& taken, const venues::order_report& report) {
   // A node of a pool that is cut off hears of what its successor does.
-  if (taken.alarm != orders::alarm_kind::none && (!context_->outside.tenure || may_decide()))
+  const auto& tenure = context_->outside.tenure;
+  if (taken.alarm == orders::alarm_kind::stray && tenure && tenure->is_swept)
+    tenure->stranger = context_->orders->latest_record();
+  if (taken.alarm != orders::alarm_kind::none && (!tenure || may_decide()))
     context_->notify(fact::order_alarm{taken.label, report.order_id}, now(), std::string{words_of(taken.alarm)});
 }
 

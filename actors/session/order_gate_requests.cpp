@@ -113,7 +113,8 @@ gate_verdict order_gate::admit(const order_wish& wish, base::time_point at) {
     return gate_verdict::held;
   if (std::holds_alternative<cancel_order>(wish.wanted))
     return policy_.admit_cancel(allowed_, at);
-  if (!may_decide())
+  const auto& tenure = context_->outside.tenure;
+  if (!may_decide() || (tenure && !tenure->records->is_synced(tenure->stranger)))
     return gate_verdict::not_master;
   // What was lost comes before what is new.
   const auto lost = care_.due(orders::lane::orders);
