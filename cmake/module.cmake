@@ -14,7 +14,7 @@
 # POINTS of a module: its sources that have named points or mutants; of a program or a test: they are on in it
 # (cmake/points.cmake).
 #
-# Headers go into a FILE_SET, so that each is compiled alone by the test `headers`. Sources are listed, never globbed.
+# Headers go into a FILE_SET, by which they are installed. Sources are listed, never globbed.
 
 function(cafnode_module name)
   cmake_parse_arguments(arg "" "INSTALL;PRECOMPILED" "HEADERS;SOURCES;POINTS;DEPS;PRIVATE_DEPS" ${ARGN})

@@ -4,7 +4,7 @@
 #
 # Three sets, each of its own library wall: std (the standard library and fmt), caf, net (Asio, Beast, Boost.JSON).
 # Tests have the same with doctest: std_test, caf_test, net_test. A file still includes what it uses: headers are
-# compiled alone by scripts/checks/headers.sh, and the fuzzers' build (clang) has none of this.
+# compiled alone by scripts/checks/headers.py, and the fuzzers' build (clang) has none of this.
 option(CAFNODE_PRECOMPILE "Compile the headers of libraries once (GCC only)" ${PROJECT_IS_TOP_LEVEL})
 
 set(cafnode_precompiled_std

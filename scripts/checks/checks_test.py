@@ -9,6 +9,7 @@ import tempfile
 import unittest
 
 import floors
+import headers
 import metrics
 import pages
 import points
@@ -28,6 +29,22 @@ class sample_case(unittest.TestCase):
             (root / name).parent.mkdir(parents=True, exist_ok=True)
             (root / name).write_text(content, encoding="utf-8")
         return root
+
+
+class headers_test(sample_case):
+    BASE = {"a/base.hpp": "#pragma once\n#include <cstdint>\nusing id = std::uint8_t;\n"}
+
+    def test_a_header_that_includes_what_it_uses_passes(self):
+        self.assertEqual([], headers.faults_in(self.tree({**self.BASE, "a/b.hpp": '#include "a/base.hpp"\nid b();\n'})))
+
+    def test_one_that_leans_on_its_includer_fails_wherever_it_is_included(self):
+        for includes in ("", '#include "a/b.hpp"\n', '#include "a/base.hpp"\n#include "a/b.hpp"\n'):
+            faults = headers.faults_in(self.tree({**self.BASE, "a/b.hpp": "id b();\n", "a/c.hpp": includes}))
+            self.assertIn("a/b.hpp:1", "".join(faults))
+
+    def test_one_that_leans_on_the_standard_library_fails_when_it_is_bare(self):
+        root = self.tree({**self.BASE, "a/b.hpp": "std::uint8_t b();\n"})
+        self.assertEqual(1, len(headers.faults_in(root, is_bare=True)))
 
 
 class metrics_test(sample_case):
