@@ -4,12 +4,21 @@
 #include "control/config/sqlite_config_store.hpp"
 #include "runtime/base/invariant.hpp"
 
+#include <map>
 #include <utility>
 
 namespace cafnode::chaos {
 
+/// Nodes begin again and again with one file, and reading it took a twentieth of a life.
 conf::loaded read_config(std::string name, std::string text) {
-  return conf::load_text(std::move(name), std::move(text));
+  constexpr std::size_t kept_max = 16;
+  thread_local std::map<std::pair<std::string, std::string>, conf::loaded> kept;
+  std::pair file{std::move(name), std::move(text)};
+  if (const auto found = kept.find(file); found != kept.end())
+    return found->second;
+  if (kept.size() >= kept_max)
+    kept.clear();
+  return kept.emplace(file, conf::load_text(file.first, file.second)).first->second;
 }
 
 kept_config open_config(virtual_disk& disk, const disk_vfs& way, const std::string& file, base::wall_time now) {

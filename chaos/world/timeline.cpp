@@ -21,10 +21,8 @@ timeline::timeline(base::moment start, base::turn_order order) : agenda_{start},
 }
 
 void timeline::pass_to(base::time_point end) {
-  for (auto due = first_due(); due <= end; due = first_due()) {
+  for (auto due = first_due(); due <= end; due = run_moment())
     turn_all(std::max(due, now()));
-    run_moment();
-  }
   turn_all(end);
 }
 
@@ -35,10 +33,10 @@ life_trail timeline::trail() const {
 }
 
 base::time_point timeline::first_due() {
-  auto first = base::time_point::max();
+  dues_.clear();
   for (auto* each : parties_)
-    first = std::min(first, each->next_due());
-  return first;
+    dues_.push_back(each->next_due());
+  return std::ranges::min(dues_);
 }
 
 void timeline::turn_all(base::time_point at) {
@@ -46,19 +44,19 @@ void timeline::turn_all(base::time_point at) {
     each->turn_clocks(at);
 }
 
-/// Until nobody has anything to do at this moment: what one does may be due at once for another.
-void timeline::run_moment() {
+/// Until nobody has anything to do at this moment: what one does may be due at once for another. Gives the next one.
+base::time_point timeline::run_moment() {
   for (std::size_t turns = 0;; ++turns) {
     CAFNODE_INVARIANT(turns < turns_max, "a virtual world never comes to rest");
     due_.clear();
     for (std::size_t place = 0; place < parties_.size(); ++place)
-      if (parties_[place]->next_due() <= now())
+      if (dues_[place] <= now())
         due_.push_back(place);
-    if (due_.empty())
-      return;
     const auto next = due_[order_.next(due_, [](std::size_t place) { return std::uint64_t{place}; })];
     trail_.step(micros(now()), next, due_.size());
     parties_[next]->run_due();
+    if (const auto first = first_due(); first > now())
+      return first;
   }
 }
 

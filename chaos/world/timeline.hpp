@@ -45,13 +45,14 @@ private:
 
   [[nodiscard]] base::time_point first_due();
   void turn_all(base::time_point at);
-  void run_moment();
+  [[nodiscard]] base::time_point run_moment();
 
   sim::agenda agenda_;
   base::turn_order order_;
   std::vector<party*> parties_;
   life_trail trail_;
-  std::vector<std::size_t> due_; // places of those that are due now; kept for its memory
+  std::vector<base::time_point> dues_; // of each party, as it said last
+  std::vector<std::size_t> due_;       // places of those that are due now; kept for its memory
 };
 
 } // namespace cafnode::chaos
