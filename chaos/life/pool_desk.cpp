@@ -23,16 +23,23 @@ pool::order_wish wish_of(const pool_order& order, user_act act) {
   if (act == user_act::cancel)
     return session::cancel_order{order.id};
   if (act == user_act::edit)
-    return session::edit_order{order.id, std::nullopt, order.edited_price};
-  return session::place_order{
+    return session::edit_order{order.id,
+                               order.edited_amount != order.amount ? std::optional{order.edited_amount} : std::nullopt,
+                               order.edited_price};
+  session::place_order wanted{
       order.id,     "BTC-PERPETUAL", order.buys ? venues::side::buy : venues::side::sell, venues::order_kind::limit,
       order.amount, order.price};
+  if (order.is_immediate)
+    wanted.tif = venues::time_in_force::immediate_or_cancel;
+  if (order.after_loss)
+    wanted.after_loss = static_cast<orders::after_loss>(*order.after_loss);
+  return wanted;
 }
 
 } // namespace
 
-pool_desk::pool_desk(world& where, std::uint64_t seed)
-    : world_{where}, users_{seed, where.plan().pool->rules.durability != conf::pool_durability::local} {}
+pool_desk::pool_desk(world& where, std::uint64_t seed, bool vary)
+    : world_{where}, users_{seed, where.plan().pool->rules.durability != conf::pool_durability::local, vary} {}
 
 void pool_desk::ask(const user_operation& wanted) {
   for (const auto& each : users_.calls_for(wanted)) {

@@ -8,8 +8,8 @@ namespace cafnode::chaos {
 /// The users of a virtual world's pool, and what its nodes show of that.
 class pool_desk {
 public:
-  /// `where` has a pool, and outlives this.
-  pool_desk(world& where, std::uint64_t seed);
+  /// `where` has a pool, and outlives this. `vary` is for the pool_users.
+  pool_desk(world& where, std::uint64_t seed, bool vary = false);
 
   void ask(const user_operation& wanted);
 

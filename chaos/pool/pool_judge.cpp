@@ -29,6 +29,13 @@ decimal at_stake(const logged_orders& orders, std::int64_t at_us) {
   return sum;
 }
 
+/// What its user may take an order's amount to be: two, where he never learnt what became of his edit.
+std::array<decimal, 2> amounts_of(const pool_order& wish) {
+  const bool is_open = wish.edit == last_word::unknown || wish.edit == last_word::promised;
+  const auto known = wish.edit == last_word::done ? wish.edited_amount : wish.amount;
+  return {known, is_open ? wish.edited_amount : known};
+}
+
 class pool_court {
 public:
   pool_court(const exchange_story& exchange, const pool_testimony& told) : exchange_{exchange}, told_{told} {
@@ -78,16 +85,24 @@ private:
     found_.push_back({rule, of != nullptr ? of->id : "", at_us, std::move(why), std::move(story)});
   }
 
+  [[nodiscard]] bool is_restored(const pool_order& wish) const {
+    return !wish.is_immediate && wish.after_loss.value_or(told_.rules.after_loss) == conf::pool_loss::restore;
+  }
+
   void once(const pool_order& wish) {
     const auto& orders = logged_[&wish];
+    const auto most = std::max(wish.amount, std::ranges::max(amounts_of(wish)));
     for (const auto* one : orders) {
-      if (std::ranges::any_of(orders, [one](const auto* other) {
-            return other != one && other->lived_at(one->placed_us) && intent_in(other->label) == intent_in(one->label);
-          }))
-        blame("I1_doubled", &wish, one->placed_us, "two attempts of it live at once");
-      if (const auto sum = at_stake(orders, one->placed_us); sum > wish.amount)
+      for (const auto* other : orders)
+        if (other == one || intent_in(other->label) != intent_in(one->label))
+          continue;
+        else if (other->lived_at(one->placed_us))
+          blame("I1_doubled", &wish, one->placed_us, "two attempts of it live at once");
+        else if (!is_restored(wish))
+          blame("I3_restored_unwanted", &wish, one->placed_us, "it was not to be placed again");
+      if (const auto sum = at_stake(orders, one->placed_us); sum > most)
         blame("I2_too_much", &wish, one->placed_us,
-              fmt::format("{} are open or filled, and {} were asked for", sum.to_string(), wish.amount.to_string()));
+              fmt::format("{} are open or filled, and {} were asked for", sum.to_string(), most.to_string()));
       if (wish.place == last_word::refused)
         blame("I12_refused_and_placed", &wish, one->placed_us, "its user was told that nothing was placed");
       if ((wish.cancel == last_word::done || wish.cancel == last_word::no_such) &&
@@ -108,13 +123,13 @@ private:
     // Where the answer was a doubt, the exchange may have refused it since.
     const bool is_owed = wish.place == last_word::done || (wish.place == last_word::promised && !orders.empty() &&
                                                            told_.rules.strategy != conf::pool_strategy::distribute);
-    const bool has_ended =
-        std::ranges::any_of(orders, [](const auto* each) { return each->end == "cancelled" && !was_lost(*each); });
+    const bool has_ended = std::ranges::any_of(
+        orders, [&](const auto* each) { return each->end == "cancelled" && (!was_lost(*each) || !is_restored(wish)); });
     if (is_owed && !has_ended && (wish.cancel == last_word::never_asked || wish.cancel == last_word::refused) &&
-        at_stake(orders, INT64_MAX) != wish.amount)
+        std::ranges::count(amounts_of(wish), at_stake(orders, INT64_MAX)) == 0)
       blame("I3_lost", &wish, told_.rest_us,
             fmt::format("{} of {} are open or filled at rest", at_stake(orders, INT64_MAX).to_string(),
-                        wish.amount.to_string()));
+                        amounts_of(wish).front().to_string()));
   }
 
   void accounted(const pool_lists& lists) {

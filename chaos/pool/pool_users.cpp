@@ -1,6 +1,7 @@
 #include "chaos/pool/pool_users.hpp"
 
 #include "chaos/life/prices.hpp"
+#include "chaos/plan/chance.hpp"
 #include "chaos/plan/world_plan.hpp"
 
 #include <fmt/format.h>
@@ -15,6 +16,19 @@ constexpr std::int64_t takers_max = 500; // their prices stay within the exchang
 
 } // namespace
 
+pool_users::pool_users(std::uint64_t seed, bool names_connections, bool vary)
+    : chance_{seed},
+      variety_{vary ? std::optional{stream(seed, "variety")} : std::nullopt},
+      names_connections_{names_connections} {}
+
+void pool_users::vary(pool_order& order, bool takes) {
+  order.is_immediate = takes && variety_->chance(1, 3);
+  if (!order.is_immediate && variety_->chance(1, 3))
+    order.after_loss = static_cast<conf::pool_loss>(variety_->between(0, 2));
+  if (variety_->chance(2, 3))
+    order.edited_amount = base::decimal::from_raw(variety_->between(1, 20) * 10 * base::decimal::one);
+}
+
 std::size_t pool_users::add(const user_operation& wanted, std::string id) {
   const auto away =
       wanted.ticks_away < 0 && takers_ < takers_max ? -100 - 2 * takers_++ : 2'000 + 2 * std::ssize(orders_);
@@ -22,6 +36,8 @@ std::size_t pool_users::add(const user_operation& wanted, std::string id) {
       {std::move(id),
        names_connections_ && chance_.chance(1, 2) ? pool_connection(wanted.connection) : std::string{pool_name},
        wanted.buys, wanted.amount, price_at(wanted.buys, away), price_at(wanted.buys, away + 1)});
+  if (variety_)
+    vary(orders_.back(), away < 0);
   return orders_.size() - 1;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/plan/user_operation.hpp"
+#include "conf/node_config.hpp"
 #include "runtime/base/rng.hpp"
 
 #include <optional>
@@ -21,6 +22,9 @@ struct pool_order {
   base::decimal amount;
   base::decimal price;
   base::decimal edited_price;
+  base::decimal edited_amount = amount;
+  std::optional<conf::pool_loss> after_loss{}; // none: as the pool says
+  bool is_immediate = false;                   // or cancel
   last_word place = last_word::unknown;
   last_word edit = last_word::never_asked;
   last_word cancel = last_word::never_asked;
@@ -41,8 +45,9 @@ struct pool_call {
 /// id, for the same order or for another. Pure.
 class pool_users {
 public:
-  /// Where ids choose the connection, none is named.
-  pool_users(std::uint64_t seed, bool names_connections) : chance_{seed}, names_connections_{names_connections} {}
+  /// Where ids choose the connection, none is named. Unless they `vary`, all orders rest and take the pool's word for
+  /// a loss, and edits are of the price alone.
+  pool_users(std::uint64_t seed, bool names_connections, bool vary = false);
 
   [[nodiscard]] std::vector<pool_call> calls_for(const user_operation& wanted);
   /// Gives what is asked after that.
@@ -54,7 +59,10 @@ public:
 private:
   std::size_t add(const user_operation& wanted, std::string id);
 
+  void vary(pool_order& order, bool takes);
+
   base::rng chance_;
+  std::optional<base::rng> variety_;
   bool names_connections_;
   std::vector<pool_order> orders_;
   std::vector<std::size_t> kept_; // that nobody has wanted to cancel

@@ -18,7 +18,11 @@ namespace {
 class pool_life {
 public:
   pool_life(const pool_life_plan& plan, point_table& points)
-      : plan_{plan}, points_{points}, world_{plan.world}, desk_{world_, plan.seed}, faults_{world_, plan.seed} {}
+      : plan_{plan},
+        points_{points},
+        world_{plan.world},
+        desk_{world_, plan.seed, plan.users_vary},
+        faults_{world_, plan.seed} {}
 
   pool_verdict run(bool tells) {
     if (!pass_until(60s, [this] { return is_at_rest(); }))

@@ -164,6 +164,9 @@ pool_life_plan draw_pool_life(std::uint64_t seed) {
   if (plan.mood == pool_mood::storm && seed % 100 == 9) // it wakes when another has taken its place
     plan.faults.emplace_back(any_of(chance, plan.operations).at,
                              fault_order{"freeze_actor", seed % 200 == 9 ? "**/keeper" : "**/order_gate", {}, 35s});
+  plan.users_vary = seed % 7 == 2 || seed % 7 == 3;
+  if (plan.users_vary && chance.chance(1, 4))
+    plan.world.pool->rules.after_loss = any_of(chance, std::array{conf::pool_loss::leave, conf::pool_loss::cancel});
   return plan;
 }
 

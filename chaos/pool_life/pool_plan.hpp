@@ -21,6 +21,7 @@ struct pool_life_plan {
   std::chrono::milliseconds span{};
   std::vector<user_operation> operations{};
   std::vector<std::pair<std::chrono::microseconds, fault_order>> faults{};
+  bool users_vary = false; // in what a loss means, in how long orders rest, and in what they edit
   std::string mutant{};
 };
 

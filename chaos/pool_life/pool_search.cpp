@@ -69,10 +69,10 @@ int replay(pool_life_plan plan) {
   shrink(&pool_life_plan::operations);
   const auto verdict = live_pool(plan, true);
   const auto& rules = plan.world.pool->rules;
-  fmt::print("{} nodes, {}; {} connections, {}, {}, cover {}; {} orders a second\n{}", plan.world.nodes.size(),
-             distance_words.at(static_cast<std::size_t>(plan.world.cluster->apart)), plan.world.pool->count,
-             conf::word_of(rules.durability), conf::word_of(rules.strategy), conf::word_of(rules.cover),
-             plan.world.orders_per_second, verdict.story);
+  fmt::print("{} nodes, {}; {} connections, {}, {}, after a loss {}, cover {}; {} orders a second\n{}",
+             plan.world.nodes.size(), distance_words.at(static_cast<std::size_t>(plan.world.cluster->apart)),
+             plan.world.pool->count, conf::word_of(rules.durability), conf::word_of(rules.strategy),
+             conf::word_of(rules.after_loss), conf::word_of(rules.cover), plan.world.orders_per_second, verdict.story);
   for (const auto& each : verdict.violations)
     fmt::print("{}", to_text(each));
   fmt::print("{} violations\n", verdict.violations.size());
