@@ -111,7 +111,7 @@ bool is_sound(const Body& body) {
   else if constexpr (std::is_same_v<Body, append>)
     return std::ranges::all_of(body.entries, is_understood);
   else if constexpr (std::is_same_v<Body, install>)
-    return body.piece.total <= value_table::keys_max && body.piece.at.index < number_max &&
+    return body.piece.total <= 2 * value_table::keys_max && body.piece.at.index < number_max &&
            body.piece.offset + body.piece.values.size() <= body.piece.total;
   else
     return true;

@@ -14,27 +14,39 @@ value_table::value_table(const std::vector<shared_value>& values, log_index as_o
 effect value_table::apply(command what, position at) {
   if (what.epoch != at.term && !CAFNODE_MUTANT(stale_epoch_taken))
     return effect::stale_epoch;
-  if (what.key.starts_with(queues) && !what.bytes) {
-    trim(what.key);
+  const bool is_queue = what.key.starts_with(queues);
+  if (is_queue && (!what.bytes || (what.bytes->empty() && !what.key.ends_with('/')))) {
+    what.bytes ? empty(what.key) : trim(what.key);
     return effect::done;
   }
-  if (what.key.starts_with(queues))
+  if (is_queue)
     what.key = key_in(what.key, last_in(what.key) + 1);
   const auto* before = find(what.key);
   if (what.if_revision && *what.if_revision != (before != nullptr ? before->revision : 0))
     return effect::conflict;
   const auto next = std::make_shared<const value>(value{std::move(what.key), std::move(what.bytes), at.index});
-  const auto others = bytes_ - (before != nullptr ? before->weight() : 0);
-  if (next->bytes && (others + next->weight() > bytes_max || (before == nullptr && size() >= keys_max)))
+  const auto& taken = room_of(*next);
+  const auto others = taken.bytes - (before != nullptr ? before->weight() : 0);
+  if (next->bytes && (others + next->weight() > (is_queue ? queue_bytes_max : bytes_max) ||
+                      (before == nullptr && taken.keys >= keys_max)))
     return effect::full;
   if (before != nullptr) {
     retire(before->revision);
+    release(*before);
     by_key_.erase(next->key);
   }
-  bytes_ = others;
   revision_ = at.index;
   add(next);
   return effect::done;
+}
+
+value_table::room& value_table::room_of(const value& one) noexcept {
+  return one.key.starts_with(queues) ? of_queues_ : of_others_;
+}
+
+void value_table::release(const value& one) {
+  auto& taken = room_of(one);
+  taken = {taken.keys - 1, taken.bytes - one.weight()};
 }
 
 std::uint64_t value_table::last_in(std::string_view queue) const {
@@ -47,10 +59,22 @@ void value_table::trim(std::string_view through) {
   const auto queue = through.substr(0, through.rfind('/') + 1);
   const auto last = key_in(queue, last_in(queue));
   for (auto at = by_key_.lower_bound(queue); at != by_key_.end() && at->first <= through && at->first < last;) {
-    bytes_ -= at->second->weight();
+    release(*at->second);
     by_revision_.erase(at->second->revision);
     at = by_key_.erase(at);
   }
+}
+
+/// It keeps its number and its revision, and who has read it is not told.
+void value_table::empty(const std::string& key) {
+  const auto* before = find(key);
+  if (before == nullptr)
+    return;
+  const auto revision = before->revision;
+  release(*before);
+  by_key_.erase(key);
+  by_revision_.erase(revision);
+  add(std::make_shared<const value>(value{key, "", revision}));
 }
 
 void value_table::add(const shared_value& one) {
@@ -58,7 +82,8 @@ void value_table::add(const shared_value& one) {
   if (!one->bytes)
     return retire(one->revision);
   by_key_.emplace(one->key, one);
-  bytes_ += one->weight();
+  auto& taken = room_of(*one);
+  taken = {taken.keys + 1, taken.bytes + one->weight()};
 }
 
 void value_table::retire(log_index revision) {

@@ -11,8 +11,8 @@
 
 namespace cafnode::consensus {
 
-/// Sets a value, or removes it. In a queue (queue_key.hpp) it appends one under the next number, or removes all up to
-/// its key but the last.
+/// Sets a value, or removes it. In a queue (queue_key.hpp) it appends one under the next number; under the key of an
+/// entry it removes all up to that but the last, or, with no bytes in its value, empties that one.
 struct command {
   term_number epoch = 0; // under which it was decided
   std::string key;
@@ -48,9 +48,11 @@ class value_table {
 public:
   static constexpr std::size_t key_bytes_max = 256;
   static constexpr std::size_t value_bytes_max = 32'768;
+  /// Queues have room of their own: no user can take what orders need.
   static constexpr std::size_t keys_max = 65'536;
   static constexpr std::size_t bytes_max = std::size_t{64} << 20U;
-  static constexpr std::size_t past_max = 1'024; // replaced and removed values, for those who watch
+  static constexpr std::size_t queue_bytes_max = 4 * bytes_max; // two checkpoints, and what is between them
+  static constexpr std::size_t past_max = 1'024;                // replaced and removed values, for those who watch
   static constexpr std::size_t page_bytes = 262'144;
 
   value_table() = default;
@@ -72,11 +74,19 @@ public:
 
   [[nodiscard]] std::size_t size() const noexcept { return by_key_.size(); }
 
-  [[nodiscard]] std::size_t bytes() const noexcept { return bytes_; }
+  [[nodiscard]] std::size_t bytes() const noexcept { return of_queues_.bytes + of_others_.bytes; }
 
 private:
+  struct room {
+    std::size_t keys = 0;
+    std::size_t bytes = 0;
+  };
+
+  [[nodiscard]] room& room_of(const value& one) noexcept;
+  void release(const value& one);
   [[nodiscard]] std::uint64_t last_in(std::string_view queue) const;
   void trim(std::string_view through);
+  void empty(const std::string& key);
   void add(const shared_value& one);
   void retire(log_index revision);
 
@@ -85,7 +95,8 @@ private:
   std::deque<log_index> past_;
   log_index complete_after_ = 0;
   log_index revision_ = 0;
-  std::size_t bytes_ = 0;
+  room of_queues_;
+  room of_others_;
 };
 
 template<class Archive>

@@ -40,6 +40,41 @@ SCENARIO("values are bounded in bytes and in number, and can be removed all the 
   }
 }
 
+SCENARIO("values that fill their room take none from a queue, nor the other way round") {
+  for (const auto bytes : {std::size_t{1}, value_table::value_bytes_max}) {
+    value_table table;
+    log_index index = 0;
+    const auto fill = [&](const std::string& prefix, bool is_numbered) {
+      std::size_t count = 0;
+      while (table.apply({1, prefix + (is_numbered ? std::to_string(count) : ""), std::string(bytes, '.')},
+                         {1, ++index}) == effect::done)
+        ++count;
+      return count;
+    };
+    const auto of_users = fill("user/", true), of_queue = fill("queue/q/", false);
+    CHECK(of_queue >= of_users - 2);
+    CHECK(table.bytes() <= value_table::bytes_max + value_table::queue_bytes_max);
+    value_table recalled{table.all(), index};
+    CHECK(recalled.apply({1, "user/more", std::string(bytes, '.')}, {1, ++index}) == effect::full);
+    REQUIRE(table.apply({1, "queue/q/00000000000000000010"}, {1, ++index}) == effect::done);
+    CHECK(fill("user/more", true) == 0);
+    CHECK(fill("queue/q/", false) == 10);
+  }
+}
+
+SCENARIO("an entry of a queue that is emptied keeps its place, and gives its room back") {
+  value_table table;
+  for (log_index index = 1; index <= 3; ++index)
+    table.apply({1, "queue/q/", std::string(1'000, '.')}, {1, index});
+  const auto before = table.bytes();
+  for (const auto* key : {"queue/q/00000000000000000002", "queue/q/00000000000000000009"})
+    CHECK(table.apply({1, key, ""}, {1, 4}) == effect::done);
+  CHECK(table.bytes() == before - 1'000);
+  const auto all = table.since(0, "").values;
+  REQUIRE(all.size() == 3);
+  CHECK(all[1] == value{"queue/q/00000000000000000002", "", 2});
+}
+
 SCENARIO("what a later version appends is passed over; what it alone understands gets into no log") {
   append news;
   const auto bytes = written(packet{{}, message{1, 2, 3, news}});
