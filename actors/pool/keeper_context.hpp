@@ -3,6 +3,7 @@
 #include "actors/pool/pool_board.hpp"
 #include "actors/pool/pool_inputs.hpp"
 #include "actors/pool/state/outbox.hpp"
+#include "actors/pool/state/queue_gauge.hpp"
 #include "runtime/process/process_base.hpp"
 
 namespace cafnode::pool {
@@ -17,6 +18,7 @@ struct keeper_context {
   /// can be called from any thread.
   std::function<void(std::function<void()>)> post;
   outbox out{inputs.node, run};
+  queue_gauge queue{};
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return picture.tables(); }
 

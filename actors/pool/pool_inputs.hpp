@@ -33,6 +33,7 @@ struct pool_inputs {
   /// Quick. `is_alert`: it is this node's to wake somebody with.
   std::function<void(observe::event happened, bool is_alert)> tell;
   std::uint64_t checkpoint_entries = 10'000;
+  std::size_t piece_bytes = 24'000; // of a checkpoint
 };
 
 /// The child `pools` of the tree `cluster`: a supervisor of the sessions, and the keeper, pinned to `where`. The end of

@@ -2,8 +2,15 @@
 
 #include "runtime/cluster/master/log_desk.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
+#include "runtime/observe/log.hpp"
 
 namespace cafnode::pool {
+
+namespace {
+
+const observe::channel queue_log{"pool"};
+
+} // namespace
 
 pool_log::pool_log(keeper_context& context, std::function<void(const batch&, pool_news)> applied)
     : at_{context}, applied_{std::move(applied)} {}
@@ -21,6 +28,8 @@ void pool_log::send() {
                         [this, post = at_.post](const consensus::wish_answer& answer) {
                           if (answer.was == consensus::fate::unavailable)
                             post([this] { has_failed_ = true; });
+                          else if (answer.was == consensus::fate::refused) // it is sent again when it is overdue
+                            queue_log.error("the log takes nothing of the pools", {observe::kv("err", answer.text)});
                         });
 }
 
@@ -38,7 +47,7 @@ void pool_log::watch() {
 
 void pool_log::read(const consensus::changes& page) {
   for (const auto& each : page.values) {
-    auto entry = read_batch(each.bytes.value_or(""));
+    auto entry = each.bytes == "" ? batch{} : read_batch(each.bytes.value_or("")); // an abandoned piece is emptied
     if (!entry)
       throw std::runtime_error{"the log has an entry on pools that a later version wrote: run that version here"};
     entry->revision = each.revision;
@@ -57,6 +66,8 @@ bool pool_log::take(std::uint64_t number, batch entry) {
     const auto* own = row_of(at_.tables().nodes, at_.inputs.node);
     return own != nullptr && own->run == at_.run;
   };
+  const auto epoch = at_.queue.epoch();
+  at_.queue.take(number, entry);
   auto guard = at_.inputs.board->changing();
   if (number != at_.tables().applied + 1) {
     if (auto state = reader_.take(number, std::move(entry)))
@@ -69,7 +80,7 @@ bool pool_log::take(std::uint64_t number, batch entry) {
     picture.has_caught_up = true;
   }
   guard.unlock();
-  if (entry.number == 0 && std::exchange(epoch_, entry.run) != entry.run) // what went to the master before may be lost
+  if (at_.queue.epoch() != epoch) // what went to the master before may be lost
     at_.out.send_again();
   if (!picture.has_caught_up || !is_enrolled())
     return !picture.has_caught_up;

@@ -24,7 +24,6 @@ private:
   std::function<void(const batch&, pool_news)> applied_;
   queue_reader reader_;
   consensus::log_index cursor_ = 0;
-  std::uint64_t epoch_ = 0; // of the last decree
   bool is_watching_ = false;
   bool has_failed_ = false; // since the last tick
 };

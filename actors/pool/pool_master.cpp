@@ -1,6 +1,7 @@
 #include "actors/pool/pool_master.hpp"
 
 #include "actors/pool/state/queue_reader.hpp"
+#include "runtime/base/points.hpp"
 #include "runtime/cluster/master/log_desk.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
 
@@ -11,6 +12,8 @@ namespace {
 constexpr std::uint64_t trimmed_at_once = 1'000; // the thread of the lease does it
 constexpr std::chrono::seconds trimmed_after{5}; // who has not read it by then has lost its lease anyway
 constexpr std::uint64_t commands_of_entry = 5;
+constexpr int emptied_at_once = 256;
+constexpr std::size_t pieces_at_once = 8; // orders wait behind them
 
 } // namespace
 
@@ -26,17 +29,21 @@ void pool_master::act(bool is_second) {
   const bool is_new = std::exchange(epoch_, epoch) != epoch;
   if (now - std::exchange(acted_, now) > node_lease / 3 || is_new) {
     coordinator_.emplace(now);
-    checkpoint_ = {};
     waits_until_ = {};
+  }
+  if (is_new) {
+    checkpoint_ = {};
+    emptied_ = 0;
   }
   if (now < waits_until_)
     return;
+  unseen_ = 0;
   auto commands =
       coordinator_->decide(at_.picture.state, at_.picture.seen, is_second, base::to_unix_ms(at_.self.now().wall));
-  if (commands.empty())
-    go_on_with_checkpoint(commands);
-  if (!commands.empty() || is_new) // by which all see that there is another master
+  if (!commands.empty() || at_.queue.epoch() != epoch_) // by which all see that there is another master
     decree(std::move(commands));
+  else
+    go_on_with_checkpoint();
 }
 
 /// What does not fit is decided anew.
@@ -44,12 +51,15 @@ void pool_master::decree(std::vector<command::any> commands) {
   batch what{at_.inputs.node, epoch_, 0, 0, false, std::move(commands)};
   while (written(what).size() > consensus::value_table::value_bytes_max)
     what.commands.resize(what.commands.size() / 2);
-  waits_until_ = what.commands.empty() ? waits_until_ : at_.now() + node_lease;
-  write(std::string{pool_queue}, written(what));
+  if (!what.commands.empty()) {
+    waits_until_ = at_.now() + node_lease;
+    ++unseen_;
+  }
+  write({epoch_, std::string{pool_queue}, written(what)});
 }
 
-void pool_master::write(std::string key, std::optional<std::string> bytes) {
-  at_.inputs.log->ask({consensus::act::write, {}, {epoch_, std::move(key), std::move(bytes)}},
+void pool_master::write(consensus::command what) {
+  at_.inputs.log->ask({consensus::act::write, {}, std::move(what)},
                       [this, post = at_.post](const consensus::wish_answer& answer) {
                         if (answer.was == consensus::fate::unavailable)
                           post([this] { waits_until_ = {}; });
@@ -57,37 +67,43 @@ void pool_master::write(std::string key, std::optional<std::string> bytes) {
 }
 
 void pool_master::saw(const batch& entry) {
-  weight_ += entry.commands.size();
-  if (entry.number == 0 && entry.run == epoch_ && !entry.commands.empty()) {
+  if (entry.number == 0 && entry.run == epoch_ && !entry.commands.empty() && unseen_ != 0 && --unseen_ == 0)
     waits_until_ = {};
-    if (const auto* piece = std::get_if<command::checkpoint>(&entry.commands.front());
-        piece != nullptr && piece->base == checkpoint_.base)
-      checkpoint_.offset = piece->offset + piece->bytes.size();
-  }
-  if (const auto* end = checkpoint_end(entry)) {
-    trimmed_ = std::max(trimmed_, end->base - std::min<std::uint64_t>(end->base, consensus::value_table::keys_max));
-    base_ = end->base;
-    weight_ = 0;
+  if (const auto base = at_.queue.base(); std::exchange(base_, base) != base) {
+    trimmed_ = std::max(trimmed_, base - std::min<std::uint64_t>(base, consensus::value_table::keys_max));
     trim_from_ = at_.now() + trimmed_after;
     checkpoint_ = {};
   }
 }
 
-void pool_master::go_on_with_checkpoint(std::vector<command::any>& commands) {
-  const auto applied = at_.tables().applied;
-  const auto entries_max = at_.inputs.checkpoint_entries;
-  const bool is_due = applied - base_ >= entries_max || weight_ >= entries_max * commands_of_entry;
+/// False: there is more that has to go first.
+bool pool_master::make_room(bool is_due) {
   if (trimmed_ < base_) {
     if (at_.now() >= trim_from_ || is_due)
-      write(consensus::key_in(pool_queue, trimmed_ = std::min(base_, trimmed_ + trimmed_at_once)), std::nullopt);
-    return;
+      write({epoch_, consensus::key_in(pool_queue, trimmed_ = std::min(base_, trimmed_ + trimmed_at_once))});
+    return false;
   }
-  auto& whole = checkpoint_.bytes;
-  if (whole.empty() && is_due)
+  const auto& abandoned = at_.queue.abandoned();
+  auto next = std::ranges::upper_bound(abandoned, emptied_);
+  for (auto left = emptied_at_once; next != abandoned.end() && left > 0; --left)
+    write({epoch_, consensus::key_in(pool_queue, emptied_ = *next++), ""});
+  return next == abandoned.end();
+}
+
+void pool_master::go_on_with_checkpoint() {
+  const auto applied = at_.tables().applied;
+  const auto entries_max = at_.inputs.checkpoint_entries;
+  const bool is_due = applied - base_ >= entries_max || at_.queue.weight() >= entries_max * commands_of_entry;
+  if (!make_room(is_due))
+    return;
+  const auto& whole = checkpoint_.bytes;
+  if (whole.empty() ? is_due : CAFNODE_MAYBE("pool.checkpoint_begins_anew"))
     checkpoint_ = {applied, 0, 0, at_.picture.state.checkpoint()};
-  if (!whole.empty())
-    commands.emplace_back(command::checkpoint{checkpoint_.base, checkpoint_.offset, whole.size(),
-                                              whole.substr(checkpoint_.offset, outbox::batch_bytes)});
+  for (auto offset = at_.queue.written_of(checkpoint_.base); offset < whole.size() && unseen_ < pieces_at_once;
+       offset += at_.inputs.piece_bytes)
+    if (!CAFNODE_MAYBE("pool.piece_refused"))
+      decree(
+          {command::checkpoint{checkpoint_.base, offset, whole.size(), whole.substr(offset, at_.inputs.piece_bytes)}});
 }
 
 } // namespace cafnode::pool

@@ -19,19 +19,21 @@ public:
 
 private:
   void decree(std::vector<command::any> commands);
-  void write(std::string key, std::optional<std::string> bytes);
-  void go_on_with_checkpoint(std::vector<command::any>& commands);
+  void write(consensus::command what);
+  [[nodiscard]] bool make_room(bool is_due);
+  void go_on_with_checkpoint();
 
   keeper_context& at_;
   std::uint64_t epoch_ = 0;
   std::optional<coordinator> coordinator_;
   base::time_point acted_{};
-  base::time_point waits_until_{}; // for its last decree
+  base::time_point waits_until_{}; // for its last decrees
+  std::size_t unseen_ = 0;         // of those
 
-  command::checkpoint checkpoint_; // that is being written: all of it, and how far
-  std::uint64_t base_ = 0;         // of the last whole one
-  std::uint64_t weight_ = 0;       // commands since then
+  command::checkpoint checkpoint_; // that is being written, all of it
+  std::uint64_t base_ = 0;         // of the last whole one that it has heard of
   std::uint64_t trimmed_ = 0;
+  std::uint64_t emptied_ = 0; // the last abandoned piece
   base::time_point trim_from_{};
 };
 

@@ -71,6 +71,7 @@ struct virtual_member::parts {
 
   supervision::child_spec pools_of(const conf::node_config& config, session::depot_inputs depot) {
     constexpr std::uint64_t checkpoint_entries = 100; // so that nodes begin from checkpoints
+    constexpr std::size_t piece_bytes = 300;          // and masters end in the middle of one
     depot.records = nullptr;
     depot.master = {nullptr, settings.order_way};
     const auto tell = [this](observe::event happened, bool) {
@@ -78,8 +79,9 @@ struct virtual_member::parts {
       if (!is_sealed)
         told.of_cluster.push_back(std::move(happened));
     };
-    return pool::pools_child(world.home(), {name, config.region, name, 1, depot.seed, pool::offers_of(config).value(),
-                                            depot, log.get(), board, master, pools, tell, checkpoint_entries});
+    return pool::pools_child(world.home(),
+                             {name, config.region, name, 1, depot.seed, pool::offers_of(config).value(), depot,
+                              log.get(), board, master, pools, tell, checkpoint_entries, piece_bytes});
   }
 
   void note(base::lease granted) {

@@ -1,6 +1,7 @@
 # What the log has of pools; pure.
 cafnode_module(pool_state
-  HEADERS outbox.hpp pool_command.hpp pool_news.hpp pool_spec.hpp pool_state.hpp pool_tables.hpp queue_reader.hpp
-  SOURCES outbox.cpp pool_tables.cpp pool_written.cpp queue_reader.cpp
+  HEADERS outbox.hpp pool_command.hpp pool_news.hpp pool_spec.hpp pool_state.hpp pool_tables.hpp queue_gauge.hpp
+    queue_reader.hpp
+  SOURCES outbox.cpp pool_tables.cpp pool_written.cpp queue_gauge.cpp queue_reader.cpp
   POINTS pool_state.cpp pool_state_orders.cpp
   DEPS cafnode::orders cafnode::observe cafnode::session fmt::fmt)

@@ -2,17 +2,8 @@
 
 namespace cafnode::pool {
 
-namespace {
-
 const command::checkpoint* piece_in(const batch& entry) noexcept {
   return entry.commands.empty() ? nullptr : std::get_if<command::checkpoint>(&entry.commands.front());
-}
-
-} // namespace
-
-const command::checkpoint* checkpoint_end(const batch& entry) noexcept {
-  const auto* piece = piece_in(entry);
-  return piece != nullptr && piece->offset + piece->bytes.size() == piece->total ? piece : nullptr;
 }
 
 std::optional<pool_state> queue_reader::take(std::uint64_t number, batch entry) {
@@ -21,8 +12,8 @@ std::optional<pool_state> queue_reader::take(std::uint64_t number, batch entry) 
     first_ = number;
   }
   const auto& last = entries_.emplace_back(std::move(entry));
-  const auto* end = checkpoint_end(last);
-  if (end == nullptr || end->base + 1 < first_)
+  const auto* end = piece_in(last);
+  if (end == nullptr || end->offset + end->bytes.size() != end->total || end->base + 1 < first_)
     return std::nullopt;
   std::string whole;
   for (const auto& each : entries_)

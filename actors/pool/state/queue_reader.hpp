@@ -18,7 +18,7 @@ private:
   std::vector<batch> entries_;
 };
 
-/// The last piece of a checkpoint; null: this entry is something else.
-[[nodiscard]] const command::checkpoint* checkpoint_end(const batch& entry) noexcept;
+/// Null: this entry is something else.
+[[nodiscard]] const command::checkpoint* piece_in(const batch& entry) noexcept;
 
 } // namespace cafnode::pool

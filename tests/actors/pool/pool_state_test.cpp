@@ -1,4 +1,5 @@
 #include "actors/pool/state/outbox.hpp"
+#include "actors/pool/state/queue_gauge.hpp"
 #include "actors/pool/state/queue_reader.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
 #include "runtime/consensus/log/value_table.hpp"
@@ -100,6 +101,35 @@ SCENARIO("a node that begins at a checkpoint knows what the others know") {
   CHECK(read->records()->fills_after(0, 9).size() == 1);
   for (std::size_t size = 0; size < bytes.size(); size += 7)
     CHECK_FALSE(pool_state::recall(bytes.substr(0, size)));
+}
+
+SCENARIO("only a checkpoint without a gap lets the queue be trimmed, and only one that nobody will end is abandoned") {
+  queue_gauge gauge;
+  std::uint64_t number = 100;
+  const auto piece = [&](std::uint64_t epoch, std::uint64_t base, std::uint64_t offset) {
+    gauge.take(++number, {"m", epoch, 0, 0, false, {command::checkpoint{base, offset, 3, "."}}});
+  };
+  piece(1, 100, 0);
+  piece(1, 100, 2);
+  gauge.take(++number, {});
+  CHECK((gauge.base() == 0 && gauge.written_of(100) == 1 && gauge.abandoned().empty()));
+  WHEN("the rest is sent again") {
+    piece(1, 100, 1);
+    piece(1, 100, 2);
+    piece(1, 100, 2);
+    gauge.take(++number, {"n", 2});
+    CHECK((gauge.base() == 100 && gauge.abandoned().empty()));
+  }
+  WHEN("another master speaks") {
+    gauge.take(++number, {"n", 2});
+    CHECK(gauge.abandoned() == std::vector<std::uint64_t>{101, 102});
+    piece(2, 104, 0);
+    CHECK((gauge.abandoned().empty() && gauge.written_of(100) == 0 && gauge.written_of(104) == 1));
+  }
+  WHEN("the same master begins anew") {
+    piece(1, 103, 0);
+    CHECK(gauge.abandoned() == std::vector<std::uint64_t>{101, 102});
+  }
 }
 
 SCENARIO("a queue of the log counts on after all of it was trimmed") {
