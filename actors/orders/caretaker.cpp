@@ -259,8 +259,8 @@ void caretaker::go_on(const errand& after, const ledger& book, base::moment now)
 }
 
 void caretaker::learn(evidence& known, question_kind asked, const answer_worth& worth, std::int64_t at_ms) const {
-  if (asked == question_kind::fills_since && !worth.is_whole)
-    known.trades_from_ms = std::max(known.trades_from_ms, worth.trades_until_ms);
+  if (asked == question_kind::fills_since) // who has to go through them once more begins at the beginning
+    known.trades_from_ms = worth.is_whole ? 0 : std::max(known.trades_from_ms, worth.trades_until_ms);
   if (!worth.is_whole)
     return;
   if (asked == question_kind::by_label || asked == question_kind::by_id)

@@ -87,11 +87,17 @@ step find_out(const attempt& which, const evidence& known, const proof_rules& ru
                           : conclude(which, command::absent{which.report.label});
 }
 
-/// What was filled and is in no fill is asked for, for as long as the exchange keeps it.
-step find_trades(const attempt& which, const evidence& known, const proof_rules& rules) {
-  return known.traded_ms > which.report.updated_ms + rules.trades_kept_ms
-             ? conclude(which, command::trades_lost{which.report.label})
-             : ask(which, kind::fills_of_order);
+/// What was filled and is in no fill is asked for, for as long as the exchange keeps it. The list of an order's trades
+/// has no pages: where it is long and not enough, it may be cut short, and those of the instrument are gone through.
+step find_trades(const intent& one, const attempt& which, const evidence& known, const proof_rules& rules) {
+  constexpr std::size_t long_list = 100;
+  if (known.traded_ms > which.report.updated_ms + rules.trades_kept_ms)
+    return conclude(which, command::trades_lost{which.report.label});
+  if (known.traded_ms == 0 || one.fills.size() < long_list)
+    return ask(which, kind::fills_of_order);
+  auto page = ask(which, kind::fills_since);
+  page.ask.since_ms = std::max(page.ask.since_ms, known.trades_from_ms);
+  return page;
 }
 
 /// What was not found several times in a row may be there each time, where no query sees it yet: nobody places an order
@@ -138,7 +144,7 @@ std::optional<step> next_step(const intent& one, const evidence& known, const pr
     if (is_filled_and_open(each)) // the news of its end was lost
       return ask(each, kind::by_id);
     if (each.is_known() && each.lacks_trades() && !CAFNODE_MUTANT(missing_fills_not_asked))
-      return find_trades(each, known, rules);
+      return find_trades(one, each, known, rules);
   }
   return std::nullopt;
 }

@@ -146,6 +146,9 @@ applied ledger::apply(const command::acknowledged& what) {
 applied ledger::apply(const command::edit& what) {
   return change_attempt(what.label, [&](attempt& which) {
     which.edit = what.to;
+    // No report shows that an edit to the terms it has already is through: it waits for terms that no order has.
+    if (what.to.amount == which.report.amount && what.to.price == which.report.price)
+      which.edit->amount = {};
     return true;
   });
 }
@@ -236,6 +239,7 @@ applied ledger::apply(const command::named& what) {
     one.asked = what.terms;
     one.amount = what.terms.amount;
     one.price = what.terms.price;
+    one.is_wanted = one.is_wanted && what.terms.after_loss != after_loss::cancel; // it was found after one
     one.note.clear();
     return true;
   });

@@ -46,9 +46,14 @@ void end_as_told(attempt& which, venues::order_report now) {
     which.report.filled = {};
 }
 
-/// Whether the order is what its change was to make of it.
+/// Whether by this report the order is what its change was to make of it.
+bool shows_change(const attempt& which, const venues::order_report& report) noexcept {
+  return which.edit && !report.amount.is_zero() && which.edit->amount == report.amount &&
+         which.edit->price == report.price;
+}
+
 bool has_changed(const attempt& which) noexcept {
-  return which.edit && which.edit->amount == which.report.amount && which.edit->price == which.report.price;
+  return shows_change(which, which.report);
 }
 
 /// Whether what an open order was last said to be can be taken for what it is, if it was in doubt.
@@ -122,6 +127,9 @@ ledger::place_of ledger::locate(std::string_view label, std::string_view order_i
 
 bool ledger::hear_living(attempt& which, venues::order_report news, std::int64_t asked_ms) const {
   const bool says_enough = !leaves_doubt(news);
+  // The last word on a change counts, though the exchange's clock was set back in between.
+  if (which.clear_from_ms != 0 && asked_ms >= which.clear_from_ms && shows_change(which, news))
+    news.updated_ms = std::max(news.updated_ms, which.report.updated_ms + 1);
   auto [weight, now] = read_beside(std::move(news), which.report);
   if (weight == weight::stale)
     return false;

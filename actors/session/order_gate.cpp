@@ -153,11 +153,20 @@ void order_gate::settle_acceptance(awaited& request, const venues::order_accepte
     learn(fill);
   // It was done; what the order is now is not known before the exchange says it in words that can be read.
   const bool readable = (order.lacks & (venues::field_state | venues::field_filled)) == 0;
-  if (request.what == awaited::what::edit && readable)
+  const auto* edited = request.what == awaited::what::edit && readable ? book().find_attempt(request.label) : nullptr;
+  // By its time the answer is older than what was known, as when the exchange's clock was set back.
+  const bool is_outdated = edited != nullptr && edited->edit && edited->report.updated_ms > order.updated_ms &&
+                           order.lacks == 0 &&
+                           (edited->report.amount != order.amount || edited->report.price != order.price);
+  if (is_outdated)
+    apply(orders::command::doubted{request.label});
+  else if (request.what == awaited::what::edit && readable)
     apply(orders::command::edit_settled{request.label});
-  auto answer = outcome_of(request.intent, request.label, readable ? outcome::done : outcome::in_doubt);
-  if (!readable)
-    answer.text = "the exchange accepted it and said more than can be read: what became of it is being found out";
+  auto answer = outcome_of(request.intent, request.label, readable && !is_outdated ? outcome::done : outcome::in_doubt);
+  if (!readable || is_outdated)
+    answer.text = std::string{"the exchange accepted it and "} +
+                  (readable ? "contradicts itself" : "said more than can be read") +
+                  ": what became of it is being found out";
   finish(request, std::move(answer));
 }
 

@@ -66,7 +66,7 @@ void write_attempt(json_writer& out, const attempt& one) {
   out.key("edit");
   if (one.edit)
     out.open_object()
-        .field("amount", one.edit->amount.to_string())
+        .field("amount", (one.edit->amount.is_zero() ? one.report.amount : one.edit->amount).to_string())
         .field("price", one.edit->price.to_string())
         .field("valid_until_ms", one.edit->valid_until_ms)
         .close_object();

@@ -212,6 +212,25 @@ SCENARIO("fills that are missing are asked for, after a while in which they may 
   CHECK_FALSE(desk.next());
 }
 
+SCENARIO("where the list of an order's trades is cut short, those of its instrument are read page by page") {
+  care_desk desk;
+  desk.begin();
+  const auto label = desk.place(ledger_desk::terms(300));
+  desk.say(label, order_state::filled, 300);
+  for (const auto& [kind, since_ms] : {std::pair{question_kind::fills_of_order, 0},
+                                       {question_kind::fills_since, 0},
+                                       {question_kind::fills_since, 77}}) {
+    const auto asked = desk.next();
+    REQUIRE(asked);
+    CHECK(asked->what.ask.kind == kind);
+    CHECK(asked->what.ask.since_ms == since_ms);
+    for (int each = 0; each < 100; ++each)
+      desk.trade(std::to_string(desk.at(label).fills.size()), label, 1);
+    desk.care.answered(*asked, {1, kind == question_kind::fills_of_order, 77}, desk.book, desk.now);
+  }
+  CHECK(desk.book.live().empty());
+}
+
 SCENARIO("many orders of an instrument in doubt are asked for with one question") {
   care_desk desk;
   std::vector<std::string> labels;

@@ -66,6 +66,39 @@ SCENARIO("a change whose answer was lost is in doubt until it has happened or ca
     CHECK(standing_of(desk, label) == standing::open);
     CHECK(desk.at(label).price == whole(100));
   }
+  WHEN("its clock was set back, so that the change looks older than the order") {
+    auto changed = ledger_desk::report(label, order_state::open, 0, 5);
+    changed.price = whole(90);
+    desk.book.apply(command::reported{changed, 9999});
+    CHECK(standing_of(desk, label) == standing::in_doubt);
+    desk.book.apply(command::reported{changed, 10'000});
+    CHECK(standing_of(desk, label) == standing::open);
+    CHECK(desk.at(label).price == whole(90));
+  }
+}
+
+SCENARIO("a change to what an order is already may still come, and undo a later one: no report ends that doubt") {
+  ledger_desk desk;
+  const auto label = desk.place();
+  desk.say(label, order_state::open, 0, 10);
+  desk.book.apply(command::edit{label, {whole(10), whole(100), 8000}});
+  desk.book.apply(command::lost{});
+  desk.say(label, order_state::open, 1, 11, "1", 9999);
+  CHECK(standing_of(desk, label) == standing::in_doubt);
+  desk.say(label, order_state::open, 1, 11, "1", 10'000);
+  CHECK(standing_of(desk, label) == standing::open);
+}
+
+SCENARIO("an order that was found after a loss goes, once it is known that it was to end with its session") {
+  for (const auto meaning : {after_loss::restore, after_loss::leave, after_loss::cancel}) {
+    ledger_desk desk;
+    const auto label = ledger_desk{}.place();
+    const auto found = desk.say(label, order_state::open);
+    auto terms = ledger_desk::terms();
+    terms.after_loss = meaning;
+    desk.book.apply(command::named{found.intent, "x", terms});
+    CHECK(desk.at("x").is_wanted == (meaning != after_loss::cancel));
+  }
 }
 
 SCENARIO("after a loss everything that lives is in doubt, until the exchange has spoken of it") {
