@@ -164,7 +164,7 @@ private:
   // -- orders that a predecessor in a pool has left no record of: order_gate_sweep.cpp --------------------------------
   void sweep();
   void on_swept(const order_news& news);
-  void name_stray(const place_order& wanted);
+  bool name_stray(const place_order& wanted);
   [[nodiscard]] bool is_bygone(const std::string& label) const;
 
   void on_held(orders_held asked);

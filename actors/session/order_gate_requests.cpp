@@ -36,8 +36,10 @@ bool order_gate::is_too_old(const order_wish& wish) const {
 
 caf::response_promise order_gate::on_order(order_wish wish) {
   auto promise = wish.promise;
-  if (const auto* wanted = std::get_if<place_order>(&wish.wanted); wanted != nullptr && context_->outside.tenure)
-    name_stray(*wanted);
+  if (const auto* wanted = std::get_if<place_order>(&wish.wanted);
+      wanted != nullptr && context_->outside.tenure && !name_stray(*wanted))
+    return refuse(promise, "the id " + wanted->id +
+                               " stands for another order: nothing was sent; take a new id for a new order");
   if (is_again(wish))
     return promise;
   if (is_too_old(wish))

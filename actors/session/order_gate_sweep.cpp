@@ -7,6 +7,12 @@
 
 namespace cafnode::session {
 
+namespace {
+
+constexpr std::int64_t set_back_max_ms = 60'000; // the exchange's clock, while the block was reckoned by the old one
+
+} // namespace
+
 /// The open orders once none can come any more; then, when what was not among them shows there, the trades.
 void order_gate::sweep() {
   const auto& tenure = context_->outside.tenure;
@@ -28,7 +34,7 @@ void order_gate::sweep() {
   if (sweep_.listed_ms != 0) {
     asked.kind = orders::question_kind::fills_since;
     asked.instrument = block.instruments[sweep_.instruments];
-    asked.since_ms = std::max(block.from_ms, sweep_.trades_from_ms);
+    asked.since_ms = std::max(block.from_ms - set_back_max_ms, sweep_.trades_from_ms);
   }
   sweep_.token = next_token();
   process::tell(*this, context_->client, order_command{sweep_.token, std::move(asked)});
@@ -56,31 +62,24 @@ void order_gate::on_swept(const order_news& news) {
   sweep_.timer = after(std::chrono::seconds{got_on ? 0 : 1}, [this] { sweep(); });
 }
 
-/// Its user never had an answer, and asks again, or cancels. Where that is not for what the exchange has, the id stands
-/// for the latter.
-void order_gate::name_stray(const place_order& wanted) {
+/// Its user never had an answer, and asks again, or cancels: then `wanted` has no instrument. False: the exchange has
+/// something else under this id, which is left for whoever asks for that.
+bool order_gate::name_stray(const place_order& wanted) {
   const auto stray = book().find_unnamed(wanted.id);
   if (!stray || book().number_of_id(wanted.id) != 0 || CAFNODE_MUTANT(stray_unnamed))
-    return;
+    return true;
   const auto& is = stray->latest().report;
-  const place_order found{{},
-                          is.instrument,
-                          is.side,
-                          is.kind,
-                          is.amount,
-                          is.kind == venues::order_kind::limit ? is.price : base::decimal{},
-                          venues::time_in_force::good_til_cancelled,
-                          is.post_only,
-                          is.reduce_only};
   // Of one that only its trades tell of, less is known; and an exchange cuts what is reduce-only, and moves what is
   // post-only.
   const bool fits =
-      is.amount.is_zero() || (found.kind == wanted.kind && (found.amount == wanted.amount || wanted.reduce_only) &&
-                              (found.price == wanted.price || wanted.post_only));
-  apply(orders::command::named{
-      stray->number, wanted.id,
-      terms_of(fits && is.instrument == wanted.instrument && is.side == wanted.side ? wanted : found)});
+      is.instrument == wanted.instrument && is.side == wanted.side &&
+      (is.amount.is_zero() || (is.kind == wanted.kind && (is.amount == wanted.amount || wanted.reduce_only) &&
+                               (is.price == wanted.price || wanted.post_only || is.kind != venues::order_kind::limit)));
+  if (!fits && !wanted.instrument.empty())
+    return false;
+  apply(orders::command::named{stray->number, wanted.id, fits ? terms_of(wanted) : stray->asked});
   errand_timer_ = after({}, [this] { attend(); }); // once the request has had its say
+  return true;
 }
 
 /// The log of a pool remembers fewer orders than an exchange lists: what it has let go of is not counted anew. What it
