@@ -27,6 +27,17 @@ void cover_holder::settle() {
       step(next->first, next->second, so_far);
 }
 
+/// Whether by the pool's own fills there is a position that this would have reduced, and no later cover for it.
+bool cover_holder::leaves_exposed(const cover_row& cover) const {
+  const auto& terms = cover.terms;
+  const auto size = at_.picture.state.position_of(cover.pool, terms.instrument);
+  const auto& all = at_.tables().covers;
+  const auto last = std::find_if(all.rbegin(), all.rend(), [&](const auto& each) {
+    return each.second.pool == cover.pool && each.second.terms.instrument == terms.instrument;
+  });
+  return &last->second == &cover && (terms.side == venues::side::sell ? size : -size) > base::decimal{};
+}
+
 void cover_holder::step(std::uint64_t number, const cover_row& cover, course& so_far) {
   const auto id = cover_id(number, cover);
   const auto& terms = cover.terms;
@@ -39,10 +50,15 @@ void cover_holder::step(std::uint64_t number, const cover_row& cover, course& so
     const auto& last = known->latest();
     const bool is_missing = cover.is_wanted && known->filled < terms.amount;
     const bool never_came = known->filled.is_zero() && (last.ending == orders::ending::unsent || last.may_again);
-    // The exchange cuts what is reduce-only down to the position, or refuses it where there is none.
+    // The exchange cuts what is reduce-only down to the position, or refuses it where there is none: also where the
+    // pool has one, as in a spot market or beside another pool's opposite.
+    const bool is_turned_away =
+        terms.reduce_only && !never_came && last.refusal.find("reduce_only") != std::string::npos;
+    const bool is_exposed = is_missing && is_turned_away && leaves_exposed(cover);
+    if (is_exposed && at_.now() - *(so_far.exposed_since = so_far.exposed_since.value_or(at_.now())) < node_lease)
+      return; // the fill that has closed it may be on its way to the log
     const bool is_needless =
-        terms.reduce_only && !never_came &&
-        (last.report.state == venues::order_state::filled || last.refusal.find("reduce_only") != std::string::npos);
+        (is_turned_away && !is_exposed) || (terms.reduce_only && last.report.state == venues::order_state::filled);
     return end(is_missing && never_came && cover.attempt < tries_max,
                !is_missing || is_needless
                    ? ""

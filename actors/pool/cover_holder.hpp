@@ -23,9 +23,11 @@ private:
     base::time_point not_before{};
     unsigned refusals = 0;
     std::string refusal;
+    std::optional<base::time_point> exposed_since;
   };
 
   [[nodiscard]] bool is_its_turn() const;
+  [[nodiscard]] bool leaves_exposed(const cover_row& cover) const;
   void step(std::uint64_t number, const cover_row& cover, course& so_far);
   void ask(std::uint64_t number, const cover_row& cover, order_wish wish);
 

@@ -63,7 +63,11 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
     return answer(one, answer_of(request_end::unavailable, "its id is taken"));
   if (claim == nullptr && at_.tables().is_withdrawn(order.id))
     return answer(one, answer_of(request_end::answered, "this cover is not needed any more: nothing was sent"));
-  if (auto why = claim == nullptr ? why_full(here) : ""; !why.empty())
+  // The way out of a position is never full.
+  const bool takes_room = order.kind != venues::order_kind::market &&
+                          order.tif != venues::time_in_force::immediate_or_cancel &&
+                          order.tif != venues::time_in_force::fill_or_kill && !order.id.starts_with("cover::");
+  if (auto why = claim == nullptr && takes_room ? why_full(here) : ""; !why.empty())
     return answer(one, answer_of(request_end::answered, why + ": nothing was sent; cancel some first"));
   if (goes_ahead(pool, order.id) && home_of(pool, order.id) == one.wanted.connection &&
       std::ranges::none_of(open_, &open_wish::bars))

@@ -163,7 +163,7 @@ void order_router::conclude(job& one, pool_answer answer) {
     return one.is_doubtful && !is_place && !is_cancel ? give_up(one) : wait(one, what.text);
   }
   const auto name = name_in(one.wanted.wish);
-  const auto* claim = at_.tables().claim_of(one.pool, name);
+  const auto* claim = is_place ? at_.tables().claim_of(one.pool, name) : claim_on(one.pool, name);
   const bool is_refused = what.outcome == session::outcome::refused;
   const bool is_barred = claim != nullptr && claim->connection.empty() && claim->parts.empty();
   if (claim != nullptr && claim->connection != one.connection &&

@@ -60,6 +60,7 @@ private:
   void cancel_unowned(job& one, const std::string& connection, const std::string& name);
   [[nodiscard]] std::vector<std::pair<std::string, std::string>> holders_of(const job& one,
                                                                             const std::string& name) const;
+  [[nodiscard]] const claim_row* claim_on(const std::string& pool, const std::string& name) const;
   void fan_out(job& one, const std::string& id, const claim_row& claim);
 
   keeper_context& at_;

@@ -118,13 +118,25 @@ void order_router::place_known(job& one, const claim_row& claim, const session::
   finish(one, {request_end::answered, std::move(answer)});
 }
 
+/// For an edit or a cancel. A name that was barred as an id may have become an order's label, or its id at the
+/// exchange.
+const claim_row* order_router::claim_on(const std::string& pool, const std::string& name) const {
+  const auto* claim = at_.tables().claim_of(pool, name);
+  if (claim != nullptr && claim->connection.empty() && claim->parts.empty())
+    for (const auto& [connection, row] : at_.tables().connections)
+      if (const auto known = row.pool == pool ? at_.picture.state.ledger(connection)->find(name) : std::nullopt;
+          known && known->id != name)
+        return nullptr;
+  return claim;
+}
+
 /// Pools and connections that have an order of this name; without a connection where it has several, or none.
 std::vector<std::pair<std::string, std::string>> order_router::holders_of(const job& one,
                                                                           const std::string& name) const {
   std::vector<std::pair<std::string, std::string>> found;
   const auto is_meant = [&one](const std::string& pool) { return one.wanted.target.empty() || pool == one.pool; };
   for (const auto& [pool, row] : at_.tables().pools)
-    if (const auto* claim = is_meant(pool) ? at_.tables().claim_of(pool, name) : nullptr)
+    if (const auto* claim = is_meant(pool) ? claim_on(pool, name) : nullptr)
       found.emplace_back(pool, claim->connection);
   if (found.empty())
     for (const auto& [connection, row] : at_.tables().connections)
@@ -167,7 +179,8 @@ void order_router::change(job& one, const std::string& name) {
     return fan_out(one, name, claim);
   finish(one,
          answer_of(request_end::not_found,
-                   fmt::format("no order of {} that lives has the id '{}', and from now on none will", pool, name)));
+                   fmt::format("no order of {} that lives has the id '{}', and from now on none will{}", pool, name,
+                               one.wanted.target.empty() ? " (other nodes' own connections were not asked)" : "")));
 }
 
 void order_router::cancel_unowned(job& one, const std::string& connection, const std::string& name) {

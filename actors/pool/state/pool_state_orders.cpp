@@ -178,6 +178,15 @@ void pool_state::count_fill(const connection_row& row, orders::told_fill fill) {
   news_.fills.push_back(std::move(fill));
 }
 
+base::decimal pool_state::position_of(const std::string& pool, const std::string& instrument) const {
+  base::decimal size;
+  for (const auto& [name, row] : is_.connections)
+    if (const auto* held = row_of(shelf_->ledgers.at(name).book().positions(), instrument);
+        held != nullptr && row.pool == pool)
+      size = size + *held;
+  return size;
+}
+
 /// For what the pool holds of each instrument that the lost session has traded, at the last price that it got. Where
 /// no session is left, cover could not leave before the proof is at hand, and would only close the position after
 /// each maintenance and each start of the cluster.
@@ -196,11 +205,7 @@ void pool_state::cover_loss(const std::string& name, const connection_row& row) 
     return;
   }
   for (const auto& traded : shelf_->ledgers.at(name).book().positions()) {
-    base::decimal size;
-    for (const auto& [other, beside] : is_.connections)
-      if (const auto* held = row_of(shelf_->ledgers.at(other).book().positions(), traded.first);
-          held != nullptr && beside.pool == row.pool)
-        size = size + *held;
+    const auto size = position_of(row.pool, traded.first);
     const bool is_covered = std::ranges::any_of(is_.covers, [&](const auto& each) {
       return each.second.is_wanted && each.second.pool == row.pool && each.second.terms.instrument == traded.first;
     });
