@@ -1,8 +1,11 @@
 #include "conf/pool_check.hpp"
 
 #include "conf/scalar.hpp"
+#include "conf/secret_source.hpp"
 
 #include <fmt/format.h>
+
+#include <charconv>
 
 namespace cafnode::conf {
 
@@ -25,12 +28,11 @@ bool is_one_account(const listed_entry& one, const listed_entry& other) {
           (&one.exchange == &other.exchange && one.entry.account == other.entry.account));
 }
 
-bool is_plain_url(std::string_view url) {
-  if (!url.starts_with("http://") && !url.starts_with("https://"))
-    return false;
-  url.remove_prefix(url.find("//") + 2);
-  const auto host = url.substr(0, url.find('/'));
-  return !host.empty() && host.find_first_of("@?# ") == std::string_view::npos;
+/// Whether a pool of this name, or one of its connections, could be called like one of that entry.
+bool is_namesake(const std::string& pool, const connection_config& other) {
+  return other.name == pool || other.name.starts_with(pool + "-") ||
+         (other.count > 1 && pool.starts_with(other.name + "-") &&
+          pool.find_first_not_of("0123456789", other.name.size() + 1) == std::string::npos);
 }
 
 void check_pool(const listed_entry& pool, const std::vector<listed_entry>& all, std::vector<control_fault>& faults) {
@@ -55,7 +57,7 @@ void check_pool(const listed_entry& pool, const std::vector<listed_entry>& all, 
     add("pool.cover", "has no second connection to cover the loss of its first", "raise `count`");
   std::size_t sessions = 0;
   for (const auto& other : all) {
-    if (&other != &pool && (other.entry.name == entry.name || other.entry.name.starts_with(entry.name + "-")))
+    if (&other != &pool && is_namesake(entry.name, other.entry))
       add("name", "could be taken for " + other.entry.name,
           "its name, and all that begin with it and '-', are a pool's own");
     if (!is_one_account(pool, other))
@@ -80,6 +82,25 @@ void check_pool(const listed_entry& pool, const std::vector<listed_entry>& all, 
 }
 
 } // namespace
+
+bool is_plain_url(std::string_view url) {
+  if (!url.starts_with("http://") && !url.starts_with("https://"))
+    return false;
+  url.remove_prefix(url.find("//") + 2);
+  const auto host = url.substr(0, url.find('/'));
+  if (const auto colon = host.find_last_of(":]"); colon != std::string_view::npos && host[colon] == ':')
+    if (std::uint16_t port = 0; std::from_chars(&host[colon] + 1, host.data() + host.size(), port).ec != std::errc{})
+      return false;
+  return !host.empty() && host.find_first_of("@?# ") == std::string_view::npos;
+}
+
+node_config with_client_ids(node_config config) {
+  for (auto& exchange : config.exchanges)
+    for (auto& entry : exchange.connections)
+      if (auto known = resolve_text(entry.auth.client_id))
+        entry.auth.client_id = {std::move(known).value(), {}};
+  return config;
+}
 
 std::vector<control_fault> check_pools(const node_config& config) {
   std::vector<listed_entry> all;
@@ -106,7 +127,7 @@ std::vector<control_fault> check_beside_pools(const node_config& begun, node_con
   for (const auto& exchange : begun.exchanges)
     std::erase_if(wanted.exchanges.emplace_back(exchange).connections,
                   [](const connection_config& each) { return !each.is_pool; });
-  return check_pools(wanted);
+  return check_pools(with_client_ids(std::move(wanted)));
 }
 
 } // namespace cafnode::conf

@@ -3,6 +3,7 @@
 #include "actors/pool/state/pool_command.hpp"
 #include "actors/session/depot.hpp"
 #include "actors/session/from_config.hpp"
+#include "conf/pool_check.hpp"
 
 #include <fmt/format.h>
 
@@ -49,6 +50,9 @@ base::result<std::vector<pool_offer>, std::string> offers_of(const conf::node_co
       all.push_back(std::move(one).value());
     }
   }
+  if (const auto faults = all.empty() ? std::vector<conf::control_fault>{} : check_pools(with_client_ids(config));
+      !faults.empty())
+    return base::failure{faults.front().message + "; " + faults.front().hint};
   return all;
 }
 

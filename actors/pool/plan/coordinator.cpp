@@ -113,8 +113,9 @@ void coordinator::define_pools(round& now, std::int64_t unix_ms) {
   const auto fits = [&now](const pool_spec& pool, const node_row& node) {
     return std::ranges::none_of(now.tables.pools, [&](const auto& each) {
       const auto& other = each.second.spec;
+      const auto* next = node.offer(other.name); // as it will be, if this node's word counts
       return other.count != 0 && other.identity == pool.identity && other.account != pool.account &&
-             node.offer(other.name) == nullptr;
+             (next == nullptr || (next->identity == pool.identity && next->account != pool.account));
     });
   };
   for (const auto& [name, node] : now.tables.nodes)

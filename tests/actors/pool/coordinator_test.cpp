@@ -111,6 +111,19 @@ SCENARIO("the version of a pool that most nodes have counts") {
   }
 }
 
+SCENARIO("a second pool with the key of the first is taken up under the same account only") {
+  for (const std::string account : {"deribit/main", "other-address/main"}) {
+    pool_rig rig;
+    auto second = rig.spec;
+    second.name = "r";
+    second.account = account;
+    rig.up["a1"].reaches = {{"deribit", 2'000, 100}};
+    rig.apply({"a1", 1, 1, 0, false, {command::enrol{"a", "a1", {rig.spec, second}}}});
+    rig.pass(1s);
+    CHECK(rig.state.tables().pools.contains("r") == (account == rig.spec.account));
+  }
+}
+
 SCENARIO("a connection whose block was lost is swept before it is retired") {
   pool_rig rig;
   rig.spec.rules.durability = conf::pool_durability::local;

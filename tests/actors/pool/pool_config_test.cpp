@@ -1,3 +1,4 @@
+#include "actors/pool/pool_offer.hpp"
 #include "conf/diff.hpp"
 #include "conf/loader.hpp"
 #include "conf/pool_check.hpp"
@@ -23,6 +24,7 @@ SCENARIO("a pool that cannot work is refused with the reason") {
                            {"{name: q, pool: {}}, {name: r, account: other, pool: {}}", "another budget"},
                            {"{name: q, pool: {}}, {name: r}", "shares its account"},
                            {"{name: q, pool: {}}, {name: q-probe, auth: {method: none}}", "could be taken for"},
+                           {"{name: q-1, pool: {}}, {name: q, count: 2, auth: {method: none}}", "could be taken for"},
                            {"{name: q, auth: {method: none}, pool: {}}", "no login"},
                            {"{name: q, pool: {cover: on_loss}}", "no second connection"},
                            {"{name: q, pool: {regions: [Tokyo]}}", "no region"},
@@ -30,6 +32,26 @@ SCENARIO("a pool that cannot work is refused with the reason") {
     CAPTURE(each.first);
     CHECK(with(each.first).faults.at(0).message.find(each.second) != std::string::npos);
   }
+}
+
+SCENARIO("one key is one account, by whichever reference a file names it") {
+  ::setenv("S", "secret", 1);
+  const std::string auth = "auth: {client_id: {from: env, name: POOL_TEST_ID}, client_secret: {from: env, name: S}}";
+  for (const std::string more : {", pool: {}", ""}) {
+    const auto both = with("{name: q, pool: {}}, {name: r, account: other, " + auth + more + "}");
+    REQUIRE(both.faults.empty());
+    ::setenv("POOL_TEST_ID", "b", 1);
+    CHECK(pool::offers_of(both.config));
+    ::setenv("POOL_TEST_ID", "a", 1);
+    CHECK_FALSE(pool::offers_of(both.config));
+  }
+}
+
+SCENARIO("a webhook has a host, a port that there can be, and no user") {
+  for (const auto* url : {"http://a", "https://a:443/x?y=@", "http://[::1]/x", "http://[::1]:80"})
+    CHECK(is_plain_url(url));
+  for (const auto* url : {"ftp://a", "http:///x", "http://token@a/x", "http://a:99999/", "http://a:/", "http://a:b"})
+    CHECK_FALSE(is_plain_url(url));
 }
 
 SCENARIO("an empty section makes a pool, which stays one in print, and changes with a restart only") {
