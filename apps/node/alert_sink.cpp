@@ -1,5 +1,6 @@
 #include "apps/node/alert_sink.hpp"
 
+#include "conf/pool_check.hpp"
 #include "conf/secret_source.hpp"
 #include "runtime/net/http_client.hpp"
 #include "runtime/net/tls_context.hpp"
@@ -23,14 +24,21 @@ constexpr std::chrono::seconds command_max{10};
 constexpr std::chrono::seconds webhook_max{3};
 constexpr int webhook_tries = 3;
 
+/// One that is a secret stands in a file. The fault never quotes it.
+base::result<std::string, std::string> url_of(const std::string& webhook) {
+  auto url = conf::resolve_text(webhook.starts_with('/') ? conf::text_source{{}, {conf::secret_origin::file, webhook}}
+                                                         : conf::text_source{webhook, {}});
+  if (url && !conf::is_plain_url(url.value()))
+    return base::failure{std::string{"its file holds nothing like https://HOST[:PORT]/PATH"}};
+  return url;
+}
+
 /// Why not; empty: it was taken.
-std::string post_to(std::string_view url, const std::string& json) {
-  if (url.starts_with('/')) { // a URL may be a secret
-    const auto kept = conf::resolve_text({{}, {conf::secret_origin::file, std::string{url}}});
-    return !kept                              ? kept.fault()
-           : kept.value().starts_with("http") ? post_to(kept.value(), json)
-                                              : "its file holds no URL";
-  }
+std::string post_to(const std::string& webhook, const std::string& json) {
+  const auto known = url_of(webhook);
+  if (!known)
+    return known.fault();
+  std::string_view url = known.value();
   const bool is_encrypted = url.starts_with("https://");
   url.remove_prefix(url.find("//") + 2);
   auto host = url.substr(0, url.find('/'));
@@ -38,8 +46,7 @@ std::string post_to(std::string_view url, const std::string& json) {
   call.target = host.size() < url.size() ? url.substr(host.size()) : "/";
   call.port = is_encrypted ? 443 : 80;
   if (const auto colon = host.find_last_of(":]"); colon != std::string_view::npos && host[colon] == ':') {
-    if (std::from_chars(host.data() + colon + 1, host.data() + host.size(), call.port).ec != std::errc{})
-      return "its port is no number";
+    std::from_chars(host.data() + colon + 1, host.data() + host.size(), call.port);
     host = host.substr(0, colon);
   }
   call.host = host.starts_with('[') ? host.substr(1, host.size() - 2) : host;
@@ -59,7 +66,8 @@ std::string post_to(std::string_view url, const std::string& json) {
                                             : fmt::format("it answers {}", answer.value().status);
 }
 
-/// In a group of its own, without this node's descriptors, blocked signals and variables: secrets are among those.
+/// In a group of its own, without this node's descriptors, blocked or ignored signals and variables: secrets are among
+/// those.
 int spawn_shell(pid_t& child, std::string command, const std::string& json) {
   const auto* path = std::getenv("PATH");
   std::string shell = "/bin/sh", flag = "-c", alert = "CAF_NODE_ALERT=" + json,
@@ -67,11 +75,13 @@ int spawn_shell(pid_t& child, std::string command, const std::string& json) {
   const std::array<char*, 4> words{shell.data(), flag.data(), command.data()}, variables{alert.data(), search.data()};
   posix_spawnattr_t how;
   posix_spawn_file_actions_t files;
-  sigset_t none;
+  sigset_t none, all;
   ::sigemptyset(&none);
+  ::sigfillset(&all);
   ::posix_spawnattr_init(&how);
   ::posix_spawnattr_setsigmask(&how, &none);
-  ::posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETPGROUP);
+  ::posix_spawnattr_setsigdefault(&how, &all);
+  ::posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP);
   ::posix_spawn_file_actions_init(&files);
   ::posix_spawn_file_actions_addclosefrom_np(&files, 3);
   const int error = ::posix_spawn(&child, words[0], &files, &how, words.data(), variables.data());
@@ -83,8 +93,11 @@ int spawn_shell(pid_t& child, std::string command, const std::string& json) {
 } // namespace
 
 alert_sink::alert_sink(conf::alert_config where) : where_{std::move(where)} {
-  if (!where_.webhook.empty())
+  if (!where_.webhook.empty()) {
+    if (const auto url = url_of(where_.webhook); !url) // now, and not only with the first alert
+      alert_log.error("alerts.webhook cannot be used", {observe::kv("err", url.fault())});
     open(&alert_sink::to_webhook);
+  }
   if (!where_.command.empty())
     open(&alert_sink::to_command);
 }
