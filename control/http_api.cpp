@@ -24,7 +24,10 @@ struct route {
   scope needed;
   std::string_view parameters; // of the query, between spaces
   void (*answer)(api_call&);
+  bool reads_body = false;
 };
+
+constexpr bool with_body = true;
 
 constexpr std::chrono::seconds relay_patience{4}; // cafctl waits a little longer
 constexpr std::string_view change = " timeout_ms ";
@@ -35,8 +38,8 @@ constexpr std::array routes{
     route{"GET", "/api/v1/status", "", false, scope::read, " ", get_status},
     route{"GET", "/api/v1/tree", "", false, scope::read, " path limit after ", get_tree},
     route{"GET", "/api/v1/tree/show", "", false, scope::read, " path events ", get_tree_show},
-    route{"POST", "/api/v1/tree/restart", "", false, scope::operate, change, post_tree_restart},
-    route{"POST", "/api/v1/tree/kill", "", false, scope::operate, change, post_tree_kill},
+    route{"POST", "/api/v1/tree/restart", "", false, scope::operate, change, post_tree_restart, with_body},
+    route{"POST", "/api/v1/tree/kill", "", false, scope::operate, change, post_tree_kill, with_body},
     route{"GET", "/api/v1/connections", "", false, scope::read, " limit after ", get_connections},
     route{"GET", "/api/v1/connections/", "", true, scope::read, " ", get_connection},
     route{"POST", "/api/v1/connections/", "/close", true, scope::operate, change, post_connection_close},
@@ -51,8 +54,8 @@ constexpr std::array routes{
     route{"GET", "/api/v1/orders/", "", true, scope::read, " connection ", get_order},
     route{"GET", "/api/v1/fills", "", false, scope::read, " limit after own ", get_fills},
     route{"GET", "/api/v1/positions", "", false, scope::read, " ", get_positions},
-    route{"POST", "/api/v1/orders", "", false, scope::trade, change, post_orders},
-    route{"PATCH", "/api/v1/orders", "", false, scope::trade, change, patch_orders},
+    route{"POST", "/api/v1/orders", "", false, scope::trade, change, post_orders, with_body},
+    route{"PATCH", "/api/v1/orders", "", false, scope::trade, change, patch_orders, with_body},
     route{"DELETE", "/api/v1/orders", "", false, scope::trade, " connection id timeout_ms ", delete_orders},
     route{"GET", "/api/v1/instruments", "", false, scope::read, " exchange name limit after ", get_instruments},
     route{"GET", "/api/v1/instruments/", "", true, scope::read, " exchange ", get_instrument},
@@ -60,18 +63,19 @@ constexpr std::array routes{
     route{"GET", "/api/v1/config/history", "", false, scope::read, " ", get_config_history},
     route{"GET", "/api/v1/config/version", "", false, scope::read, " version ", get_config_version},
     route{"GET", "/api/v1/config/diff", "", false, scope::read, " from to ", get_config_diff},
-    route{"POST", "/api/v1/config/plan", "", false, scope::operate, " file who timeout_ms ", post_config_plan},
+    route{"POST", "/api/v1/config/plan", "", false, scope::operate, " file who timeout_ms ", post_config_plan,
+          with_body},
     route{"POST", "/api/v1/config/apply", "", false, scope::operate,
-          " file who why index hash node force healthy_within_ms timeout_ms ", post_config_apply},
+          " file who why index hash node force healthy_within_ms timeout_ms ", post_config_apply, with_body},
     route{"POST", "/api/v1/config/rollback", "", false, scope::operate,
           " version who why index force healthy_within_ms timeout_ms ", post_config_rollback},
     route{"GET", "/api/v1/chaos", "", false, scope::read, " ", get_chaos},
-    route{"POST", "/api/v1/chaos/faults", "", false, scope::operate, change, post_chaos_fault},
+    route{"POST", "/api/v1/chaos/faults", "", false, scope::operate, change, post_chaos_fault, with_body},
     route{"DELETE", "/api/v1/chaos/faults", "", false, scope::operate, " run id timeout_ms ", delete_chaos_faults},
-    route{"POST", "/api/v1/chaos/hold", "", false, scope::operate, change, post_chaos_hold},
-    route{"POST", "/api/v1/chaos/renew", "", false, scope::operate, change, post_chaos_renew},
+    route{"POST", "/api/v1/chaos/hold", "", false, scope::operate, change, post_chaos_hold, with_body},
+    route{"POST", "/api/v1/chaos/renew", "", false, scope::operate, change, post_chaos_renew, with_body},
     route{"GET", "/api/v1/nodes", "", false, scope::read, " ", get_nodes},
-    route{"POST", "/api/v1/nodes/", "/drain", true, scope::operate, change, post_node_drain},
+    route{"POST", "/api/v1/nodes/", "/drain", true, scope::operate, " force timeout_ms ", post_node_drain},
     route{"POST", "/api/v1/nodes/", "/undrain", true, scope::operate, change, post_node_undrain},
     route{"POST", "/api/v1/nodes/", "/forget", true, scope::operate, change, post_node_forget},
     route{"POST", "/api/v1/nodes/", "/promote", true, scope::operate, change, post_node_promote},
@@ -79,10 +83,10 @@ constexpr std::array routes{
     route{"GET", "/api/v1/master", "", false, scope::read, " ", get_master},
     route{"POST", "/api/v1/master/transfer", "", false, scope::operate, " to timeout_ms ", post_master_transfer},
     route{"GET", "/api/v1/log/value", "", false, scope::read, " key ", get_log_value},
-    route{"POST", "/api/v1/log/value", "", false, scope::operate, of_value, post_log_value},
+    route{"POST", "/api/v1/log/value", "", false, scope::operate, of_value, post_log_value, with_body},
     route{"DELETE", "/api/v1/log/value", "", false, scope::operate, of_value, delete_log_value},
     route{"GET", "/api/v1/log/changes", "", false, scope::read, " prefix after wait_ms ", get_log_changes},
-    route{"POST", "/api/v1/log/recover", "", false, scope::operate, change, post_log_recover},
+    route{"POST", "/api/v1/log/recover", "", false, scope::operate, change, post_log_recover, with_body},
     route{"GET", "/healthz/role", "", false, scope::none, " ", get_role},
     route{"GET", "/livez", "", false, scope::none, " ", get_livez},
     route{"GET", "/healthz", "", false, scope::none, " ", get_livez},
@@ -149,6 +153,9 @@ std::optional<api_fault> why_refused(const route& asked, const access_rules& rul
   if (could_be_forged(request))
     return api_fault{403, "forbidden", "this changes something, and the request could come from a web page",
                      "send the header X-Caf-Node: 1"};
+  if (!asked.reads_body && asked.method != "GET" && request.body.find_first_not_of("{} \t\r\n") != std::string::npos)
+    return bad_request("this takes no body, and would go ahead without what stands in it",
+                       fmt::format("its parameters go into the query:{}", asked.parameters));
   return query_fault(asked, request);
 }
 

@@ -170,7 +170,7 @@ exit_code close_connection(const options& chosen, const std::string& name) {
 
 exit_code change_node(const options& chosen, const std::string& name, const std::string& what) {
   return change(chosen, "POST", "/api/v1/nodes/" + percent_encoded(name) + "/" + what, {},
-                fmt::format("{}: {}\n", what, printable(name)));
+                fmt::format("{}: {}\n", what.substr(0, what.find('?')), printable(name)));
 }
 
 exit_code tail_events(const options& chosen, const event_filter& filter) {

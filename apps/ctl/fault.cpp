@@ -91,7 +91,9 @@ ctl_fault fault_of_failure(const net::http_failure& failed, const std::string& a
   switch (failed.fault) {
   case net::http_fault::unreachable:
     return {exit_code::unreachable, "unreachable", failed.detail,
-            fmt::format("is caf-node running? --addr or CAF_ADDR says where (now {})", address)};
+            failed.detail.find("Permission denied") != std::string::npos
+                ? "only the user that runs the node, and root, can use its socket"
+                : fmt::format("is caf-node running? --addr or CAF_ADDR says where (now {})", address)};
   case net::http_fault::timed_out:
     return {exit_code::timed_out, "timed_out", failed.detail, "--timeout gives it longer"};
   case net::http_fault::untrusted:

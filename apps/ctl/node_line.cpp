@@ -11,8 +11,7 @@ namespace {
 constexpr const char* by_force = "Though that cancels orders that are to end with their sessions";
 
 exit_code drain_node(const line& with) {
-  const auto fault = with.sure ? std::nullopt : why_not_drained(with.chosen, with.name);
-  return fault ? fail(with.chosen, *fault) : change_node(with.chosen, with.name, "drain");
+  return change_node(with.chosen, with.name, with.sure ? "drain?force" : "drain");
 }
 
 void add_drains(CLI::App& nodes, line& said) {

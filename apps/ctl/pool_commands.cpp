@@ -69,21 +69,4 @@ exit_code move_connection(const options& chosen, const std::string& name, const 
   return exit_code::ok;
 }
 
-std::optional<ctl_fault> why_not_drained(const options& chosen, const std::string& node) {
-  const auto all = client{chosen.where, chosen.timeout}.get("/api/v1/pools");
-  if (!all)
-    return all.fault().code == exit_code::not_found ? std::nullopt : std::optional{all.fault()};
-  std::int64_t bound = 0;
-  for (const value& pool : list_at(all.value(), "/pools"))
-    for (const value& each : list_at(pool, "/connections"))
-      bound += node.empty() || text_at(each, "/node") == node ? count_at(each, "/ends_with_session") : 0;
-  if (bound == 0)
-    return std::nullopt;
-  return ctl_fault{
-      exit_code::conflict, "refused",
-      fmt::format("that would cancel the orders that are to end with their sessions (after_loss: cancel), {} now",
-                  bound),
-      "--force does it"};
-}
-
 } // namespace cafnode::ctl

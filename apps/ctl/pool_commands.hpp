@@ -13,8 +13,6 @@ namespace cafnode::ctl {
 /// Without a node, to the fittest.
 [[nodiscard]] exit_code move_connection(const options& chosen, const std::string& name, const std::string& node,
                                         bool by_force);
-/// What a drain of this node would cost, as a fault; none: nothing. Of all nodes, where that is empty.
-[[nodiscard]] std::optional<ctl_fault> why_not_drained(const options& chosen, const std::string& node);
 /// Drains each node in turn, has the shell run `command` with its name for {node}, and waits until it is back.
 [[nodiscard]] exit_code roll_nodes(const options& chosen, const std::string& command, bool by_force);
 

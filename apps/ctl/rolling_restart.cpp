@@ -6,7 +6,9 @@
 
 #include <fmt/format.h>
 
+#include <csignal>
 #include <set>
+#include <sys/wait.h>
 #include <thread>
 
 namespace cafnode::ctl {
@@ -14,6 +16,14 @@ namespace cafnode::ctl {
 namespace {
 
 constexpr std::chrono::minutes step_max{1};
+
+/// Ctrl-C goes to the command alone while that runs, and is meant for both.
+bool run_shell(const std::string& command) {
+  const int status = std::system(command.c_str());
+  if (WIFSIGNALED(status) && WTERMSIG(status) == SIGINT)
+    end_interrupted(SIGINT);
+  return status == 0;
+}
 
 class roller {
 public:
@@ -24,12 +34,13 @@ public:
     if (auto why = until([&] { return why_unwell({}); }); !why.empty())
       return why;
     const auto before = incarnation_of(name);
-    if (const auto drained = node_.change("POST", "/api/v1/nodes/" + name + "/drain"); !drained)
-      return drained.fault().message;
+    if (const auto drained = node_.change("POST", "/api/v1/nodes/" + name + (by_force_ ? "/drain?force" : "/drain"));
+        !drained)
+      return drained.fault().message + (drained.fault().hint.empty() ? "" : "; " + drained.fault().hint);
     for (auto at = command.find("{node}"); at != std::string::npos; at = command.find("{node}"))
       command.replace(at, 6, name);
     auto why = until([&] { return why_unwell(name); });
-    if (why.empty() && std::system(command.c_str()) != 0)
+    if (why.empty() && !run_shell(command))
       why = "`" + command + "` failed";
     if (why.empty())
       why = until([&] {
@@ -40,6 +51,22 @@ public:
     return why.empty() || node_.change("POST", "/api/v1/nodes/" + name + "/undrain")
                ? why
                : why + "; it may still be marked as drained";
+  }
+
+  /// What would stop it half way; each drain looks again for orders that it would cancel.
+  [[nodiscard]] std::string why_not_begun(const value& log) const {
+    if (std::ranges::count_if(list_at(log, "/seats"),
+                              [](const value& each) { return text_at(each, "/suffrage") == "voter"; }) < 2)
+      return "the only voter has nobody to hand over to: `cafctl node promote` two others first";
+    std::int64_t bound = 0;
+    if (const auto pools = node_.get("/api/v1/pools"); pools && !by_force_)
+      for (const value& pool : list_at(pools.value(), "/pools"))
+        for (const value& each : list_at(pool, "/connections"))
+          bound += count_at(each, "/ends_with_session");
+    return bound == 0 ? why_unwell({})
+                      : fmt::format("that would cancel the orders that are to end with their sessions (after_loss: "
+                                    "cancel), {} now; --force does it",
+                                    bound);
   }
 
   /// Every node is heard and can take connections, and all of these are live, on others than `emptied`.
@@ -88,7 +115,8 @@ private:
       for (const value& pool : list_at(pools.value(), "/pools"))
         for (const value& each : list_at(pool, "/nodes"))
           if (restarted_.contains(text_at(each, "/name")) && text_at(each, "/setback") != "-")
-            return text_at(each, "/name") + " does not work since its restart: " + text_at(each, "/setback");
+            return text_at(each, "/name") + " does not work since its restart: " + text_at(each, "/setback") +
+                   "; undo the change there";
     return {};
   }
 
@@ -115,11 +143,11 @@ exit_code roll_nodes(const options& chosen, const std::string& command, bool by_
     return fail(chosen, {exit_code::conflict, "stopped", text, "see `cafctl node ls` and `cafctl pool show`"});
   };
   const auto log = client{chosen.where, chosen.timeout}.get("/api/v1/master");
-  if (const auto fault = !log ? log.fault() : by_force ? std::nullopt : why_not_drained(chosen, {}))
-    return fail(chosen, *fault);
+  if (!log)
+    return fail(chosen, log.fault());
   const last_words at_interrupt{"cafctl: a node may still be marked as drained: cafctl node ls\n"};
   roller nodes{chosen, by_force};
-  if (const auto why = nodes.why_unwell({}); !why.empty())
+  if (const auto why = nodes.why_not_begun(log.value()); !why.empty())
     return stop("nothing was restarted: " + why);
   std::vector<std::string> names;
   for (const value& each : list_at(log.value(), "/seats")) // the master last: it hands over once

@@ -46,7 +46,7 @@ void add_pools(control::control_actions& actions, caf::actor_system& system, con
   const auto for_orders = [&](auto& action) {
     action = [own = std::move(action), &system, &views](const std::string& name, auto order, milliseconds deadline,
                                                         auto finish) {
-      if (!name.empty() && !control::is_pooled(views, name))
+      if (!name.empty() && (!control::is_pooled(views, name) || control::is_namesake(views, name)))
         return own(name, std::move(order), deadline, std::move(finish));
       ask_keeper(system, pool::pool_request{name, std::move(order)}, deadline, std::move(finish), std::identity{});
     };

@@ -2,6 +2,7 @@
 #include "control/body_fields.hpp"
 #include "control/json_writer.hpp"
 #include "control/request_reader.hpp"
+#include "runtime/consensus/log/queue_key.hpp"
 
 namespace cafnode::control {
 
@@ -46,10 +47,13 @@ std::optional<consensus::command> read_command(api_call& call) {
   return std::nullopt;
 }
 
-std::string changes_json(const consensus::changes& page) {
+/// What the pools say to each other, many times a second, is only for who asks for it by its prefix.
+std::string changes_json(const consensus::changes& page, bool with_queues) {
   json_writer out;
   out.open_object().key("changes").open_array();
   for (const auto& each : page.values) {
+    if (!with_queues && each.key.starts_with(consensus::queues))
+      continue;
     out.open_object().field("revision", each.revision).field("key", each.key).field("removed", !each.bytes);
     out.field("value", each.key.starts_with(users_prefix) ? each.bytes : std::nullopt).close_object();
   }
@@ -108,15 +112,17 @@ void get_log_changes(api_call& call) {
     return call.fail(!prefix ? prefix.fault() : !after ? after.fault() : wait.fault());
   if (!call.actions.watch_log)
     return call.fail(in_no_cluster());
-  call.actions.watch_log({after.value(), prefix.value(), std::chrono::milliseconds{wait.value()},
-                          [reply = call.reply, post = call.views.post](std::optional<consensus::changes> page) {
-                            if (page) // not on the thread of the lease
-                              return post([reply, page = std::move(*page)] {
-                                reply->send({200, "application/json", changes_json(page)});
-                              });
-                            reply->send(to_response(api_fault{
-                                503, "busy", "this node's log does not run, or is behind with its work", {}}));
-                          }});
+  call.actions.watch_log(
+      {after.value(), prefix.value(), std::chrono::milliseconds{wait.value()},
+       [reply = call.reply, post = call.views.post,
+        with_queues = prefix.value().starts_with(consensus::queues)](std::optional<consensus::changes> page) {
+         if (page) // not on the thread of the lease
+           return post([reply, with_queues, page = std::move(*page)] {
+             reply->send({200, "application/json", changes_json(page, with_queues)});
+           });
+         reply->send(
+             to_response(api_fault{503, "busy", "this node's log does not run, or is behind with its work", {}}));
+       }});
 }
 
 } // namespace cafnode::control

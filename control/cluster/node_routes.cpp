@@ -1,6 +1,7 @@
 #include "control/api_call.hpp"
 #include "control/cluster/member_event.hpp"
 #include "control/json_writer.hpp"
+#include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
@@ -126,6 +127,8 @@ void get_nodes(api_call& call) {
 }
 
 void post_node_drain(api_call& call) {
+  if (const auto fault = has_flag(call.request, "force") ? std::nullopt : why_not_drained(call.views, call.name))
+    return call.fail(*fault);
   change_member(call, cluster::member_act::drain);
 }
 

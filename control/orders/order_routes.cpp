@@ -66,6 +66,10 @@ void post_orders(api_call& call) {
   auto asked = read_place(call.request.body);
   if (!asked)
     return call.fail(asked.fault());
+  if (const auto& name = asked.value().connection; is_namesake(call.views, name))
+    return call.fail({409, "conflict",
+                      name + " is a connection of this node, and a pool of the cluster or one of its: nothing was sent",
+                      "ask another node for the pool, and rename this node's connection"});
   forward(call, call.actions.place_order, asked.value().connection, std::move(asked.value().order));
 }
 

@@ -1,6 +1,8 @@
 #include "control/pools/pool_orders.hpp"
 
+#include "actors/pool/plan/coordinator.hpp"
 #include "actors/pool/pool_board.hpp"
+#include "actors/pool/pool_inputs.hpp"
 #include "control/orders/order_json.hpp"
 #include "control/pools/pool_summary.hpp"
 
@@ -84,6 +86,27 @@ bool has_pools(const node_views& views) {
 
 bool is_pooled(const node_views& views, std::string_view name) {
   return views.pools && views.pools->read([name](const pool::pool_picture& picture) { return picture.knows(name); });
+}
+
+bool is_namesake(const node_views& views, const std::string& name) {
+  const auto here = is_pooled(views, name) ? views.board->find(name) : nullptr;
+  return here && !here->view().path.starts_with(pool::sessions_path);
+}
+
+std::optional<api_fault> why_not_drained(const node_views& views, const std::string& node) {
+  std::size_t bound = 0;
+  if (views.pools)
+    views.pools->read([&](const pool::pool_picture& picture) {
+      for (const auto& [name, row] : picture.tables().connections)
+        bound += row.node == node ? pool::orders_bound_to(picture.state, name) : 0;
+    });
+  if (bound == 0)
+    return std::nullopt;
+  return api_fault{
+      409, "conflict",
+      fmt::format("that would cancel the orders that are to end with their sessions (after_loss: cancel), {} now",
+                  bound),
+      "--force does it"};
 }
 
 std::vector<order_holder> pool_holders(const node_views& views) {

@@ -11,6 +11,10 @@ namespace cafnode::control {
 [[nodiscard]] bool has_pools(const node_views& views);
 /// Whether that is a pool, or a connection of one, wherever it runs.
 [[nodiscard]] bool is_pooled(const node_views& views, std::string_view name);
+/// Whether a connection of this node's own is called so, too: its file need not have the pools of the others.
+[[nodiscard]] bool is_namesake(const node_views& views, const std::string& name);
+/// Why that would cancel orders; none: it would not.
+[[nodiscard]] std::optional<api_fault> why_not_drained(const node_views& views, const std::string& node);
 [[nodiscard]] std::vector<order_holder> pool_holders(const node_views& views);
 /// For their fills and positions.
 [[nodiscard]] std::shared_ptr<const orders::order_records> pool_records(const node_views& views);

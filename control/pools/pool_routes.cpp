@@ -77,6 +77,18 @@ void write_losses(json_writer& out, const std::vector<foreseen_loss>& losses) {
   out.close_array();
 }
 
+/// What is known not to work on that node; empty: nothing.
+std::string setback_of(const pool::pool_tables& tables, const pool::node_selector::candidate& one,
+                       const pool::pool_spec& pool) {
+  const auto* offer = one.row.offer(pool.name);
+  if (offer != nullptr && !offer->rules.regions.empty() &&
+      std::ranges::none_of(tables.nodes, [offer](const auto& each) {
+        return std::ranges::count(offer->rules.regions, each.second.is.region) != 0;
+      }))
+    return "no node is in the regions that its file gives " + pool.name;
+  return one.setback != nullptr ? one.setback->why : "";
+}
+
 void write_candidates(json_writer& out, const pool_picture& picture, const pool::pool_spec& pool) {
   const pool::node_selector nodes{picture.tables(), picture.seen, pool};
   out.field("next_node", nodes.best() != nullptr ? nodes.best()->node : "").key("nodes").open_array();
@@ -87,7 +99,7 @@ void write_candidates(json_writer& out, const pool_picture& picture, const pool:
         .field("name", each.node)
         .field("region", each.row.is.region)
         .field("why_not", nodes.why_not(each))
-        .field("setback", each.setback != nullptr ? each.setback->why : "");
+        .field("setback", setback_of(picture.tables(), each, pool));
     out.field("connections", each.connections).field("share_permille", each.row.share_of(pool.account));
     out.field("fitness_permille", permille_of(std::exp(each.fit.log)))
         .field("noise_permille", permille_of(wanders.sigma()));

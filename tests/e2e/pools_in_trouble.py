@@ -5,6 +5,7 @@ import itertools
 import os
 import signal
 import subprocess
+import time
 
 import real_processes
 from master import end, ends_with, says
@@ -24,6 +25,10 @@ def freeze(one, name, path):
 def lift_limits(one):
     limits = {"credits": False, "matching_per_second": 10_000, "matching_burst": 10_000}
     node.answer_of(http.client.HTTPConnection(one.market.control), "POST", "/settings", limits)
+
+
+def trouble(one, kind, **more):
+    node.answer_of(http.client.HTTPConnection(one.market.control), "POST", "/faults", {"type": kind, **more})
 
 
 def buy(one, by, **more):
@@ -59,21 +64,37 @@ def stuck_gate(binaries, _):
         says(one, TOKYO, "order cancel a", "cancelled")
 
 
+def roll_in_vain(one, change):
+    """It has to stop after its first node; gives that."""
+    one.write("wrong.yaml", ("balance: regions", "lost_after: 1s\n          balance: regions"), change)
+    one.place(TOKYO, "a")
+    roll = subprocess.Popen([one.plan.binaries / "cafctl", "--addr", one.plan.folder / f"{TOKYO}.sock", "node", "roll",
+                             "--with", "echo {node}"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    first = roll.stdout.readline().strip()
+    end(one, first, signal.SIGTERM)
+    one.start(first, "wrong.yaml")
+    said = roll.stdout.read()
+    expect(roll.wait() == 6 and f"{first} does not work since" in said, f"the roll stops: {said}")
+    expect(len(one.book()) == 1, "the order rests")
+    return first
+
+
 def roll_of_a_wrong_secret(binaries, _):
     os.environ["WRONG"] = "wrong"
     with healthy(binaries) as one:
-        one.write("wrong.yaml", ("balance: regions", "lost_after: 1s\n          balance: regions"),
-                  ("CAF_DERIBIT_CLIENT_SECRET", "WRONG"))
-        one.place(TOKYO, "a")
-        roll = subprocess.Popen([binaries / "cafctl", "--addr", one.plan.folder / f"{TOKYO}.sock", "node", "roll",
-                                 "--with", "echo {node}"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-        first = roll.stdout.readline().strip()
-        end(one, first, signal.SIGTERM)
-        one.start(first, "wrong.yaml")
-        said = roll.stdout.read()
-        expect(roll.wait() == 6 and f"{first} does not work since" in said, f"the roll stops: {said}")
+        first = roll_in_vain(one, ("CAF_DERIBIT_CLIENT_SECRET", "WRONG"))
         says(one, TOKYO, "pool show quotes", "is healthy", f"{first} is the last resort")
-        expect(len(one.book()) == 1, "the order rests")
+
+
+def files_that_do_not_fit(binaries, _):
+    with healthy(binaries) as one:
+        first = roll_in_vain(one, ("[tokyo, singapore, frankfurt]", "[lima]"))
+        text = (one.plan.folder / "pool.yaml").read_text()
+        (one.plan.folder / "own.yaml").write_text(text[:text.index("        count: 4")])
+        end(one, first, signal.SIGTERM)
+        one.start(first, "own.yaml")
+        says(one, first, "pool ls", "healthy")
+        ends_with(one, first, "order place quotes buy 10 BTC-PERPETUAL --price 50000", 6, "and a pool of the cluster")
 
 
 def recovered_log(binaries, _):
@@ -103,8 +124,45 @@ def more_than_a_list_holds(binaries, _):
         lift_limits(one)
         full = next(n for n in itertools.count() if "frame_max" in buy(one, TOKYO, price="20000")[1] or n > 400)
         expect(full <= 400, "there is an end")
+        expect(buy(one, TOKYO, type="market")[0] == 200, "but not for what does not rest")
         ends_with(one, TOKYO, "conn move quotes-1 --timeout 15s", 0)
         wait_for("all are adopted", lambda: one.json(TOKYO, "pool show quotes")["connections"][0]["adopted"] == 204)
+
+
+def names_and_clocks_that_mislead(binaries, _):
+    with healthy(binaries, ("cover: none", "cover: each_fill")) as one:
+        one.place(TOKYO, "a", "quotes-1", amount=100)
+        following = str(int(one.book()[0]) + 1)
+        ends_with(one, TOKYO, f"order cancel {following}", 5)
+        one.place(TOKYO, "b", "quotes-1")
+        expect(following in one.book(), "the exchange has given the id that was cancelled in vain")
+        says(one, TOKYO, f"order cancel {following}", "cancelled")
+        trouble(one, "clock_offset", params={"ms": -8_000})
+        one.ask(TOKYO, *"order edit a --amount 10".split())
+        says(one, TOKYO, "order show a", "BTC-PERPETUAL 10 at", " open")
+        expect(buy(one, TOKYO, instrument="BTC_USDC", amount="0.01", type="market")[0] == 200, "a spot order trades")
+        says(one, TOKYO, "pool show quotes", "cover_failed")
+
+
+def an_order_that_left_ahead(binaries, _):
+    with healthy(binaries, ("quorum ", "local "), ("count: 4", "count: 1")) as one:
+        owner = one.where(TOKYO)["quotes-1"]
+        others = [name for name in ALL if name != owner]
+        one.place(owner, "first")
+        trouble(one, "clock_offset", params={"ms": -4_000})
+        time.sleep(6)  # the block moves on, by the clock as it was
+        for name in others:
+            end(one, name)
+        one.ask(owner, *"order place --id x quotes buy 70 BTC-PERPETUAL --market --timeout 500ms".split())
+        end(one, owner)
+        for name in others:
+            one.start(name)
+        one.place(others[0], "swept")
+        if "unnamed::" in one.ask(others[0], "fills")[1]:  # else its block had run out on a slow machine
+            ends_with(one, others[0], "order place --id x quotes buy 20 BTC-PERPETUAL --market", 1, "another order")
+        one.place(others[0], "x", amount=70, more="--market")
+        trades = [line for line in one.market.audit.read_text().splitlines() if '"order_placed"' in line]
+        expect(sum('"market"' in line for line in trades) == 1, f"it is placed once: {trades}")
 
 
 def forgotten_fills_are_not_told_again(binaries, _):
@@ -124,4 +182,5 @@ def forgotten_fills_are_not_told_again(binaries, _):
 
 if __name__ == "__main__":
     check("pools_in_trouble", [stuck_keeper_of_the_master, stuck_gate, roll_of_a_wrong_secret, recovered_log,
-                               more_than_a_list_holds, forgotten_fills_are_not_told_again])
+                               files_that_do_not_fit, more_than_a_list_holds, names_and_clocks_that_mislead,
+                               an_order_that_left_ahead, forgotten_fills_are_not_told_again])
