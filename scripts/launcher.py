@@ -259,12 +259,27 @@ class launch:
                 return complain(f"{line}: {done.stderr.strip()}")
             self.next_signal(0)
 
-    def start_view(self):
+    def start_view(self, socket):
         every = "1s" if sys.stdout.isatty() else "10s"
-        if sys.stdout.isatty():
-            say("Ctrl-C stops everything.\n")
-        return self.start("status view", [self.bin / "cafctl", "status", "--watch", every,
-                                          "--addr", self.socket])
+        self.view = self.start("status view", [self.bin / "cafctl", "status", "--watch", every, "--addr", socket])
+
+    def look_through(self, socket):
+        self.view.stop()
+        self.parts.remove(self.view)
+        self.start_view(socket)
+
+    def revive(self, node):
+        """Somebody tries what the loss of a node does: time to see it, through another node where it was the first."""
+        is_viewed = node.name == "caf-node" and self.arguments.nodes > 1
+        if is_viewed:
+            self.look_through(self.cluster.folder / f"{self.cluster.members[1].name}.sock")
+        back = time.monotonic() + 3
+        while (left := back - time.monotonic()) > 0:
+            self.next_signal(left)
+        again = self.parts[self.parts.index(node)] = node.again()
+        if is_viewed:
+            self.wait_for(again, f"http://127.0.0.1:{self.control}/livez")
+            self.look_through(self.socket)
 
     def run(self):
         self.check_programs()
@@ -274,14 +289,15 @@ class launch:
         self.start_others()
         self.announce()
         self.wait_for_connections()
-        self.start_view()
+        if sys.stdout.isatty():
+            say("Ctrl-C stops everything.\n")
+        self.start_view(self.socket)
         self.rest_orders()
         while True:
             self.next_signal(1)
-            for place, each in enumerate(self.parts):
+            for each in self.parts:
                 if each.process.poll() == -signal.SIGKILL and each.name not in ("exchange-sim", "status view"):
-                    self.next_signal(3)  # somebody tries what the loss of a node does: time to see it
-                    self.parts[place] = each.again()
+                    self.revive(each)
                 elif each.ended():
                     each.tell_end()
                     return 1
