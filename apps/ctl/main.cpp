@@ -27,7 +27,9 @@ void add_globals(CLI::App& app, line& said) {
   app.add_option("--addr", said.wish.address,
                  "The node: its unix socket, its name, or HOST:PORT; by default the one that runs here")
       ->envname("CAF_ADDR")
-      ->check([](const std::string& text) { return parse_address(text) ? "" : "not an address: a path or HOST:PORT"; });
+      ->check([](const std::string& text) {
+        return parse_address(text) ? "" : "not an address: a path from /, a name or HOST:PORT";
+      });
   app.add_option("--token-file", said.wish.token_file, "A file of mode 0600 with a token, for what TCP does not allow")
       ->envname("CAF_TOKEN_FILE")
       ->check(check_text);
