@@ -266,6 +266,9 @@ class launch:
     def look_through(self, socket):
         self.view.stop()
         self.parts.remove(self.view)
+        if sys.stdout.isatty():  # its last picture would pass for the present
+            print("\x1b[H\x1b[2J", end="")
+            self.announce()
         self.start_view(socket)
 
     def revive(self, node):
