@@ -173,8 +173,9 @@ void order_router::conclude(job& one, pool_answer answer) {
     const auto known = at_.picture.state.ledger(one.connection)->find(name);
     return known && !orders::is_settled(*known) && (!known->is_wanted || what.code == 0);
   };
-  // The try before may still wait there, or be at work.
-  if (is_refused && one.is_doubtful && (is_place ? claim == nullptr : is_cancel && is_being_cancelled())) {
+  // The try before may still wait there, be at work, or have left while this one was turned away unread.
+  const bool is_of_this_try = claim == nullptr || (what.code == 0 && what.id.empty());
+  if (is_refused && one.is_doubtful && (is_place ? is_of_this_try : is_cancel && is_being_cancelled())) {
     one.not_before = at_.now() + 4 * pool_tick;
     return wait(one, what.text);
   }
