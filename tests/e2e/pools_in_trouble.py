@@ -130,7 +130,8 @@ def more_than_a_list_holds(binaries, _):
 
 
 def names_and_clocks_that_mislead(binaries, _):
-    with healthy(binaries, ("cover: none", "cover: each_fill")) as one:
+    with healthy(binaries, FAST, ("cover: none", "cover: each_fill")) as one:
+        lift_limits(one)
         one.place(TOKYO, "a", "quotes-1", amount=100)
         following = str(int(one.book()[0]) + 1)
         ends_with(one, TOKYO, f"order cancel {following}", 5)
@@ -145,7 +146,8 @@ def names_and_clocks_that_mislead(binaries, _):
 
 
 def an_order_that_left_ahead(binaries, _):
-    with healthy(binaries, ("quorum ", "local "), ("count: 4", "count: 1")) as one:
+    with healthy(binaries, FAST, ("quorum ", "local "), ("count: 4", "count: 1")) as one:
+        lift_limits(one)
         owner = one.where(TOKYO)["quotes-1"]
         others = [name for name in ALL if name != owner]
         one.place(owner, "first")
@@ -158,6 +160,7 @@ def an_order_that_left_ahead(binaries, _):
         for name in others:
             one.start(name)
         one.place(others[0], "swept")
+        wait_for("all is proven", lambda: one.json(others[0], "pool show quotes")["in_doubt"] == 0)
         if "unnamed::" in one.ask(others[0], "fills")[1]:  # else its block had run out on a slow machine
             ends_with(one, others[0], "order place --id x quotes buy 20 BTC-PERPETUAL --market", 1, "another order")
         one.place(others[0], "x", amount=70, more="--market")
