@@ -74,13 +74,15 @@ exchanges:
       valid_for: 5s
       answer_deadline: 3s
       durability: local
-      restore_within: 10m
+      restore_within: 45m
+      exclusive_account: false   # true: nothing else trades on the account
     restart:               # our own crashes; an exchange that cannot be reached never counts
       intensity: 5
       period: 60s
     limits:
       frame_max: 4MiB
       send_queue_max: 1MiB
+      instruments_max: 64MiB
     # deribit: {scope: "trade:read_write account:read_write"}   # of a login; all that the key may
     # The session adds its own order and trade channels by itself.
     connections:

@@ -97,7 +97,9 @@ struct order_config {
   std::chrono::milliseconds valid_for{5'000};       // the exchange refuses an order that reaches it later than this
   std::chrono::milliseconds answer_deadline{3'000}; // then the outcome is in doubt and gets reconciled
   order_durability durability = order_durability::local;
-  std::chrono::milliseconds restore_within{600'000}; // after a loss; later nobody may want the order any more
+  /// Counted from a loss. Deribit announces its release maintenance as 15 to 30 minutes; the rest is for an overrun.
+  std::chrono::milliseconds restore_within = std::chrono::minutes{45};
+  bool exclusive_account = false; // nothing but this node or cluster trades on the account
 };
 
 /// More than `intensity` crashes of our own within `period` end the connection's supervisor. An unreachable exchange
@@ -110,6 +112,7 @@ struct restart_config {
 struct limits_config {
   std::uint64_t frame_bytes_max = std::uint64_t{4} << 20U;
   std::uint64_t send_queue_bytes_max = std::uint64_t{1} << 20U;
+  std::uint64_t instruments_bytes_max = std::uint64_t{64} << 20U; // of one part of the instrument list
 };
 
 /// What only Deribit knows.

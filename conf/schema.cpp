@@ -213,7 +213,11 @@ constexpr std::array keys{
   key{venue_, "orders.restore_within", form::duration, 0, 24 * 60 * minute, live, operate, false,
       [](in o) -> field { return &o.exchange->orders.restore_within; },
       "An order that was lost with its connection is placed again within that time; later its user is told instead. 0 "
-      "is never."},
+      "is never. The default outlasts Deribit's maintenance of 15 to 30 minutes."},
+  key{venue_, "orders.exclusive_account", form::boolean, 0, 0, live, operate, false,
+      [](in o) -> field { return &o.exchange->orders.exclusive_account; },
+      "Nothing but this node or cluster trades on the account, so `order cancel --all` may use the exchange's own "
+      "mass cancel."},
   key{venue_, "restart.intensity", form::integer, 0, 10'000, live, operate, false,
       [](in o) -> field { return &o.exchange->restart.intensity; },
       "Crashes of our own within `restart.period` that a connection's supervisor mends; one more ends it. An "
@@ -227,6 +231,10 @@ constexpr std::array keys{
   key{venue_, "limits.send_queue_max", form::size, 64 * kib, 64 * mib, restart_child, operate, false,
       [](in o) -> field { return size_field{&o.exchange->limits.send_queue_bytes_max}; },
       "What may wait to be sent; a peer that lets more pile up is cut off."},
+  key{venue_, "limits.instruments_max", form::size, 64 * kib, 256 * mib, live, operate, false,
+      [](in o) -> field { return size_field{&o.exchange->limits.instruments_bytes_max}; },
+      "The largest part of the instrument list that is accepted. The list is read over a socket of its own, so a "
+      "larger part costs no connection: its instruments go unchecked."},
   key{venue_, "deribit.scope", form::text, 1, 256, restart_child, owner, false,
       [](in o) -> field { return &o.exchange->deribit.scope; },
       "What a login asks to be allowed, for example `trade:read_write account:read_write`; the latter is needed for "

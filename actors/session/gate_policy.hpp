@@ -15,6 +15,7 @@ struct gate_limits {
   std::chrono::milliseconds report_max{5000}; // from an acknowledgement to the report of what was done
   bool waits_for_disk = true; // an order is sent only when a crash of the machine cannot make it forgotten
   std::chrono::milliseconds restore_within = conf::order_config{}.restore_within; // after a loss
+  bool exclusive_account = false; // nothing else trades on the account: the exchange's mass cancel may be used
 };
 
 /// Whether a request may go out.

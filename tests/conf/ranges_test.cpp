@@ -146,6 +146,24 @@ exchanges:
   CHECK(x.connections[0].count == 3);
 }
 
+SCENARIO("an account counts as shared, and the instrument list has its own limit, unless the file says otherwise") {
+  CHECK_FALSE(order_config{}.exclusive_account);
+  CHECK(limits_config{}.instruments_bytes_max > limits_config{}.frame_bytes_max);
+  const auto read = load_text("f.yaml", R"(
+apiVersion: caf-node/v1
+kind: Node
+exchanges:
+  - name: x
+    venue: deribit
+    url: {host: 127.0.0.1, port: 9443, tls: false}
+    orders: {exclusive_account: true}
+    limits: {instruments_max: 31MiB}
+)");
+  REQUIRE(read.usable());
+  CHECK(read.config.exchanges[0].orders.exclusive_account);
+  CHECK(read.config.exchanges[0].limits.instruments_bytes_max == std::uint64_t{31} << 20U);
+}
+
 SCENARIO("a file that sets nothing gives what the structs begin with") {
   const auto read = load_text("f.yaml", R"(
 apiVersion: caf-node/v1

@@ -48,6 +48,7 @@ SCENARIO("what the configuration does not say is the same whoever is asked") {
 SCENARIO("what the configuration says arrives, each value in its own place") {
   conf::exchange_config exchange;
   exchange.orders = {3, 4s, 5s};
+  exchange.orders.exclusive_account = true;
   exchange.heartbeat.interval = 11s;
   exchange.heartbeat.answer_deadline = 6s;
   exchange.heartbeat.silence_limit = 70s;
@@ -58,6 +59,8 @@ SCENARIO("what the configuration says arrives, each value in its own place") {
   const auto session = session::session_config_of(unsaid(exchange));
   CHECK(session.gate.in_flight_max == 3);
   CHECK(session.gate.valid_for == 4s);
+  CHECK(session.gate.exclusive_account);
+  CHECK(session.gate.restore_within == 45min);
   CHECK(session.heartbeat.interval == 11s);
   CHECK(session.heartbeat.answer_deadline == 6s);
   CHECK(session.heartbeat.silence_limit == 70s);

@@ -132,7 +132,7 @@ SCENARIO("an order that was lost too long ago is not placed again, and its user 
   world.go_live();
   rest_one(world);
   world.link().peer_closes(net::close_cause::reset);
-  world.world.pass(11min);
+  world.world.pass(46min);
   world.go_live();
   auto gone = report(world.book().live().begin()->second.latest().report.label, order_state::cancelled);
   gone.cancel_reason = "cancel_on_disconnect";
