@@ -101,6 +101,11 @@ void fields(Archive& all, started& of) {
   all(of.at_ms);
 }
 
+template<class Archive>
+void fields(Archive& all, amended& of) {
+  all(of.intent, of.amount, of.price);
+}
+
 namespace {
 
 template<std::size_t... Kinds>

@@ -118,9 +118,18 @@ struct named {
   order_terms terms;
 };
 
+// -- format 2: a node that reads only format 1 must never get these ---------------------------------------------------
+
+/// An edit of an order that is waiting to be placed again: the next attempt has these terms.
+struct amended {
+  std::uint64_t intent = 0;
+  decimal amount; // in all, fills included
+  decimal price;
+};
+
 using any =
     std::variant<place, place_again, unsent, refused, acknowledged, reported, traded, lost, doubted, edit, edit_settled,
-                 absent, forgotten, trades_lost, unwanted, wanted_after_all, started, place_ahead, named>;
+                 absent, forgotten, trades_lost, unwanted, wanted_after_all, started, place_ahead, named, amended>;
 
 /// Writes a command behind what is there.
 void append_to(std::string& text, const any& command);

@@ -233,6 +233,16 @@ applied ledger::apply(const command::wanted_after_all& what) {
   return change(what.intent, [](intent& one) { return !std::exchange(one.is_wanted, true); });
 }
 
+applied ledger::apply(const command::amended& what) {
+  return change(what.intent, [&](intent& one) {
+    if (!wants_again(one) || what.amount <= one.filled)
+      return false;
+    one.amount = what.amount;
+    one.price = what.price;
+    return true;
+  });
+}
+
 applied ledger::apply(const command::named& what) {
   return change(what.intent, [&](intent& one) {
     ids_.erase(std::exchange(one.id, what.id));

@@ -78,6 +78,7 @@ public:
   applied apply(const command::started& what);
   applied apply(const command::place_ahead& ahead);
   applied apply(const command::named& what);
+  applied apply(const command::amended& what);
 
   // -- what is known --------------------------------------------------------------------------------------------------
 

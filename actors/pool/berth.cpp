@@ -1,6 +1,8 @@
 #include "actors/pool/berth.hpp"
 
+#include "actors/session/messages.hpp"
 #include "runtime/base/points.hpp"
+#include "runtime/process/tell.hpp"
 
 namespace cafnode::pool {
 
@@ -33,12 +35,16 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
   tenure_->unswept = row.unswept;
   tenure_->planned = row.planned;
   tenure_->is_swept = row.unswept.instruments.empty();
+  tenure_->format = at_.tables().format();
+  for (const auto& [intent, edit] : at_.tables().extension.edits.of(name))
+    tenure_->edits.push_back({intent, edit.amount, edit.price});
   said_ = {std::move(name), row.epoch};
 }
 
 void berth::exchange_records() {
   const bool is_global = pool_.rules.durability == conf::pool_durability::global;
   const bool holds = is_current();
+  tenure_->format = at_.tables().format();
   lease_->hold(holds ? base::lease{epoch(), at_.picture.lease_until} : base::lease{});
   for (auto& each : journal_->take())
     if (holds)
@@ -63,6 +69,15 @@ void berth::kept(const kept_record& what, std::uint64_t entry) {
     return;
   tenure_->refuse(what.refused);
   record->orders()->cancel_later(what.refused, [] {}); // whatever becomes of the gate that waits for it
+}
+
+void berth::cancel(const std::vector<std::uint64_t>& intents) const {
+  const auto orders = record->orders();
+  for (const auto number : intents)
+    if (const auto one = at_.picture.state.ledger(said_.connection)->book().find(number))
+      orders->cancel_later(one->latest().report.label, [] {});
+  if (const auto gate = record->gate())
+    process::tell(at_.self, gate, session::cancels_written{});
 }
 
 void berth::answered(const std::string& instrument, base::duration after) {

@@ -34,6 +34,8 @@ public:
   /// Its records go to the log, and what that has done to its session.
   void exchange_records();
   void kept(const kept_record& what, std::uint64_t entry);
+  /// The log has cancelled these orders: the session has to send the cancels.
+  void cancel(const std::vector<std::uint64_t>& intents) const;
   /// Tells the log what has changed; `is_due`: its figures, too.
   void report(bool is_due);
   void answered(const std::string& instrument, base::duration after);

@@ -167,6 +167,9 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
   for (const auto& each : news.kept)
     if (auto* here = is_own ? parts_->sessions.find(each.connection, each.epoch) : nullptr)
       here->kept(each, at.tables().applied);
+  for (const auto& each : news.cancelled)
+    if (const auto* here = parts_->sessions.find(each.connection, each.epoch))
+      here->cancel(each.intents);
   if (news.is_taken && entry.wants_witness && at.tables().nodes.at(entry.node).is.region != inputs_->region)
     at.out.push(command::sign{});
   for (const auto& each : news.fills)

@@ -143,6 +143,9 @@ struct close_connection {
 /// Compare what is known of the open orders with what the exchange says of them, at once. Operator to gate.
 struct look_now {};
 
+/// Cancels were written into the ledger by kept_ledger::cancel_later. To the gate, which sends them.
+struct cancels_written {};
+
 /// The configuration says something new of this connection: it takes it over. To the client; one that is not there yet
 /// finds it when it begins.
 struct settings_changed {};
@@ -180,3 +183,4 @@ CAFNODE_LOCAL_MESSAGE(cafnode::session::order_news)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::news_ended)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::close_connection)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::look_now)
+CAFNODE_LOCAL_MESSAGE(cafnode::session::cancels_written)

@@ -41,6 +41,7 @@ caf::behavior order_gate::behave() {
         care_.list_again(now().steady);
         attend();
       },
+      [this](cancels_written) { attend(); },
       [this](orders_kept) { on_kept(); },
       [this](limits_changed) { policy_.use(context_->config.gate); },
       [this](begin_reconcile) { begin_reconciliation(); },

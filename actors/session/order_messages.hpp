@@ -2,6 +2,7 @@
 
 #include "actors/orders/intent.hpp"
 #include "actors/venues/order.hpp"
+#include "runtime/base/time.hpp"
 #include "runtime/process/messages.hpp"
 
 #include <chrono>
@@ -58,12 +59,13 @@ enum class outcome : std::uint8_t {
 
 struct order_outcome {
   session::outcome outcome = outcome::refused;
-  venues::order_report order; // what is known of it; empty: nothing was ever sent
-  int code = 0;               // the exchange's error code; 0 when the gate itself refused
-  std::string text;           // a sentence for the one who asked
-  std::string id = {};        // the user's own; empty: none
-  std::string executor = {};  // of a pool: the connection that has it, or several between commas
-  std::string why_there = {}; // and a sentence on that
+  venues::order_report order;  // what is known of it; empty: nothing was ever sent
+  int code = 0;                // the exchange's error code; 0 when the gate itself refused
+  std::string text;            // a sentence for the one who asked
+  std::string id = {};         // the user's own; empty: none
+  std::string executor = {};   // of a pool: the connection that has it, or several between commas
+  std::string why_there = {};  // and a sentence on that
+  base::duration round_trip{}; // from the request's leaving to the exchange's answer; 0: there was none
 };
 
 } // namespace cafnode::session

@@ -125,6 +125,11 @@ struct session_context {
 
   const lane_links* links = nullptr; // of the client that runs
 
+  /// Whether ledger commands of this format may be written. In a pool every node has to be able to read them.
+  [[nodiscard]] bool writes_format(std::uint32_t format) const noexcept {
+    return !outside.tenure || outside.tenure->format >= format;
+  }
+
   /// Takes over what the configuration says now; gives what the machine has to know of it. Only on the connection's
   /// own thread.
   venues::live_settings take_settings() {

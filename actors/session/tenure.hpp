@@ -2,11 +2,14 @@
 
 #include "actors/session/label_block.hpp"
 #include "actors/session/mastery.hpp"
+#include "runtime/base/decimal.hpp"
 
 #include <atomic>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <set>
+#include <vector>
 
 namespace cafnode::orders {
 class account_positions;
@@ -17,6 +20,13 @@ namespace cafnode::session {
 
 class rate_budget;
 
+/// An edit that the log took while the connection had no working owner.
+struct inherited_edit {
+  std::uint64_t intent = 0;
+  std::optional<base::decimal> amount;
+  std::optional<base::decimal> price;
+};
+
 /// What a connection of a pool has from the cluster, for as long as it is this node's. Any thread.
 struct tenure {
   std::shared_ptr<orders::order_records> records; // whose journal is the cluster's log
@@ -24,9 +34,11 @@ struct tenure {
   std::shared_ptr<orders::account_positions> positions;
   std::shared_ptr<rate_budget> budget; // this node's share
   mastery master;
-  label_block unswept;       // of those who had it before
-  std::uint64_t planned = 0; // the number of their latest order that the log has
+  label_block unswept;               // of those who had it before
+  std::uint64_t planned = 0;         // the number of their latest order that the log has
+  std::vector<inherited_edit> edits; // set before the session starts; from then on only its gate touches them
 
+  std::atomic<std::uint32_t> format{1};          // the newest that every node of the cluster reads
   std::atomic<bool> is_swept{false};             // all orders of that block are found
   std::atomic<bool> leaves_orders{false};        // when it stops, for a successor to adopt
   std::atomic<std::int64_t> exchange_lead_ms{0}; // of the exchange's clock before the steady one

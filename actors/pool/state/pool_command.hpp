@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/orders/intent.hpp"
+#include "actors/orders/order_filter.hpp"
 #include "actors/pool/state/pool_spec.hpp"
 #include "actors/session/label_block.hpp"
 
@@ -12,6 +12,9 @@ namespace cafnode::pool {
 
 /// From when a node sent a batch that was committed: so long it sends orders and has its shares.
 inline constexpr std::chrono::milliseconds node_lease{3000};
+
+/// The newest format of the pools' entries and checkpoints that this build reads. See pool_tables::format.
+inline constexpr std::uint32_t newest_format = 2;
 
 /// How a node's probe finds an exchange.
 struct reach {
@@ -50,6 +53,7 @@ struct node_report {
   std::uint32_t voter_trip_us = 0; // to the farthest voter
   std::uint32_t master_lease_us = 0;
   std::vector<reach> reaches{}; // of the exchanges that answer it
+  std::uint32_t format = 1;     // the newest that this node reads
 };
 
 /// Changes nothing. Who reads its own knows all that was committed before; others know how far it has read.
@@ -157,8 +161,34 @@ struct checkpoint {
   std::string bytes;
 };
 
+// -- format 2, of any node --------------------------------------------------------------------------------------------
+
+/// The orders of a connection up to a number: those that existed when a request was made.
+struct order_range {
+  std::string connection;
+  std::uint64_t last_intent = 0;
+};
+
+/// Cancels the matching orders of these ranges, whichever node has them. The ranges keep a late commit from cancelling
+/// orders that were placed after the request.
+struct cancel_matching {
+  orders::order_filter filter;
+  std::vector<order_range> ranges;
+};
+
+/// An edit for the next owner of a connection whose owner is lost. Ignored unless the connection still has that epoch,
+/// its owner has committed nothing since the entry `seen`, and no other node has edited the order since.
+struct takeover_edit {
+  std::string connection;
+  std::uint64_t epoch = 0;
+  std::uint64_t seen = 0;
+  std::uint64_t intent = 0;
+  std::optional<base::decimal> amount{};
+  std::optional<base::decimal> price{};
+};
+
 using any = std::variant<enrol, node_report, sign, split, unwanted, cover_ended, connection_report, record, bar,
-                         release, define, assign, grant, lapse, grade, checkpoint>;
+                         release, define, assign, grant, lapse, grade, checkpoint, cancel_matching, takeover_edit>;
 
 } // namespace command
 

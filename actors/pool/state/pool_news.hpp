@@ -32,10 +32,18 @@ struct kept_record {
   std::string refused; // the label of an attempt that must not leave; empty: none
 };
 
+/// Orders that a cancel in the log has marked unwanted. The owner of their connection has to send the cancels.
+struct cancelled_orders {
+  std::string connection;
+  std::uint64_t epoch = 0;
+  std::vector<std::uint64_t> intents;
+};
+
 /// What one batch has done.
 struct pool_news {
   bool is_taken = false;
   std::vector<kept_record> kept;
+  std::vector<cancelled_orders> cancelled;
   std::vector<orders::told_fill> fills;
   std::vector<observe::event> events; // without their times
 };

@@ -61,6 +61,10 @@ bool pool_state::admit(const batch& what) {
   node->heard_at = is_.applied;
   node->seen = std::max(node->seen, what.seen);
   node->has_lapsed = false;
+  if (what.number != 1) // the first batch of a run gives up the connections of the run before
+    is_.extension.edits.drop_if([&](const std::string& connection, std::uint64_t epoch) {
+      return own(connection, epoch) != nullptr; // their owner was not lost after all
+    });
   for (auto& [account, share] : node->shares)
     if (what.seen >= share.since)
       share = {share.granted, share.granted, share.since};
@@ -216,6 +220,9 @@ void pool_state::take(const command::connection_report& what) {
     return;
   if (std::exchange(row->said, what).is_live && !what.is_live && row->heir.empty())
     cover_loss(what.connection, *row);
+  if (what.is_live) // its gate has taken them over
+    is_.extension.edits.drop_if(
+        [&](const std::string& connection, std::uint64_t) { return connection == what.connection; });
   if (what.is_swept)
     row->unswept = {};
   row->has_other_ids &= !what.is_swept || !what.block.instruments.empty();

@@ -80,6 +80,8 @@ private:
   void take(const command::bar& what);
   void take(const command::split& what);
   void take(const command::unwanted& what);
+  void take(const command::cancel_matching& what);
+  void take(const command::takeover_edit& what);
   void take(const command::cover_ended& what);
   orders::applied change(const std::string& connection, const orders::command::any& what);
   void give_up_orders();

@@ -60,6 +60,8 @@ void pool_state::take(const command::record& what) {
   auto done = change(what.connection, wanted);
   if (id != nullptr && !std::holds_alternative<orders::command::named>(wanted))
     row->planned = done.intent;
+  if (std::holds_alternative<orders::command::edit>(wanted) || std::holds_alternative<orders::command::amended>(wanted))
+    is_.extension.edits.drop(what.connection, done.intent);
   auto& kept = news_.kept.emplace_back(kept_record{what.connection, what.epoch, what.number, {}});
   const auto& book = shelf_->ledgers.at(what.connection).book();
   if (const auto second = is_taken ? book.find(done.intent) : std::nullopt) {
@@ -78,6 +80,31 @@ void pool_state::take(const command::unwanted& what) {
     change(what.connection, orders::command::unwanted{what.intent, {}});
 }
 
+void pool_state::take(const command::cancel_matching& what) {
+  for (const auto& [connection, last_intent] : what.ranges) {
+    const auto* row = row_of(is_.connections, connection);
+    if (row == nullptr)
+      continue;
+    cancelled_orders cancelled{connection, row->epoch, {}};
+    for (const auto& [number, one] : shelf_->ledgers.at(connection).book().live())
+      if (one.is_wanted && (number <= last_intent || number > row->planned) && what.filter.matches(one))
+        cancelled.intents.push_back(number); // above `planned`: found at the exchange, and not placed by this log
+    for (const auto number : cancelled.intents)
+      change(connection, orders::command::unwanted{number, {}});
+    if (!cancelled.intents.empty())
+      news_.cancelled.push_back(std::move(cancelled));
+  }
+}
+
+void pool_state::take(const command::takeover_edit& what) {
+  const auto* row = row_of(is_.connections, what.connection);
+  if (row == nullptr || row->epoch != what.epoch ||
+      !shelf_->ledgers.at(what.connection).book().live().contains(what.intent))
+    return;
+  if (const auto* owner = row_of(is_.nodes, row->node); owner == nullptr || owner->heard_at <= what.seen)
+    is_.extension.edits.add(what, sender_, is_.applied);
+}
+
 /// Entries before this one may be lost, and with them any cancel, fill or later attempt: what looks wanted may not be.
 void pool_state::give_up_orders() {
   for (const auto& [name, pool] : is_.pools)
@@ -87,6 +114,7 @@ void pool_state::give_up_orders() {
            "fills may be missing",
            {observe::kv("orders", live_orders(name))});
   is_.covers.clear();
+  is_.extension.edits = {};
   for (auto& [name, row] : is_.connections) {
     row.said.is_live = row.is_starting = false; // all at once, so that no loss is covered
     row.heir.clear();

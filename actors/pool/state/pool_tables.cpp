@@ -45,6 +45,13 @@ bool pool_tables::is_withdrawn(std::string_view id) const {
          });
 }
 
+std::uint32_t pool_tables::format() const noexcept {
+  auto common = nodes.empty() ? 1 : newest_format;
+  for (const auto& [name, node] : nodes)
+    common = std::min(common, node.said.format);
+  return common;
+}
+
 std::uint32_t pool_tables::free_of(std::string_view account) const {
   std::uint32_t left = 1000;
   for (const auto& [name, node] : nodes)

@@ -2,6 +2,7 @@
 
 #include "actors/orders/ledger_archive.hpp"
 #include "actors/pool/state/pool_command.hpp"
+#include "actors/pool/state/takeover_edits.hpp"
 
 #include <deque>
 #include <map>
@@ -100,6 +101,14 @@ struct cover_row {
 /// `part` counts from 0.
 [[nodiscard]] std::string part_id(std::string_view parent, std::size_t part);
 
+/// What format 2 adds to a checkpoint. It is not written while it is empty, so a node that reads only format 1 can read
+/// every checkpoint until a command of format 2 has been applied.
+struct pool_extension {
+  takeover_edits edits;
+
+  [[nodiscard]] bool is_empty() const noexcept { return edits.empty(); }
+};
+
 /// All that the entries of the queue add up to, but for the ledgers.
 struct pool_tables {
   std::uint64_t applied = 0;
@@ -111,6 +120,10 @@ struct pool_tables {
   std::deque<std::string> claim_order;
   std::map<std::uint64_t, cover_row> covers;
   std::uint64_t last_cover = 0;
+  pool_extension extension;
+
+  /// The newest format that every node reads, also those that are down. Nothing newer may be written to the log.
+  [[nodiscard]] std::uint32_t format() const noexcept;
 
   [[nodiscard]] const pool_spec& spec_of(const connection_row& row) const { return pools.at(row.pool).spec; }
 

@@ -46,10 +46,40 @@ void fields(Archive& all, enrol& of) {
   all(of.region, of.host, of.offers);
 }
 
+/// The format travels as one more reach, under a name that no exchange can have: format 1 has no field for it, and its
+/// nodes keep the reach in their checkpoints without using it.
 template<class Archive>
 void fields(Archive& all, node_report& of) {
+  constexpr std::string_view format_name = "#format";
   all(of.stamp_ms, of.is_draining, of.cpu_permille, of.memory_permille, of.lateness_us, of.clock_error_us, of.commit_us,
-      of.voter_trip_us, of.master_lease_us, of.reaches);
+      of.voter_trip_us, of.master_lease_us);
+  if constexpr (std::is_same_v<Archive, base::record_reader>) {
+    all(of.reaches);
+    if (!of.reaches.empty() && of.reaches.back().exchange == format_name) {
+      of.format = of.reaches.back().round_trip_us;
+      of.reaches.pop_back();
+    }
+  } else {
+    auto reaches = of.reaches;
+    if (of.format > 1)
+      reaches.push_back({std::string{format_name}, of.format});
+    all(reaches);
+  }
+}
+
+template<class Archive>
+void fields(Archive& all, order_range& of) {
+  all(of.connection, of.last_intent);
+}
+
+template<class Archive>
+void fields(Archive& all, cancel_matching& of) {
+  all(of.filter, of.ranges);
+}
+
+template<class Archive>
+void fields(Archive& all, takeover_edit& of) {
+  all(of.connection, of.epoch, of.seen, of.intent, of.amount, of.price);
 }
 
 template<class Archive>
@@ -194,6 +224,21 @@ void fields(Archive& all, pool_tables& of) {
   all(of.applied, of.revision, of.pools, of.nodes, of.connections, of.covers, of.last_cover);
 }
 
+template<class Archive>
+void fields(Archive& all, takeover_edits::row& of) {
+  all(of.amount, of.price, of.node, of.entry, of.epoch);
+}
+
+template<class Archive>
+void fields(Archive& all, takeover_edits& of) {
+  all(of.rows_);
+}
+
+template<class Archive>
+void fields(Archive& all, pool_extension& of) {
+  all(of.edits);
+}
+
 std::string pool_state::checkpoint() const {
   std::string bytes;
   base::record_writer to{bytes};
@@ -205,6 +250,8 @@ std::string pool_state::checkpoint() const {
     kept.book().write([&items](std::string_view item) { items.emplace_back(item); });
     to(items);
   }
+  if (!is_.extension.is_empty())
+    to(is_.extension);
   return bytes;
 }
 
@@ -233,6 +280,8 @@ std::optional<pool_state> pool_state::recall(std::string_view checkpoint) {
         return std::nullopt;
     made.shelve(name, std::move(book));
   }
+  if (!from.at_end())
+    from(made.is_.extension);
   return from.at_end() ? std::optional{std::move(made)} : std::nullopt;
 }
 
