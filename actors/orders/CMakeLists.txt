@@ -1,6 +1,6 @@
 cafnode_module(orders
   HEADERS
-    account_positions.hpp caretaker.hpp command.hpp ended_shelf.hpp errand.hpp exchange_clock.hpp
+    account_positions.hpp caretaker.hpp command.hpp edit_history.hpp ended_shelf.hpp errand.hpp exchange_clock.hpp
     fill_feed.hpp instrument_book.hpp instrument_reading.hpp instrument_table.hpp intent.hpp kept_ledger.hpp label.hpp
     ledger.hpp ledger_archive.hpp ledger_change.hpp name_distance.hpp number_rules.hpp open_records.hpp
     order_filter.hpp order_records.hpp position_check.hpp reading.hpp written.hpp

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/orders/command.hpp"
+#include "actors/orders/edit_history.hpp"
 #include "actors/orders/ended_shelf.hpp"
 #include "actors/orders/fill_feed.hpp"
 #include "actors/orders/intent.hpp"
@@ -87,6 +88,8 @@ public:
 
   [[nodiscard]] const ended_shelf& ended() const noexcept { return ended_; }
 
+  [[nodiscard]] const edit_history& edits() const noexcept { return edits_; }
+
   /// The intent, settled or not.
   [[nodiscard]] std::optional<intent> find(std::uint64_t number) const;
 
@@ -160,6 +163,7 @@ private:
   std::uint64_t last_ = 0;
   std::map<std::uint64_t, intent> live_;
   ended_shelf ended_;
+  edit_history edits_;
   std::map<std::string, std::uint64_t, std::less<>> ids_;  // of users, of the unsettled
   std::map<std::string, place_of, std::less<>> order_ids_; // of the exchange, of the unsettled
   std::map<std::string, decimal, std::less<>> positions_;  // bounded by what an exchange lists

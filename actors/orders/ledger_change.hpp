@@ -31,10 +31,15 @@ applied ledger::change(std::uint64_t number, How how) {
   auto found = live_.find(number);
   if (found != live_.end()) {
     count(found->second, false);
-    const bool changed = how(found->second);
-    count(found->second, true);
+    auto& one = found->second;
+    const auto terms = std::pair{one.amount, one.price};
+    const bool changed = how(one);
+    count(one, true);
     if (!changed)
       return {false, number, {}};
+    if (terms != std::pair{one.amount, one.price} && one.asked.kind == venues::order_kind::limit &&
+        !terms.first.is_zero())
+      edits_.add(number, {one.latest().report.updated_ms, one.amount, one.price});
   } else {
     auto one = ended_.find(number);
     if (!one || !how(*one))

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "runtime/base/decimal.hpp"
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+namespace cafnode::orders {
+
+/// New terms that an order got.
+struct order_edit {
+  std::int64_t at_ms = 0; // by the exchange's clock
+  base::decimal amount;   // in all, fills included
+  base::decimal price;
+};
+
+/// The last edits of one order.
+struct recent_edits {
+  std::uint64_t count = 0;      // of all its edits
+  std::vector<order_edit> last; // oldest first
+};
+
+/// The last edits of the newest edited orders of a ledger. It is not part of a snapshot. Pure.
+class edit_history {
+public:
+  static constexpr std::size_t edits_max = 5;
+  static constexpr std::size_t orders_max = 2'000;
+
+  void add(std::uint64_t intent, order_edit edit) {
+    auto& of = orders_[intent];
+    ++of.count;
+    if (of.last.size() == edits_max)
+      of.last.erase(of.last.begin());
+    of.last.push_back(edit);
+    if (orders_.size() > orders_max) // the oldest order but the one that is being edited
+      orders_.erase(orders_.begin()->first == intent ? std::next(orders_.begin()) : orders_.begin());
+  }
+
+  [[nodiscard]] recent_edits of(std::uint64_t intent) const {
+    const auto found = orders_.find(intent);
+    return found == orders_.end() ? recent_edits{} : found->second;
+  }
+
+private:
+  std::map<std::uint64_t, recent_edits> orders_;
+};
+
+} // namespace cafnode::orders
