@@ -5,6 +5,10 @@
 
 namespace cafnode::session {
 
+/// Gives `order` the average price of all fills of `whole`, weighted by their amounts, and the time at which the
+/// exchange first had it.
+void tell_whole_history(venues::order_report& order, const orders::intent& whole);
+
 /// An order that was placed again has figures of its own for each time: its user is told those of all together.
 void speak_of_whole(venues::order_report& order, const orders::intent& whole);
 

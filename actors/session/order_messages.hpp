@@ -1,7 +1,8 @@
 #pragma once
 
-#include "actors/orders/intent.hpp"
+#include "actors/orders/order_filter.hpp"
 #include "actors/venues/order.hpp"
+#include "actors/venues/refusal_reason.hpp"
 #include "runtime/base/time.hpp"
 #include "runtime/process/messages.hpp"
 
@@ -9,6 +10,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 
 /// What the order gate of a connection takes and answers. All local to a node.
 namespace cafnode::session {
@@ -16,6 +18,12 @@ namespace cafnode::session {
 /// The longest that a request waits for the account's budget, and what it waits unless it says otherwise: what a new
 /// process, which starts without any, needs to have some.
 inline constexpr std::chrono::milliseconds budget_wait_max{2000};
+
+/// The longest that an edit waits for its order to become editable, and that the answer to a cancel waits for the
+/// cancel to leave.
+inline constexpr std::chrono::milliseconds order_wait_max{10'000};
+
+using venues::refusal_reason;
 
 /// Places one order. Asked of the gate; answered with order_outcome.
 struct place_order {
@@ -37,6 +45,8 @@ struct place_order {
 };
 
 /// Changes an open order. What is not given stays as it is when the edit leaves, whatever others changed meanwhile.
+/// One edit of an order waits at a time: a newer one takes its place. It waits for the budget for budget_wait_max at
+/// most, and for the rest of `waits_at_most` while its order has a request under way, is in doubt, or is lost.
 struct edit_order {
   std::string name;                    // the user's id, a label, or the exchange's id
   std::optional<base::decimal> amount; // in all, fills included
@@ -45,11 +55,27 @@ struct edit_order {
   std::int64_t asked_ms = 0; // Unix time at which its user asked; 0: now
 };
 
-/// Cancels an order. One that is in doubt is cancelled as soon as it is found, and never placed again.
+/// Cancels an order. It is marked unwanted at once and for good, so it is never placed again, and the cancel is sent
+/// before anything else until the order is over. The answer is `in_doubt` if that takes longer than `waits_at_most`.
 struct cancel_order {
   std::string name; // the user's id, a label, or the exchange's id
   std::chrono::milliseconds waits_at_most = budget_wait_max;
 };
+
+/// Cancels all matching orders of the connection, as cancel_order does. Answered with orders_marked.
+struct cancel_orders {
+  orders::order_filter filter;
+  /// All matching orders of the account are being cancelled, on all its connections.
+  bool is_account_wide = false;
+};
+
+struct orders_marked {
+  std::size_t count = 0;   // with those that had not left yet
+  bool is_durable = false; // a crash does not undo it
+};
+
+/// Whether a request has reached the exchange.
+enum class was_sent : std::uint8_t { no, maybe, yes };
 
 enum class outcome : std::uint8_t {
   done = 0,     // the exchange said so: `order` is as it stands
@@ -66,11 +92,23 @@ struct order_outcome {
   std::string executor = {};   // of a pool: the connection that has it, or several between commas
   std::string why_there = {};  // and a sentence on that
   base::duration round_trip{}; // from the request's leaving to the exchange's answer; 0: there was none
+  refusal_reason reason = refusal_reason::none; // unless it is done
+  was_sent sent = was_sent::no;
 };
+
+/// A refusal of a request that was not sent.
+[[nodiscard]] inline order_outcome refusal_of(refusal_reason reason, std::string text) {
+  order_outcome refused;
+  refused.reason = reason;
+  refused.text = std::move(text);
+  return refused;
+}
 
 } // namespace cafnode::session
 
 CAFNODE_LOCAL_MESSAGE(cafnode::session::place_order)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::edit_order)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::cancel_order)
+CAFNODE_LOCAL_MESSAGE(cafnode::session::cancel_orders)
+CAFNODE_LOCAL_MESSAGE(cafnode::session::orders_marked)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::order_outcome)
