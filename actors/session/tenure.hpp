@@ -42,6 +42,8 @@ struct tenure {
   std::atomic<bool> is_swept{false};             // all orders of that block are found
   std::atomic<bool> leaves_orders{false};        // when it stops, for a successor to adopt
   std::atomic<std::int64_t> exchange_lead_ms{0}; // of the exchange's clock before the steady one
+  /// When the oldest request that the exchange has not answered left, by the steady clock; the epoch: none.
+  std::atomic<base::time_point> unanswered_since{};
   /// The record of the latest order that nobody here has planned. Until the log takes it, that may be a successor's,
   /// and the next label here would be its next one, too.
   std::atomic<std::uint64_t> stranger{0};

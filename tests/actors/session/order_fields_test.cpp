@@ -258,7 +258,8 @@ SCENARIO("a request that the machine does not take was not sent: it is refused, 
   }
   const auto cancelled = world.ask_gate(session::cancel_order{world.label});
   REQUIRE(cancelled->has_value());
-  CHECK((*cancelled)->outcome == outcome::refused);
+  CHECK((*cancelled)->outcome == outcome::in_doubt); // a cancel is taken all the same
+  CHECK((*cancelled)->sent == session::was_sent::no);
   CHECK(world.book().live().size() == 1); // the one that rests
   CHECK(left() == before);
 }

@@ -181,17 +181,21 @@ SCENARIO("a cancel that finds nothing left of the budget goes out as soon as the
     const auto cancelled = world.ask_gate(session::cancel_order{label, 100ms});
     world.world.pass(101ms);
     REQUIRE(cancelled->has_value());
-    CHECK((*cancelled)->outcome == outcome::refused);
-    world.world.pass(1s);
-    CHECK(world.request("cancel") == 0);
+    CHECK((*cancelled)->outcome == outcome::in_doubt);
+    CHECK((*cancelled)->reason == session::refusal_reason::over_budget);
+    world.world.pass(160ms);
+    CHECK(world.request("cancel") != 0);
   }
   GIVEN("more of them than may be in flight") {
     const auto most = world.context->config.gate.in_flight_max;
     for (std::size_t i = 0; i < most; ++i)
       CHECK_FALSE(world.ask_gate(session::cancel_order{label})->has_value());
     const auto more = world.ask_gate(session::cancel_order{label});
+    world.world.pass(260ms);
+    open.state = venues::order_state::cancelled;
+    world.peer_says(venues::order_accepted{world.request("cancel"), open, {}});
     REQUIRE(more->has_value());
-    CHECK((*more)->text.find("too many") != std::string::npos);
+    CHECK((*more)->outcome == outcome::done);
   }
 }
 

@@ -205,21 +205,18 @@ SCENARIO("a cancel that lost the race does not end the order by itself: the exch
   CHECK(world.book().live().size() == 0);
 }
 
-SCENARIO("of two cancels the first to be refused does not make the order wanted again") {
+SCENARIO("a cancel that the exchange refuses for now holds, and is sent again") {
   test::session_world world;
   world.go_live();
   const auto label = rest_one(world);
-  const auto is_wanted = [&] { return world.book().live().begin()->second.is_wanted; };
-  std::array<venues::request_id, 2> requests{};
-  for (auto& each : requests) {
-    world.ask_gate(session::cancel_order{label});
-    each = world.request("cancel");
-  }
-  REQUIRE(requests[0] != requests[1]);
-  world.peer_says(venues::request_failed{requests[0], 10040, disposition::retry, "retry"});
-  CHECK_FALSE(is_wanted());
-  world.peer_says(venues::request_failed{requests[1], 10040, disposition::retry, "retry"});
-  CHECK(is_wanted());
+  const auto cancelled = world.ask_gate(session::cancel_order{label});
+  const auto first = world.request("cancel");
+  world.peer_says(venues::request_failed{first, 10040, disposition::retry, "retry"});
+  CHECK((*cancelled)->outcome == outcome::in_doubt);
+  CHECK((*cancelled)->code == 10040);
+  CHECK_FALSE(world.book().live().begin()->second.is_wanted);
+  world.world.pass(1s);
+  CHECK(world.request("cancel") != first);
 }
 
 SCENARIO("an order whose end was promised is not wanted again because an earlier cancel is refused") {

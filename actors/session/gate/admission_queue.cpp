@@ -1,0 +1,319 @@
+#include "actors/session/gate/admission_queue.hpp"
+
+#include "actors/session/asked_again.hpp"
+#include "actors/session/gate/outcomes.hpp"
+#include "actors/session/gate/request_check.hpp"
+#include "runtime/base/points.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace cafnode::session::gate {
+
+// -- requests ---------------------------------------------------------------------------------------------------------
+
+std::optional<order_outcome> admission_queue::why_not_taken(std::int64_t asked_ms, bool needs_room) const {
+  const auto& limits = core_.context.config.gate;
+  // What waited for a thread that was stuck is not wanted any more.
+  if (asked_ms != 0 && base::to_unix_ms(core_.now().wall) - asked_ms > limits.valid_for.count() / 2)
+    return refusal_of(refusal_reason::expired,
+                      "the request took too long to get here, and nobody waits for it: nothing was sent");
+  if (needs_room && core_.policy.in_flight() + line_.size() >= limits.in_flight_max)
+    return refusal_for(gate_verdict::too_many_asked);
+  return std::nullopt;
+}
+
+/// Whether this order is there by its id already; then it was answered, whatever stands against new ones now.
+bool admission_queue::answer_if_known(const place_order& wanted, caf::response_promise promise) const {
+  const auto& book = core_.book();
+  const auto known = wanted.id.empty() ? std::nullopt : book.find(book.number_of_id(wanted.id));
+  if (known)
+    promise.deliver(answer_again(*known, wanted));
+  return known.has_value();
+}
+
+void admission_queue::ask(const place_order& wanted, caf::response_promise promise) {
+  const auto asked = core_.now();
+  if (!sweeper_.name_stray(wanted))
+    return promise.deliver(refusal_of(
+        refusal_reason::id_taken,
+        "the id " + wanted.id + " stands for another order: nothing was sent; take a new id for a new order"));
+  if (answer_if_known(wanted, promise))
+    return;
+  auto wrong = why_not_taken(wanted.asked_ms, false);
+  wrong = wrong ? wrong : check_request(core_.context, wanted, asked);
+  wrong = wrong ? wrong : why_not_taken(0, true);
+  if (wrong)
+    return promise.deliver(std::move(*wrong));
+  const auto until = asked.steady + std::min<base::duration>(wanted.waits_at_most, budget_patience());
+  expires_ = std::min(expires_, until);
+  line_.emplace_back(new_order{wanted, std::move(promise), asked, until,
+                               wanted.id.empty() ? nullptr : core_.context.outside.record->show_waiting(wanted.id)});
+  serve();
+}
+
+void admission_queue::ask(const edit_order& wanted, caf::response_promise promise) {
+  const auto asked = core_.now();
+  const auto intent = core_.book().number_of(wanted.name);
+  const auto* one = core_.find_live(intent);
+  const auto ended = one == nullptr ? core_.book().find(intent) : std::nullopt;
+  if (one == nullptr && !ended)
+    return promise.deliver(
+        refusal_of(refusal_reason::not_found, "no open order of this connection has the id or label " + wanted.name));
+  auto wrong = why_not_editable(one != nullptr ? *one : *ended);
+  wrong = wrong ? wrong : check_request(core_.context, wanted, asked);
+  wrong = wrong ? wrong : why_not_taken(wanted.asked_ms, edits_.find(intent) == nullptr && is_editable(intent));
+  if (wrong || is_closed_)
+    return promise.deliver(wrong.value_or(refusal_for(gate_verdict::not_live)));
+  const base::duration patience = edits_in_line_.contains(intent) ? budget_patience() : order_wait_max;
+  const auto until = asked.steady + std::min<base::duration>(wanted.waits_at_most, patience);
+  expires_ = std::min(expires_, until);
+  edits_.put(intent, wanted, std::move(promise), until);
+  review(intent);
+  serve();
+}
+
+void admission_queue::ask(const cancel_order& wanted, caf::response_promise promise) {
+  sweeper_.name_stray({wanted.name, {}, {}, {}, {}, {}});
+  if (const auto intent = core_.book().number_of(wanted.name); intent != 0) {
+    cancels_.cancel(intent, std::move(promise), std::min(wanted.waits_at_most, order_wait_max));
+    return core_.attend();
+  }
+  if (take_back([&wanted](const place_order& each) { return !each.id.empty() && each.id == wanted.name; }) == 0)
+    return promise.deliver(
+        refusal_of(refusal_reason::not_found, "no order of this connection has the id or label " + wanted.name));
+  promise.deliver(
+      order_outcome{outcome::done, {}, 0, "it waited for the rate budget, and is not sent any more", wanted.name});
+}
+
+void admission_queue::ask(const cancel_orders& wanted, caf::response_promise promise) {
+  const auto count = cancels_.cancel_matching(wanted) + take_back([&wanted](const place_order& each) {
+                       orders::intent as;
+                       as.asked = terms_of(each);
+                       return wanted.filter.matches(as);
+                     });
+  const auto record = core_.context.orders->latest_record();
+  core_.attend();
+  if (core_.context.outside.tenure && !core_.may_decide()) // the log is out of reach: nobody waits for it
+    return promise.deliver(orders_marked{count, count == 0});
+  barrier_.after(count == 0 ? 0 : record, [promise, count](const char* failure) mutable {
+    promise.deliver(orders_marked{count, failure == nullptr});
+  });
+}
+
+/// Orders that wait for the budget are taken back before anybody has heard of them.
+std::size_t admission_queue::take_back(const std::function<bool(const place_order&)>& is_meant) {
+  return std::erase_if(line_, [&is_meant](const turn& each) {
+    const auto* order = std::get_if<new_order>(&each);
+    if (order == nullptr || !is_meant(order->wanted))
+      return false;
+    auto promise = order->promise;
+    promise.deliver(refusal_of(refusal_reason::cancelled,
+                               "it was cancelled while it waited for the rate budget: nothing was sent"));
+    return true;
+  });
+}
+
+// -- edits that wait for their orders ---------------------------------------------------------------------------------
+
+bool admission_queue::is_editable(std::uint64_t intent) const {
+  const auto* one = core_.find_live(intent);
+  const auto* which = one != nullptr && one->is_wanted ? &one->latest() : nullptr;
+  return which != nullptr && which->standing == orders::standing::open && which->is_known() && !which->edit &&
+         !in_flight_.has(in_flight_table::kind::edit, intent);
+}
+
+void admission_queue::review(const std::vector<std::uint64_t>& changed) {
+  if (edits_.size() > 0)
+    for (const auto intent : changed)
+      review(intent);
+}
+
+void admission_queue::review(std::uint64_t intent) {
+  auto* edit = edits_.find(intent);
+  if (edit == nullptr)
+    return;
+  if (is_editable(intent)) {
+    if (edits_in_line_.insert(intent).second)
+      line_.emplace_back(intent);
+    if (!edit->promises.empty())
+      edit->until = std::min(edit->until, core_.now().steady + budget_patience());
+    expires_ = std::min(expires_, edit->until);
+  } else if (const auto one = core_.book().find(intent); !one) {
+    edits_.refuse(intent, refusal_of(refusal_reason::not_found, "this order is over: nothing was sent"));
+  } else if (const auto wrong = why_not_editable(*one)) {
+    edits_.refuse(intent, *wrong);
+  }
+}
+
+void admission_queue::close() {
+  is_closed_ = true;
+  for (const auto intent : edits_.due_by(base::time_point::max()))
+    edits_.refuse(intent, refusal_for(gate_verdict::not_live));
+}
+
+// -- the line ---------------------------------------------------------------------------------------------------------
+
+/// A request is sent while it is still what was asked for, since prices move, and with time left for its way.
+base::duration admission_queue::budget_patience() const {
+  return std::min<base::duration>(budget_wait_max, core_.context.config.gate.valid_for / 2);
+}
+
+gate_verdict admission_queue::admit(const turn& next, base::time_point at) {
+  if (std::holds_alternative<new_order>(next) && core_.context.outside.record->orders_held())
+    return gate_verdict::held;
+  const auto& tenure = core_.context.outside.tenure;
+  if (!core_.may_decide() || (tenure && !tenure->records->is_synced(tenure->stranger)))
+    return gate_verdict::not_master;
+  const auto lost = core_.care.due(orders::lane::orders);
+  if (core_.is_live && (!cancels_.empty() || (lost && *lost <= at)))
+    return gate_verdict::over_rate;
+  const auto verdict = core_.policy.admit_order(core_.is_live, at);
+  // Cancels and lost orders have taken the room that it had when it came.
+  return verdict == gate_verdict::too_many_asked ? gate_verdict::over_rate : verdict;
+}
+
+void admission_queue::serve() {
+  const auto at = core_.now().steady;
+  if (expires_ < at)
+    expire(at - base::duration{1});
+  while (!line_.empty()) {
+    const auto* intent = std::get_if<std::uint64_t>(&line_.front());
+    const bool is_due = intent == nullptr || (edits_.find(*intent) != nullptr && is_editable(*intent));
+    if (is_due && intent != nullptr && !core_.is_live) { // it waits for the connection, and no order waits behind it
+      for (const auto& each : std::exchange(line_, {}))
+        std::holds_alternative<new_order>(each) ? turn_away(each, gate_verdict::not_live) : line_.push_back(each);
+      break;
+    }
+    const auto verdict = is_due ? admit(line_.front(), at) : gate_verdict::pass;
+    if (verdict == gate_verdict::over_rate) {
+      wake_by(at + core_.policy.order_wait(at));
+      break;
+    }
+    const auto next = std::move(line_.front());
+    if (intent != nullptr)
+      edits_in_line_.erase(std::get<std::uint64_t>(next));
+    line_.pop_front();
+    if (verdict != gate_verdict::pass)
+      turn_away(next, verdict);
+    else if (is_due)
+      std::visit([this](const auto& one) { send(one); }, next);
+  }
+  if (line_.empty() && edits_.size() == 0)
+    expires_ = base::time_point::max();
+  else if (expires_ <= at)
+    expire(at);
+  wake_by(expires_);
+}
+
+/// Refuses what has waited until `at`.
+void admission_queue::expire(base::time_point at) {
+  for (const auto intent : edits_.due_by(at))
+    edits_.refuse(intent,
+                  !core_.is_live ? refusal_for(gate_verdict::not_live)
+                  : edits_in_line_.contains(intent)
+                      ? refusal_for(gate_verdict::over_rate)
+                      : refusal_of(refusal_reason::order_in_doubt, "what this order is now is being found out: "
+                                                                   "nothing was sent; try again once it is known"));
+  expires_ = edits_.next_deadline();
+  for (auto& each : std::exchange(line_, {})) {
+    const auto* order = std::get_if<new_order>(&each);
+    if (order != nullptr && order->until <= at) {
+      turn_away(each, gate_verdict::over_rate);
+    } else if (order == nullptr && edits_.find(std::get<std::uint64_t>(each)) == nullptr) {
+      edits_in_line_.erase(std::get<std::uint64_t>(each));
+    } else {
+      expires_ = order != nullptr ? std::min(expires_, order->until) : expires_;
+      line_.push_back(std::move(each));
+    }
+  }
+}
+
+void admission_queue::wake_by(base::time_point at) {
+  if (at >= wakes_)
+    return;
+  wakes_ = at;
+  timer_ = core_.self.after(at - core_.now().steady, [this] {
+    wakes_ = base::time_point::max();
+    core_.attend();
+  });
+}
+
+void admission_queue::turn_away(const turn& next, gate_verdict why) {
+  const auto* order = std::get_if<new_order>(&next);
+  if (order == nullptr)
+    return edits_.refuse(std::get<std::uint64_t>(next), refusal_for(why));
+  // One that came twice may have been sent while this one waited.
+  if (auto promise = order->promise; !answer_if_known(order->wanted, promise))
+    promise.deliver(refusal_for(why));
+}
+
+// -- on their way -----------------------------------------------------------------------------------------------------
+
+void admission_queue::send(const new_order& order) {
+  const auto& wanted = order.wanted;
+  auto& context = core_.context;
+  auto promise = order.promise;
+  orders::command::place what{wanted.id, terms_of(wanted), base::to_unix_ms(order.asked.wall),
+                              core_.valid_until_ms(order.asked)};
+  const bool leaves_ahead = wanted.ahead_until_ms != 0 &&
+                            wanted.ahead_until_ms >= context.exchange.ms(core_.now() + context.outside.master.way);
+  if (leaves_ahead)
+    what.valid_until_ms = std::min(what.valid_until_ms, wanted.ahead_until_ms);
+  const auto refuse = [&](refusal_reason reason, std::string why) {
+    core_.policy.unsent(core_.now().steady);
+    promise.deliver(refusal_of(reason, std::move(why)));
+  };
+  if (answer_if_known(wanted, promise)) // it came while the first one waited in the line
+    return core_.policy.unsent(core_.now().steady);
+  if (const auto trouble = context.orders->records().trouble(); !trouble.empty())
+    return refuse(refusal_reason::not_durable, "orders cannot be written down: " + trouble + ": nothing was sent");
+  if (CAFNODE_MAYBE("gate.table_full"))
+    return refuse(refusal_reason::too_many_orders, "this connection carries as many orders as it may");
+  orders::applied taken;
+  if (auto why = context.orders->place(what, taken, leaves_ahead); !why.empty()) {
+    const bool is_full = !core_.book().why_not({{}, what.terms}).empty();
+    return refuse(is_full ? refusal_reason::too_many_orders : refusal_reason::id_taken, std::move(why));
+  }
+  const auto& one = *core_.find_live(taken.intent);
+  auto request = orders::request_of(one, one.latest());
+  if (CAFNODE_MUTANT(no_valid_until))
+    request.valid_until_ms = 0;
+  const auto done = [this, promise](order_outcome answer) mutable {
+    if (answer.outcome == outcome::refused)
+      barrier_.deliver(std::move(promise), std::move(answer));
+    else
+      promise.deliver(std::move(answer));
+  };
+  in_flight_.send({in_flight_table::kind::place, taken.label, taken.intent, !leaves_ahead, done},
+                  {0, std::move(request)});
+}
+
+void admission_queue::send(std::uint64_t intent) {
+  auto edit = *edits_.take(intent);
+  const auto& one = *core_.find_live(intent);
+  const auto& which = one.latest();
+  if (auto wrong = why_too_small(one, edit.amount)) { // it has traded while the edit waited
+    core_.policy.unsent(core_.now().steady);
+    return edit.answer(*wrong);
+  }
+  venues::edit_request change;
+  change.order_id = which.report.order_id;
+  // The user speaks of the whole, the exchange of what is left to this attempt.
+  change.amount = edit.amount.value_or(one.amount) - (one.filled - which.traded);
+  change.price = edit.price.value_or(one.price);
+  change.post_only = one.asked.post_only && !CAFNODE_MUTANT(edit_drops_post_only);
+  change.reduce_only = one.asked.reduce_only;
+  change.valid_until_ms = core_.valid_until_ms(core_.now());
+  const auto label = which.report.label;
+  core_.apply(orders::command::edit{label, {change.amount, change.price, change.valid_until_ms}});
+  const auto done = [this, intent, edit = std::move(edit)](const order_outcome& answer) mutable {
+    edit.answer(answer);
+    review(intent); // the next edit may have waited for this one
+  };
+  // In a pool this gate may have a successor already, which must know of each edit.
+  in_flight_.send({in_flight_table::kind::edit, label, intent, core_.context.outside.tenure != nullptr, done},
+                  {0, std::move(change)});
+}
+
+} // namespace cafnode::session::gate

@@ -1,0 +1,69 @@
+#pragma once
+
+#include "actors/session/gate/block_sweeper.hpp"
+#include "actors/session/gate/cancel_queue.hpp"
+#include "actors/session/gate/edit_table.hpp"
+
+namespace cafnode::session::gate {
+
+/// Takes the requests of users in. Orders and edits wait in one line for the budget, behind all cancels and lost
+/// orders. With what is in flight the line holds in_flight_max requests at most. An edit whose order cannot be edited
+/// right now waits beside the line, and joins it when the order can.
+class admission_queue {
+public:
+  admission_queue(gate_core& core, commit_barrier& barrier, in_flight_table& in_flight, edit_table& edits,
+                  cancel_queue& cancels, block_sweeper& sweeper)
+      : core_{core}, barrier_{barrier}, in_flight_{in_flight}, edits_{edits}, cancels_{cancels}, sweeper_{sweeper} {}
+
+  void ask(const place_order& wanted, caf::response_promise promise);
+  void ask(const edit_order& wanted, caf::response_promise promise);
+  void ask(const cancel_order& wanted, caf::response_promise promise);
+  void ask(const cancel_orders& wanted, caf::response_promise promise);
+
+  /// These orders have changed.
+  void review(const std::vector<std::uint64_t>& changed);
+  /// Sends what the budget allows, and refuses what has waited for too long.
+  void serve();
+  /// The gate stops: no edit waits for the connection any more.
+  void close();
+
+private:
+  struct new_order {
+    place_order wanted;
+    caf::response_promise promise;
+    base::moment asked;
+    base::time_point until;
+    std::shared_ptr<void> shown; // on the board, as waiting
+  };
+
+  /// An order, or the number of an order whose edit is in the table.
+  using turn = std::variant<new_order, std::uint64_t>;
+
+  [[nodiscard]] std::optional<order_outcome> why_not_taken(std::int64_t asked_ms, bool needs_room) const;
+  [[nodiscard]] bool answer_if_known(const place_order& wanted, caf::response_promise promise) const;
+  [[nodiscard]] bool is_editable(std::uint64_t intent) const;
+  [[nodiscard]] base::duration budget_patience() const;
+  [[nodiscard]] gate_verdict admit(const turn& next, base::time_point at);
+  std::size_t take_back(const std::function<bool(const place_order&)>& is_meant);
+  void review(std::uint64_t intent);
+  void expire(base::time_point at);
+  void wake_by(base::time_point at);
+  void turn_away(const turn& next, gate_verdict why);
+  void send(const new_order& order);
+  void send(std::uint64_t intent);
+
+  gate_core& core_;
+  commit_barrier& barrier_;
+  in_flight_table& in_flight_;
+  edit_table& edits_;
+  cancel_queue& cancels_;
+  block_sweeper& sweeper_;
+  std::deque<turn> line_;
+  std::set<std::uint64_t> edits_in_line_;
+  base::time_point expires_ = base::time_point::max(); // no request waits for less
+  base::time_point wakes_ = base::time_point::max();   // when the timer fires
+  process::timer timer_;
+  bool is_closed_ = false;
+};
+
+} // namespace cafnode::session::gate

@@ -1,0 +1,86 @@
+#include "actors/session/gate/block_sweeper.hpp"
+
+#include "actors/session/asked_again.hpp"
+#include "runtime/base/points.hpp"
+
+namespace cafnode::session::gate {
+
+namespace {
+
+constexpr std::int64_t set_back_max_ms = 60'000; // the exchange's clock, while the block was reckoned by the old one
+
+} // namespace
+
+/// The open orders once none can come any more; then, when what was not among them shows there, the trades.
+void block_sweeper::sweep() {
+  const auto& tenure = core_.context.outside.tenure;
+  if (!tenure || tenure->is_swept || !core_.is_live || token_ != 0)
+    return;
+  const auto& block = tenure->unswept;
+  tenure->is_swept = instruments_ == block.instruments.size() || CAFNODE_MUTANT(block_unswept);
+  if (tenure->is_swept)
+    return;
+  const auto at = core_.now();
+  const auto credits = core_.context.config.query_credits;
+  const auto due_ms = std::max(block.until_ms, listed_ms_) + core_.context.config.care.proof.lag_max_ms;
+  const std::chrono::milliseconds early{due_ms - core_.context.exchange.ms(at)};
+  if (early.count() > 0 || core_.policy.admit_query(credits, at.steady) != gate_verdict::pass) {
+    timer_ =
+        core_.self.after(early.count() > 0 ? early : core_.policy.query_wait(credits, at.steady), [this] { sweep(); });
+    return;
+  }
+  orders::question asked;
+  if (listed_ms_ != 0) {
+    asked.kind = orders::question_kind::fills_since;
+    asked.instrument = block.instruments[instruments_];
+    asked.since_ms = std::max(block.from_ms - set_back_max_ms, trades_from_ms_);
+  }
+  token_ = core_.ask(std::move(asked));
+}
+
+bool block_sweeper::take(const order_news& news) {
+  if (news.token != token_)
+    return false;
+  token_ = 0;
+  const auto before = std::tuple{listed_ms_, instruments_, trades_from_ms_};
+  const auto* failed = std::get_if<venues::request_failed>(&news.what);
+  // An instrument that the exchange does not have any more.
+  bool is_through = failed != nullptr && listed_ms_ != 0 && failed->disposition == venues::disposition::reject;
+  if (const auto* open = std::get_if<venues::orders_listed>(&news.what)) {
+    for (const auto& each : open->orders)
+      writer_.learn(each, "query", open->exchange_ms);
+    listed_ms_ = open->unreadable == 0 ? core_.context.exchange.ms(core_.now()) : 0;
+  } else if (const auto* page = std::get_if<venues::fills_listed>(&news.what);
+             page != nullptr && page->unreadable == 0) {
+    for (const auto& each : page->fills)
+      writer_.learn(each);
+    is_through = !page->has_more || page->fills.empty();
+    trades_from_ms_ = is_through ? 0 : page->fills.back().at_ms;
+  }
+  instruments_ += is_through ? 1 : 0;
+  const bool got_on = before != std::tuple{listed_ms_, instruments_, trades_from_ms_};
+  timer_ = core_.self.after(std::chrono::seconds{got_on ? 0 : 1}, [this] { sweep(); });
+  return true;
+}
+
+bool block_sweeper::name_stray(const place_order& wanted) {
+  if (!core_.context.outside.tenure)
+    return true;
+  const auto stray = core_.book().find_unnamed(wanted.id);
+  if (!stray || core_.book().number_of_id(wanted.id) != 0 || CAFNODE_MUTANT(stray_unnamed))
+    return true;
+  const auto& is = stray->latest().report;
+  // Of one that only its trades tell of, less is known; and an exchange cuts what is reduce-only, and moves what is
+  // post-only.
+  const bool fits =
+      is.instrument == wanted.instrument && is.side == wanted.side &&
+      (is.amount.is_zero() || (is.kind == wanted.kind && (is.amount == wanted.amount || wanted.reduce_only) &&
+                               (is.price == wanted.price || wanted.post_only || is.kind != venues::order_kind::limit)));
+  if (!fits && !wanted.instrument.empty())
+    return false;
+  core_.apply(orders::command::named{stray->number, wanted.id, fits ? terms_of(wanted) : stray->asked});
+  named_timer_ = core_.self.after({}, core_.attend); // once the request has had its say
+  return true;
+}
+
+} // namespace cafnode::session::gate

@@ -1,0 +1,146 @@
+#include "actors/session/gate/cancel_queue.hpp"
+
+#include "actors/session/gate/outcomes.hpp"
+#include "runtime/base/points.hpp"
+
+#include <caf/sec.hpp>
+
+#include <utility>
+
+namespace cafnode::session::gate {
+
+namespace {
+
+order_outcome still_queued() {
+  return refusal_of(refusal_reason::over_budget, "it waits for the rate budget");
+}
+
+/// What a user hears now, after the last try has brought `said`.
+order_outcome answer_to_cancel(const orders::intent& one, const order_outcome& said) {
+  auto answer = cancel_outcome(one);
+  answer.sent = said.sent;
+  answer.round_trip = said.round_trip;
+  if (answer.outcome == outcome::done && said.sent == was_sent::yes)
+    answer.text.clear();
+  else if (answer.outcome != outcome::done)
+    answer.code = said.code;
+  if (answer.outcome == outcome::in_doubt && !said.text.empty()) {
+    answer.reason = said.reason;
+    answer.text = "the cancel is taken and is carried out as soon as it can be; for now: " + said.text;
+  }
+  if (said.reason == refusal_reason::no_answer && CAFNODE_MUTANT(lost_cancel_is_done))
+    answer.outcome = outcome::done;
+  return answer;
+}
+
+} // namespace
+
+void cancel_queue::cancel(std::uint64_t intent, caf::response_promise promise, base::duration patience) {
+  // An order that is over is marked, too: the exchange may still contradict that.
+  if (const auto one = core_.book().find(intent); one && cancel_outcome(*one).outcome != outcome::refused)
+    core_.apply(orders::command::unwanted{intent, {}});
+  auto& waiting =
+      waiters_.emplace(intent, waiter{std::move(promise), core_.context.orders->latest_record(), {}})->second;
+  if (!enqueue(intent))
+    return answer(intent, {});
+  if (waiters_.size() > waiters_max)
+    return answer(intent, still_queued());
+  waiting.timer = core_.self.after(patience, [this, intent] {
+    if (in_flight_.has(in_flight_table::kind::cancel, intent))
+      return; // its answer comes within the connection's own deadline
+    if (CAFNODE_MUTANT(waiting_cancel_dropped)) {
+      core_.apply(orders::command::wanted_after_all{intent});
+      std::erase(queue_, intent);
+    }
+    answer(intent, still_queued());
+  });
+}
+
+std::size_t cancel_queue::cancel_matching(const cancel_orders& wanted) {
+  std::vector<std::uint64_t> matching;
+  for (const auto& [number, one] : core_.book().live())
+    if (wanted.filter.matches(one) && (one.is_wanted || orders::may_live(one)))
+      matching.push_back(number);
+  for (const auto number : matching) {
+    core_.apply(orders::command::unwanted{number, {}});
+    enqueue(number);
+  }
+  return matching.size();
+}
+
+bool cancel_queue::enqueue(std::uint64_t intent) {
+  const auto* one = core_.find_live(intent);
+  if (!core_.is_live || one == nullptr || one->latest().is_over() || !one->latest().is_known())
+    return false;
+  if (queued_.insert(intent).second)
+    queue_.push_back(intent);
+  return true;
+}
+
+bool cancel_queue::has_room() const noexcept {
+  return in_flight_.cancel_count() < core_.context.config.gate.in_flight_max;
+}
+
+void cancel_queue::serve() {
+  timer_.cancel();
+  while (!queue_.empty()) {
+    const auto intent = queue_.front();
+    const auto* one = core_.find_live(intent);
+    const bool is_under_way = in_flight_.has(in_flight_table::kind::cancel, intent);
+    const bool is_due = core_.is_live && one != nullptr && !one->latest().is_over() && !is_under_way;
+    const auto at = core_.now().steady;
+    if (is_due && !has_room())
+      return; // an answer makes room
+    if (is_due && core_.policy.admit_cancel(true, at) != gate_verdict::pass) {
+      timer_ = core_.self.after(core_.policy.cancel_wait(at), core_.attend);
+      return;
+    }
+    queue_.pop_front();
+    queued_.erase(intent);
+    if (is_due)
+      send(core_.care.begin_cancel(intent, one->latest()), true);
+    else if (!is_under_way) // the reconciler sends it when the connection is live
+      answer(intent, core_.is_live ? order_outcome{} : refusal_for(gate_verdict::not_live));
+  }
+}
+
+void cancel_queue::send(orders::errand task, bool by_user) {
+  order_command command{0, cancel_by_id{task.what.order_id}};
+  // In a pool this gate may have a successor already, whose orders are not this one's to cancel unless a user says so.
+  const bool waits = !by_user && core_.context.outside.tenure;
+  in_flight_table::request request{in_flight_table::kind::cancel, task.what.label, task.intent, waits, {}};
+  request.done = [this, task = std::move(task)](const order_outcome& said) {
+    core_.care.answered(task, {}, core_.book(), core_.now());
+    answer(task.intent, said);
+  };
+  in_flight_.send(std::move(request), std::move(command));
+}
+
+bool cancel_queue::take(const order_news&) {
+  return false;
+}
+
+void cancel_queue::review(const std::vector<std::uint64_t>& changed) {
+  if (waiters_.empty())
+    return;
+  for (const auto intent : changed)
+    if (const auto* one = core_.find_live(intent);
+        (one == nullptr || !orders::may_live(*one)) && !in_flight_.has(in_flight_table::kind::cancel, intent))
+      answer(intent, {});
+}
+
+/// Whoever hears that an order will not be placed again must not find it after a crash.
+void cancel_queue::answer(std::uint64_t intent, const order_outcome& said) {
+  while (auto waiting = waiters_.extract(intent)) {
+    auto& [promise, record, timer] = waiting.mapped();
+    barrier_.after(record, [this, intent, said, promise = promise](const char* failure) mutable {
+      // What became of the order may have become known while this waited.
+      if (const auto one = failure == nullptr ? core_.book().find(intent) : std::nullopt)
+        promise.deliver(answer_to_cancel(*one, said));
+      else
+        promise.deliver(caf::make_error(caf::sec::request_timeout));
+    });
+  }
+}
+
+} // namespace cafnode::session::gate

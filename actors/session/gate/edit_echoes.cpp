@@ -1,0 +1,26 @@
+#include "actors/session/gate/edit_echoes.hpp"
+
+#include <algorithm>
+
+namespace cafnode::session::gate {
+
+edit_echoes::verdict edit_echoes::judge(const orders::attempt& known, const venues::order_report& news,
+                                        bool is_answer) {
+  const auto& before = known.report;
+  const bool is_tie = known.standing == orders::standing::open && news.order_id == before.order_id && news.lacks == 0 &&
+                      !orders::is_over(news.state) && news.updated_ms == before.updated_ms &&
+                      (news.amount != before.amount || news.price != before.price);
+  if (!is_tie)
+    return verdict::no_tie;
+  const replaced_terms told{news.order_id, news.updated_ms, news.amount, news.price};
+  if (!is_answer && std::find(replaced_.rbegin(), replaced_.rend(), told) != replaced_.rend())
+    return verdict::older;
+  if (!known.edit || (!is_answer && (known.edit->amount != news.amount || known.edit->price != news.price)))
+    return verdict::no_tie;
+  if (replaced_.size() == replaced_max)
+    replaced_.pop_front();
+  replaced_.push_back({before.order_id, before.updated_ms, before.amount, before.price});
+  return verdict::newer;
+}
+
+} // namespace cafnode::session::gate

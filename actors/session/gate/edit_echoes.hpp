@@ -1,0 +1,38 @@
+#pragma once
+
+#include "actors/orders/intent.hpp"
+
+#include <deque>
+
+namespace cafnode::session::gate {
+
+/// Puts reports of one order that carry the same millisecond in order. The exchange's time cannot do that, but we know
+/// the order in which we sent our own edits: the terms of the edit under way are newer than what is known, and terms
+/// that an edit has replaced are older. Any other tie is left to the ledger, which doubts the order. Pure.
+class edit_echoes {
+public:
+  static constexpr std::size_t replaced_max = 1024;
+
+  enum class verdict : std::uint8_t {
+    no_tie, // or none that our edits explain
+    newer,
+    older,
+  };
+
+  /// `is_answer`: the report is the answer to the edit under way.
+  [[nodiscard]] verdict judge(const orders::attempt& known, const venues::order_report& news, bool is_answer);
+
+private:
+  struct replaced_terms {
+    std::string order_id;
+    std::int64_t at_ms = 0;
+    base::decimal amount;
+    base::decimal price;
+
+    friend bool operator==(const replaced_terms&, const replaced_terms&) = default;
+  };
+
+  std::deque<replaced_terms> replaced_; // oldest first
+};
+
+} // namespace cafnode::session::gate

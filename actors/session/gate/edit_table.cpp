@@ -1,0 +1,83 @@
+#include "actors/session/gate/edit_table.hpp"
+
+#include "runtime/base/points.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace cafnode::session::gate {
+
+void waiting_edit::answer(const order_outcome& with) {
+  for (auto& each : std::exchange(promises, {}))
+    each.deliver(with);
+}
+
+void edit_table::inherit() {
+  if (const auto& tenure = core_.context.outside.tenure)
+    for (const auto& each : tenure->edits)
+      waiting_[each.intent].edit = {each.amount, each.price, base::time_point::max(), {}};
+}
+
+void edit_table::put(std::uint64_t intent, const edit_order& wanted, caf::response_promise promise,
+                     base::time_point until) {
+  auto& [edit, had_amount, had_price] = waiting_[intent];
+  const bool keeps_amount = edit.amount && !wanted.amount;
+  const bool keeps_price = edit.price && !wanted.price;
+  const bool replaces_newest = !(keeps_amount && had_amount) && !(keeps_price && had_price);
+  // The field that is kept is the newest request's, or else that of the one before it.
+  auto superseded = std::exchange(edit.promises, {});
+  if (!superseded.empty() && !replaces_newest) {
+    edit.promises.push_back(std::move(superseded.back()));
+    superseded.pop_back();
+  } else if (superseded.size() == 2 && (keeps_amount || keeps_price)) {
+    edit.promises.push_back(std::move(superseded.front()));
+    superseded.erase(superseded.begin());
+  }
+  for (auto& each : superseded)
+    each.deliver(
+        refusal_of(refusal_reason::superseded, "a newer edit of this order has replaced it: nothing was sent"));
+  edit.amount = wanted.amount ? wanted.amount : edit.amount;
+  if (wanted.price && !(edit.price && CAFNODE_MUTANT(older_edit_wins)))
+    edit.price = wanted.price;
+  edit.until = until;
+  edit.promises.push_back(std::move(promise));
+  had_amount = wanted.amount.has_value();
+  had_price = wanted.price.has_value();
+}
+
+waiting_edit* edit_table::find(std::uint64_t intent) {
+  const auto found = waiting_.find(intent);
+  return found == waiting_.end() ? nullptr : &found->second.edit;
+}
+
+std::optional<waiting_edit> edit_table::take(std::uint64_t intent) {
+  auto taken = waiting_.extract(intent);
+  if (!taken)
+    return std::nullopt;
+  // The next gate of this connection must not apply it again.
+  if (const auto& tenure = core_.context.outside.tenure)
+    std::erase_if(tenure->edits, [intent](const inherited_edit& each) { return each.intent == intent; });
+  return std::move(taken.mapped().edit);
+}
+
+void edit_table::refuse(std::uint64_t intent, const order_outcome& why) {
+  if (auto edit = take(intent))
+    edit->answer(why);
+}
+
+std::vector<std::uint64_t> edit_table::due_by(base::time_point until) const {
+  std::vector<std::uint64_t> due;
+  for (const auto& [intent, each] : waiting_)
+    if (each.edit.until <= until && !each.edit.promises.empty())
+      due.push_back(intent);
+  return due;
+}
+
+base::time_point edit_table::next_deadline() const {
+  auto first = base::time_point::max();
+  for (const auto& [intent, each] : waiting_)
+    first = std::min(first, each.edit.until);
+  return first;
+}
+
+} // namespace cafnode::session::gate

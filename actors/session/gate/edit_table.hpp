@@ -1,0 +1,55 @@
+#pragma once
+
+#include "actors/session/gate/gate_core.hpp"
+
+#include <caf/response_promise.hpp>
+
+#include <map>
+
+namespace cafnode::session::gate {
+
+/// The edit of an order that has not left yet.
+struct waiting_edit {
+  std::optional<base::decimal> amount;
+  std::optional<base::decimal> price;
+  base::time_point until = base::time_point::max();
+  /// The newest request, and before it at most one older whose amount or price it carries along.
+  std::vector<caf::response_promise> promises;
+
+  void answer(const order_outcome& with);
+};
+
+/// The edits that wait, one for each order: a newer edit replaces the one that waits, so only the newest terms leave.
+class edit_table {
+public:
+  explicit edit_table(gate_core& core) : core_{core} {}
+
+  /// Takes over the edits that the log of a pool has kept for the new owner. Nobody waits for their answers.
+  void inherit();
+
+  /// Merges the request into what waits for that order. An older request whose every field is replaced is refused.
+  void put(std::uint64_t intent, const edit_order& wanted, caf::response_promise promise, base::time_point until);
+
+  [[nodiscard]] waiting_edit* find(std::uint64_t intent);
+  [[nodiscard]] std::optional<waiting_edit> take(std::uint64_t intent);
+  /// Answers the edit of that order, if one waits, and drops it.
+  void refuse(std::uint64_t intent, const order_outcome& why);
+
+  /// The orders whose edits wait no later than `until`.
+  [[nodiscard]] std::vector<std::uint64_t> due_by(base::time_point until) const;
+  [[nodiscard]] base::time_point next_deadline() const;
+
+  [[nodiscard]] std::size_t size() const noexcept { return waiting_.size(); }
+
+private:
+  struct row {
+    waiting_edit edit;
+    bool newest_has_amount = false;
+    bool newest_has_price = false;
+  };
+
+  gate_core& core_;
+  std::map<std::uint64_t, row> waiting_; // by order
+};
+
+} // namespace cafnode::session::gate

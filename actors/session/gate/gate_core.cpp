@@ -1,0 +1,50 @@
+#include "actors/session/gate/gate_core.hpp"
+
+#include "runtime/base/points.hpp"
+#include "runtime/process/tell.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace cafnode::session::gate {
+
+gate_core::gate_core(process::process_base& process, session_context& of, std::function<void()> on_change)
+    : self{process},
+      context{of},
+      policy{of.config.gate, of.spending},
+      care{of.config.care, of.exchange, std::hash<std::string>{}(of.config.path)},
+      attend{std::move(on_change)} {}
+
+const orders::intent* gate_core::find_live(std::uint64_t intent) const {
+  const auto found = book().live().find(intent);
+  return found == book().live().end() ? nullptr : &found->second;
+}
+
+void gate_core::send(order_command command) const {
+  process::tell(self, context.client, std::move(command));
+}
+
+std::uint64_t gate_core::ask(orders::question question) const {
+  const auto token = next_token();
+  send({token, std::move(question)});
+  return token;
+}
+
+bool gate_core::may_decide() {
+  const auto& cell = context.outside.master.lease;
+  if (!cell)
+    return true;
+  const auto before = now().steady;
+  const auto left = cell->left();
+  lease_ = {left.epoch, before + left.span};
+  return left.epoch != 0;
+}
+
+std::int64_t gate_core::valid_until_ms(const base::moment& asked) const {
+  base::duration valid = context.config.gate.valid_for;
+  if (lease_.epoch != 0 && !CAFNODE_MUTANT(valid_beyond_lease))
+    valid = std::min(valid, lease_.until + context.outside.master.way - asked.steady);
+  return context.exchange.ms(asked + valid);
+}
+
+} // namespace cafnode::session::gate

@@ -1,0 +1,55 @@
+#pragma once
+
+#include "actors/session/messages.hpp"
+#include "actors/session/session_context.hpp"
+#include "runtime/process/process_base.hpp"
+
+#include <functional>
+
+/// The parts of the order gate. All run on the thread of its connection.
+namespace cafnode::session::gate {
+
+/// What all parts of one gate share.
+class gate_core {
+public:
+  gate_core(process::process_base& process, session_context& of, std::function<void()> on_change);
+
+  [[nodiscard]] base::moment now() const { return self.now(); }
+
+  [[nodiscard]] const orders::ledger& book() const noexcept { return context.orders->book(); }
+
+  /// The order with this number, unless it is settled; else null. Valid until the ledger changes.
+  [[nodiscard]] const orders::intent* find_live(std::uint64_t intent) const;
+
+  orders::applied apply(const orders::command::any& what) const { return context.orders->apply(what); }
+
+  [[nodiscard]] std::uint64_t next_token() const { return ++context.last_token; }
+
+  /// Hands a request to the client.
+  void send(order_command command) const;
+
+  /// Sends a question whose credits are paid, and gives its token.
+  std::uint64_t ask(orders::question question) const;
+
+  /// Whether this node holds the lease that an order or an edit needs; checked before each. A cancel needs none.
+  [[nodiscard]] bool may_decide();
+
+  /// Of the lease at the last `may_decide`; 0: none is needed.
+  [[nodiscard]] std::uint64_t epoch() const noexcept { return lease_.epoch; }
+
+  /// When the exchange has to refuse a request made at `asked`, by the exchange's clock.
+  [[nodiscard]] std::int64_t valid_until_ms(const base::moment& asked) const;
+
+  process::process_base& self;
+  session_context& context;
+  gate_policy policy;
+  orders::caretaker care;
+  bool is_live = false; // the connection takes orders
+  /// Has the gate act on all that has changed. For timers; a call from within such a round does nothing.
+  const std::function<void()> attend;
+
+private:
+  base::lease lease_; // by the steady clock
+};
+
+} // namespace cafnode::session::gate

@@ -1,0 +1,311 @@
+#include "actors/session/gate/in_flight_table.hpp"
+
+#include "actors/session/gate/outcomes.hpp"
+#include "runtime/base/points.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+namespace cafnode::session::gate {
+
+namespace {
+
+using venues::disposition;
+
+bool may_be_sent_again(disposition how) noexcept {
+  return how == disposition::retry || how == disposition::pause || how == disposition::back_off ||
+         how == disposition::reauthenticate;
+}
+
+/// By its time the answer to an edit is older than what was known, as when the exchange's clock was set back.
+bool is_outdated(const orders::attempt* edited, const venues::order_report& answer) {
+  return edited != nullptr && edited->edit && edited->report.updated_ms > answer.updated_ms && answer.lacks == 0 &&
+         (edited->report.amount != answer.amount || edited->report.price != answer.price);
+}
+
+/// Whether the exchange has ended the order because of an edit: a post-only order would have traded.
+bool is_cancelled_by_edit(const venues::order_report& order) {
+  return order.state == venues::order_state::cancelled && order.cancel_reason != "cancel_on_disconnect" &&
+         order.cancel_reason != "user_request";
+}
+
+/// The refusal of an edit whose order is over.
+void tell_order_gone(order_outcome& answer) {
+  const auto& why = answer.order.cancel_reason;
+  answer.outcome = outcome::refused;
+  answer.reason =
+      answer.order.state == venues::order_state::filled ? refusal_reason::filled : refusal_reason::cancelled;
+  answer.text = fmt::format("the edit failed, and the order is over: {}{}{}",
+                            answer.reason == refusal_reason::filled ? "filled" : "cancelled by the exchange",
+                            why.empty() ? "" : ": " + why, answer.text.empty() ? "" : " (" + answer.text + ")");
+}
+
+} // namespace
+
+// -- on their way -----------------------------------------------------------------------------------------------------
+
+void in_flight_table::send(request what, order_command command) {
+  command.token = core_.next_token();
+  command.epoch = what.kind == kind::cancel ? 0 : core_.epoch();
+  const bool waits = what.waits_for_commit;
+  by_order_.emplace(what.kind, what.intent);
+  cancels_ += what.kind == kind::cancel ? 1 : 0;
+  open_.emplace(command.token, entry{std::move(what)});
+  if (!waits)
+    return leave(std::move(command), nullptr);
+  barrier_.after(
+      core_.context.orders->latest_record(),
+      [this, command = std::move(command)](const char* failure) mutable { leave(std::move(command), failure); });
+}
+
+void in_flight_table::leave(order_command command, const char* failure) {
+  const auto at = open_.find(command.token);
+  if (at == open_.end())
+    return;
+  const auto& what = at->second.what;
+  const auto& tenure = core_.context.outside.tenure;
+  if (failure == nullptr && what.kind == kind::place && tenure && tenure->take_refusal(what.label)) {
+    core_.apply(orders::command::unwanted{what.intent, {}});
+    failure = "the cluster's log has refused this order";
+  }
+  if (failure != nullptr) {
+    core_.context.spending.handed_on({1, 0, 0}, false, core_.now().steady);
+    return settle_unsent(remove(at), refusal_reason::not_durable, failure);
+  }
+  at->second.left = core_.now().steady;
+  if (tenure && tenure->unanswered_since.load() == base::time_point{})
+    tenure->unanswered_since = *at->second.left;
+  core_.send(std::move(command));
+}
+
+base::time_point in_flight_table::unanswered_since() const {
+  for (const auto& [token, each] : open_)
+    if (each.left)
+      return *each.left;
+  return {};
+}
+
+in_flight_table::entry in_flight_table::remove(table::iterator at) {
+  auto one = std::move(at->second);
+  open_.erase(at);
+  by_order_.erase(by_order_.find({one.what.kind, one.what.intent}));
+  cancels_ -= one.what.kind == kind::cancel ? 1 : 0;
+  awaiting_reports_ -= one.awaits_report ? 1 : 0;
+  core_.policy.answered();
+  return one;
+}
+
+// -- answers ----------------------------------------------------------------------------------------------------------
+
+bool in_flight_table::take(const order_news& news) {
+  const auto at = open_.find(news.token);
+  if (at == open_.end())
+    return false;
+  const auto& what = at->second.what;
+  if (const auto* taken = std::get_if<venues::order_acknowledged>(&news.what)) {
+    if (what.kind == kind::place)
+      core_.apply(orders::command::acknowledged{what.label, taken->order_id});
+    await_report(at);
+  } else if (const auto* unsent = std::get_if<not_sent>(&news.what)) {
+    const auto reason = !core_.is_live                                     ? refusal_reason::not_live
+                        : what.kind != kind::cancel && !core_.may_decide() ? refusal_reason::not_master
+                                                                           : refusal_reason::too_many_requests;
+    settle_unsent(remove(at), reason, unsent->why);
+  } else if (const auto* accepted = std::get_if<venues::order_accepted>(&news.what)) {
+    settle_accepted(remove(at), *accepted);
+  } else if (const auto* failed = std::get_if<venues::request_failed>(&news.what)) {
+    if (!may_have_cancelled(what, *failed)) {
+      settle_failed(remove(at), *failed);
+      return true;
+    }
+    core_.apply(orders::command::edit_settled{what.label});
+    writer_.doubt(what.label, failed->text);
+    at->second.refusal = *failed;
+    await_report(at);
+  }
+  return true;
+}
+
+/// An exchange may cancel a post-only order whose edit would cross, and say so only in its stream.
+bool in_flight_table::may_have_cancelled(const request& what, const venues::request_failed& failed) const {
+  const auto* one = core_.find_live(what.intent);
+  return what.kind == kind::edit && failed.disposition == disposition::reprice && one != nullptr &&
+         one->asked.post_only && !one->latest().is_over() && core_.is_live;
+}
+
+void in_flight_table::finish(entry& one, order_outcome answer) {
+  const bool is_edit = one.what.kind == kind::edit;
+  if (is_edit && answer.outcome != outcome::in_doubt && orders::is_over(answer.order.state) &&
+      (answer.outcome == outcome::refused || is_cancelled_by_edit(answer.order))) {
+    const bool was_lost_race = answer.code != 0 && answer.reason == refusal_reason::order_in_doubt;
+    tell_order_gone(answer);
+    if (is_cancelled_by_edit(answer.order) && !was_lost_race)
+      core_.context.notify(fact::order_alarm{one.what.label, answer.order.order_id}, core_.now(), answer.text);
+  }
+  if (answer.sent == was_sent::yes && one.left)
+    answer.round_trip = core_.now().steady - *one.left;
+  one.what.done(std::move(answer));
+}
+
+void in_flight_table::settle_unsent(entry one, refusal_reason reason, const std::string& why) {
+  if (one.what.kind == kind::place)
+    core_.apply(orders::command::unsent{one.what.label});
+  else if (one.what.kind == kind::edit)
+    core_.apply(orders::command::edit_settled{one.what.label});
+  finish(one, refusal_of(reason, why + ": nothing was sent"));
+}
+
+void in_flight_table::settle_accepted(entry one, const venues::order_accepted& accepted) {
+  const auto& what = one.what;
+  const bool is_edit = what.kind == kind::edit;
+  auto order = accepted.order;
+  if ((order.lacks & venues::field_label) != 0 || order.label.empty())
+    order.label = what.label;
+  if (is_edit)
+    writer_.learn_edited(order);
+  else
+    writer_.learn(order, "answer");
+  for (const auto& fill : accepted.fills)
+    writer_.learn(fill);
+  // It was done; what the order is now is not known before the exchange says it in words that can be read.
+  const bool readable = (order.lacks & (venues::field_state | venues::field_filled)) == 0;
+  const bool contradicts = is_edit && readable && is_outdated(core_.book().find_attempt(what.label), order);
+  if (contradicts)
+    core_.apply(orders::command::doubted{what.label});
+  else if (is_edit && readable)
+    core_.apply(orders::command::edit_settled{what.label});
+  auto answer = outcome_of(core_.book(), what.intent, what.label, outcome::done);
+  answer.sent = was_sent::yes;
+  if (!readable || contradicts) {
+    answer.outcome = outcome::in_doubt;
+    answer.reason = refusal_reason::order_in_doubt;
+    answer.text = fmt::format("the exchange accepted it and {}: what became of it is being found out",
+                              readable ? "contradicts itself" : "said more than can be read");
+  }
+  finish(one, std::move(answer));
+}
+
+void in_flight_table::settle_failed(entry one, const venues::request_failed& failed) {
+  const auto& what = one.what;
+  const auto& book = core_.book();
+  const bool is_place = what.kind == kind::place;
+  if (failed.disposition == disposition::back_off)
+    core_.policy.drain(core_.now().steady);
+  const bool unknown = failed.disposition == disposition::unknown && !CAFNODE_MUTANT(unknown_is_refused);
+  // An edit or a cancel that met no open order: what became of it has to be asked.
+  const bool lost_race = failed.disposition == disposition::gone && !is_place;
+  const auto* sent = book.find_attempt(what.label);
+  const bool was_told = // by the stream, as the answer would have
+      unknown && is_place &&
+      (sent == nullptr || sent->is_over() || (sent->is_known() && sent->standing == orders::standing::open));
+  if (!was_told && (unknown || lost_race))
+    writer_.doubt(what.label, failed.text);
+  else if (!was_told && is_place)
+    core_.apply(
+        orders::command::refused{what.label, failed.text.substr(0, 200), may_be_sent_again(failed.disposition)});
+  else if (what.kind == kind::edit)
+    core_.apply(orders::command::edit_settled{what.label});
+  auto answer = outcome_of(book, what.intent, what.label, outcome::done);
+  answer.sent = unknown && failed.code == 0 && !was_told && !one.awaits_report ? was_sent::maybe : was_sent::yes;
+  if (was_told)
+    return finish(one, std::move(answer));
+  const auto* which = book.find_attempt(what.label);
+  const bool is_over = which == nullptr || which->is_over();
+  // An order that is refused and lives: the exchange contradicts itself.
+  answer.outcome = unknown || (is_place && !is_over) ? outcome::in_doubt : outcome::refused;
+  answer.reason = lost_race ? refusal_reason::order_in_doubt : reason_of(failed);
+  answer.code = failed.code;
+  answer.text = failed.text;
+  if (!unknown && is_place && CAFNODE_MUTANT(refusal_is_done))
+    answer.outcome = outcome::done;
+  if (unknown && is_place && !is_over && CAFNODE_MUTANT(sent_again))
+    core_.send({core_.next_token(), orders::request_of(*book.find(what.intent), *which)});
+  finish(one, std::move(answer));
+}
+
+void in_flight_table::abandon() {
+  while (!open_.empty()) {
+    auto one = remove(open_.begin());
+    core_.apply(orders::command::doubted{one.what.label});
+    auto answer = outcome_of(core_.book(), one.what.intent, one.what.label, outcome::in_doubt);
+    answer.text = "the order gate ended before the exchange answered";
+    answer.sent = was_sent::maybe;
+    if (one.what.kind == kind::place && orders::is_over(answer.order.state)) // the stream has told it
+      answer.outcome = outcome::done;
+    else
+      answer.reason = refusal_reason::no_answer;
+    finish(one, std::move(answer));
+  }
+}
+
+// -- answers that do not say what became of the order -----------------------------------------------------------------
+
+void in_flight_table::await_report(table::iterator at) {
+  if (std::exchange(at->second.awaits_report, true))
+    return;
+  ++awaiting_reports_;
+  const auto patience = core_.context.config.gate.report_max;
+  at->second.report_timer = core_.self.after(patience, [this, patience, token = at->first] {
+    if (const auto still = open_.find(token); still != open_.end())
+      give_up_report(still, fmt::format("and told nothing of the order within {} ms", patience.count()));
+    core_.attend();
+  });
+}
+
+void in_flight_table::settle_reported() {
+  for (auto next = open_.begin(); awaiting_reports_ > 0 && next != open_.end();) {
+    const auto at = next++;
+    if (auto answer = at->second.awaits_report ? reported(at->second) : std::nullopt) {
+      auto one = remove(at);
+      finish(one, std::move(*answer));
+    }
+  }
+}
+
+/// What the exchange has said of the order since, if that tells what became of the request.
+std::optional<order_outcome> in_flight_table::reported(const entry& one) const {
+  const auto& what = one.what;
+  auto answer = outcome_of(core_.book(), what.intent, what.label, one.refusal ? outcome::refused : outcome::done);
+  answer.sent = was_sent::yes;
+  if (one.refusal) {
+    answer.reason = reason_of(*one.refusal);
+    answer.code = one.refusal->code;
+    answer.text = one.refusal->text;
+  }
+  if (orders::is_over(answer.order.state)) {
+    if (what.kind == kind::edit) {
+      answer.outcome = outcome::refused;
+    } else if (what.kind == kind::place && answer.order.state == venues::order_state::rejected) {
+      answer.outcome = outcome::refused;
+      answer.reason = refusal_reason::exchange_refused;
+      answer.text = fmt::format("the exchange took the request; the order is over{}{}",
+                                answer.order.cancel_reason.empty() ? "" : ": ", answer.order.cancel_reason);
+    }
+    return answer;
+  }
+  const auto* known = core_.book().find_attempt(what.label);
+  const bool is_told = known != nullptr && known->standing == orders::standing::open && known->is_known() &&
+                       known->report.state != venues::order_state::unknown;
+  if (!is_told || what.kind == kind::cancel || (what.kind == kind::edit && known->edit))
+    return std::nullopt;
+  return answer;
+}
+
+void in_flight_table::on_news_ended() {
+  for (auto next = open_.begin(); next != open_.end();) {
+    const auto at = next++;
+    if (at->second.awaits_report)
+      give_up_report(at, "and the connection ended before it told what became of the order");
+  }
+}
+
+/// It was answered, and nothing is told of the order: as if the answer had been lost.
+void in_flight_table::give_up_report(table::iterator at, std::string_view why) {
+  auto one = remove(at);
+  const auto code = one.refusal ? one.refusal->code : 0;
+  const auto said = one.refusal ? "refused the edit (" + one.refusal->text + ")" : "acknowledged the request";
+  settle_failed(std::move(one), {0, code, disposition::unknown, fmt::format("the exchange {}, {}", said, why)});
+}
+
+} // namespace cafnode::session::gate

@@ -1,0 +1,80 @@
+#pragma once
+
+#include "actors/session/gate/ledger_writer.hpp"
+
+#include <map>
+#include <set>
+
+namespace cafnode::session::gate {
+
+/// The orders, edits and cancels whose answers are awaited. It sends each once its record is durable, writes the answer
+/// into the ledger, and gives one outcome. Bounded by twice the policy's in_flight_max: cancels have a cap of their
+/// own.
+class in_flight_table {
+public:
+  enum class kind : std::uint8_t { place, edit, cancel };
+
+  /// One request that the policy has admitted.
+  struct request {
+    in_flight_table::kind kind = kind::place;
+    std::string label;
+    std::uint64_t intent = 0;
+    bool waits_for_commit = true;
+    std::function<void(order_outcome)> done; // called once
+  };
+
+  in_flight_table(gate_core& core, commit_barrier& barrier, ledger_writer& writer)
+      : core_{core}, barrier_{barrier}, writer_{writer} {}
+
+  void send(request what, order_command command);
+
+  /// False: this is no answer to a request of this table.
+  bool take(const order_news& news);
+  /// Ends the requests that were only acknowledged, and whose effect the exchange has reported since.
+  void settle_reported();
+  /// The connection is over: what was only acknowledged is in doubt.
+  void on_news_ended();
+  /// The gate ends: everything is in doubt.
+  void abandon();
+
+  [[nodiscard]] bool empty() const noexcept { return open_.empty(); }
+
+  [[nodiscard]] bool has(kind what, std::uint64_t intent) const { return by_order_.contains({what, intent}); }
+
+  [[nodiscard]] std::size_t cancel_count() const noexcept { return cancels_; }
+
+  /// When the oldest request left; the epoch: none has.
+  [[nodiscard]] base::time_point unanswered_since() const;
+
+private:
+  struct entry {
+    request what;
+    std::optional<base::time_point> left{};
+    bool awaits_report = false;                      // it is answered, but not what became of the order
+    std::optional<venues::request_failed> refusal{}; // of an edit that may have cancelled the order
+    process::timer report_timer{};
+  };
+
+  using table = std::map<std::uint64_t, entry>;
+
+  void leave(order_command command, const char* failure);
+  [[nodiscard]] entry remove(table::iterator at);
+  void finish(entry& one, order_outcome answer);
+  void settle_unsent(entry one, refusal_reason reason, const std::string& why);
+  void settle_accepted(entry one, const venues::order_accepted& accepted);
+  void settle_failed(entry one, const venues::request_failed& failed);
+  void await_report(table::iterator at);
+  void give_up_report(table::iterator at, std::string_view why);
+  [[nodiscard]] std::optional<order_outcome> reported(const entry& one) const;
+  [[nodiscard]] bool may_have_cancelled(const request& what, const venues::request_failed& failed) const;
+
+  gate_core& core_;
+  commit_barrier& barrier_;
+  ledger_writer& writer_;
+  table open_; // by token
+  std::multiset<std::pair<kind, std::uint64_t>> by_order_;
+  std::size_t cancels_ = 0;
+  std::size_t awaiting_reports_ = 0;
+};
+
+} // namespace cafnode::session::gate

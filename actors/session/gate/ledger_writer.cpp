@@ -1,0 +1,141 @@
+#include "actors/session/gate/ledger_writer.hpp"
+
+#include "actors/session/order_owner.hpp"
+
+#include <utility>
+
+namespace cafnode::session::gate {
+
+namespace {
+
+std::string_view words_of(orders::alarm_kind alarm) {
+  switch (alarm) {
+  case orders::alarm_kind::revived:
+    return "an order that was over lives: it is taken in again";
+  case orders::alarm_kind::second:
+    return "a second order carries a label of ours: it is cancelled";
+  case orders::alarm_kind::stray:
+    return "an order of ours that no record tells of: an earlier run placed it";
+  case orders::alarm_kind::none:
+    break;
+  }
+  return {};
+}
+
+/// Whether the report says no more than that an edit of ours is through.
+bool only_confirms_edit(const orders::attempt* known, const venues::order_report& report) {
+  if (known == nullptr || known->standing != orders::standing::open || known->report.state != report.state ||
+      known->report.filled != report.filled || known->report.order_id != report.order_id)
+    return false;
+  return known->edit.has_value() || (known->report.amount == report.amount && known->report.price == report.price);
+}
+
+} // namespace
+
+bool ledger_writer::learn(const venues::order_report& report, std::string_view source, std::int64_t asked_ms) {
+  return take(report, source, asked_ms, false);
+}
+
+void ledger_writer::learn_edited(const venues::order_report& report) {
+  take(report, "answer", 0, true);
+}
+
+bool ledger_writer::take(venues::order_report report, std::string_view source, std::int64_t asked_ms,
+                         bool answers_edit) {
+  if (orders::is_over(report.state) && is_bygone(report.label))
+    return false;
+  const auto* before = core_.book().find_attempt(report.label);
+  const auto settled_ms = report.updated_ms + orders::ledger_limits{}.lag_max_ms;
+  const auto tie = before != nullptr && asked_ms < settled_ms ? echoes_.judge(*before, report, answers_edit)
+                                                              : edit_echoes::verdict::no_tie;
+  if (tie == edit_echoes::verdict::newer) {
+    asked_ms = settled_ms; // the ledger takes such a word as final
+  } else if (tie == edit_echoes::verdict::older) {
+    report.amount = before->report.amount;
+    report.price = before->report.price;
+  }
+  const bool is_quiet = only_confirms_edit(before, report); // a quoting bot would flood the event log
+  const auto taken = core_.apply(orders::command::reported{report, asked_ms});
+  if (!taken.changed)
+    return false;
+  raise_alarm(taken, report.order_id);
+  const auto* known = core_.book().find_attempt(taken.label);
+  const auto& shown = known != nullptr ? known->report : report;
+  if (!is_quiet)
+    core_.context.notify(fact::order_changed{taken.label, shown.order_id, shown.state, shown.filled, source},
+                         core_.now(), report.cancel_reason);
+  return true;
+}
+
+void ledger_writer::learn(const venues::fill_report& fill) {
+  if (is_bygone(fill.label))
+    return;
+  const auto taken = core_.apply(orders::command::traded{fill});
+  if (!taken.fill)
+    return;
+  raise_alarm(taken, fill.order_id);
+  barrier_.publish(core_.context.make_notice(fact::seen(*taken.fill), core_.now(), "filled"));
+}
+
+void ledger_writer::raise_alarm(const orders::applied& taken, const std::string& order_id) {
+  // A node of a pool that is cut off hears of what its successor does.
+  const auto& tenure = core_.context.outside.tenure;
+  if (taken.alarm == orders::alarm_kind::stray && tenure && tenure->is_swept)
+    tenure->stranger = core_.context.orders->latest_record();
+  if (taken.alarm != orders::alarm_kind::none && (!tenure || core_.may_decide()))
+    core_.context.notify(fact::order_alarm{taken.label, order_id}, core_.now(), std::string{words_of(taken.alarm)});
+}
+
+void ledger_writer::doubt(const std::string& label, const std::string& why) {
+  if (core_.apply(orders::command::doubted{label}).changed)
+    core_.context.notify(fact::order_in_doubt{label}, core_.now(), why);
+}
+
+void ledger_writer::give_up(std::uint64_t intent, const std::string& why) {
+  const auto* one = core_.find_live(intent);
+  if (one == nullptr)
+    return;
+  fact::order_alarm alarm{one->latest().report.label, one->latest().report.order_id};
+  core_.apply(orders::command::unwanted{intent, why});
+  core_.context.notify(std::move(alarm), core_.now(), why);
+}
+
+void ledger_writer::conclude(const orders::command::any& proven) {
+  const auto& context = core_.context;
+  const auto* absent = std::get_if<orders::command::absent>(&proven);
+  const auto* sent = absent != nullptr ? core_.book().find_attempt(absent->label) : nullptr;
+  if (sent != nullptr && was_under_another_id(*sent, *context.orders))
+    give_up(core_.book().number_of(absent->label),
+            "its connection has logged in with another client id since this order was sent, and does not find it: it "
+            "is not placed again; look for it on the account of the id before");
+  const auto taken = core_.apply(proven);
+  const auto one = taken.changed ? core_.book().find(taken.intent) : std::nullopt;
+  if (!one)
+    return;
+  const auto* which = &one->latest();
+  for (const auto& each : one->attempts)
+    if (each.report.label == taken.label)
+      which = &each;
+  const auto& report = which->report;
+  if (std::holds_alternative<orders::command::trades_lost>(proven))
+    return context.notify(fact::order_alarm{taken.label, report.order_id}, core_.now(),
+                          "the exchange tells some fills of this order no more: compare the position");
+  if (std::holds_alternative<orders::command::forgotten>(proven) && report.state != venues::order_state::filled)
+    context.notify(fact::order_alarm{taken.label, report.order_id}, core_.now(),
+                   "the exchange acknowledged this order and no longer knows it: it is over with the fills that are "
+                   "known");
+  context.notify(fact::order_changed{taken.label, report.order_id, report.state, report.filled, "proof"}, core_.now(),
+                 report.cancel_reason);
+}
+
+/// The log of a pool remembers fewer orders than an exchange lists: what it has let go of is not counted anew. What it
+/// has never had came after all that it has planned, since nothing is planned before the sweep is over.
+bool ledger_writer::is_bygone(const std::string& label) const {
+  const auto& tenure = core_.context.outside.tenure;
+  const auto& book = core_.book();
+  if (!tenure || book.find_attempt(label) != nullptr || !book.has_forgotten(label))
+    return false;
+  return tenure->is_swept || book.labels().read(label)->intent <= tenure->planned;
+}
+
+} // namespace cafnode::session::gate

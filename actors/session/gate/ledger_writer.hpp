@@ -1,0 +1,35 @@
+#pragma once
+
+#include "actors/session/gate/commit_barrier.hpp"
+#include "actors/session/gate/edit_echoes.hpp"
+
+namespace cafnode::session::gate {
+
+/// Writes what the exchange says, and what is proven, into the ledger, and publishes the events that follow.
+class ledger_writer {
+public:
+  ledger_writer(gate_core& core, commit_barrier& barrier) : core_{core}, barrier_{barrier} {}
+
+  /// `source` is for the event; `asked_ms` is when a query was answered, by the exchange's clock. False: the report is
+  /// nothing new, or not about an order of ours.
+  bool learn(const venues::order_report& report, std::string_view source, std::int64_t asked_ms = 0);
+  /// The answer to an edit.
+  void learn_edited(const venues::order_report& report);
+  void learn(const venues::fill_report& fill);
+  void doubt(const std::string& label, const std::string& why);
+  /// What was proven of an order by what the exchange does not say.
+  void conclude(const orders::command::any& proven);
+  /// The order is not placed again, and an alarm says why.
+  void give_up(std::uint64_t intent, const std::string& why);
+
+private:
+  bool take(venues::order_report report, std::string_view source, std::int64_t asked_ms, bool answers_edit);
+  void raise_alarm(const orders::applied& taken, const std::string& order_id);
+  [[nodiscard]] bool is_bygone(const std::string& label) const;
+
+  gate_core& core_;
+  commit_barrier& barrier_;
+  edit_echoes echoes_;
+};
+
+} // namespace cafnode::session::gate

@@ -1,0 +1,96 @@
+#include "actors/session/gate/position_monitor.hpp"
+
+#include "actors/orders/account_positions.hpp"
+#include "actors/orders/instrument_book.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <utility>
+
+namespace cafnode::session::gate {
+
+namespace {
+
+/// Whether an instrument can be held, by what the exchange lists: what expires is settled, which is no trade.
+std::function<bool(std::string_view)> holdable(const session_outside& outside, const orders::position_sizes& listed,
+                                               std::int64_t at_ms) {
+  auto table = outside.instruments ? outside.instruments->table() : nullptr;
+  return [table = std::move(table), &listed, at_ms](std::string_view name) {
+    const auto* rules = table ? table->find(name) : nullptr;
+    if (rules == nullptr)
+      return listed.contains(name);
+    return !rules->is_spread && rules->kind != "spot" && (rules->expires_ms == 0 || at_ms < rules->expires_ms);
+  };
+}
+
+} // namespace
+
+void position_monitor::learn_found_trades() {
+  if (core_.context.positions != nullptr)
+    for (const auto& trade : core_.context.positions->to_learn(core_.context.trades_seen))
+      writer_.learn(trade);
+}
+
+void position_monitor::hurry() {
+  if (core_.context.positions == nullptr)
+    return;
+  core_.context.positions->hurry(core_.now().steady);
+  compare();
+}
+
+void position_monitor::compare() {
+  const auto at = core_.now().steady;
+  const auto credits = core_.context.config.query_credits;
+  const bool may_ask = core_.is_live && token_ == 0 && core_.context.spending.can_spare(credits, at);
+  if (core_.context.positions == nullptr || !may_ask)
+    return;
+  const auto question = core_.context.positions->next(&core_.context, at);
+  if (!question) {
+    if (core_.context.positions->is_at_it(&core_.context))
+      timer_ = core_.self.after(orders::account_positions::pause, [this] { compare(); });
+    return;
+  }
+  if (core_.policy.admit_query(credits, at) != gate_verdict::pass)
+    return core_.context.positions->failed(&core_.context, at);
+  token_ = core_.ask(*question);
+}
+
+bool position_monitor::take(const order_news& news) {
+  if (news.token != token_)
+    return false;
+  token_ = 0;
+  auto& shared = *core_.context.positions;
+  const auto* sizes = std::get_if<venues::positions_listed>(&news.what);
+  const auto* trades = std::get_if<venues::fills_listed>(&news.what);
+  if (sizes != nullptr && sizes->unreadable == 0) {
+    orders::listed_positions all;
+    for (const auto& each : sizes->positions)
+      all.sizes.insert_or_assign(each.instrument, each.size);
+    all.at_ms = sizes->exchange_ms != 0 ? sizes->exchange_ms : core_.context.exchange.ms(core_.now());
+    all.has_positions = holdable(core_.context.outside, all.sizes, all.at_ms);
+    shared.listed(&core_.context, all, core_.now().steady);
+  } else if (trades != nullptr) {
+    if (const auto found = shared.traded(&core_.context, *trades, core_.now().steady))
+      publish(*found);
+    learn_found_trades();
+  } else {
+    shared.failed(&core_.context, core_.now().steady);
+    return true;
+  }
+  compare(); // what else there is to ask
+  return true;
+}
+
+void position_monitor::publish(const orders::position_finding& found) const {
+  using verdict = orders::position_finding::verdict;
+  const auto trades = fmt::format("{}", fmt::join(found.trades, " "));
+  if (found.what == verdict::others)
+    core_.context.notify(fact::others_traded{found.instrument, found.exchange, trades}, core_.now(),
+                         "the account's position has changed by trades of others");
+  if (found.what == verdict::differs)
+    core_.context.notify(fact::position_differs{found.instrument, found.exchange, found.expected, trades}, core_.now(),
+                         "no trade explains the position that the exchange has: look at the account there");
+}
+
+} // namespace cafnode::session::gate

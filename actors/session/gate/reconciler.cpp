@@ -1,0 +1,314 @@
+#include "actors/session/gate/reconciler.hpp"
+
+#include "actors/orders/instrument_book.hpp"
+#include "actors/session/gate/request_check.hpp"
+#include "runtime/base/points.hpp"
+#include "runtime/process/tell.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+namespace cafnode::session::gate {
+
+namespace {
+
+/// Whether a refused question is answered all the same: there is no such order, or the exchange has no such instrument.
+/// Any other refusal speaks of the question, and what was never looked for is not proven absent.
+bool tells_that_none_is_there(const orders::question& asked, const venues::request_failed& failed,
+                              const orders::instrument_book* instruments) {
+  using kind = orders::question_kind;
+  using venues::disposition;
+  if (asked.kind == kind::open_orders)
+    return false;
+  const bool is_of_one = asked.kind != kind::closed_orders && asked.kind != kind::fills_since;
+  if (is_of_one && failed.disposition == disposition::gone)
+    return true;
+  const auto listed = instruments == nullptr ? nullptr : instruments->table();
+  return (failed.disposition == disposition::reject || failed.disposition == disposition::our_bug) && listed &&
+         listed->complete() && listed->find(asked.instrument) == nullptr;
+}
+
+} // namespace
+
+// -- a connection begins ----------------------------------------------------------------------------------------------
+
+void reconciler::begin() {
+  announced_ = false;
+  asked_.clear();
+  stream_.heard();
+  core_.apply(orders::command::lost{});
+  doubted_before_.clear();
+  for (const auto& [number, one] : core_.book().live())
+    if (orders::is_in_doubt(one))
+      doubted_before_.push_back(number);
+  core_.care.begin(core_.book(), core_.now());
+}
+
+/// Once the open orders are known and all that was in doubt was asked about.
+void reconciler::announce() {
+  if (announced_ || !core_.care.is_through())
+    return;
+  announced_ = true;
+  reconcile_summary summary;
+  for (const auto number : doubted_before_) {
+    const auto one = core_.book().find(number);
+    if (!one || orders::is_in_doubt(*one))
+      continue;
+    const auto ending = one->latest().ending;
+    auto& count = orders::may_live(*one)                ? summary.adopted
+                  : ending == orders::ending::absent    ? summary.absent
+                  : ending == orders::ending::forgotten ? summary.forgotten
+                                                        : summary.ended;
+    ++count;
+  }
+  summary.in_doubt = core_.book().doubt_count();
+  summary.foreign = foreign_;
+  doubted_before_.clear();
+  process::tell(core_.self, core_.context.client, reconciled{summary});
+}
+
+// -- what is due ------------------------------------------------------------------------------------------------------
+
+void reconciler::review(const std::vector<std::uint64_t>& changed) {
+  core_.care.review(core_.book(), changed, core_.now());
+  for (const auto& proven : core_.care.take_conclusions())
+    writer_.conclude(proven);
+}
+
+void reconciler::serve() {
+  ask_questions();
+  auto next = core_.care.due(orders::lane::questions);
+  const auto wake_for = [&](orders::lane lane) {
+    if (const auto due = core_.care.due(lane); due && (!next || *due < *next))
+      next = due;
+  };
+  // The cancels of users go first, and wake the gate when the last one has left.
+  if (core_.is_live && cancels_.empty()) {
+    cancel_unwanted();
+    place_lost();
+    if (cancels_.has_room()) // else an answer makes room
+      wake_for(orders::lane::cancels);
+    wake_for(orders::lane::orders);
+  }
+  if (next)
+    timer_ = core_.self.after(std::max<base::duration>(*next - core_.now().steady, std::chrono::milliseconds{1}),
+                              core_.attend);
+  else
+    timer_.cancel();
+}
+
+void reconciler::ask_questions() {
+  const auto credits = core_.context.config.query_credits;
+  while (auto task = core_.care.next(orders::lane::questions, core_.book(), core_.now())) {
+    const auto at = core_.now().steady;
+    if (core_.policy.admit_query(credits, at) != gate_verdict::pass) {
+      core_.care.put_back(*task, at + core_.policy.query_wait(credits, at));
+      if (!announced_)
+        process::tell(core_.self, core_.context.client, reconcile_waits{});
+      return;
+    }
+    const auto token = core_.ask(task->what.ask);
+    asked_.emplace(token, std::move(*task));
+  }
+}
+
+void reconciler::cancel_unwanted() {
+  while (cancels_.has_room()) {
+    auto task = core_.care.next(orders::lane::cancels, core_.book(), core_.now());
+    if (!task)
+      return;
+    const auto at = core_.now().steady;
+    if (core_.policy.admit_cancel(true, at) != gate_verdict::pass)
+      return core_.care.put_back(*task, at + core_.policy.cancel_wait(at));
+    cancels_.send(std::move(*task), false);
+  }
+}
+
+// -- lost orders ------------------------------------------------------------------------------------------------------
+
+/// Prices move: what was to rest then may not be wanted now.
+bool reconciler::is_lost_for_long(const orders::intent& one) const {
+  // From when the exchange last had it, by its own clock: ours may have been set since, and each refusal is younger.
+  const auto had = std::find_if(one.attempts.rbegin(), one.attempts.rend(), [](const orders::attempt& each) {
+    return each.ending == orders::ending::told && (each.report.lacks & venues::field_updated) == 0;
+  });
+  const auto age_ms = had == one.attempts.rend() ? base::to_unix_ms(core_.now().wall) - one.attempts.front().planned_ms
+                                                 : core_.context.exchange.ms(core_.now()) - had->report.updated_ms;
+  return age_ms > core_.context.config.gate.restore_within.count();
+}
+
+void reconciler::place_lost() {
+  const auto& context = core_.context;
+  while (auto task = core_.care.next(orders::lane::orders, core_.book(), core_.now())) {
+    const auto at = core_.now();
+    if (const auto* lost = core_.find_live(task->intent); lost != nullptr && is_lost_for_long(*lost)) {
+      writer_.give_up(task->intent,
+                      "it was lost too long ago to be placed again: place a new order if it is still wanted");
+      core_.care.answered(*task, {}, core_.book(), at);
+      continue;
+    }
+    if (!core_.may_decide())
+      return core_.care.put_back(*task, at.steady + std::chrono::milliseconds{100});
+    const bool held = context.outside.record->orders_held() || !context.orders->records().trouble().empty();
+    if (held || core_.policy.admit_order(true, at.steady) != gate_verdict::pass)
+      return core_.care.put_back(*task, at.steady + core_.policy.order_wait(at.steady));
+    place_again(std::move(*task), at);
+  }
+}
+
+/// Gives a lost order the terms of the edit that waits for it, so that the old ones are never placed. None: no edit
+/// waits, or it goes on waiting until the order is placed, since a node of the cluster could not read the record.
+std::optional<waiting_edit> reconciler::amend(std::uint64_t intent) {
+  const auto* one = core_.find_live(intent);
+  if (one == nullptr || !orders::wants_again(*one) || !core_.context.writes_format(2))
+    return std::nullopt;
+  auto edit = edits_.take(intent);
+  if (const auto wrong = edit ? why_too_small(*one, edit->amount) : std::nullopt)
+    edit->answer(*wrong);
+  else if (edit && !CAFNODE_MUTANT(lost_order_keeps_terms))
+    core_.apply(orders::command::amended{intent, edit->amount.value_or(one->amount), edit->price.value_or(one->price)});
+  return edit;
+}
+
+void reconciler::place_again(orders::errand task, const base::moment& at) {
+  const auto intent = task.intent;
+  auto edit = amend(intent).value_or(waiting_edit{});
+  const auto taken =
+      core_.apply(orders::command::place_again{intent, base::to_unix_ms(at.wall), core_.valid_until_ms(at)});
+  const auto* one = core_.find_live(intent);
+  if (!taken.changed || one == nullptr) {
+    core_.policy.unsent(at.steady);
+    return core_.care.answered(task, {}, core_.book(), at);
+  }
+  const auto& which = one->latest();
+  core_.context.notify(fact::order_again{taken.label, task.what.label, which.number, which.report.amount}, at,
+                       "a loss had taken it from the exchange");
+  auto done = [this, task = std::move(task), label = taken.label, edit = std::move(edit)](order_outcome said) mutable {
+    on_placed_again(task, label, std::move(said), edit);
+  };
+  in_flight_.send({in_flight_table::kind::place, taken.label, intent, true, std::move(done)},
+                  {0, orders::request_of(*one, which)});
+}
+
+void reconciler::on_placed_again(const orders::errand& task, const std::string& label, order_outcome answer,
+                                 waiting_edit& edit) {
+  core_.care.answered(task, {}, core_.book(), core_.now());
+  if (answer.outcome == outcome::refused) {
+    const auto* one = core_.find_live(task.intent);
+    if (one != nullptr && (orders::wants_again(*one) || orders::may_live(*one))) {
+      answer.outcome = outcome::in_doubt;
+      answer.text = "the lost order has the new terms, and is placed as soon as it can be; for now: " + answer.text;
+    } else if (answer.sent == was_sent::yes) {
+      answer.text = "a loss took this order, and the exchange does not take it again: " + answer.text;
+      core_.context.notify(fact::order_alarm{label, {}}, core_.now(), answer.text);
+    }
+  }
+  edit.answer(answer);
+}
+
+// -- answers to questions ---------------------------------------------------------------------------------------------
+
+bool reconciler::take(const order_news& news) {
+  const auto question = asked_.extract(news.token);
+  if (question)
+    answered(question.mapped(), news);
+  return !question.empty();
+}
+
+void reconciler::answered(const orders::errand& asked, const order_news& news) {
+  orders::answer_worth worth;
+  if (const auto* orders = std::get_if<venues::orders_listed>(&news.what)) {
+    listed(asked, *orders);
+    worth = {orders->exchange_ms, orders->unreadable == 0, 0};
+  } else if (const auto* fills = std::get_if<venues::fills_listed>(&news.what)) {
+    for (const auto& fill : fills->fills)
+      writer_.learn(fill);
+    worth = {fills->exchange_ms, fills->unreadable == 0 && !fills->has_more,
+             fills->fills.empty() ? 0 : fills->fills.back().at_ms};
+  } else if (const auto* failed = std::get_if<venues::request_failed>(&news.what)) {
+    if (!tells_that_none_is_there(asked.what.ask, *failed, core_.context.outside.instruments.get())) {
+      core_.care.failed(asked, core_.book(), core_.now());
+      if (asked.what.ask.kind == orders::question_kind::open_orders)
+        core_.context.notify(fact::upkeep_failed{{}}, core_.now(),
+                             failed->text + "; asked again, no order is taken before that is answered");
+      return;
+    }
+  } else if (std::holds_alternative<not_sent>(news.what)) {
+    return core_.care.failed(asked, core_.book(), core_.now());
+  }
+  core_.care.answered(asked, worth, core_.book(), core_.now());
+  for (const auto& proven : core_.care.take_conclusions())
+    writer_.conclude(proven);
+}
+
+void reconciler::listed(const orders::errand& asked, const venues::orders_listed& orders) {
+  const bool is_list = asked.what.ask.kind == orders::question_kind::open_orders;
+  foreign_ = is_list ? 0 : foreign_;
+  for (auto report : orders.orders) {
+    if ((report.lacks & venues::field_label) != 0 && !is_list)
+      report.label = asked.what.label; // it is the answer to that one
+    if (is_list && CAFNODE_MUTANT(open_taken_for_cancelled))
+      report.state = venues::order_state::cancelled;
+    const auto asked_ms = orders.exchange_ms != 0 ? orders.exchange_ms : base::to_unix_ms(core_.now().wall);
+    if (writer_.learn(report, "query", asked_ms) && announced_)
+      stream_.learned_otherwise(report.label, core_.now().steady);
+    foreign_ += is_list && core_.book().number_of(report.label.empty() ? report.order_id : report.label) == 0 ? 1 : 0;
+  }
+  if (is_list && announced_ && orders.unreadable == 0)
+    doubt_unlisted(orders);
+}
+
+/// What is known as open and is not in the list may be over, if it was there long enough to be listed.
+void reconciler::doubt_unlisted(const venues::orders_listed& orders) {
+  const auto at_ms = orders.exchange_ms != 0 ? orders.exchange_ms : base::to_unix_ms(core_.now().wall);
+  const auto settled_before_ms = at_ms - core_.context.config.care.proof.lag_max_ms;
+  std::vector<std::string_view> open;
+  open.reserve(orders.orders.size());
+  for (const auto& listed : orders.orders)
+    open.push_back(listed.order_id);
+  std::sort(open.begin(), open.end());
+  std::vector<std::string> missing;
+  for (const auto& [number, one] : core_.book().live())
+    for (const auto& each : one.attempts)
+      if (each.standing == orders::standing::open && each.is_known() && each.report.updated_ms < settled_before_ms &&
+          !std::binary_search(open.begin(), open.end(), std::string_view{each.report.order_id}))
+        missing.push_back(each.report.label);
+  for (const auto& label : missing)
+    writer_.doubt(label, "the exchange does not list it among the open orders");
+}
+
+// -- the stream -------------------------------------------------------------------------------------------------------
+
+void reconciler::take_unasked(const order_news& news) {
+  if (news.token == 0) {
+    stream_.heard();
+    stream_doubted_ = false;
+  }
+  if (const auto* updated = std::get_if<venues::order_updated>(&news.what); updated && !CAFNODE_MUTANT(stream_unheard))
+    writer_.learn(updated->order, "stream");
+  else if (const auto* filled = std::get_if<venues::filled>(&news.what))
+    writer_.learn(filled->fill);
+  else if (const auto* accepted = std::get_if<venues::order_accepted>(&news.what))
+    writer_.learn(accepted->order, "answer to an earlier gate");
+}
+
+bool reconciler::check_stream() {
+  const auto& context = core_.context;
+  const auto at = core_.now().steady;
+  if (auto muted = stream_.take_muted(at)) {
+    const auto text = fmt::format("the exchange says of an order what its stream has not told: {}", *muted);
+    context.notify(fact::private_stream_silent{stream_doubted_}, core_.now(), text);
+    process::tell(core_.self, context.client, private_stream_muted{text, std::exchange(stream_doubted_, true)});
+    return false;
+  }
+  if (core_.book().open_count() == 0 || CAFNODE_MUTANT(stream_trusted) ||
+      !context.spending.can_spare(context.config.query_credits, at))
+    return false;
+  core_.care.list_again(at);
+  return true;
+}
+
+} // namespace cafnode::session::gate

@@ -1,0 +1,57 @@
+#include "actors/session/gate/request_check.hpp"
+
+#include "actors/orders/instrument_book.hpp"
+#include "actors/orders/number_rules.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::session::gate {
+
+namespace {
+
+/// Which rule a refused request breaks. Its text is that of the first one that does.
+refusal_reason broken_rule(const session_context& context, const std::string& instrument, base::decimal amount,
+                           base::decimal price, const std::string& text) {
+  const auto table = context.outside.instruments ? context.outside.instruments->table() : nullptr;
+  const auto* rules = table ? table->find(instrument) : nullptr;
+  const auto is_told = [&text](const std::optional<std::string>& wrong) { return wrong && text.starts_with(*wrong); };
+  if (amount <= base::decimal{} || (rules != nullptr && is_told(orders::wrong_amount(*rules, amount))))
+    return refusal_reason::bad_amount;
+  if (rules == nullptr)
+    return table ? refusal_reason::unknown_instrument : refusal_reason::bad_request;
+  return is_told(orders::wrong_price(*rules, price)) ? refusal_reason::off_tick : refusal_reason::instrument_closed;
+}
+
+} // namespace
+
+std::optional<order_outcome> check_request(const session_context& context, const place_order& wanted,
+                                           base::moment now) {
+  const auto wrong = why_not(context, wanted, now);
+  if (!wrong)
+    return std::nullopt;
+  return refusal_of(broken_rule(context, wanted.instrument, wanted.amount, wanted.price, *wrong), *wrong);
+}
+
+std::optional<order_outcome> check_request(const session_context& context, const edit_order& wanted, base::moment now) {
+  const auto wrong = why_not(context, wanted, now);
+  if (!wrong)
+    return std::nullopt;
+  const auto& book = context.orders->book();
+  const auto& one = book.live().at(book.number_of(wanted.name));
+  const auto left = wanted.amount.value_or(one.amount) - (one.filled - one.latest().traded);
+  if (left <= base::decimal{} && !one.filled.is_zero())
+    return refusal_of(refusal_reason::filled, *wrong);
+  return refusal_of(broken_rule(context, one.asked.instrument, left, wanted.price.value_or(one.price), *wrong), *wrong);
+}
+
+std::optional<order_outcome> why_too_small(const orders::intent& one, const std::optional<base::decimal>& amount) {
+  // The exchange judges the fills of the attempt that it has.
+  const auto before = one.latest().is_over() ? one.filled : one.filled - one.latest().traded;
+  if (!amount || *amount > before)
+    return std::nullopt;
+  return refusal_of(refusal_reason::filled,
+                    fmt::format("{} of it are filled already, which leaves nothing to change: cancel it instead",
+                                one.filled.to_string()));
+}
+
+} // namespace cafnode::session::gate
