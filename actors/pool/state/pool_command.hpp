@@ -4,6 +4,7 @@
 #include "actors/pool/state/pool_spec.hpp"
 #include "actors/session/label_block.hpp"
 
+#include <algorithm>
 #include <variant>
 
 namespace cafnode::pool {
@@ -21,6 +22,12 @@ struct reach {
   std::string exchange;
   std::uint32_t round_trip_us = 0;
   std::uint32_t jitter_us = 0;
+};
+
+/// How long an order has to wait at a connection before it leaves, as for credits. No part of its latency.
+struct queue_wait {
+  std::string connection;
+  std::uint32_t us = 0;
 };
 
 enum class pool_grade : std::uint8_t { starting, healthy, degraded, down };
@@ -54,6 +61,12 @@ struct node_report {
   std::uint32_t master_lease_us = 0;
   std::vector<reach> reaches{}; // of the exchanges that answer it
   std::uint32_t format = 1;     // the newest that this node reads
+  std::vector<queue_wait> waits{};
+
+  [[nodiscard]] std::uint32_t wait_of(std::string_view connection) const noexcept {
+    const auto found = std::ranges::find(waits, connection, &queue_wait::connection);
+    return found != waits.end() ? found->us : 0;
+  }
 };
 
 /// Changes nothing. Who reads its own knows all that was committed before; others know how far it has read.

@@ -17,7 +17,7 @@ namespace cafnode::pool {
 /// Pure. Its ledgers and fills can be copied from by any thread.
 class pool_state {
 public:
-  static constexpr std::size_t claims_max = 50'000;
+  static constexpr std::size_t claims_max = claim_ages::kept;
   static constexpr std::size_t covers_max = 10'000;
   static constexpr std::size_t fills_kept = 10'000; // by a checkpoint
   static constexpr std::uint32_t remembered_of_pool = 10'000;
@@ -85,7 +85,6 @@ private:
   void take(const command::cover_ended& what);
   orders::applied change(const std::string& connection, const orders::command::any& what);
   void give_up_orders();
-  [[nodiscard]] bool lives(const std::string& pool, const std::string& id) const;
   void note_inherited(const std::string& name, connection_row& row) const;
   bool claim(const std::string& pool, const std::string& id, claim_row as);
   void count_fill(const connection_row& row, orders::told_fill fill);

@@ -1,4 +1,5 @@
 // Ledgers, the ids of users, and cover.
+#include "actors/pool/state/claim_editor.hpp"
 #include "actors/pool/state/pool_state.hpp"
 #include "runtime/base/points.hpp"
 
@@ -146,35 +147,12 @@ std::size_t pool_state::adopted_orders(const std::string& connection) const {
 
 // -- ids --------------------------------------------------------------------------------------------------------------
 
-/// A part counts as living as long as any of its order does: else a repeated request would place it again.
-bool pool_state::lives(const std::string& pool, const std::string& id) const {
-  const auto is_unsettled = [&](const std::string& name) {
-    const auto one = order(pool, name);
+bool pool_state::claim(const std::string& pool, const std::string& id, claim_row as) {
+  const auto is_unsettled = [this](const std::string& in_pool, const std::string& name) {
+    const auto one = order(in_pool, name);
     return one && !orders::is_settled(*one);
   };
-  const auto parent = id.substr(0, id.rfind(own_id_sign));
-  const auto* whole = is_.claim_of(pool, parent);
-  for (std::size_t part = 0; whole != nullptr && part < whole->parts.size(); ++part)
-    if (parent == id ? is_.claim_of(pool, part_id(id, part)) != nullptr : is_unsettled(part_id(parent, part)))
-      return true;
-  return is_unsettled(id);
-}
-
-/// False: it is taken. The oldest make room, unless something of them still lives.
-bool pool_state::claim(const std::string& pool, const std::string& id, claim_row as) {
-  if (!is_.claims.try_emplace(pool + "/" + id, std::move(as)).second)
-    return false;
-  is_.claim_order.push_back(pool + "/" + id);
-  for (int looks = 0; looks < 4 && is_.claim_order.size() > claims_max; ++looks) {
-    const auto key = std::move(is_.claim_order.front());
-    is_.claim_order.pop_front();
-    const auto slash = key.find('/');
-    if (lives(key.substr(0, slash), key.substr(slash + 1)))
-      is_.claim_order.push_back(key);
-    else
-      is_.claims.erase(key);
-  }
-  return true;
+  return claim_editor{is_, is_unsettled}.claim(pool, id, std::move(as));
 }
 
 void pool_state::take(const command::bar& what) {

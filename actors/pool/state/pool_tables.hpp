@@ -1,10 +1,10 @@
 #pragma once
 
 #include "actors/orders/ledger_archive.hpp"
+#include "actors/pool/state/claim_ages.hpp"
 #include "actors/pool/state/pool_command.hpp"
 #include "actors/pool/state/takeover_edits.hpp"
 
-#include <deque>
 #include <map>
 
 namespace cafnode::pool {
@@ -117,7 +117,7 @@ struct pool_tables {
   by_name<node_row> nodes;
   by_name<connection_row> connections;
   by_name<claim_row> claims; // by "POOL/ID"
-  std::deque<std::string> claim_order;
+  claim_ages claim_order;
   std::map<std::uint64_t, cover_row> covers;
   std::uint64_t last_cover = 0;
   pool_extension extension;

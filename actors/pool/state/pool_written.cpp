@@ -46,11 +46,11 @@ void fields(Archive& all, enrol& of) {
   all(of.region, of.host, of.offers);
 }
 
-/// The format travels as one more reach, under a name that no exchange can have: format 1 has no field for it, and its
-/// nodes keep the reach in their checkpoints without using it.
+/// The waits and the format travel as further reaches, under names that no exchange can have: format 1 has no fields
+/// for them, and its nodes keep the reaches in their checkpoints without using them.
 template<class Archive>
 void fields(Archive& all, node_report& of) {
-  constexpr std::string_view format_name = "#format";
+  constexpr std::string_view format_name = "#format", wait_prefix = "#wait ";
   all(of.stamp_ms, of.is_draining, of.cpu_permille, of.memory_permille, of.lateness_us, of.clock_error_us, of.commit_us,
       of.voter_trip_us, of.master_lease_us);
   if constexpr (std::is_same_v<Archive, base::record_reader>) {
@@ -59,8 +59,13 @@ void fields(Archive& all, node_report& of) {
       of.format = of.reaches.back().round_trip_us;
       of.reaches.pop_back();
     }
+    for (; !of.reaches.empty() && of.reaches.back().exchange.starts_with(wait_prefix); of.reaches.pop_back())
+      of.waits.insert(of.waits.begin(),
+                      {of.reaches.back().exchange.substr(wait_prefix.size()), of.reaches.back().round_trip_us});
   } else {
     auto reaches = of.reaches;
+    for (const auto& each : of.waits)
+      reaches.push_back({std::string{wait_prefix} + each.connection, each.us});
     if (of.format > 1)
       reaches.push_back({std::string{format_name}, of.format});
     all(reaches);
@@ -242,9 +247,8 @@ void fields(Archive& all, pool_extension& of) {
 std::string pool_state::checkpoint() const {
   std::string bytes;
   base::record_writer to{bytes};
-  to(is_, shelf_->records->latest_fills(fills_kept), shelf_->records->fill_numbers().second, is_.claim_order.size());
-  for (const auto& key : is_.claim_order)
-    to(key, is_.claims.at(key));
+  to(is_, shelf_->records->latest_fills(fills_kept), shelf_->records->fill_numbers().second, is_.claims.size());
+  is_.claim_order.for_each([&](const std::string& key) { to(key, is_.claims.at(key)); });
   for (const auto& [name, kept] : shelf_->ledgers) {
     std::vector<std::string> items;
     kept.book().write([&items](std::string_view item) { items.emplace_back(item); });
@@ -261,8 +265,10 @@ std::optional<pool_state> pool_state::recall(std::string_view checkpoint) {
   std::vector<orders::told_fill> fills;
   std::uint64_t last_fill = 0, claims = 0;
   for (from(made.is_, fills, last_fill, claims); claims > 0 && from.is_good(); --claims) {
-    from(made.is_.claim_order.emplace_back());
-    from(made.is_.claims[made.is_.claim_order.back()]);
+    std::string key;
+    from(key);
+    from(made.is_.claims[key]);
+    made.is_.claim_order.add(std::move(key));
   }
   auto archive = std::make_unique<orders::ledger_archive>();
   for (auto& each : fills)

@@ -1,0 +1,65 @@
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
+
+namespace cafnode::pool {
+
+/// Keys in the order of their age, of which the newest `kept` are never offered for eviction. Pure.
+class age_queue {
+public:
+  explicit age_queue(std::size_t kept) : kept_{kept} {}
+
+  void add(std::string key);
+  void erase(const std::string& key);
+  /// Takes out the oldest key beyond the newest `kept`; none: there is none.
+  [[nodiscard]] std::optional<std::string> take_overdue();
+
+  /// A key that was taken out is still needed. It is offered again later, and displaces none of the newest.
+  void put_back(std::string key) { overdue_.push_back(std::move(key)); }
+
+  /// Oldest first. Adding them in this order to an empty queue gives the same queue.
+  template<class Visit>
+  void for_each(Visit visit) const {
+    for (const auto* some : {&overdue_, &newest_})
+      for (const auto& key : *some)
+        visit(key);
+  }
+
+private:
+  std::size_t kept_;
+  std::deque<std::string> overdue_; // empty unless `newest_` is full
+  std::deque<std::string> newest_;
+};
+
+/// The order in which the pools forget ids, by their keys "POOL/ID". Format 1 has one queue for all. Format 2 keeps the
+/// ids that the cluster gives (parts, hedge orders) apart, so that they displace no id of a user. A checkpoint has both
+/// queues as one list, which is also the queue of format 1. Pure.
+class claim_ages {
+public:
+  static constexpr std::size_t kept = 50'000;
+
+  /// Sorts the keys into the queues of that format, unless they are there.
+  void use_format(std::uint32_t format);
+  void add(std::string key);
+
+  /// With format 1, the ids of the cluster too.
+  [[nodiscard]] age_queue& of_users() noexcept { return of_users_; }
+
+  [[nodiscard]] age_queue& of_cluster() noexcept { return of_cluster_; }
+
+  template<class Visit>
+  void for_each(Visit visit) const {
+    of_users_.for_each(visit);
+    of_cluster_.for_each(visit);
+  }
+
+private:
+  bool are_apart_ = false;
+  age_queue of_users_{kept};
+  age_queue of_cluster_{kept};
+};
+
+} // namespace cafnode::pool
