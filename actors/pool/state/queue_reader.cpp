@@ -20,10 +20,14 @@ std::optional<pool_state> queue_reader::take(std::uint64_t number, batch entry) 
     if (const auto* piece = piece_in(each);
         piece != nullptr && each.run == last.run && piece->base == end->base && piece->offset == whole.size())
       whole += piece->bytes;
-  auto state = pool_state::recall(whole);
+  return take(command::checkpoint{end->base, 0, end->total, std::move(whole)});
+}
+
+std::optional<pool_state> queue_reader::take(const command::checkpoint& whole) {
+  auto state = entries_.empty() || whole.base + 1 >= first_ ? pool_state::recall(whole.bytes) : std::nullopt;
   if (!state)
     return std::nullopt;
-  for (auto at = end->base + 1; at <= number; ++at)
+  for (auto at = whole.base + 1; !entries_.empty() && at < first_ + entries_.size(); ++at)
     state->apply(entries_[at - first_]);
   entries_ = {};
   return state;

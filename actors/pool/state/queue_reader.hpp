@@ -12,6 +12,8 @@ class queue_reader {
 public:
   /// The state after this entry, once it can be known.
   [[nodiscard]] std::optional<pool_state> take(std::uint64_t number, batch entry);
+  /// The state after the entries so far, from a whole checkpoint; none: entries after it are missing.
+  [[nodiscard]] std::optional<pool_state> take(const command::checkpoint& whole);
 
 private:
   std::uint64_t first_ = 0;
