@@ -47,9 +47,16 @@ std::optional<command::assign> need_of(const pool_state& state, const lookout& s
     return need(move_cause::drained, fmt::format("{} {}", row.node, why), true);
   const auto patience =
       (node->reach_of(pool.exchange) != nullptr ? start_max : dark_max) * (1U << std::min(sight.vain_moves, 5U));
-  if (!row.said.is_live && age >= patience)
+  if (!row.said.is_live && seen.now - sight.active_at() >= patience)
     return need(move_cause::failed, fmt::format("it does not become live on {}: {}", row.node, row.said.trouble), true);
   return std::nullopt;
+}
+
+/// Whether it still has orders to prove or to place again.
+bool is_restoring(const pool_state& state, const std::string& connection) {
+  const auto& book = state.ledger(connection)->book();
+  return book.doubt_count() != 0 ||
+         std::ranges::any_of(book.live(), [](const auto& each) { return orders::wants_again(each.second); });
 }
 
 } // namespace
@@ -139,7 +146,7 @@ void coordinator::end_leases(round& now) const {
   const auto lease = CAFNODE_MUTANT(share_taken_early) ? node_lease / 3 : node_lease * 103 / 100; // clocks drift
   for (const auto& [name, node] : now.tables.nodes)
     if (const auto& sight = now.seen.nodes.at(name);
-        (!node.has_lapsed || sight.link.is_forgotten) && now.seen.now - std::max(sight.spoke, since_) > lease)
+        (!node.has_lapsed || sight.link.is_forgotten) && now.seen.lease_now - std::max(sight.spoke, since_) > lease)
       now.decided.emplace_back(command::lapse{name, node.heard_at, sight.link.is_forgotten});
 }
 
@@ -180,7 +187,7 @@ void coordinator::rebalance(round& now, const pool_spec& pool) {
   by_name<std::pair<std::size_t, std::string>> lightest;
   for (const auto& [name, row] : now.tables.connections)
     if (row.pool == pool.name && row.takes_orders() && row.cause != move_cause::asked &&
-        now.seen.nodes.contains(row.node) && orders_bound_to(now.state, name) == 0) {
+        now.seen.nodes.contains(row.node) && orders_bound_to(now.state, name) == 0 && !is_restoring(now.state, name)) {
       const std::pair load{now.state.ledger(name)->live_count(), name};
       auto& least = lightest.try_emplace(row.node, load).first->second;
       least = std::min(least, load);

@@ -12,7 +12,7 @@ public:
   static constexpr std::size_t starts_max = 4;           // connections of one account that are being set up
   static constexpr std::size_t exchange_starts_max = 16; // and of one exchange
 
-  /// `since`: from when nodes could be heard in the log without a break.
+  /// `since`: from when nodes could be heard in the log without a break, by the lease clock.
   explicit coordinator(base::time_point since) : since_{since} {}
 
   /// `seen` has just looked at this state, and has said whether a second is full.

@@ -13,9 +13,12 @@ std::vector<responder> responders(const pool_tables& tables, const lookout& seen
         !node->link.is_heard)
       continue;
     const auto* busy = row_of(in_flight, name);
-    all.push_back({name,
-                   std::uint64_t{row.said.latency_us} * (1 + (busy != nullptr ? *busy : 0)) + node->link.round_trip_us,
-                   row.said.latency_us != 0});
+    const auto* owner = row_of(tables.nodes, row.node);
+    const std::uint64_t queue_us = owner != nullptr ? owner->said.wait_of(name) : 0;
+    all.push_back(
+        {name,
+         std::uint64_t{row.said.latency_us} * (1 + (busy != nullptr ? *busy : 0)) + queue_us + node->link.round_trip_us,
+         row.said.latency_us != 0});
   }
   std::ranges::stable_sort(all, {}, [incumbent](const responder& each) {
     return std::pair{!each.is_measured, each.connection == incumbent ? each.cost_us : each.cost_us * 11 / 10 + 500};

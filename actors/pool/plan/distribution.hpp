@@ -8,7 +8,7 @@ namespace cafnode::pool {
 /// A connection that takes orders, as one node sees it.
 struct responder {
   std::string connection;
-  std::uint64_t cost_us = 0; // its latency, once more for each request that it has; and the way to its node
+  std::uint64_t cost_us = 0; // its latency, once more for each open request; its queue; and the way to its node
   bool is_measured = false;
 };
 

@@ -1,17 +1,20 @@
 #include "actors/pool/plan/lookout.hpp"
 
+#include "actors/pool/state/pool_state.hpp"
+
 namespace cafnode::pool {
 
 namespace {
 
-constexpr std::chrono::seconds calm_after_return{10};
 constexpr std::chrono::minutes calm_after_failure{10};
 constexpr double failures_kept_each_second = 1 - 1.0 / (6 * 3600);
 
 } // namespace
 
-bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& links, base::time_point at) {
+bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& links, base::time_point at,
+                   std::optional<base::time_point> lease_at) {
   now = at;
+  lease_now = lease_at.value_or(at);
   std::erase_if(nodes, [&](const auto& each) { return !tables.nodes.contains(each.first); });
   for (const auto& [name, row] : tables.nodes) {
     auto& seen = nodes[name];
@@ -19,12 +22,7 @@ bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& li
     const auto before = std::exchange(seen.link, found != links.end() ? *found : linked_node{name});
     if (before.node.empty() || before.is_heard != seen.link.is_heard)
       seen.link_since = now;
-    std::erase_if(seen.setbacks,
-                  [&, is_anew = seen.run != row.run](const auto& each) { return is_anew || now >= each.second.until; });
-    if (std::exchange(seen.run, row.run) != row.run || row.has_lapsed)
-      seen.calm_from = now + calm_after_return;
-    if (std::exchange(seen.heard_at, row.heard_at) != row.heard_at)
-      seen.spoke = now;
+    look_at_node(seen, row);
   }
   strangers = static_cast<std::size_t>(std::ranges::count_if(links, [&](const linked_node& each) {
     const auto* row = row_of(tables.nodes, each.node);
@@ -44,13 +42,39 @@ bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& li
   return true;
 }
 
+void lookout::look_at_node(node_sight& seen, const node_row& row) const {
+  const bool has_restarted = std::exchange(seen.run, row.run) != row.run;
+  std::erase_if(seen.setbacks, [&](const auto& each) { return has_restarted || now >= each.second.until; });
+  if (now >= seen.calm_from + return_wait::forgotten_after)
+    seen.returns = {};
+  if (has_restarted) {
+    seen.returns.count_restart();
+    seen.calm_from = now + seen.returns.span();
+  } else if (row.has_lapsed) {
+    seen.calm_from = std::max(seen.calm_from, now + seen.returns.span());
+  }
+  if (std::exchange(seen.heard_at, row.heard_at) != row.heard_at)
+    seen.spoke = lease_now;
+}
+
+void lookout::look_at_orders(const pool_state& state) {
+  for (auto& [name, seen] : connections)
+    if (!seen.is_live && seen.has_owner)
+      seen.proof.look(state.ledger(name)->book().doubt_count(), now);
+}
+
 void lookout::look_at_connection(const std::string& name, const connection_row& row) {
   auto& seen = connections.try_emplace(name, connection_sight{now, row.epoch, false, false, now}).first->second;
-  auto* loser = seen.epoch != row.epoch ? row_of(nodes, row.before) : nullptr;
+  const bool had_owner = std::exchange(seen.has_owner, !row.node.empty());
+  auto* loser = seen.epoch != row.epoch && had_owner ? row_of(nodes, row.before) : nullptr;
   const bool has_failed = row.cause == move_cause::failed;
   if (loser != nullptr && (has_failed || row.cause == move_cause::lost)) {
-    loser->failures += now - std::exchange(loser->failed, now) > node_lease ? 1 : 0; // once for all that it had
-    loser->calm_from = std::max(loser->calm_from, now + (has_failed ? calm_after_failure : calm_after_return));
+    if (now - std::exchange(loser->failed, now) > node_lease) { // once for all that it had
+      ++loser->failures;
+      loser->returns.count_loss();
+    }
+    loser->calm_from =
+        std::max({loser->calm_from, now + loser->returns.span(), has_failed ? now + calm_after_failure : now});
     seen.vain_moves += has_failed ? 1 : 0;
     if (has_failed)
       loser->setbacks[row.pool] = {now + calm_after_failure, name + ": " + row.why};
@@ -61,6 +85,7 @@ void lookout::look_at_connection(const std::string& name, const connection_row& 
   if (auto was = std::tie(seen.epoch, seen.is_live, seen.is_moving); was != is) {
     was = is;
     seen.since = now;
+    seen.proof = {};
   }
   seen.vain_moves = seen.is_live ? 0 : seen.vain_moves;
 }

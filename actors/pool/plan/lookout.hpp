@@ -2,9 +2,13 @@
 
 #include "actors/pool/plan/fitness.hpp"
 #include "actors/pool/plan/hysteresis.hpp"
+#include "actors/pool/plan/proof_progress.hpp"
+#include "actors/pool/plan/return_wait.hpp"
 #include "actors/pool/state/pool_tables.hpp"
 
 namespace cafnode::pool {
+
+class pool_state;
 
 /// How often a node looks at its pools.
 inline constexpr std::chrono::milliseconds pool_tick{50};
@@ -31,10 +35,11 @@ struct lookout {
     base::time_point link_since{}; // heard, or missed
     std::uint64_t run = 0;
     std::uint64_t heard_at = 0;
-    base::time_point spoke{};     // in the log
+    base::time_point spoke{};     // in the log; by the lease clock
     base::time_point calm_from{}; // no connection that is well goes there before
     base::time_point failed{};
     double failures = 0;
+    return_wait returns;
     by_name<noise> noises;     // by pool
     by_name<setback> setbacks; // likewise
   };
@@ -46,10 +51,19 @@ struct lookout {
     bool is_moving = false;
     base::time_point since{}; // any of these three changed
     unsigned vain_moves = 0;  // since it was last live
+    bool has_owner = false;
+    proof_progress proof{}; // since `since`
+
+    /// When it last changed, or got further on its way to being live.
+    [[nodiscard]] base::time_point active_at() const noexcept { return std::max(since, proof.last()); }
   };
 
-  /// Gives whether another second is full: the looks of the hysteresis.
-  bool look(const pool_tables& tables, const std::vector<linked_node>& links, base::time_point at);
+  /// Gives whether another second is full: the looks of the hysteresis. `lease_at` is the same moment by the lease
+  /// clock, where that is another one.
+  bool look(const pool_tables& tables, const std::vector<linked_node>& links, base::time_point at,
+            std::optional<base::time_point> lease_at = {});
+  /// After `look` at the tables of the same state: how far the connections that are not live have got.
+  void look_at_orders(const pool_state& state);
   /// For a node that the tables had at the last look, if it had so many connections.
   [[nodiscard]] fitness fitness_of(const pool_tables& tables, const std::string& node, const pool_spec& pool,
                                    std::uint32_t count) const;
@@ -58,8 +72,10 @@ struct lookout {
   by_name<connection_sight> connections;
   std::size_t strangers = 0; // nodes that are heard, and have not said yet which exchanges they reach
   base::time_point now{};
+  base::time_point lease_now{};
 
 private:
+  void look_at_node(node_sight& seen, const node_row& row) const;
   void look_at_connection(const std::string& name, const connection_row& row);
 
   base::time_point second_due_{};

@@ -35,8 +35,8 @@ node_selector::node_selector(const pool_tables& tables, const lookout& seen, con
     : tables_{tables}, seen_{seen}, pool_{pool} {
   for (const auto& [name, row] : tables.nodes)
     if (const auto* sight = row_of(seen.nodes, name))
-      all_.push_back(
-          {name, row, std::string{veto_of(row, *sight, pool)}, fitness{{}}, row_of(sight->setbacks, pool.name)});
+      all_.push_back({name, row, std::string{veto_of(row, *sight, pool)}, fitness{{}},
+                      row_of(sight->setbacks, pool.name), sight->returns.is_unstable() && seen.now < sight->calm_from});
   for (const auto& [name, row] : tables.connections)
     if (const auto* at = find(row.heir.empty() ? row.node : row.heir))
       count(*at, tables.spec_of(row), 1);
@@ -84,8 +84,8 @@ std::string_view node_selector::why_not(const candidate& one) const noexcept {
 
 const node_selector::candidate* node_selector::best(std::string_view besides) const {
   const auto rank = [this](const candidate& one) {
-    return std::tuple{one.setback != nullptr ? one.setback->until : base::time_point::min(), crowding(one),
-                      -one.fit.log};
+    return std::tuple{one.setback != nullptr ? one.setback->until : base::time_point::min(), one.is_unstable,
+                      crowding(one), -one.fit.log};
   };
   const candidate* found = nullptr;
   for (const auto& each : all_)

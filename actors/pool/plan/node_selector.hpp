@@ -15,6 +15,7 @@ public:
     std::string veto; // empty: none
     fitness fit;
     const lookout::setback* setback = nullptr; // then it is the last resort
+    bool is_unstable = false;                  // likewise, while it waits to get connections back
     std::uint32_t connections = 0;             // of the pool
     std::uint32_t on_host = 0;
     std::uint32_t in_region = 0;

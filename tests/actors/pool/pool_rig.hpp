@@ -29,7 +29,9 @@ struct pool_rig {
   pool_state state;
   lookout seen;
   base::time_point now{1h};
-  coordinator master{now};
+  base::time_point lease_now{100h};
+  int lease_percent = 100; // the pace of the lease clock
+  coordinator master{lease_now};
   by_name<command::node_report> up;
   bool starts = true; // connections become live
   std::vector<observe::event> events;
@@ -62,7 +64,7 @@ struct pool_rig {
   }
 
   void pass(base::duration span, base::duration step = 100ms) {
-    for (const auto end = now + span; now < end; now += step) {
+    for (const auto end = now + span; now < end; now += step, lease_now += step * lease_percent / 100) {
       std::vector<linked_node> links;
       for (const auto& [node, report] : up) {
         links.push_back({node, true});
@@ -73,7 +75,8 @@ struct pool_rig {
           say(one.node, command::release{name, one.epoch});
         else if (up.contains(one.node) && one.is_starting && starts)
           say(one.node, command::connection_report{name, one.epoch, true, true, true});
-      const bool is_second = seen.look(state.tables(), links, now);
+      const bool is_second = seen.look(state.tables(), links, now, lease_now);
+      seen.look_at_orders(state);
       for (auto& each : master.decide(state, seen, is_second, 1'000))
         decree(std::move(each));
     }
