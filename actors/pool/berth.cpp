@@ -13,6 +13,7 @@ constexpr std::int64_t block_slack_ms = 1'000;
 constexpr std::size_t block_instruments_max = 8; // each costs a successor a question
 constexpr std::uint64_t ahead_max = 1'000;       // records: far less than a successor leaves out of the numbers
 constexpr std::chrono::seconds idle_after{5};
+constexpr std::chrono::minutes wait_max{1};
 
 } // namespace
 
@@ -21,7 +22,7 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
     : at_{context},
       pool_{offer.spec},
       exchange_{*offer.each.exchange},
-      lease_{std::make_shared<base::lease_cell>(*context.inputs.depot.clock)},
+      lease_{std::make_shared<base::lease_cell>(*context.inputs.lease_clock)},
       journal_{std::make_shared<tenure_journal>([post = context.post] { post({}); })} {
   const auto& row = at_.tables().connections.at(name);
   auto archive = std::make_unique<orders::ledger_archive>();
@@ -29,6 +30,7 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
   archive->fills() = orders::fill_feed{1}; // the log tells them
   tenure_->records = std::make_shared<orders::order_records>(std::move(archive), journal_);
   tenure_->ledger = name;
+  tenure_->client_id = offer.client_id;
   tenure_->positions = at_.picture.state.positions(pool_.account);
   tenure_->budget = std::move(budget);
   tenure_->master = {lease_, at_.inputs.depot.master.way};
@@ -45,7 +47,9 @@ void berth::exchange_records() {
   const bool is_global = pool_.rules.durability == conf::pool_durability::global;
   const bool holds = is_current();
   tenure_->format = at_.tables().format();
-  lease_->hold(holds ? base::lease{epoch(), at_.picture.lease_until} : base::lease{});
+  // Once the pool has another client id, no next owner would find an order of this session.
+  const bool may_send = holds && at_.tables().pools.at(pool_.name).spec.identity == pool_.identity;
+  lease_->hold(may_send ? base::lease{epoch(), at_.lease_end} : base::lease{});
   for (auto& each : journal_->take())
     if (holds)
       at_.out.push(command::record{said_.connection, epoch(), ++pushed_, std::move(each)}, is_global);
@@ -80,8 +84,9 @@ void berth::cancel(const std::vector<std::uint64_t>& intents) const {
     process::tell(at_.self, gate, session::cancels_written{});
 }
 
-void berth::answered(const std::string& instrument, base::duration after) {
-  latency_.add(after, at_.now());
+void berth::answered(const std::string& instrument, base::duration round_trip) {
+  if (round_trip > base::duration{})
+    latency_.add(round_trip, at_.now());
   auto& covered = said_.block.instruments;
   if (goes_ahead(pool_, {}) && covered.size() < block_instruments_max && std::ranges::count(covered, instrument) == 0)
     covered.push_back(instrument);
@@ -92,6 +97,11 @@ void berth::unanswered(base::duration since) {
     latency_.add(since, at_.now());
 }
 
+std::uint32_t berth::take_wait_us() {
+  const auto wait = std::max(std::exchange(queued_, {}), tenure_->budget->order_wait(at_.now()));
+  return static_cast<std::uint32_t>(std::min<base::duration>(wait, wait_max) / std::chrono::microseconds{1});
+}
+
 std::int64_t berth::ahead_until_ms(const std::string& instrument) const {
   const auto& block = at_.tables().connections.at(said_.connection).said.block;
   return std::ranges::count(block.instruments, instrument) != 0 && journal_->appended() - journal_->synced() < ahead_max
@@ -99,11 +109,11 @@ std::int64_t berth::ahead_until_ms(const std::string& instrument) const {
              : 0;
 }
 
-/// An idle session is measured by a probe, and by what a commit takes.
+/// An idle session is measured by a probe.
 void berth::measure() {
   const bool is_idle = at_.now() - latency_.measured() >= idle_after;
   if (const auto trip = trips_.take(*record); trip && is_idle)
-    latency_.add(*trip + (goes_ahead(pool_, {}) ? base::duration{} : at_.out.commit_time()), at_.now());
+    latency_.add(*trip, at_.now());
   else if (is_idle && said_.is_live && at_.has_lease())
     trips_.probe(at_.self, *record, idle_after);
   const auto& trips = record->counters.round_trip;

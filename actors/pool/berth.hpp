@@ -38,9 +38,16 @@ public:
   void cancel(const std::vector<std::uint64_t>& intents) const;
   /// Tells the log what has changed; `is_due`: its figures, too.
   void report(bool is_due);
-  void answered(const std::string& instrument, base::duration after);
-  /// A request has had no answer for so long: a session that gives none must not look fast.
+  /// `round_trip` is from the order's leaving to the exchange's answer; zero: nothing was sent.
+  void answered(const std::string& instrument, base::duration round_trip);
+  /// A request has left so long ago and has no answer: a session that gives none must not look fast.
   void unanswered(base::duration since);
+
+  /// A request has waited so long to leave. That is no latency, but other connections are preferred meanwhile.
+  void queued(base::duration since) noexcept { queued_ = std::max(queued_, since); }
+
+  /// The longest such wait since the last call, or that of a new order for credits if that is longer.
+  [[nodiscard]] std::uint32_t take_wait_us();
   /// For place_order::ahead_until_ms.
   [[nodiscard]] std::int64_t ahead_until_ms(const std::string& instrument) const;
 
@@ -61,6 +68,7 @@ private:
   std::map<std::uint64_t, std::uint64_t> kept_; // the last record of each entry that its session has not heard of
   command::connection_report said_;
   peak_ewma latency_;
+  base::duration queued_{};
   trip_meter trips_;
 };
 

@@ -3,6 +3,7 @@
 #include "actors/pool/pool_board.hpp"
 #include "actors/pool/pool_inputs.hpp"
 #include "actors/pool/state/outbox.hpp"
+#include "actors/pool/state/queue_copies.hpp"
 #include "actors/pool/state/queue_gauge.hpp"
 #include "runtime/process/process_base.hpp"
 
@@ -17,8 +18,11 @@ struct keeper_context {
   /// Has the keeper do this, which may be empty, and then all that follows from it; nothing once it has ended. A copy
   /// can be called from any thread.
   std::function<void(std::function<void()>)> post;
-  outbox out{inputs.node, run};
+  outbox out{inputs.node, run}; // its times are of the lease clock
   queue_gauge queue{};
+  queue_copies copies{};
+  bool is_queue_full = false;   // it has refused a write, and taken none since
+  base::time_point lease_end{}; // by the lease clock
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return picture.tables(); }
 
@@ -26,7 +30,15 @@ struct keeper_context {
 
   [[nodiscard]] std::int64_t stamp_ms() const { return now().time_since_epoch() / std::chrono::milliseconds{1}; }
 
-  [[nodiscard]] bool has_lease() const { return now() < picture.lease_until; }
+  [[nodiscard]] base::time_point lease_now() const { return inputs.lease_clock->now().steady; }
+
+  [[nodiscard]] bool has_lease() const { return lease_now() < lease_end; }
+
+  /// Shows the end of the lease by the steady clock, which may run at another pace. Under the board's lock.
+  void show_lease() {
+    if (picture.has_caught_up)
+      picture.lease_until = now() + (lease_end - lease_now());
+  }
 };
 
 } // namespace cafnode::pool

@@ -13,8 +13,9 @@ struct pool_picture {
   lookout seen{};
   std::vector<std::string> offered{};       // by this node
   bool has_caught_up = false;               // the log has taken a batch of this run: all before that is known
-  base::time_point lease_until{};           // after that the picture may be old
+  base::time_point lease_until{};           // by the steady clock: after that the picture may be old
   by_name<observe::event> calls_for_help{}; // of each pool the latest that needs a person
+  by_name<std::chrono::milliseconds> restore_within{}; // of the pools that this node offers
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return state.tables(); }
 

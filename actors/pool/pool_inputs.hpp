@@ -25,7 +25,8 @@ struct pool_inputs {
   std::uint32_t cores = 1;
   std::uint64_t seed = 0; // another one at each start of any node
   std::vector<pool_offer> offers;
-  session::depot_inputs depot; // without records and lease
+  session::depot_inputs depot;                     // without records and lease
+  const base::clock_source* lease_clock = nullptr; // of the kind that the master's lease runs on
   cluster::log_desk* log = nullptr;
   std::shared_ptr<const cluster::cluster_board> nodes;
   std::shared_ptr<const cluster::master_board> master;

@@ -1,6 +1,7 @@
 #include "actors/pool/pool_keeper.hpp"
 
 #include "actors/pool/cover_holder.hpp"
+#include "actors/pool/key_watch.hpp"
 #include "actors/pool/move_desk.hpp"
 #include "actors/pool/pool_log.hpp"
 #include "actors/pool/pool_master.hpp"
@@ -47,6 +48,7 @@ struct pool_keeper::parts {
   order_router router{at, sessions, desk};
   cover_holder cover{at, router};
   move_desk moves{at};
+  key_watch keys{at.inputs.node, at.inputs.offers};
 };
 
 pool_keeper::pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run,
@@ -59,7 +61,10 @@ caf::behavior pool_keeper::behave() {
   if (const auto named = process::services_of(system()).names().claim(keeper_name, caf::actor{this}); !named)
     throw std::runtime_error{named.fault().text};
   parts_ = std::make_unique<parts>(*this);
-  parts_->picture->offered = inputs_->board->read([](const pool_picture& before) { return before.offered; });
+  inputs_->board->read([this](const pool_picture& before) {
+    parts_->picture->offered = before.offered;
+    parts_->picture->restore_within = before.restore_within;
+  });
   inputs_->board->show(parts_->picture);
   begun_ = now().steady;
   log_id_ = inputs_->master->latest().owner.id;
@@ -109,6 +114,10 @@ void pool_keeper::tick() {
   timer_ = after(has_pools ? pool_tick : 10 * pool_tick, [this] { tick(); });
   parts_->log.tick();
   parts_->desk.tick();
+  if (const auto pool = stopping_ ? "" : parts_->keys.pool_to_renew(at.picture.state, at.now()); !pool.empty())
+    begin_to_leave(
+        process::make_reason(process::reason_code::peer_unavailable,
+                             "the client id of " + pool + " has changed, and this node offers the pool anew"));
   if (has_pools)
     report();
   looks_now_ = has_pools;
@@ -122,8 +131,11 @@ void pool_keeper::tick() {
 
 void pool_keeper::look() {
   auto guard = inputs_->board->changing();
+  auto& at = parts_->at;
+  at.show_lease();
   const bool is_second =
-      parts_->picture->seen.look(parts_->at.tables(), links_of(*inputs_->nodes->latest()), now().steady);
+      at.picture.seen.look(at.tables(), links_of(*inputs_->nodes->latest()), at.now(), at.lease_now());
+  at.picture.seen.look_at_orders(at.picture.state);
   guard.unlock();
   parts_->master.act(is_second);
 }
@@ -135,7 +147,8 @@ void pool_keeper::report() {
     command::enrol first{inputs_->region, inputs_->host, {}};
     for (const auto& each : inputs_->offers)
       first.offers.push_back(each.spec);
-    reported_ = at.out.push(std::move(first));
+    at.out.push(std::move(first));
+    reported_ = at.out.push(command::node_report{.format = newest_format}); // or the common format would drop meanwhile
   }
   auto reaches = parts_->sessions.reaches();
   const bool is_time = at.now() >= report_due_ || reaches.size() != reached_;
@@ -155,6 +168,7 @@ void pool_keeper::report() {
   made.commit_us = static_cast<std::uint32_t>(at.out.commit_time() / std::chrono::microseconds{1});
   reached_ = reaches.size();
   made.reaches = std::move(reaches);
+  made.waits = parts_->sessions.waits();
   reported_ = at.out.push(std::move(made));
   report_due_ = at.now() + report_every;
 }
@@ -211,10 +225,14 @@ void pool_keeper::tell_if_cut_off() {
 void pool_keeper::on_stop(const caf::error& reason) {
   if (stopping_)
     return;
+  begin_to_leave(reason);
+  tick();
+}
+
+void pool_keeper::begin_to_leave(const caf::error& reason) {
   stopping_ = {reason, now().steady + hand_over_max};
   parts_->sessions.leave();
   report_due_ = {};
-  tick();
 }
 
 void pool_keeper::on_end(const caf::error&) {

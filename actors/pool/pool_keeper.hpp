@@ -33,6 +33,7 @@ private:
   void report();
   void on_applied(const batch& entry, pool_news news);
   void tell_if_cut_off();
+  void begin_to_leave(const caf::error& reason);
 
   std::shared_ptr<const pool_inputs> inputs_;
   std::uint64_t run_;

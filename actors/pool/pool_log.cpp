@@ -10,6 +10,9 @@ namespace {
 
 const observe::channel queue_log{"pool"};
 
+/// Covers the queue and its copies: one watch gives both in the order of the log.
+constexpr std::string_view watched_prefix = "queue";
+
 } // namespace
 
 pool_log::pool_log(keeper_context& context, std::function<void(const batch&, pool_news)> applied)
@@ -18,24 +21,26 @@ pool_log::pool_log(keeper_context& context, std::function<void(const batch&, poo
 void pool_log::tick() {
   if (!is_watching_)
     watch();
-  if (std::exchange(has_failed_, false) || at_.out.is_overdue(at_.now()))
+  if (std::exchange(has_failed_, false) || at_.out.is_overdue(at_.lease_now()))
     at_.out.send_again();
 }
 
 void pool_log::send() {
-  while (auto bytes = at_.out.next(at_.tables().applied, at_.now()))
+  while (auto bytes = at_.out.next(at_.tables().applied, at_.lease_now()))
     at_.inputs.log->ask({consensus::act::write, {}, {0, std::string{pool_queue}, std::move(bytes)}},
                         [this, post = at_.post](const consensus::wish_answer& answer) {
-                          if (answer.was == consensus::fate::unavailable)
+                          if (answer.was == consensus::fate::unavailable) {
                             post([this] { has_failed_ = true; });
-                          else if (answer.was == consensus::fate::refused) // it is sent again when it is overdue
+                          } else if (answer.was == consensus::fate::refused) { // it is sent again when it is overdue
                             queue_log.error("the log takes nothing of the pools", {observe::kv("err", answer.text)});
+                            post([this] { at_.is_queue_full = true; });
+                          }
                         });
 }
 
 void pool_log::watch() {
   is_watching_ = true;
-  at_.inputs.log->watch({cursor_, std::string{pool_queue}, std::chrono::seconds{30},
+  at_.inputs.log->watch({cursor_, std::string{watched_prefix}, std::chrono::seconds{30},
                          [this, post = at_.post](std::optional<consensus::changes> page) {
                            post([this, page = std::move(page)] {
                              is_watching_ = false;
@@ -47,11 +52,8 @@ void pool_log::watch() {
 
 void pool_log::read(const consensus::changes& page) {
   for (const auto& each : page.values) {
-    auto entry = each.bytes == "" ? batch{} : read_batch(each.bytes.value_or("")); // an abandoned piece is emptied
-    if (!entry)
-      throw std::runtime_error{"the log has an entry on pools that a later version wrote: run that version here"};
-    entry->revision = each.revision;
-    if (!take(consensus::number_in(pool_queue, each.key), std::move(*entry)))
+    if ((each.key.starts_with(pool_queue) && !take_entry(each)) ||
+        (each.key.starts_with(queue_copies::prefix) && !take_copy(each)))
       return at_.self.stop(process::make_reason(process::reason_code::peer_unavailable,
                                                 "this node was away for so long that it reads the pools anew"));
   }
@@ -59,13 +61,34 @@ void pool_log::read(const consensus::changes& page) {
   watch();
 }
 
+bool pool_log::is_enrolled() const {
+  const auto* own = row_of(at_.tables().nodes, at_.inputs.node);
+  return own != nullptr && own->run == at_.run;
+}
+
+bool pool_log::take_entry(const consensus::value& one) {
+  auto entry = one.bytes == "" ? batch{} : read_batch(one.bytes.value_or("")); // an abandoned piece is emptied
+  if (!entry)
+    throw std::runtime_error{"the log has an entry on pools that a later version wrote: run that version here"};
+  entry->revision = one.revision;
+  at_.is_queue_full = false;
+  return take(consensus::number_in(pool_queue, one.key), std::move(*entry));
+}
+
+/// A copy stands for the entries that were trimmed after it was written. False: as with `take`.
+bool pool_log::take_copy(const consensus::value& piece) {
+  const auto whole = at_.copies.take(piece);
+  if (!whole || whole->base <= at_.tables().applied)
+    return true;
+  const auto guard = at_.inputs.board->changing();
+  if (auto state = reader_.take(*whole))
+    at_.picture.state = std::move(*state);
+  return !at_.picture.has_caught_up && !is_enrolled();
+}
+
 /// False: this run cannot know any more what has become of its own batches.
 bool pool_log::take(std::uint64_t number, batch entry) {
   auto& picture = at_.picture;
-  const auto is_enrolled = [this] {
-    const auto* own = row_of(at_.tables().nodes, at_.inputs.node);
-    return own != nullptr && own->run == at_.run;
-  };
   const auto epoch = at_.queue.epoch();
   at_.queue.take(number, entry);
   auto guard = at_.inputs.board->changing();
@@ -76,8 +99,9 @@ bool pool_log::take(std::uint64_t number, batch entry) {
   }
   auto news = picture.state.apply(entry);
   if (entry.number != 0 && entry.run == at_.run && news.is_taken) {
-    picture.lease_until = at_.out.taken(entry.number, at_.now()) + node_lease;
+    at_.lease_end = at_.out.taken(entry.number, at_.lease_now()) + node_lease;
     picture.has_caught_up = true;
+    at_.show_lease();
   }
   guard.unlock();
   if (at_.queue.epoch() != epoch) // what went to the master before may be lost

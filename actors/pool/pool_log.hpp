@@ -19,6 +19,9 @@ private:
   void watch();
   void read(const consensus::changes& page);
   [[nodiscard]] bool take(std::uint64_t number, batch entry);
+  [[nodiscard]] bool take_copy(const consensus::value& piece);
+  [[nodiscard]] bool take_entry(const consensus::value& one);
+  [[nodiscard]] bool is_enrolled() const;
 
   keeper_context& at_;
   std::function<void(const batch&, pool_news)> applied_;

@@ -4,12 +4,14 @@
 #include "runtime/base/points.hpp"
 #include "runtime/cluster/master/log_desk.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
+#include "runtime/observe/log.hpp"
 
 namespace cafnode::pool {
 
 namespace {
 
-constexpr std::uint64_t trimmed_at_once = 1'000; // the thread of the lease does it
+const observe::channel rescue_log{"pool"};
+
 constexpr std::chrono::seconds trimmed_after{5}; // who has not read it by then has lost its lease anyway
 constexpr std::uint64_t commands_of_entry = 5;
 constexpr int emptied_at_once = 256;
@@ -23,27 +25,44 @@ bool pool_master::acts() const {
 
 void pool_master::act(bool is_second) {
   const auto epoch = at_.inputs.master->lease.left().epoch;
-  if (epoch == 0 || !at_.picture.has_caught_up)
+  if (epoch == 0)
     return;
-  const auto now = at_.now();
-  const bool is_new = std::exchange(epoch_, epoch) != epoch;
-  if (now - std::exchange(acted_, now) > node_lease / 3 || is_new) {
-    coordinator_.emplace(now);
-    waits_until_ = {};
-  }
-  if (is_new) {
+  if (std::exchange(epoch_, epoch) != epoch) {
+    coordinator_.reset();
+    rescue_.emplace(epoch, at_.inputs.piece_bytes);
     checkpoint_ = {};
     emptied_ = 0;
   }
-  if (now < waits_until_)
+  rescue_queue(); // also before this node has caught up: a full queue keeps it from that
+  if (!at_.picture.has_caught_up || at_.is_queue_full)
+    return;
+  if (const auto now = at_.lease_now(); now - std::exchange(acted_, now) > node_lease / 3 || !coordinator_) {
+    coordinator_.emplace(now);
+    waits_until_ = {};
+  }
+  if (at_.now() < waits_until_)
     return;
   unseen_ = 0;
   auto commands =
       coordinator_->decide(at_.picture.state, at_.picture.seen, is_second, base::to_unix_ms(at_.self.now().wall));
-  if (!commands.empty() || at_.queue.epoch() != epoch_) // by which all see that there is another master
+  const bool is_announced = at_.queue.epoch() == epoch_; // by a decree all see that there is another master
+  const bool has_decided = !commands.empty();
+  if (has_decided || !is_announced)
     decree(std::move(commands));
-  else
+  // Decisions go first, but not until the queue is full.
+  if (is_announced && (!has_decided || at_.tables().applied - base_ >= 2 * at_.inputs.checkpoint_entries))
     go_on_with_checkpoint();
+}
+
+void pool_master::rescue_queue() {
+  const bool is_full = at_.is_queue_full || (at_.tables().applied % 32 == 0 && CAFNODE_MAYBE("pool.queue_seems_full"));
+  const auto commands = rescue_->next({at_.picture.state, at_.copies, at_.queue.base(), is_full}, at_.now());
+  for (const auto& each : commands)
+    at_.inputs.log->ask({consensus::act::write, {}, each}, [](const consensus::wish_answer& answer) {
+      if (answer.was == consensus::fate::refused)
+        rescue_log.error("the queue of the pools is full, and no checkpoint could be written beside it",
+                         {observe::kv("err", answer.text)});
+    });
 }
 
 /// What does not fit is decided anew.
@@ -59,11 +78,13 @@ void pool_master::decree(std::vector<command::any> commands) {
 }
 
 void pool_master::write(consensus::command what) {
-  at_.inputs.log->ask({consensus::act::write, {}, std::move(what)},
-                      [this, post = at_.post](const consensus::wish_answer& answer) {
-                        if (answer.was == consensus::fate::unavailable)
-                          post([this] { waits_until_ = {}; });
-                      });
+  at_.inputs.log->ask(
+      {consensus::act::write, {}, std::move(what)}, [this, post = at_.post](const consensus::wish_answer& answer) {
+        if (answer.was == consensus::fate::unavailable)
+          post([this] { waits_until_ = {}; });
+        else if (answer.was == consensus::fate::refused) // or its epoch is over: a new entry follows then
+          post([this] { at_.is_queue_full = true; });
+      });
 }
 
 void pool_master::saw(const batch& entry) {
@@ -80,7 +101,8 @@ void pool_master::saw(const batch& entry) {
 bool pool_master::make_room(bool is_due) {
   if (trimmed_ < base_) {
     if (at_.now() >= trim_from_ || is_due)
-      write({epoch_, consensus::key_in(pool_queue, trimmed_ = std::min(base_, trimmed_ + trimmed_at_once))});
+      write({epoch_,
+             consensus::key_in(pool_queue, trimmed_ = std::min(base_, trimmed_ + queue_rescue::trimmed_at_once))});
     return false;
   }
   const auto& abandoned = at_.queue.abandoned();
@@ -93,7 +115,11 @@ bool pool_master::make_room(bool is_due) {
 void pool_master::go_on_with_checkpoint() {
   const auto applied = at_.tables().applied;
   const auto entries_max = at_.inputs.checkpoint_entries;
-  const bool is_due = applied - base_ >= entries_max || at_.queue.weight() >= entries_max * commands_of_entry;
+  const auto copied = at_.copies.base();
+  const bool is_due =
+      applied - base_ >= entries_max || at_.queue.weight() >= entries_max * commands_of_entry || copied > base_;
+  if (checkpoint_.base < copied) // the entries after it are being trimmed
+    checkpoint_ = {};
   if (!make_room(is_due))
     return;
   const auto& whole = checkpoint_.bytes;

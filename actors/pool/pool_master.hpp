@@ -2,7 +2,7 @@
 
 #include "actors/pool/keeper_context.hpp"
 #include "actors/pool/plan/coordinator.hpp"
-#include "runtime/consensus/log/value_table.hpp"
+#include "actors/pool/state/queue_rescue.hpp"
 
 namespace cafnode::pool {
 
@@ -18,6 +18,7 @@ public:
   [[nodiscard]] bool acts() const;
 
 private:
+  void rescue_queue();
   void decree(std::vector<command::any> commands);
   void write(consensus::command what);
   [[nodiscard]] bool make_room(bool is_due);
@@ -26,7 +27,8 @@ private:
   keeper_context& at_;
   std::uint64_t epoch_ = 0;
   std::optional<coordinator> coordinator_;
-  base::time_point acted_{};
+  std::optional<queue_rescue> rescue_;
+  base::time_point acted_{};       // by the lease clock
   base::time_point waits_until_{}; // for its last decrees
   std::size_t unseen_ = 0;         // of those
 

@@ -11,6 +11,15 @@ namespace cafnode::pool {
 
 namespace {
 
+/// The identity leaves out the address: each region may have its own way to the exchange.
+pool_offer with_id(pool_offer offer, std::string client_id) {
+  offer.spec.identity = sum_of(fmt::format("{} {}", conf::word_of(offer.each.exchange->venue), client_id));
+  offer.spec.version = 0;
+  offer.spec.version = sum_of(written(command::define{offer.spec}));
+  offer.client_id = std::move(client_id);
+  return offer;
+}
+
 base::result<pool_offer, std::string> offer_of(const std::shared_ptr<const conf::exchange_config>& exchange,
                                                const conf::connection_config& entry) {
   const session::wanted_connection each{
@@ -22,19 +31,22 @@ base::result<pool_offer, std::string> offer_of(const std::shared_ptr<const conf:
     return base::failure{login.fault()};
   const auto& venue = session::venue_of(*exchange);
   pool_spec spec{entry.name, exchange->name, exchange->name + "/" + entry.account, entry.count};
-  // Not the address: each region may have its own way to the exchange.
-  spec.identity = sum_of(fmt::format("{} {}", conf::word_of(exchange->venue), login.value().client_id));
+  auto client_id = login.value().client_id;
   spec.rules = entry.pool;
   spec.limits = session::rate_limits_of(*exchange);
   spec.query_credits = venue.query_credits;
   spec.setup = venue.make(std::move(login).value())->setup_cost();
   spec.label_bytes_max = static_cast<std::uint32_t>(venue.labels.bytes_max);
   spec.label_signs = venue.labels.signs;
-  spec.version = sum_of(written(command::define{spec}));
-  return pool_offer{std::move(spec), each};
+  return with_id({std::move(spec), each}, std::move(client_id));
 }
 
 } // namespace
+
+pool_offer with_current_id(pool_offer offer) {
+  auto login = session::with_login(session::machine_config_of(offer.each), offer.each.entry->auth);
+  return login ? with_id(std::move(offer), std::move(login.value().client_id)) : offer;
+}
 
 base::result<std::vector<pool_offer>, std::string> offers_of(const conf::node_config& config) {
   std::vector<pool_offer> all;

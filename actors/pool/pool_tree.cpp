@@ -33,8 +33,10 @@ supervision::child_spec supervisor_of(supervision::supervisor_plan plan) {
 
 supervision::child_spec pools_child(process::home& where, pool_inputs inputs) {
   const auto nothing_yet = std::make_shared<pool_picture>(); // so that nobody takes the node for one without pools
-  for (const auto& each : inputs.offers)
+  for (const auto& each : inputs.offers) {
     nothing_yet->offered.push_back(each.spec.name);
+    nothing_yet->restore_within[each.spec.name] = each.each.exchange->orders.restore_within;
+  }
   inputs.board->show(nothing_yet);
   auto plan = plan_at(pools_path, inputs);
   plan.flags.strategy = supervision::strategy::one_for_all;
@@ -47,7 +49,11 @@ supervision::child_spec pools_child(process::home& where, pool_inputs inputs) {
   keeper.start = [&where, runs, shared = std::make_shared<const pool_inputs>(std::move(inputs))](
                      process::process_base& parent) -> supervision::start_outcome {
     const auto beats = std::make_shared<supervision::progress>();
-    auto made = process::try_spawn_process<pool_keeper>(parent.system(), &where, shared, runs->next() | 1U, beats);
+    auto current = *shared;
+    for (auto& each : current.offers)
+      each = with_current_id(std::move(each));
+    auto made = process::try_spawn_process<pool_keeper>(
+        parent.system(), &where, std::make_shared<const pool_inputs>(std::move(current)), runs->next() | 1U, beats);
     if (!made)
       return supervision::start_failed{made.fault()};
     return supervision::started{made.value(), supervision::readiness::at_once, beats};

@@ -58,7 +58,7 @@ tenancy::tenancy(keeper_context& context, std::function<void()> changed)
       std::make_shared<session_ear>(inputs.notices, [post = at_.post, changed = std::move(changed)] { post(changed); });
   inputs.seed = at_.run;
   depot_ = std::make_shared<session::depot>(std::move(inputs));
-  for (const auto& [spec, each] : at_.inputs.offers) {
+  for (const auto& [spec, each, client_id] : at_.inputs.offers) {
     budgets_.try_emplace(spec.account, std::make_shared<session::rate_budget>(spec.limits, at_.now()));
     if (wanted_.find(spec.exchange) != nullptr)
       continue;
@@ -105,9 +105,11 @@ void tenancy::follow() {
 
 void tenancy::hold_shares() {
   const auto* own = row_of(at_.tables().nodes, at_.inputs.node);
+  // Budgets go by the steady clock, which may be slewed by a tenth. Each tick corrects this.
+  const auto until = at_.now() + (at_.has_lease() ? (at_.lease_end - at_.lease_now()) * 9 / 10 : base::duration{});
   for (const auto& [account, budget] : budgets_) {
     const auto share = CAFNODE_MUTANT(share_ignored) ? 1000 : own != nullptr ? own->share_of(account) : 0;
-    budget->hold_share(share, at_.picture.lease_until, session::floor_of(share), at_.now());
+    budget->hold_share(share, until, session::floor_of(share), at_.now());
   }
 }
 
@@ -197,6 +199,14 @@ std::vector<reach> tenancy::reaches() {
     if (way.round_trip_us != 0)
       all.push_back(way);
   }
+  return all;
+}
+
+std::vector<queue_wait> tenancy::waits() {
+  std::vector<queue_wait> all;
+  for (auto& [name, one] : berths_)
+    if (const auto us = one.take_wait_us(); us != 0)
+      all.push_back({name, us});
   return all;
 }
 

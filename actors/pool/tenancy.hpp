@@ -29,6 +29,8 @@ public:
   /// Null: this node does not have it under that epoch.
   [[nodiscard]] berth* find(std::string_view connection, std::uint64_t epoch);
   [[nodiscard]] std::vector<reach> reaches();
+  /// Of the connections at which an order would have to wait.
+  [[nodiscard]] std::vector<queue_wait> waits();
   /// Null: not known here, or not yet.
   [[nodiscard]] std::shared_ptr<const orders::instrument_table> instruments(const std::string& exchange) const;
 

@@ -4,6 +4,7 @@
 #include "actors/session/connection_supervisor.hpp"
 #include "actors/session/from_config.hpp"
 #include "actors/session/order_owner.hpp"
+#include "actors/session/tenure.hpp"
 #include "conf/fingerprint.hpp"
 #include "conf/secret_source.hpp"
 #include "runtime/base/points.hpp"
@@ -27,6 +28,14 @@ constexpr std::chrono::milliseconds failure_period{60'000};
 // How fast one address is dialed: 64 at once, then 250 per second.
 constexpr std::int64_t dials_at_once = 64;
 constexpr std::chrono::milliseconds dial_interval{4};
+
+constexpr std::string_view not_the_pools_id =
+    "the client id is not that of its pool, which takes another one only when "
+    "no order lives: put the old one back, and cancel the orders first";
+
+std::optional<std::string> pool_id_of(const wanted_connection& wanted) {
+  return wanted.tenure ? std::optional{wanted.tenure->client_id} : std::nullopt;
+}
 
 std::uint64_t seed_for(std::uint64_t seed, std::string_view name) noexcept {
   for (const char c : name)
@@ -204,15 +213,17 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
                          {request.method, request.target, request.headers, request.body}, std::move(done));
   };
   outside.make_machine = [cell, nonces = base::rng{seed}, record = outside.record, clock = inputs_.clock,
+                          pool_id = pool_id_of(wanted),
                           owner = kept_owner(inputs_.records, session_config_of(wanted).ledger)]() mutable
       -> base::result<std::unique_ptr<venues::machine>, std::string> {
     const auto now = cell->get();
     auto ready = with_login(machine_config_of(*now), now->entry->auth);
     if (!ready)
       return base::failure{ready.fault()};
-    const auto& counters = record->counters;
-    if (auto wrong = owner.take(ready.value().client_id, counters.orders_open + counters.orders_in_doubt,
-                                base::to_unix_ms(clock->now().wall)))
+    if (pool_id && *pool_id != ready.value().client_id)
+      return base::failure{std::string{not_the_pools_id}};
+    const auto orders = record->counters.orders_open + record->counters.orders_in_doubt;
+    if (auto wrong = owner.take(ready.value().client_id, orders, base::to_unix_ms(clock->now().wall)))
       return base::failure{std::move(*wrong)};
     ready.value().nonce_seed = nonces.next();
     return venue_of(*now->exchange).make(std::move(ready).value());

@@ -31,6 +31,7 @@ struct inherited_edit {
 struct tenure {
   std::shared_ptr<orders::order_records> records; // whose journal is the cluster's log
   std::string ledger;                             // its name in them
+  std::string client_id;                          // of the pool's orders: no other one logs in
   std::shared_ptr<orders::account_positions> positions;
   std::shared_ptr<rate_budget> budget; // this node's share
   mastery master;

@@ -5,6 +5,7 @@
 #include "actors/session/io_seats.hpp"
 #include "apps/node/alert_sink.hpp"
 #include "apps/node/cluster_settings.hpp"
+#include "runtime/cluster/master/lease_clock.hpp"
 #include "runtime/cluster/members/life_id.hpp"
 #include "runtime/observe/log.hpp"
 
@@ -34,6 +35,7 @@ base::result<supervision::child_spec, std::string> pools_of(const cluster_inputs
   auto offers = pool::offers_of(config);
   if (!offers)
     return base::failure{offers.fault()};
+  static const cluster::lease_clock of_machine;
   const auto address = describe(config, {}, 0).address;
   return pool::pools_child(where,
                            {config.name,
@@ -50,6 +52,7 @@ base::result<supervision::child_spec, std::string> pools_of(const cluster_inputs
                              0,
                              {},
                              {nullptr, config.cluster.order_way}},
+                            &of_machine,
                             &log,
                             inputs.board,
                             inputs.master,

@@ -21,6 +21,21 @@
 
 namespace cafnode::chaos {
 
+namespace {
+
+/// The pools' lease clock. It is far from the steady clock, so that comparing times of the two breaks a rule.
+class shifted_clock final : public base::clock_source {
+public:
+  explicit shifted_clock(const base::clock_source& steady) : steady_{steady} {}
+
+  [[nodiscard]] base::moment now() const override { return {steady_.now().steady + std::chrono::hours{1'000}}; }
+
+private:
+  const base::clock_source& steady_;
+};
+
+} // namespace
+
 struct virtual_member::parts {
   parts(virtual_time::virtual_world& in, cluster_place& at, const conf::node_config& config, std::uint64_t life_id,
         sim::agenda& time, told_log& to)
@@ -81,7 +96,7 @@ struct virtual_member::parts {
     };
     return pool::pools_child(world.home(),
                              {name, config.region, name, 1, depot.seed, pool::offers_of(config).value(), depot,
-                              log.get(), board, master, pools, tell, checkpoint_entries, piece_bytes});
+                              &lease_clock, log.get(), board, master, pools, tell, checkpoint_entries, piece_bytes});
   }
 
   void note(base::lease granted) {
@@ -108,6 +123,7 @@ struct virtual_member::parts {
   std::shared_ptr<cluster::master_board> master = std::make_shared<cluster::master_board>(world.home().timers());
   std::unique_ptr<cluster::log_desk> log;
   std::shared_ptr<pool::pool_board> pools = std::make_shared<pool::pool_board>();
+  shifted_clock lease_clock{world.home().timers()};
   virtual_desk desk;
   virtual_detector beats;
   caf::actor root;
