@@ -11,13 +11,15 @@ namespace {
 
 using pool::pool_picture;
 
+constexpr std::chrono::seconds patience{5}; // with a connection that starts
+
 std::int64_t permille_of(double part) {
   return std::lround(1000 * part);
 }
 
-std::string_view state_word(const pool::connection_row& row, base::duration age) {
+std::string_view state_word(const pool::connection_row& row, base::duration age, bool makes_progress) {
   const bool has_hope =
-      row.said.trouble.empty() || (row.cause != pool::move_cause::failed && age < std::chrono::seconds{5});
+      makes_progress || row.said.trouble.empty() || (row.cause != pool::move_cause::failed && age < patience);
   return row.node.empty()              ? "unplaced"
          : !row.heir.empty()           ? "moving"
          : row.is_starting && has_hope ? "starting"
@@ -39,7 +41,7 @@ void write_members(json_writer& out, const pool_picture& picture, const pool::po
       continue;
     out.open_object()
         .field("name", name)
-        .field("state", state_word(*row, age))
+        .field("state", state_word(*row, age, sight != nullptr && picture.seen.now < sight->proof.last() + patience))
         .field("node", row->node)
         .field("region", node != nullptr ? node->is.region : "");
     out.field("for_ms", age / std::chrono::milliseconds{1});
@@ -48,6 +50,7 @@ void write_members(json_writer& out, const pool_picture& picture, const pool::po
                          : row->said.is_live ? ""
                                              : row->said.trouble)
         .field("order_latency_us", row->said.latency_us);
+    out.field("queue_wait_us", node != nullptr ? node->said.wait_of(name) : 0);
     out.field("ends_with_session", pool::orders_bound_to(picture.state, name));
     out.field("adopted", picture.state.adopted_orders(name));
     ledger->read([&out](const orders::ledger& book) {
@@ -143,9 +146,12 @@ void write_pool(json_writer& out, const node_views& views, const pool_picture& p
   out.key("troubles").open_array();
   for (const auto& each : troubles_of(picture, pool))
     out.value(each);
+  const auto losses = losses_of(picture, pool, log);
+  for (const auto& each : warnings_of(picture, pool, losses))
+    out.value(each);
   out.close_array();
   write_members(out, picture, pool);
-  write_losses(out, losses_of(picture, pool, log));
+  write_losses(out, losses);
   write_candidates(out, picture, pool);
   out.close_object();
 }

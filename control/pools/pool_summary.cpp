@@ -86,6 +86,27 @@ std::vector<std::string> troubles_of(const pool::pool_picture& picture, const po
   return all;
 }
 
+std::vector<std::string> warnings_of(const pool::pool_picture& picture, const pool::pool_spec& pool,
+                                     const std::vector<foreseen_loss>& losses) {
+  const auto seconds = [](base::duration span) { return std::chrono::ceil<std::chrono::seconds>(span).count(); };
+  std::vector<std::string> all;
+  const auto* limit = pool::row_of(picture.restore_within, pool.name);
+  const auto slowest = std::ranges::max_element(losses, {}, [](const foreseen_loss& each) {
+    return each.bounds.value_or(pool::loss_bounds{}).at_worst.live_again;
+  });
+  if (limit != nullptr && limit->count() != 0 && slowest != losses.end() && slowest->bounds &&
+      slowest->bounds->at_worst.live_again > *limit)
+    all.push_back(fmt::format("if {} {} is lost, placing its orders again takes {} s, at worst {} s, but "
+                              "orders.restore_within gives them up after {} s: raise it, or keep fewer orders there",
+                              slowest->of, slowest->name, seconds(slowest->bounds->at_rest.live_again),
+                              seconds(slowest->bounds->at_worst.live_again), seconds(*limit)));
+  for (const auto& [name, node] : picture.seen.nodes)
+    if (pool.rules.rebalance && node.returns.losses() > 1 && picture.seen.now < node.calm_from)
+      all.push_back(fmt::format("{} has lost its connections {} times in a row, and gets none back for {} s", name,
+                                node.returns.losses(), seconds(node.calm_from - picture.seen.now)));
+  return all;
+}
+
 std::vector<std::string> pool_troubles(const pool::pool_board& board, base::time_point now) {
   return board.read([now](const pool::pool_picture& picture) {
     std::vector<std::string> all;

@@ -34,7 +34,11 @@ struct foreseen_loss {
 /// What an operator has to know of it, a sentence each.
 [[nodiscard]] std::vector<std::string> troubles_of(const pool::pool_picture& picture, const pool::pool_spec& pool);
 
-/// The same of all pools in short, for `status`.
+/// What may go wrong later, a sentence each: `pool show` has these too, and `status` does not.
+[[nodiscard]] std::vector<std::string> warnings_of(const pool::pool_picture& picture, const pool::pool_spec& pool,
+                                                   const std::vector<foreseen_loss>& losses);
+
+/// The troubles of all pools in short, for `status`.
 [[nodiscard]] std::vector<std::string> pool_troubles(const pool::pool_board& board, base::time_point now);
 /// Empty: this node knows all that its pools have done before it came.
 [[nodiscard]] std::string why_behind(const pool::pool_board& board);
