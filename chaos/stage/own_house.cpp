@@ -100,6 +100,8 @@ std::string node_text(const house_plan& plan, std::uint16_t exchange_port, std::
     each.url.port = exchange_port;
   if (world.cluster)
     put_behind_shim(made.config, place, plan.folder);
+  if (plan.adjust)
+    plan.adjust(made.config);
   return conf::print_config(made, false);
 }
 

@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -17,8 +18,9 @@ namespace cafnode::chaos {
 struct house_plan {
   script_stage stage;
   std::uint64_t seed = 1;
-  std::filesystem::path programs; // the folder of caf-node and exchange-sim
-  std::filesystem::path folder;   // an empty one of its own, for what they write
+  std::filesystem::path programs;                   // the folder of caf-node and exchange-sim
+  std::filesystem::path folder;                     // an empty one of its own, for what they write
+  std::function<void(conf::node_config&)> adjust{}; // the last word on each node's configuration; may be empty
 };
 
 /// An exchange and nodes of our own, on free ports of loopback. They end with this object, and with this process. Of
