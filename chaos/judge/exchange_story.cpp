@@ -37,7 +37,7 @@ constexpr std::array<std::string_view, 17> other_kinds{"started",
                                                        "reply_dropped",
                                                        "too_slow",
                                                        "fault_refused",
-
+                                                       "leg_traded",
                                                        "heartbeat_answered",
                                                        "tokens_expired"};
 

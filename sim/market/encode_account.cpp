@@ -69,6 +69,10 @@ json::object encoder::user_trade_object(const user_trade& made, std::int64_t use
     shown["label"] = made.label;
   if (!made.original_type.empty())
     shown["original_order_type"] = made.original_type;
+  if (!made.combo_id.empty()) {
+    shown["combo_id"] = made.combo_id;
+    shown["combo_trade_id"] = made.combo_trade_id;
+  }
   return shown;
 }
 
@@ -78,10 +82,12 @@ json::object encoder::position_object(const ledger& money, const account& who, s
   const position held = found == who.positions.end() ? position{} : found->second;
   const auto floating = money.profit_of(on, held, at.mark);
   const auto margin = money.margin_of(on, held, at.mark);
+  // The size of a future is in its quote currency, also where its orders count coins.
+  const bool is_linear_future = at.what.kind == instrument_kind::future && at.what.style == pay_style::linear;
   json::object made{{"instrument_name", at.what.name},
                     {"kind", name_of(at.what.kind)},
                     {"direction", held.size.is_zero() ? "zero" : (held.size > decimal{} ? "buy" : "sell")},
-                    {"size", number(held.size)},
+                    {"size", number(is_linear_future ? multiply(held.size, at.mark) : held.size)},
                     {"average_price", number(average_of(at.what, held.size, held.cost))},
                     {"mark_price", number(at.mark)},
                     {"index_price", number(at.index)},

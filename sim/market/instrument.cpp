@@ -109,6 +109,7 @@ instrument option(sys_days day, std::int64_t strike, bool call) {
 /// The dated future bought and the perpetual sold, at the difference of their prices.
 instrument future_spread(const std::string& coin, sys_days day, std::int64_t basis_ppm) {
   auto made = dated_future(coin, day, basis_ppm);
+  made.legs = {{coin + "-PERPETUAL", false}, {made.name, true}};
   made.name = coin + "-FS-" + date_name(day) + "_PERP";
   made.kind = instrument_kind::future_combo;
   made.style = pay_style::linear;

@@ -25,6 +25,12 @@ struct tick_step {
   decimal tick;
 };
 
+/// One side of a future spread.
+struct spread_leg {
+  std::string instrument;
+  bool is_bought = false; // by who buys the spread
+};
+
 /// One instrument as A5 of the exchange's reference describes it. Amounts are USD for inverse futures, else base coin.
 struct instrument {
   std::string name;
@@ -48,9 +54,10 @@ struct instrument {
   int leverage = 1;
   std::int64_t created_ms = 0;
   std::int64_t expires_ms = 0;
-  decimal strike;             // options
-  bool call = false;          // options
-  std::int64_t basis_ppm = 0; // of a future over its index
+  decimal strike;               // options
+  bool call = false;            // options
+  std::int64_t basis_ppm = 0;   // of a future over its index
+  std::vector<spread_leg> legs; // of a spread, whose price is the bought leg's less the sold leg's
 
   [[nodiscard]] decimal tick_at(decimal price) const;
 

@@ -36,7 +36,7 @@ ledger::booked ledger::book(account& who, std::size_t on, side direction, decima
   const decimal signed_amount = direction == side::buy ? amount : -amount;
   booked result{fee_of(what, amount, price, maker), {}};
   if (what.is_spread())
-    return result; // the positions would be those of its legs, which are not kept
+    return result; // its legs have the positions and the fees
   add_to(settled.balance, -result.fee);
   add_to(settled.fees, result.fee);
   if (what.style == pay_style::spot) {

@@ -135,6 +135,7 @@ void matching::fill(order& taker, order& maker, decimal amount, base::moment now
   const bool self_trade = !taker.account.empty() && taker.account == maker.account;
   const auto made = make_trade(at, taker.direction, amount, price, now);
   listener_.on_trade(made);
+  trade_legs(taker, maker, made, now);
   book_side(taker, made, false, self_trade, now);
   book_side(maker, made, true, self_trade, now);
 }
@@ -181,16 +182,58 @@ void matching::book_side(order& of, const trade& made, bool maker, bool self_tra
   const auto booked = accounts_.book(*accounts_.of(of.account), of.on, of.direction, made.amount, made.price, maker);
   user_trade mine{made,       of.account,    of.id, of.label,     of.original_type, of.direction, of.type, of.state,
                   booked.fee, booked.profit, maker, of.post_only, of.reduce_only,   self_trade,   of.mmp};
-  auto& [kept, count] = user_trades_[of.account];
-  ++count;
-  kept.push_back(mine);
-  while (kept.size() > options_.trades_max)
-    kept.pop_front();
+  keep(mine);
   audit_fill(mine, of);
   listener_.on_order(of);
   listener_.on_user_trade(mine);
   if (of.state == order_state::filled)
     orders_.retire(of, now);
+}
+
+/// A trade of a spread is a trade of each leg, too. The sold leg goes at its mark.
+void matching::trade_legs(const order& taker, const order& maker, const trade& spread, base::moment now) {
+  const auto& legs = floor_.at(spread.on).what.legs;
+  for (const auto& leg : legs) {
+    const auto& sold = *floor_.find(std::ranges::find(legs, false, &spread_leg::is_bought)->instrument);
+    const auto price = floor_to(sold.mark, sold.what.tick) + (leg.is_bought ? spread.price : decimal{});
+    const auto direction = leg.is_bought ? taker.direction : maker.direction;
+    const auto made = make_trade(*floor_.find(leg.instrument), direction, spread.amount, price, now);
+    listener_.on_trade(made);
+    book_leg(taker, made, spread, leg.is_bought, false);
+    book_leg(maker, made, spread, leg.is_bought, true);
+  }
+}
+
+/// A leg has the label of the spread's order and an order id of its own.
+void matching::book_leg(const order& of, const trade& leg, const trade& spread, bool is_bought, bool maker) {
+  if (of.account.empty())
+    return;
+  const auto& what = floor_.at(leg.on).what;
+  const auto direction = is_bought ? of.direction : opposite(of.direction);
+  const auto booked = accounts_.book(*accounts_.of(of.account), leg.on, direction, leg.amount, leg.price, maker);
+  user_trade mine{leg,       of.account,        next_order_id(what), of.label,   {},
+                  direction, order_type::limit, order_state::filled, booked.fee, booked.profit,
+                  maker};
+  mine.combo_id = floor_.at(spread.on).what.name;
+  mine.combo_trade_id = spread.id;
+  keep(mine);
+  audit_.record("leg_traded", {{"trade_id", leg.id},
+                               {"combo_trade_id", spread.id},
+                               {"label", of.label},
+                               {"account", of.account},
+                               {"instrument", what.name},
+                               {"side", name_of(direction)},
+                               {"fill_price", leg.price.to_string()},
+                               {"fill_amount", leg.amount.to_string()}});
+  listener_.on_user_trade(mine);
+}
+
+void matching::keep(const user_trade& made) {
+  auto& [kept, count] = user_trades_[made.account];
+  ++count;
+  kept.push_back(made);
+  while (kept.size() > options_.trades_max)
+    kept.pop_front();
 }
 
 void matching::audit_fill(const user_trade& made, const order& of) {

@@ -67,6 +67,9 @@ private:
   void fill(order& taker, order& maker, decimal amount, base::moment now);
   trade make_trade(listing& at, side direction, decimal amount, decimal price, base::moment now);
   void book_side(order& of, const trade& made, bool maker, bool self_trade, base::moment now);
+  void trade_legs(const order& taker, const order& maker, const trade& spread, base::moment now);
+  void book_leg(const order& of, const trade& leg, const trade& spread, bool is_bought, bool maker);
+  void keep(const user_trade& made);
   void apply(order& of, decimal amount, decimal price, base::moment now);
   void audit_fill(const user_trade& made, const order& of);
 

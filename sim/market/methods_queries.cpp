@@ -76,14 +76,20 @@ rpc_answer open_orders_by_label(trading_rooms& rooms, request& asked) {
   });
 }
 
+/// The history has only orders that traded, and gets them late.
+bool is_in_history(const trading_rooms& rooms, const order& one, base::moment now) {
+  return !one.is_live() && !one.filled.is_zero() && now.steady - one.closed_at >= rooms.options.history_lag;
+}
+
 rpc_answer order_state_by_id(trading_rooms& rooms, request& asked) {
   const auto id = asked.in.text("order_id");
   const bool historical = asked.in.flag("historical", false);
   if (asked.in.failed())
     return failed(asked.in.why());
   const auto* found = rooms.orders.find(id);
-  const bool known = found != nullptr && found->account == asked.who.account &&
-                     (historical || rooms.orders.is_remembered(*found, asked.now));
+  const bool known =
+      found != nullptr && found->account == asked.who.account &&
+      (rooms.orders.is_remembered(*found, asked.now) || (historical && is_in_history(rooms, *found, asked.now)));
   const auto* seen = known ? rooms.orders.as_seen(*found, asked.now) : nullptr;
   if (seen == nullptr)
     return failed(fault(10004, "order_not_found"));
@@ -104,22 +110,27 @@ rpc_answer order_state_by_label(trading_rooms& rooms, request& asked) {
   return answered(std::move(all));
 }
 
-/// Closed orders, newest first. Those that never filled only when asked for; those out of memory only as history.
+/// Closed orders, newest first. Recent ones that never filled only when asked for. The history reaches back two days,
+/// or all the way with `include_old`.
 rpc_answer history_where(trading_rooms& rooms, request& asked, const wanted& is_wanted) {
   const auto count = static_cast<std::size_t>(asked.in.whole("count", 20, 1, 1'000));
   auto skip = asked.in.whole("offset", 0, 0, 1'000'000);
   const bool unfilled = asked.in.flag("include_unfilled", false);
-  const bool historical = asked.in.flag("historical", false) || asked.in.flag("include_old", false);
+  const bool historical = asked.in.flag("historical", false);
+  const bool include_old = asked.in.flag("include_old", false);
   const bool continued = asked.in.flag("with_continuation", false);
+  if (unfilled && historical)
+    asked.in.refuse("include_unfilled", "cannot be true together with historical");
   if (asked.in.failed())
     return failed(asked.in.why());
   json::array all;
   const auto& closed = rooms.orders.closed(asked.who.account);
   for (auto each = closed.rbegin(); each != closed.rend() && all.size() < count; ++each) {
     const auto& one = **each;
-    const bool counts = (unfilled || !one.filled.is_zero()) &&
-                        (historical || rooms.orders.is_remembered(one, asked.now)) &&
-                        is_wanted(one, rooms.floor.at(one.on));
+    const bool is_kept = historical ? is_in_history(rooms, one, asked.now) &&
+                                          (include_old || asked.now.steady - one.closed_at < std::chrono::days{2})
+                                    : rooms.orders.is_remembered(one, asked.now) && (unfilled || !one.filled.is_zero());
+    const bool counts = is_kept && is_wanted(one, rooms.floor.at(one.on));
     if (counts && skip-- <= 0)
       all.push_back(rooms.writer.order_object(one, user_of(rooms, asked)));
   }

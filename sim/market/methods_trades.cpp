@@ -97,15 +97,16 @@ rpc_answer last_trades_by_currency(trading_rooms& rooms, request& asked) {
       page<trade>(std::move(found), window, [&](const trade& each) { return rooms.writer.trade_object(each); }));
 }
 
-/// The account's trades that a predicate wants; without `historical` only those of the last day.
+/// The account's trades that a predicate wants; those of the last day, or with `historical` all but the newest.
 template<class Wanted>
 std::vector<const user_trade*> mine(trading_rooms& rooms, request& asked, const trade_window& window, Wanted wanted) {
   const bool historical = asked.in.flag("historical", false);
-  const auto oldest =
-      base::to_unix_ms(asked.now.wall) - std::chrono::milliseconds{rooms.options.trade_retention}.count();
+  const auto oldest = base::to_unix_ms(asked.now.wall - rooms.options.trade_retention);
+  const auto newest = base::to_unix_ms(asked.now.wall - rooms.options.history_lag);
   std::vector<const user_trade*> found;
   for (const auto& each : rooms.engine.user_trades(asked.who.account))
-    if ((historical || each.what.at_ms >= oldest) && is_inside(each.what, window) && wanted(each))
+    if ((historical ? each.what.at_ms <= newest : each.what.at_ms >= oldest) && is_inside(each.what, window) &&
+        wanted(each))
       found.push_back(&each);
   return found;
 }

@@ -32,6 +32,7 @@ struct exchange_options {
 
   // Rules.
   bool post_only_default = false;
+  bool crossing_edit_fails = false; // a post-only edit that cancels its order is answered 11054, not with the order
   self_trade_mode self_trades = self_trade_mode::reject_taker;
   std::int64_t price_band_permille = 15; // around the mark; beyond it 10005 and 10007
   std::size_t open_orders_max = 10'000;  // an account; beyond it 10013
@@ -40,6 +41,7 @@ struct exchange_options {
   // Memory.
   std::chrono::minutes order_retention{30};
   std::chrono::hours trade_retention{24};
+  std::chrono::seconds history_lag{60};   // what is younger is not in the history yet
   std::size_t closed_orders_max = 20'000; // an account; older ones are forgotten for good
   std::size_t trades_max = 20'000;        // an account
   std::size_t labels_max = 1'000'000;     // an account; the uses of later ones are not counted

@@ -106,6 +106,8 @@ struct user_trade {
   bool reduce_only = false;
   bool self_trade = false;
   bool mmp = false;
+  std::string combo_id{};       // of a leg: the spread's name
+  std::string combo_trade_id{}; // and its trade
 };
 
 /// What the fills of an order or a position cost, at 10^-16: coin for inverse instruments, else settlement currency.

@@ -7,6 +7,8 @@ namespace cafnode::sim {
 
 namespace {
 
+constexpr int code_post_only_reject = 11054;
+
 /// The order as it would be after the edit.
 order_request wish_of(const order& changing, const edit_request& asked, listing& at) {
   order_request wish;
@@ -33,6 +35,11 @@ order_result order_entry::edit(order& changing, const edit_request& asked, base:
   auto wish = wish_of(changing, asked, floor_.at(changing.on));
   if (auto why = refuse_edit(changing, wish, now); why.code != 0) {
     audit_refusal(wish, why);
+    if (why.code == code_post_only_reject) { // it costs the order
+      engine_.cancel(changing, "edit_post_only_reject", now);
+      if (!options_.crossing_edit_fails)
+        return order_outcome{&changing, {}};
+    }
     return base::failure{std::move(why)};
   }
   const auto before = engine_.user_trades_made(changing.account);

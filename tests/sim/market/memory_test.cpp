@@ -55,7 +55,7 @@ SCENARIO("a label does not make an order unique, and the exchange tells who used
   CHECK(world.good("private/cancel_by_label", R"({"label":"twin"})").as_int64() == 0);
 }
 
-SCENARIO("a closed order is forgotten after its retention unless asked as history") {
+SCENARIO("a closed order is forgotten after its retention, for good if it never traded") {
   exchange_world world;
   const auto id = id_of(world.order("buy", "50000", "10", R"(,"label":"old")"));
   world.good("private/cancel", by_id(id));
@@ -71,9 +71,8 @@ SCENARIO("a closed order is forgotten after its retention unless asked as histor
   CHECK(world.bad("private/cancel", by_id(id)) == 10004);
   CHECK(world.good("private/get_order_state_by_label", R"({"currency":"BTC","label":"old"})").as_array().empty());
   CHECK(count("") == 0);
-  CHECK(count(R"(,"historical":true)") == 1);
-  CHECK(text_at(world.good("private/get_order_state", by_id(id, R"(,"historical":true)")), "order_state") ==
-        "cancelled");
+  CHECK(count(R"(,"include_old":true)") == 0);
+  CHECK(world.bad("private/get_order_state", by_id(id, R"(,"historical":true)")) == 10004);
 }
 
 SCENARIO("order history leaves out what never filled unless asked") {

@@ -139,7 +139,6 @@ SCENARIO("an edit is held to the same rules as a new order") {
   };
   CHECK(edited(R"("amount":15)") == -32602);
   CHECK(edited(R"("amount":20,"price":60000.2)") == -32602);
-  CHECK(edited(R"("amount":20,"price":60010)") == 11054);
   CHECK(edited(R"("amount":20,"valid_until":1)") == 13888);
   world.order("sell", "60000", "10", "", "bob");
   CHECK(edited(R"("amount":10)") == 11008);
