@@ -27,6 +27,7 @@ struct question {
   std::string order_id;      // by_id, fills_of_order
   std::int64_t since_ms = 0; // fills_since
   bool is_old = false;       // closed_orders, fills_of_order: what it is about may be in the exchange's history only
+  std::size_t offset = 0;    // closed_orders: so many of the latest are left out
 };
 
 /// What is known of an order in doubt by answers that did not name it: when the exchange gave each, by its own clock.
@@ -36,6 +37,11 @@ struct evidence {
   std::int64_t closed_ms = 0;      // it was not among the closed ones of its instrument
   std::int64_t traded_ms = 0;      // all its trades until then are known
   std::int64_t trades_from_ms = 0; // those before are known, if the exchange tells them page by page
+  std::int64_t old_closed_ms = 0;  // nor in the history of its instrument
+  std::int64_t old_traded_ms = 0;  // those of its trades that are in the history are known
+  std::int64_t paged_ms = 0;       // the trades of its instrument were read to their end
+  std::int64_t unclear_ms = 0;     // an answer did name it, in a state that this version does not know
+  std::int64_t cancelled_ms = 0;   // the `unclear_ms` after which it was last tried to cancel it
   bool sought_trades = false;      // those of this order were asked for, whatever came of that
 };
 

@@ -95,6 +95,10 @@ venues::request_id exchange_client::submit(const order_command& command) {
       return self.machine_->cancel(cancel.order_id, self.now(), self);
     }
 
+    venues::request_id operator()(const cancel_everything& cancel) const {
+      return self.machine_->cancel_all(cancel.instrument, self.now(), self);
+    }
+
     venues::request_id operator()(const orders::question& question) const { return self.submit(question); }
   };
 
@@ -107,7 +111,8 @@ venues::request_id exchange_client::submit(const orders::question& question) {
   case question_kind::open_orders:
     return machine_->list_open_orders(now(), *this);
   case question_kind::closed_orders:
-    return machine_->list_closed_orders(question.instrument, question.is_old, now(), *this);
+    return question.offset == 0 ? machine_->list_closed_orders(question.instrument, question.is_old, now(), *this)
+                                : machine_->list_more_closed_orders(question.instrument, question.offset, now(), *this);
   case question_kind::by_label:
     return machine_->query_label(question.label, question.instrument, now(), *this);
   case question_kind::by_id:

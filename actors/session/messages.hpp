@@ -101,10 +101,15 @@ struct cancel_by_id {
   std::string order_id;
 };
 
+/// The exchange's mass cancel: every order of the account, also those of others.
+struct cancel_everything {
+  std::string instrument; // empty: all
+};
+
 /// One request for the exchange. Gate to client; answered by order_news with the same token.
 struct order_command {
   std::uint64_t token = 0;
-  std::variant<venues::order_request, venues::edit_request, cancel_by_id, orders::question> what;
+  std::variant<venues::order_request, venues::edit_request, cancel_by_id, orders::question, cancel_everything> what;
   std::uint64_t epoch = 0; // of the master that has decided it; 0: it needs none
 };
 
@@ -118,7 +123,7 @@ struct order_news {
   std::uint64_t token = 0;
   std::variant<not_sent, venues::order_accepted, venues::order_acknowledged, venues::request_failed,
                venues::orders_listed, venues::fills_listed, venues::positions_listed, venues::order_updated,
-               venues::filled>
+               venues::filled, venues::all_cancelled>
       what;
 };
 

@@ -68,8 +68,14 @@ struct request_failed {
   bool breaks_a_rule = false; // one of the instrument's: it is closed, or its ticks are others
 };
 
-/// How many orders a cancel by label, or of all, has cancelled.
+/// How many orders a cancel by label has cancelled.
 struct cancel_counted {
+  request_id request = 0;
+  std::int64_t count = 0;
+};
+
+/// How many orders a mass cancel has cancelled. Each of them is also reported by `order_updated`.
+struct all_cancelled {
   request_id request = 0;
   std::int64_t count = 0;
 };
@@ -80,14 +86,21 @@ struct orders_listed {
   std::vector<order_report> orders;
   std::int64_t exchange_ms = 0; // the exchange's own clock as it answered, Unix time; 0: it did not say
   std::size_t unreadable = 0;   // orders that are there and not in `orders`: only without any can one be absent
+  bool has_more = false;        // of closed orders: the page is full, and older ones may follow
 };
 
 struct fills_listed {
   request_id request = 0;
   std::vector<fill_report> fills;
   bool has_more = false;
-  std::int64_t exchange_ms = 0; // as of orders_listed
-  std::size_t unreadable = 0;   // likewise
+  std::int64_t exchange_ms = 0;  // as of orders_listed
+  std::size_t unreadable = 0;    // likewise
+  std::int64_t continues_ms = 0; // with `has_more`: the next page begins here; 0: at the last of `fills`
+
+  /// From when to ask for the next page, if `has_more`; 0: the page does not say.
+  [[nodiscard]] std::int64_t next_ms() const noexcept {
+    return continues_ms != 0 || fills.empty() ? continues_ms : fills.back().at_ms;
+  }
 };
 
 struct positions_listed {
@@ -201,7 +214,7 @@ using event = std::variant<stage_reached, test_requested, heartbeat_seen, heartb
                            order_accepted, request_failed, cancel_counted, orders_listed, fills_listed,
                            positions_listed, order_updated, filled, position_changed, ticker, book_changed, book_gap,
                            public_trade, raw_notification, platform_changed, protocol_fault, upkeep_failed,
-                           order_acknowledged, instruments_listed>;
+                           order_acknowledged, instruments_listed, all_cancelled>;
 
 [[nodiscard]] std::string_view to_string(stage value) noexcept;
 [[nodiscard]] std::string_view to_string(fault_kind value) noexcept;

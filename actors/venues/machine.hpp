@@ -143,12 +143,17 @@ public:
   virtual void answer_heartbeat(base::moment now, outbox& out) = 0;
 
   // Orders and queries: each is sent at once and answered by exactly one of order_accepted, order_acknowledged,
-  // cancel_counted, a *_listed or request_failed, with the id given back here. 0: not sent, because `pending_max`
-  // requests wait or the session is not resumed.
+  // cancel_counted, all_cancelled, a *_listed or request_failed, with the id given back here. 0: not sent, because
+  // `pending_max` requests wait or the session is not resumed.
   virtual request_id place(const order_request& order, base::moment now, outbox& out) = 0;
   virtual request_id edit(const edit_request& change, base::moment now, outbox& out) = 0;
   virtual request_id cancel(std::string_view order_id, base::moment now, outbox& out) = 0;
   virtual request_id cancel_by_label(std::string_view label, base::moment now, outbox& out) = 0;
+
+  /// Cancels every order of the account, whoever placed it; of one instrument, unless that is empty. 0 also where an
+  /// exchange has no mass cancel.
+  virtual request_id cancel_all(std::string_view, base::moment, outbox&) { return 0; }
+
   virtual request_id list_open_orders(base::moment now, outbox& out) = 0;
   virtual request_id query_order(std::string_view order_id, base::moment now, outbox& out) = 0;
   /// `instrument` tells the currency that the exchange wants beside the label.
@@ -156,11 +161,15 @@ public:
                                  outbox& out) = 0;
   /// `is_old`: the order is over for so long that an exchange may have it in its history only.
   virtual request_id list_fills_of_order(std::string_view order_id, bool is_old, base::moment now, outbox& out) = 0;
-  /// The oldest first, from that time on by the exchange's clock.
+  /// One page, the oldest first, from that time on by the exchange's clock; the next begins at `next_ms()`.
   virtual request_id list_fills_since(std::string_view instrument, std::int64_t since_ms, base::moment now,
                                       outbox& out) = 0;
-  /// The latest of an instrument that are over, those that never traded among them.
+  /// The latest of an instrument that are over. The history (`is_old`) may lack those that never traded.
   virtual request_id list_closed_orders(std::string_view instrument, bool is_old, base::moment now, outbox& out) = 0;
+
+  /// A later page of `list_closed_orders`, after one that `has_more`: it leaves out the latest `offset` recent orders.
+  virtual request_id list_more_closed_orders(std::string_view, std::size_t, base::moment, outbox&) { return 0; }
+
   virtual request_id list_positions(base::moment now, outbox& out) = 0;
 
   /// Asks for a part of the list of instruments, answered by `instruments_listed`: the first, when `part` is empty,

@@ -72,6 +72,7 @@ struct order_report {
   bool post_only = false;
   bool reduce_only = false;
   std::uint16_t lacks = 0; // report_field
+  bool is_leg = false;     // the exchange made it to execute a combination, whose label it carries; not stored
 };
 
 /// One fill of ours.
@@ -89,6 +90,8 @@ struct fill_report {
   std::int64_t at_ms = 0;
   bool maker = false;
   std::uint16_t lacks = 0; // report_field: of price, amount and side
+  bool is_leg = false;     // of a combination's trade: it has that order's label and an order id of its own; not stored
+  std::string combination_trade_id{}; // of a leg; may be empty; not stored
 };
 
 struct position_report {

@@ -16,7 +16,8 @@ constexpr std::array venues_known{
           deribit::subscribe_pool,
           deribit::query_credits,
           keep_alive::answers,
-          {deribit::label_bytes_max, "._-"}},
+          {deribit::label_bytes_max, "._-"},
+          deribit::day_ends_at},
 };
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "actors/venues/label_rules.hpp"
 #include "actors/venues/machine.hpp"
 
+#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <span>
@@ -24,6 +25,7 @@ struct venue {
   std::int64_t query_credits;     // what a query costs of `credits::other`
   venues::keep_alive keep_alive;
   label_rules labels;
+  std::chrono::minutes day_ends_at{0}; // after midnight UTC: good-til-day orders expire
 };
 
 /// All that this program speaks, each name once.

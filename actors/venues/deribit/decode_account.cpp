@@ -10,12 +10,12 @@ using json::reader;
 using venues::fault_kind;
 using venues::order_state;
 
-constexpr json::key_set<16> order_keys{"order",
+constexpr json::key_set<17> order_keys{"order",
                                        6,
                                        {"order_id", "instrument_name", "direction", "order_state", "amount",
                                         "last_update_timestamp", "creation_timestamp", "order_type", "label", "price",
                                         "filled_amount", "average_price", "cancel_reason", "replaced", "post_only",
-                                        "reduce_only"}};
+                                        "reduce_only", "combo_order_id"}};
 
 enum order_key : std::size_t {
   order_id,
@@ -34,19 +34,20 @@ enum order_key : std::size_t {
   replaced,
   post_only,
   reduce_only,
+  combo_order_id,
 };
 
-constexpr json::key_set<12> fill_keys{"trade",
+constexpr json::key_set<14> fill_keys{"trade",
                                       8,
                                       {"trade_id", "order_id", "instrument_name", "direction", "price", "amount",
-                                       "trade_seq", "timestamp", "label", "fee", "fee_currency", "liquidity"}};
-constexpr json::key_set<4> position_keys{"position", 3, {"instrument_name", "size", "direction", "average_price"}};
+                                       "trade_seq", "timestamp", "label", "fee", "fee_currency", "liquidity",
+                                       "combo_id", "combo_trade_id"}};
 constexpr json::key_set<2> placed_keys{"result", 1, {"order", "trades"}};
 constexpr json::key_set<2> page_keys{"result", 1, {"trades", "has_more"}};
 constexpr json::key_set<3> change_keys{"data", 0, {"orders", "trades", "positions"}};
 
 /// What a report lacks when the field with this index cannot be read.
-constexpr std::array<std::uint16_t, 16> order_field_bits{venues::field_id,
+constexpr std::array<std::uint16_t, 17> order_field_bits{venues::field_id,
                                                          venues::field_instrument,
                                                          venues::field_side,
                                                          venues::field_state,
@@ -74,19 +75,20 @@ void reset(venues::order_report& order) {
   order.state = order_state::unknown;
   order.price = order.amount = order.filled = order.average_price = {};
   order.created_ms = order.updated_ms = 0;
-  order.replaced = order.post_only = order.reduce_only = false;
+  order.replaced = order.post_only = order.reduce_only = order.is_leg = false;
   order.lacks = venues::field_label | venues::field_price | venues::field_filled; // until they come
 }
 
+/// An order that a speed bump holds is alive. A stop order that fires and is rejected has "rejected:<reason>".
 bool read_state(reader& in, order_state& to) {
   const auto found = in.token();
-  to = found == R"("open")"          ? order_state::open
-       : found == R"("filled")"      ? order_state::filled
-       : found == R"("cancelled")"   ? order_state::cancelled
-       : found == R"("rejected")"    ? order_state::rejected
-       : found == R"("untriggered")" ? order_state::untriggered
-       : found == R"("triggered")"   ? order_state::triggered
-                                     : order_state::unknown;
+  to = found == R"("open")" || found == R"("speed_bumped")"             ? order_state::open
+       : found == R"("filled")"                                         ? order_state::filled
+       : found == R"("cancelled")"                                      ? order_state::cancelled
+       : found == R"("rejected")" || found.starts_with(R"("rejected:)") ? order_state::rejected
+       : found == R"("untriggered")"                                    ? order_state::untriggered
+       : found == R"("triggered")"                                      ? order_state::triggered
+                                                                        : order_state::unknown;
   if (to == order_state::unknown)
     return in.fail(fault_kind::unknown_word, "is no state of an order", "order_state", found);
   return in.skip();
@@ -112,6 +114,10 @@ bool read_label(reader& in, venues::order_report& to) {
     return in.skip();
   to.lacks &= static_cast<std::uint16_t>(~venues::field_label);
   return in.name("label", to.label);
+}
+
+bool has_value(const reader& in) noexcept {
+  return !in.is_null() && in.token() != R"("")";
 }
 
 bool read_order_field(reader& in, std::size_t key, std::string_view name, venues::order_report& to) {
@@ -149,6 +155,9 @@ bool read_order_field(reader& in, std::size_t key, std::string_view name, venues
     return in.is_null() || in.flag(name, to.post_only);
   case reduce_only:
     return in.is_null() || in.flag(name, to.reduce_only);
+  case combo_order_id:
+    to.is_leg = has_value(in);
+    return true;
   default:
     return true;
   }
@@ -234,14 +243,19 @@ bool read_fill_field(reader& in, std::size_t key, std::string_view name, venues:
     return in.rounded_or_null(name, to.fee);
   case 10:
     return in.is_null() || in.text(name, to.fee_currency);
-  default:
+  case 11:
     return read_liquidity(in, to.maker);
+  case 12:
+    to.is_leg = has_value(in);
+    return true;
+  default:
+    return in.is_null() || in.name(name, to.combination_trade_id);
   }
 }
 
 /// A fill without its id cannot be told from one that was counted before.
 bool read_fill(reader& in, venues::fill_report& to) {
-  constexpr std::array<std::uint16_t, 12> bits{
+  constexpr std::array<std::uint16_t, 14> bits{
       0, venues::field_id, venues::field_instrument, venues::field_side, venues::field_price, venues::field_amount};
   return in.walk_bearing(
              fill_keys, [&](std::size_t key, std::string_view name) { return read_fill_field(in, key, name, to); },
@@ -251,39 +265,6 @@ bool read_fill(reader& in, venues::fill_report& to) {
 
 bool read_fill_array(reader& in, std::vector<venues::fill_report>& to) {
   return in.records("trades", to, [&](auto& fill) { return read_fill(in, fill); });
-}
-
-/// The size of a short position is negative; where it is not, the direction says so.
-bool read_position(reader& in, venues::position_report& to) {
-  std::string_view way;
-  bool lacks_size = false;
-  const bool read = in.walk_bearing(
-      position_keys,
-      [&](std::size_t key, std::string_view name) {
-        switch (key) {
-        case 0:
-          return in.text(name, to.instrument);
-        case 1:
-          return in.exact(name, to.size);
-        case 2:
-          return in.text(name, way);
-        default:
-          return in.rounded_or_null(name, to.average_price);
-        }
-      },
-      [&](std::size_t key) { lacks_size = lacks_size || key == 1; });
-  if (!read)
-    return false;
-  const bool told = way == "buy" || way == "sell" || way == "zero" || to.size <= base::decimal{};
-  if (to.instrument.empty() || lacks_size || !told)
-    return in.fail(fault_kind::unknown_word, "is of no instrument, size or direction that is known", "position", way);
-  if (way == "sell" && to.size > base::decimal{})
-    to.size = -to.size;
-  return true;
-}
-
-bool read_position_array(reader& in, std::vector<venues::position_report>& to) {
-  return in.records("positions", to, [&](auto& position) { return read_position(in, position); });
 }
 
 } // namespace
@@ -329,11 +310,6 @@ decode_fault frame_decoder::read_fills(std::vector<venues::fill_report>& to, boo
       return key == 0 ? read_fill_array(in, to) : in.is_null() || in.flag(name, has_more);
     });
   });
-}
-
-decode_fault frame_decoder::read_positions(std::vector<venues::position_report>& to) {
-  to.clear();
-  return state_->content([&] { return read_position_array(state_->in, to); });
 }
 
 bool frame_decoder::content_is_array() const noexcept {

@@ -7,6 +7,9 @@ namespace cafnode::deribit {
 
 namespace json = venues::json;
 
+/// Reads an array of positions, with sizes in the unit of their orders.
+bool read_position_array(json::reader& in, std::vector<venues::position_report>& to);
+
 /// What the keys of a frame, and of its params, tell before its content is read.
 struct frame_outline {
   std::string_view method;

@@ -24,6 +24,15 @@ std::string_view word_of(venues::time_in_force tif) noexcept {
   return "good_til_cancelled";
 }
 
+/// `post_only` has two documented defaults, so it is always sent. Spot orders may not name `reduce_only`.
+void write_flags(frame_writer& to, bool post_only, bool reduce_only) {
+  to.flag("post_only", post_only);
+  if (post_only)
+    to.flag("reject_post_only", true);
+  if (reduce_only)
+    to.flag("reduce_only", true);
+}
+
 } // namespace
 
 frame_writer::frame_writer() {
@@ -139,9 +148,7 @@ std::string_view write_place(frame_writer& to, venues::request_id id, const venu
   }
   if (!order.label.empty())
     to.text("label", order.label);
-  to.flag("post_only", order.post_only);
-  to.flag("reject_post_only", order.post_only);
-  to.flag("reduce_only", order.reduce_only);
+  write_flags(to, order.post_only, order.reduce_only);
   if (order.valid_until_ms != 0)
     to.whole("valid_until", order.valid_until_ms);
   return to.finish();
@@ -152,9 +159,7 @@ std::string_view write_edit(frame_writer& to, venues::request_id id, const venue
   to.text("order_id", change.order_id);
   to.number("amount", change.amount);
   to.number("price", change.price);
-  to.flag("post_only", change.post_only);
-  to.flag("reject_post_only", change.post_only);
-  to.flag("reduce_only", change.reduce_only);
+  write_flags(to, change.post_only, change.reduce_only);
   if (change.valid_until_ms != 0)
     to.whole("valid_until", change.valid_until_ms);
   return to.finish();
@@ -202,23 +207,27 @@ std::string_view write_trades_of_order(frame_writer& to, venues::request_id id, 
 }
 
 std::string_view write_trades_between(frame_writer& to, venues::request_id id, std::string_view instrument,
-                                      std::int64_t from_ms, std::int64_t to_ms) {
+                                      std::int64_t from_ms, std::int64_t to_ms, bool is_old) {
   to.begin(id, request_kind::trades_of_instrument);
   to.text("instrument_name", instrument);
   to.whole("start_timestamp", from_ms);
   to.whole("end_timestamp", to_ms);
   to.whole("count", rows_per_page_max);
   to.text("sorting", "asc");
-  to.flag("historical", to_ms - from_ms >= trades_kept_ms);
+  to.flag("historical", is_old);
   return to.finish();
 }
 
-std::string_view write_closed_orders(frame_writer& to, venues::request_id id, std::string_view instrument,
-                                     bool is_old) {
+std::string_view write_closed_orders(frame_writer& to, venues::request_id id, std::string_view instrument, bool is_old,
+                                     std::size_t offset) {
   to.begin(id, request_kind::closed_orders);
   to.text("instrument_name", instrument);
   to.whole("count", rows_per_page_max);
-  to.flag("include_unfilled", true);
+  if (offset != 0)
+    to.whole("offset", static_cast<std::int64_t>(offset));
+  to.flag("include_old", true); // without it, nothing older than two days
+  if (!is_old)                  // the exchange refuses the two together
+    to.flag("include_unfilled", true);
   to.flag("historical", is_old);
   return to.finish();
 }

@@ -62,9 +62,9 @@ private:
                                                      bool is_old);
 [[nodiscard]] std::string_view write_trades_between(frame_writer& to, venues::request_id id,
                                                     std::string_view instrument, std::int64_t from_ms,
-                                                    std::int64_t to_ms);
+                                                    std::int64_t to_ms, bool is_old = false);
 [[nodiscard]] std::string_view write_closed_orders(frame_writer& to, venues::request_id id, std::string_view instrument,
-                                                   bool is_old);
+                                                   bool is_old, std::size_t offset = 0);
 /// `part` is one of those that instruments_listed::more names, or empty.
 [[nodiscard]] std::string_view write_instruments(frame_writer& to, venues::request_id id, std::string_view part);
 [[nodiscard]] std::string_view write_log_out(frame_writer& to, venues::request_id id);

@@ -106,8 +106,10 @@ void protocol_machine::receive_one(std::string_view frame, base::moment now, ven
     on_error(now, out);
     break;
   }
-  if (memory.head.exchange_us != 0)
+  if (memory.head.exchange_us != 0) {
     exchange_us_ = memory.head.exchange_us;
+    exchange_lead_ms_ = exchange_us_ / 1000 - base::to_unix_ms(now.wall);
+  }
   tell_notes(out);
 }
 

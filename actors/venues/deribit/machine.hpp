@@ -65,6 +65,7 @@ public:
   venues::request_id edit(const venues::edit_request& change, base::moment now, venues::outbox& out) override;
   venues::request_id cancel(std::string_view order_id, base::moment now, venues::outbox& out) override;
   venues::request_id cancel_by_label(std::string_view label, base::moment now, venues::outbox& out) override;
+  venues::request_id cancel_all(std::string_view instrument, base::moment now, venues::outbox& out) override;
   venues::request_id list_open_orders(base::moment now, venues::outbox& out) override;
   venues::request_id query_order(std::string_view order_id, base::moment now, venues::outbox& out) override;
   venues::request_id query_label(std::string_view label, std::string_view instrument, base::moment now,
@@ -75,6 +76,8 @@ public:
                                       venues::outbox& out) override;
   venues::request_id list_closed_orders(std::string_view instrument, bool is_old, base::moment now,
                                         venues::outbox& out) override;
+  venues::request_id list_more_closed_orders(std::string_view instrument, std::size_t offset, base::moment now,
+                                             venues::outbox& out) override;
   venues::request_id list_positions(base::moment now, venues::outbox& out) override;
   venues::request_id list_instruments(std::string_view part, base::moment now, venues::outbox& out) override;
 
@@ -142,7 +145,7 @@ private:
   template<class Write>
   venues::request_id ask(request_kind kind, base::moment now, venues::outbox& out, Write write);
   [[nodiscard]] decode_fault read_answer(const pending_request& request, venues::event& to);
-  void complete(venues::event& answer) const;
+  void complete(const pending_request& request, venues::event& answer, base::moment now) const;
   void on_result(base::moment now, venues::outbox& out);
   void on_error(base::moment now, venues::outbox& out);
   void on_owners_error(const pending_request& request, base::moment now, venues::outbox& out);
@@ -189,7 +192,8 @@ private:
   bool is_paid_ = false;                 // the next subscription; it follows an unsubscription of books
   bool unsubscribed_last_ = false;       // the latest call for channels
   progress progress_ = progress::fresh;
-  std::int64_t exchange_us_ = 0; // its clock in the latest answer that told it
+  std::int64_t exchange_us_ = 0;      // its clock in the latest answer that told it
+  std::int64_t exchange_lead_ms_ = 0; // of its clock over our wall clock, by the same answer
   bool heartbeat_set_ = false;
   std::optional<base::time_point> answer_due_; // of a heartbeat that was asked for while too many answers were unheard
   bool logged_in_ = false;

@@ -23,6 +23,13 @@ std::vector<std::string> parts_after(const std::vector<venues::instrument_rules>
   return parts;
 }
 
+/// The history lacks the newest trades, so its last page is followed by the recent ones.
+void continue_with_recent(venues::fills_listed& page, std::int64_t recent_from_ms) {
+  if (!page.has_more || page.next_ms() > recent_from_ms)
+    page.continues_ms = recent_from_ms;
+  page.has_more = true;
+}
+
 } // namespace
 
 bool protocol_machine::takes_requests() const noexcept {
@@ -63,6 +70,11 @@ request_id protocol_machine::cancel_by_label(std::string_view label, base::momen
   return ask(request_kind::cancel_by_label, "label", label, now, out);
 }
 
+request_id protocol_machine::cancel_all(std::string_view instrument, base::moment now, venues::outbox& out) {
+  return instrument.empty() ? ask(request_kind::cancel_all, {}, {}, now, out)
+                            : ask(request_kind::cancel_all_of_instrument, "instrument_name", instrument, now, out);
+}
+
 request_id protocol_machine::list_open_orders(base::moment now, venues::outbox& out) {
   return ask(request_kind::open_orders, {}, {}, now, out);
 }
@@ -99,15 +111,24 @@ request_id protocol_machine::list_fills_of_order(std::string_view order_id, bool
 request_id protocol_machine::list_fills_since(std::string_view instrument, std::int64_t since_ms, base::moment now,
                                               venues::outbox& out) {
   constexpr std::int64_t hour_ms = 3'600'000; // of which the exchange's clock is surely not ahead
-  return ask(request_kind::trades_of_instrument, now, out, [&](frame_writer& to, request_id id) {
-    return write_trades_between(to, id, instrument, since_ms, base::to_unix_ms(now.wall) + hour_ms);
-  });
+  const auto exchange_ms = base::to_unix_ms(now.wall) + exchange_lead_ms_;
+  const bool is_old = since_ms < exchange_ms - history_from_age_ms;
+  return ask(is_old ? request_kind::old_trades_of_instrument : request_kind::trades_of_instrument, now, out,
+             [&](frame_writer& to, request_id id) {
+               return write_trades_between(to, id, instrument, since_ms, exchange_ms + hour_ms, is_old);
+             });
 }
 
 request_id protocol_machine::list_closed_orders(std::string_view instrument, bool is_old, base::moment now,
                                                 venues::outbox& out) {
   return ask(request_kind::closed_orders, now, out,
              [&](frame_writer& to, request_id id) { return write_closed_orders(to, id, instrument, is_old); });
+}
+
+request_id protocol_machine::list_more_closed_orders(std::string_view instrument, std::size_t offset, base::moment now,
+                                                     venues::outbox& out) {
+  return ask(request_kind::closed_orders, now, out,
+             [&](frame_writer& to, request_id id) { return write_closed_orders(to, id, instrument, false, offset); });
 }
 
 request_id protocol_machine::list_positions(base::moment now, venues::outbox& out) {
@@ -144,12 +165,19 @@ decode_fault protocol_machine::read_answer(const pending_request& request, venue
     counted.request = request.id;
     return decoder.read_count(counted.count);
   }
+  case request_kind::cancel_all:
+  case request_kind::cancel_all_of_instrument: {
+    auto& cancelled = to.emplace<venues::all_cancelled>();
+    cancelled.request = request.id;
+    return decoder.read_count(cancelled.count);
+  }
   case request_kind::order_state: {
     auto& listed = to.emplace<venues::orders_listed>();
     listed.request = request.id;
     return decoder.read_order(listed.orders.emplace_back());
   }
   case request_kind::trades_of_order:
+  case request_kind::old_trades_of_instrument:
   case request_kind::trades_of_instrument: {
     auto& listed = to.emplace<venues::fills_listed>();
     listed.request = request.id;
@@ -174,15 +202,19 @@ decode_fault protocol_machine::read_answer(const pending_request& request, venue
 }
 
 /// Adds what is known only once the frame was read whole.
-void protocol_machine::complete(venues::event& answer) const {
+void protocol_machine::complete(const pending_request& request, venues::event& answer, base::moment now) const {
   const auto& memory = memory_of_thread();
   if (auto* orders = std::get_if<venues::orders_listed>(&answer)) {
     orders->exchange_ms = memory.head.exchange_us / 1000;
     orders->unreadable = memory.decoder.passed_over();
+    orders->has_more = request.kind == request_kind::closed_orders &&
+                       orders->orders.size() + orders->unreadable >= std::size_t{rows_per_page_max};
   }
   if (auto* fills = std::get_if<venues::fills_listed>(&answer)) {
     fills->exchange_ms = memory.head.exchange_us / 1000;
     fills->unreadable = memory.decoder.passed_over();
+    if (request.kind == request_kind::old_trades_of_instrument)
+      continue_with_recent(*fills, base::to_unix_ms(now.wall) + exchange_lead_ms_ - recent_from_age_ms);
   }
   if (auto* positions = std::get_if<venues::positions_listed>(&answer)) {
     positions->exchange_ms = memory.head.exchange_us / 1000;
@@ -206,7 +238,7 @@ void protocol_machine::on_result(base::moment now, venues::outbox& out) {
   venues::event answer;
   const auto fault = read_answer(*request, answer);
   if (!fault) {
-    complete(answer);
+    complete(*request, answer, now);
     return out.emit(answer);
   }
   // Something happened, and what it was cannot be read: the same as no answer.
@@ -249,7 +281,8 @@ void protocol_machine::on_owners_error(const pending_request& request, base::mom
 
 void protocol_machine::on_late_result(const pending_request& request, base::moment, venues::outbox& out) {
   venues::event answer;
-  if (!changes_orders(request.kind) || request.kind == request_kind::cancel_by_label || read_answer(request, answer))
+  if (!changes_orders(request.kind) || read_answer(request, answer) ||
+      !std::holds_alternative<venues::order_accepted>(answer))
     return;
   // The request has had its outcome; what became of the order is news all the same.
   const auto accepted = std::get<venues::order_accepted>(std::move(answer));

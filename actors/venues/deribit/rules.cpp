@@ -32,11 +32,15 @@ constexpr std::array<rule, request_kind_count> rules{{
     {request_kind::edit, "private/edit", cost_class::matching, 1, true},
     {request_kind::cancel, "private/cancel", cost_class::matching, 1, true},
     {request_kind::cancel_by_label, "private/cancel_by_label", cost_class::matching, 1, true},
+    {request_kind::cancel_all, "private/cancel_all", cost_class::matching, 1, true},
+    {request_kind::cancel_all_of_instrument, "private/cancel_all_by_instrument", cost_class::matching, 1, true},
     {request_kind::open_orders, "private/get_open_orders", cost_class::other, 500, false},
     {request_kind::order_state, "private/get_order_state", cost_class::other, 500, false},
     {request_kind::order_state_by_label, "private/get_order_state_by_label", cost_class::other, 500, false},
     {request_kind::trades_of_order, "private/get_user_trades_by_order", cost_class::other, 500, false},
     {request_kind::trades_of_instrument, "private/get_user_trades_by_instrument_and_time", cost_class::other, 500,
+     false},
+    {request_kind::old_trades_of_instrument, "private/get_user_trades_by_instrument_and_time", cost_class::other, 500,
      false},
     {request_kind::closed_orders, "private/get_order_history_by_instrument", cost_class::other, 500, false},
     {request_kind::positions, "private/get_positions", cost_class::other, 500, false},
@@ -75,6 +79,10 @@ std::string_view currency_of(std::string_view instrument) noexcept {
   const auto pair = instrument.substr(0, instrument.find('-'));
   const auto underscore = pair.find('_');
   return underscore == std::string_view::npos ? pair : pair.substr(underscore + 1);
+}
+
+bool is_linear(std::string_view instrument) noexcept {
+  return instrument.find('_') < instrument.find('-');
 }
 
 } // namespace cafnode::deribit

@@ -38,8 +38,14 @@ inline constexpr std::size_t channels_max = 10 * channels_per_call_max;
 
 inline constexpr std::size_t label_bytes_max = 64;
 
-/// How long trades are found without asking for history, which lags (docs.deribit.com, accessing-historical-trades).
-inline constexpr std::int64_t trades_kept_ms = 24 * 3'600'000;
+/// Good-til-day orders expire at 08:00 UTC.
+inline constexpr std::chrono::hours day_ends_at{8};
+
+/// Recent trades are kept for 24 hours. Older ones are in the history, which lacks the newest (docs.deribit.com,
+/// accessing-historical-trades-orders). A listing that begins before the first age starts in the history, and goes on
+/// with recent trades from the second.
+inline constexpr std::int64_t history_from_age_ms = 23 * 3'600'000;
+inline constexpr std::int64_t recent_from_age_ms = 22 * 3'600'000;
 
 /// The largest page of a query for trades or for closed orders.
 inline constexpr std::int64_t rows_per_page_max = 1000;
@@ -65,11 +71,14 @@ enum class request_kind : std::uint8_t {
   edit,
   cancel,
   cancel_by_label,
+  cancel_all,
+  cancel_all_of_instrument,
   open_orders,
   order_state,
   order_state_by_label,
   trades_of_order,
   trades_of_instrument,
+  old_trades_of_instrument,
   closed_orders,
   positions,
   instruments,
@@ -99,5 +108,8 @@ inline constexpr std::size_t request_kind_count = static_cast<std::size_t>(reque
 /// The currency under which the exchange files an instrument's orders: what it settles in. "BTC" for BTC-PERPETUAL,
 /// "USDC" for ETH_USDC-PERPETUAL and for spot BTC_USDC.
 [[nodiscard]] std::string_view currency_of(std::string_view instrument) noexcept;
+
+/// Whether the name is of a linear instrument (or spot pair): "ETH_USDC-PERPETUAL", not "BTC-FS-26MAR27_PERP".
+[[nodiscard]] bool is_linear(std::string_view instrument) noexcept;
 
 } // namespace cafnode::deribit

@@ -116,6 +116,15 @@ public:
 
   venues::request_id cancel_by_label(std::string_view, base::moment, venues::outbox&) override { return 0; }
 
+  venues::request_id cancel_all(std::string_view instrument, base::moment, venues::outbox& out) override {
+    return send("cancel_all " + std::string{instrument}, out, {1, 0, 0});
+  }
+
+  venues::request_id list_more_closed_orders(std::string_view, std::size_t offset, base::moment,
+                                             venues::outbox& out) override {
+    return send("more_closed " + std::to_string(offset), out);
+  }
+
   venues::request_id list_open_orders(base::moment, venues::outbox& out) override;
 
   venues::request_id query_order(std::string_view order_id, base::moment, venues::outbox& out) override;

@@ -35,7 +35,7 @@ SCENARIO("an order says everything explicitly, its numbers exactly") {
   CHECK(rig.out.sent.back() ==
         R"({"jsonrpc":"2.0","id":5,"method":"private/buy","params":{"instrument_name":"ETH_USDC-PERPETUAL",)"
         R"("amount":0.001,"type":"limit","price":2900.5,"time_in_force":"good_til_cancelled","label":"n1.c4.000123",)"
-        R"("post_only":true,"reject_post_only":true,"reduce_only":false,"valid_until":1790000005000}})");
+        R"("post_only":true,"reject_post_only":true,"valid_until":1790000005000}})");
 
   order.side = venues::side::sell;
   order.kind = venues::order_kind::market;
@@ -47,7 +47,7 @@ SCENARIO("an order says everything explicitly, its numbers exactly") {
   REQUIRE(rig.machine->place(order, rig.now, rig.out) == 6);
   CHECK(rig.out.sent.back() ==
         R"({"jsonrpc":"2.0","id":6,"method":"private/sell","params":{"instrument_name":"ETH_USDC-PERPETUAL",)"
-        R"("amount":0.00000001,"type":"market","label":"a\"b\\c\u000a","post_only":false,"reject_post_only":false,)"
+        R"("amount":0.00000001,"type":"market","label":"a\"b\\c\u000a","post_only":false,)"
         R"("reduce_only":true}})");
 }
 
@@ -88,7 +88,7 @@ SCENARIO("every change of an order is asked in the exchange's words and answered
     const auto id = rig.machine->edit(change, rig.now, rig.out);
     CHECK(rig.out.sent.back() ==
           R"({"jsonrpc":"2.0","id":5,"method":"private/edit","params":{"order_id":"74311538594","amount":20,)"
-          R"("price":50001,"post_only":true,"reject_post_only":true,"reduce_only":false}})");
+          R"("price":50001,"post_only":true,"reject_post_only":true}})");
     rig.answer(id, R"({"order":)" + order + R"(,"trades":[]})");
     CHECK(rig.out.all<venues::order_accepted>().size() == 1);
   }

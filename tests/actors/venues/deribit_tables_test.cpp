@@ -29,15 +29,18 @@ namespace {
 
 /// What the project's reference says of each code; the second list is for requests that change orders.
 const std::map<disposition, std::vector<int>> meanings{
-    {disposition::our_bug, {-32700, -32602, -32601, -32600, -32000, 10030, 11029, 11043, 11047, 11049, 11050, 13032}},
+    {disposition::our_bug,
+     {-32700, -32602, -32601, -32600, -32000, 10030, 11029, 11043, 11047, 11049, 11050, 13032, 10025, 13010, 13011,
+      13016}},
     {disposition::reauthenticate, {10000, 13009, 11056, 13778}},
-    {disposition::fatal, {13004, 10029, 13021, 13403, 11042}},
+    {disposition::fatal, {13004, 10029, 13021, 13403, 11042, 12005, 13012, 13031}},
     {disposition::reject,
-     {10002, 10003, 10009, 10011, 10012, 10013, 10014, 10015, 10016, 10017, 10018, 10020, 10021, 10022, 10027,
-      10032, 10037, 10038, 10039, 10048, 11013, 11022, 11030, 11035, 13019, 13020, 13040, 13042, 13666}},
-    {disposition::reprice, {10005, 10006, 10007, 10023, 10026, 10043, 10044, 11021, 11036, 11054, 11055}},
+     {10002, 10003, 10009, 10011, 10012, 10013, 10014, 10015, 10016, 10017, 10018, 10020, 10021, 10022, 10027, 10032,
+      10037, 10038, 10039, 10048, 11013, 11022, 11030, 11035, 13019, 13020, 13040, 13042, 13666, 10024, 10031, 10033,
+      10036, 10045, 10046, 10072, 11037, 11038, 11039, 11041, 11046, 11048, 11059, 11060, 13901, 13922}},
+    {disposition::reprice, {10005, 10006, 10007, 10023, 10026, 10043, 10044, 11021, 11036, 11054, 11055, 10034, 10035}},
     {disposition::gone, {10004, 10010, 11008, 11044, 13777}},
-    {disposition::pause, {10019, 11051, 11098, 12003, 13025, 13030, 13043, 13503}},
+    {disposition::pause, {10019, 11051, 11098, 12003, 13025, 13030, 13043, 13503, 13035, 13036}},
     {disposition::back_off, {10028}},
     {disposition::retry, {10001, 10040, 10041, 10047, 10049, 10050, 10066, 11031, 11052, 11094, 13028, 13888}},
 };
@@ -57,7 +60,10 @@ SCENARIO("every code of the exchange means what it should, and the table has no 
       CHECK(disposition_of(code, "", false) == meaning);
       const bool open =
           std::find(unknown_for_orders.begin(), unknown_for_orders.end(), code) != unknown_for_orders.end();
-      CHECK(disposition_of(code, "", true) == (open ? disposition::unknown : meaning));
+      const bool is_closed_book = code == 10012 || code == 13019;
+      CHECK(disposition_of(code, "", true) == (open             ? disposition::unknown
+                                               : is_closed_book ? disposition::pause
+                                                                : meaning));
     }
   CHECK(error_table().size() == rows);
 }
