@@ -1,6 +1,7 @@
 #include "actors/orders/account_positions.hpp"
 
 #include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/legs.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/base/record_codec.hpp"
 
@@ -33,6 +34,7 @@ bool is_unsettled(const attempt& which) noexcept {
 
 void add(own_positions& to, const ledger& book) {
   add(to.sizes, book.positions());
+  add(to.sizes, book.legs().positions());
   for (const auto& [number, one] : book.live()) {
     to.traded.insert(one.asked.instrument);
     if (std::any_of(one.attempts.begin(), one.attempts.end(), is_unsettled))
@@ -44,14 +46,17 @@ enum class owner : std::uint8_t { others, ledger, will_be_ledger };
 
 /// Whose a trade is, as far as this ledger can tell.
 owner owner_of(const venues::fill_report& trade, const ledger& book) {
+  if (is_leg(book, trade)) {
+    if (!book.labels().read(trade.label))
+      return owner::others;
+    return book.legs().has(trade) ? owner::ledger : owner::will_be_ledger;
+  }
   const auto& name = trade.label.empty() ? trade.order_id : trade.label;
   const auto one = book.find(book.number_of(name));
   if (!one && book.has_forgotten(trade.label))
     return owner::ledger;
   if (!one)
     return book.labels().read(trade.label) ? owner::will_be_ledger : owner::others;
-  if (one->asked.instrument != trade.instrument) // a leg of a combination: its order's fills are others
-    return owner::others;
   const bool is_known = std::any_of(one->fills.begin(), one->fills.end(), [&trade](const fill& each) {
     return each.trade_id == trade.trade_id && each.order_id == trade.order_id;
   });
@@ -111,7 +116,9 @@ void account_positions::join(const kept_ledger& ledger) {
   ledgers_.push_back(&ledger);
   if (!members_.insert(ledger.name()).second)
     return;
-  check_.take_in(ledger.read([](const orders::ledger& book) { return book.positions(); }));
+  own_positions its;
+  ledger.read([&its](const orders::ledger& book) { add(its, book); });
+  check_.take_in(its.sizes);
   write_down(true); // it is one of the account's also when it has no connection any more
 }
 
@@ -201,7 +208,14 @@ void account_positions::listed(comparer who, listed_positions all, base::time_po
   const std::lock_guard guard{mutex_};
   if (who != who_ || stage_ != stage::has_begun)
     return;
-  check_.compare(before_, all, own());
+  const auto after = own();
+  check_.compare(before_, all, after);
+  expired_.clear();
+  for (const auto& [instrument, size] : after.sizes)
+    if (all.has_ended && all.has_ended(instrument) && !all.sizes.contains(instrument) &&
+        before_.sizes.contains(instrument) && !before_.traded.contains(instrument) &&
+        !after.traded.contains(instrument))
+      expired_.insert(instrument);
   write_down(all.at_ms - noted_ms_ > note_every_ms);
   doubted_ = check_.doubted();
   if (doubted_.empty())
@@ -241,8 +255,8 @@ std::optional<position_finding> account_positions::traded(comparer who, const ve
       if (auto one = unknown(each))
         trades_.push_back(std::move(*one));
   }
-  if (page.has_more && is_readable && !page.fills.empty() && page.fills.back().at_ms > trades_from_ms_) {
-    trades_from_ms_ = page.fills.back().at_ms;
+  if (page.has_more && is_readable && page.next_ms() > trades_from_ms_) {
+    trades_from_ms_ = page.next_ms();
     return std::nullopt;
   }
   position_finding found;
@@ -265,6 +279,11 @@ std::vector<venues::fill_report> account_positions::to_learn(std::uint64_t& plac
 
 // -- what is known ----------------------------------------------------------------------------------------------------
 
+std::set<std::string> account_positions::expired() const {
+  const std::lock_guard guard{mutex_};
+  return expired_;
+}
+
 std::vector<position_row> account_positions::rows() const {
   const std::lock_guard guard{mutex_};
   const auto now = own();
@@ -278,7 +297,7 @@ std::vector<position_row> account_positions::rows() const {
                    of.agreed_ms == 0 ? 0 : check_.listed_ms(), waits ? 0 : of.since_ms});
   }
   for (const auto& [instrument, size] : ours)
-    if (!size.is_zero() && !check_.lines().contains(instrument))
+    if (!size.is_zero() && !check_.lines().contains(instrument) && !expired_.contains(instrument))
       all.push_back({instrument, size, std::nullopt, {}, 0, 0});
   std::sort(all.begin(), all.end(),
             [](const position_row& one, const position_row& other) { return one.instrument < other.instrument; });

@@ -74,7 +74,10 @@ public:
 
   [[nodiscard]] const std::string& name() const noexcept { return name_; }
 
-  /// By instrument.
+  /// Instruments that have ended and that some ledger still held at the last comparison.
+  [[nodiscard]] std::set<std::string> expired() const;
+
+  /// By instrument; those that have ended are left out.
   [[nodiscard]] std::vector<position_row> rows() const;
 
 private:
@@ -102,6 +105,7 @@ private:
   std::size_t hurried_ = 0; // comparisons in a row that could not wait
   own_positions before_;
   std::vector<std::string> doubted_;
+  std::set<std::string> expired_;
   std::int64_t trades_from_ms_ = 0;
   std::vector<unknown_trade> trades_;
   std::set<std::pair<std::string, std::string>> seen_; // trades and their orders

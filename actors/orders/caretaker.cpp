@@ -12,7 +12,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr base::duration many_again_after = 5s;
 constexpr base::duration tick = 20ms; // later than the moment that is waited for
 
 lane lane_of(const step& what) noexcept {
@@ -30,9 +29,13 @@ bool is_list(const errand& which) noexcept {
   return which.what.act == step::act::ask && which.what.ask.kind == question_kind::open_orders;
 }
 
+bool is_scan(const errand& which) noexcept {
+  return which.intent == 0 && which.what.ask.kind == question_kind::closed_orders;
+}
+
 bool is_alike(const step& one, const step& other) noexcept {
   // Each try to place an order again has a label of its own.
-  return one.act == other.act && one.ask.kind == other.ask.kind &&
+  return one.act == other.act && one.ask.kind == other.ask.kind && one.ask.is_old == other.ask.is_old &&
          (one.act == step::act::place_again || one.label == other.label);
 }
 
@@ -46,7 +49,8 @@ void caretaker::begin(const ledger& book, base::moment now) {
   agendas_ = {};
   unheard_.clear();
   conclusions_.clear();
-  asked_for_many_.clear();
+  scans_ = {};
+  refusals_ = {};
   list_pauses_.reset();
   is_listed_ = is_listing_ = false;
   listed_ms_ = 0;
@@ -59,9 +63,17 @@ void caretaker::begin(const ledger& book, base::moment now) {
 
 // -- the agenda -------------------------------------------------------------------------------------------------------
 
+caretaker::course& caretaker::course_of(std::uint64_t number) {
+  return courses_.try_emplace(number, course{{}, base::backoff{limits_.pauses}, {}, {}, false, {}, {}}).first->second;
+}
+
+void caretaker::withdraw(std::uint64_t number, course& of) {
+  if (const auto in = std::exchange(of.waits_in, std::nullopt))
+    agendas_[static_cast<std::size_t>(*in)].erase({of.due, number});
+}
+
 void caretaker::set_due(std::uint64_t number, course& of, lane in, base::time_point at) {
-  if (of.waits_in)
-    agendas_[static_cast<std::size_t>(*of.waits_in)].erase({of.due, number});
+  withdraw(number, of);
   of.waits_in = in;
   of.due = at;
   agendas_[static_cast<std::size_t>(in)].emplace(at, number);
@@ -72,8 +84,7 @@ void caretaker::unplan(std::uint64_t number) {
   const auto found = courses_.find(number);
   if (found == courses_.end())
     return;
-  if (found->second.waits_in)
-    agendas_[static_cast<std::size_t>(*found->second.waits_in)].erase({found->second.due, number});
+  withdraw(number, found->second);
   courses_.erase(found);
 }
 
@@ -82,25 +93,36 @@ base::duration caretaker::until(std::int64_t exchange_ms, base::moment now) cons
   return exchange_ms == 0 || wait <= 0 ? base::duration{} : std::chrono::milliseconds{wait} + tick;
 }
 
+/// None: for ever.
+std::optional<base::duration> caretaker::refusal_wait(const step& what, base::time_point now) const {
+  const bool may_be_held = what.act == step::act::ask && what.ask.kind != question_kind::open_orders;
+  return may_be_held ? refusals_.wait(what.ask, now) : base::duration{};
+}
+
 /// Puts the next step for an intent on the agenda; what is proven by now is concluded at once.
 void caretaker::plan(const intent& one, base::moment now, base::duration after) {
-  const auto at =
-      courses_.try_emplace(one.number, course{{}, base::backoff{limits_.pauses}, {}, {}, false, {}, {}}).first;
-  auto& of = at->second;
+  auto& of = course_of(one.number);
   if (of.is_under_way)
     return;
-  if (is_in_doubt(one))
+  if (is_in_doubt(one)) {
     of.known.listed_ms = std::max(of.known.listed_ms, listed_ms_);
+    scans_.add_evidence(one.asked.instrument, of.known);
+  }
   const auto what = next_step(one, of.known, limits_.proof);
   if (!what || what->act == step::act::conclude || (is_in_doubt(one) && CAFNODE_MUTANT(missing_not_asked))) {
     if (what && what->act == step::act::conclude)
       conclusions_.push_back(what->conclusion);
     return unplan(one.number);
   }
-  auto wait = std::max(after, until(what->from_ms, now));
+  const auto refused_for = refusal_wait(*what, now.steady);
+  if (!refused_for) {
+    unheard_.erase(one.number);
+    return withdraw(one.number, of);
+  }
+  auto wait = std::max({after, until(what->from_ms, now), *refused_for});
   if (is_alike(*what, of.last))
     wait = std::max<base::duration>(wait, of.rests_until - now.steady);
-  if (what->ask.kind == question_kind::fills_of_order && !is_in_doubt(one) && is_through())
+  if (what->ask.kind == question_kind::fills_of_order && !is_in_doubt(one) && is_listed_ && unheard_.empty())
     wait = std::max<base::duration>(wait, limits_.trades_grace);
   if (what->act != step::act::ask || wait > base::duration{})
     unheard_.erase(one.number); // the rest takes its time
@@ -110,6 +132,17 @@ void caretaker::plan(const intent& one, base::moment now, base::duration after) 
 void caretaker::plan_all(const ledger& book, base::moment now) {
   for (const auto& [number, one] : book.live())
     plan(one, now);
+}
+
+void caretaker::plan_doubts(const std::string& instrument, const ledger& book, base::moment now) {
+  for (const auto& [number, one] : book.live())
+    if (one.asked.instrument == instrument && (is_in_doubt(one) || courses_.contains(number)))
+      plan(one, now);
+}
+
+bool caretaker::is_through() const noexcept {
+  const bool has_work = due(lane::cancels) || due(lane::orders);
+  return is_listed_ && (unheard_.empty() || (has_work && unheard_.size() > limits_.under_way_max));
 }
 
 void caretaker::review(const ledger& book, const std::vector<std::uint64_t>& changed, base::moment now) {
@@ -124,46 +157,43 @@ void caretaker::review(const ledger& book, const std::vector<std::uint64_t>& cha
 
 // -- errands ----------------------------------------------------------------------------------------------------------
 
-/// Whether many orders of an instrument are in doubt: its closed orders tell of all of them at once.
-bool caretaker::asks_for_many(const ledger& book, const step& first, base::time_point now) {
-  if (first.ask.kind != question_kind::by_id && first.ask.kind != question_kind::by_label)
+/// Where many orders of an instrument are in doubt, a scan of its closed orders tells of all of them. Only those that
+/// it does not settle are looked up one by one, when it is over.
+bool caretaker::waits_for_scan(const ledger& book, const step& what, const course& of, base::time_point now) {
+  if (what.ask.kind != question_kind::by_id && what.ask.kind != question_kind::by_label)
     return false;
-  auto& last = asked_for_many_.try_emplace(first.ask.instrument, now - many_again_after).first->second;
-  if (now - last < many_again_after)
-    return false;
-  std::size_t alike = 1;
-  for (const auto& [due, number] : agendas_[static_cast<std::size_t>(lane::questions)]) {
-    const auto found = book.live().find(number);
-    if (due > now || alike >= limits_.many)
-      break;
-    alike += found != book.live().end() && found->second.asked.instrument == first.ask.instrument ? 1 : 0;
+  auto page = what.ask;
+  page.kind = question_kind::closed_orders;
+  if (scans_.may_begin(page.instrument, now) && refusals_.wait(page, now) == base::duration{}) {
+    std::size_t alike = 1;
+    for (const auto& [due, number] : agendas_[static_cast<std::size_t>(lane::questions)]) {
+      const auto found = book.live().find(number);
+      if (due > now || alike >= limits_.many)
+        break;
+      alike += found != book.live().end() && found->second.asked.instrument == page.instrument ? 1 : 0;
+    }
+    if (alike >= limits_.many)
+      scans_.begin(page.instrument, now);
   }
-  if (alike < limits_.many)
-    return false;
-  last = now;
-  return true;
+  return of.known.looked_up_ms == 0 && scans_.is_running(page.instrument);
 }
 
 /// The errand of an intent whose turn it is; none: it needs nothing of this lane now.
 std::optional<errand> caretaker::take(lane from, std::uint64_t number, const ledger& book, base::moment now) {
   auto& of = courses_.at(number);
-  agendas_[static_cast<std::size_t>(from)].erase({of.due, number});
-  of.waits_in.reset();
+  withdraw(number, of);
   const auto found = book.live().find(number);
   const auto what = found == book.live().end() ? std::nullopt : next_step(found->second, of.known, limits_.proof);
-  if (!what || what->act == step::act::conclude || lane_of(*what) != from) {
+  if (!what || what->act == step::act::conclude || lane_of(*what) != from ||
+      refusal_wait(*what, now.steady) != base::duration{}) {
     if (found == book.live().end())
       unplan(number);
     else
       plan(found->second, now);
     return std::nullopt;
   }
-  if (from == lane::questions && asks_for_many(book, *what, now.steady)) {
-    set_due(number, of, from, now.steady); // what it does not tell is asked for one by one
-    auto all = *what;
-    all.ask.kind = question_kind::closed_orders;
-    return errand{0, std::move(all)};
-  }
+  if (from == lane::questions && waits_for_scan(book, *what, of, now.steady))
+    return std::nullopt;
   if (is_list({0, *what})) { // one for all who wait for it
     set_due(number, of, from, now.steady + of.pauses.next(chance_));
     if (!is_listing_)
@@ -182,8 +212,14 @@ std::optional<errand> caretaker::next(lane from, const ledger& book, base::momen
     return std::nullopt;
   const auto lists_now = [&] { return asks && list_due_ && *list_due_ <= now.steady; };
   std::optional<errand> found;
-  while (!found && !waiting.empty() && waiting.begin()->first <= now.steady && !lists_now())
-    found = take(from, waiting.begin()->second, book, now);
+  while (!found && !lists_now()) {
+    if (auto page = asks ? scans_.next(now.steady) : std::nullopt)
+      found.emplace().what.ask = std::move(*page);
+    else if (!waiting.empty() && waiting.begin()->first <= now.steady)
+      found = take(from, waiting.begin()->second, book, now);
+    else
+      break;
+  }
   if (!found && lists_now()) {
     list_due_.reset();
     is_listing_ = true;
@@ -200,8 +236,9 @@ std::optional<base::time_point> caretaker::due(lane from) const {
     return first;
   if (!waiting.empty())
     first = waiting.begin()->first;
-  if (from == lane::questions && list_due_)
-    first = first ? std::min(*first, *list_due_) : *list_due_;
+  if (from == lane::questions)
+    for (const auto& other : {list_due_, scans_.due()})
+      first = other && (!first || *other < *first) ? other : first;
   return first;
 }
 
@@ -211,11 +248,8 @@ void caretaker::list_again(base::time_point at) {
 }
 
 errand caretaker::begin_cancel(std::uint64_t intent, const attempt& which) {
-  auto& of =
-      courses_.try_emplace(intent, course{{}, base::backoff{limits_.pauses}, {}, {}, false, {}, {}}).first->second;
-  if (of.waits_in)
-    agendas_[static_cast<std::size_t>(*of.waits_in)].erase({of.due, intent});
-  of.waits_in.reset();
+  auto& of = course_of(intent);
+  withdraw(intent, of);
   of.is_under_way = true;
   errand begun{intent, {}};
   begun.what.act = step::act::cancel;
@@ -230,6 +264,8 @@ void caretaker::put_back(const errand& which, base::time_point at) {
     is_listing_ = false;
     list_due_ = at;
   }
+  if (is_scan(which))
+    scans_.put_back(which.what.ask.instrument, at);
   if (const auto found = courses_.find(which.intent); found != courses_.end()) {
     found->second.is_under_way = false;
     set_due(which.intent, found->second, lane_of(which.what), at - lead_of(which.what));
@@ -244,9 +280,12 @@ void caretaker::go_on(const errand& after, const ledger& book, base::moment now)
   if (of == courses_.end())
     return;
   of->second.is_under_way = false;
+  if (after.what.act == step::act::cancel)
+    of->second.known.cancelled_ms = of->second.known.unclear_ms;
   const auto found = book.live().find(after.intent);
   if (found == book.live().end())
     return unplan(after.intent);
+  scans_.add_evidence(found->second.asked.instrument, of->second.known);
   const auto next = next_step(found->second, of->second.known, limits_.proof);
   const bool repeats = next && is_alike(*next, after.what);
   if (repeats && CAFNODE_MUTANT(doubt_asked_once))
@@ -258,25 +297,39 @@ void caretaker::go_on(const errand& after, const ledger& book, base::moment now)
   plan(found->second, now);
 }
 
-void caretaker::learn(evidence& known, question_kind asked, const answer_worth& worth, std::int64_t at_ms) const {
-  if (asked == question_kind::fills_since) // who has to go through them once more begins at the beginning
-    known.trades_from_ms = worth.is_whole ? 0 : std::max(known.trades_from_ms, worth.trades_until_ms);
-  if (!worth.is_whole)
-    return;
-  if (asked == question_kind::by_label || asked == question_kind::by_id)
-    known.looked_up_ms = at_ms;
-  else if (asked == question_kind::closed_orders)
-    known.closed_ms = at_ms;
-  else if (asked == question_kind::fills_of_order || asked == question_kind::fills_since)
-    known.traded_ms = at_ms;
+/// A scan goes on while many orders of its instrument have not been looked up.
+void caretaker::on_closed_orders(const errand& which, const answer_worth& worth, const ledger& book, base::moment now) {
+  const auto& instrument = which.what.ask.instrument;
+  const auto waits = [&](const auto& each) {
+    const auto of = courses_.find(each.first);
+    return each.second.asked.instrument == instrument && is_in_doubt(each.second) && of != courses_.end() &&
+           of->second.known.looked_up_ms == 0;
+  };
+  if (is_scan(which) && worth.full_page != 0 &&
+      std::cmp_greater_equal(std::ranges::count_if(book.live(), waits), limits_.many))
+    scans_.turn_page(instrument, worth.full_page, now.steady);
+  else if (is_scan(which))
+    scans_.end(instrument);
+  plan_doubts(instrument, book, now);
 }
 
 void caretaker::answered(const errand& which, const answer_worth& worth, const ledger& book, base::moment now) {
   const auto at_ms = worth.exchange_ms == 0 ? exchange_->ms(now) : worth.exchange_ms;
+  const auto& asked = which.what.ask;
+  for (const auto& name : worth.unclear)
+    if (const auto number = book.number_of(name); book.live().contains(number))
+      course_of(number).known.unclear_ms = at_ms;
   if (which.what.act == step::act::ask) {
     --under_way_;
+    refusals_.answered(asked);
     if (const auto found = courses_.find(which.intent); found != courses_.end())
-      learn(found->second.known, which.what.ask.kind, worth, at_ms);
+      add_evidence(found->second.known, asked, worth, at_ms);
+  }
+  if (asked.kind == question_kind::closed_orders) {
+    if (worth.is_whole)
+      scans_.listed(asked, at_ms);
+    go_on(which, book, now);
+    return on_closed_orders(which, worth, book, now);
   }
   if (!is_list(which))
     return go_on(which, book, now);
@@ -295,8 +348,24 @@ void caretaker::failed(const errand& which, const ledger& book, base::moment now
     list_due_ = now.steady + list_pauses_.next(chance_);
     return;
   }
+  if (is_scan(which)) {
+    scans_.end(which.what.ask.instrument);
+    return plan_doubts(which.what.ask.instrument, book, now);
+  }
   unheard_.erase(which.intent); // the connection does not wait for it
   go_on(which, book, now);
+}
+
+bool caretaker::refused(const errand& which, const ledger& book, base::moment now) {
+  const bool is_news = refusals_.add(which.what.ask, now.steady);
+  failed(which, book, now);
+  return is_news;
+}
+
+void caretaker::forget_refusals(const ledger& book, base::moment now) {
+  refusals_ = {};
+  if (is_listed_)
+    plan_all(book, now);
 }
 
 std::vector<command::any> caretaker::take_conclusions() {

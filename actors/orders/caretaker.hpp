@@ -1,8 +1,10 @@
 #pragma once
 
+#include "actors/orders/closed_order_scans.hpp"
 #include "actors/orders/errand.hpp"
 #include "actors/orders/exchange_clock.hpp"
 #include "actors/orders/ledger.hpp"
+#include "actors/orders/refused_questions.hpp"
 #include "runtime/base/backoff.hpp"
 #include "runtime/base/time.hpp"
 
@@ -25,6 +27,8 @@ struct care_limits {
   std::chrono::milliseconds trades_grace{500};
   /// Orders of one instrument in doubt at once, from which on its closed orders are asked for as a whole.
   std::size_t many = 4;
+  /// After midnight UTC: the exchange cancels good-til-day orders.
+  std::chrono::minutes day_ends_at{0};
 };
 
 /// What kind of budget an errand needs, and whom it waits behind.
@@ -34,13 +38,6 @@ enum class lane : std::uint8_t { questions, cancels, orders };
 struct errand {
   std::uint64_t intent = 0; // 0: it is about all
   step what;
-};
-
-/// What an answer of the exchange is worth, beside what it named: that is in the ledger by now.
-struct answer_worth {
-  std::int64_t exchange_ms = 0;     // when it was given, by the exchange's clock; 0: it did not say
-  bool is_whole = true;             // false: there was more than could be read, or was told
-  std::int64_t trades_until_ms = 0; // of a page of trades, if there are more
 };
 
 /// Sees to it that every intent of a ledger comes to rest: says what to ask the exchange, to cancel and to place again,
@@ -76,11 +73,22 @@ public:
   /// Nothing came of it that says anything.
   void failed(const errand& which, const ledger& book, base::moment now);
 
+  /// The exchange refuses the question for good: see refused_questions. The open orders are asked for all the same,
+  /// since nothing goes without them. True: somebody has to be told.
+  [[nodiscard]] bool refused(const errand& which, const ledger& book, base::moment now);
+
+  /// Questions that were refused for good are asked again.
+  void forget_refusals(const ledger& book, base::moment now);
+
   /// What was proven since the last call.
   std::vector<command::any> take_conclusions();
 
-  /// Whether the open orders are known, and each order that was in doubt when the connection began was asked about.
-  [[nodiscard]] bool is_through() const noexcept { return is_listed_ && unheard_.empty(); }
+  /// Whether the connection may go live: the open orders are known, and each order that was in doubt when it began was
+  /// asked about. An order that has to be cancelled or placed again waits for one round of such questions at most.
+  [[nodiscard]] bool is_through() const noexcept;
+
+  /// Whether this intent was in doubt when the connection began, and was not asked about yet.
+  [[nodiscard]] bool is_unheard(std::uint64_t intent) const { return unheard_.contains(intent); }
 
   /// Asks for the open orders once more, in a while.
   void list_again(base::time_point at);
@@ -101,12 +109,16 @@ private:
 
   void plan(const intent& one, base::moment now, base::duration after = {});
   void plan_all(const ledger& book, base::moment now);
+  void plan_doubts(const std::string& instrument, const ledger& book, base::moment now);
+  course& course_of(std::uint64_t number);
+  void withdraw(std::uint64_t number, course& of);
   void unplan(std::uint64_t number);
   void set_due(std::uint64_t number, course& of, lane in, base::time_point at);
   void go_on(const errand& after, const ledger& book, base::moment now);
-  void learn(evidence& known, question_kind asked, const answer_worth& worth, std::int64_t at_ms) const;
-  [[nodiscard]] bool asks_for_many(const ledger& book, const step& first, base::time_point now);
+  void on_closed_orders(const errand& which, const answer_worth& worth, const ledger& book, base::moment now);
+  [[nodiscard]] bool waits_for_scan(const ledger& book, const step& what, const course& of, base::time_point now);
   [[nodiscard]] std::optional<errand> take(lane from, std::uint64_t number, const ledger& book, base::moment now);
+  [[nodiscard]] std::optional<base::duration> refusal_wait(const step& what, base::time_point now) const;
   [[nodiscard]] base::duration until(std::int64_t exchange_ms, base::moment now) const;
 
   care_limits limits_;
@@ -116,7 +128,8 @@ private:
   std::array<agenda, 3> agendas_;
   std::set<std::uint64_t> unheard_; // of those in doubt at the begin: not asked about yet
   std::vector<command::any> conclusions_;
-  std::map<std::string, base::time_point, std::less<>> asked_for_many_; // by instrument
+  closed_order_scans scans_;
+  refused_questions refusals_;
   std::optional<base::time_point> list_due_;
   base::backoff list_pauses_;
   bool is_listed_ = false;     // since the connection began

@@ -106,6 +106,21 @@ void fields(Archive& all, amended& of) {
   all(of.intent, of.amount, of.price);
 }
 
+template<class Archive>
+void fields(Archive& all, errored& of) {
+  all(of.label, of.text);
+}
+
+template<class Archive>
+void fields(Archive& all, leg_traded& of) {
+  all(of.leg, of.combination_trade_id);
+}
+
+template<class Archive>
+void fields(Archive& all, expired& of) {
+  all(of.instrument);
+}
+
 namespace {
 
 template<std::size_t... Kinds>

@@ -127,9 +127,26 @@ struct amended {
   decimal price;
 };
 
-using any =
-    std::variant<place, place_again, unsent, refused, acknowledged, reported, traded, lost, doubted, edit, edit_settled,
-                 absent, forgotten, trades_lost, unwanted, wanted_after_all, started, place_ahead, named, amended>;
+/// The exchange answered an order with an error that leaves open whether it was placed.
+struct errored {
+  std::string label;
+  std::string text;
+};
+
+/// A leg of a combination has traded. It moves the position of its own instrument, and is no fill of the order.
+struct leg_traded {
+  venues::fill_report leg;
+  std::string combination_trade_id; // empty: the exchange did not say
+};
+
+/// The instrument has expired: nothing of it is held any more.
+struct expired {
+  std::string instrument;
+};
+
+using any = std::variant<place, place_again, unsent, refused, acknowledged, reported, traded, lost, doubted, edit,
+                         edit_settled, absent, forgotten, trades_lost, unwanted, wanted_after_all, started, place_ahead,
+                         named, amended, errored, leg_traded, expired>;
 
 /// Writes a command behind what is there.
 void append_to(std::string& text, const any& command);

@@ -10,6 +10,7 @@ namespace {
 
 using kind = question_kind;
 
+constexpr std::int64_t unclear_pause_max_ms = 20'000;
 constexpr std::int64_t trade_slack_ms = 60'000; // clocks differ
 
 step ask(const attempt& about, kind what, std::int64_t from_ms = 0) {
@@ -40,9 +41,9 @@ step conclude(const attempt& about, Command proven) {
 }
 
 /// From when on an answer that does not name the order says that it is not there.
-std::int64_t proof_ms(const attempt& which, const proof_rules& rules) {
+std::int64_t proof_ms(const attempt& which, const evidence& known, const proof_rules& rules) {
   if (which.is_known())
-    return std::max(which.report.updated_ms, which.planned_ms) + rules.forget_margin_ms;
+    return std::max({which.report.updated_ms, which.planned_ms, known.unclear_ms}) + rules.forget_margin_ms;
   if (CAFNODE_MUTANT(absent_without_waiting))
     return 1;
   return (which.valid_until_ms != 0 ? which.valid_until_ms : which.planned_ms + rules.unfenced_ms) + rules.lag_max_ms;
@@ -52,6 +53,27 @@ std::int64_t proof_ms(const attempt& which, const proof_rules& rules) {
 bool is_used_up(const attempt& which) noexcept {
   return which.is_known() && !which.edit && which.clear_from_ms == 0 && !which.report.amount.is_zero() &&
          which.traded >= which.report.amount;
+}
+
+/// Whether some of its trades may be in the history only, at that time.
+bool has_old_trades(const attempt& which, std::int64_t at_ms, const proof_rules& rules) noexcept {
+  return at_ms > (which.report.created_ms != 0 ? which.report.created_ms : which.planned_ms) + rules.trades_kept_ms;
+}
+
+/// An order in a state that this version does not know is looked up the less often the longer it has not changed.
+std::int64_t next_look_ms(const attempt& which, const evidence& known) noexcept {
+  if (known.unclear_ms == 0)
+    return 0;
+  return known.unclear_ms +
+         std::clamp<std::int64_t>(known.unclear_ms - which.report.updated_ms, 0, unclear_pause_max_ms);
+}
+
+/// The exchange never had it. If it answered with an error, that was a refusal, and no loss. What stands for an order
+/// that a loss took is tried again either way.
+step never_placed(const attempt& which) {
+  if (which.number == 1 && !which.refusal.empty())
+    return conclude(which, command::refused{which.report.label, which.refusal, true});
+  return conclude(which, command::absent{which.report.label});
 }
 
 /// How to find out what became of an order in doubt.
@@ -68,32 +90,41 @@ step find_out(const attempt& which, const evidence& known, const proof_rules& ru
     return conclude(which, command::forgotten{which.report.label});
   if (which.clear_from_ms > 0) // it is there; only its terms are in doubt
     return ask(which, look_up, which.clear_from_ms);
-  const auto from = proof_ms(which, rules);
+  const auto from = proof_ms(which, known, rules);
   // What is there may be found any time; what was never heard of, once it can come no more.
   if (known.looked_up_ms < from)
-    return ask(which, look_up, which.is_known() ? 0 : from);
+    return ask(which, look_up, which.is_known() ? next_look_ms(which, known) : from);
   if (known.listed_ms < from)
     return ask(which, kind::open_orders, from);
-  const bool is_forgotten = which.is_known() || known.looked_up_ms > from + rules.closed_kept_ms;
-  if (is_forgotten && known.closed_ms < from)
-    return old(ask(which, kind::closed_orders, from), known.looked_up_ms > from + rules.closed_kept_ms);
+  const bool is_old = known.looked_up_ms > from + rules.closed_kept_ms;
+  if ((which.is_known() || is_old) && (is_old ? known.old_closed_ms : known.closed_ms) < from)
+    return old(ask(which, kind::closed_orders, from), is_old);
   if (known.traded_ms < from) {
-    auto trades = old(ask(which, which.is_known() ? kind::fills_of_order : kind::fills_since, from),
-                      known.looked_up_ms > from + rules.trades_kept_ms);
+    auto trades = ask(which, which.is_known() ? kind::fills_of_order : kind::fills_since, from);
     trades.ask.since_ms = std::max(trades.ask.since_ms, known.trades_from_ms);
     return trades;
   }
-  return which.is_known() ? conclude(which, command::forgotten{which.report.label})
-                          : conclude(which, command::absent{which.report.label});
+  if (!which.is_known())
+    return never_placed(which);
+  if (has_old_trades(which, known.traded_ms, rules) && known.old_traded_ms < from)
+    return old(ask(which, kind::fills_of_order, from), true);
+  return conclude(which, command::forgotten{which.report.label});
 }
 
-/// What was filled and is in no fill is asked for, for as long as the exchange keeps it. The list of an order's trades
-/// has no pages: where it is long and not enough, it may be cut short, and those of the instrument are gone through.
+/// What was filled and is in no fill is asked for among the recent trades and in the history. The list of an order's
+/// trades has no pages: where it is long and not enough, it may be cut short, and those of the instrument are gone
+/// through. It is given up when all of them are old enough to be in the history, and that does not have them.
 step find_trades(const intent& one, const attempt& which, const evidence& known, const proof_rules& rules) {
   constexpr std::size_t long_list = 100;
-  if (known.traded_ms > which.report.updated_ms + rules.trades_kept_ms)
+  const auto all_old_ms = which.report.updated_ms + rules.trades_kept_ms;
+  const bool are_all_old = known.traded_ms > all_old_ms;
+  const bool may_be_cut = known.traded_ms != 0 && one.fills.size() >= long_list;
+  if (are_all_old ? known.old_traded_ms <= all_old_ms
+                  : has_old_trades(which, known.traded_ms, rules) && known.old_traded_ms == 0)
+    return old(ask(which, kind::fills_of_order), true);
+  if (are_all_old && (!may_be_cut || known.paged_ms > all_old_ms))
     return conclude(which, command::trades_lost{which.report.label});
-  if (known.traded_ms == 0 || one.fills.size() < long_list)
+  if (!may_be_cut)
     return ask(which, kind::fills_of_order);
   auto page = ask(which, kind::fills_since);
   page.ask.since_ms = std::max(page.ask.since_ms, known.trades_from_ms);
@@ -119,6 +150,13 @@ bool is_filled_and_open(const attempt& which) noexcept {
          which.report.filled >= which.report.amount;
 }
 
+/// What the exchange lists in a state that this version does not know may rest: one cancel is tried for each listing.
+bool can_be_cancelled(const attempt& which, const evidence& known) noexcept {
+  if (which.standing == standing::in_doubt)
+    return which.is_known() && known.unclear_ms > known.cancelled_ms;
+  return which.standing == standing::open && !is_filled_and_open(which);
+}
+
 } // namespace
 
 std::optional<step> next_step(const intent& one, const evidence& known, const proof_rules& rules) {
@@ -131,7 +169,7 @@ std::optional<step> next_step(const intent& one, const evidence& known, const pr
   }
   // What has to go does not wait for anything that is to be found out: of another order, or of its own fills.
   for (const auto& each : one.attempts)
-    if (each.standing == standing::open && has_to_go(one, each) && !is_filled_and_open(each)) {
+    if (has_to_go(one, each) && can_be_cancelled(each, known)) {
       step made;
       made.act = step::act::cancel;
       made.label = each.report.label;

@@ -6,6 +6,7 @@
 #include "actors/orders/fill_feed.hpp"
 #include "actors/orders/intent.hpp"
 #include "actors/orders/label.hpp"
+#include "actors/orders/leg_book.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -80,6 +81,9 @@ public:
   applied apply(const command::place_ahead& ahead);
   applied apply(const command::named& what);
   applied apply(const command::amended& what);
+  applied apply(const command::errored& what);
+  applied apply(const command::leg_traded& what);
+  applied apply(const command::expired& what);
 
   // -- what is known --------------------------------------------------------------------------------------------------
 
@@ -115,6 +119,9 @@ public:
 
   /// What the fills add up to, by instrument; short is negative.
   [[nodiscard]] const std::map<std::string, decimal, std::less<>>& positions() const noexcept { return positions_; }
+
+  /// What combinations have traded in their legs. `positions` counts the combinations themselves.
+  [[nodiscard]] const leg_book& legs() const noexcept { return legs_; }
 
   [[nodiscard]] const label_shape& labels() const noexcept { return labels_; }
 
@@ -164,6 +171,7 @@ private:
   std::map<std::uint64_t, intent> live_;
   ended_shelf ended_;
   edit_history edits_;
+  leg_book legs_;
   std::map<std::string, std::uint64_t, std::less<>> ids_;  // of users, of the unsettled
   std::map<std::string, place_of, std::less<>> order_ids_; // of the exchange, of the unsettled
   std::map<std::string, decimal, std::less<>> positions_;  // bounded by what an exchange lists

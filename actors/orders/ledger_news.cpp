@@ -306,4 +306,22 @@ applied ledger::apply(const command::traded& what) {
   return done;
 }
 
+applied ledger::apply(const command::leg_traded& what) {
+  return {labels_.read(what.leg.label) && legs_.add(what), 0, {}};
+}
+
+applied ledger::apply(const command::expired& what) {
+  const bool had_legs = legs_.expire(what.instrument);
+  return {positions_.erase(what.instrument) > 0 || had_legs, 0, {}};
+}
+
+applied ledger::apply(const command::errored& what) {
+  return change_attempt(what.label, [&](attempt& which) {
+    if (which.is_over() || which.is_known())
+      return false;
+    which.refusal = what.text;
+    return true;
+  });
+}
+
 } // namespace cafnode::orders

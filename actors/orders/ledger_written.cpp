@@ -37,7 +37,7 @@ void ledger::shelve(std::uint64_t number) {
 
 namespace {
 
-enum class item_kind : std::uint8_t { head, live, ended };
+enum class item_kind : std::uint8_t { head, live, ended, legs }; // legs: format 2
 
 struct position {
   std::string instrument;
@@ -75,6 +75,11 @@ void ledger::write(const std::function<void(std::string_view)>& item) const {
     item(text);
     return true;
   });
+  if (!legs_.is_empty()) {
+    begin(item_kind::legs);
+    legs_.append_to(text);
+    item(text);
+  }
 }
 
 bool ledger::recall(std::string_view item) {
@@ -84,6 +89,8 @@ bool ledger::recall(std::string_view item) {
   const auto rest = item.substr(1);
   if (kind == item_kind::ended)
     return ended_.put_packed(rest);
+  if (kind == item_kind::legs)
+    return legs_.read_from(rest);
   record_reader from{rest};
   if (kind == item_kind::live) {
     intent one;

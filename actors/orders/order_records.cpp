@@ -146,15 +146,21 @@ std::vector<const account_positions*> order_records::accounts() const {
 }
 
 std::map<std::string, decimal, std::less<>> order_records::positions_left(std::string_view ledger) const {
+  const auto with_legs = [](const orders::ledger& book) {
+    auto all = book.positions();
+    for (const auto& [instrument, size] : book.legs().positions())
+      all[instrument] = all[instrument] + size;
+    return all;
+  };
   std::unique_lock guard{mutex_};
   if (const auto known = open_.find(ledger); known != open_.end()) {
     const auto one = known->second;
     guard.unlock(); // a ledger that writes waits for it
-    return one->read([](const orders::ledger& book) { return book.positions(); });
+    return one->read(with_legs);
   }
   const auto found = found_->ledgers().find(ledger);
   return found == found_->ledgers().end() ? std::map<std::string, decimal, std::less<>>{}
-                                          : found->second.book.positions();
+                                          : with_legs(found->second.book);
 }
 
 std::string order_records::note(std::string_view name) const {

@@ -68,6 +68,8 @@ void position_check::settle(line& of, std::int64_t at_ms) {
 
 void position_check::compare(const own_positions& before, const listed_positions& listed, const own_positions& after) {
   doubted_.clear();
+  // An order of a combination trades in other instruments than its own.
+  const bool may_have_legs = !std::ranges::all_of(after.traded, listed.has_positions);
   for (const auto& name : names_in(lines_, listed.sizes, after.sizes)) {
     if (!listed.has_positions(name)) { // or it has expired, and what was held of it was settled
       changed_ = lines_.erase(name) > 0 || changed_;
@@ -81,11 +83,12 @@ void position_check::compare(const own_positions& before, const listed_positions
       continue;
     const auto beside = each.exchange - each.ours;
     const bool is_first = each.agreed_ms == 0;
-    const bool is_free = is_first && each.ours.is_zero() && !after.traded.contains(name); // nothing of it can be ours
+    const bool is_traded = may_have_legs || after.traded.contains(name);
+    const bool is_free = is_first && each.ours.is_zero() && !is_traded; // nothing of it can be ours
     if (is_free)
       each.beside = beside;
     if (beside == each.beside && (!is_first || is_free || each.differed > 0)) {
-      const bool is_guessed = after.traded.contains(name) && (is_first || each.is_guessed);
+      const bool is_guessed = is_traded && (is_first || each.is_guessed);
       changed_ = changed_ || is_first || is_guessed != each.is_guessed;
       each.is_guessed = is_guessed;
       settle(each, listed.at_ms);

@@ -28,7 +28,8 @@ struct listed_positions {
   position_sizes sizes;
   std::int64_t at_ms = 0; // by its own clock
   std::function<bool(std::string_view)>
-      has_positions; // of an instrument: what is bought on a spot market is no position
+      has_positions;                                 // of an instrument: what is bought on a spot market is no position
+  std::function<bool(std::string_view)> has_ended{}; // of an instrument: it will never trade again; empty: none has
 };
 
 /// A trade of the account that no ledger of ours has.

@@ -1,0 +1,82 @@
+#include "actors/orders/leg_book.hpp"
+
+#include "runtime/base/record_codec.hpp"
+
+#include <algorithm>
+#include <vector>
+
+namespace cafnode::orders {
+
+namespace {
+
+/// Legs come right before their combination's trade.
+constexpr std::size_t fee_look_back = 64;
+
+struct leg_position {
+  std::string instrument;
+  decimal size;
+};
+
+template<class Archive>
+void fields(Archive& all, leg_position& of) {
+  all(of.instrument, of.size);
+}
+
+} // namespace
+
+bool leg_book::has(const venues::fill_report& leg) const {
+  return leg.at_ms <= forgotten_until_ms_ || ids_.contains({leg.trade_id, leg.order_id});
+}
+
+bool leg_book::add(const command::leg_traded& what) {
+  const auto& leg = what.leg;
+  if ((leg.lacks & (venues::field_amount | venues::field_side | venues::field_instrument)) != 0 || has(leg))
+    return false;
+  auto& position = positions_[leg.instrument];
+  position = position + (leg.side == venues::side::buy ? leg.amount : -leg.amount);
+  ids_.emplace(leg.trade_id, leg.order_id);
+  trades_.push_back(
+      {leg.trade_id, leg.order_id, leg.label, what.combination_trade_id, leg.fee, leg.fee_currency, leg.at_ms});
+  if (trades_.size() > trades_max) {
+    const auto& oldest = trades_.front();
+    forgotten_until_ms_ = std::max(forgotten_until_ms_, oldest.at_ms);
+    ids_.erase({oldest.trade_id, oldest.order_id});
+    trades_.pop_front();
+  }
+  return true;
+}
+
+void leg_book::add_fees(venues::fill_report& combination) const {
+  for (auto i = trades_.size() - std::min(trades_.size(), fee_look_back); i < trades_.size(); ++i) {
+    const auto& leg = trades_[i];
+    const bool is_its_leg = leg.combination_trade_id == combination.trade_id && leg.label == combination.label;
+    if (!is_its_leg || (!combination.fee.is_zero() && leg.fee_currency != combination.fee_currency))
+      continue;
+    combination.fee = combination.fee + leg.fee;
+    combination.fee_currency = leg.fee_currency;
+  }
+}
+
+void leg_book::append_to(std::string& text) const {
+  std::vector<leg_position> positions;
+  for (const auto& [instrument, size] : positions_)
+    positions.push_back({instrument, size});
+  base::record_writer to{text};
+  to(forgotten_until_ms_, positions, std::vector<trade>{trades_.begin(), trades_.end()});
+}
+
+bool leg_book::read_from(std::string_view text) {
+  *this = {};
+  std::vector<leg_position> positions;
+  std::vector<trade> trades;
+  base::record_reader from{text};
+  from(forgotten_until_ms_, positions, trades);
+  for (const auto& [instrument, size] : positions)
+    positions_.emplace(instrument, size);
+  for (const auto& each : trades)
+    ids_.emplace(each.trade_id, each.order_id);
+  trades_.assign(trades.begin(), trades.end());
+  return from.at_end();
+}
+
+} // namespace cafnode::orders

@@ -1,0 +1,30 @@
+#include "actors/orders/legs.hpp"
+
+namespace cafnode::orders {
+
+namespace {
+
+template<class Report>
+bool is_of_a_leg(const ledger& book, const Report& report) {
+  if (report.is_leg || report.instrument.empty() || report.label.empty())
+    return report.is_leg;
+  const auto is_other = [&report](const std::string& ordered) {
+    return !ordered.empty() && ordered != report.instrument;
+  };
+  if (const auto* live = book.find_attempt(report.label))
+    return is_other(live->report.instrument);
+  const auto ended = book.labels().read(report.label) ? book.find(book.number_of(report.label)) : std::nullopt;
+  return ended && is_other(ended->asked.instrument);
+}
+
+} // namespace
+
+bool is_leg(const ledger& book, const venues::fill_report& trade) {
+  return is_of_a_leg(book, trade);
+}
+
+bool is_leg(const ledger& book, const venues::order_report& order) {
+  return is_of_a_leg(book, order);
+}
+
+} // namespace cafnode::orders
