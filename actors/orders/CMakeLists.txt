@@ -9,8 +9,9 @@ cafnode_module(orders
     command.cpp ended_shelf.cpp exchange_clock.cpp fill_feed.cpp instrument_book.cpp instrument_reading.cpp
     instrument_table.cpp kept_ledger.cpp ledger_archive.cpp ledger_written.cpp name_distance.cpp number_rules.cpp
     open_records.cpp position_check.cpp reading.cpp
-    answer_worth.cpp closed_order_scans.cpp leg_book.cpp legs.cpp refused_questions.cpp restore_rules.cpp
+    answer_worth.cpp closed_order_scans.cpp leg_book.cpp refused_questions.cpp restore_rules.cpp
   POINTS
     account_positions.cpp caretaker.cpp errand.cpp intent.cpp label.cpp ledger.cpp ledger_news.cpp order_records.cpp
+    legs.cpp
   DEPS cafnode::base cafnode::store cafnode::venues
   PRIVATE_DEPS fmt::fmt)

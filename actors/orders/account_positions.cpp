@@ -42,6 +42,11 @@ void add(own_positions& to, const ledger& book) {
   }
 }
 
+bool is_held(const position_sizes& sizes, const std::string& instrument) {
+  const auto found = sizes.find(instrument);
+  return found != sizes.end() && !found->second.is_zero();
+}
+
 enum class owner : std::uint8_t { others, ledger, will_be_ledger };
 
 /// Whose a trade is, as far as this ledger can tell.
@@ -212,7 +217,7 @@ void account_positions::listed(comparer who, listed_positions all, base::time_po
   check_.compare(before_, all, after);
   expired_.clear();
   for (const auto& [instrument, size] : after.sizes)
-    if (all.has_ended && all.has_ended(instrument) && !all.sizes.contains(instrument) &&
+    if (all.has_ended && all.has_ended(instrument) && !is_held(all.sizes, instrument) &&
         before_.sizes.contains(instrument) && !before_.traded.contains(instrument) &&
         !after.traded.contains(instrument))
       expired_.insert(instrument);

@@ -1,11 +1,15 @@
 #include "actors/orders/legs.hpp"
 
+#include "runtime/base/points.hpp"
+
 namespace cafnode::orders {
 
 namespace {
 
 template<class Report>
 bool is_of_a_leg(const ledger& book, const Report& report) {
+  if (CAFNODE_MUTANT(legs_are_fills))
+    return false;
   if (report.is_leg || report.instrument.empty() || report.label.empty())
     return report.is_leg;
   const auto is_other = [&report](const std::string& ordered) {

@@ -67,6 +67,10 @@ caf::behavior order_gate::behave() {
       },
       [this](orders_held asked) { on_held(asked); },
       [this](look_now) {
+        parts_->core.care.forget_refusals(parts_->core.book(), now());
+        parts_->positions.forget_refusals();
+        parts_->sweeper.forget_refusals();
+        parts_->sweeper.sweep();
         parts_->core.care.list_again(now().steady);
         attend();
       },
@@ -96,6 +100,8 @@ void order_gate::on_begin_reconcile() {
   allow(false);
   parts_->positions.forget_question();
   parts_->sweeper.forget_question();
+  parts_->positions.forget_refusals();
+  parts_->sweeper.forget_refusals();
   parts_->reconciler.begin();
   attend();
 }
@@ -138,6 +144,7 @@ void order_gate::look() {
   parts_->positions.learn_found_trades();
   if (!parts_->core.is_live || !parts_->reconciler.is_announced())
     return;
+  parts_->positions.drop_expired();
   parts_->positions.compare();
   if (parts_->reconciler.check_stream())
     attend();

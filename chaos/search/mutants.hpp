@@ -73,6 +73,8 @@ inline constexpr std::array mutants{
            "never compares the open orders with what the stream has told", "lives_but_over"},
     mutant{"fill_counted_again", "actors/orders/ledger_news.cpp", "tells a fill each time it hears of it",
            "fill_told_twice"},
+    mutant{"legs_are_fills", "actors/orders/legs.cpp", "takes the legs of a combination for fills of its order",
+           "fill_of_nobody"},
     mutant{"position_miscounted", "actors/orders/account_positions.cpp",
            "counts what was sold as if it had been bought", "position_alarm"},
     // The account's budget, its key, and signs of life.

@@ -23,19 +23,23 @@ void block_sweeper::sweep() {
   const auto at = core_.now();
   const auto credits = core_.context.config.query_credits;
   const auto due_ms = std::max(block.until_ms, listed_ms_) + core_.context.config.care.proof.lag_max_ms;
-  const std::chrono::milliseconds early{due_ms - core_.context.exchange.ms(at)};
+  asked_ = {};
+  if (listed_ms_ != 0) {
+    asked_.kind = orders::question_kind::fills_since;
+    asked_.instrument = block.instruments[instruments_];
+    asked_.since_ms = std::max(block.from_ms - set_back_max_ms, trades_from_ms_);
+  }
+  const auto refused_for = refusals_.wait(asked_, at.steady);
+  if (!refused_for)
+    return;
+  const auto early =
+      std::max<base::duration>(std::chrono::milliseconds{due_ms - core_.context.exchange.ms(at)}, *refused_for);
   if (early.count() > 0 || core_.policy.admit_query(credits, at.steady) != gate_verdict::pass) {
     timer_ =
         core_.self.after(early.count() > 0 ? early : core_.policy.query_wait(credits, at.steady), [this] { sweep(); });
     return;
   }
-  orders::question asked;
-  if (listed_ms_ != 0) {
-    asked.kind = orders::question_kind::fills_since;
-    asked.instrument = block.instruments[instruments_];
-    asked.since_ms = std::max(block.from_ms - set_back_max_ms, trades_from_ms_);
-  }
-  token_ = core_.ask(std::move(asked));
+  token_ = core_.ask(asked_);
 }
 
 bool block_sweeper::take(const order_news& news) {
@@ -46,6 +50,9 @@ bool block_sweeper::take(const order_news& news) {
   const auto* failed = std::get_if<venues::request_failed>(&news.what);
   // An instrument that the exchange does not have any more.
   bool is_through = failed != nullptr && listed_ms_ != 0 && failed->disposition == venues::disposition::reject;
+  if (failed != nullptr && !is_through && orders::is_final_refusal(failed->disposition) &&
+      refusals_.add(asked_, core_.now().steady))
+    writer_.tell_refused_query({}, *failed);
   if (const auto* open = std::get_if<venues::orders_listed>(&news.what)) {
     for (const auto& each : open->orders)
       writer_.learn(each, "query", open->exchange_ms);
@@ -54,8 +61,8 @@ bool block_sweeper::take(const order_news& news) {
              page != nullptr && page->unreadable == 0) {
     for (const auto& each : page->fills)
       writer_.learn(each);
-    is_through = !page->has_more || page->fills.empty();
-    trades_from_ms_ = is_through ? 0 : page->fills.back().at_ms;
+    is_through = !page->has_more || page->next_ms() == 0;
+    trades_from_ms_ = is_through ? 0 : page->next_ms();
   }
   instruments_ += is_through ? 1 : 0;
   const bool got_on = before != std::tuple{listed_ms_, instruments_, trades_from_ms_};

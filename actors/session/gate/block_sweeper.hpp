@@ -18,6 +18,8 @@ public:
   /// The connection that would have answered is gone.
   void forget_question() noexcept { token_ = 0; }
 
+  void forget_refusals() { refusals_ = {}; }
+
   /// Gives a found order its id back when its user, who never had an answer, asks again or cancels: then `wanted` has
   /// no instrument. False: the exchange has something else under this id, which is left for whoever asks for that.
   bool name_stray(const place_order& wanted);
@@ -29,6 +31,8 @@ private:
   std::int64_t listed_ms_ = 0;      // when the open orders were listed
   std::size_t instruments_ = 0;     // whose trades are all known
   std::int64_t trades_from_ms_ = 0; // of the next one
+  orders::question asked_;
+  orders::refused_questions refusals_;
   process::timer timer_;
   process::timer named_timer_;
 };

@@ -1,5 +1,7 @@
 #include "actors/session/gate/in_flight_table.hpp"
 
+#include "actors/orders/instrument_book.hpp"
+#include "actors/orders/restore_rules.hpp"
 #include "actors/session/gate/outcomes.hpp"
 #include "runtime/base/points.hpp"
 
@@ -13,7 +15,13 @@ namespace {
 
 using venues::disposition;
 
-bool may_be_sent_again(disposition how) noexcept {
+/// A closed book is a pause, unless its instrument has ended.
+bool may_be_sent_again(const gate_core& core, const orders::attempt* sent, const venues::request_failed& failed) {
+  const auto& instruments = core.context.outside.instruments;
+  const auto table = failed.breaks_a_rule && instruments && sent != nullptr ? instruments->table() : nullptr;
+  if (table && orders::has_ended(*table, sent->report.instrument, core.context.exchange.ms(core.now())))
+    return false;
+  const auto how = failed.disposition;
   return how == disposition::retry || how == disposition::pause || how == disposition::back_off ||
          how == disposition::reauthenticate;
 }
@@ -199,11 +207,13 @@ void in_flight_table::settle_failed(entry one, const venues::request_failed& fai
   const bool was_told = // by the stream, as the answer would have
       unknown && is_place &&
       (sent == nullptr || sent->is_over() || (sent->is_known() && sent->standing == orders::standing::open));
+  if (!was_told && unknown && is_place)
+    writer_.note_error(what.label, failed);
   if (!was_told && (unknown || lost_race))
     writer_.doubt(what.label, failed.text);
   else if (!was_told && is_place)
     core_.apply(
-        orders::command::refused{what.label, failed.text.substr(0, 200), may_be_sent_again(failed.disposition)});
+        orders::command::refused{what.label, failed.text.substr(0, 200), may_be_sent_again(core_, sent, failed)});
   else if (what.kind == kind::edit)
     core_.apply(orders::command::edit_settled{what.label});
   auto answer = outcome_of(book, what.intent, what.label, outcome::done);

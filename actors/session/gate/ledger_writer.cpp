@@ -1,6 +1,9 @@
 #include "actors/session/gate/ledger_writer.hpp"
 
+#include "actors/orders/legs.hpp"
 #include "actors/session/order_owner.hpp"
+
+#include <fmt/format.h>
 
 #include <utility>
 
@@ -42,7 +45,7 @@ void ledger_writer::learn_edited(const venues::order_report& report) {
 
 bool ledger_writer::take(venues::order_report report, std::string_view source, std::int64_t asked_ms,
                          bool answers_edit) {
-  if (orders::is_over(report.state) && is_bygone(report.label))
+  if (orders::is_leg(core_.book(), report) || (orders::is_over(report.state) && is_bygone(report.label)))
     return false;
   const auto* before = core_.book().find_attempt(report.label);
   const auto settled_ms = report.updated_ms + orders::ledger_limits{}.lag_max_ms;
@@ -68,9 +71,16 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
 }
 
 void ledger_writer::learn(const venues::fill_report& fill) {
+  if (orders::is_leg(core_.book(), fill)) {
+    if (core_.context.writes_format(2)) // else the position check finds it later
+      core_.apply(orders::command::leg_traded{fill, fill.combination_trade_id});
+    return;
+  }
   if (is_bygone(fill.label))
     return;
-  const auto taken = core_.apply(orders::command::traded{fill});
+  orders::command::traded traded{fill};
+  core_.book().legs().add_fees(traded.fill);
+  const auto taken = core_.apply(std::move(traded));
   if (!taken.fill)
     return;
   raise_alarm(taken, fill.order_id);
@@ -91,6 +101,18 @@ void ledger_writer::doubt(const std::string& label, const std::string& why) {
     core_.context.notify(fact::order_in_doubt{label}, core_.now(), why);
 }
 
+void ledger_writer::note_error(const std::string& label, const venues::request_failed& failed) {
+  if (failed.code != 0 && core_.context.writes_format(2))
+    core_.apply(orders::command::errored{label, failed.text.substr(0, 200)});
+}
+
+void ledger_writer::tell_refused_query(const std::string& label, const venues::request_failed& failed) const {
+  core_.context.notify(fact::order_alarm{label, {}}, core_.now(),
+                       fmt::format("the exchange refuses a query, so what it asks about stays unknown: {}; look at the "
+                                   "account there; `cafctl order reconcile {}` asks again",
+                                   failed.text, core_.context.config.name));
+}
+
 void ledger_writer::give_up(std::uint64_t intent, const std::string& why) {
   const auto* one = core_.find_live(intent);
   if (one == nullptr)
@@ -103,9 +125,12 @@ void ledger_writer::give_up(std::uint64_t intent, const std::string& why) {
 void ledger_writer::conclude(const orders::command::any& proven) {
   const auto& context = core_.context;
   const auto* absent = std::get_if<orders::command::absent>(&proven);
-  const auto* sent = absent != nullptr ? core_.book().find_attempt(absent->label) : nullptr;
+  const auto* refused = std::get_if<orders::command::refused>(&proven);
+  const auto* sent = absent != nullptr    ? core_.book().find_attempt(absent->label)
+                     : refused != nullptr ? core_.book().find_attempt(refused->label)
+                                          : nullptr;
   if (sent != nullptr && was_under_another_id(*sent, *context.orders))
-    give_up(core_.book().number_of(absent->label),
+    give_up(core_.book().number_of(sent->report.label),
             "its connection has logged in with another client id since this order was sent, and does not find it: it "
             "is not placed again; look for it on the account of the id before");
   const auto taken = core_.apply(proven);
@@ -123,9 +148,9 @@ void ledger_writer::conclude(const orders::command::any& proven) {
   if (std::holds_alternative<orders::command::forgotten>(proven) && report.state != venues::order_state::filled)
     context.notify(fact::order_alarm{taken.label, report.order_id}, core_.now(),
                    "the exchange acknowledged this order and no longer knows it: it is over with the fills that are "
-                   "known");
+                   "known, and is not placed again");
   context.notify(fact::order_changed{taken.label, report.order_id, report.state, report.filled, "proof"}, core_.now(),
-                 report.cancel_reason);
+                 which->ending == orders::ending::refused ? which->refusal : report.cancel_reason);
 }
 
 /// The log of a pool remembers fewer orders than an exchange lists: what it has let go of is not counted anew. What it

@@ -17,6 +17,10 @@ public:
   void learn_edited(const venues::order_report& report);
   void learn(const venues::fill_report& fill);
   void doubt(const std::string& label, const std::string& why);
+  /// The exchange answered a new order with an error that does not say whether it was placed.
+  void note_error(const std::string& label, const venues::request_failed& failed);
+  /// Raises the alarm for a query that the exchange refuses for good. `label` may be empty.
+  void tell_refused_query(const std::string& label, const venues::request_failed& failed) const;
   /// What was proven of an order by what the exchange does not say.
   void conclude(const orders::command::any& proven);
   /// The order is not placed again, and an alarm says why.

@@ -2,6 +2,7 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/instrument_book.hpp"
+#include "actors/orders/restore_rules.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -24,7 +25,19 @@ std::function<bool(std::string_view)> holdable(const session_outside& outside, c
   };
 }
 
+std::function<bool(std::string_view)> ended(const session_outside& outside, std::int64_t at_ms) {
+  return [table = outside.instruments ? outside.instruments->table() : nullptr, at_ms](std::string_view name) {
+    return table && orders::has_ended(*table, name, at_ms);
+  };
+}
+
 } // namespace
+
+void position_monitor::drop_expired() {
+  if (core_.context.positions != nullptr && core_.context.writes_format(2))
+    for (const auto& instrument : core_.context.positions->expired())
+      core_.apply(orders::command::expired{instrument});
+}
 
 void position_monitor::learn_found_trades() {
   if (core_.context.positions != nullptr)
@@ -51,8 +64,9 @@ void position_monitor::compare() {
       timer_ = core_.self.after(orders::account_positions::pause, [this] { compare(); });
     return;
   }
-  if (core_.policy.admit_query(credits, at) != gate_verdict::pass)
+  if (refusals_.wait(*question, at) != base::duration{} || core_.policy.admit_query(credits, at) != gate_verdict::pass)
     return core_.context.positions->failed(&core_.context, at);
+  asked_ = *question;
   token_ = core_.ask(*question);
 }
 
@@ -63,12 +77,19 @@ bool position_monitor::take(const order_news& news) {
   auto& shared = *core_.context.positions;
   const auto* sizes = std::get_if<venues::positions_listed>(&news.what);
   const auto* trades = std::get_if<venues::fills_listed>(&news.what);
+  const auto* failed = std::get_if<venues::request_failed>(&news.what);
+  if (sizes != nullptr || trades != nullptr)
+    refusals_.answered(asked_);
+  else if (failed != nullptr && orders::is_final_refusal(failed->disposition) &&
+           refusals_.add(asked_, core_.now().steady))
+    writer_.tell_refused_query({}, *failed);
   if (sizes != nullptr && sizes->unreadable == 0) {
     orders::listed_positions all;
     for (const auto& each : sizes->positions)
       all.sizes.insert_or_assign(each.instrument, each.size);
     all.at_ms = sizes->exchange_ms != 0 ? sizes->exchange_ms : core_.context.exchange.ms(core_.now());
     all.has_positions = holdable(core_.context.outside, all.sizes, all.at_ms);
+    all.has_ended = ended(core_.context.outside, all.at_ms);
     shared.listed(&core_.context, all, core_.now().steady);
   } else if (trades != nullptr) {
     if (const auto found = shared.traded(&core_.context, *trades, core_.now().steady))

@@ -22,8 +22,13 @@ public:
   /// False: this is not the answer to its question.
   bool take(const order_news& news);
 
+  /// Takes instruments that have ended out of this connection's positions.
+  void drop_expired();
+
   /// The connection that would have answered is gone.
   void forget_question() noexcept { token_ = 0; }
+
+  void forget_refusals() { refusals_ = {}; }
 
 private:
   void publish(const orders::position_finding& found) const;
@@ -31,6 +36,8 @@ private:
   gate_core& core_;
   ledger_writer& writer_;
   std::uint64_t token_ = 0; // of the question under way; 0: none
+  orders::question asked_;
+  orders::refused_questions refusals_;
   process::timer timer_;
 };
 

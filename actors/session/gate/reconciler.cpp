@@ -1,6 +1,7 @@
 #include "actors/session/gate/reconciler.hpp"
 
 #include "actors/orders/instrument_book.hpp"
+#include "actors/orders/restore_rules.hpp"
 #include "actors/session/gate/request_check.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
@@ -31,6 +32,25 @@ bool tells_that_none_is_there(const orders::question& asked, const venues::reque
          listed->complete() && listed->find(asked.instrument) == nullptr;
 }
 
+/// Whether a report says something that a working stream would have told. A new time alone is not such a thing: a speed
+/// bump sets one.
+bool should_have_been_streamed(const gate_core& core, const venues::order_report& report) {
+  const auto* known = core.book().find_attempt(report.label);
+  if (known == nullptr)
+    return true;
+  const auto& was = known->report;
+  const bool is_same = was.state == report.state && was.filled == report.filled && was.amount == report.amount &&
+                       was.price == report.price;
+  return !is_same && !core.care.is_unheard(core.book().number_of(report.label));
+}
+
+bool is_past_its_day(const gate_core& core, const orders::intent& one, const base::moment& at) {
+  const auto& config = core.context.config;
+  const auto exchange_ms = core.context.exchange.ms(at);
+  return orders::outlives_its_day(one, exchange_ms + config.gate.valid_for.count(),
+                                  exchange_ms - base::to_unix_ms(at.wall), config.care.day_ends_at);
+}
+
 } // namespace
 
 // -- a connection begins ----------------------------------------------------------------------------------------------
@@ -47,7 +67,6 @@ void reconciler::begin() {
   core_.care.begin(core_.book(), core_.now());
 }
 
-/// Once the open orders are known and all that was in doubt was asked about.
 void reconciler::announce() {
   if (announced_ || !core_.care.is_through())
     return;
@@ -144,9 +163,12 @@ void reconciler::place_lost() {
   const auto& context = core_.context;
   while (auto task = core_.care.next(orders::lane::orders, core_.book(), core_.now())) {
     const auto at = core_.now();
-    if (const auto* lost = core_.find_live(task->intent); lost != nullptr && is_lost_for_long(*lost)) {
-      writer_.give_up(task->intent,
-                      "it was lost too long ago to be placed again: place a new order if it is still wanted");
+    const auto* lost = core_.find_live(task->intent);
+    const bool has_expired = lost != nullptr && is_past_its_day(core_, *lost, at);
+    if (has_expired || (lost != nullptr && is_lost_for_long(*lost))) {
+      writer_.give_up(task->intent, fmt::format("{}: place a new order if it is still wanted",
+                                                has_expired ? "a loss took this day order, and its day is over"
+                                                            : "it was lost too long ago to be placed again"));
       core_.care.answered(*task, {}, core_.book(), at);
       continue;
     }
@@ -222,15 +244,17 @@ void reconciler::answered(const orders::errand& asked, const order_news& news) {
   orders::answer_worth worth;
   if (const auto* orders = std::get_if<venues::orders_listed>(&news.what)) {
     listed(asked, *orders);
-    worth = {orders->exchange_ms, orders->unreadable == 0, 0};
+    worth = orders::worth_of(asked.what.ask, *orders);
   } else if (const auto* fills = std::get_if<venues::fills_listed>(&news.what)) {
     for (const auto& fill : fills->fills)
       writer_.learn(fill);
-    worth = {fills->exchange_ms, fills->unreadable == 0 && !fills->has_more,
-             fills->fills.empty() ? 0 : fills->fills.back().at_ms};
+    worth = orders::worth_of(*fills);
   } else if (const auto* failed = std::get_if<venues::request_failed>(&news.what)) {
     if (!tells_that_none_is_there(asked.what.ask, *failed, core_.context.outside.instruments.get())) {
-      core_.care.failed(asked, core_.book(), core_.now());
+      if (!orders::is_final_refusal(failed->disposition))
+        core_.care.failed(asked, core_.book(), core_.now());
+      else if (core_.care.refused(asked, core_.book(), core_.now()))
+        writer_.tell_refused_query(asked.what.label, *failed);
       if (asked.what.ask.kind == orders::question_kind::open_orders)
         core_.context.notify(fact::upkeep_failed{{}}, core_.now(),
                              failed->text + "; asked again, no order is taken before that is answered");
@@ -248,12 +272,14 @@ void reconciler::listed(const orders::errand& asked, const venues::orders_listed
   const bool is_list = asked.what.ask.kind == orders::question_kind::open_orders;
   foreign_ = is_list ? 0 : foreign_;
   for (auto report : orders.orders) {
-    if ((report.lacks & venues::field_label) != 0 && !is_list)
+    if ((report.lacks & venues::field_label) != 0 && !is_list &&
+        asked.what.ask.kind != orders::question_kind::closed_orders)
       report.label = asked.what.label; // it is the answer to that one
     if (is_list && CAFNODE_MUTANT(open_taken_for_cancelled))
       report.state = venues::order_state::cancelled;
     const auto asked_ms = orders.exchange_ms != 0 ? orders.exchange_ms : base::to_unix_ms(core_.now().wall);
-    if (writer_.learn(report, "query", asked_ms) && announced_)
+    const bool was_due = announced_ && should_have_been_streamed(core_, report);
+    if (writer_.learn(report, "query", asked_ms) && was_due)
       stream_.learned_otherwise(report.label, core_.now().steady);
     foreign_ += is_list && core_.book().number_of(report.label.empty() ? report.order_id : report.label) == 0 ? 1 : 0;
   }
