@@ -3,7 +3,9 @@
 #include "actors/session/order_messages.hpp"
 #include "chaos/life/prices.hpp"
 #include "runtime/process/ask.hpp"
+#include "sim/market/instrument.hpp"
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -13,17 +15,35 @@ namespace {
 
 constexpr std::chrono::seconds patience{5}; // of a user, for an answer
 
-session::place_order placing(const user_operation& wanted) {
+std::string instrument_of(traded_kind kind) {
+  if (kind != traded_kind::spread)
+    return kind == traded_kind::linear ? "BTC_USDC-PERPETUAL" : "BTC-PERPETUAL";
+  const auto listed = sim::default_instruments(world::beginning, {});
+  return std::ranges::find_if(listed, &sim::instrument::is_spread)->name;
+}
+
+/// Operations count contracts of 10 USD. One of the linear future is 0.0001 BTC.
+base::decimal amount_of(traded_kind kind, const user_operation& wanted) {
+  return kind == traded_kind::linear ? base::decimal::from_raw(wanted.amount.raw() / 100'000) : wanted.amount;
+}
+
+/// The spread begins at 120.
+base::decimal price_of(traded_kind kind, const user_operation& wanted) {
+  const auto price = price_at(wanted.buys, wanted.ticks_away);
+  return kind == traded_kind::spread ? price - price_at(true, 240) : price;
+}
+
+session::place_order placing(traded_kind kind, const user_operation& wanted) {
   session::place_order asked;
-  asked.instrument = "BTC-PERPETUAL";
+  asked.instrument = instrument_of(kind);
   asked.side = wanted.buys ? venues::side::buy : venues::side::sell;
-  asked.amount = wanted.amount;
+  asked.amount = amount_of(kind, wanted);
   asked.reduce_only = wanted.reduce_only;
   if (wanted.at_market) {
     asked.kind = venues::order_kind::market;
     return asked;
   }
-  asked.price = price_at(wanted.buys, wanted.ticks_away);
+  asked.price = price_of(kind, wanted);
   if (wanted.immediate)
     asked.tif = venues::time_in_force::immediate_or_cancel;
   asked.post_only = wanted.post_only && !wanted.immediate;
@@ -52,7 +72,7 @@ users::own_order* users::aim(const user_operation& wanted) {
 
 bool users::ask(std::size_t index, const user_operation& wanted) {
   if (wanted.act == user_act::place)
-    return ask_gate(index, wanted, placing(wanted), {});
+    return ask_gate(index, wanted, placing(connections_[wanted.connection].trades, wanted), {});
   auto* which = aim(wanted);
   if (which == nullptr)
     return false;
@@ -65,10 +85,10 @@ bool users::edit(std::size_t index, const user_operation& wanted, own_order& whi
     which.wanted.amount = wanted.amount;
   if (!wanted.keeps_price)
     which.wanted.ticks_away = wanted.ticks_away;
-  return ask_gate(
-      index, wanted,
-      session::edit_order{which.label, which.wanted.amount, price_at(which.wanted.buys, which.wanted.ticks_away)},
-      which.label);
+  const auto kind = connections_[wanted.connection].trades;
+  return ask_gate(index, wanted,
+                  session::edit_order{which.label, amount_of(kind, which.wanted), price_of(kind, which.wanted)},
+                  which.label);
 }
 
 template<class Question>

@@ -32,7 +32,7 @@ sim::virtual_options exchange_options_of(const world_plan& plan) {
   options.own.closed_orders_max = plan.exchange_remembers;
   options.own.labels_max = plan.exchange_remembers;
   options.own.trades_max = plan.exchange_remembers;
-  options.own.crossing_edit_fails = true;
+  options.own.crossing_edit_fails = plan.exchange_seed % 2 == 0;
   options.own.self_trades = static_cast<sim::self_trade_mode>(plan.self_trades);
   return options;
 }

@@ -64,6 +64,14 @@ void draw_exchange(world_plan& world, const life_size& size, std::size_t account
                   chance.between(0, 400), chance.between(0, 20), chance.between(0, 5), accounts);
 }
 
+/// In one life of four, connections trade a spread or a linear future too.
+traded_kind draw_traded(std::uint64_t seed, std::size_t connection) {
+  constexpr std::array kinds{traded_kind::inverse, traded_kind::linear, traded_kind::spread, traded_kind::spread};
+  if (!stream(seed, "instruments").chance(1, 4))
+    return traded_kind::inverse;
+  return kinds[static_cast<std::size_t>(stream(seed, "instrument", connection).between(0, kinds.size() - 1))];
+}
+
 world_plan draw_world(std::uint64_t seed, const life_size& size) {
   auto whole = stream(seed, "life");
   world_plan world;
@@ -78,7 +86,8 @@ world_plan draw_world(std::uint64_t seed, const life_size& size) {
   const auto accounts = topology.between(1, 4); // of each node: nodes do not share an account's limits yet
   for (std::size_t i = 0; i < size.connections; ++i) {
     const auto drawn = static_cast<std::size_t>(topology.between(0, accounts - 1));
-    world.nodes[i % size.nodes].connections.push_back({connection_name(i), drawn * size.nodes + i % size.nodes});
+    world.nodes[i % size.nodes].connections.push_back(
+        {connection_name(i), drawn * size.nodes + i % size.nodes, {}, draw_traded(seed, i)});
   }
   draw_exchange(world, size, static_cast<std::size_t>(accounts) * size.nodes, whole);
   return world;

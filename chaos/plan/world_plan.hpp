@@ -13,10 +13,14 @@
 
 namespace cafnode::chaos {
 
+/// What the users of a connection trade. The spread's legs are the inverse perpetual and a dated future.
+enum class traded_kind : std::uint8_t { inverse, linear, spread };
+
 struct connection_plan {
   std::string name;                    // "c3"; one of its kind in the world
   std::size_t account = 0;             // of the simulator's
   std::vector<std::string> channels{}; // of market data, beside what the session needs itself
+  traded_kind trades = traded_kind::inverse;
 };
 
 /// A node and the computer that it runs on.
