@@ -25,6 +25,7 @@ void member_life::judge_meanwhile() {
     for (const auto& row : each.shown)
       if (each.forgotten.contains(row.about.life) && row.state == member_state::down)
         violated(fmt::format("{} has forgotten {}, and shows it again", each.name, row.about.node));
+    judge_seeds(each);
     if (each.is_impostor || !is_settled(each.name))
       continue;
     for (const auto& row : each.shown)
@@ -61,6 +62,15 @@ void member_life::judge_word(const member_process& by) {
         violated(fmt::format("{} calls {} down, and {} reaches it", by.name, row.about.node, third.about.node));
     }
   }
+}
+
+void member_life::judge_seeds(const member_process& one) {
+  if (!has_seed_name_ || one.is_impostor || !one.names.unanswered(one.members).empty())
+    return;
+  const auto forgotten = one.members.forgotten_nodes();
+  for (const auto& name : names_)
+    if (row_of(one.shown, name) == nullptr && std::ranges::count(forgotten, name, &cluster::forgotten::node) == 0)
+      violated(fmt::format("{} may found a log, and has never heard of {}, which is among its seeds", one.name, name));
 }
 
 bool member_life::is_sound(const member_link& each, int end) {

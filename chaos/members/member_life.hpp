@@ -1,7 +1,7 @@
 #pragma once
 
 #include "chaos/members/member_world.hpp"
-#include "runtime/cluster/members/membership.hpp"
+#include "runtime/cluster/members/seed_names.hpp"
 
 #include <cstdint>
 #include <deque>
@@ -34,6 +34,7 @@ struct member_process {
   std::set<cluster::life> forgotten{};
   std::map<std::uint64_t, int> turned_away{}; // how often, by the id of the other process
   std::vector<cluster::member_row> shown{};   // when the judge has looked last
+  cluster::seed_names names{{}};
 };
 
 /// One link, as each of its ends has it.
@@ -82,6 +83,7 @@ private:
   milliseconds way() { return milliseconds{chance_.between(1, chance_.chance(1, 20) ? 400 : 120)}; }
 
   void send_all(member_process& one);
+  void look_up(member_process& one, const std::string& name);
   void dial(member_process& one, const std::string& address);
   void greet(member_process& there, std::uint64_t from, const cluster::member& who, const std::string& address,
              const std::shared_ptr<bool>& is_over);
@@ -117,6 +119,9 @@ private:
   /// Nobody is called down while one reaches it whose word can be heard.
   void judge_word(const member_process& by);
 
+  /// A node that finds all its seeds answered, and so may found a log, knows of every node that the seed name has.
+  void judge_seeds(const member_process& one);
+
   /// Who is linked and well is up, whoever else takes its name.
   void judge_link(const member_link& each);
 
@@ -134,6 +139,7 @@ private:
 
   base::rng chance_;
   bool tells_;
+  bool has_seed_name_; // the only seed is one name with the addresses of all nodes
   members_verdict verdict_;
   time_point now_{};
   time_point end_{};

@@ -25,6 +25,10 @@ inline constexpr std::array member_mutants{
                   "lets go of a node that is linked and well when another one takes its name elsewhere", 81},
     member_mutant{"down_by_one_voice", "runtime/cluster/members/membership_states.cpp",
                   "calls a node down although others reach it", 26},
+    member_mutant{"first_seed_address_only", "runtime/cluster/members/seed_names.cpp",
+                  "dials only the first address of a seed name", 2},
+    member_mutant{"unresolved_seed_ignored", "runtime/cluster/members/seed_names.cpp",
+                  "counts a seed name that has not been resolved as answered", 2},
 };
 
 } // namespace cafnode::chaos

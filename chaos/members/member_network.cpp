@@ -19,6 +19,20 @@ void member_life::send_all(member_process& one) {
         });
 }
 
+/// The name server rotates its addresses, and fails now and then.
+void member_life::look_up(member_process& one, const std::string& name) {
+  std::vector<std::string> addresses;
+  for (const auto& each : names_)
+    addresses.push_back(each + ":1");
+  std::rotate(addresses.begin(), addresses.begin() + chance_.between(0, std::ssize(names_) - 1), addresses.end());
+  if (chance_.chance(1, 4))
+    addresses.clear();
+  on(one.id, way(), [this, name, addresses](member_process& same) {
+    same.names.looked_up(name, addresses, now_);
+    same.names.apply_to(same.members);
+  });
+}
+
 void member_life::dial(member_process& one, const std::string& address) {
   const auto fails = [this, id = one.id, address](cluster::dial_end how, milliseconds after) {
     on(id, after, [this, address, how](member_process& same) { same.members.dialed(address, how, now_); });

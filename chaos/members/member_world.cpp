@@ -27,7 +27,8 @@ private:
 
 } // namespace
 
-member_life::member_life(const members_options& options) : chance_{options.seed}, tells_{options.tells} {
+member_life::member_life(const members_options& options)
+    : chance_{options.seed}, tells_{options.tells}, has_seed_name_{options.seed % 5 == 2} {
   const auto count = chance_.between(2, 7);
   for (std::int64_t i = 0; i < count; ++i)
     names_.push_back(fmt::format("{}-{}", i % 3 == 0 ? "tokyo" : i % 3 == 1 ? "singapore" : "frankfurt", i + 1));
@@ -105,9 +106,11 @@ void member_life::start(const std::string& name, bool is_impostor) {
                id};
   std::vector<std::string> seeds;
   for (const auto& each : names_) // the first is everybody's seed; some know more
-    if (each == names_.front() || chance_.chance(1, 3))
+    if (!has_seed_name_ && (each == names_.front() || chance_.chance(1, 3)))
       seeds.push_back(each + ":1");
   processes_.emplace(id, member_process{name, self.address, id, membership{self, seeds, id}, {}, is_impostor, now_});
+  if (has_seed_name_)
+    find(id)->names = cluster::seed_names{{"cluster.test:1"}};
   if (!is_impostor)
     find(id)->members.recall(remembered_[name]);
   disturbed(name);
@@ -131,6 +134,9 @@ void member_life::turn(member_process& one) {
         judge_cut(one, *each);
         each->is_broken = true;
       }
+  for (const auto& name : one.names.to_look_up(now_))
+    look_up(one, name);
+  one.names.apply_to(one.members);
   for (const auto& address : one.members.to_dial(now_))
     dial(one, address);
   one.members.review(now_);

@@ -54,6 +54,11 @@ void virtual_desk::dial(std::string address, const cluster::greeting& hello) {
   at(due, [this, over, number = begin({std::move(address), hello})] { connect(number, over); });
 }
 
+/// In a virtual network a name is the one address that it stands for.
+void virtual_desk::look_up_seed(std::string seed) {
+  at(io_.now().steady, [this, seed = std::move(seed)] { calls_.on_looked_up({seed, {seed}, {}}); });
+}
+
 void virtual_desk::connect(std::uint64_t number, way over) {
   if (!openings_.contains(number) || network_.ways().is_cut(over) || network_.ways().is_cut(over.back()))
     return;

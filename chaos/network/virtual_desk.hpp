@@ -12,6 +12,7 @@ public:
   virtual_desk(virtual_network& network, std::size_t place, sim::agenda& io, calls wanted);
 
   void dial(std::string address, const cluster::greeting& hello) override;
+  void look_up_seed(std::string seed) override;
   void answer(std::uint64_t visit, cluster::greeting_answer said) override;
 
 private:

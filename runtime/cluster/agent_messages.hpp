@@ -17,6 +17,10 @@ struct dial_ended {
   std::shared_ptr<dial_outcome> how;
 };
 
+struct seed_looked_up {
+  lookup_outcome how;
+};
+
 struct visitor_came {
   std::uint64_t visit = 0;
   greeting hello;
@@ -52,6 +56,7 @@ struct question_answered {
 } // namespace cafnode::cluster
 
 CAFNODE_LOCAL_MESSAGE(cafnode::cluster::dial_ended)
+CAFNODE_LOCAL_MESSAGE(cafnode::cluster::seed_looked_up)
 CAFNODE_LOCAL_MESSAGE(cafnode::cluster::visitor_came)
 CAFNODE_LOCAL_MESSAGE(cafnode::cluster::visitor_welcomed)
 CAFNODE_LOCAL_MESSAGE(cafnode::cluster::beats_heard)

@@ -50,7 +50,8 @@ link_desk::calls calls_to_agent(const caf::actor_system& system) {
           [tell](std::uint64_t visit, const greeting& hello) {
             tell(visitor_came{visit, hello});
           },
-          [tell](std::shared_ptr<new_line> made) { tell(visitor_welcomed{std::move(made)}); }};
+          [tell](std::shared_ptr<new_line> made) { tell(visitor_welcomed{std::move(made)}); },
+          [tell](lookup_outcome how) { tell(seed_looked_up{std::move(how)}); }};
 }
 
 detector::on_news news_to_agent(const caf::actor_system& system, log_desk* log) {

@@ -31,7 +31,9 @@ membership resumed(const agent_inputs& inputs, base::time_point now) {
     (row.is_self ? self : known.members.emplace_back()) = row.about;
   self.revision += unshown_max;
   self.said = self.said == standing::left ? standing::up : self.said;
-  membership members{std::move(self), inputs.seeds, inputs.seed};
+  auto addresses = inputs.seeds;
+  std::erase_if(addresses, seed_names::is_name);
+  membership members{std::move(self), addresses, inputs.seed};
   known.forgotten = before->forgotten;
   members.recall(inputs.remembered);
   members.told(known, now);
@@ -44,6 +46,7 @@ node_agent::node_agent(caf::actor_config& config, agent_inputs inputs)
     : process_base{config, std::string{agent_name}},
       inputs_{std::move(inputs)},
       members_{resumed(inputs_, now().steady)},
+      seed_names_{inputs_.seeds},
       questions_{*this, inputs_.answer},
       last_link_{members_.self().revision}, // each link is a revision: no number of the one before is used again
       unknown_parcels_{inputs_.board->latest()->unknown_parcels} {}
@@ -56,6 +59,7 @@ caf::behavior node_agent::behave() {
   return {
       [this](const parcel& what) { on_parcel(what); },
       [this](const dial_ended& ended) { on_dialed(*ended.how); },
+      [this](const seed_looked_up& ended) { on_looked_up(ended.how); },
       [this](const visitor_came& who) { on_visitor(who); },
       [this](const visitor_welcomed& who) { on_welcomed(who.made); },
       [this](const beats_heard& heard) { on_beats(heard.news); },
@@ -89,6 +93,8 @@ void node_agent::on_end(const caf::error&) {
 
 void node_agent::turn() {
   look_at_links();
+  for (auto& name : seed_names_.to_look_up(now().steady))
+    inputs_.links->look_up_seed(std::move(name));
   for (auto& address : members_.to_dial(now().steady))
     inputs_.links->dial(std::move(address), {members_.self()});
   if (turns_++ % turns_a_word == 0) {
@@ -122,6 +128,7 @@ void node_agent::settle() {
   std::erase_if(guests_, [this](const auto& each) {
     return each.second.until <= now().steady || !members_.is_latest(each.second.made->from.node, each.first);
   });
+  seed_names_.apply_to(members_);
   members_.review(now().steady);
   show();
 }
@@ -146,7 +153,7 @@ void node_agent::show() {
   view.at = now();
   view.rows = members_.rows();
   view.forgotten = members_.forgotten_nodes();
-  view.unanswered = members_.unanswered();
+  view.unanswered = seed_names_.unanswered(members_);
   view.trouble = members_.trouble().empty() ? own_trouble_ : members_.trouble();
   if (!view.trouble.empty() && view.trouble != inputs_.board->latest()->trouble)
     log.error(view.trouble);
@@ -193,6 +200,17 @@ void node_agent::miss(const std::string& address, const std::string& why) {
   if (dial.why != why)
     log.warn("no node is reached at an address", {observe::kv("address", address), observe::kv("err", why)});
   dial = {why, now().steady};
+}
+
+void node_agent::on_looked_up(const lookup_outcome& how) {
+  seed_names_.looked_up(how.seed, how.addresses, now().steady);
+  if (members_.is_advertised(how.seed)) // its dials say how that member is reached
+    return;
+  if (how.why.empty())
+    unreached_.erase(how.seed);
+  else
+    miss(how.seed, how.why);
+  settle();
 }
 
 void node_agent::on_dialed(const dial_outcome& how) {

@@ -2,6 +2,7 @@
 
 #include "runtime/cluster/agent_inputs.hpp"
 #include "runtime/cluster/links/parcel.hpp"
+#include "runtime/cluster/members/seed_names.hpp"
 #include "runtime/cluster/node_link.hpp"
 #include "runtime/cluster/question_relay.hpp"
 #include "runtime/cluster/remote_name.hpp"
@@ -45,6 +46,7 @@ private:
   void tell_all();
   [[nodiscard]] parcel own_gossip() const;
   void miss(const std::string& address, const std::string& why);
+  void on_looked_up(const lookup_outcome& how);
   void on_dialed(const dial_outcome& how);
   void on_visitor(const visitor_came& who);
   void on_welcomed(const std::shared_ptr<new_line>& made);
@@ -67,6 +69,7 @@ private:
 
   agent_inputs inputs_;
   membership members_;
+  seed_names seed_names_;
   question_relay questions_;
   std::map<link_number, node_link> links_;
   std::map<std::uint64_t, guest> guests_;      // by the id of their lives

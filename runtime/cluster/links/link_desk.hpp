@@ -9,6 +9,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace cafnode::cluster {
 
@@ -41,6 +42,13 @@ struct dial_outcome {
   std::shared_ptr<new_line> made; // if it was welcome
 };
 
+/// What came of the look-up of a seed name.
+struct lookup_outcome {
+  std::string seed;                   // HOST:PORT
+  std::vector<std::string> addresses; // IP:PORT, all that this node can dial
+  std::string why;                    // there is none
+};
+
 /// Makes links: dials, listens, shakes hands and greets, each within a few seconds, whatever the other end does. Nobody
 /// else waits. Any thread.
 class link_desk {
@@ -56,10 +64,13 @@ public:
 
     /// One that was welcome has heard so.
     std::function<void(std::shared_ptr<new_line>)> on_welcomed;
+
+    std::function<void(lookup_outcome)> on_looked_up{};
   };
 
   virtual ~link_desk() = default;
   virtual void dial(std::string address, const greeting& hello) = 0;
+  virtual void look_up_seed(std::string seed) = 0;
   virtual void answer(std::uint64_t visit, greeting_answer said) = 0;
 };
 

@@ -2,6 +2,7 @@
 
 #include "runtime/base/rng.hpp"
 #include "runtime/cluster/links/opening.hpp"
+#include "runtime/cluster/links/seed_lookup.hpp"
 #include "runtime/cluster/members/address.hpp"
 #include "runtime/net/name_lookup.hpp"
 #include "runtime/observe/log.hpp"
@@ -83,6 +84,11 @@ public:
       one->hello = hello;
       look_up(one);
     });
+  }
+
+  void look_up_seed(std::string seed) override {
+    asio::post(io_,
+               [this, seed = std::move(seed)] { resolve_seed(io_, seed, own_, !options_.tls, calls_.on_looked_up); });
   }
 
   void answer(std::uint64_t number, greeting_answer said) override {

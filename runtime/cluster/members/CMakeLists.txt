@@ -1,6 +1,6 @@
 # Who is in a cluster, and how each node is: pure.
 cafnode_module(members
-  HEADERS address.hpp greeting.hpp life_id.hpp link_number.hpp member.hpp membership.hpp
+  HEADERS address.hpp greeting.hpp life_id.hpp link_number.hpp member.hpp membership.hpp seed_names.hpp
   SOURCES greeting.cpp
-  POINTS membership.cpp membership_states.cpp
+  POINTS membership.cpp membership_states.cpp seed_names.cpp
   DEPS cafnode::base)

@@ -34,6 +34,23 @@ void membership::recall(const std::vector<std::string>& addresses) {
       there.is_seed = there.is_recalled = true;
 }
 
+void membership::set_resolved_seeds(const std::vector<std::string>& addresses) {
+  for (auto& [address, there] : routes_)
+    if (std::exchange(there.is_resolved, false))
+      there.is_seed = false;
+  for (const auto& each : addresses)
+    if (auto& there = route_to(each, {}); !there.is_seed) {
+      there.is_seed = there.is_resolved = true;
+      there.is_recalled = false;
+    }
+}
+
+bool membership::is_advertised(std::string_view address) const {
+  return address == self_.address || std::ranges::any_of(others_, [address](const auto& each) {
+           return each.second.about.address == address && each.second.about.said != standing::left;
+         });
+}
+
 membership::route& membership::route_to(const std::string& address, base::time_point now) {
   return routes_.try_emplace(address, route{base::backoff{dial_pace}, now}).first->second;
 }

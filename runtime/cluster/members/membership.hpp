@@ -56,6 +56,12 @@ public:
   /// What `addresses` gave in an earlier run: dialed like seeds, until who was there is forgotten.
   void recall(const std::vector<std::string>& addresses);
 
+  /// The addresses that the seed names stand for now (see seed_names): seeds in place of those of the last call.
+  void set_resolved_seeds(const std::vector<std::string>& addresses);
+
+  /// Whether this node, or a member that has not left, gives this as its address.
+  [[nodiscard]] bool is_advertised(std::string_view address) const;
+
   // -- links ----------------------------------------------------------------------------------------------------------
 
   /// The addresses to dial now. Each is dialed once until `dialed` tells how that ended.
@@ -136,7 +142,8 @@ private:
     bool is_dialed = false;
     bool is_seed = false;
     bool is_recalled = false;
-    std::string leads_to{}; // the node that answered there last
+    bool is_resolved = false; // a seed only while a seed name stands for it
+    std::string leads_to{};   // the node that answered there last
   };
 
   [[nodiscard]] static sight sight_of(const known& one) noexcept;
