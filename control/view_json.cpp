@@ -59,9 +59,10 @@ std::vector<std::string> what_is_wrong(const node_views& views, const totals& su
     all.push_back(fmt::format("{} of {} connections are not live", sum.connections - sum.live(), sum.connections));
   if (const auto view = views.cluster ? views.cluster->latest() : nullptr; view && !view->trouble.empty())
     all.push_back(view->trouble);
-  if (const auto log = views.master ? views.master->latest() : consensus::log_status{}; !log.why_not.empty())
+  const auto log = views.master ? views.master->latest() : consensus::log_status{};
+  if (!log.why_not.empty())
     all.push_back("no master is known here: " + log.why_not);
-  else if (!log.trouble.empty())
+  if (!log.why_not.ends_with(log.trouble))
     all.push_back(log.trouble);
   if (views.pools)
     std::ranges::move(pool_troubles(*views.pools, views.clock->now().steady), std::back_inserter(all));

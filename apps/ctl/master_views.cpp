@@ -63,6 +63,8 @@ std::string remark_of(const value& seat) {
     return "not heard";
   if (is_so(seat, "/installing"))
     return "gets a snapshot";
+  if (is_so(seat, "/lagging"))
+    return "lags";
   if (is_so(seat, "/fitness/cut_off"))
     return "misses most voters";
   return is_so(seat, "/fitness/draining") ? "draining" : is_so(seat, "/fitness/preferred") ? "preferred" : "";

@@ -52,7 +52,7 @@ public:
                {observe::kv("flag", "--insecure-dev")});
     else
       tls_ = std::make_shared<identity::link_tls_source>(identity_of(config.cluster));
-    auto desk = open_log_desk(inputs_);
+    auto desk = open_log_desk(inputs_, alerts_);
     if (!desk)
       return base::failure{desk.fault()};
     log_ = desk.value().get();

@@ -23,7 +23,8 @@ void tell_role(control::telemetry& told, observe::event happened, const consensu
 
 } // namespace
 
-base::result<std::unique_ptr<cluster::log_desk>, control_failure> open_log_desk(const cluster_inputs& inputs) {
+base::result<std::unique_ptr<cluster::log_desk>, control_failure> open_log_desk(const cluster_inputs& inputs,
+                                                                                alert_sink& alerts) {
   const auto& config = *inputs.config;
   cluster::log_inputs wanted;
   wanted.who = control::participant_of(config, cluster_name_of(config.cluster), cluster::draw_life_id());
@@ -33,6 +34,12 @@ base::result<std::unique_ptr<cluster::log_desk>, control_failure> open_log_desk(
   wanted.on_change = [told = inputs.sight->told, clock = &inputs.host->clock()](const auto& now, auto before,
                                                                                 bool is_takeover) {
     tell_role(*told, control::to_event(now, before, is_takeover, clock->now()), now);
+  };
+  wanted.on_alarm = [told = inputs.sight->told, clock = &inputs.host->clock(), &alerts](const auto& alarm) {
+    auto happened = control::to_event(alarm, clock->now());
+    if (alarm.what == consensus::log_alarm::kind::split)
+      alerts.raise(happened);
+    told->publish_beside_log(std::move(happened));
   };
   wanted.on_failure = [end = inputs.end_node](const std::string& why) {
     master_log.error("the cluster's log cannot be kept, so the node ends: " + why);

@@ -1,12 +1,13 @@
 #pragma once
 
+#include "apps/node/alert_sink.hpp"
 #include "apps/node/cluster_part.hpp"
 #include "runtime/cluster/master/log_desk.hpp"
 
 namespace cafnode::node {
 
-/// The node's part in the log of its cluster, with what its state folder has of it.
+/// The node's part in the log of its cluster, with what its state folder has of it. `alerts` outlives it.
 [[nodiscard]] base::result<std::unique_ptr<cluster::log_desk>, control_failure>
-open_log_desk(const cluster_inputs& inputs);
+open_log_desk(const cluster_inputs& inputs, alert_sink& alerts);
 
 } // namespace cafnode::node

@@ -39,7 +39,7 @@ void write_seat(json_writer& out, const consensus::seat_status& one, const log_s
   out.field("rank", one.rank).field("vote", vote_of(one.sits.id, log));
   out.field("last_term", one.last.term).field("last_index", one.last.index).field("durable", one.match);
   out.field("lag", log.commit - std::min(log.commit, one.match.value_or(one.last.index)));
-  out.field("installing", one.is_installing).key("fitness").open_object();
+  out.field("lagging", one.is_lagging).field("installing", one.is_installing).key("fitness").open_object();
   out.field("preferred", fit.is_preferred).field("draining", fit.is_draining).field("cut_off", fit.is_cut_off);
   out.field("quorum_trip_us", fit.quorum_trip_us).field("lateness_us", fit.lateness_us);
   out.field("cpu_permille", fit.cpu_permille).field("failed", fit.failed).field("cost_us", fit.cost_us());

@@ -38,4 +38,15 @@ observe::event to_event(const consensus::log_status& now, consensus::node_role b
   return happened;
 }
 
+observe::event to_event(const consensus::log_alarm& alarm, base::moment at) {
+  observe::event happened;
+  happened.at = at;
+  happened.kind = cluster_alarm_kind;
+  happened.subject = alarm.node;
+  happened.cause = alarm.text;
+  const std::string_view what = alarm.what == consensus::log_alarm::kind::split ? "split" : "voter_lags";
+  happened.fields = {observe::kv("what", what), observe::kv("raised", alarm.is_raised)};
+  return happened;
+}
+
 } // namespace cafnode::control

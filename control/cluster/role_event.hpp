@@ -1,6 +1,6 @@
 #pragma once
 
-#include "runtime/consensus/group/log_status.hpp"
+#include "runtime/consensus/group/log_alarms.hpp"
 #include "runtime/observe/event.hpp"
 
 namespace cafnode::control {
@@ -14,5 +14,10 @@ namespace cafnode::control {
 /// `role_changed`: its subject is this node. A takeover has its steps.
 [[nodiscard]] observe::event to_event(const consensus::log_status& now, consensus::node_role before, bool is_takeover,
                                       base::moment at);
+
+inline constexpr std::string_view cluster_alarm_kind = "cluster_alarm";
+
+/// `cluster_alarm`: two logs under one cluster name, or a voter that lags; or the end of either.
+[[nodiscard]] observe::event to_event(const consensus::log_alarm& alarm, base::moment at);
 
 } // namespace cafnode::control

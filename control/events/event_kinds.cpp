@@ -2,6 +2,7 @@
 
 #include "actors/pool/state/pool_news.hpp"
 #include "actors/session/notice.hpp"
+#include "control/cluster/role_event.hpp"
 #include "control/push/config_news.hpp"
 #include "control/telemetry/telemetry.hpp"
 #include "control/telemetry/to_event.hpp"
@@ -26,6 +27,7 @@ std::set<std::string, std::less<>> known_kinds() {
   kinds.emplace(telemetry::journal_alarm);
   kinds.emplace(telemetry::node_changed);
   kinds.emplace(telemetry::role_changed);
+  kinds.emplace(cluster_alarm_kind);
   return kinds;
 }
 

@@ -3,7 +3,7 @@ cafnode_module(consensus
   HEADERS core/election.hpp core/messages.hpp core/pending_writes.hpp core/progress.hpp core/replica.hpp core/sight.hpp
           core/tuning.hpp group/fitness.hpp group/log_status.hpp group/packet.hpp group/participant.hpp
           group/placement.hpp group/wish.hpp log/bytes.hpp log/entry.hpp log/insist.hpp log/kept_state.hpp
-          group/node_role.hpp log/replicated_log.hpp log/roster.hpp
+          group/lag_watch.hpp group/log_alarms.hpp group/node_role.hpp log/replicated_log.hpp log/roster.hpp
           log/queue_key.hpp log/snapshot.hpp log/value_table.hpp
   SOURCES group/packet.cpp group/participant_status.cpp group/participant_steward.cpp group/placement.cpp
   POINTS core/progress.cpp core/replica.cpp core/replica_changes.cpp core/replica_election.cpp core/replica_follower.cpp

@@ -187,6 +187,8 @@ def formed_twice(binaries, market):
         one.start(SINGAPORE, cluster_voters=1)
         says(one, SINGAPORE, "master show", "none: the cluster was formed twice")
         says(one, TOKYO, "master show", f"{TOKYO} in epoch", "formed twice")
+        for name in (TOKYO, SINGAPORE):
+            says(one, name, "event tail --kind cluster_alarm", "split", "formed twice")
         end(one, SINGAPORE, signal.SIGTERM)
         shutil.rmtree(one.plan.folder / SINGAPORE / "log")
         one.start(SINGAPORE, cluster_voters=1)

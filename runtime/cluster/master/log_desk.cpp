@@ -250,6 +250,8 @@ void log_desk::show(bool is_due) {
   inputs_.board->show(status);
   if (std::exchange(trouble_, status.trouble) != status.trouble && !trouble_.empty())
     master_log.error(trouble_);
+  if (inputs_.on_alarm)
+    std::ranges::for_each(alarms_.changes(status), inputs_.on_alarm);
   if (before == shown_)
     return;
   const bool is_takeover = status.role == node_role::master && std::exchange(acted_, status.term) != status.term;

@@ -5,6 +5,7 @@
 #include "runtime/cluster/links/side_stream.hpp"
 #include "runtime/cluster/master/log_watch.hpp"
 #include "runtime/cluster/master/master_board.hpp"
+#include "runtime/consensus/group/log_alarms.hpp"
 #include "runtime/consensus/group/participant.hpp"
 
 namespace cafnode::cluster {
@@ -20,8 +21,9 @@ struct log_inputs {
 
   /// This node's role has changed, or who is master.
   std::function<void(const consensus::log_status& now, consensus::node_role before, bool is_takeover)> on_change;
-  std::function<void(const std::string& why)> on_failure; // once: the node has to end
-  std::function<void(base::lease granted)> on_lease;      // may be empty
+  std::function<void(const std::string& why)> on_failure;    // once: the node has to end
+  std::function<void(base::lease granted)> on_lease;         // may be empty
+  std::function<void(const consensus::log_alarm&)> on_alarm; // may be empty
 };
 
 /// A node's participant between its links, its detector and its disk. It outlives the keeper, the process that does its
@@ -111,6 +113,7 @@ private:
   consensus::term_number acted_ = 0;
   std::vector<std::pair<base::time_point, log_watch>> watches_;
   std::string trouble_;
+  consensus::log_alarms alarms_;
   bool is_roster_new_ = false;
   bool is_retiring_ = false;
   bool is_handing_over_ = false;

@@ -18,6 +18,7 @@ struct seat_status {
   position last{};                   // as it has said last
   std::optional<log_index> match{};  // on its disk; only the master knows
   bool is_installing = false;
+  bool is_lagging = false; // a voter that is heard, and whose disk lacks what was committed seconds ago
 };
 
 /// The log and its master as one node knows them, at one moment.
@@ -26,9 +27,10 @@ struct log_status {
   placement wanted;
   duration lease{};
   node_role role = node_role::standby;
-  std::string master;  // empty: none is known
-  std::string why_not; // then, and what to do
-  std::string trouble; // that a person has to mend; empty: none
+  std::string master;    // empty: none is known
+  std::string why_not;   // then, and what to do
+  std::string trouble;   // that a person has to mend; empty: none
+  bool is_split = false; // a node of this cluster has another log; `trouble` says which
   term_number term = 0;
   bool is_leader = false;
   bool is_by_hand = false;

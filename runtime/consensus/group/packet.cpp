@@ -74,6 +74,10 @@ template<class Archive>
 void fields(Archive& all, hello& of) {
   all(of.id, of.region, of.policy, of.view, of.has_leader, of.last, of.fit.is_draining, of.fit.is_preferred,
       of.fit.is_cut_off, of.fit.quorum_trip_us, of.fit.lateness_us, of.fit.cpu_permille, of.fit.failed);
+  if constexpr (std::is_same_v<Archive, base::record_reader>)
+    if (all.rest().empty())
+      return;
+  all(of.lagging);
 }
 
 template<class Archive>
@@ -129,6 +133,8 @@ std::optional<packet> read_packet(std::string_view bytes) {
   if (inner != nullptr &&
       (inner->term >= number_max || !std::visit([](const auto& body) { return is_sound(body); }, inner->body)))
     read.reset();
+  if (auto* said = read ? std::get_if<hello>(&read->body) : nullptr; said && said->lagging.size() > voters_max)
+    said->lagging.clear();
   return read;
 }
 

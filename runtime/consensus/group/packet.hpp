@@ -16,6 +16,7 @@ struct hello {
   bool has_leader = false;
   position last;
   fitness fit;
+  std::vector<member_id> lagging{}; // voters, as the master has found them; earlier releases do not send it
 };
 
 struct wish_passed {

@@ -72,6 +72,7 @@ void participant::receive(const std::string& node, packet what, time_point now) 
 void participant::on_hello(neighbour& from, hello said) {
   identify(from, said.id);
   from.said = std::move(said);
+  from.said_at = now_;
   if (from.log.id == owner().log.id && from.log.recoveries > owner().log.recoveries && from.said.has_leader &&
       !hears_most()) {
     out_.tell("the log was recovered without this node, as " + from.node + " says: its own copy, up to entry " +

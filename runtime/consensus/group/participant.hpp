@@ -1,6 +1,7 @@
 #pragma once
 
 #include "runtime/consensus/core/replica.hpp"
+#include "runtime/consensus/group/lag_watch.hpp"
 #include "runtime/consensus/group/log_status.hpp"
 #include "runtime/consensus/group/packet.hpp"
 
@@ -84,6 +85,7 @@ private:
     time_point heard_since{}; // but for false alarms
     time_point missed_since{};
     bool is_owed_hello = true;
+    time_point said_at{};
   };
 
   struct open_wish {
@@ -135,7 +137,9 @@ private:
 
   // participant_status.cpp
   [[nodiscard]] std::string why_no_master() const;
+  [[nodiscard]] std::string split() const;
   [[nodiscard]] std::string trouble() const;
+  [[nodiscard]] std::vector<member_id> lagging(bool takes_hearsay) const;
 
   participant_options options_;
   carrier& out_;
@@ -156,6 +160,7 @@ private:
   std::map<std::uint64_t, open_wish> passed_; // to the master, by their tokens
   std::multimap<log_index, open_wish> proposed_;
   std::optional<open_wish> transfer_;
+  lag_watch lag_;
   replica replica_;
 };
 

@@ -49,7 +49,32 @@ std::string participant::why_no_master() const {
                      members().voters(), fmt::join(missed, ", "));
 }
 
-std::string participant::trouble() const {
+/// The leader decides, since only it knows what each disk has. The others repeat what it says. With `takes_hearsay` a
+/// node that hears nothing from the leader believes one that does: so the voter that is cut off learns of it too.
+std::vector<member_id> participant::lagging(bool takes_hearsay) const {
+  std::vector<member_id> all;
+  if (replica_.plays() == role::leader) {
+    for (const auto& each : members().seats) {
+      const auto* other = find(each.id);
+      const auto* follower = replica_.progress_of(each.id);
+      if (each.votes() && other != nullptr && follower != nullptr && is_heard(each.id) &&
+          now_ - other->heard_since >= lag_watch::allowed && lag_.lags(follower->match()))
+        all.push_back(each.id);
+    }
+    return all;
+  }
+  for (const auto& each : neighbours_) {
+    if (each.log != owner().log || !each.said.has_leader || now_ - each.said_at > options_.limits.stall)
+      continue;
+    if (each.said.id == replica_.leader())
+      return each.said.lagging;
+    if (takes_hearsay && all.empty())
+      all = each.said.lagging;
+  }
+  return all;
+}
+
+std::string participant::split() const {
   for (const auto& each : neighbours_) {
     if (each.log.id != 0 && owner().log.id != 0 && each.log.id != owner().log.id)
       return fmt::format("the cluster was formed twice: {} has {} log than this node, and the later one has no master "
@@ -63,10 +88,25 @@ std::string participant::trouble() const {
                          "their state, and start them again",
                          each.node, each.log > owner().log ? "that" : "this");
   }
+  return {};
+}
+
+std::string participant::trouble() const {
+  if (auto why = split(); !why.empty())
+    return why;
   const auto& wanted = options_.wanted;
   if (const auto* other = dissenter())
     return fmt::format("{} wants {}, and this node {}: give all the same cluster.voters and cluster.placement",
                        other->node, other->said.policy, wanted.text());
+  std::vector<std::string> behind;
+  for (const auto each : lagging(true))
+    if (const auto* seated = members().find(each))
+      behind.push_back(seated->node);
+  if (!behind.empty())
+    return fmt::format(
+        "a voter lags more than {} s behind the log although it is heard, and cannot take over: {}. Look "
+        "at its disk, and at whether large packets reach it (MTU); `cafctl log status` shows the lag",
+        lag_watch::allowed.count(), fmt::join(behind, ", "));
   const auto placed = std::ranges::count_if(members().seats, [&wanted](const seat& each) {
     return each.has != suffrage::learner && (wanted.metro.empty() || each.region == wanted.metro);
   });
@@ -89,6 +129,7 @@ log_status participant::status() const {
   else
     now.why_not = why_no_master();
   now.trouble = trouble();
+  now.is_split = !split().empty();
   now.term = replica_.term();
   now.is_leader = replica_.plays() == role::leader;
   now.is_by_hand = members().is_by_hand;
@@ -101,8 +142,10 @@ log_status participant::status() const {
   now.bytes = log.values().bytes();
   if (now.is_leader)
     now.won = replica_.last_election();
+  const auto behind = lagging(true);
   for (const auto& each : members().seats) {
     auto& row = now.seats.emplace_back(seat_status{each, role_of(each.id), is_heard(each.id), fitness_of(each.id)});
+    row.is_lagging = std::ranges::count(behind, each.id) != 0;
     if (const auto place = std::ranges::find(log.ranking(), each.id); place != log.ranking().end())
       row.rank = place - log.ranking().begin() + 1;
     if (const auto* other = find(each.id)) {

@@ -13,6 +13,10 @@ void participant::review() {
     return;
   if (replica_.leader() != 0 || hears_most())
     quorum_at_ = now_;
+  if (replica_.plays() == role::leader)
+    lag_.sample(replica_.log().commit(), now_);
+  else
+    lag_.reset();
   say_hello();
   if (owner().log.id == 0 && why_not_founded().empty())
     found();
@@ -41,7 +45,8 @@ void participant::say_hello() {
                   view(),
                   replica_.leader() != 0,
                   replica_.log().last(),
-                  fitness_of(owner().id)};
+                  fitness_of(owner().id),
+                  lagging(false)};
   for (auto& each : neighbours_)
     if (std::exchange(each.is_owed_hello, false) || is_due)
       post(each.node, own);
