@@ -13,6 +13,8 @@ using venues::give_up;
 // A login that is forgotten again this soon will not get better on this connection.
 constexpr std::chrono::seconds lost_again_min{60};
 
+constexpr const char* needs_scope = "; setting cancel-on-disconnect needs the scope account:read_write";
+
 bool is_login(request_kind kind) noexcept {
   return kind == request_kind::authenticate || kind == request_kind::refresh_token;
 }
@@ -199,6 +201,13 @@ void protocol_machine::on_own_error(const pending_request& request, base::moment
   // What shall be off and is not on, is off.
   if (request.kind == request_kind::disable_cancel_on_disconnect && head.code == code_cancel_on_disconnect_off)
     return begin_subscribing(now, out);
+  // A key that may not switch it off can still trade: orders that the account's own setting cancels are found lost.
+  if (request.kind == request_kind::disable_cancel_on_disconnect && meaning == disposition::fatal) {
+    out.emit(venues::upkeep_failed{text + needs_scope + "; the account's own setting holds", {}});
+    return begin_subscribing(now, out);
+  }
+  if (request.kind == request_kind::enable_cancel_on_disconnect && meaning == disposition::fatal)
+    return shut(give_up::refused, text + needs_scope + "; or set cancel_on_disconnect: false", out, head.wait);
   // The owner sees that this one was not acknowledged.
   if (request.kind == request_kind::answer_heartbeat)
     return complain({venues::fault_kind::unsolicited_error, text}, now, out);

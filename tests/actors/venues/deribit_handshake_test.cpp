@@ -71,6 +71,16 @@ SCENARIO("cancel-on-disconnect is switched off as explicitly as on") {
       CHECK(rig.count("private/subscribe") == 1);
     }
   }
+  WHEN("the key may not change it") {
+    rig.refuse(guard, 13021, "forbidden");
+    THEN("the connection goes on, and the operator is told which scope is missing") {
+      CHECK(rig.count("private/subscribe") == 1);
+      CHECK(rig.out.closed.empty());
+      const auto told = rig.out.all<venues::upkeep_failed>();
+      REQUIRE(told.size() == 1);
+      CHECK(told[0].text.find("account:read_write") != std::string::npos);
+    }
+  }
   WHEN("the exchange fails") {
     rig.refuse(guard, 10049, "cancel_on_disconnect_failed");
     THEN("the connection is given up, with the reason") {
@@ -79,6 +89,17 @@ SCENARIO("cancel-on-disconnect is switched off as explicitly as on") {
       CHECK(rig.out.close_text == "private/disable_cancel_on_disconnect: 10049 cancel_on_disconnect_failed");
     }
   }
+}
+
+SCENARIO("a key that may not switch cancel-on-disconnect on is refused, with the scope that it lacks") {
+  deribit_rig rig{deribit_rig::default_config()};
+  rig.machine->open(rig.now, rig.out);
+  rig.answer(1, R"("ok")");
+  rig.answer(2, test::grant_json);
+  rig.refuse(rig.last("private/enable_cancel_on_disconnect"), 13021, "forbidden");
+  CHECK(rig.count("private/subscribe") == 0);
+  REQUIRE(rig.out.closed == std::vector{give_up::refused});
+  CHECK(rig.out.close_text.find("account:read_write") != std::string::npos);
 }
 
 SCENARIO("without a login only public channels are subscribed, and no order goes out") {
