@@ -1,5 +1,7 @@
 #include "actors/orders/instrument_book.hpp"
 
+#include "actors/orders/instrument_reading.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -15,8 +17,10 @@ std::optional<std::string> instrument_book::why_not(const checked_order& order, 
   if (!known)
     return impossible(order);
   auto wrong = known->why_not(order, now);
-  if (now.steady - known->read_at() > instrument_table::trusted_for && known->find(order.instrument) == nullptr)
-    doubt(); // it may be new
+  const bool may_be_new =
+      now.steady - known->read_at() > instrument_table::trusted_for && known->find(order.instrument) == nullptr;
+  if (may_be_new || (wrong && !impossible(order))) // the exchange may have changed the rule that refuses it
+    doubt();
   return wrong;
 }
 
@@ -29,16 +33,19 @@ std::string instrument_book::currency_of(std::string_view instrument) const {
 base::time_point instrument_book::due() const {
   if (!table_)
     return failed_until_;
-  return std::max(failed_until_, began_ + (doubted_ ? base::duration{doubted_for} : base::duration{good_for}));
+  return std::max(failed_until_, began_ + (doubted_ ? doubt_pause_ : base::duration{good_for}));
 }
 
 instrument_book::turn instrument_book::ask_turn(reader who, base::time_point now) {
   const std::lock_guard guard{mutex_};
+  keeper_ = keeper_ == 0 ? who : keeper_;
   const base::duration looks = who == keeper_ ? keeper_looks : others_look;
   if (reading_ != 0 && reading_ != who && now < began_ + reading_max)
     return {false, looks};
   if (const auto next = due(); reading_ == 0 && now < next)
     return {false, std::min(looks, next - now)};
+  const bool is_calm = !table_ || now - began_ >= calm_after;
+  doubt_pause_ = is_calm ? doubted_first : std::min<base::duration>(2 * doubt_pause_, doubted_for);
   reading_ = keeper_ = who;
   began_ = now;
   doubted_ = false;
@@ -51,15 +58,42 @@ void instrument_book::has_read(reader who, std::vector<venues::instrument_rules>
   const std::lock_guard guard{mutex_};
   table_.swap(fresh); // the old one goes after the lock
   reading_ = reading_ == who ? 0 : reading_;
+  retry_pause_ = retry_after;
 }
 
 void instrument_book::gave_up(reader who, base::time_point now) {
   const std::lock_guard guard{mutex_};
+  keeper_ = keeper_ == who ? 0 : keeper_;
   if (reading_ != who)
     return;
   reading_ = 0;
   doubted_ = true; // what was to be read is still to be read
   failed_until_ = now + retry_after;
+}
+
+base::duration instrument_book::failed(reader who, base::time_point now, base::duration asked) {
+  const std::lock_guard guard{mutex_};
+  const auto wait = std::max(retry_pause_, std::min<base::duration>(asked, good_for));
+  retry_pause_ = std::min<base::duration>(2 * retry_pause_, retry_after_max);
+  reading_ = reading_ == who ? 0 : reading_;
+  doubted_ = true;
+  failed_until_ = now + wait;
+  return wait;
+}
+
+void instrument_book::was_too_large(const std::string& part, std::uint64_t limit) {
+  const std::lock_guard guard{mutex_};
+  if (too_large_.size() < instrument_reading::parts_max || too_large_.contains(part))
+    too_large_[part] = limit;
+}
+
+std::vector<std::string> instrument_book::too_large_for(std::uint64_t limit) const {
+  const std::lock_guard guard{mutex_};
+  std::vector<std::string> parts;
+  for (const auto& [part, exceeded] : too_large_)
+    if (limit <= exceeded)
+      parts.push_back(part);
+  return parts;
 }
 
 void instrument_book::doubt() {

@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -17,12 +18,18 @@ namespace cafnode::orders {
 /// read them anew. Pure but for its lock, which is held only to copy a pointer or a few numbers; any thread.
 ///
 /// It is read at the first chance, then every hour, and sooner when something shows that it is out of date: an unknown
-/// instrument is ordered, or the exchange refuses what the rules allow. One connection reads at a time.
+/// instrument is ordered, the rules refuse an order, or the exchange refuses what they allow. One connection reads at a
+/// time.
 class instrument_book {
 public:
   static constexpr std::chrono::minutes good_for{60};
-  static constexpr std::chrono::seconds doubted_for{60}; // from one reading to the next that a doubt asks for
-  static constexpr std::chrono::seconds retry_after{10}; // a reading that came to nothing
+  /// From one reading to the next that a doubt asks for: `doubted_first`, doubled each time up to `doubted_for`, and
+  /// short again after `calm_after` without a reading.
+  static constexpr std::chrono::seconds doubted_first{5};
+  static constexpr std::chrono::seconds doubted_for{60};
+  static constexpr std::chrono::minutes calm_after{10};
+  static constexpr std::chrono::seconds retry_after{10}; // a reading that came to nothing; doubled by each failure
+  static constexpr std::chrono::minutes retry_after_max{5};
   static constexpr std::chrono::seconds reading_max{60}; // then another may begin
   static constexpr std::chrono::seconds keeper_looks{5}; // the one that has read last hears soon of doubts
   static constexpr std::chrono::seconds others_look{60};
@@ -50,8 +57,17 @@ public:
   /// What `who` has read since its turn was granted. One that lost its turn is heard all the same.
   void has_read(reader who, std::vector<venues::instrument_rules> all, bool complete, base::time_point now);
 
-  /// It will not read any more: it has failed, or ends.
+  /// `who` ends. A reading that it had begun is left to another.
   void gave_up(reader who, base::time_point now);
+
+  /// Its reading has failed. Gives how long nobody reads: at least what the exchange has `asked` for, up to an hour.
+  base::duration failed(reader who, base::time_point now, base::duration asked = {});
+
+  /// This part of the list was larger than `limit` bytes, which cost the socket.
+  void was_too_large(const std::string& part, std::uint64_t limit);
+
+  /// The parts that are not to be asked for again with this limit.
+  [[nodiscard]] std::vector<std::string> too_large_for(std::uint64_t limit) const;
 
   /// The exchange has said what does not fit to what is known here.
   void doubt();
@@ -65,7 +81,10 @@ private:
   reader keeper_ = 0;  // who had the latest turn
   base::time_point began_{};
   base::time_point failed_until_{};
-  bool doubted_ = false; // since the latest reading began
+  base::duration doubt_pause_ = doubted_first;
+  base::duration retry_pause_ = retry_after;
+  std::map<std::string, std::uint64_t> too_large_; // the limit that a part exceeded; at most parts_max of a reading
+  bool doubted_ = false;                           // since the latest reading began
 };
 
 } // namespace cafnode::orders

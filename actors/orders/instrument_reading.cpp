@@ -1,11 +1,14 @@
 #include "actors/orders/instrument_reading.hpp"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 
 namespace cafnode::orders {
 
 std::optional<std::string> instrument_reading::next() {
+  for (; !parts_.empty() && std::ranges::count(left_out_, parts_.front()) != 0; parts_.pop_front())
+    complete_ = false;
   if (parts_.empty())
     return std::nullopt;
   ++asked_;

@@ -9,13 +9,13 @@ cafnode_module(session PRECOMPILED caf
     lane_links.hpp link_pulse.hpp login_hold.hpp messages.hpp notice.hpp order_gate.hpp order_messages.hpp
     order_owner.hpp phase.hpp rate_budget.hpp reconcile_summary.hpp round_trips.hpp session_context.hpp
     setup_queue.hpp spender.hpp spent_note.hpp stream_watch.hpp wanted.hpp write_permit.hpp
-          mastery.hpp label_block.hpp tenure.hpp
+          instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp
   SOURCES
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp
     exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp http_calls.cpp
     instrument_check.cpp io_seats.cpp lane_links.cpp link_pulse.cpp notice.cpp order_owner.cpp
     phase.cpp round_trips.cpp
-    session_context.cpp spender.cpp spent_note.cpp wanted.cpp
+    instrument_reader.cpp session_context.cpp spender.cpp spent_note.cpp wanted.cpp
     gate/commit_barrier.cpp gate/edit_echoes.cpp gate/ledger_writer.cpp gate/outcomes.cpp gate/position_monitor.cpp
     gate/request_check.cpp order_gate.cpp
   POINTS

@@ -22,6 +22,12 @@ public:
   [[nodiscard]] virtual std::unique_ptr<net::ws_link> make_link(net::dial_options options, net::link_limits limits,
                                                                 net::ws_link_handler& handler) = 0;
 
+  /// The same for a socket beside the connection's own, which carries no orders.
+  [[nodiscard]] virtual std::unique_ptr<net::ws_link> make_side_link(net::dial_options options, net::link_limits limits,
+                                                                     net::ws_link_handler& handler) {
+    return make_link(std::move(options), limits, handler);
+  }
+
   /// On the thread of `home`; as net::ask_http.
   [[nodiscard]] virtual std::unique_ptr<net::http_ask>
   ask_http(net::http_ask_options options, net::http_question question, std::function<void(net::http_outcome)> done) = 0;

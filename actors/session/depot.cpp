@@ -68,6 +68,33 @@ net::tls_client_options trust_of(const conf::exchange_config& exchange) {
   return {exchange.url.ca_file, true};
 }
 
+/// The connection's own sockets, and the one that reads the instruments. That one has no login, no channels and a size
+/// limit of its own. It is gone before the first heartbeat is due, which could not be answered behind a large part.
+void add_sockets(session_outside& outside, const std::shared_ptr<wanted_cell>& cell, connection_seat& seat) {
+  outside.make_link = [cell, &seat](const venues::lane_spec& lane, net::ws_link_handler& handler) {
+    const auto now = cell->all();
+    const auto& wishes = *now.wanted->exchange;
+    auto dial = dial_options_of(wishes, lane);
+    dial.tls_from = now.trust;
+    return seat.make_link(std::move(dial), {wishes.limits.frame_bytes_max, wishes.limits.send_queue_bytes_max},
+                          handler);
+  };
+  outside.make_reader_link = [cell, &seat](const venues::lane_spec& lane, net::ws_link_handler& handler) {
+    const auto now = cell->all();
+    const auto& limits = now.wanted->exchange->limits;
+    auto dial = dial_options_of(*now.wanted->exchange, lane);
+    dial.tls_from = now.trust;
+    return seat.make_side_link(std::move(dial), {limits.instruments_bytes_max, limits.send_queue_bytes_max}, handler);
+  };
+  outside.make_reader_machine = [cell] {
+    venues::machine_config config;
+    config.auth = venues::auth_method::none;
+    config.heartbeat_interval = 2 * orders::instrument_book::reading_max;
+    config.query_deadline = orders::instrument_book::reading_max;
+    return venue_of(*cell->get()->exchange).make(std::move(config));
+  };
+}
+
 } // namespace
 
 depot::depot(depot_inputs inputs) : inputs_{std::move(inputs)} {}
@@ -196,14 +223,7 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   session_outside outside;
   outside.record = std::make_shared<connection_record>(wanted.name, exchange.name, wanted.path);
   const auto address = fmt::format("{}:{}", exchange.url.host, exchange.url.port);
-  outside.make_link = [cell, &seat](const venues::lane_spec& lane, net::ws_link_handler& handler) {
-    const auto now = cell->all();
-    const auto& wishes = *now.wanted->exchange;
-    auto dial = dial_options_of(wishes, lane);
-    dial.tls_from = now.trust;
-    return seat.make_link(std::move(dial), {wishes.limits.frame_bytes_max, wishes.limits.send_queue_bytes_max},
-                          handler);
-  };
+  add_sockets(outside, cell, seat);
   outside.make_call = [cell, &seat](const venues::http_request& request, std::function<bool()> may_write,
                                     std::function<void(net::http_outcome)> done) {
     const auto now = cell->all();

@@ -43,6 +43,7 @@ caf::behavior exchange_client::behave() {
       [this](link_pinged ping) { on_ping(ping.lane); },
       [this](const link_gone& gone) { on_gone(gone); },
       [this](const http_answered& answered) { on_http_answered(answered.answer); },
+      [this](instrument_link_ready) { on_instrument_link(); },
       [this](answer_heartbeat) { answer_now(false); },
       [this](const manager_up& up) { on_manager_up(up.manager); },
       [this](const gate_up& up) { on_gate_up(up.gate); },
@@ -352,9 +353,9 @@ void exchange_client::finish_stop() {
 void exchange_client::on_end(const caf::error& reason) {
   if (is_current())
     count_unanswered(false);
-  if (reading_.has_value())
+  if (context_->outside.instruments)
     context_->outside.instruments->gave_up(id(), now().steady);
-  reading_.reset(); // what the machine says now of its request is no news
+  reader_.reset();
   if (machine_)
     machine_->abandon(now(), *this);
   if (gate_)

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/orders/instrument_reading.hpp"
 #include "actors/session/fault_sampler.hpp"
+#include "actors/session/instrument_reader.hpp"
 #include "actors/session/messages.hpp"
 #include "actors/session/phase.hpp"
 #include "actors/session/session_context.hpp"
@@ -67,7 +67,7 @@ private:
   void handle(const venues::protocol_fault& fault);
   void handle(const venues::upkeep_failed& failed);
 
-  void handle(const venues::instruments_listed& listed);
+  void handle(const venues::instruments_listed&) {}
 
   void handle(const venues::cancel_counted&) {}
 
@@ -98,7 +98,8 @@ private:
   // -- the exchange's instruments: exchange_client_instruments.cpp --------------------------------------------------
   void tend_instruments();
   void read_instruments();
-  void end_reading(bool read);
+  void on_instrument_link();
+  void end_reading(const instrument_reader::outcome& how);
   void note_failure(const venues::request_failed& failed);
 
   void note_failure(const auto&) {}
@@ -153,8 +154,9 @@ private:
   process::timer tick_timer_;
   base::time_point tick_due_ = base::time_point::max();
   std::map<venues::request_id, std::uint64_t> tokens_; // requests of the gate; bounded by the machine's pending_max
-  std::optional<orders::instrument_reading> reading_;  // while it is this client's turn
-  venues::request_id listing_ = 0;                     // the part that is asked for
+  bool is_reading_ = false;                            // it is this client's turn to read the instruments
+  std::optional<instrument_reader> reader_;
+  std::uint64_t reader_limit_ = 0; // bytes of one part, when the reader dialed
   process::timer instruments_timer_;
   std::optional<caf::error> stopping_;
   bool closing_ = false; // the stop has come as far as closing the link

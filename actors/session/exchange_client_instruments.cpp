@@ -1,15 +1,16 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/session/exchange_client.hpp"
 
+#include <algorithm>
 #include <utility>
 
-// How the client reads what instruments there are, for all connections to its exchange. Never before it is live, and
-// one request at a time: nothing waits for it.
+// When the client has the instruments read, for all connections to its exchange: never before it is live, and nothing
+// waits for it. instrument_reader does the reading.
 namespace cafnode::session {
 
 void exchange_client::tend_instruments() {
   const auto& book = context_->outside.instruments;
-  if (!book || stopping_ || reading_)
+  if (!book || !context_->outside.make_reader_link || stopping_ || is_reading_)
     return;
   orders::instrument_book::turn turn{false, orders::instrument_book::keeper_looks};
   if (phase_.current() == phase::live)
@@ -18,51 +19,51 @@ void exchange_client::tend_instruments() {
     instruments_timer_ = after(turn.wait, [this] { tend_instruments(); });
     return;
   }
-  reading_.emplace();
-  read_instruments();
+  is_reading_ = true;
+  const auto& dials = context_->outside.dials;
+  if (const auto wait = dials ? dials->book(now().steady) : base::duration{}; wait > base::duration::zero())
+    instruments_timer_ = after(wait, [this] { read_instruments(); });
+  else
+    read_instruments();
 }
 
 void exchange_client::read_instruments() {
-  if (stopping_)
-    return end_reading(false);
-  if (const auto part = reading_->next()) {
-    listing_ = machine_->list_instruments(*part, now(), *this);
-    if (listing_ == 0)
-      end_reading(false);
-    return;
-  }
-  end_reading(!reading_->found().empty());
+  const auto& outside = context_->outside;
+  reader_limit_ = context_->config.instruments_bytes_max;
+  auto left_out = outside.instruments->too_large_for(reader_limit_);
+  if (std::ranges::count(left_out, std::string{}) != 0) // the first part names the others
+    return end_reading({"its first part is larger than limits.instruments_max"});
+  reader_.emplace(*this, outside.make_reader_machine(), outside.make_reader_link,
+                  orders::instrument_reading{std::move(left_out)});
+  instruments_timer_ =
+      after(orders::instrument_book::reading_max, [this] { end_reading({"it did not come in time"}); });
 }
 
-void exchange_client::end_reading(bool read) {
-  const auto& book = context_->outside.instruments;
-  const auto at = now().steady;
-  if (read)
-    book->has_read(id(), std::move(reading_->found()), reading_->complete(), at);
+void exchange_client::on_instrument_link() {
+  if (const auto how = reader_ ? reader_->step(now()) : std::nullopt)
+    end_reading(*how);
+}
+
+void exchange_client::end_reading(const instrument_reader::outcome& how) {
+  auto& book = *context_->outside.instruments;
+  const auto at = now();
+  if (how.too_large)
+    book.was_too_large(*how.too_large, reader_limit_);
+  if (how.failure.empty())
+    book.has_read(id(), std::move(reader_->reading().found()), reader_->reading().complete(), at.steady);
   else
-    book->gave_up(id(), at);
-  reading_.reset();
-  listing_ = 0;
+    context_->notify(fact::upkeep_failed{book.failed(id(), at.steady, how.retry_after)}, at,
+                     "the instrument list was not read: " + how.failure + "; the connection stays up");
+  reader_.reset();
+  is_reading_ = false;
+  instruments_timer_.cancel();
   tend_instruments();
 }
 
-void exchange_client::handle(const venues::instruments_listed& listed) {
-  if (!reading_ || listed.request != listing_)
-    return;
-  reading_->listed(listed);
-  read_instruments();
-}
-
-/// A request has failed: perhaps one of these, perhaps since what is known of an instrument is out of date.
+/// A request has failed, perhaps since what is known of an instrument is out of date.
 void exchange_client::note_failure(const venues::request_failed& failed) {
   if (failed.breaks_a_rule && context_->outside.instruments)
     context_->outside.instruments->doubt();
-  if (!reading_ || failed.request != listing_)
-    return;
-  if (failed.disposition == venues::disposition::unknown)
-    return end_reading(false);
-  reading_->refused();
-  read_instruments();
 }
 
 } // namespace cafnode::session

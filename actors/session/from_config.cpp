@@ -55,6 +55,7 @@ session_config session_config_of(const wanted_connection& wanted) {
   session.ledger = fmt::format("{}/{}#{:x}", exchange.name, wanted.name, wanted.identity);
   if (session.has_orders)
     session.account = exchange.name + "/" + wanted.entry->account;
+  session.instruments_bytes_max = exchange.limits.instruments_bytes_max;
   session.query_credits = venue.query_credits;
   session.gate.in_flight_max = exchange.orders.in_flight_max;
   session.gate.valid_for = exchange.orders.valid_for;

@@ -47,6 +47,7 @@ struct session_config {
   phase_limits phases;
   std::int64_t query_credits = 500; // what the exchange charges for a query
   venues::label_rules labels;
+  std::uint64_t instruments_bytes_max = conf::limits_config{}.instruments_bytes_max; // of one part of the list
 };
 
 /// What the configuration says of a connection now.
@@ -82,6 +83,8 @@ struct session_outside {
   /// Of its exchange, shared by all connections to it. Null: nothing is known of instruments, and no order is refused
   /// for what its instrument is.
   std::shared_ptr<orders::instrument_book> instruments = {};
+  link_maker make_reader_link = {}; // of the socket that reads them; empty: this connection reads none
+  std::function<std::unique_ptr<venues::machine>()> make_reader_machine = {}; // for that socket, without a login
 
   mastery master = {};
   std::shared_ptr<session::tenure> tenure = {}; // null: it is of no pool

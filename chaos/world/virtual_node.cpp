@@ -49,12 +49,18 @@ public:
 
   std::unique_ptr<net::ws_link> make_link(net::dial_options options, net::link_limits limits,
                                           net::ws_link_handler& handler) override {
+    auto made = make_side_link(std::move(options), limits, handler);
+    node_.latest_[name_] = node_.links_.back();
+    return made;
+  }
+
+  std::unique_ptr<net::ws_link> make_side_link(net::dial_options options, net::link_limits limits,
+                                               net::ws_link_handler& handler) override {
     auto& around = node_.around_;
     auto made =
         std::make_unique<memory_link>(around.exchange, around.io, around.weather, std::move(options), limits, handler);
     std::erase_if(node_.links_, [](const auto& link) { return link.expired(); });
     node_.links_.push_back(made->handle());
-    node_.latest_[name_] = made->handle();
     return made;
   }
 

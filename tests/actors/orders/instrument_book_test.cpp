@@ -77,24 +77,60 @@ SCENARIO("the list is read anew every hour") {
   CHECK(book.ask_turn(2, at(60min)).granted);
 }
 
-SCENARIO("a list that is in doubt is read anew soon, once a minute at most") {
+SCENARIO("a list that is in doubt is read anew soon") {
   read_book book;
   WHEN("the exchange refuses what the rules allow") {
     book.doubt();
-    CHECK_FALSE(book.ask_turn(1, at(59s)).granted);
-    CHECK(book.ask_turn(1, at(60s)).granted);
-    book.has_read(1, test::sample_instruments(), true, at(60s));
+    CHECK_FALSE(book.ask_turn(1, at(4s)).granted);
+    CHECK(book.ask_turn(1, at(5s)).granted);
+    book.has_read(1, test::sample_instruments(), true, at(5s));
     CHECK_FALSE(book.ask_turn(1, at(10min)).granted);
   }
   WHEN("an instrument is ordered that may be new") {
     CHECK_FALSE(book.why_not(terms("BTC-23SEP26", "10", "1"), later(61s)));
     CHECK(book.ask_turn(1, at(62s)).granted);
   }
-  WHEN("one is ordered that the list has, or that was just looked for") {
+  WHEN("one is ordered that the list has, or that no exchange can take") {
     CHECK_FALSE(book.why_not(terms("BTC-PERPETUAL", "10", "1"), later(61s)));
-    CHECK(book.why_not(terms("BTC-23SEP26", "10", "1"), later(30s)).has_value());
+    CHECK(book.why_not(terms("BTC-PERPETUAL", "0", "1"), later(30s)).has_value());
     CHECK_FALSE(book.ask_turn(1, at(62s)).granted);
   }
+}
+
+SCENARIO("refusals by the rules have them read again, ever more slowly down to once a minute") {
+  read_book book;
+  std::vector<int> read_at;
+  const auto refuse_each_second = [&](int from, int to) {
+    for (int second = from; second <= to; ++second) {
+      const std::chrono::seconds now{second};
+      REQUIRE(book.why_not(terms("BTC-PERPETUAL", "10", "0.3"), later(now)).has_value());
+      if (book.ask_turn(1, at(now)).granted) {
+        book.has_read(1, test::sample_instruments(), true, at(now));
+        read_at.push_back(second);
+      }
+    }
+  };
+  refuse_each_second(1, 200);
+  refuse_each_second(1000, 1010); // after a calm
+  CHECK(read_at == std::vector{5, 15, 35, 75, 135, 195, 1000, 1005});
+}
+
+SCENARIO("readings that fail are tried ever more slowly, and no sooner than the exchange asks") {
+  instrument_book book;
+  for (const auto wait : {10s, 20s, 40s, 80s, 160s, 300s, 300s})
+    CHECK(book.failed(1, at(0s)) == wait);
+  CHECK_FALSE(book.ask_turn(1, at(299s)).granted);
+  REQUIRE(book.ask_turn(1, at(300s)).granted);
+  book.has_read(1, test::sample_instruments(), true, at(300s));
+  CHECK(book.failed(1, at(400s)) == 10s);
+  CHECK(book.failed(1, at(400s), 7min) == 7min);
+  CHECK(book.failed(1, at(400s), 48h) == 1h);
+}
+
+SCENARIO("when the connection that read last has ended, the next one looks for doubts as often") {
+  read_book book;
+  book.gave_up(1, at(1s));
+  CHECK(book.ask_turn(2, at(2s)).wait == instrument_book::keeper_looks);
 }
 
 SCENARIO("who has read last looks for doubts more often than the others") {

@@ -31,21 +31,60 @@ session::place_order order_at(decimal price) {
   return order;
 }
 
+/// A connection whose instruments are read over a second fake socket.
 struct listing_world : test::session_world {
   explicit listing_world(session::session_config config = standard()) : session_world{std::move(config)} {
-    context->outside.instruments = std::make_shared<orders::instrument_book>();
+    auto& outside = context->outside;
+    outside.instruments = std::make_shared<orders::instrument_book>();
+    outside.make_reader_link = [this](const venues::lane_spec&, net::ws_link_handler& handler) {
+      auto made = std::make_unique<test::fake_link>(handler, verdicts);
+      reader_link = made.get();
+      ++readings;
+      return made;
+    };
+    outside.make_reader_machine = [this] {
+      auto made = std::make_unique<test::fake_machine>();
+      reader_machine = made.get();
+      return made;
+    };
   }
 
   [[nodiscard]] orders::instrument_book& book() { return *context->outside.instruments; }
 
-  [[nodiscard]] std::ptrdiff_t asked() {
-    return std::ranges::count_if(link().sent, [](const auto& one) { return one.starts_with("instruments"); });
+  void accept_reader() {
+    reader_link->peer_accepts();
+    reader_link->peer_sends("subscribed");
+    world.run();
   }
 
-  void list() {
-    peer_says(venues::instruments_listed{request("instruments"), perpetual(), {"more"}, 0});
-    peer_says(venues::instruments_listed{request("instruments more"), {}, {}, 0});
+  /// The id of what the reader has asked for last.
+  [[nodiscard]] venues::request_id asked() const {
+    const auto& last = reader_link->sent.back();
+    return std::stoull(last.substr(last.rfind(' ') + 1));
   }
+
+  void answer(const venues::event& what) {
+    reader_machine->script.push_back(what);
+    reader_link->peer_sends("event");
+    world.run();
+  }
+
+  void close_reader(net::close_cause cause = net::close_cause::by_us) {
+    REQUIRE((reader_link->close_code == 1000) == (cause == net::close_cause::by_us));
+    reader_link->peer_closes(cause);
+    world.run();
+  }
+
+  void list(std::vector<venues::instrument_rules> rules = perpetual()) {
+    accept_reader();
+    answer(venues::instruments_listed{asked(), std::move(rules), {"more"}, 0});
+    answer(venues::instruments_listed{asked(), {}, {}, 0});
+    close_reader();
+  }
+
+  test::fake_link* reader_link = nullptr; // of the latest reading, while that lasts
+  test::fake_machine* reader_machine = nullptr;
+  int readings = 0;
 };
 
 } // namespace
@@ -58,16 +97,16 @@ SCENARIO("instruments are read once a connection is live, not before, and orders
   world.world.run();
   world.link().peer_sends("subscribed");
   world.world.run();
-  CHECK(world.asked() == 0);
+  CHECK(world.readings == 0);
   world.answer_reconciliation({});
   CHECK(world.phase() == session::phase::live);
-  CHECK(world.asked() == 1);
+  CHECK(world.readings == 1);
   const auto early = world.ask_gate(order_at(decimal::from_raw(1)));
   CHECK(world.machine().placed.size() == 1);
   world.list();
   REQUIRE(world.book().table() != nullptr);
   CHECK(world.book().table()->complete());
-  CHECK(world.asked() == 2);
+  CHECK(std::ranges::none_of(world.link().sent, [](const auto& one) { return one.starts_with("instruments"); }));
 }
 
 SCENARIO("what the instrument cannot take is refused by the gate, with what it could, and costs nothing") {
@@ -115,29 +154,40 @@ SCENARIO("a connection without orders reads them too") {
   CHECK(world.book().table() != nullptr);
 }
 
-SCENARIO("they are read anew every hour, and a minute after a refusal that the rules did not foresee") {
+SCENARIO("they are read anew every hour, and soon after a refusal by the exchange or by the rules") {
   listing_world world;
   world.go_live();
   world.list();
   WHEN("nothing happens") {
     world.world.pass(59min);
-    CHECK(world.asked() == 2);
-    world.world.pass(2min);
-    CHECK(world.asked() == 3);
+    CHECK(world.readings == 1);
+    world.world.pass(90s);
+    CHECK(world.readings == 2);
   }
   WHEN("the exchange refuses a price") {
     const auto told = world.ask_gate(order_at(whole(1)));
     world.peer_says(
         venues::request_failed{world.request("place"), 10043, venues::disposition::reprice, "price_wrong_tick", true});
-    world.world.pass(70s);
-    CHECK(world.asked() == 3);
+    world.world.pass(6s);
+    CHECK(world.readings == 2);
+  }
+  WHEN("the exchange has made the tick finer") {
+    const auto fine = order_at(decimal::from_raw(decimal::one / 4));
+    CHECK(world.ask_gate(fine)->value().outcome == session::outcome::refused);
+    world.world.pass(6s);
+    REQUIRE(world.readings == 2);
+    auto rules = perpetual();
+    rules[0].tick = fine.price;
+    world.list(rules);
+    const auto told = world.ask_gate(fine);
+    CHECK(world.machine().placed.size() == 1);
   }
 }
 
 SCENARIO("a connection that ends while it reads leaves the reading to another") {
   listing_world world;
   world.go_live();
-  REQUIRE(world.asked() == 1);
+  REQUIRE(world.readings == 1);
   CHECK_FALSE(world.book().ask_turn(1, world.world.now().steady).granted);
   world.link().peer_closes(net::close_cause::by_peer, 1006);
   world.world.run();
@@ -147,19 +197,48 @@ SCENARIO("a connection that ends while it reads leaves the reading to another") 
 SCENARIO("a part that the exchange refuses is left out; without an answer all is read again") {
   listing_world world;
   world.go_live();
-  const auto first = world.request("instruments");
+  world.accept_reader();
   WHEN("the second part is refused") {
-    world.peer_says(venues::instruments_listed{first, perpetual(), {"more"}, 0});
-    world.peer_says(
-        venues::request_failed{world.request("instruments more"), -32602, venues::disposition::our_bug, "no"});
+    world.answer(venues::instruments_listed{world.asked(), perpetual(), {"more"}, 0});
+    world.answer(venues::request_failed{world.asked(), -32602, venues::disposition::our_bug, "no"});
+    world.close_reader();
     REQUIRE(world.book().table() != nullptr);
     CHECK_FALSE(world.book().table()->complete());
   }
   WHEN("the first has no answer") {
-    world.peer_says(venues::request_failed{first, 0, venues::disposition::unknown, "no answer"});
+    world.world.pass(65s);
     CHECK(world.book().table() == nullptr);
-    CHECK(world.asked() == 1);
-    world.world.pass(11s);
-    CHECK(world.asked() == 2);
+    CHECK(world.notices->count(session::fact::upkeep_failed::kind) == 1);
+    CHECK(world.readings == 1);
+    world.world.pass(6s);
+    CHECK(world.readings == 2);
   }
+  CHECK(world.dials() == 1);
+}
+
+SCENARIO("a part that is too large costs no connection, and is not asked for again until the limit is raised") {
+  listing_world world;
+  world.go_live();
+  const auto read_first_part = [&world] {
+    world.accept_reader();
+    world.answer(venues::instruments_listed{world.asked(), perpetual(), {"USDC"}, 0});
+    return world.reader_link->sent.back().starts_with("instruments USDC");
+  };
+  REQUIRE(read_first_part());
+  world.close_reader(net::close_cause::frame_too_big);
+  CHECK(world.notices->notices.back().cause.find("limits.instruments_max") != std::string::npos);
+  world.world.pass(11s);
+  REQUIRE(world.readings == 2);
+  CHECK_FALSE(read_first_part());
+  world.close_reader();
+  REQUIRE(world.book().table() != nullptr);
+  CHECK_FALSE(world.book().table()->complete());
+  CHECK(world.dials() == 1);
+  CHECK(world.phase() == session::phase::live);
+
+  world.context->config.instruments_bytes_max *= 2;
+  world.book().doubt();
+  world.world.pass(11s);
+  REQUIRE(world.readings == 3);
+  CHECK(read_first_part());
 }
