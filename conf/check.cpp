@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 namespace cafnode::conf {
@@ -14,6 +15,7 @@ namespace cafnode::conf {
 namespace {
 
 constexpr std::size_t connections_total_max = 10'000;
+constexpr std::size_t per_address_max = 32; // Deribit: docs.deribit.com, connection management best practices
 
 bool is_loopback(std::string_view host) {
   return is_loopback_address(host) || host == "localhost" || host == "ip6-localhost";
@@ -33,6 +35,9 @@ public:
       add(fault_code::out_of_range, "exchanges",
           fmt::format("{} connections are more than the {} that a node takes", connections_, connections_total_max),
           "lower the counts");
+    for (const auto& exchange : config.exchanges)
+      if (!sink_->has_any_error()) // else the counts may not be what was meant
+        check_per_address(exchange, "exchanges." + exchange.name);
   }
 
 private:
@@ -64,6 +69,20 @@ private:
     check_times(exchange, path);
     check_url(exchange, path);
     check_connections(exchange, path);
+  }
+
+  /// Entries with one URL share the exchange's limit. Of a pool, as many count as one node may get.
+  void check_per_address(const exchange_config& exchange, const std::string& path) {
+    auto& total = per_address_[fmt::format("{}:{}", exchange.url.host, exchange.url.port)];
+    const auto before = total;
+    for (const auto& each : exchange.connections)
+      total += each.is_pool ? std::min(each.count, each.pool.node_max) : each.count;
+    if (before < per_address_max && total >= per_address_max)
+      add(fault_code::out_of_range, path + ".connections",
+          fmt::format("{} connections, and one more while the instruments are read, exceed the {} that Deribit takes "
+                      "from one IP address: the rest is refused with HTTP 429",
+                      total, per_address_max),
+          "lower the counts, or spread them over nodes with addresses of their own", severity::warning);
   }
 
   void check_times(const exchange_config& exchange, const std::string& path) {
@@ -138,6 +157,7 @@ private:
   fault_sink* sink_;
   std::set<std::string> exchange_names_;
   std::set<std::string> connection_names_;
+  std::map<std::string, std::size_t> per_address_; // connections, by HOST:PORT
   std::size_t connections_ = 0;
 };
 

@@ -81,6 +81,8 @@ public:
 
   [[nodiscard]] bool full() const noexcept { return faults_.size() > faults_max; }
 
+  [[nodiscard]] bool has_any_error() const noexcept { return has_errors(faults_); }
+
   /// Says that what stands at `path` could not be read, and that its fault is noted already.
   void mark_broken(std::string path) { broken_.push_back(std::move(path)); }
 

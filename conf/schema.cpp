@@ -84,7 +84,8 @@ constexpr std::array keys{
       "HOST:PORT that the others are told, where it is not what this node listens on.", "address and port"},
   key{node, "cluster.seeds", form::text, 1, 4096, restart_node, owner, false,
       [](in o) -> field { return &o.node->cluster.seeds; },
-      "Some nodes of the cluster to begin with, HOST:PORT between commas; they name the others. `--seed` wins over it.",
+      "Some nodes of the cluster to begin with, HOST:PORT between commas; they name the others. Every address of "
+      "a name is tried. `--seed` wins over it.",
       "none"},
   key{node, "cluster.voters", form::integer, 1, 7, restart_node, owner, false,
       [](in o) -> field { return &o.node->cluster.voters; },
@@ -110,7 +111,8 @@ constexpr std::array keys{
       "So long after its lease an order of a master is still valid at the exchange; longer than the round trip to it."},
   key{node, "alerts.command", form::text, 1, 4096, restart_node, owner, false,
       [](in o) -> field { return &o.node->alerts.command; },
-      "Run by `sh -c` when a pool is degraded or well again, with the event as JSON in `$CAF_NODE_ALERT`.",
+      "Run by `sh -c` when a pool is degraded or well again, or the cluster has two logs, with the event as JSON in "
+      "`$CAF_NODE_ALERT`.",
       "none"},
   key{node, "alerts.webhook", form::text, 1, 1024, restart_node, owner, false,
       [](in o) -> field { return &o.node->alerts.webhook; },
@@ -181,7 +183,8 @@ constexpr std::array keys{
       "How much of a wait is left to chance, so that connections do not come back in step."},
   key{venue_, "cancel_on_disconnect", form::boolean, 0, 0, restart_child, operate, false,
       [](in o) -> field { return &o.exchange->cancel_on_disconnect; },
-      "Whether the exchange cancels a connection's orders when the connection breaks."},
+      "Whether the exchange cancels a connection's orders when the connection breaks. Setting it needs the scope "
+      "`account:read_write`; with `false`, a key without that scope goes on with the account's own setting."},
   key{venue_, "rate.matching.per_second", form::integer, 1, 100'000, live, operate, false,
       [](in o) -> field { return &o.exchange->rate.matching_per_second; },
       "Order requests per second that the account may send. The default is Deribit's lowest tier."},

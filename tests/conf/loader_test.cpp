@@ -174,3 +174,14 @@ SCENARIO("a warning does not keep a configuration from being used") {
   CHECK(outcome.faults[0].code == fault_code::insecure);
   CHECK(outcome.usable());
 }
+
+SCENARIO("more connections than Deribit takes from one address are a warning") {
+  const auto with_count = [](const std::string& count) {
+    return load_text("f.yaml", with_connections("      - {name: a}\n      - {name: b, count: " + count + "}\n"));
+  };
+  CHECK(with_count("30").faults.empty());
+  const auto outcome = with_count("31"); // the socket that reads the instruments would be the 33rd
+  REQUIRE(outcome.faults.size() == 1);
+  CHECK(outcome.faults[0].message.starts_with("32 connections"));
+  CHECK(outcome.usable());
+}

@@ -156,6 +156,8 @@ exchanges:
   - name: x
     venue: deribit
     url: {host: 127.0.0.1, port: 9443, tls: false}
+    auth: {method: none}
+    connections: [{name: c}]
     orders: {exclusive_account: true}
     limits: {instruments_max: 31MiB}
 )");
