@@ -50,6 +50,11 @@ process_options options_for(const run_options& options, const script& made, cons
   out.audit_file = options.audit;
   if (options.node.empty())
     out.own = house_plan{made.stage, made.seed, programs_of(options), folder};
+  if (out.own && has_fault(made, "lose_names")) // an IP address would need no look-up
+    out.own->adjust = [](conf::node_config& config) {
+      for (auto& each : config.exchanges)
+        each.url.host = "localhost";
+    };
   return out;
 }
 

@@ -79,7 +79,7 @@ constexpr std::array all_kinds{
     fault_kind{"freeze_node", node, lasts, true, true, {}, "the process stands still, as by SIGSTOP"},
     fault_kind{"kill_agent", node, once, true, true, {}, "its agent in the cluster ends, and with it all its links"},
     fault_kind{"kill_node", node, back, true, true, {}, "the process is killed, as by SIGKILL, and started again"},
-    fault_kind{"lose_names", node, lasts, true, false, {}, "no name can be looked up"},
+    fault_kind{"lose_names", node, lasts, true, true, {}, "no name can be looked up"},
     fault_kind{"push_config", node, once, true, true, change_param, "a change of the configuration is pushed"},
     fault_kind{"step_clock", node, lasts, true, true, clock_param, "the node's wall clock jumps"},
     fault_kind{"stop_node", node, back, true, true, {}, "the process is asked to end, and started again"},

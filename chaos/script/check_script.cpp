@@ -178,6 +178,12 @@ void check_script(const script& made, const layout& there, std::string_view worl
              "make two scripts of it");
 }
 
+bool has_fault(const script& made, std::string_view type) {
+  bool is_found = false;
+  each_fault(made, [&](const script_fault& one) { is_found = is_found || one.what.type == type; });
+  return is_found;
+}
+
 bool runs_in(const script& made, std::string_view world) {
   bool runs = true;
   each_fault(made, [&](const script_fault& one) {

@@ -142,15 +142,8 @@ process_stage::begun process_stage::strike_node(staged_node& node, const fault_o
   if (course == course_of::back)
     return base::failure{
         fmt::format("{} needs a node that this runner has started: others it could not start again", order.type)};
-  if (order.type == "drain_node") {
-    const auto path = "/api/v1/nodes/" + node.window.name();
-    if (node.window.role(now_us()).empty() || !node.hand.post(path + "/drain"))
-      return base::failure{std::string{"the node does not answer, or is in no cluster"}};
-    return keep({}, [&node, path] {
-      static_cast<void>(node.hand.post(path + "/undrain")); // one that has ended has forgotten it
-      return std::string{};
-    });
-  }
+  if (order.type == "drain_node")
+    return drain(node, order);
   if (order.type == "kill_agent")
     return node.hand.kill_agent() ? begun{begun_fault{}} : base::failure{std::string{"the node has no agent now"}};
   auto done = node.hand.begin(order);
@@ -164,6 +157,33 @@ process_stage::begun process_stage::strike_node(staged_node& node, const fault_o
   if (course == course_of::once)
     return done;
   return keep(done.value(), [&node, id] { return node.hand.heal(id); });
+}
+
+process_stage::begun process_stage::drain(staged_node& node, const fault_order& order) {
+  const auto path = "/api/v1/nodes/" + node.window.name();
+  if (node.window.role(now_us()).empty() || !node.hand.post(path + "/drain"))
+    return base::failure{std::string{"the node does not answer, or is in no cluster"}};
+  auto done = keep({}, [this, &node, path] {
+    const bool is_done = !node.window.role(now_us()).empty() && node.hand.post(path + "/undrain");
+    const bool has_ended = node.keeper && !node.keeper->is_running(); // its next start is up
+    return is_done || has_ended ? std::string{} : std::string{"the node does not answer, and may still be drained"};
+  });
+  if (order.lasts.count() > 0)
+    drains_until_us_[done.value().id] = now_us() + us(order.lasts);
+  return done;
+}
+
+/// Undrains the nodes whose time is over. One that does not answer is asked again each second until the run ends.
+void process_stage::end_drains() {
+  for (auto next = drains_until_us_.begin(); next != drains_until_us_.end();) {
+    auto& [fault, until_us] = *next;
+    if (const auto undrain = heals_.find(fault); undrain != heals_.end() && now_us() >= until_us) {
+      until_us = now_us() + second_us;
+      if (undrain->second().empty())
+        heals_.erase(undrain);
+    }
+    next = heals_.contains(fault) ? std::next(next) : drains_until_us_.erase(next);
+  }
 }
 
 process_stage::begun process_stage::strike_own_node(staged_node& node, const fault_order& order) {

@@ -143,6 +143,7 @@ void process_stage::keep_going() {
   for (auto& each : nodes_)
     if (const auto found = each.keeper ? each.keeper->pass(now_us()) : std::nullopt)
       troubles_.push_back(*found);
+  end_drains();
 }
 
 std::vector<told_event> process_stage::news() {

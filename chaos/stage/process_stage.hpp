@@ -90,6 +90,8 @@ private:
   begun strike(const fault_order& order);
   begun strike_nodes(const fault_order& order);
   begun strike_node(staged_node& node, const fault_order& order);
+  begun drain(staged_node& node, const fault_order& order);
+  void end_drains();
   begun strike_network(const fault_order& order);
   begun strike_own_node(staged_node& node, const fault_order& order);
   begun freeze_others_node(begun_fault done, const fault_order& order);
@@ -115,6 +117,7 @@ private:
   std::unique_ptr<crowd> crowd_;
   std::unique_ptr<pool_crowd> pool_;                            // in its place
   std::map<std::uint64_t, std::function<std::string()>> heals_; // of what is under way
+  std::map<std::uint64_t, std::int64_t> drains_until_us_;       // by fault: no node ends a drain by itself
   std::uint64_t last_id_ = 0;
   std::int64_t listed_us_ = 0;
   std::vector<std::string> connections_;

@@ -54,7 +54,7 @@ private:
   std::unique_ptr<resolver> resolver_;
 };
 
-/// From now on, or no longer, every look-up of this process that has to ask somebody finds nobody: a fault. Any thread.
+/// From now on, or no longer, this process finds no name, not even "localhost": an injected fault. Any thread.
 void lose_names(bool lost) noexcept;
 
 } // namespace cafnode::net

@@ -48,6 +48,20 @@ add_test(NAME pools_bench COMMAND caf-bench pools --rounds 1 --case master_kille
 set_tests_properties(run_smoke cluster_bench failover_bench pools_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300
                      ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin")
 
+# Every shipped script on real processes, as a user runs it. Left out: those that run_smoke and chaos_worlds play, and
+# the long ones. Each is a test of its own and mostly waits, so ctest runs them side by side.
+set(played_elsewhere smoke lose-a-node lose-the-master pool-smoke
+                     kill-one-actor crash-each-actor exchange-maintenance kill-under-load bad-network)
+set(long_scripts master-metro master-spread nightly orders pool-soak soak)
+file(GLOB chaos_scripts CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/conf/chaos/*.yaml")
+foreach(script IN LISTS chaos_scripts)
+  cmake_path(GET script STEM name)
+  if(NOT name IN_LIST played_elsewhere AND NOT name IN_LIST long_scripts)
+    add_test(NAME script_${name} COMMAND caf-chaos run "${script}" --no-color)
+    set_tests_properties(script_${name} PROPERTIES LABELS "e2e;full" TIMEOUT 240)
+  endif()
+endforeach()
+
 add_test(NAME chaos_runner COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/chaos_runner.py"
                                    --bin $<TARGET_FILE_DIR:caf-chaos>)
 add_test(NAME chaos_worlds COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/chaos_worlds.py"
