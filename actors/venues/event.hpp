@@ -3,6 +3,7 @@
 #include "actors/venues/disposition.hpp"
 #include "actors/venues/instrument.hpp"
 #include "actors/venues/order.hpp"
+#include "actors/venues/refusal_reason.hpp"
 #include "runtime/base/time.hpp"
 
 #include <cstdint>
@@ -64,8 +65,9 @@ struct request_failed {
   request_id request = 0;
   int code = 0; // the exchange's; 0 for our own deadline
   venues::disposition disposition = disposition::unknown;
-  std::string text;           // for a person
-  bool breaks_a_rule = false; // one of the instrument's: it is closed, or its ticks are others
+  std::string text;                             // for a person
+  bool breaks_a_rule = false;                   // one of the instrument's: it is closed, or its ticks are others
+  refusal_reason reason = refusal_reason::none; // none: the disposition says all that is known
 };
 
 /// How many orders a cancel by label has cancelled.

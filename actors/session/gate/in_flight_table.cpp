@@ -138,7 +138,7 @@ bool in_flight_table::take(const order_news& news) {
 /// An exchange may cancel a post-only order whose edit would cross, and say so only in its stream.
 bool in_flight_table::may_have_cancelled(const request& what, const venues::request_failed& failed) const {
   const auto* one = core_.find_live(what.intent);
-  return what.kind == kind::edit && failed.disposition == disposition::reprice && one != nullptr &&
+  return what.kind == kind::edit && failed.reason == refusal_reason::would_cross && one != nullptr &&
          one->asked.post_only && !one->latest().is_over() && core_.is_live;
 }
 

@@ -87,6 +87,8 @@ order_outcome refusal_for(gate_verdict verdict) {
 
 refusal_reason reason_of(const venues::request_failed& failed) noexcept {
   using venues::disposition;
+  if (failed.reason != refusal_reason::none)
+    return failed.reason;
   switch (failed.disposition) {
   case disposition::unknown:
     return refusal_reason::no_answer;

@@ -1,0 +1,71 @@
+#pragma once
+
+#include "actors/venues/refusal_reason.hpp"
+
+#include <string_view>
+
+namespace cafnode::deribit {
+
+/// Our word for an error in answer to an order, an edit or a cancel; `detail` is the error's `data.reason`. `none`: the
+/// code has no word of its own.
+[[nodiscard]] constexpr venues::refusal_reason refusal_reason_of(int code, std::string_view detail) noexcept {
+  using reason = venues::refusal_reason;
+  switch (code) {
+  case -32602:
+    return detail == "must conform to tick size"             ? reason::off_tick
+           : detail == "must be a multiple of contract size" ? reason::bad_amount
+                                                             : reason::none;
+  case 10026:
+  case 10043:
+    return reason::off_tick;
+  case 10002:
+  case 10021:
+  case 10022:
+  case 10027:
+  case 10032:
+    return reason::bad_amount;
+  case 10005:
+  case 10006:
+  case 10007:
+  case 10011:
+    return reason::price_out_of_range;
+  case 10009:
+  case 10037:
+  case 10038:
+  case 10039:
+    return reason::no_funds;
+  case 10013:
+  case 10014:
+  case 10015:
+  case 10016:
+  case 10017:
+  case 10018:
+  case 11013:
+  case 11022:
+  case 11035:
+    return reason::too_many_orders;
+  case 10020:
+    return reason::unknown_instrument;
+  case 10012:
+  case 10041:
+  case 11046:
+  case 13019:
+    return reason::instrument_closed;
+  case 10047:
+  case 10066:
+    return reason::too_many_requests;
+  case 11021:
+  case 11054:
+    return reason::would_cross;
+  case 11030:
+    return detail.find("reduce_only") != std::string_view::npos ? reason::not_reducing : reason::none;
+  case 11098:
+    return reason::not_permitted;
+  case 13888:
+    return reason::expired;
+  default:
+    return reason::none;
+  }
+}
+
+} // namespace cafnode::deribit
