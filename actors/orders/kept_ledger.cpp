@@ -60,7 +60,7 @@ std::string kept_ledger::place(const command::place& what, applied& done, bool l
 std::optional<intent> kept_ledger::cancel_later(std::string_view name, std::function<void()> kept) const {
   std::unique_lock writing{writing_};
   auto one = book_.find(book_.number_of(name));
-  if (!one || !(may_live(*one) || wants_again(*one)))
+  if (!one || (is_settled(*one) && one->latest().report.state == venues::order_state::filled))
     return std::nullopt;
   const auto record = records_->write(name_, command::unwanted{one->number, {}});
   wishes_.push_back(one->number);

@@ -70,8 +70,8 @@ public:
   [[nodiscard]] std::uint64_t place_before_latest(std::size_t count) const;
 
   /// Its user wants this order gone, and nobody is there who could send that: it is written down, and done first by
-  /// whoever goes on with the ledger. Calls `kept` once a crash does not undo it. None: no order that may live, or be
-  /// placed again, has that name.
+  /// whoever goes on with the ledger. Calls `kept` once a crash does not undo it. None: no order has that name,
+  /// or it is filled.
   std::optional<intent> cancel_later(std::string_view name, std::function<void()> kept) const;
 
   [[nodiscard]] bool has_id(std::string_view id) const;

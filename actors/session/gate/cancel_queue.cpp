@@ -11,6 +11,10 @@ namespace cafnode::session::gate {
 
 namespace {
 
+/// A mass cancel that left later could hit orders that were placed after its request was answered.
+constexpr std::chrono::milliseconds mass_cancel_wait_max{1000};
+constexpr std::chrono::milliseconds mass_reports_wait_max{500};
+
 order_outcome still_queued() {
   return refusal_of(refusal_reason::over_budget, "it waits for the rate budget");
 }
@@ -65,7 +69,28 @@ std::size_t cancel_queue::cancel_matching(const cancel_orders& wanted) {
     core_.apply(orders::command::unwanted{number, {}});
     enqueue(number);
   }
+  const bool is_under_way = mass_ && mass_->token != 0 && !mass_->is_answered;
+  if (wanted.is_account_wide && core_.context.config.gate.exclusive_account && queue_.size() > 1 && !is_under_way)
+    mass_ = {wanted.filter.instrument, core_.now().steady + mass_cancel_wait_max};
   return matching.size();
+}
+
+bool cancel_queue::waits_for_mass_cancel(base::time_point at) {
+  if (mass_ && mass_->token != 0 && !mass_->is_answered)
+    return true;
+  if (!mass_ || at >= mass_->until) {
+    mass_.reset();
+    return false;
+  }
+  if (mass_->is_answered) {
+    timer_ = core_.self.after(mass_->until - at, core_.attend);
+  } else if (core_.policy.admit_cancel(true, at) != gate_verdict::pass) {
+    timer_ = core_.self.after(core_.policy.cancel_wait(at), core_.attend);
+  } else {
+    mass_->token = core_.next_token();
+    core_.send({mass_->token, cancel_everything{mass_->instrument}});
+  }
+  return true;
 }
 
 bool cancel_queue::enqueue(std::uint64_t intent) {
@@ -89,6 +114,8 @@ void cancel_queue::serve() {
     const bool is_under_way = in_flight_.has(in_flight_table::kind::cancel, intent);
     const bool is_due = core_.is_live && one != nullptr && !one->latest().is_over() && !is_under_way;
     const auto at = core_.now().steady;
+    if (is_due && waits_for_mass_cancel(at))
+      return;
     if (is_due && !has_room())
       return; // an answer makes room
     if (is_due && core_.policy.admit_cancel(true, at) != gate_verdict::pass) {
@@ -102,6 +129,8 @@ void cancel_queue::serve() {
     else if (!is_under_way) // the reconciler sends it when the connection is live
       answer(intent, core_.is_live ? order_outcome{} : refusal_for(gate_verdict::not_live));
   }
+  if (mass_ && (mass_->token == 0 || mass_->is_answered))
+    mass_.reset();
 }
 
 void cancel_queue::send(orders::errand task, bool by_user) {
@@ -116,8 +145,18 @@ void cancel_queue::send(orders::errand task, bool by_user) {
   in_flight_.send(std::move(request), std::move(command));
 }
 
-bool cancel_queue::take(const order_news&) {
-  return false;
+/// Whatever it has brought, the orders that are not reported as over are cancelled one by one.
+bool cancel_queue::take(const order_news& news) {
+  if (!mass_ || mass_->is_answered || news.token != mass_->token)
+    return false;
+  core_.policy.answered();
+  const auto at = core_.now().steady;
+  if (const auto* failed = std::get_if<venues::request_failed>(&news.what);
+      failed != nullptr && failed->disposition == venues::disposition::back_off)
+    core_.policy.drain(at);
+  mass_->is_answered = true;
+  mass_->until = std::holds_alternative<venues::all_cancelled>(news.what) ? at + mass_reports_wait_max : at;
+  return true;
 }
 
 void cancel_queue::review(const std::vector<std::uint64_t>& changed) {

@@ -43,6 +43,16 @@ private:
     process::timer timer;
   };
 
+  /// The exchange's cancel of all orders of the account, which costs as much as one.
+  struct mass_cancel {
+    std::string instrument;
+    base::time_point until{}; // for its leaving; once answered, for the reports of the orders
+    std::uint64_t token = 0;  // 0: it has not left
+    bool is_answered = false;
+  };
+
+  /// Whether single cancels wait for the mass cancel. Sends it when it can.
+  [[nodiscard]] bool waits_for_mass_cancel(base::time_point at);
   /// False: no cancel can be sent for it now.
   bool enqueue(std::uint64_t intent);
   /// Answers all who wait for this order. `said` is what the last try has brought.
@@ -54,6 +64,7 @@ private:
   std::deque<std::uint64_t> queue_;
   std::set<std::uint64_t> queued_;
   std::multimap<std::uint64_t, waiter> waiters_; // by order
+  std::optional<mass_cancel> mass_;
   process::timer timer_;
 };
 
