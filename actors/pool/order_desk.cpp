@@ -1,5 +1,6 @@
 #include "actors/pool/order_desk.hpp"
 
+#include "actors/session/cancel_while_down.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/ask.hpp"
 
@@ -12,25 +13,54 @@ constexpr std::uint64_t listed_order_bytes = 640; // in a list of the exchange's
 
 } // namespace
 
-std::string order_desk::why_not_now(const routed_wish& wanted, const berth* here) const {
+std::optional<pool_answer> order_desk::why_not_now(const routed_wish& wanted, const berth* here) const {
+  using session::refusal_reason;
+  const auto not_now = [](refusal_reason reason, std::string why) {
+    return answer_of(request_end::unavailable, reason, std::move(why));
+  };
   const auto& name = wanted.connection;
   if (here == nullptr || here->is_stopping || !here->is_current())
-    return name + " is changing nodes";
-  if (open_.size() >= open_max)
-    return "too many requests wait at " + at_.inputs.node;
-  if (const auto* cancel = std::get_if<session::cancel_order>(&wanted.wish);
-      cancel != nullptr &&
+    return not_now(refusal_reason::not_live, name + " is changing nodes");
+  // Cancels are bounded by the requests that each node has open.
+  const auto* cancel = std::get_if<session::cancel_order>(&wanted.wish);
+  if (cancel == nullptr && open_.size() >= open_max)
+    return not_now(refusal_reason::too_many_requests, "too many requests wait at " + at_.inputs.node);
+  if (cancel != nullptr &&
       ((here->tenure()->is_swept && here->record->gate()) || here->record->orders()->find(cancel->name)))
-    return {};
+    return std::nullopt;
   if (!at_.has_lease())
-    return at_.inputs.node + " does not reach the master";
+    return not_now(refusal_reason::not_master, at_.inputs.node + " does not reach the master");
   if (at_.stamp_ms() - wanted.stamp_ms > node_lease.count())
-    return "the request took too long to get to " + at_.inputs.node;
-  if (here->record->view().phase != session::phase::live || !here->record->gate())
-    return name + " is not live";
-  return here->tenure()->is_swept || std::holds_alternative<session::edit_order>(wanted.wish)
-             ? ""
-             : name + " looks for orders that its last node has left no record of";
+    return not_now(refusal_reason::expired, "the request took too long to get to " + at_.inputs.node);
+  // An edit waits in the gate, so that a lost order is placed again with the new terms.
+  const bool is_edit = std::holds_alternative<session::edit_order>(wanted.wish);
+  const bool may_wait = is_edit && here->pool().rules.when_unavailable != conf::pool_wait::refuse;
+  if ((here->record->view().phase != session::phase::live && !may_wait) || !here->record->gate())
+    return not_now(refusal_reason::not_live, name + " is not live");
+  if (here->tenure()->is_swept || is_edit)
+    return std::nullopt;
+  return not_now(refusal_reason::not_live, name + " looks for orders that its last node has left no record of");
+}
+
+std::optional<routed_answer> order_desk::why_too_late(const routed_wish& wanted, const berth& here, bool is_local) {
+  const auto* edit = std::get_if<session::edit_order>(&wanted.wish);
+  const auto intent =
+      edit == nullptr ? 0
+                      : here.record->orders()->read([edit](const auto& book) { return book.number_of(edit->name); });
+  if (intent == 0)
+    return std::nullopt;
+  const auto now_ms = at_.stamp_ms();
+  switch (edits_.admit(wanted.connection, intent, wanted.edit, is_local ? now_ms + 1 : wanted.stamp_ms, now_ms)) {
+  case edit_guard::verdict::superseded:
+    return routed_answer{superseded_edit()};
+  case edit_guard::verdict::send_again:
+    return routed_answer{answer_of(request_end::unavailable, session::refusal_reason::superseded,
+                                   "another node has just edited this order"),
+                         0, edits_.ticket()};
+  case edit_guard::verdict::pass:
+    break;
+  }
+  return std::nullopt;
 }
 
 /// An heir reads all open orders of the account in one message.
@@ -48,10 +78,12 @@ std::string order_desk::why_full(const berth& here) const {
              : "";
 }
 
-void order_desk::serve(routed_wish wanted, on_routed done) {
+void order_desk::serve(routed_wish wanted, on_routed done, bool is_local) {
   auto* here = sessions_.find(wanted.connection, wanted.epoch);
-  if (auto why = why_not_now(wanted, here); !why.empty())
-    return done({answer_of(request_end::unavailable, std::move(why))});
+  if (auto why = why_not_now(wanted, here))
+    return done({std::move(*why)});
+  if (auto why = why_too_late(wanted, *here, is_local))
+    return done(std::move(*why));
   auto& one = open_.emplace_back(open_wish{std::move(wanted), std::move(done), at_.now()});
   std::visit([&](const auto& wish) { begin(one, *here, wish); }, one.wanted.wish);
 }
@@ -60,7 +92,7 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
   const auto& pool = at_.tables().pools.at(here.pool().name).spec;
   const auto* claim = at_.tables().claim_of(pool.name, order.id);
   if (claim != nullptr && (claim->connection != one.wanted.connection || !here.record->orders()->has_id(order.id)))
-    return answer(one, answer_of(request_end::unavailable, "its id is taken"));
+    return answer(one, answer_of(request_end::unavailable, session::refusal_reason::id_taken, "its id is taken"));
   if (claim == nullptr && at_.tables().is_withdrawn(order.id))
     return answer(one, answer_of(request_end::answered, "this cover is not needed any more: nothing was sent"));
   // The way out of a position is never full.
@@ -68,7 +100,8 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
                           order.tif != venues::time_in_force::immediate_or_cancel &&
                           order.tif != venues::time_in_force::fill_or_kill && !order.id.starts_with("cover::");
   if (auto why = claim == nullptr && takes_room ? why_full(here) : ""; !why.empty())
-    return answer(one, answer_of(request_end::answered, why + ": nothing was sent; cancel some first"));
+    return answer(one, answer_of(request_end::answered, session::refusal_reason::too_many_orders,
+                                 why + ": nothing was sent; cancel some first"));
   if (goes_ahead(pool, order.id) && home_of(pool, order.id) == one.wanted.connection &&
       std::ranges::none_of(open_, &open_wish::bars))
     order.ahead_until_ms = here.ahead_until_ms(order.instrument);
@@ -84,13 +117,7 @@ void order_desk::begin(open_wish& one, berth& here, const session::cancel_order&
   one.bars = !orders->find(order.name);
   if (here.record->gate())
     return ask_gate(one, here, order);
-  const auto found = orders->cancel_later(order.name, [] {});
-  answer(one, !found ? answer_of(request_end::answered, "this order is over")
-                     : pool_answer{request_end::answered,
-                                   {session::outcome::in_doubt, found->latest().report, 0,
-                                    one.wanted.connection +
-                                        " is down: the order is cancelled as soon as it is found, and not placed again",
-                                    found->id}});
+  answer(one, {request_end::answered, session::cancel_while_down(*here.record, order.name, [] {})});
 }
 
 void order_desk::begin(open_wish& one, berth& here, reconcile_wish) {
@@ -131,12 +158,19 @@ void order_desk::answer(open_wish& one, pool_answer with) {
     with = answer_of(request_end::unknown, wanted.connection + " has changed nodes");
   } else if (with.end == request_end::answered) {
     // The gate has turned it away for what the next one may not.
-    if (auto why =
-            with.what.outcome == session::outcome::refused && with.what.code == 0 ? why_not_now(wanted, here) : "";
-        !why.empty())
-      with = answer_of(request_end::unavailable, std::move(why));
+    const auto reason = with.what.reason;
+    const bool is_turned_away = with.what.outcome == session::outcome::refused && with.what.code == 0 &&
+                                with.what.sent == session::was_sent::no &&
+                                reason != session::refusal_reason::superseded;
+    const bool is_waiting_edit =
+        std::holds_alternative<session::edit_order>(wanted.wish) &&
+        (reason == session::refusal_reason::not_live || reason == session::refusal_reason::order_in_doubt);
+    if (auto why = is_turned_away ? why_not_now(wanted, here) : std::nullopt)
+      with = std::move(*why);
+    else if (is_turned_away && is_waiting_edit)
+      with.end = request_end::unavailable;
     if (order != nullptr && is_done && with.what.text.empty())
-      here->answered(order->instrument, at_.now() - one.asked);
+      here->answered(order->instrument, with.what.round_trip);
     // What the exchange has done of a committed plan, a successor finds there.
     const bool is_planned = order == nullptr || (!goes_ahead(here->pool(), order->id) &&
                                                  at_.tables().claim_of(here->pool().name, order->id) != nullptr);
@@ -151,10 +185,22 @@ void order_desk::answer(open_wish& one, pool_answer with) {
   at_.post({});
 }
 
+/// A wait for the budget or the log says nothing of the exchange, but a gate that is stuck must not look fast.
 void order_desk::tick() {
-  for (const auto& one : open_)
-    if (auto* here = one.answer ? nullptr : sessions_.find(one.wanted.connection, one.wanted.epoch))
-      here->unanswered(at_.now() - one.asked);
+  constexpr auto gate_wait_max = session::order_wait_max;
+  edits_.forget_old(at_.stamp_ms());
+  for (const auto& one : open_) {
+    auto* here = one.answer ? nullptr : sessions_.find(one.wanted.connection, one.wanted.epoch);
+    if (here == nullptr)
+      continue;
+    const bool is_order = std::holds_alternative<session::place_order>(one.wanted.wish);
+    here->unanswered(at_.now() - one.asked - (is_order ? session::budget_wait_max : gate_wait_max) -
+                     at_.out.commit_time());
+    if (is_order)
+      here->queued(at_.now() - one.asked);
+    if (const auto since = here->tenure()->unanswered_since.load(); since != base::time_point{})
+      here->unanswered(at_.now() - std::max(since, one.asked));
+  }
 }
 
 void order_desk::settle() {

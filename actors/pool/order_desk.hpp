@@ -18,8 +18,8 @@ public:
 
   order_desk(keeper_context& context, tenancy& sessions) : at_{context}, sessions_{sessions} {}
 
-  /// `done` is called once, perhaps at once.
-  void serve(routed_wish wanted, on_routed done);
+  /// `done` is called once, perhaps at once. `is_local`: it comes from this node, whose user still waits.
+  void serve(routed_wish wanted, on_routed done, bool is_local = false);
   /// Gives the answers whose time has come.
   void settle();
   /// What still waits counts as latency.
@@ -36,7 +36,8 @@ private:
     std::uint64_t command = 0; // likewise
   };
 
-  [[nodiscard]] std::string why_not_now(const routed_wish& wanted, const berth* here) const;
+  [[nodiscard]] std::optional<pool_answer> why_not_now(const routed_wish& wanted, const berth* here) const;
+  [[nodiscard]] std::optional<routed_answer> why_too_late(const routed_wish& wanted, const berth& here, bool is_local);
   [[nodiscard]] std::string why_full(const berth& here) const;
   void begin(open_wish& one, berth& here, session::place_order order);
   void begin(open_wish& one, berth& here, const session::edit_order& order);
@@ -50,6 +51,7 @@ private:
   keeper_context& at_;
   tenancy& sessions_;
   std::list<open_wish> open_;
+  edit_guard edits_;
 };
 
 } // namespace cafnode::pool

@@ -43,15 +43,32 @@ void fields(Archive&, reconcile_wish&) {}
 template<class Archive>
 void fields(Archive&, close_wish&) {}
 
+/// Whether fields follow that nodes of format 1 neither write nor read.
+template<class Archive>
+bool has_more(const Archive& all) {
+  if constexpr (std::is_same_v<Archive, base::record_reader>)
+    return !all.rest().empty();
+  else
+    return true;
+}
+
 template<class Archive>
 void fields(Archive& all, routed_wish& of) {
   all(of.connection, of.epoch, of.stamp_ms, of.wish);
+  if (has_more(all))
+    all(of.edit.origin, of.edit.sequence, of.edit.age_ms, of.edit.ticket);
 }
 
 template<class Archive>
 void fields(Archive& all, routed_answer& of) {
   auto& what = of.answer.what;
   all(of.seen, of.answer.end, what.outcome, what.order, what.code, what.text, what.id);
+  if (has_more(all))
+    all(what.reason, what.sent, of.ticket);
+  else if (what.code != 0 || (what.outcome == session::outcome::done && what.text.empty()))
+    what.sent = session::was_sent::yes;
+  else if (what.outcome == session::outcome::in_doubt)
+    what.sent = session::was_sent::maybe;
 }
 
 namespace {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/pool/edit_guard.hpp"
 #include "actors/pool/pool_messages.hpp"
 #include "runtime/cluster/links/parcel.hpp"
 
@@ -11,11 +12,13 @@ struct routed_wish {
   std::uint64_t epoch = 0;
   std::int64_t stamp_ms = 0; // of that node's last report
   order_wish wish;
+  edit_stamp edit{};
 };
 
 struct routed_answer {
   pool_answer answer;
-  std::uint64_t seen = 0; // who has read the queue so far knows what the answer speaks of
+  std::uint64_t seen = 0;   // who has read the queue so far knows what the answer speaks of
+  std::uint64_t ticket = 0; // not 0: the edit is to be sent again with this, if its user still waits
 };
 
 [[nodiscard]] cluster::parcel parcel_of(const routed_wish& what);

@@ -1,7 +1,9 @@
 // Tries, and what comes of them. Where a request goes: order_router_choice.cpp.
 #include "actors/pool/order_router.hpp"
 
+#include "actors/pool/edit_retry.hpp"
 #include "actors/session/asked_again.hpp"
+#include "actors/session/cancel_while_down.hpp"
 #include "runtime/cluster/remote_name.hpp"
 #include "runtime/process/ask.hpp"
 
@@ -9,9 +11,13 @@
 
 namespace cafnode::pool {
 
+using session::refusal_reason;
+
 namespace {
 
 constexpr std::chrono::seconds owner_patience{25};
+/// At the gate, in one try: well within what its node waits for the gate.
+constexpr std::chrono::milliseconds edit_wait_max{3000}, cancel_wait_max{8000};
 constexpr std::size_t id_bytes_max = 60; // those of its parts are longer
 
 /// Of the order that a wish is about; empty: of none.
@@ -41,14 +47,15 @@ order_router::~order_router() {
 void order_router::ask(pool_request wanted, on_answer done) {
   const auto* order = std::get_if<session::place_order>(&wanted.wish);
   if (order != nullptr && (order->id.size() > id_bytes_max || order->id.find(own_id_sign) != std::string::npos))
-    return done(answer_of(request_end::answered,
+    return done(answer_of(request_end::answered, refusal_reason::bad_request,
                           fmt::format("in a pool an id has {} characters at most, and no '{}': nothing was sent",
                                       id_bytes_max, own_id_sign)));
   if (const auto name = name_in(wanted.wish);
       name.starts_with("cover::") && holders_of({}, name).empty()) // is not to be barred
     return done(answer_of(request_end::not_found, "there is no " + name));
-  if (jobs_.size() >= jobs_max)
-    return done(answer_of(request_end::unavailable, "too many requests wait at this node: nothing was sent"));
+  if (jobs_.size() >= jobs_max && !std::holds_alternative<session::cancel_order>(wanted.wish))
+    return done(answer_of(request_end::unavailable, refusal_reason::too_many_requests,
+                          "too many requests wait at this node: nothing was sent"));
   ask_own(std::move(wanted), {}, std::move(done));
 }
 
@@ -56,7 +63,10 @@ void order_router::ask_own(pool_request wanted, std::string preferred, on_answer
   const auto sent_by =
       wanted.until - std::clamp<base::duration>((wanted.until - at_.now()) / 4, {}, std::chrono::seconds{1});
   ++last_;
-  jobs_.emplace(last_, job{last_, std::move(wanted), std::move(done), sent_by, {}, std::move(preferred)});
+  auto& one = jobs_.emplace(last_, job{last_, std::move(wanted), std::move(done), sent_by, {}, std::move(preferred)})
+                  .first->second;
+  one.asked = at_.now();
+  supersede_older(one, false);
 }
 
 void order_router::settle() {
@@ -77,14 +87,20 @@ void order_router::step(job& one) {
     conclude(one, std::exchange(one.heard, std::nullopt)->answer);
   if (!one.done)
     return;
+  if (one.out_under)
+    log_for_new_owner(one);
   const bool is_under_way = one.out_under || one.heard || one.command > at_.out.committed();
   if (now >= (is_under_way ? one.wanted.until : one.sent_by))
     return give_up(one);
+  if (!is_under_way && one.is_superseded) {
+    one.hindrance = "a newer edit has replaced it";
+    return one.is_doubtful ? give_up(one) : finish(one, superseded_edit());
+  }
   if (is_under_way || now < one.not_before)
     return;
   const auto& target = one.wanted.target;
   if (!at_.picture.has_caught_up)
-    return wait(one, "this node has not caught up with the cluster's log");
+    return wait(one, "this node has not caught up with the cluster's log", refusal_reason::not_master);
   if (const auto* pool = at_.tables().spec_named(target))
     one.pool = pool->name;
   else if (!target.empty())
@@ -103,17 +119,29 @@ void order_router::send(job& one, const std::string& connection) {
   const auto& row = at_.tables().connections.at(connection);
   const auto* node = row_of(at_.tables().nodes, row.node);
   const auto* sight = row_of(at_.picture.seen.nodes, row.node);
+  const bool is_edit = std::holds_alternative<session::edit_order>(one.wanted.wish);
+  if (is_edit) {
+    one.connection = connection;
+    if (!may_repeat_edit(one) && one.is_doubtful)
+      return give_up(one);
+    log_for_new_owner(one);
+  }
   if (node == nullptr || sight == nullptr || !sight->link.is_heard)
     return wait(
         one, row.node.empty()
                  ? fmt::format("{} is on no node ({})", connection, row.hindrance.empty() ? row.why : row.hindrance)
                  : fmt::format("{} is on {}, which this node does not hear (another one may)", connection, row.node));
+  if (is_edit && one.is_doubtful && node->said.format < 2) // it would not keep it from undoing a later one
+    return give_up(one);
   routed_wish wanted{connection, row.epoch, node->said.stamp_ms, one.wanted.wish};
+  wanted.edit = {at_.run, one.number, (at_.now() - one.asked) / std::chrono::milliseconds{1},
+                 std::exchange(one.ticket, 0)};
   std::visit(
       [&](auto& wish) {
         if constexpr (requires { wish.waits_at_most; })
-          wish.waits_at_most = std::min(
-              wish.waits_at_most, std::chrono::ceil<std::chrono::milliseconds>((one.wanted.until - at_.now()) / 2));
+          wish.waits_at_most =
+              std::min({wish.waits_at_most, is_edit ? edit_wait_max : cancel_wait_max,
+                        std::chrono::ceil<std::chrono::milliseconds>((one.wanted.until - at_.now()) / 2)});
       },
       wanted.wish);
   one.connection = connection;
@@ -122,15 +150,59 @@ void order_router::send(job& one, const std::string& connection) {
   send_to(row.node, wanted, [this, number = one.number, which = ++one.tries](routed_answer answer) {
     if (auto* still = row_of(jobs_, number);
         still != nullptr && still->tries == which && std::exchange(still->out_under, std::nullopt)) {
+      still->ticket = answer.ticket;
       still->heard = std::move(answer);
       at_.post({});
     }
   });
 }
 
+/// An edit that waits here is not sent after a newer one of the same order, unless it changes what that one leaves
+/// alone and can still go first.
+void order_router::supersede_older(const job& newer, bool is_done) {
+  const auto* edit = std::get_if<session::edit_order>(&newer.wanted.wish);
+  for (auto at = jobs_.begin(); edit != nullptr && at->first < newer.number; ++at) {
+    auto& other = at->second;
+    const auto* older = std::get_if<session::edit_order>(&other.wanted.wish);
+    const bool is_same_pool = other.wanted.target == newer.wanted.target || (is_done && other.pool == newer.pool);
+    other.is_superseded |=
+        older != nullptr && older->name == edit->name && is_same_pool && (is_done || replaces(*edit, *older));
+  }
+}
+
+/// False: the order has had another edit since this one was first routed.
+bool order_router::may_repeat_edit(job& one) {
+  const auto& edit = std::get<session::edit_order>(one.wanted.wish);
+  const auto& book = at_.picture.state.ledger(one.connection)->book();
+  const auto* order = row_of(book.live(), book.number_of(edit.name));
+  if (order == nullptr)
+    return true; // its owner refuses it
+  one.edits_before = one.edits_before.value_or(edits_seen(book, *order));
+  return may_repeat(edit, book, *order, *one.edits_before);
+}
+
+/// While the owner of an order is lost its edit goes into the log, where the new owner finds it before it places the
+/// order again. The edit is sent to that one all the same, for the answer.
+void order_router::log_for_new_owner(job& one) {
+  const auto* edit = std::get_if<session::edit_order>(&one.wanted.wish);
+  if (edit == nullptr || one.is_superseded)
+    return;
+  const auto& tables = at_.tables();
+  const auto& row = tables.connections.at(one.connection);
+  const auto* sight = row_of(at_.picture.seen.nodes, row.node);
+  if ((sight != nullptr && sight->link.is_heard) || one.logged_under == row.epoch || !at_.has_lease() ||
+      tables.format() < 2 || tables.spec_of(row).rules.when_unavailable == conf::pool_wait::refuse ||
+      !may_repeat_edit(one))
+    return;
+  const auto intent = at_.picture.state.ledger(one.connection)->book().number_of(edit->name);
+  at_.out.push(command::takeover_edit{one.connection, row.epoch, tables.applied, intent, edit->amount, edit->price});
+  one.logged_under = row.epoch;
+  one.is_doubtful = true;
+}
+
 void order_router::send_to(const std::string& node, const routed_wish& wanted, const order_desk::on_routed& done) {
   if (node == at_.inputs.node)
-    return desk_.serve(wanted, done);
+    return desk_.serve(wanted, done, true);
   if (const auto* keeper = row_of(keepers_, node))
     return process::ask(
         at_.self, *keeper, owner_patience, parcel_of(wanted),
@@ -154,13 +226,17 @@ void order_router::send_to(const std::string& node, const routed_wish& wanted, c
 void order_router::conclude(job& one, pool_answer answer) {
   const bool is_place = std::holds_alternative<session::place_order>(one.wanted.wish);
   const bool is_cancel = std::holds_alternative<session::cancel_order>(one.wanted.wish);
+  const bool is_edit = std::holds_alternative<session::edit_order>(one.wanted.wish);
   auto& what = answer.what;
   if (answer.end != request_end::answered) {
     one.is_doubtful |= answer.end == request_end::unknown;
-    one.not_before = at_.now() + pool_tick / 5;
+    one.not_before = one.ticket != 0 ? at_.now() : at_.now() + pool_tick / 5;
     one.hindrance = what.text;
-    // An edit that is done twice may undo another one.
-    return one.is_doubtful && !is_place && !is_cancel ? give_up(one) : wait(one, what.text);
+    if (one.is_doubtful && !is_place && !is_cancel && !is_edit)
+      return give_up(one);
+    if (one.ticket == 0)
+      wait(one, what.text, what.reason == refusal_reason::none ? refusal_reason::not_live : what.reason);
+    return;
   }
   const auto name = name_in(one.wanted.wish);
   const auto* claim = is_place ? at_.tables().claim_of(one.pool, name) : claim_on(one.pool, name);
@@ -171,14 +247,21 @@ void order_router::conclude(job& one, pool_answer answer) {
     return; // the log has decided otherwise meanwhile
   const auto is_being_cancelled = [&] {
     const auto known = at_.picture.state.ledger(one.connection)->find(name);
-    return known && !orders::is_settled(*known) && (!known->is_wanted || what.code == 0);
+    return known && !orders::is_settled(*known) && (!known->is_wanted || what.code == 0) &&
+           what.reason != refusal_reason::filled;
   };
   // The try before may still wait there, be at work, or have left while this one was turned away unread.
   const bool is_of_this_try = claim == nullptr || (what.code == 0 && what.id.empty());
-  if (is_refused && one.is_doubtful && (is_place ? is_of_this_try : is_cancel && is_being_cancelled())) {
+  if (is_refused && (is_place ? one.is_doubtful && is_of_this_try : is_cancel && is_being_cancelled())) {
     one.not_before = at_.now() + 4 * pool_tick;
     return wait(one, what.text);
   }
+  if (is_edit && is_refused && one.is_doubtful) { // the refusal says nothing of the try before
+    one.hindrance = what.text.substr(0, what.text.find(": nothing was sent"));
+    return give_up(one);
+  }
+  if (is_edit && !is_refused)
+    supersede_older(one, true);
   if (!is_place && is_refused)
     tell_if_over(one, name, what);
   what.executor = one.connection;
@@ -200,13 +283,17 @@ void order_router::tell_if_over(const job& one, const std::string& name, session
   }
   refusal.order = known->latest().report;
   session::speak_of_whole(refusal.order, *known);
-  if (one.is_doubtful && !known->is_wanted && refusal.order.state != venues::order_state::filled) // by the try before
-    refusal = {session::outcome::done, refusal.order, 0, {}, known->id};
+  const bool is_filled = refusal.order.state == venues::order_state::filled;
+  if (refusal.reason == refusal_reason::none) // a node of format 1 gives none
+    refusal.reason = is_filled ? refusal_reason::filled : refusal_reason::cancelled;
+  if (!is_filled && std::holds_alternative<session::cancel_order>(one.wanted.wish)) // by whomever
+    refusal = session::cancel_taken(*known, {});
 }
 
 /// A cancel always waits, and so does what may have been done.
-void order_router::wait(job& one, std::string why) {
+void order_router::wait(job& one, std::string why, refusal_reason reason) {
   one.hindrance = std::move(why);
+  one.reason = reason;
   const auto* pool = at_.tables().spec_named(one.pool);
   if (pool != nullptr && pool->rules.when_unavailable == conf::pool_wait::refuse && !one.is_doubtful &&
       !std::holds_alternative<session::cancel_order>(one.wanted.wish))
@@ -222,10 +309,13 @@ void order_router::give_up(job& one) {
     finish(one, answer_of(request_end::unknown,
                           fmt::format("{}: it is not known what has become of {}", why, name.empty() ? "this" : name)));
   else
-    finish(one, answer_of(request_end::unavailable, why + ": this request has sent nothing"));
+    finish(one, answer_of(request_end::unavailable, one.hindrance.empty() ? refusal_reason::expired : one.reason,
+                          why + ": this request has sent nothing"));
 }
 
 void order_router::finish(job& one, pool_answer answer) {
+  if (one.is_doubtful && answer.what.sent == session::was_sent::no)
+    answer.what.sent = session::was_sent::maybe;
   std::exchange(one.done, nullptr)(std::move(answer));
 }
 

@@ -39,6 +39,14 @@ private:
     std::uint64_t command = 0;                // that has to be committed first
     base::time_point not_before{};
     std::optional<routed_answer> heard{};
+    session::refusal_reason reason = session::refusal_reason::not_live; // of the hindrance
+    base::time_point asked{};
+
+    // Of an edit.
+    std::optional<std::uint64_t> edits_before{}; // of its order, when it was first routed
+    std::uint64_t ticket = 0;                    // of the node of the last try
+    std::optional<std::uint64_t> logged_under{}; // the epoch under which the log has it for a new owner
+    bool is_superseded = false;
   };
 
   // order_router.cpp
@@ -47,7 +55,10 @@ private:
   void send_to(const std::string& node, const routed_wish& wanted, const order_desk::on_routed& done);
   void conclude(job& one, pool_answer answer);
   void tell_if_over(const job& one, const std::string& name, session::order_outcome& refusal) const;
-  void wait(job& one, std::string why);
+  void wait(job& one, std::string why, session::refusal_reason reason = session::refusal_reason::not_live);
+  void supersede_older(const job& newer, bool is_done);
+  [[nodiscard]] bool may_repeat_edit(job& one);
+  void log_for_new_owner(job& one);
   void give_up(job& one);
   static void finish(job& one, pool_answer answer);
 

@@ -5,6 +5,7 @@
 #include "actors/pool/part_answers.hpp"
 #include "actors/pool/plan/distribution.hpp"
 #include "actors/session/asked_again.hpp"
+#include "actors/session/cancel_while_down.hpp"
 
 #include <fmt/format.h>
 
@@ -27,7 +28,7 @@ void order_router::place(job& one, session::place_order& order) {
     return finish(one, answer_of(request_end::not_found,
                                  one.wanted.target + " was taken out of the configuration: nothing was sent"));
   if (!at_.has_lease())
-    return wait(one, no_master);
+    return wait(one, no_master, session::refusal_reason::not_master);
   if (one.is_doubtful) // only that one can know
     return send(one, one.connection);
   if (order.id.empty() || !goes_to_stray(one, order.id))
@@ -59,7 +60,7 @@ void order_router::place_anew(job& one, const pool_spec& pool, session::place_or
     if (is_named && home != one.wanted.target)
       return finish(
           one,
-          answer_of(request_end::answered,
+          answer_of(request_end::answered, session::refusal_reason::bad_request,
                     fmt::format("with durability local the id {} belongs to {}: name the pool, or leave the id out",
                                 order.id, home)));
     one.why_there = "where its id belongs (durability local)";
@@ -98,7 +99,7 @@ void order_router::place_anew(job& one, const pool_spec& pool, session::place_or
 
 void order_router::place_known(job& one, const claim_row& claim, const session::place_order& order) {
   const auto refuse = [&](std::string_view why) {
-    finish(one, answer_of(request_end::answered,
+    finish(one, answer_of(request_end::answered, session::refusal_reason::id_taken,
                           fmt::format("the id {} {}: nothing was sent; take a new id for a new order", order.id, why)));
   };
   if (claim.terms)
@@ -150,7 +151,7 @@ void order_router::change(job& one, const std::string& name) {
   const auto holders = holders_of(one, name);
   if (holders.size() > 1)
     return finish(
-        one, answer_of(request_end::answered,
+        one, answer_of(request_end::answered, session::refusal_reason::bad_request,
                        fmt::format("{} and {} both have an order that is called {}: say which is meant (--connection)",
                                    holders[0].first, holders[1].first, name)));
   if (holders.empty() && one.command == 0) { // another node may have placed it a moment ago
@@ -186,14 +187,13 @@ void order_router::change(job& one, const std::string& name) {
 void order_router::cancel_unowned(job& one, const std::string& connection, const std::string& name) {
   const auto known = at_.picture.state.ledger(connection)->find(name);
   one.connection = connection;
-  if (!known || (orders::is_settled(*known) && one.command == 0))
-    return conclude(one, answer_of(request_end::answered, "this order is over"));
-  if (!known->is_wanted)
-    return finish(one,
-                  {request_end::answered,
-                   {session::outcome::in_doubt, known->latest().report, 0,
-                    connection + " is on no node: the order is cancelled as soon as it is found, and not placed again",
-                    known->id, connection}});
+  if (!known)
+    return conclude(one, answer_of(request_end::answered, session::refusal_reason::not_found, "this order is over"));
+  if (!known->is_wanted || orders::is_settled(*known)) {
+    auto answer = session::cancel_taken(*known, connection + " is on no node");
+    answer.executor = connection;
+    return finish(one, {request_end::answered, std::move(answer)});
+  }
   one.hindrance = no_master;
   one.is_doubtful = true; // whatever is found from now on may be the work of this
   one.command = at_.out.push(command::unwanted{connection, known->number});
@@ -202,9 +202,9 @@ void order_router::cancel_unowned(job& one, const std::string& connection, const
 /// The same wish for each part.
 void order_router::fan_out(job& one, const std::string& id, const claim_row& claim) {
   if (const auto* edit = std::get_if<session::edit_order>(&one.wanted.wish); edit != nullptr && edit->amount)
-    return finish(one,
-                  answer_of(request_end::answered, fmt::format("{} has {} parts: change the amount of one, such as {}",
-                                                               id, claim.parts.size(), part_id(id, 0))));
+    return finish(one, answer_of(request_end::answered, session::refusal_reason::bad_request,
+                                 fmt::format("{} has {} parts: change the amount of one, such as {}", id,
+                                             claim.parts.size(), part_id(id, 0))));
   const auto answers =
       std::make_shared<part_answers>(id, one.wanted.wish, claim.parts.size(), std::exchange(one.done, nullptr));
   for (std::size_t part = 0; part < claim.parts.size(); ++part) {

@@ -1,5 +1,6 @@
 #include "actors/pool/pool_keeper.hpp"
 
+#include "actors/pool/bulk_canceller.hpp"
 #include "actors/pool/cover_holder.hpp"
 #include "actors/pool/key_watch.hpp"
 #include "actors/pool/move_desk.hpp"
@@ -49,6 +50,7 @@ struct pool_keeper::parts {
   cover_holder cover{at, router};
   move_desk moves{at};
   key_watch keys{at.inputs.node, at.inputs.offers};
+  bulk_canceller cancels{at, router};
 };
 
 pool_keeper::pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run,
@@ -83,6 +85,7 @@ caf::behavior pool_keeper::behave() {
       },
       [this, asked](const pool_request& wanted) { return asked(parts_->router, wanted); },
       [this, asked](const move_request& wanted) { return asked(parts_->moves, wanted); },
+      [this, asked](const bulk_cancel_request& wanted) { return asked(parts_->cancels, wanted); },
       [this](const cluster::parcel& what) {
         auto promise = make_response_promise();
         if (auto wanted = wish_in(what))
@@ -103,6 +106,7 @@ void pool_keeper::settle() {
   parts_->cover.settle();
   parts_->router.settle();
   parts_->moves.settle();
+  parts_->cancels.settle();
   if (std::exchange(looks_now_, false))
     look();
   parts_->log.send();

@@ -33,6 +33,13 @@ struct move_request {
   base::time_point until{};
 };
 
+/// Likewise: cancels the matching orders of these connections, whoever has them.
+struct bulk_cancel_request {
+  std::vector<std::string> connections;
+  orders::order_filter filter;
+  base::time_point until{};
+};
+
 enum class request_end : std::uint8_t {
   answered,
   not_found,
@@ -42,12 +49,21 @@ enum class request_end : std::uint8_t {
 
 struct pool_answer {
   request_end end = request_end::answered;
-  session::order_outcome what{}; // unless it was answered, only its text
+  session::order_outcome what{}; // unless it was answered, only its text and its reason
 };
 
 [[nodiscard]] inline pool_answer answer_of(request_end end, std::string text,
                                            session::outcome as = session::outcome::refused) {
   return {end, {as, {}, 0, std::move(text)}};
+}
+
+[[nodiscard]] inline pool_answer answer_of(request_end end, session::refusal_reason reason, std::string text) {
+  return {end, session::refusal_of(reason, std::move(text))};
+}
+
+[[nodiscard]] inline pool_answer superseded_edit() {
+  return answer_of(request_end::answered, session::refusal_reason::superseded,
+                   "a newer edit of this order has replaced it: nothing was sent");
 }
 
 using on_answer = std::function<void(pool_answer)>;
@@ -56,4 +72,5 @@ using on_answer = std::function<void(pool_answer)>;
 
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::pool_request)
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::move_request)
+CAFNODE_LOCAL_MESSAGE(cafnode::pool::bulk_cancel_request)
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::pool_answer)

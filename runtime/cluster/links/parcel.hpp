@@ -12,6 +12,7 @@ enum class parcel_schema : std::uint16_t {
   unknown = 0, // the answer to a parcel that its receiver does not know; kind and version are those of that one
   agent = 1,
   pool = 2,
+  orders = 3,
   user = 1000 // this and all above: whoever builds on the library
 };
 

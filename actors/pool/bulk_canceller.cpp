@@ -1,0 +1,49 @@
+#include "actors/pool/bulk_canceller.hpp"
+
+namespace cafnode::pool {
+
+bulk_canceller::~bulk_canceller() {
+  for (const auto& each : jobs_)
+    each.done(answer_of(request_end::unknown, "the pools of this node have stopped"));
+}
+
+void bulk_canceller::ask(const bulk_cancel_request& wanted, on_answer done) {
+  const auto singles = std::make_shared<std::size_t>(0);
+  const bool has_entry = at_.tables().format() >= 2;
+  command::cancel_matching entry{wanted.filter, {}};
+  for (const auto& name : wanted.connections) {
+    const auto* row = row_of(at_.tables().connections, name);
+    if (row == nullptr)
+      continue;
+    entry.ranges.push_back({name, row->planned});
+    const auto before = *singles;
+    for (const auto& [number, one] : at_.picture.state.ledger(name)->book().live()) {
+      if (has_entry || *singles - before == singles_max)
+        break;
+      if (!one.is_wanted || !wanted.filter.matches(one))
+        continue;
+      ++*singles;
+      router_.ask_own({name, session::cancel_order{one.latest().report.label}, wanted.until}, {},
+                      [singles, post = at_.post](const pool_answer&) {
+                        if (--*singles == 0)
+                          post({});
+                      });
+    }
+  }
+  // Whoever reads its own entry knows every order that was acknowledged before.
+  const auto command = has_entry ? at_.out.push(std::move(entry)) : at_.out.push(command::sign{});
+  jobs_.push_back({std::move(done), wanted.until, command, singles});
+}
+
+void bulk_canceller::settle() {
+  std::erase_if(jobs_, [this](const job& one) {
+    const bool is_done = at_.out.committed() >= one.command && *one.singles == 0;
+    if (!is_done && at_.has_lease() && at_.now() < one.until)
+      return false;
+    one.done(is_done ? answer_of(request_end::answered, {}, session::outcome::done)
+                     : answer_of(request_end::unknown, "the cluster's log has not taken the cancel"));
+    return true;
+  });
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "actors/pool/order_router.hpp"
+
+#include <list>
+
+namespace cafnode::pool {
+
+/// Puts a cancel of many orders into the log, as one entry, so that it holds whichever node has them now or later.
+/// While a node of the cluster cannot read such an entry, it cancels them one by one instead.
+class bulk_canceller {
+public:
+  /// One by one, so many of a connection are cancelled for one request; whoever wants more asks again.
+  static constexpr std::size_t singles_max = 16;
+
+  bulk_canceller(keeper_context& context, order_router& router) : at_{context}, router_{router} {}
+
+  /// Whoever waits is answered.
+  ~bulk_canceller();
+
+  /// `done` is called once: `answered` when the log has it, else `unknown`; without a master, at once.
+  void ask(const bulk_cancel_request& wanted, on_answer done);
+  void settle();
+
+private:
+  struct job {
+    on_answer done;
+    base::time_point until;
+    std::uint64_t command = 0;              // that has to be committed
+    std::shared_ptr<std::size_t> singles{}; // cancels without an answer
+  };
+
+  keeper_context& at_;
+  order_router& router_;
+  std::list<job> jobs_; // each ends by its deadline
+};
+
+} // namespace cafnode::pool

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "actors/orders/ledger.hpp"
+#include "actors/session/order_messages.hpp"
+
+/// Whether an edit without an answer can be sent once more, by what the log has of its order. Pure.
+namespace cafnode::pool {
+
+/// How many edits of this order the ledger has seen, the one under way included.
+[[nodiscard]] inline std::uint64_t edits_seen(const orders::ledger& book, const orders::intent& one) {
+  return book.edits().of(one.number).count + (one.latest().edit ? 1 : 0);
+}
+
+/// True if the order has had no edit but this one since it had `seen_before`: repeating this one undoes nothing.
+[[nodiscard]] inline bool may_repeat(const session::edit_order& edit, const orders::ledger& book,
+                                     const orders::intent& one, std::uint64_t seen_before) {
+  const auto& latest = one.latest();
+  const auto price = latest.edit ? latest.edit->price : one.price;
+  const auto amount =
+      latest.edit && !latest.edit->amount.is_zero() ? latest.edit->amount + (one.filled - latest.traded) : one.amount;
+  const auto seen = edits_seen(book, one);
+  return seen <= seen_before ||
+         (seen == seen_before + 1 && edit.price.value_or(price) == price && edit.amount.value_or(amount) == amount);
+}
+
+/// Whether `newer` sets every field that `older` sets.
+[[nodiscard]] inline bool replaces(const session::edit_order& newer, const session::edit_order& older) noexcept {
+  return (newer.amount || !older.amount) && (newer.price || !older.price);
+}
+
+} // namespace cafnode::pool

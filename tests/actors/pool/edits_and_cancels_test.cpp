@@ -1,0 +1,136 @@
+#include "actors/pool/edit_guard.hpp"
+#include "actors/pool/edit_retry.hpp"
+#include "actors/pool/order_parcels.hpp"
+#include "tests/actors/pool/pool_rig.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::pool {
+
+namespace {
+
+/// Three nodes that read format 2, and the order "x" on q-1.
+struct current_rig : pool_rig {
+  current_rig() {
+    for (const auto* node : {"a1", "b1", "c1"})
+      up[node].format = newest_format;
+    join({"a1", "b1", "c1"});
+    pass(1s);
+    write("q-1", order("x"));
+    owner = row("q-1").node;
+    for (const auto& [node, report] : up)
+      if (node != owner)
+        others.push_back(node);
+  }
+
+  [[nodiscard]] command::takeover_edit edit(std::int64_t price) const {
+    return {"q-1", row("q-1").epoch, state.tables().applied, 1, std::nullopt, whole(price)};
+  }
+
+  [[nodiscard]] std::optional<base::decimal> waiting_price() const {
+    const auto edits = state.tables().extension.edits.of("q-1");
+    return edits.empty() ? std::nullopt : edits.at(1).price;
+  }
+
+  std::string owner;
+  std::vector<std::string> others;
+};
+
+} // namespace
+
+SCENARIO("format 2 is written only while every node reads it") {
+  current_rig rig;
+  CHECK(rig.state.tables().format() == 2);
+  CHECK(rig.state.tables().nodes.at("a1").said.reaches.size() == 1);
+  CHECK(pool_state::recall(rig.state.checkpoint())->tables().format() == 2);
+  rig.join({"d1"});
+  CHECK(rig.state.tables().format() == 1);
+}
+
+SCENARIO("one entry cancels the matching orders, but none that was placed after it was made") {
+  current_rig rig;
+  auto sell = rig.order("s");
+  sell.terms.side = venues::side::sell;
+  rig.write("q-1", sell);
+  const command::cancel_matching entry{{{}, venues::side::buy}, {{"q-1", rig.row("q-1").planned}}};
+  rig.write("q-1", rig.order("later"));
+  const auto news = rig.say(rig.others[0], entry);
+  CHECK(news.cancelled.at(0).intents == std::vector<std::uint64_t>{1});
+  CHECK_FALSE(rig.state.order("q", "x")->is_wanted);
+  CHECK(rig.state.order("q", "s")->is_wanted);
+  CHECK(rig.state.order("q", "later")->is_wanted);
+}
+
+SCENARIO("an edit waits in the log for the new owner, and never undoes a later one") {
+  current_rig rig;
+  const auto late = rig.edit(1);
+  WHEN("the owner is lost") {
+    rig.say(rig.others[0], rig.edit(2));
+    rig.say(rig.others[1], late);
+    rig.decree(command::assign{"q-1", 1, rig.others[0], move_cause::lost});
+    rig.say(rig.others[0], command::sign{});
+    CHECK(rig.waiting_price() == whole(2));
+    CHECK(pool_state::recall(rig.state.checkpoint())->tables().extension.edits.of("q-1").at(1).price == whole(2));
+    rig.say(rig.others[0], command::connection_report{"q-1", 2, true, true, true});
+    CHECK(rig.state.tables().extension.is_empty());
+  }
+  WHEN("the owner has written since the edit was made") {
+    rig.say(rig.owner, command::sign{});
+    rig.say(rig.others[0], late);
+    CHECK_FALSE(rig.waiting_price());
+  }
+  WHEN("the owner was not lost after all") {
+    rig.say(rig.others[0], late);
+    CHECK(rig.waiting_price() == whole(1));
+    rig.say(rig.owner, command::sign{});
+    CHECK_FALSE(rig.waiting_price());
+  }
+}
+
+SCENARIO("an edit that was held up on its way does not pass after a later one") {
+  using verdict = edit_guard::verdict;
+  edit_guard guard;
+  REQUIRE(guard.admit("q-1", 1, {7, 5}, 900, 1'000) == verdict::pass);
+  THEN("edits of one node go by their numbers") {
+    CHECK(guard.admit("q-1", 1, {7, 4}, 900, 1'001) == verdict::superseded);
+    CHECK(guard.admit("q-1", 1, {7, 6}, 900, 1'001) == verdict::pass);
+  }
+  THEN("that of another node has to prove that it was sent later") {
+    CHECK(guard.admit("q-1", 1, {8, 1}, 900, 1'500) == verdict::send_again);
+    CHECK(guard.admit("q-1", 1, {8, 1, 20, guard.ticket()}, 900, 1'520) == verdict::pass);
+    CHECK(guard.admit("q-1", 1, {7, 6}, 1'521, 1'600) == verdict::pass);
+  }
+  THEN("one that has waited since before is superseded") {
+    CHECK(guard.admit("q-1", 1, {8, 1, 600}, 1'400, 1'500) == verdict::superseded);
+  }
+  THEN("other orders are not concerned, and none is remembered for ever") {
+    CHECK(guard.admit("q-1", 2, {8, 1}, 900, 1'500) == verdict::pass);
+    guard.forget_old(1'001 + edit_guard::memory_ms);
+    CHECK(guard.size() == 1);
+  }
+}
+
+SCENARIO("an edit without an answer is repeated only if the order has had no other since") {
+  current_rig rig;
+  const auto label = rig.state.order("q", "x")->latest().report.label;
+  const auto may = [&] {
+    return may_repeat({"x", std::nullopt, whole(2)}, rig.state.ledger("q-1")->book(), *rig.state.order("q", "x"), 0);
+  };
+  CHECK(may());
+  rig.write("q-1", orders::command::edit{label, {whole(100), whole(2)}});
+  CHECK(may());
+  rig.write("q-1", orders::command::edit{label, {whole(100), whole(3)}});
+  CHECK_FALSE(may());
+}
+
+SCENARIO("an answer crosses nodes with its reason, and is read without one from a node of format 1") {
+  routed_answer answer{superseded_edit(), 3, 4};
+  auto parcel = parcel_of(answer);
+  CHECK(answer_in(parcel)->answer.what.reason == session::refusal_reason::superseded);
+  CHECK(answer_in(parcel)->ticket == 4);
+  parcel.bytes.resize(parcel.bytes.size() - 3);
+  CHECK(answer_in(parcel)->answer.what.text == answer.answer.what.text);
+  CHECK(answer_in(parcel)->answer.what.reason == session::refusal_reason::none);
+}
+
+} // namespace cafnode::pool
