@@ -7,7 +7,7 @@ cafnode_module(control PRECOMPILED caf
           orders/page_place.hpp push/config_drift.hpp push/config_json.hpp push/config_keeper.hpp
           push/config_messages.hpp push/config_news.hpp push/config_plan.hpp push/config_startup.hpp
           push/push_course.hpp push/tree_change.hpp pools/pool_metrics.hpp pools/pool_orders.hpp pools/pool_summary.hpp
-    record_shelf.hpp request_reader.hpp request_text.hpp
+    orders/order_refusal.hpp service/cancel_all.hpp record_shelf.hpp request_reader.hpp request_text.hpp
           telemetry/board_metrics.hpp telemetry/event_counts.hpp telemetry/order_counts.hpp telemetry/severity.hpp
           telemetry/telemetry.hpp telemetry/to_event.hpp telemetry/tree_metrics.hpp tree/actor_sight.hpp
           tree/restart_answer.hpp tree/tree_history.hpp tree/tree_json.hpp tree/tree_node.hpp tree/tree_row.hpp
@@ -29,8 +29,11 @@ cafnode_module(control PRECOMPILED caf
           tree/tree_node.cpp tree/tree_routes.cpp tree/tree_store.cpp tree/tree_view.cpp
           view_json.cpp
     pools/pool_metrics.cpp pools/pool_orders.cpp pools/pool_routes.cpp pools/pool_summary.cpp
+    orders/cancel_all_routes.cpp orders/order_refusal.cpp
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json
     cafnode::pool_plan
   PRIVATE_DEPS fmt::fmt)
+
+add_subdirectory(service)

@@ -46,6 +46,8 @@ void get_positions(api_call& call);
 void post_orders(api_call& call);
 void patch_orders(api_call& call);
 void delete_orders(api_call& call);
+void delete_all_orders(api_call& call);
+void get_cancels(api_call& call);
 void get_instruments(api_call& call);
 void get_instrument(api_call& call);
 void get_config(api_call& call);

@@ -2,6 +2,7 @@
 
 #include "actors/session/order_messages.hpp"
 #include "control/push/config_messages.hpp"
+#include "control/service/cancel_all.hpp"
 #include "runtime/base/result.hpp"
 #include "runtime/cluster/master/log_watch.hpp"
 #include "runtime/cluster/members/member.hpp"
@@ -28,8 +29,9 @@ enum class action_fault : std::uint8_t {
 
 struct action_failure {
   action_fault fault = action_fault::not_found;
-  std::string text;   // a sentence for the one who asked
-  std::string hint{}; // what to do about it; empty: what fits the fault
+  std::string text;                                               // a sentence for the one who asked
+  std::string hint{};                                             // what to do about it; empty: what fits the fault
+  session::refusal_reason reason = session::refusal_reason::none; // of a request for an order
 };
 
 struct done {};
@@ -101,6 +103,9 @@ struct control_actions {
   std::function<void(const std::string& connection, std::string node, bool by_force, milliseconds deadline,
                      completion<std::string>)>
       move_connection;
+
+  /// Cancels many orders, on all nodes. Completes when none is left, or with those that are.
+  std::function<void(cancel_all_request, milliseconds deadline, completion<cancel_all_report>)> cancel_all;
 };
 
 } // namespace cafnode::control

@@ -3,6 +3,7 @@ cafnode_module(node PRECOMPILED caf
   HEADERS actions.hpp control.hpp ending_bell.hpp file_plan.hpp listeners.hpp node_faults.hpp rehearsal.hpp
   SOURCES actions.cpp control.cpp file_plan.cpp listeners.cpp node_faults.cpp pool_actions.cpp rehearsal.cpp
   DEPS cafnode::base cafnode::conf cafnode::control cafnode::faults cafnode::host cafnode::session cafnode::supervision
+       cafnode::service
   PRIVATE_DEPS cafnode::venues cafnode::net cafnode::observe fmt::fmt)
 
 # All of the daemon but its command line.

@@ -1,7 +1,5 @@
 #include "apps/node/actions.hpp"
 
-#include "actors/orders/kept_ledger.hpp"
-#include "actors/session/asked_again.hpp"
 #include "actors/session/messages.hpp"
 #include "apps/node/asker.hpp"
 #include "apps/node/node_faults.hpp"
@@ -30,14 +28,6 @@ void fail(const completion<Value>& finish, action_fault fault, std::string text)
   finish(base::failure{action_failure{fault, std::move(text)}});
 }
 
-/// An order that waits for the budget is not sent after whoever asked was told that no answer came: half of his time is
-/// left for the exchange.
-template<class Order>
-Order within(milliseconds deadline, Order order) {
-  order.waits_at_most = std::min(order.waits_at_most, deadline / 2);
-  return order;
-}
-
 /// What every question needs.
 struct node_access {
   caf::actor_system* system;
@@ -49,49 +39,6 @@ struct node_access {
   void ask(caf::actor whom, std::string name, Question question, milliseconds deadline,
            completion<Answer> finish) const {
     ask_once<Answer>(*system, std::move(whom), std::move(name), std::move(question), deadline, finish);
-  }
-
-  template<class Answer, class Question>
-  void ask_gate(const std::string& connection, Question question, milliseconds deadline,
-                completion<Answer> finish) const {
-    const auto record = board->find(connection);
-    if (!record)
-      return fail(finish, action_fault::not_found, "no connection has the name " + connection);
-    const auto gate = record->gate();
-    if (!gate)
-      return fail(finish, action_fault::unavailable,
-                  connection + " is down, between two attempts to connect, or has no account: nothing was sent");
-    ask(gate, "the order gate", std::move(question), deadline, std::move(finish));
-  }
-
-  /// One that is known by its id is answered from what is known of it while its connection is down: whoever did not
-  /// hear the first answer would take "nothing was sent" for that one.
-  void place(const std::string& connection, session::place_order order, milliseconds deadline,
-             completion<session::order_outcome> finish) const {
-    const auto record = board->find(connection);
-    const auto orders = record && !record->gate() && !order.id.empty() ? record->orders() : nullptr;
-    if (const auto known = orders ? orders->find(order.id) : std::nullopt; known && known->id == order.id)
-      return finish(session::answer_again(*known, order));
-    ask_gate(connection, within(deadline, std::move(order)), deadline, std::move(finish));
-  }
-
-  /// Whoever wants an order gone wants that also while its connection is down: then it is written down.
-  void cancel(const std::string& connection, const session::cancel_order& order, milliseconds deadline,
-              const completion<session::order_outcome>& finish) const {
-    const auto record = board->find(connection);
-    const auto orders = record ? record->orders() : nullptr;
-    if (!orders || record->gate())
-      return ask_gate(connection, within(deadline, order), deadline, finish);
-    const auto outcome = std::make_shared<session::order_outcome>();
-    outcome->outcome = session::outcome::in_doubt;
-    outcome->text = connection + " is down: the order is cancelled as soon as it is found, and not placed again";
-    const auto found = orders->find(order.name);
-    if (found) {
-      outcome->order = found->latest().report;
-      outcome->id = found->id;
-    }
-    if (!orders->cancel_later(order.name, [finish, outcome] { finish(std::move(*outcome)); }))
-      fail(finish, action_fault::refused, found ? "this order is over" : "no order has the id or label " + order.name);
   }
 
   [[nodiscard]] caf::actor find(const std::string& path) const { return find_process(*tree, *services, path); }
@@ -196,7 +143,8 @@ void add_config(control::control_actions& actions, caf::actor_system& system, ca
 
 control::control_actions make_actions(caf::actor_system& system, process::services& services,
                                       std::shared_ptr<session::board> board,
-                                      std::shared_ptr<const control::tree_view> tree) {
+                                      std::shared_ptr<const control::tree_view> tree,
+                                      const std::shared_ptr<control::order_service>& orders) {
   const node_access node{&system, &services, board, std::move(tree)};
   control::control_actions actions;
   actions.kill = [node](const std::string& path, control::kill_how how) { return node.kill(path, how); };
@@ -210,18 +158,8 @@ control::control_actions make_actions(caf::actor_system& system, process::servic
   actions.reconcile = [board](const std::string& connection, milliseconds, completion<control::done> finish) {
     look_at_orders(*board, connection, finish);
   };
-  actions.place_order = [node](const std::string& connection, session::place_order order, milliseconds deadline,
-                               completion<session::order_outcome> finish) {
-    node.place(connection, std::move(order), deadline, std::move(finish));
-  };
-  actions.edit_order = [node](const std::string& connection, session::edit_order order, milliseconds deadline,
-                              completion<session::order_outcome> finish) {
-    node.ask_gate(connection, within(deadline, std::move(order)), deadline, std::move(finish));
-  };
-  actions.cancel_order = [node](const std::string& connection, session::cancel_order order, milliseconds deadline,
-                                completion<session::order_outcome> finish) {
-    node.cancel(connection, order, deadline, finish);
-  };
+  control::serve_orders(
+      actions, orders ? orders : std::make_shared<control::order_service>(system, control::service_inputs{{}, board}));
   return actions;
 }
 

@@ -3,6 +3,7 @@
 #include "actors/session/board.hpp"
 #include "control/control_actions.hpp"
 #include "control/node_views.hpp"
+#include "control/service/order_service.hpp"
 #include "control/telemetry/telemetry.hpp"
 #include "control/tree/tree_view.hpp"
 #include "runtime/faults/fault_desk.hpp"
@@ -18,14 +19,16 @@ namespace cafnode::node {
 [[nodiscard]] caf::actor find_process(const control::tree_view& tree, process::services& services,
                                       const std::string& path);
 
-/// What the control API can do to this node: kills and restarts by path, closes, and orders through the gates. All
-/// pointers outlive the functions; each question is asked by a process of its own, so that nothing blocks the control
-/// thread.
+/// What the control API can do to this node: kills and restarts by path, closes, and orders through `orders`; null:
+/// a service of their own, for a node of no cluster. All pointers outlive the functions, and none of these blocks the
+/// control thread.
 [[nodiscard]] control::control_actions make_actions(caf::actor_system& system, process::services& services,
                                                     std::shared_ptr<session::board> board,
-                                                    std::shared_ptr<const control::tree_view> tree);
+                                                    std::shared_ptr<const control::tree_view> tree,
+                                                    const std::shared_ptr<control::order_service>& orders = nullptr);
 
-/// Has what is meant for a pool go to the keeper of the pools. `views` outlives the actions.
+/// Has moves, closes and reconciliations of a pool's connections go to the keeper of the pools. `views` outlives the
+/// actions.
 void add_pools(control::control_actions& actions, caf::actor_system& system, const control::node_views& views);
 
 /// Lets the control API ask `keeper` for the configuration.

@@ -1,6 +1,5 @@
 #include "apps/node/app.hpp"
 
-#include "actors/session/depot.hpp"
 #include "actors/session/io_seats.hpp"
 #include "apps/node/actions.hpp"
 #include "apps/node/cluster_part.hpp"
@@ -9,6 +8,7 @@
 #include "apps/node/ending_bell.hpp"
 #include "apps/node/order_archive.hpp"
 #include "apps/node/own_machine.hpp"
+#include "control/service/node_assembly.hpp"
 #include "control/telemetry/order_counts.hpp"
 #include "runtime/host/actor_host.hpp"
 #include "runtime/host/signals.hpp"
@@ -48,8 +48,7 @@ private:
   void make_host();
   void allow_chaos();
   std::optional<exit_code> open_records();
-  bool make_depot();
-  void keep_config();
+  bool assemble();
   std::optional<exit_code> join();
   bool start_tree();
   std::optional<exit_code> listen_for_control();
@@ -76,8 +75,7 @@ private:
   std::shared_ptr<cluster::master_board> master_ = is_clustered() ? make_master_board() : nullptr;
   std::unique_ptr<cluster_part> cluster_; // likewise
   std::shared_ptr<orders::order_records> records_;
-  std::shared_ptr<session::depot> depot_; // goes before the host: its seats are of the engine
-  caf::actor keeper_;
+  std::optional<control::assembled_node> core_; // goes before the host: its seats are of the engine
   caf::actor root_;
 };
 
@@ -136,40 +134,37 @@ std::optional<exit_code> running_node::open_records() {
   return std::nullopt;
 }
 
-bool running_node::make_depot() {
-  auto wanted = session::wanted_of(config_);
-  if (const auto lacks = session::depot::why_not(wanted)) {
+bool running_node::assemble() {
+  if (const auto lacks = session::depot::why_not(session::wanted_of(config_))) {
     std::fprintf(stderr, "caf-node: %s\n", lacks->c_str());
     return false;
   }
   session::mastery master{nullptr, config_.cluster.order_way};
   if (master_ && config_.cluster.orders_need_lease)
     master.lease = {master_, &master_->lease};
-  depot_ = std::make_shared<session::depot>(
-      session::depot_inputs{session::seats_on(host_->engine()), &host_->clock(), sight_->board, sight_->told,
-                            sight_->told, seed_of(config_, clock_), records_, std::move(master)});
-  depot_->want(std::move(wanted), 1);
+  if (is_clustered())
+    sight_->look_at(nodes_ = std::make_shared<cluster::cluster_board>(options_.insecure_dev), master_);
+  auto start = opened_.chosen.start;
+  start.read.config.name = config_.name; // the host's, where none is configured
+  const auto set_drain = [this](std::chrono::milliseconds drain) { drain_ = drain; };
+  core_.emplace(
+      host_->system(),
+      control::node_parts{{session::seats_on(host_->engine()), &host_->clock(), sight_->board, sight_->told,
+                           sight_->told, seed_of(config_, clock_), records_, std::move(master)},
+                          config_outside_of({host_.get(), sight_.get(), &opened_, &options_, config_.name, set_drain}),
+                          std::move(start),
+                          &host_->aside(),
+                          sight_->pools,
+                          nodes_});
   tell_left_behind(*records_, base::to_unix_ms(clock_.now().wall));
   return true;
 }
 
-void running_node::keep_config() {
-  const keeper_inputs inputs{
-      host_.get(), sight_.get(), depot_, &opened_, &options_, config_.name, [this](std::chrono::milliseconds drain) {
-        drain_ = drain;
-      }};
-  keeper_ = spawn_keeper(inputs);
-}
-
 bool running_node::start_tree() {
-  auto outcome = supervision::start_supervisor(host_->system(), nullptr, depot_->root_plan());
-  const auto* started = std::get_if<supervision::started>(&outcome);
-  if (started == nullptr) {
+  root_ = core_->start();
+  if (!root_)
     std::fprintf(stderr, "caf-node: the supervisor tree could not be started\n");
-    return false;
-  }
-  root_ = started->child;
-  return true;
+  return static_cast<bool>(root_);
 }
 
 std::optional<exit_code> running_node::join() {
@@ -191,17 +186,16 @@ std::optional<exit_code> running_node::join() {
 }
 
 std::optional<exit_code> running_node::listen_for_control() {
-  auto actions = make_actions(host_->system(), host_->services(), sight_->board, sight_->tree);
-  add_config(actions, host_->system(), keeper_);
+  auto actions = make_actions(host_->system(), host_->services(), sight_->board, sight_->tree, core_->orders());
+  add_config(actions, host_->system(), core_->config());
   if (is_clustered()) {
-    sight_->look_at(nodes_ = std::make_shared<cluster::cluster_board>(options_.insecure_dev), master_);
     add_cluster(actions, cluster_); // it answers only once the node has joined
     add_pools(actions, host_->system(), sight_->views);
   }
   actions = control::count_orders(std::move(actions), sight_->metrics, sight_->board);
   auto views = sight_->views;
   views.records = records_;
-  views.instruments = [known = std::weak_ptr{depot_}] {
+  views.instruments = [known = std::weak_ptr{core_->sessions()}] {
     const auto depot = known.lock();
     return depot ? depot->instruments() : std::map<std::string, std::shared_ptr<const orders::instrument_book>>{};
   };
@@ -273,7 +267,7 @@ void running_node::read_again() {
   else if (mended.value())
     log.warn("the control API's unix socket was removed: there is a new one",
              {observe::kv("socket", control_->socket())});
-  reread(keeper_);
+  reread(core_->config());
 }
 
 exit_code running_node::serve() {
@@ -283,9 +277,8 @@ exit_code running_node::serve() {
     return *refused;
   make_host();
   allow_chaos();
-  if (!make_depot())
+  if (!assemble())
     return exit_code::bad_config;
-  keep_config();
   // Before the exchange is dialled: a node that nobody can ask must not begin.
   if (const auto refused = listen_for_control())
     return *refused;
@@ -315,8 +308,7 @@ exit_code running_node::end(news why) {
     chaos_->close(); // what is frozen could not end
   if (cluster_)
     cluster_->leave();
-  process::ask_to_stop(keeper_);
-  keeper_ = nullptr;
+  core_->stop();
   const auto report = host_->end_processes(std::move(root_), drain);
   for (const auto& label : report.killed)
     log.warn("did not end in time and was killed", {observe::kv("actor", label)});

@@ -78,15 +78,13 @@ opened_config open_config(const node_options& options, const conf::loaded& file,
   return opened;
 }
 
-caf::actor spawn_keeper(const keeper_inputs& inputs) {
+control::config_outside config_outside_of(const keeper_inputs& inputs) {
   auto* host = inputs.host;
   auto* sight = inputs.sight;
   const auto* options = inputs.options;
   auto start = inputs.opened->chosen.start;
   start.read.config.name = inputs.node; // the host's, where none is configured
   control::config_outside outside;
-  outside.depot = inputs.depot;
-  outside.board = sight->board;
   outside.store = inputs.opened->store;
   outside.store_place = inputs.opened->place;
   outside.find = [host, sight](const std::string& path) { return find_process(*sight->tree, host->services(), path); };
@@ -116,8 +114,7 @@ caf::actor spawn_keeper(const keeper_inputs& inputs) {
   };
   outside.is_ending = [sight] { return sight->stage->load() == control::node_stage::draining; };
   outside.tell = [sight](const control::config_news& happened) { sight->told->publish(happened); };
-  return process::spawn_process<control::config_keeper>(host->system(), &host->aside(), std::move(outside),
-                                                        std::move(start));
+  return outside;
 }
 
 void reread(const caf::actor& keeper) {

@@ -30,14 +30,14 @@ struct opened_config {
 struct keeper_inputs {
   host::actor_host* host;
   node_sight* sight;
-  std::shared_ptr<session::depot> depot;
   const opened_config* opened;
   const node_options* options;
   std::string node;
   std::function<void(std::chrono::milliseconds)> set_drain; // on the keeper's thread
 };
 
-[[nodiscard]] caf::actor spawn_keeper(const keeper_inputs& inputs);
+/// What the keeper of the configuration needs of this machine.
+[[nodiscard]] control::config_outside config_outside_of(const keeper_inputs& inputs);
 
 /// Has the keeper read the node's file again.
 void reread(const caf::actor& keeper);

@@ -2,7 +2,6 @@
 #include "actors/pool/pool_messages.hpp"
 #include "apps/node/actions.hpp"
 #include "apps/node/asker.hpp"
-#include "control/pools/pool_orders.hpp"
 #include "runtime/process/system_config.hpp"
 
 namespace cafnode::node {
@@ -25,32 +24,22 @@ void ask_keeper(caf::actor_system& system, Request wanted, milliseconds deadline
     return fail(action_fault::unavailable, "the pools of this node do not run now: this request has sent nothing");
   wanted.until =
       base::clock::now() + deadline - std::min(deadline / 4, milliseconds{100}); // it says why better than a timeout
-  ask_once<pool::pool_answer>(
-      system, keeper->holder, "the keeper of the pools", std::move(wanted), deadline,
-      [finish, fail, read](base::result<pool::pool_answer, control::action_failure> said) {
-        constexpr std::array faults{action_fault::refused, action_fault::not_found, action_fault::unavailable,
-                                    action_fault::timed_out};
-        if (!said) // one that was killed says nothing in its last moment
-          return fail(action_fault::timed_out, "the keeper of the pools did not answer");
-        const auto& [end, what] = said.value();
-        if (end != pool::request_end::answered ||
-            (what.outcome == session::outcome::refused && !std::is_same_v<Value, session::order_outcome>))
-          return fail(faults.at(static_cast<std::size_t>(end)), what.text);
-        finish(read(what));
-      });
+  ask_once<pool::pool_answer>(system, keeper->holder, "the keeper of the pools", std::move(wanted), deadline,
+                              [finish, fail, read](base::result<pool::pool_answer, control::action_failure> said) {
+                                constexpr std::array faults{action_fault::refused, action_fault::not_found,
+                                                            action_fault::unavailable, action_fault::timed_out};
+                                if (!said) // one that was killed says nothing in its last moment
+                                  return fail(action_fault::timed_out, "the keeper of the pools did not answer");
+                                const auto& [end, what] = said.value();
+                                if (end != pool::request_end::answered || what.outcome == session::outcome::refused)
+                                  return fail(faults.at(static_cast<std::size_t>(end)), what.text);
+                                finish(read(what));
+                              });
 }
 
 } // namespace
 
 void add_pools(control::control_actions& actions, caf::actor_system& system, const control::node_views& views) {
-  const auto for_orders = [&](auto& action) {
-    action = [own = std::move(action), &system, &views](const std::string& name, auto order, milliseconds deadline,
-                                                        auto finish) {
-      if (!name.empty() && (!control::is_pooled(views, name) || control::is_namesake(views, name)))
-        return own(name, std::move(order), deadline, std::move(finish));
-      ask_keeper(system, pool::pool_request{name, std::move(order)}, deadline, std::move(finish), std::identity{});
-    };
-  };
   const auto for_sessions = [&](auto& action, pool::order_wish wish) {
     action = [own = std::move(action), &system, &views, wish](const std::string& name, milliseconds deadline,
                                                               auto finish) {
@@ -60,9 +49,6 @@ void add_pools(control::control_actions& actions, caf::actor_system& system, con
                  [](const auto&) { return control::done{}; });
     };
   };
-  for_orders(actions.place_order);
-  for_orders(actions.edit_order);
-  for_orders(actions.cancel_order);
   for_sessions(actions.reconcile, pool::reconcile_wish{});
   for_sessions(actions.close_connection, pool::close_wish{});
   actions.move_connection = [&system](const std::string& name, std::string node, bool by_force, milliseconds deadline,

@@ -168,6 +168,14 @@ std::shared_ptr<const cluster::cluster_view> virtual_member::view() const {
   return parts_->board->latest();
 }
 
+std::shared_ptr<const cluster::cluster_board> virtual_member::cluster_board() const {
+  return parts_->board;
+}
+
+std::shared_ptr<const pool::pool_board> virtual_member::pool_board() const {
+  return parts_->pools;
+}
+
 consensus::node_role virtual_member::role() const {
   return parts_->master->latest().role;
 }

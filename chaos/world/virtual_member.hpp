@@ -11,8 +11,9 @@
 #include "sim/virtual/agenda.hpp"
 
 namespace cafnode::pool {
+class pool_board;
 struct pool_picture;
-}
+} // namespace cafnode::pool
 
 namespace cafnode::session {
 struct depot_inputs;
@@ -44,6 +45,9 @@ public:
   ~virtual_member();
 
   [[nodiscard]] std::shared_ptr<const cluster::cluster_view> view() const;
+
+  [[nodiscard]] std::shared_ptr<const cluster::cluster_board> cluster_board() const;
+  [[nodiscard]] std::shared_ptr<const pool::pool_board> pool_board() const;
 
   [[nodiscard]] consensus::node_role role() const;
   [[nodiscard]] session::mastery mastery() const;

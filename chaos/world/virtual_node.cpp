@@ -4,7 +4,6 @@
 #include "runtime/base/invariant.hpp"
 #include "runtime/cluster/links/actor_link.hpp"
 #include "runtime/process/tell.hpp"
-#include "supervisors/supervisor.hpp"
 
 #include <utility>
 #include <variant>
@@ -101,9 +100,9 @@ virtual_node::virtual_node(kept_config config, std::shared_ptr<orders::order_rec
     join(birth, inputs);
     inputs.master = member_->mastery();
   }
-  depot_ = std::make_shared<session::depot>(std::move(inputs));
-  depot_->want(session::wanted_of(config_.start.read.config), 1);
-  keep_config();
+  core_.emplace(world_.system(), control::node_parts{std::move(inputs), config_outside(), config_.start, &world_.home(),
+                                                     member_ ? member_->pool_board() : nullptr,
+                                                     member_ ? member_->cluster_board() : nullptr});
   start_tree();
 }
 
@@ -117,10 +116,8 @@ void virtual_node::join(const node_birth& birth, const session::depot_inputs& de
   around_.weather.tap = [this](std::string_view frame) { member_->note_sent(frame); };
 }
 
-void virtual_node::keep_config() {
+control::config_outside virtual_node::config_outside() {
   control::config_outside outside;
-  outside.depot = depot_;
-  outside.board = board_;
   outside.store = config_.store;
   outside.store_place = config_.place;
   outside.find = [this](const std::string& path) { return find(path); };
@@ -134,13 +131,12 @@ void virtual_node::keep_config() {
   outside.show = [](std::uint64_t, bool) {};
   outside.is_ending = [this] { return is_ending_; };
   outside.tell = [told = mouth_](const control::config_news& happened) { told->publish(happened); };
-  keeper_ = world_.spawn<control::config_keeper>(std::move(outside), config_.start);
+  return outside;
 }
 
 void virtual_node::start_tree() {
-  auto outcome = supervision::start_supervisor(world_.system(), nullptr, depot_->root_plan());
-  CAFNODE_INVARIANT(std::holds_alternative<supervision::started>(outcome), "a virtual node could not be started");
-  root_ = std::get<supervision::started>(outcome).child;
+  root_ = core_->start();
+  CAFNODE_INVARIANT(static_cast<bool>(root_), "a virtual node could not be started");
   static_cast<void>(world_.spawn_function("end", [this](process::process_base& self) -> caf::behavior {
     self.watch(root_, [this](const caf::error&) { over_ = true; });
     return {[](caf::unit_t) {}};
@@ -182,7 +178,7 @@ void virtual_node::stop() {
   faults_->close();
   if (member_)
     member_->leave();
-  process::ask_to_stop(keeper_);
+  core_->stop();
   process::ask_to_stop(root_);
 }
 
@@ -192,7 +188,8 @@ void virtual_node::push(std::string text) {
   wish.text = std::move(text);
   wish.by_owner = true;
   wish.who = "an operator";
-  process::tell_anonymous(keeper_, std::move(wish));
+  if (core_->config())
+    process::tell_anonymous(core_->config(), std::move(wish));
 }
 
 } // namespace cafnode::chaos

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "actors/session/depot.hpp"
 #include "chaos/world/kept_config.hpp"
 #include "chaos/world/memory_link.hpp"
 #include "chaos/world/told_log.hpp"
 #include "chaos/world/virtual_member.hpp"
+#include "control/service/node_assembly.hpp"
 #include "runtime/faults/fault_desk.hpp"
 #include "runtime/virtual/virtual_world.hpp"
 #include "sim/virtual/virtual_exchange.hpp"
@@ -47,6 +47,8 @@ public:
 
   [[nodiscard]] session::board& board() noexcept { return *board_; }
 
+  [[nodiscard]] control::order_service& orders() noexcept { return *core_->orders(); }
+
   /// The link that the connection opened last; null: there is none now.
   [[nodiscard]] memory_link* link_of(const std::string& connection);
 
@@ -76,7 +78,7 @@ private:
   class mouth;
 
   void start_tree();
-  void keep_config();
+  [[nodiscard]] control::config_outside config_outside();
   void join(const node_birth& birth, const session::depot_inputs& depot);
   [[nodiscard]] caf::actor find(const std::string& path);
 
@@ -89,10 +91,9 @@ private:
   std::map<std::string, std::weak_ptr<memory_link*>, std::less<>> latest_; // by connection
   std::vector<std::weak_ptr<memory_link*>> links_;                         // all that may be there
   std::shared_ptr<session::board> board_ = std::make_shared<session::board>();
-  std::shared_ptr<session::depot> depot_;
+  std::optional<control::assembled_node> core_;
   std::unique_ptr<virtual_member> member_;
   caf::actor root_;
-  caf::actor keeper_;
   bool is_ending_ = false;
   bool over_ = false;
 };

@@ -1,5 +1,8 @@
 #include "control/orders/order_json.hpp"
 
+#include "actors/session/asked_again.hpp"
+#include "control/orders/order_refusal.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -116,12 +119,30 @@ std::string order_outcome_json(std::string_view connection, const session::order
       .field("text", outcome.text)
       .field("id", outcome.id)
       .field("connection", outcome.executor.empty() ? connection : outcome.executor);
+  const bool has_reason = outcome.outcome != session::outcome::done && outcome.reason != session::refusal_reason::none;
+  out.field("reason", has_reason ? std::optional{venues::to_string(outcome.reason)} : std::nullopt);
+  out.field("sent", control::word_of(outcome.sent));
   if (!outcome.why_there.empty())
     out.field("why_there", outcome.why_there);
   out.key("order").open_object();
   write_order(out, outcome.order);
   out.close_object().close_object();
   return std::move(out).take();
+}
+
+void write_report(json_writer& out, const venues::order_report& order) {
+  write_order(out, order);
+}
+
+void write_edits(json_writer& out, const orders::recent_edits& edits) {
+  out.field("edit_count", edits.count).key("edits").open_array();
+  for (const auto& each : edits.last)
+    out.open_object()
+        .field("at_ms", each.at_ms)
+        .field("amount", each.amount.to_string())
+        .field("price", each.price.to_string())
+        .close_object();
+  out.close_array();
 }
 
 void write_fill(json_writer& out, const orders::fill& one) {
@@ -137,8 +158,8 @@ void write_intent(json_writer& out, std::string_view connection, const intent& o
   seen.price = one.price;
   seen.filled = one.filled - latest.traded + latest.report.filled;
   seen.state = state_of(one);
-  if (one.attempts.size() > 1)
-    seen.average_price = {}; // each attempt has its own
+  if (one.attempts.size() > 1 || one.filled != latest.traded) // placed again, or distributed
+    session::tell_whole_history(seen, one);
   out.field("connection", connection).field("id", one.id).field("number", one.number);
   write_order(out, seen);
   out.field("remainder", (seen.amount - seen.filled).to_string()).field("tif", word_in(times_in_force, one.asked.tif));

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/orders/edit_history.hpp"
 #include "actors/session/order_messages.hpp"
 #include "control/json_writer.hpp"
 
@@ -24,6 +25,12 @@ namespace cafnode::control {
 /// The members of an order as its user sees it, however often it had to be placed; `whole`: with each order at the
 /// exchange and each fill, too. Within an open object.
 void write_intent(json_writer& out, std::string_view connection, const orders::intent& one, bool whole);
+
+/// The members of one order at the exchange.
+void write_report(json_writer& out, const venues::order_report& order);
+
+/// The members `edit_count` and `edits`.
+void write_edits(json_writer& out, const orders::recent_edits& edits);
 
 /// The members that a fill has wherever it is told.
 void write_fill(json_writer& out, const orders::fill& one);

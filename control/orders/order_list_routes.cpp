@@ -244,6 +244,11 @@ void get_order(api_call& call) {
   json_writer out;
   out.open_object();
   write_intent(out, holder.connection, found.value().order, true);
+  const auto edits_of = [number = found.value().order.number](const orders::ledger& book) {
+    return book.edits().of(number);
+  };
+  const bool is_one_order = holder.orders && holder.connection != holder.pool; // each part has edits of its own
+  write_edits(out, is_one_order ? holder.orders->read(edits_of) : orders::recent_edits{});
   out.field("deserted", holder.is_gone()).key("connection_now").open_object();
   write_phase(out, holder, call.views.clock->now());
   out.close_object().close_object();

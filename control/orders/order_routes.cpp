@@ -1,6 +1,7 @@
 #include "control/api_call.hpp"
 #include "control/orders/order_finder.hpp"
 #include "control/orders/order_json.hpp"
+#include "control/orders/order_refusal.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
 
@@ -29,12 +30,10 @@ completion<session::order_outcome> answer_with(std::shared_ptr<net::http_reply> 
   return [reply = std::move(reply),
           connection = std::move(connection)](base::result<session::order_outcome, action_failure> outcome) {
     if (!outcome)
-      return reply->send(to_response(to_fault(outcome.fault())));
+      return reply->send(to_response(order_refusal(outcome.fault())));
     const session::order_outcome& result = outcome.value();
     if (result.outcome == session::outcome::refused)
-      return reply->send(
-          to_response({status_of(result.outcome), "order_refused", result.text,
-                       result.code == 0 ? std::string{} : fmt::format("exchange code {}", result.code)}));
+      return reply->send(to_response(order_refusal(result)));
     reply->send({status_of(result.outcome), "application/json", order_outcome_json(connection, result)});
   };
 }
@@ -46,9 +45,9 @@ void forward(api_call& call, const Action& action, const std::string& connection
     return call.fail(no_orders);
   const auto deadline = read_deadline(call.request);
   if (!deadline)
-    return call.fail(deadline.fault());
+    return call.fail(order_refusal(deadline.fault()));
   if (!connection.empty() && call.views.board->find(connection) == nullptr && !is_pooled(call.views, connection))
-    return call.fail(no_such_connection(connection));
+    return call.fail(order_refusal(no_such_connection(connection)));
   action(connection, std::move(order), deadline.value(), answer_with(call.reply, connection));
 }
 
@@ -65,43 +64,54 @@ reading<std::string> connection_with(const node_views& views, const std::string&
 void post_orders(api_call& call) {
   auto asked = read_place(call.request.body);
   if (!asked)
-    return call.fail(asked.fault());
+    return call.fail(order_refusal(asked.fault()));
   if (const auto& name = asked.value().connection; is_namesake(call.views, name))
-    return call.fail({409, "conflict",
-                      name + " is a connection of this node, and a pool of the cluster or one of its: nothing was sent",
-                      "ask another node for the pool, and rename this node's connection"});
+    return call.fail(order_refusal(
+        api_fault{409, "conflict",
+                  name + " is a connection of this node, and a pool of the cluster or one of its: nothing was sent",
+                  "ask another node for the pool, and rename this node's connection"}));
   forward(call, call.actions.place_order, asked.value().connection, std::move(asked.value().order));
 }
 
 void patch_orders(api_call& call) {
   const auto read = read_edit(call.request.body);
   if (!read)
-    return call.fail(read.fault());
+    return call.fail(order_refusal(read.fault()));
   auto asked = read.value();
   if (asked.connection.empty()) {
     const auto found = connection_with(call.views, asked.name);
     if (!found)
-      return call.fail(found.fault());
+      return call.fail(order_refusal(found.fault()));
     asked.connection = found.value();
   }
-  forward(call, call.actions.edit_order, asked.connection, session::edit_order{asked.name, asked.amount, asked.price});
+  forward(call, call.actions.edit_order, asked.connection,
+          session::edit_order{asked.name, asked.amount, asked.price, session::order_wait_max});
 }
 
 void delete_orders(api_call& call) {
+  const auto is_given = [&call](std::string_view name) { return !call.request.query_value(name).empty(); };
+  const bool is_all = has_flag(call.request, "all");
+  if (is_all ? is_given("id") : is_given("pool") || is_given("instrument") || is_given("side"))
+    return call.fail(order_refusal(bad_request("give either id, or all=true with pool, connection, instrument and side",
+                                               "nothing was cancelled")));
+  if (is_all)
+    return delete_all_orders(call);
   auto connection = read_text(call.request, "connection", text_kind::connection);
   const auto id = read_text(call.request, "id", text_kind::order_id);
   if (!connection || !id)
-    return call.fail(connection ? id.fault() : connection.fault());
+    return call.fail(order_refusal(connection ? id.fault() : connection.fault()));
   if (id.value().empty())
-    return call.fail(bad_request("which order?", "DELETE /api/v1/orders?id=ID, its label or the exchange's id"));
+    return call.fail(
+        order_refusal(bad_request("which order?", "DELETE /api/v1/orders?id=ID, its label or the exchange's id")));
   if (connection.value().empty()) {
     const auto found = connection_with(call.views, id.value());
     if (!found)
-      return call.fail(found.fault());
+      return call.fail(order_refusal(found.fault()));
     connection = found.value();
   }
   session::cancel_order order;
   order.name = id.value();
+  order.waits_at_most = session::order_wait_max;
   forward(call, call.actions.cancel_order, connection.value(), std::move(order));
 }
 

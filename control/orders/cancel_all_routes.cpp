@@ -1,0 +1,98 @@
+#include "control/api_call.hpp"
+#include "control/json_writer.hpp"
+#include "control/orders/order_refusal.hpp"
+#include "control/pools/pool_orders.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::control {
+
+namespace {
+
+reading<cancel_all_request> read_cancel_all(const api_call& call) {
+  const auto pool = read_text(call.request, "pool", text_kind::connection);
+  const auto connection = read_text(call.request, "connection", text_kind::connection);
+  const auto instrument = read_text(call.request, "instrument", text_kind::instrument);
+  for (const auto* each : {&pool, &connection, &instrument})
+    if (!*each)
+      return base::failure{each->fault()};
+  cancel_all_request wanted{pool.value(), connection.value(), {instrument.value()}};
+  const std::string_view side = call.request.query_value("side");
+  if (side == "buy" || side == "sell")
+    wanted.filter.side = side == "buy" ? venues::side::buy : venues::side::sell;
+  else if (!side.empty())
+    return base::failure{bad_request("side is not one of buy, sell")};
+  const auto holders = order_holders(call.views);
+  const bool is_pool = std::ranges::count(holders, wanted.pool, &order_holder::pool) != 0 ||
+                       (is_pooled(call.views, wanted.pool) && not_read_yet(call.views, wanted.pool));
+  if (!wanted.pool.empty() && !is_pool)
+    return base::failure{api_fault{404, "not_found", fmt::format("there is no pool '{}'", shown(wanted.pool)),
+                                   "nothing was cancelled; cafctl pool ls shows the names"}};
+  return wanted;
+}
+
+/// What no request can cancel: the orders of connections that were taken out of the configuration.
+std::vector<std::string> deserted_warnings(const node_views& views, const cancel_all_request& wanted) {
+  std::vector<std::string> warnings;
+  for (const auto& each : order_holders(views)) {
+    if (!each.is_gone() || !wanted.pool.empty() || (!wanted.connection.empty() && !each.is_called(wanted.connection)))
+      continue;
+    const auto count = each.orders->read([&wanted](const orders::ledger& book) {
+      return std::ranges::count_if(book.live(), [&wanted](const auto& one) {
+        return wanted.filter.matches(one.second) && orders::may_live(one.second);
+      });
+    });
+    if (count != 0)
+      warnings.push_back(fmt::format("{} is no longer configured, and {} of its orders may live: cancel them at the "
+                                     "exchange",
+                                     each.connection, count));
+  }
+  return warnings;
+}
+
+std::string report_json(const cancel_all_report& report) {
+  json_writer out;
+  out.open_object().field("complete", report.is_complete()).field("matched", report.matched);
+  out.field("left", report.left).field("durable", report.is_durable).key("left_orders").open_array();
+  for (const auto& each : report.named)
+    out.open_object().field("connection", each.connection).field("id", each.name).close_object();
+  out.close_array().key("warnings").open_array();
+  for (const auto& each : report.warnings)
+    out.open_object().field("message", each).close_object();
+  out.close_array().close_object();
+  return std::move(out).take();
+}
+
+void ask_cancel_all(api_call& call, bool only_waits) {
+  if (!call.actions.cancel_all)
+    return call.fail({501, "not_implemented", "this node takes no orders here", {}});
+  const auto deadline = read_deadline(call.request);
+  auto wanted = read_cancel_all(call);
+  if (!deadline || !wanted)
+    return call.fail(order_refusal(deadline ? wanted.fault() : deadline.fault()));
+  wanted.value().only_waits = only_waits;
+  auto warnings = deserted_warnings(call.views, wanted.value());
+  call.actions.cancel_all(
+      std::move(wanted).value(), deadline.value(),
+      [reply = call.reply, warnings = std::move(warnings)](base::result<cancel_all_report, action_failure> outcome) {
+        if (!outcome)
+          return reply->send(to_response(order_refusal(outcome.fault())));
+        auto& report = outcome.value();
+        report.warnings.insert(report.warnings.end(), warnings.begin(), warnings.end());
+        reply->send({report.is_complete() ? 200 : 202, "application/json", report_json(report)});
+      });
+}
+
+} // namespace
+
+void delete_all_orders(api_call& call) {
+  ask_cancel_all(call, false);
+}
+
+void get_cancels(api_call& call) {
+  ask_cancel_all(call, true);
+}
+
+} // namespace cafnode::control

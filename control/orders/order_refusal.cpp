@@ -1,0 +1,60 @@
+#include "control/orders/order_refusal.hpp"
+
+#include "control/orders/order_json.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::control {
+
+namespace {
+
+std::string refusal_details(const session::order_outcome& of) {
+  json_writer out;
+  const auto reason = of.reason != session::refusal_reason::none ? of.reason
+                      : of.code != 0                             ? session::refusal_reason::exchange_refused
+                                                                 : session::refusal_reason::other;
+  out.open_object().field("reason", venues::to_string(reason)).field("sent", word_of(of.sent));
+  out.field("exchange_code", of.code == 0 ? std::nullopt : std::optional{of.code});
+  if (!of.order.label.empty()) {
+    out.key("order").open_object().field("id", of.id);
+    write_report(out, of.order);
+    out.close_object();
+  }
+  out.close_object();
+  return std::move(out).take();
+}
+
+} // namespace
+
+std::string_view word_of(session::was_sent sent) noexcept {
+  return sent == session::was_sent::no ? "no" : sent == session::was_sent::yes ? "yes" : "maybe";
+}
+
+api_fault order_refusal(const session::order_outcome& refused) {
+  constexpr int unprocessable = 422;
+  auto hint = refused.code == 0 ? std::string{} : fmt::format("exchange code {}", refused.code);
+  return {unprocessable, "order_refused", refused.text, std::move(hint), {}, refusal_details(refused)};
+}
+
+api_fault order_refusal(const action_failure& failed) {
+  auto as = session::refusal_of(failed.reason, {});
+  if (failed.fault == action_fault::timed_out) {
+    as.sent = session::was_sent::maybe;
+    as.reason = failed.reason == session::refusal_reason::none ? session::refusal_reason::no_answer : failed.reason;
+  }
+  auto fault = to_fault(failed);
+  fault.details = refusal_details(as);
+  return fault;
+}
+
+api_fault order_refusal(api_fault fault) {
+  using session::refusal_reason;
+  const auto reason = fault.code == "not_found"       ? refusal_reason::not_found
+                      : fault.code == "behind"        ? refusal_reason::not_master
+                      : fault.code == "no_connection" ? refusal_reason::not_live
+                                                      : refusal_reason::bad_request;
+  fault.details = refusal_details(session::refusal_of(reason, {}));
+  return fault;
+}
+
+} // namespace cafnode::control
