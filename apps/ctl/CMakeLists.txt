@@ -10,7 +10,7 @@ cafnode_module(ctl PRECOMPILED net
           order_views.cpp output.cpp
           position_commands.cpp position_views.cpp show.cpp tls_commands.cpp tls_inspect.cpp tree.cpp views.cpp
           all_nodes.cpp master_commands.cpp master_views.cpp pool_commands.cpp pool_views.cpp
-    rolling_restart.cpp words.cpp
+    rolling_restart.cpp words.cpp cancel_all_command.cpp
   DEPS cafnode::base cafnode::conf cafnode::identity cafnode::net cafnode::terminal Boost::json
   PRIVATE_DEPS fmt::fmt)
 

@@ -82,7 +82,8 @@ ctl_fault fault_of_answer(int status, std::string_view body) {
   if (fault.word == "bad_config")
     fault.code = exit_code::bad_config;
   boost::json::error_code none;
-  if (const value* details = answer.find_pointer("/error/details", none); details != nullptr && details->is_array())
+  if (const value* details = answer.find_pointer("/error/details", none);
+      details != nullptr && details->is_structured())
     fault.details = base::harmless_json(boost::json::serialize(*details));
   return fault;
 }

@@ -26,7 +26,7 @@ struct ctl_fault {
   std::string word; // stable, for programs: "not_found"
   std::string message;
   std::string hint;
-  std::string details{}; // JSON: the faults of a configuration; may be empty
+  std::string details{}; // JSON: the faults of a configuration, or why an order was refused; may be empty
 };
 
 /// What an HTTP answer that is not a success means; `body` may be anything.

@@ -45,14 +45,15 @@ std::string order_body(const new_order& order) {
 }
 
 /// Shows what came of an order request.
-exit_code tell(const options& chosen, const value& outcome) {
+exit_code tell(const options& chosen, const value& outcome, bool is_cancel = false) {
   put(chosen.as_json ? json_line(outcome) : order_outcome_text(outcome, chosen.how));
   if (text_at(outcome, "/outcome") != "in_doubt")
     return exit_code::ok;
   const std::string id = text_at(outcome, "/id");
   if (!chosen.as_json)
-    base::write_error(fmt::format("cafctl: it is not known yet whether this happened\n"
-                                  "        cafctl order show {} tells what becomes of it\n",
+    base::write_error(fmt::format("cafctl: {}\n        cafctl order show {} tells what becomes of it\n",
+                                  is_cancel ? "the cancel holds, but it is not known yet whether the order is gone"
+                                            : "it is not known yet whether this happened",
                                   id == "-" ? text_at(outcome, "/order/label") : id));
   return exit_code::timed_out;
 }
@@ -60,7 +61,7 @@ exit_code tell(const options& chosen, const value& outcome) {
 exit_code change_order(const options& chosen, const std::string& method, const std::string& target,
                        const std::string& body) {
   const answer done = client{chosen.where, chosen.timeout}.change(method, target, body);
-  return done ? tell(chosen, done.value()) : fail(chosen, done.fault());
+  return done ? tell(chosen, done.value(), method == "DELETE") : fail(chosen, done.fault());
 }
 
 } // namespace

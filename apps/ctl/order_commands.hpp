@@ -26,6 +26,11 @@ struct order_filter {
   bool all = false; // those that are over, too
 };
 
+/// Which orders `cancel --all` means; an empty word filters nothing.
+struct cancel_filter {
+  std::string pool, connection, instrument, side;
+};
+
 struct fill_filter {
   std::uint32_t count = 20; // of the latest
   std::string after;        // behind this number, instead
@@ -41,6 +46,8 @@ struct fill_filter {
 [[nodiscard]] exit_code edit_order(const options& chosen, const order_name& which, const std::string& amount,
                                    const std::string& price);
 [[nodiscard]] exit_code cancel_order(const options& chosen, const order_name& which);
+/// Waits for as long as fewer orders are left within the timeout.
+[[nodiscard]] exit_code cancel_all_orders(const options& chosen, const cancel_filter& filter);
 [[nodiscard]] exit_code reconcile_orders(const options& chosen, const std::string& connection);
 /// All that the node remembers, a line each: comma-separated values, or JSON with every attempt and fill.
 [[nodiscard]] exit_code export_orders(const options& chosen, const order_filter& filter, bool as_csv);

@@ -42,6 +42,35 @@ void add_name(CLI::App& command, line& said) {
       ->check(check_text);
 }
 
+void add_cancel(CLI::App& orders, line& said) {
+  const auto run = [](const line& with) {
+    const auto& which = with.orders;
+    return which.all ? cancel_all_orders(with.chosen, {with.name, with.which.connection, which.instrument, which.side})
+                     : cancel_order(with.chosen, with.which);
+  };
+  CLI::App* cancel =
+      add(orders, "cancel", "Cancel an order, or all. A cancel holds: the order is never placed again", run, said);
+  CLI::Option* name =
+      cancel->add_option("ORDER", said.which.name, "Its id, its label, or the exchange's id")->check(check_text);
+  CLI::Option* all =
+      cancel
+          ->add_flag("--all", said.orders.all,
+                     "Every order of the cluster that the options below match; waits until they are gone")
+          ->excludes(name);
+  cancel->add_option("--connection", said.which.connection, "Of this connection or pool")->check(check_text);
+  cancel->add_option("--pool", said.name, "With --all: of this pool")->check(check_text)->needs(all);
+  cancel->add_option("--instrument", said.orders.instrument, "With --all: on this instrument")
+      ->check(check_text)
+      ->needs(all);
+  cancel->add_option("--side", said.orders.side, "With --all: buy or sell")
+      ->check(CLI::IsMember({"buy", "sell"}))
+      ->needs(all);
+  cancel->parse_complete_callback([name, all] {
+    if (name->count() == 0 && all->count() == 0)
+      throw CLI::RequiredError{"ORDER or --all"};
+  });
+}
+
 void add_changes(CLI::App& orders, line& said) {
   CLI::App* edit = add(
       orders, "edit", "Change an open order",
@@ -51,10 +80,7 @@ void add_changes(CLI::App& orders, line& said) {
   terms->add_option("--amount", said.amount, "The new total, fills included")->check(check_text);
   terms->add_option("--price", said.price, "The new price")->check(check_text);
   terms->require_option(1, 2);
-  CLI::App* cancel = add(
-      orders, "cancel", "Cancel an order; one that is in doubt is cancelled once it is found, and never placed again",
-      [](const line& with) { return cancel_order(with.chosen, with.which); }, said);
-  add_name(*cancel, said);
+  add_cancel(orders, said);
   CLI::App* reconcile = add(
       orders, "reconcile", "Have the exchange asked about all open orders of a connection, at once",
       [](const line& with) { return reconcile_orders(with.chosen, with.name); }, said);

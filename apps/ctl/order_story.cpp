@@ -83,7 +83,14 @@ void tell_wish(const value& order, story& all) {
   all.push_back({placed, act::sent, placed > 0,
                  fmt::format("sent: {} at {}, as {}", amount, is_limit ? price : "the market",
                              text_at(order, "/attempts/0/label"))});
-  if (is_limit && (amount != text_at(order, "/amount") || price != text_at(order, "/price")))
+  const auto& edits = list_at(order, "/edits");
+  if (const auto earlier = count_at(order, "/edit_count") - std::ssize(edits); earlier > 0 && !edits.empty())
+    all.push_back({count_at(edits.front(), "/at_ms"), act::changed, false,
+                   fmt::format("{} earlier edit{} not shown", earlier, earlier == 1 ? " is" : "s are")});
+  for (const value& each : edits)
+    all.push_back({std::max(placed, count_at(each, "/at_ms")), act::changed, true,
+                   fmt::format("edited to {} at {}", text_at(each, "/amount"), text_at(each, "/price"))});
+  if (edits.empty() && is_limit && (amount != text_at(order, "/amount") || price != text_at(order, "/price")))
     all.push_back({std::max(placed, count_at(order, "/attempts/0/created_ms")), act::changed, false,
                    "changed since then to " + terms_of(order)});
 }
@@ -150,6 +157,9 @@ std::string order_text(const value& order, const look& how) {
   };
   line("filled", fmt::format("{} of {}, {} left", text_at(order, "/filled"), text_at(order, "/amount"),
                              text_at(order, "/remainder")));
+  if (text_at(order, "/filled") != "0" && text_at(order, "/average_price") != "0" &&
+      text_at(order, "/average_price") != "-")
+    line("average price", text_at(order, "/average_price"));
   line("connection", text_at(order, "/connection"));
   if (is_so(order, "/wanted"))
     line("after a loss", loss_text(order));

@@ -1,0 +1,97 @@
+#include "apps/ctl/order_commands.hpp"
+#include "apps/ctl/output.hpp"
+#include "apps/ctl/show.hpp"
+#include "apps/ctl/views.hpp"
+#include "runtime/base/standard_output.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+// `cafctl order cancel --all`: one request that cancels, then requests that only wait.
+namespace cafnode::ctl {
+
+namespace {
+
+using cancel_clock = std::chrono::steady_clock;
+
+/// For so long one request waits, so that progress can be shown.
+constexpr std::chrono::milliseconds round_max{2'000};
+
+std::string cancel_query(const cancel_filter& filter) {
+  std::string query;
+  for (const auto& [name, word] : {std::pair{"pool", &filter.pool}, std::pair{"connection", &filter.connection},
+                                   std::pair{"instrument", &filter.instrument}, std::pair{"side", &filter.side}})
+    if (!word->empty())
+      query += fmt::format("&{}={}", name, percent_encoded(*word));
+  return query;
+}
+
+std::string counted_orders(std::int64_t count) {
+  return fmt::format("{} order{}", count, count == 1 ? "" : "s");
+}
+
+std::string cancel_summary(const value& report, const cancel_filter& filter) {
+  const auto matched = count_at(report, "/matched");
+  const auto left = count_at(report, "/left");
+  if (matched == 0)
+    return fmt::format("no live order {}: nothing was cancelled\n",
+                       cancel_query(filter).empty() ? "was found" : "matches (names are case-sensitive)");
+  if (left == 0)
+    return fmt::format("{} cancelled, or filled meanwhile; none is left\n", counted_orders(matched));
+  std::string out = fmt::format("{} of {} may still live:\n", left, counted_orders(matched));
+  const auto& named = list_at(report, "/left_orders");
+  for (const value& each : named)
+    out += fmt::format("  {} on {}\n", text_at(each, "/id"), text_at(each, "/connection"));
+  if (const auto more = left - std::ssize(named); more > 0)
+    out += fmt::format("  and {} more\n", more);
+  return out;
+}
+
+exit_code tell_cancelled(const options& chosen, const value& report, const cancel_filter& filter) {
+  put(chosen.as_json ? json_line(report) : cancel_summary(report, filter));
+  if (is_so(report, "/complete"))
+    return exit_code::ok;
+  if (chosen.as_json)
+    return exit_code::timed_out;
+  for (const value& each : list_at(report, "/warnings"))
+    base::write_error(fmt::format("cafctl: {}\n", printable(text_at(each, "/message"))));
+  if (!is_so(report, "/durable"))
+    base::write_error("cafctl: not every cancel is known to be written down: run this command again\n");
+  else if (count_at(report, "/left") > 0)
+    base::write_error(
+        "cafctl: their cancels hold, and are sent as soon as they can be; `cafctl order ls` shows them\n");
+  return exit_code::timed_out;
+}
+
+} // namespace
+
+exit_code cancel_all_orders(const options& chosen, const cancel_filter& filter) {
+  const auto round = std::min(round_max, chosen.timeout);
+  const client node{chosen.where, round};
+  const auto query = cancel_query(filter);
+  std::int64_t matched = 0;
+  std::int64_t fewest = INT64_MAX;
+  auto got_on = cancel_clock::now();
+  for (bool is_durable = false;;) {
+    answer said = is_durable ? node.get(fmt::format("/api/v1/cancels?timeout_ms={}{}",
+                                                    std::max<std::int64_t>(1, round.count() * 9 / 10), query))
+                             : node.change("DELETE", "/api/v1/orders?all=true" + query);
+    if (!said || !said.value().is_object())
+      return said ? exit_code::failed : fail(chosen, said.fault());
+    auto& report = said.value();
+    const auto left = count_at(report, "/left");
+    matched = std::max(matched, count_at(report, "/matched"));
+    report.get_object()["matched"] = matched;
+    is_durable = is_so(report, "/durable");
+    if (left < std::exchange(fewest, std::min(fewest, left)))
+      got_on = cancel_clock::now();
+    const bool is_over = left == 0 && (is_durable || !list_at(report, "/warnings").empty());
+    if (is_over || cancel_clock::now() - got_on >= chosen.timeout)
+      return tell_cancelled(chosen, report, filter);
+    if (!chosen.as_json)
+      base::write_error(fmt::format("{} of {} left\n", left, counted_orders(matched)));
+  }
+}
+
+} // namespace cafnode::ctl
