@@ -60,7 +60,12 @@ bool was_done(const order_file& file, const told_answer& answer) {
   const auto& order = *file.logged.front();
   if (answer.act == user_act::place)
     return order.placed_us <= answer.at_us;
-  return answer.act == user_act::cancel ? !order.lived_at(answer.at_us) : times_done(file, answer) > 0;
+  if (answer.act == user_act::cancel)
+    return !order.lived_at(answer.at_us);
+  // A lost order is placed again with the terms of the edit that waits for it.
+  const bool was_placed_so = order.placed_us >= answer.asked_us - clocks_differ_us && order.placed_us <= answer.at_us &&
+                             (answer.price.is_zero() || order.steps.front().price == answer.price);
+  return was_placed_so || times_done(file, answer) > 0;
 }
 
 } // namespace

@@ -86,6 +86,10 @@ void find_overfilled(const case_file& all, findings& out) {
       filled = filled + order->filled;
     }
     most = std::max(most, filled);
+    for (const auto& answer : all.told().answers) // an edit of a lost order is in no step
+      if (most > wanted && answer.act == user_act::edit && answer.outcome != "refused" &&
+          intent_of_label(answer.label) == intent)
+        wanted = std::max(wanted, answer.amount);
     if (most > wanted)
       out.push_back({orders.back()->label, orders.back()->changed_us,
                      fmt::format("{} could be traded, and {} were wanted", most.to_string(), wanted.to_string())});

@@ -24,6 +24,8 @@ bool overfilled(written_life& life);
 bool unrestored(written_life& life);
 bool unwanted(written_life& life);
 bool forgotten_cancel(written_life& life);
+bool refused_cancel(written_life& life);
+bool undone_edit(written_life& life);
 bool untold_end(written_life& life);
 bool late(written_life& life);
 bool dropped_flag(written_life& life);

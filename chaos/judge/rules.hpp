@@ -45,6 +45,10 @@ void find_unrestored(const case_file& all, findings& out);
 void find_unwanted(const case_file& all, findings& out);
 void find_forgotten_cancels(const case_file& all, findings& out);
 
+// -- request_rules.cpp: the newest edit wins, and no cancel is turned away --------------------------------------------
+void find_undone_edits(const case_file& all, findings& out);
+void find_refused_cancels(const case_file& all, findings& out);
+
 // -- list_rules.cpp: what the lists show is what is, within a bound ---------------------------------------------------
 void find_unseen(const case_file& all, findings& out);
 void find_called_over(const case_file& all, findings& out);

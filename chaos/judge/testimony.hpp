@@ -26,6 +26,9 @@ struct told_answer {
   std::string label;
   std::string order_id;
   std::string text;
+  std::string reason{};   // of a refusal, as the API has it; empty: it is not known
+  base::decimal amount{}; // that an edit asked for; zero: it is not known
+  base::decimal price{};  // likewise
 };
 
 /// Something that a node told its operators, as its event log and its API have it.

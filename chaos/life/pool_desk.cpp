@@ -1,10 +1,7 @@
 #include "chaos/life/pool_desk.hpp"
 
 #include "actors/pool/pool_board.hpp"
-#include "actors/pool/pool_messages.hpp"
 #include "control/orders/order_json.hpp"
-#include "runtime/cluster/remote_name.hpp"
-#include "runtime/process/ask.hpp"
 
 namespace cafnode::chaos {
 
@@ -12,20 +9,25 @@ namespace {
 
 constexpr std::chrono::seconds pool_patience{3};
 
-last_word heard_of(const pool::pool_answer& answer) {
+constexpr std::chrono::milliseconds short_patience{300};
+
+last_word heard_of(const base::result<session::order_outcome, control::action_failure>& answer) {
   constexpr std::array outcomes{last_word::done, last_word::refused, last_word::promised};
-  constexpr std::array ends{last_word::never_asked, last_word::no_such, last_word::unavailable, last_word::unknown};
-  return answer.end == pool::request_end::answered ? outcomes.at(static_cast<std::size_t>(answer.what.outcome))
-                                                   : ends.at(static_cast<std::size_t>(answer.end));
+  if (answer)
+    return outcomes.at(static_cast<std::size_t>(answer.value().outcome));
+  const auto fault = answer.fault().fault;
+  return fault == control::action_fault::timed_out   ? last_word::unknown
+         : fault == control::action_fault::not_found ? last_word::no_such
+                                                     : last_word::unavailable;
 }
 
-pool::order_wish wish_of(const pool_order& order, user_act act) {
-  if (act == user_act::cancel)
-    return session::cancel_order{order.id};
-  if (act == user_act::edit)
-    return session::edit_order{order.id,
-                               order.edited_amount != order.amount ? std::optional{order.edited_amount} : std::nullopt,
-                               order.edited_price};
+session::edit_order edit_of(const pool_order& order, bool edits_back) {
+  const auto amount = edits_back ? order.amount : order.edited_amount;
+  return {order.id, order.edited_amount != order.amount ? std::optional{amount} : std::nullopt,
+          edits_back ? order.price : order.edited_price, session::order_wait_max};
+}
+
+session::place_order placing_of(const pool_order& order) {
   session::place_order wanted{
       order.id,     "BTC-PERPETUAL", order.buys ? venues::side::buy : venues::side::sell, venues::order_kind::limit,
       order.amount, order.price};
@@ -44,7 +46,7 @@ pool_desk::pool_desk(world& where, std::uint64_t seed, bool vary)
 void pool_desk::ask(const user_operation& wanted) {
   for (const auto& each : users_.calls_for(wanted)) {
     ++open_;
-    call(each);
+    each.cancels_side ? cancel_side(each) : call(each);
   }
 }
 
@@ -58,26 +60,40 @@ void pool_desk::call(const pool_call& what) {
       --open_;
   };
   auto& at = *world_.computers()[what.via % world_.computers().size()];
-  const auto keeper =
-      at.node() != nullptr ? cluster::find_here(at.node()->world().system(), pool::keeper_name) : nullptr;
-  if (!keeper)
+  if (at.node() == nullptr)
     return hear(last_word::unavailable, at.name() + " does not run");
-  world_.time().agenda().at(world_.time().now() + pool_patience + std::chrono::milliseconds{200},
+  const std::chrono::milliseconds patience = what.is_impatient ? short_patience : pool_patience;
+  world_.time().agenda().at(world_.time().now() + patience + std::chrono::milliseconds{200},
                             [hear] { hear(last_word::unknown, "no answer"); });
+  const auto on_answer = [hear, &at](const base::result<session::order_outcome, control::action_failure>& answer) {
+    if (!at.weather().sealed) // a process that is killed says nothing
+      hear(heard_of(answer), "via " + at.name() + ": " + (answer ? answer.value().text : answer.fault().text));
+  };
   const auto& order = users_.orders()[what.order];
-  const pool::pool_request wanted{order.target, wish_of(order, what.act),
-                                  at.node()->world().home().timers().now().steady + pool_patience};
-  at.node()->world().spawn_function("user", [keeper, wanted, hear, &at](process::process_base& self) {
-    process::ask(
-        self, keeper, 2 * pool_patience, wanted,
-        [&self, hear, &at](const pool::pool_answer& answer) {
-          if (!at.weather().sealed) // a process that is killed says nothing
-            hear(heard_of(answer), "via " + at.name() + ": " + answer.what.text);
-          self.quit();
-        },
-        [&self](const caf::error&) { self.quit(); });
-    return caf::behavior{[](caf::unit_t) {}};
-  });
+  auto& service = at.node()->orders();
+  if (what.act == user_act::place)
+    service.place(order.target, placing_of(order), patience, on_answer);
+  else if (what.act == user_act::edit)
+    service.edit(order.target, edit_of(order, what.edits_back), patience, on_answer);
+  else
+    service.cancel(order.target, {order.id, session::order_wait_max}, patience, on_answer);
+}
+
+void pool_desk::cancel_side(const pool_call& what) {
+  auto& at = *world_.computers()[what.via % world_.computers().size()];
+  world_.time().agenda().at(world_.time().now() + pool_patience, [this] { --open_; });
+  if (at.node() == nullptr)
+    return;
+  const bool buys = users_.orders()[what.order].buys;
+  at.node()->orders().cancel_all({std::string{pool_name}, {}, {{}, buys ? venues::side::buy : venues::side::sell}},
+                                 pool_patience, [this, &at, meant = users_.begin_cancel_all(buys)](const auto& answer) {
+                                   if (at.weather().sealed || !answer || !answer.value().is_durable)
+                                     return;
+                                   const auto& report = answer.value();
+                                   users_.end_cancel_all(meant,
+                                                         report.left == 0 ? last_word::done : last_word::promised,
+                                                         report.is_complete(), world_.age_us());
+                                 });
 }
 
 pool_testimony pool_desk::told() const {

@@ -19,6 +19,7 @@ public:
 
 private:
   void call(const pool_call& what);
+  void cancel_side(const pool_call& what);
 
   world& world_;
   pool_users users_;

@@ -2,7 +2,6 @@
 
 #include "actors/session/order_messages.hpp"
 #include "chaos/life/prices.hpp"
-#include "runtime/process/ask.hpp"
 #include "sim/market/instrument.hpp"
 
 #include <algorithm>
@@ -58,7 +57,21 @@ told_answer heard(told_answer asked, const session::order_outcome& outcome) {
     asked.label = outcome.order.label;
   asked.order_id = outcome.order.order_id;
   asked.text = outcome.text;
+  asked.reason = venues::to_string(outcome.reason);
   return asked;
+}
+
+/// Without an outcome where it is not known what became of the request.
+told_answer heard(told_answer asked, const control::action_failure& failed) {
+  asked.outcome = failed.fault == control::action_fault::timed_out ? "" : "refused";
+  asked.text = failed.text;
+  asked.reason = venues::to_string(failed.reason);
+  return asked;
+}
+
+/// Every fourth user does not wait for a cancel to leave.
+session::cancel_order cancelling(std::size_t index, const std::string& label) {
+  return {label, index % 4 == 0 ? std::chrono::milliseconds{1} : session::order_wait_max};
 }
 
 } // namespace
@@ -77,7 +90,7 @@ bool users::ask(std::size_t index, const user_operation& wanted) {
   if (which == nullptr)
     return false;
   return wanted.act == user_act::edit ? edit(index, wanted, *which)
-                                      : ask_gate(index, wanted, session::cancel_order{which->label}, which->label);
+                                      : ask_gate(index, wanted, cancelling(index, which->label), which->label);
 }
 
 bool users::edit(std::size_t index, const user_operation& wanted, own_order& which) {
@@ -96,8 +109,7 @@ bool users::ask_gate(std::size_t index, const user_operation& wanted, Question q
   const auto& name = connections_[wanted.connection].name;
   auto& at = *world_.find_connection(name);
   const auto record = at.node() != nullptr ? at.node()->board().find(name) : nullptr;
-  const auto gate = record ? record->gate() : caf::actor{};
-  if (!gate)
+  if (!record || (!record->gate() && wanted.act != user_act::cancel))
     return false;
   auto& told = at.told();
   told_answer asked;
@@ -106,26 +118,24 @@ bool users::ask_gate(std::size_t index, const user_operation& wanted, Question q
   asked.connection = name;
   asked.act = wanted.act;
   asked.label = std::move(label);
-  const auto number = told.ask(asked);
-  const auto on_answer = [this, number, wanted, asked, &told](const session::order_outcome& outcome) {
-    const bool places = wanted.act == user_act::place && outcome.outcome != session::outcome::refused;
-    if (told.answer(number, heard(asked, outcome)) && places)
-      orders_[wanted.connection].push_back({outcome.order.label, wanted});
+  if constexpr (std::is_same_v<Question, session::edit_order>) {
+    asked.amount = question.amount.value_or(base::decimal{});
+    asked.price = question.price.value_or(base::decimal{});
+  }
+  const auto on_answer = [this, number = told.ask(asked), wanted, asked,
+                          &told](const base::result<session::order_outcome, control::action_failure>& said) {
+    if (!told.answer(number, said ? heard(asked, said.value()) : heard(asked, said.fault())))
+      return;
+    if (wanted.act == user_act::place && said && said.value().outcome != session::outcome::refused)
+      orders_[wanted.connection].push_back({said.value().order.label, wanted});
   };
-  const auto on_silence = [number, asked, &told] { static_cast<void>(told.answer(number, asked)); };
-  at.node()->world().spawn_function("user", [gate, question, on_answer, on_silence](process::process_base& self) {
-    process::ask(
-        self, gate, patience, question,
-        [&self, on_answer](const session::order_outcome& outcome) {
-          on_answer(outcome);
-          self.quit();
-        },
-        [&self, on_silence](const caf::error&) {
-          on_silence();
-          self.quit();
-        });
-    return caf::behavior{[](caf::unit_t) {}};
-  });
+  auto& service = at.node()->orders();
+  if constexpr (std::is_same_v<Question, session::place_order>)
+    service.place(name, std::move(question), patience, on_answer);
+  else if constexpr (std::is_same_v<Question, session::edit_order>)
+    service.edit(name, std::move(question), patience, on_answer);
+  else
+    service.cancel(name, std::move(question), patience, on_answer);
   return true;
 }
 

@@ -9,8 +9,8 @@
 
 namespace cafnode::chaos {
 
-/// Those who place, edit and cancel orders over the nodes of a world, as over the control API: they ask the gate of a
-/// connection, wait 5 s for an answer, and know of their orders what they were told. What they are answered is in the
+/// Those who place, edit and cancel orders over the nodes of a world, as over the control API: they ask the order
+/// service, wait 5 s for an answer, and know of their orders what they were told. What they are answered is in the
 /// told_log of the node.
 class users {
 public:

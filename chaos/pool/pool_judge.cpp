@@ -120,6 +120,9 @@ private:
       if (each->lives() && wish.edit != last_word::unknown && wish.edit != last_word::promised &&
           each->price != (wish.edit == last_word::done ? wish.edited_price : wish.price))
         blame("I3_wrong_price", &wish, told_.rest_us, "it is not at the price that its user was told");
+    for (const auto* each : orders)
+      if (each->lives() && wish.is_edited_back && each->price != wish.price)
+        blame("I3_edit_undone", &wish, told_.rest_us, "an edit without an answer has undone a later one");
     // Where the answer was a doubt, the exchange may have refused it since.
     const bool is_owed = wish.place == last_word::done || (wish.place == last_word::promised && !orders.empty() &&
                                                            told_.rules.strategy != conf::pool_strategy::distribute);

@@ -19,7 +19,8 @@ constexpr std::int64_t takers_max = 500; // their prices stay within the exchang
 pool_users::pool_users(std::uint64_t seed, bool names_connections, bool vary)
     : chance_{seed},
       variety_{vary ? std::optional{stream(seed, "variety")} : std::nullopt},
-      names_connections_{names_connections} {}
+      names_connections_{names_connections},
+      cancels_all_{vary && stream(seed, "cancel all").chance(1, 4)} {}
 
 void pool_users::vary(pool_order& order, bool takes) {
   order.is_immediate = takes && variety_->chance(1, 3);
@@ -38,6 +39,8 @@ std::size_t pool_users::add(const user_operation& wanted, std::string id) {
        wanted.buys, wanted.amount, price_at(wanted.buys, away), price_at(wanted.buys, away + 1)});
   if (variety_)
     vary(orders_.back(), away < 0);
+  if (open_cancels_ > 0)
+    orders_.back().cancel = last_word::unknown;
   return orders_.size() - 1;
 }
 
@@ -65,12 +68,43 @@ std::vector<pool_call> pool_users::calls_for(const user_operation& wanted) {
     if (order.edit != last_word::never_asked)
       return {};
     order.edit = last_word::unknown;
-    return {{which, user_act::edit, via}};
+    return {{which, user_act::edit, via, 1, false, false, variety_ && which % 2 == 0}};
   }
+  if (cancels_all_ && variety_->chance(1, 6))
+    return {{which, user_act::cancel, via, 1, false, false, false, true}};
   kept_.erase(place);
   for (auto& each : orders_)
     each.cancel = each.id == order.id ? last_word::unknown : each.cancel;
   return {{which, user_act::cancel, via}};
+}
+
+std::vector<std::size_t> pool_users::begin_cancel_all(bool buys) {
+  ++open_cancels_;
+  std::vector<std::size_t> meant;
+  for (std::size_t at = 0; at < orders_.size(); ++at) {
+    auto& each = orders_[at];
+    if (each.buys != buys)
+      continue;
+    if (each.cancel == last_word::never_asked || each.cancel == last_word::refused)
+      each.cancel = last_word::unknown;
+    if (each.place == last_word::done)
+      meant.push_back(at);
+  }
+  return meant;
+}
+
+void pool_users::end_cancel_all(const std::vector<std::size_t>& meant, last_word what, bool is_complete,
+                                std::int64_t at_us) {
+  open_cancels_ -= is_complete ? 1 : 0;
+  for (const auto at : meant) {
+    auto& order = orders_[at];
+    if (order.cancel >= what || order.cancel == last_word::no_such)
+      continue;
+    order.cancel = what;
+    order.cancelled_us = at_us;
+    order.story += fmt::format("{:10.3f} ms  user: cancel all: {}\n", static_cast<double>(at_us) / 1000,
+                               what == last_word::done ? "none is left" : "it holds");
+  }
 }
 
 std::optional<pool_call> pool_users::hear(pool_call call, last_word what, const std::string& text, std::int64_t at_us) {
@@ -80,6 +114,12 @@ std::optional<pool_call> pool_users::hear(pool_call call, last_word what, const 
   order.story +=
       fmt::format("{:10.3f} ms  user: {}: {}: {}\n", static_cast<double>(at_us) / 1000,
                   acts.at(static_cast<std::size_t>(call.act)), words.at(static_cast<std::size_t>(what)), text);
+  if (call.edits_back) {
+    order.is_edited_back = what == last_word::done;
+    return std::nullopt;
+  }
+  if (call.act == user_act::edit && what == last_word::unknown && variety_)
+    return pool_call{call.order, call.act, call.via + 1, 1, false, true};
   call.was_unknown |= what == last_word::unknown;
   auto& known = call.act == user_act::place ? order.place : call.act == user_act::edit ? order.edit : order.cancel;
   // A refusal speaks of its own request, not of one before it that had no answer.

@@ -30,6 +30,7 @@ struct pool_order {
   last_word cancel = last_word::never_asked;
   std::int64_t cancelled_us = 0; // when that was heard
   std::string story{};
+  bool is_edited_back = false; // after an edit without an answer, one to the first terms was acknowledged
 };
 
 /// One request, to whichever node `via` counts to.
@@ -39,6 +40,9 @@ struct pool_call {
   std::size_t via = 0;
   unsigned tries = 1;
   bool was_unknown = false;
+  bool edits_back = false;   // to the first terms
+  bool is_impatient = false; // its user waits for a fraction of a second
+  bool cancels_side = false; // all orders on the side of this one
 };
 
 /// Users of a pool. They ask any node, and another one when they hear nothing; now and then two ask at once with one
@@ -54,6 +58,11 @@ public:
   [[nodiscard]] std::optional<pool_call> hear(pool_call call, last_word what, const std::string& text,
                                               std::int64_t at_us);
 
+  /// A cancel of all orders of a side is asked for. Gives those that it has to cancel: their users know of them.
+  [[nodiscard]] std::vector<std::size_t> begin_cancel_all(bool buys);
+  /// `what` holds for each of `meant`. Unless it `is_complete` it may still cancel orders that are placed later.
+  void end_cancel_all(const std::vector<std::size_t>& meant, last_word what, bool is_complete, std::int64_t at_us);
+
   [[nodiscard]] const std::vector<pool_order>& orders() const noexcept { return orders_; }
 
 private:
@@ -67,6 +76,8 @@ private:
   std::vector<pool_order> orders_;
   std::vector<std::size_t> kept_; // that nobody has wanted to cancel
   std::int64_t takers_ = 0;
+  bool cancels_all_ = false;     // now and then
+  std::size_t open_cancels_ = 0; // of all orders, that may still be at work
 };
 
 } // namespace cafnode::chaos

@@ -24,6 +24,7 @@ inline constexpr std::array pool_mutants{
                 "does not look for orders that left ahead of their records"},
     pool_mutant{"stray_unnamed", "actors/session/gate/block_sweeper.cpp",
                 "does not know such an order when its user asks again"},
+    pool_mutant{"late_edit_passes", "actors/pool/edit_guard.cpp", "lets an edit that was held up undo a later one"},
     pool_mutant{"share_ignored", "actors/pool/tenancy.cpp", "spends the whole account on each node"},
     pool_mutant{"share_taken_unseen", "actors/pool/state/pool_state.cpp",
                 "gives a share away before its node has heard of that"},

@@ -49,6 +49,12 @@ inline constexpr std::array mutants{
            "restored_unwanted"},
     mutant{"cancelled_left_alone", "actors/orders/intent.cpp",
            "leaves an order alone that was in doubt when its user cancelled it", "cancel_forgotten"},
+    mutant{"waiting_cancel_dropped", "actors/session/gate/cancel_queue.cpp",
+           "forgets a cancel whose user no longer waits for it to leave", "cancel_forgotten"},
+    mutant{"older_edit_wins", "actors/session/gate/edit_table.cpp", "keeps the price of the edit that waited first",
+           "edit_undone"},
+    mutant{"lost_order_keeps_terms", "actors/session/gate/reconciler.cpp",
+           "places a lost order again as it was, and calls its edit done", "edit_undone"},
     // What is told of a request.
     mutant{"unknown_is_refused", "actors/session/gate/in_flight_table.cpp", "takes a lost answer for a refusal",
            "refused_but_done"},
