@@ -39,7 +39,7 @@ base::time_point instrument_book::due() const {
 instrument_book::turn instrument_book::ask_turn(reader who, base::time_point now) {
   const std::lock_guard guard{mutex_};
   keeper_ = keeper_ == 0 ? who : keeper_;
-  const base::duration looks = who == keeper_ ? keeper_looks : others_look;
+  const base::duration looks = who == keeper_ && now >= failed_until_ ? keeper_looks : others_look;
   if (reading_ != 0 && reading_ != who && now < began_ + reading_max)
     return {false, looks};
   if (const auto next = due(); reading_ == 0 && now < next)

@@ -42,7 +42,7 @@ struct lone_desk final : base::clock_source, cluster::detector {
   cluster::beat_role said;
   std::shared_ptr<cluster::cluster_board> nodes = std::make_shared<cluster::cluster_board>();
   std::shared_ptr<cluster::master_board> board = std::make_shared<cluster::master_board>(*this);
-  cluster::log_desk desk{{{"test", "a", "here", {1}}, false, nullptr, {}, nodes, board, [](auto&&...) {}, {}, {}}};
+  cluster::log_desk desk{{{"test", "a", "here", {1}}, false, nullptr, {}, nodes, board, [](auto&&...) {}, {}, {}, {}}};
 };
 
 } // namespace
