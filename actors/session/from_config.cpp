@@ -57,6 +57,7 @@ session_config session_config_of(const wanted_connection& wanted) {
     session.account = exchange.name + "/" + wanted.entry->account;
   session.instruments_bytes_max = exchange.limits.instruments_bytes_max;
   session.query_credits = venue.query_credits;
+  session.care.day_ends_at = venue.day_ends_at;
   session.gate.in_flight_max = exchange.orders.in_flight_max;
   session.gate.valid_for = exchange.orders.valid_for;
   session.gate.waits_for_disk = exchange.orders.durability == conf::order_durability::local;

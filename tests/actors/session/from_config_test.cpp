@@ -58,6 +58,7 @@ SCENARIO("what the configuration says arrives, each value in its own place") {
   exchange.cancel_on_disconnect = false;
   const auto session = session::session_config_of(unsaid(exchange));
   CHECK(session.gate.in_flight_max == 3);
+  CHECK(session.care.day_ends_at == 8h);
   CHECK(session.gate.valid_for == 4s);
   CHECK(session.gate.exclusive_account);
   CHECK(session.gate.restore_within == 45min);
