@@ -25,9 +25,12 @@ std::function<bool(std::string_view)> holdable(const session_outside& outside, c
   };
 }
 
-std::function<bool(std::string_view)> ended(const session_outside& outside, std::int64_t at_ms) {
-  return [table = outside.instruments ? outside.instruments->table() : nullptr, at_ms](std::string_view name) {
-    return table && orders::has_ended(*table, name, at_ms);
+/// An instrument that the table lacks may have been listed since it was read: it has ended only if the table would also
+/// refuse an order for it.
+std::function<bool(std::string_view)> ended(const session_outside& outside, std::int64_t at_ms, base::moment now) {
+  return [table = outside.instruments ? outside.instruments->table() : nullptr, at_ms, now](std::string_view name) {
+    return table && orders::has_ended(*table, name, at_ms) &&
+           (table->find(name) != nullptr || table->why_not({name, base::decimal::from_raw(1), std::nullopt}, now));
   };
 }
 
@@ -89,7 +92,7 @@ bool position_monitor::take(const order_news& news) {
       all.sizes.insert_or_assign(each.instrument, each.size);
     all.at_ms = sizes->exchange_ms != 0 ? sizes->exchange_ms : core_.context.exchange.ms(core_.now());
     all.has_positions = holdable(core_.context.outside, all.sizes, all.at_ms);
-    all.has_ended = ended(core_.context.outside, all.at_ms);
+    all.has_ended = ended(core_.context.outside, all.at_ms, core_.now());
     shared.listed(&core_.context, all, core_.now().steady);
   } else if (trades != nullptr) {
     if (const auto found = shared.traded(&core_.context, *trades, core_.now().steady))

@@ -26,12 +26,12 @@ struct reconciling_world : session_world {
 
   [[nodiscard]] std::size_t alarms() const { return notices->count(session::fact::order_alarm::kind); }
 
-  void list_instrument(std::int64_t expires_ms) {
+  void list_instrument(std::int64_t expires_ms, base::duration age = {}) {
     venues::instrument_rules rules;
     rules.name = wanted().instrument;
     rules.expires_ms = expires_ms;
     context->outside.instruments = std::make_shared<orders::instrument_book>();
-    context->outside.instruments->has_read(1, {rules}, true, world.now().steady);
+    context->outside.instruments->has_read(1, {rules}, true, world.now().steady - age);
   }
 
   void reconnect(base::duration after = 1s) {
@@ -177,6 +177,29 @@ SCENARIO("an instrument that has expired leaves the positions") {
   CHECK(one.context->positions->rows().size() == 1);
   one.serve(90s, "positions", list);
   CHECK(one.context->positions->rows().empty());
+  CHECK(one.book().positions().empty());
+}
+
+SCENARIO("an instrument that the list lacks leaves the positions only if it cannot have been listed since") {
+  reconciling_world one{with_account()};
+  auto terms = session::terms_of(wanted());
+  terms.instrument = "BTC-26MAR27";
+  auto& ledger = *one.context->orders;
+  auto filled = report(ledger.apply(orders::command::place{{}, terms, one.now_ms(), 0}).label, order_state::filled);
+  filled.filled = filled.amount;
+  venues::fill_report fill;
+  fill.trade_id = "t1";
+  fill.order_id = "o1";
+  fill.amount = filled.amount;
+  ledger.apply(orders::command::reported{filled, 0});
+  ledger.apply(orders::command::traded{fill});
+  one.go_live();
+  const auto list = [&](venues::request_id id) { one.peer_says(venues::positions_listed{id, {}, one.now_ms(), 0}); };
+  one.list_instrument(0, 2min);
+  one.serve(30s, "positions", list);
+  CHECK(one.book().positions().size() == 1);
+  one.list_instrument(0);
+  one.serve(60s, "positions", list);
   CHECK(one.book().positions().empty());
 }
 
