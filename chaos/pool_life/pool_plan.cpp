@@ -129,6 +129,23 @@ void draw_storm(base::rng& chance, pool_life_plan& plan) {
   plan.faults.emplace_back(at + alone, fault_order{"kill_node", node, {}, 500ms});
 }
 
+/// Users edit much while one way between two nodes is slower than they are patient, and nothing else is wrong.
+void hold_up_edits(base::rng& chance, pool_life_plan& plan) {
+  plan.faults.clear();
+  plan.world.orders_per_second = 30;
+  plan.world.orders_burst = 50;
+  const auto names = node_names(plan.world);
+  const auto from = static_cast<std::size_t>(chance.between(0, std::ssize(names) - 1));
+  const auto way = names[from] + ">" + names[(from + names.size() - 1) % names.size()];
+  plan.faults.emplace_back(
+      500ms, fault_order{"net_delay", way, {{"ms", std::to_string(chance.between(400, 1'200))}}, plan.span});
+  const auto amount = plan.operations.front().amount;
+  for (std::size_t each = 0; each < 12; ++each)
+    plan.operations.push_back({0us, user_act::place, each % plan.world.pool->count, 0, true, 100, amount});
+  for (std::size_t each = 0; each < 16; ++each)
+    plan.operations.push_back({1ms * chance.between(2'000, plan.span.count()), user_act::edit, 0, each, true, 0, {}});
+}
+
 } // namespace
 
 pool_life_plan draw_pool_life(std::uint64_t seed) {
@@ -167,6 +184,8 @@ pool_life_plan draw_pool_life(std::uint64_t seed) {
   plan.users_vary = seed % 7 == 2 || seed % 7 == 3;
   if (plan.users_vary && chance.chance(1, 4))
     plan.world.pool->rules.after_loss = any_of(chance, std::array{conf::pool_loss::leave, conf::pool_loss::cancel});
+  if (plan.users_vary && plan.mood == pool_mood::storm && seed % 28 == 2)
+    hold_up_edits(chance, plan);
   return plan;
 }
 

@@ -76,7 +76,7 @@ def during_a_takeover(binaries, _):
         wait_for("the exchange has logged it", lambda: any(
             each["label"].startswith("quotes-1.") for each in logged(one, "order_placed")[placed:]))
         again = [each["price"] for each in logged(one, "order_placed")[placed:] if each["label"].startswith("quotes-1.")]
-        expect(again == [49000], f"the new owner has placed it at {again}")
+        expect(again == ["49000"], f"the new owner has placed it at {again}")
         says(one, other, "order show q1", "edited to 10 at 49000")
         one.start(lost)
         says(one, lost, "pool show quotes", "4 healthy")

@@ -1,0 +1,63 @@
+#include "control/service/cancel_all_tally.hpp"
+#include "tests/actors/pool/pool_rig.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::pool {
+
+namespace {
+
+/// A pool with the order "x" on q-1, and a request to cancel all.
+struct tally_rig : pool_rig {
+  tally_rig() {
+    join({"a1", "b1", "c1"});
+    pass(1s);
+    write("q-1", order("x"));
+  }
+
+  control::cancel_all_report read(bool has_master = true) {
+    pool_picture picture;
+    picture.state = pool_state::recall(state.checkpoint()).value();
+    picture.lease_until = has_master ? now + 1s : now;
+    tally.read_log(picture, now);
+    return tally.report();
+  }
+
+  control::cancel_all_tally tally{{}};
+};
+
+} // namespace
+
+SCENARIO("a cancel of all is durable only when the log has no matching order that is still wanted") {
+  tally_rig rig;
+  rig.tally.committed();
+  CHECK_FALSE(rig.read().is_durable);
+  CHECK(rig.tally.uncovered() == std::vector<std::string>{"q-1"});
+  rig.write("q-1", orders::command::unwanted{1, {}});
+  CHECK(rig.read().is_durable);
+  CHECK(rig.read().named.at(0).name == "x");
+  CHECK_FALSE(rig.tally.is_final());
+  rig.write("q-1", orders::command::unsent{rig.state.order("q", "x")->latest().report.label});
+  CHECK(rig.read().is_complete());
+  CHECK(rig.read().matched == 1);
+}
+
+SCENARIO("orders that are placed after the owner has cancelled its own are not meant") {
+  tally_rig rig;
+  rig.tally.heard(rig.row("q-1").node, {{{"q-1", true, true}}}, true);
+  rig.tally.committed();
+  CHECK(rig.read().is_complete());
+}
+
+SCENARIO("a report says which nodes were not reached, and that there is no master") {
+  tally_rig rig;
+  rig.tally.heard(rig.row("q-1").node, {{{"q-1", true, false, 1, 0}}}, true);
+  rig.tally.missed("z1", "cannot be reached");
+  const auto report = rig.read(false);
+  CHECK(report.left == 0); // its owner knows better than the log
+  CHECK_FALSE(report.is_durable);
+  REQUIRE(report.warnings.size() == 2);
+  CHECK(report.warnings.front().starts_with("z1 cannot be reached"));
+}
+
+} // namespace cafnode::pool
