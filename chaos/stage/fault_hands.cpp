@@ -16,6 +16,8 @@ namespace {
 
 constexpr std::string_view faults_path = "/api/v1/chaos/faults";
 constexpr int clock_readings = 5;
+constexpr int clock_readings_max = 200;        // on a busy machine, until one is quick
+constexpr std::int64_t quick_reading_us = 400; // half of it is the error, and an order's answer takes longer
 
 } // namespace
 
@@ -147,7 +149,7 @@ void exchange_lines::let_go() const {
 std::optional<exchange_lines::reading> exchange_lines::read_clock() const {
   std::optional<reading> best;
   std::int64_t shortest = 0;
-  for (int i = 0; i < clock_readings; ++i) {
+  for (int i = 0; i < clock_readings || (best && shortest > quick_reading_us && i < clock_readings_max); ++i) {
     const auto asked = machine_us();
     const auto answer = api_.call("GET", "/status");
     const auto took = machine_us() - asked;
