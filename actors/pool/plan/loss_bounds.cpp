@@ -1,6 +1,6 @@
 #include "actors/pool/plan/loss_bounds.hpp"
 
-#include "actors/orders/errand.hpp"
+#include "actors/orders/caretaker.hpp"
 #include "actors/pool/plan/coordinator.hpp"
 #include "actors/pool/plan/shares.hpp"
 
@@ -13,10 +13,37 @@ using std::chrono::microseconds;
 constexpr std::int64_t setup_trips = 9; // TCP, TLS, upgrade, login, heartbeats, cancel-on-disconnect, channels, list
 constexpr std::int64_t asked_at_once = 8;
 constexpr std::chrono::milliseconds own_work{30};
+constexpr std::int64_t orders_of_page = 1'000; // of an instrument's closed orders, at Deribit
+constexpr microseconds work_of_row{200};       // of such a page
+
+/// The orders of lost connections, and how they are proven.
+struct proof_load {
+  std::int64_t orders = 0;
+  std::int64_t pages = 0;   // for instruments with many orders
+  std::int64_t lookups = 0; // one for each other order
+
+  void add(const proof_load& more) noexcept {
+    orders += more.orders;
+    pages += more.pages;
+    lookups += more.lookups;
+  }
+};
+
+proof_load load_of(const orders::ledger& book) {
+  std::map<std::string_view, std::int64_t> by_instrument;
+  for (const auto& [number, one] : book.live())
+    ++by_instrument[one.asked.instrument];
+  proof_load load;
+  for (const auto& [instrument, count] : by_instrument)
+    load.add(std::cmp_less(count, orders::care_limits{}.many)
+                 ? proof_load{count, 0, count}
+                 : proof_load{count, (count + orders_of_page - 1) / orders_of_page, 0});
+  return load;
+}
 
 struct inheritance {
   std::int64_t connections = 0;
-  std::int64_t orders = 0;
+  proof_load load;
   std::uint32_t later_share = 0; // once the leases of the lost are over
   microseconds later{};
 };
@@ -28,7 +55,8 @@ loss_bound paid(const pool_spec& pool, std::uint32_t share, const inheritance& g
     const auto missing = std::max<std::int64_t>(0, cost - (is_at_rest ? of.pool : 0));
     return microseconds{missing * 1'000'000'000 / (of.per_second * std::max(share, 1U))};
   };
-  const auto questions = 3 * gets.connections + gets.orders * (is_at_rest ? 1 : 3);
+  const auto questions =
+      3 * gets.connections + gets.load.pages + (is_at_rest ? gets.load.lookups : 3 * gets.load.orders);
   const auto proven = wait(own.subscribe, gets.connections * pool.setup.subscribe) +
                       wait(own.other, gets.connections * pool.setup.other + questions * pool.query_credits);
   const auto later_share = std::max({gets.later_share, share, 1U});
@@ -36,7 +64,7 @@ loss_bound paid(const pool_spec& pool, std::uint32_t share, const inheritance& g
     return std::min(all, gets.later + (all - gets.later) * std::max(share, 1U) / later_share);
   };
   const auto reserve = session::pools_of(pool.limits, later_share).matching.pool * own.reserve_percent / 100;
-  return {sooner(proven), sooner(proven + wait(own.matching, gets.orders + reserve))};
+  return {sooner(proven), sooner(proven + wait(own.matching, gets.load.orders + reserve))};
 }
 
 /// At least: other pools of the account may bring the heir more.
@@ -66,20 +94,20 @@ std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& see
   node_selector nodes{tables, seen, pool};
   for (const auto& each : lost)
     nodes.veto(each, "is lost");
-  std::vector<std::size_t> loads; // of the whole account: its other pools pay from the same shares
+  std::vector<proof_load> loads; // of the whole account: its other pools pay from the same shares
   for (const auto& [name, row] : tables.connections)
     if (tables.spec_of(row).account == pool.account && std::ranges::count(lost, row.node) != 0) {
-      loads.push_back(state.ledger(name)->live_count());
+      loads.push_back(state.ledger(name)->read(load_of));
       nodes.add(row.node, row.pool == pool.name ? -1 : 0);
     }
-  std::ranges::sort(loads, std::greater{});
+  std::ranges::sort(loads, std::greater{}, &proof_load::orders);
   by_name<inheritance> heirs;
-  for (const auto orders : loads) {
+  for (const auto& load : loads) {
     const auto* heir = nodes.best();
     if (heir == nullptr)
       return std::nullopt;
     ++heirs[heir->node].connections;
-    heirs[heir->node].orders += static_cast<std::int64_t>(orders);
+    heirs[heir->node].load.add(load);
     nodes.add(heir->node, 1);
   }
   loss_bounds worst;
@@ -94,13 +122,18 @@ std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& see
         lease{node.said.master_lease_us};
     const auto commit = std::max(2 * voters, microseconds{node.said.commit_us}) + lease / 5;
     const auto notice = std::max<microseconds>(pool.rules.lost_after + voters, lease + voters * 7 / 2) + 2 * pool_tick;
-    const auto rounds = 1 + gets.orders / asked_at_once;
-    const auto asking = notice + (2 * waves - 1) * commit + (waves * setup_trips + rounds) * trip + own_work;
+    const auto& load = gets.load;
+    const auto rounds = 1 + load.orders / asked_at_once;
+    const auto asking = [&](std::int64_t lookups) {
+      return notice + (2 * waves - 1) * commit +
+             (waves * setup_trips + 1 + load.pages + lookups / asked_at_once) * trip + own_work +
+             (load.orders - load.lookups) * work_of_row;
+    };
     const auto placing = rounds * (commit * (pool.rules.durability == conf::pool_durability::global ? 3 : 1) + trip);
     gets.later_share = share_after(tables, pool, nodes, name, lost);
     gets.later = node_lease + 2 * commit;
-    raise(worst.at_rest, paid(pool, node.share_of(pool.account), gets, true), asking, placing);
-    raise(worst.at_worst, paid(pool, node.share_of(pool.account), gets, false), asking + unheard, placing);
+    raise(worst.at_rest, paid(pool, node.share_of(pool.account), gets, true), asking(load.lookups), placing);
+    raise(worst.at_worst, paid(pool, node.share_of(pool.account), gets, false), asking(load.orders) + unheard, placing);
   }
   return worst;
 }

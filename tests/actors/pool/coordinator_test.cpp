@@ -158,4 +158,21 @@ SCENARIO("the stated time grows by what the heir's share pays for an order") {
   CHECK_FALSE(bounds_of(rig.state, rig.seen, rig.spec, {"a1", "b1"}));
 }
 
+SCENARIO("the stated time counts a query for each page of an instrument's orders, not for each order") {
+  const auto proven_with = [](int instruments) {
+    pool_rig rig;
+    rig.spec.count = 2;
+    rig.join({"a1", "b1"});
+    rig.pass(2s);
+    for (int each = 0; each < 1'300; ++each) {
+      auto order = rig.order(std::to_string(each));
+      order.terms.instrument = std::to_string(each % instruments);
+      rig.write("q-1", order);
+    }
+    return bounds_of(rig.state, rig.seen, rig.spec, {"a1"}).value().at_rest.proven;
+  };
+  CHECK(proven_with(1) < 1s);
+  CHECK(proven_with(650) / 10s == 8); // 1,300 queries of 500 credits, at nine tenths of 8,000 a second
+}
+
 } // namespace cafnode::pool
