@@ -8,7 +8,7 @@ cafnode_program(caf-bench PRECOMPILED caf
           scratch_folder.cpp session_bed.cpp sim_bench.cpp simulator.cpp storm_bench.cpp stub_exchange.cpp
           supervise_bare.cpp supervise_bed.cpp supervise_bench.cpp supervise_otp.cpp supervise_ours.cpp
           cluster_bed.cpp cluster_talk.cpp detection_bench.cpp failover_bench.cpp voter_trio.cpp write_load.cpp
-          pool_bed.cpp pools_bench.cpp
+          bulk_bench.cpp pool_bed.cpp pools_bench.cpp
   DEPS cafnode::chaos_life cafnode::cluster cafnode::node cafnode::control cafnode::conf cafnode::host cafnode::session
        cafnode::chaos_group cafnode::chaos_processes
        cafnode::venues cafnode::net cafnode::orders cafnode::store Boost::json simdjson::simdjson fmt::fmt)

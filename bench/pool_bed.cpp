@@ -4,12 +4,13 @@
 
 namespace cafnode::bench {
 
-pool_bed::pool_bed(const chaos::script_stage& wanted, const std::string& folder)
+pool_bed::pool_bed(const chaos::script_stage& wanted, const std::string& folder,
+                   std::function<void(conf::node_config&)> adjust)
     : folder_{folder}, nodes_{wanted.nodes} {
   chaos::process_options options;
   options.run = "bench";
   options.own = {wanted, 1, std::filesystem::read_symlink("/proc/self/exe").parent_path(),
-                 std::filesystem::absolute(folder_.path())};
+                 std::filesystem::absolute(folder_.path()), std::move(adjust)};
   auto opened = chaos::process_stage::open(std::move(options));
   if (!opened)
     throw std::runtime_error{opened.fault().text};

@@ -9,7 +9,8 @@ namespace cafnode::bench {
 class pool_bed {
 public:
   /// Waits until the pool is healthy.
-  pool_bed(const chaos::script_stage& wanted, const std::string& folder);
+  pool_bed(const chaos::script_stage& wanted, const std::string& folder,
+           std::function<void(conf::node_config&)> adjust = {});
 
   [[nodiscard]] chaos::process_stage& stage() noexcept { return *stage_; }
 

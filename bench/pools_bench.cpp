@@ -1,6 +1,7 @@
 #include "bench/pools_bench.hpp"
 
 #include "actors/pool/plan/node_selector.hpp"
+#include "bench/bulk_bench.hpp"
 #include "bench/pool_bed.hpp"
 #include "chaos/plan/world_plan.hpp"
 #include "chaos/script/scene.hpp"
@@ -19,7 +20,8 @@ using chaos::text_in;
 namespace {
 
 constexpr std::size_t resting = 12;
-constexpr auto refill = 5500ms; // of all credits
+constexpr std::size_t big_rounds_max = 3; // each has a cluster of its own
+constexpr auto refill = 5500ms;           // of all credits
 
 double quantile(std::vector<double> all, std::size_t percent) {
   std::ranges::sort(all);
@@ -233,7 +235,10 @@ report run_pools(const pools_options& options) {
   for (const auto& name : options.cases)
     out.cases.push_back(name == "move"        ? move_case(options)
                         : name == "placement" ? placement_case(options)
-                                              : loss_case(name, options));
+                        : name == "big_takeover"
+                            ? big_takeover_case(std::min(options.rounds, big_rounds_max), options.folder)
+                        : name == "cancel_all" ? cancel_all_case(options.folder)
+                                               : loss_case(name, options));
   return out;
 }
 

@@ -13,7 +13,9 @@ struct pools_options {
                                  "master_killed_continents",
                                  "region_lost_continents",
                                  "move",
-                                 "placement"};
+                                 "placement",
+                                 "big_takeover",
+                                 "cancel_all"};
   std::size_t rounds = 30;
   std::string folder = "/var/tmp";
 };

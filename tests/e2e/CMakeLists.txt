@@ -43,8 +43,10 @@ add_test(NAME cluster_bench COMMAND caf-bench cluster --asks 200 --rounds 2 --id
 add_test(NAME failover_bench COMMAND caf-bench failover --rounds 2 --idle 1 --without-etcd)
 add_test(NAME pools_in_trouble COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/pools_in_trouble.py"
                                        --bin $<TARGET_FILE_DIR:caf-node>)
-set_tests_properties(pools_in_trouble PROPERTIES LABELS "e2e;full" TIMEOUT 400)
-add_test(NAME pools_bench COMMAND caf-bench pools --rounds 1 --case master_killed,move,placement)
+add_test(NAME pool_keys COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/pool_keys.py"
+                                --bin $<TARGET_FILE_DIR:caf-node>)
+set_tests_properties(pools_in_trouble pool_keys PROPERTIES LABELS "e2e;full" TIMEOUT 400)
+add_test(NAME pools_bench COMMAND caf-bench pools --rounds 1 --case master_killed,move,placement,big_takeover,cancel_all)
 set_tests_properties(run_smoke cluster_bench failover_bench pools_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300
                      ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin")
 
