@@ -46,7 +46,8 @@ add_test(NAME pools_in_trouble COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SO
 add_test(NAME pool_keys COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/pool_keys.py"
                                 --bin $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(pools_in_trouble pool_keys PROPERTIES LABELS "e2e;full" TIMEOUT 400)
-add_test(NAME pools_bench COMMAND caf-bench pools --rounds 1 --case master_killed,move,placement,big_takeover,cancel_all)
+add_test(NAME pools_bench COMMAND caf-bench pools --rounds 1
+                                  --case master_killed,move,placement,big_takeover,cancel_all)
 set_tests_properties(run_smoke cluster_bench failover_bench pools_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300
                      ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin")
 
