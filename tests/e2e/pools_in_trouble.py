@@ -3,6 +3,7 @@
 import http.client
 import itertools
 import os
+import pathlib
 import signal
 import subprocess
 import time
@@ -62,6 +63,16 @@ def stuck_gate(binaries, _):
         expect(one.place(TOKYO, "b")["connection"] != "quotes-1", "another one executes")
         wait_for("it is replaced", lambda: one.where(TOKYO)["quotes-1"] not in ("", owner))
         says(one, TOKYO, "order cancel a", "cancelled")
+
+
+def waits_for_credits_are_no_latency(binaries: pathlib.Path, _: object) -> None:
+    with healthy(binaries) as one:
+        rows = []
+        for number in range(16):  # twice what its node can save up
+            one.place(TOKYO, f"a{number}", "quotes-1")
+            rows.append(one.json(TOKYO, "pool show quotes")["connections"][0])
+        latency, wait = (max(row[key] for row in rows) for key in ("order_latency_us", "queue_wait_us"))
+        expect(0 < latency < wait / 2, f"the latency of {latency} us leaves out the wait of {wait} us")
 
 
 def roll_in_vain(one, change):
@@ -186,4 +197,5 @@ def forgotten_fills_are_not_told_again(binaries, _):
 if __name__ == "__main__":
     check("pools_in_trouble", [stuck_keeper_of_the_master, stuck_gate, roll_of_a_wrong_secret, recovered_log,
                                files_that_do_not_fit, more_than_a_list_holds, names_and_clocks_that_mislead,
-                               an_order_that_left_ahead, forgotten_fills_are_not_told_again])
+                               an_order_that_left_ahead, forgotten_fills_are_not_told_again,
+                               waits_for_credits_are_no_latency])
