@@ -146,12 +146,13 @@ void crowd::carry_out(const question& one) {
   if (wanted.act == user_act::cancel)
     return hear(told, wanted,
                 node_.call("DELETE", fmt::format("{}?connection={}&id={}", path, connection, which.label)));
-  const auto amount = wanted.keeps_amount ? which.wanted.amount : wanted.amount;
+  told.amount = wanted.keeps_amount ? which.wanted.amount : wanted.amount;
   const auto away = wanted.keeps_price ? which.wanted.ticks_away : wanted.ticks_away;
+  told.price = price_at(which.wanted.buys, away);
   const json::object body{{"connection", connection},
                           {"label", which.label},
-                          {"amount", amount.to_string()},
-                          {"price", price_at(which.wanted.buys, away).to_string()}};
+                          {"amount", told.amount.to_string()},
+                          {"price", told.price.to_string()}};
   hear(told, wanted, node_.call("PATCH", std::string{path}, json::serialize(body)));
 }
 
