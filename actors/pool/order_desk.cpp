@@ -177,6 +177,9 @@ void order_desk::answer(open_wish& one, pool_answer with) {
     const bool stands = is_done && !is_cancel && is_planned;
     one.record = stands || CAFNODE_MUTANT(answered_uncommitted) ? 0 : here->journal().appended();
     here->exchange_records();
+    // Only the latest owner knows that an order has certain terms already.
+    if (is_done && with.what.sent == session::was_sent::no && std::holds_alternative<session::edit_order>(wanted.wish))
+      one.command = at_.out.push(command::sign{});
     if (one.bars)
       one.command = at_.out.push(
           command::bar{wanted.connection, wanted.epoch, std::get<session::cancel_order>(wanted.wish).name});

@@ -6,6 +6,27 @@
 
 namespace cafnode::pool {
 
+namespace {
+
+/// The first reason and code of the parts, their average price, and the time of the oldest.
+void add_details(session::order_outcome& sum, const std::vector<pool_answer>& parts) {
+  __extension__ using wide = __int128;
+  wide value = 0; // of the fills whose prices are known
+  wide priced = 0;
+  for (const auto& [end, what] : parts) {
+    sum.reason = sum.reason == session::refusal_reason::none ? what.reason : sum.reason;
+    sum.sent = std::max(sum.sent, what.sent);
+    sum.code = sum.code == 0 ? what.code : sum.code;
+    value += wide{what.order.average_price.raw()} * what.order.filled.raw();
+    priced += what.order.average_price.is_zero() ? 0 : what.order.filled.raw();
+    if (what.order.created_ms != 0 && (sum.order.created_ms == 0 || what.order.created_ms < sum.order.created_ms))
+      sum.order.created_ms = what.order.created_ms;
+  }
+  sum.order.average_price = base::decimal::from_raw(priced == 0 ? 0 : static_cast<std::int64_t>(value / priced));
+}
+
+} // namespace
+
 part_answers::part_answers(std::string id, const order_wish& wish, std::size_t parts, on_answer done)
     : id_{std::move(id)},
       is_place_{std::holds_alternative<session::place_order>(wish)},
@@ -33,20 +54,9 @@ pool_answer part_answers::whole() const {
   session::order_outcome sum{session::outcome::done, {}, 0, {}, id_};
   std::vector<std::string> executors, troubles;
   bool is_sure = true;
-  auto reason = session::refusal_reason::none; // of the first part that has one
-  __extension__ __int128 value = 0;            // of the fills whose prices are known
-  base::decimal priced;
-  std::int64_t created_ms = 0;
   for (std::size_t part = 0; part < answers_.size(); ++part) {
     const auto& [end, what] = answers_[part];
     is_sure = is_sure && end != request_end::unknown && end != request_end::unavailable;
-    reason = reason == session::refusal_reason::none ? what.reason : reason;
-    sum.sent = std::max(sum.sent, what.sent);
-    sum.code = sum.code == 0 ? what.code : sum.code;
-    value += static_cast<decltype(value)>(what.order.average_price.raw()) * what.order.filled.raw();
-    priced = priced + (what.order.average_price.is_zero() ? base::decimal{} : what.order.filled);
-    if (what.order.created_ms != 0)
-      created_ms = created_ms == 0 ? what.order.created_ms : std::min(created_ms, what.order.created_ms);
     if (end != request_end::answered || what.outcome == session::outcome::refused) {
       const bool is_barred =
           is_cancel_ && end == request_end::not_found; // one that an edit does not find may still come
@@ -65,26 +75,24 @@ pool_answer part_answers::whole() const {
     sum.text = sum.text.empty() ? what.text : sum.text;
     executors.push_back(what.executor);
   }
+  add_details(sum, answers_);
   if (executors.empty() && is_sure) {
+    sum.order.label.clear();
+    sum.outcome = session::outcome::refused;
+    sum.text = troubles.empty() ? "this order is over" : troubles.front();
     const bool is_filled = !sum.order.amount.is_zero() && sum.order.filled >= sum.order.amount;
-    auto none = answer_of(request_end::answered, reason, troubles.empty() ? "this order is over" : troubles.front());
-    none.what.sent = sum.sent;
-    none.what.code = sum.code;
     if (troubles.empty())
-      none.what.reason = is_filled ? session::refusal_reason::filled : session::refusal_reason::cancelled;
+      sum.reason = is_filled ? session::refusal_reason::filled : session::refusal_reason::cancelled;
     if (troubles.empty() && is_cancel_ && !is_filled)
-      none.what.outcome = session::outcome::done;
-    return none;
+      sum.outcome = session::outcome::done;
+    return {request_end::answered, std::move(sum)};
   }
   if (!troubles.empty())
     return answer_of(request_end::unknown, fmt::format("done for {} of {} parts; {}", executors.size(), answers_.size(),
                                                        fmt::join(troubles, "; ")));
   sum.order.label = id_;
   sum.order.order_id.clear();
-  sum.order.average_price =
-      base::decimal::from_raw(priced.is_zero() ? 0 : static_cast<std::int64_t>(value / priced.raw()));
-  sum.order.created_ms = created_ms;
-  sum.reason = sum.outcome == session::outcome::done ? session::refusal_reason::none : reason;
+  sum.reason = sum.outcome == session::outcome::done ? session::refusal_reason::none : sum.reason;
   sum.code = sum.outcome == session::outcome::done ? 0 : sum.code;
   sum.executor = fmt::format("{}", fmt::join(executors, ","));
   sum.why_there = fmt::format("distributed: {} to {}", part_id(id_, 0), part_id(id_, answers_.size() - 1));

@@ -79,6 +79,8 @@ order_outcome answer_again(const orders::intent& known, const place_order& wante
   answer.order = latest.report;
   speak_of_whole(answer.order, known);
   answer.text = was_refused ? latest.refusal : "this order was placed before: nothing was sent now";
+  if (was_refused && !answer.text.empty())
+    answer.text += "; that was the answer to the first request with this id: take a new id to try again";
   if (is_rest)
     answer.text += "; a loss took what was left of it, and the exchange refused that: " + known.latest().refusal;
   if (orders::wants_again(known)) { // whoever takes it for over places another one

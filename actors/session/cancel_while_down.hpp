@@ -7,6 +7,9 @@
 
 namespace cafnode::session {
 
+/// Under this name a connection_record shows a mass cancel that the exchange has not answered. No id has a space.
+inline constexpr std::string_view mass_cancel_name = "the exchange's mass cancel";
+
 /// The answer to a cancel that was taken and cannot be sent now. `why` begins the sentence: "alpha is down".
 [[nodiscard]] order_outcome cancel_taken(const orders::intent& one, const std::string& why);
 

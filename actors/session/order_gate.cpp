@@ -48,6 +48,7 @@ caf::behavior order_gate::behave() {
   process::tell(*this, context_->client, gate_up{context_->gate});
   parts_->barrier.resume();
   parts_->edits.inherit();
+  context_->orders->take_wishes();
   look();
   const auto admit = [this](const auto& wanted) {
     auto promise = make_response_promise();

@@ -10,6 +10,14 @@
 
 namespace cafnode::session::gate {
 
+namespace {
+
+bool has_terms(const orders::intent& one, const waiting_edit& edit) {
+  return edit.amount.value_or(one.amount) == one.amount && edit.price.value_or(one.price) == one.price;
+}
+
+} // namespace
+
 // -- requests ---------------------------------------------------------------------------------------------------------
 
 std::optional<order_outcome> admission_queue::why_not_taken(std::int64_t asked_ms, bool needs_room) const {
@@ -57,6 +65,9 @@ void admission_queue::ask(const edit_order& wanted, caf::response_promise promis
   const auto intent = core_.book().number_of(wanted.name);
   const auto* one = core_.find_live(intent);
   const auto ended = one == nullptr ? core_.book().find(intent) : std::nullopt;
+  if (one == nullptr && !ended && core_.context.outside.record->is_waiting(wanted.name))
+    return promise.deliver(
+        refusal_of(refusal_reason::over_budget, "the order itself still waits for the rate budget: nothing was sent"));
   if (one == nullptr && !ended)
     return promise.deliver(
         refusal_of(refusal_reason::not_found, "no open order of this connection has the id or label " + wanted.name));
@@ -133,7 +144,12 @@ void admission_queue::review(std::uint64_t intent) {
   auto* edit = edits_.find(intent);
   if (edit == nullptr)
     return;
-  if (is_editable(intent)) {
+  if (is_editable(intent) && core_.context.outside.tenure && has_terms(*core_.find_live(intent), *edit)) {
+    // A pool repeats an edit after a takeover: that must not cost the new owner a credit.
+    auto answer = outcome_of(*core_.find_live(intent), {}, outcome::done);
+    answer.text = "the order has these terms";
+    edits_.take(intent)->answer(answer);
+  } else if (is_editable(intent)) {
     if (edits_in_line_.insert(intent).second)
       line_.emplace_back(intent);
     if (!edit->promises.empty())

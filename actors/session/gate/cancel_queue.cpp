@@ -1,5 +1,6 @@
 #include "actors/session/gate/cancel_queue.hpp"
 
+#include "actors/session/cancel_while_down.hpp"
 #include "actors/session/gate/outcomes.hpp"
 #include "runtime/base/points.hpp"
 
@@ -88,6 +89,7 @@ bool cancel_queue::waits_for_mass_cancel(base::time_point at) {
     timer_ = core_.self.after(core_.policy.cancel_wait(at), core_.attend);
   } else {
     mass_->token = core_.next_token();
+    mass_->shown = core_.context.outside.record->show_waiting(std::string{mass_cancel_name});
     core_.send({mass_->token, cancel_everything{mass_->instrument}});
   }
   return true;
@@ -155,6 +157,7 @@ bool cancel_queue::take(const order_news& news) {
       failed != nullptr && failed->disposition == venues::disposition::back_off)
     core_.policy.drain(at);
   mass_->is_answered = true;
+  mass_->shown = nullptr;
   mass_->until = std::holds_alternative<venues::all_cancelled>(news.what) ? at + mass_reports_wait_max : at;
   return true;
 }

@@ -34,7 +34,7 @@ public:
   void serve();
 
   /// While it is not, nothing else is sent.
-  [[nodiscard]] bool empty() const noexcept { return queue_.empty(); }
+  [[nodiscard]] bool empty() const noexcept { return queue_.empty() && !(mass_ && mass_->shown); }
 
 private:
   struct waiter {
@@ -49,6 +49,7 @@ private:
     base::time_point until{}; // for its leaving; once answered, for the reports of the orders
     std::uint64_t token = 0;  // 0: it has not left
     bool is_answered = false;
+    std::shared_ptr<void> shown{}; // on the board, until it is answered
   };
 
   /// Whether single cancels wait for the mass cancel. Sends it when it can.

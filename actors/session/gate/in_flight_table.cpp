@@ -144,7 +144,7 @@ bool in_flight_table::may_have_cancelled(const request& what, const venues::requ
 
 void in_flight_table::finish(entry& one, order_outcome answer) {
   const bool is_edit = one.what.kind == kind::edit;
-  if (is_edit && answer.outcome != outcome::in_doubt && orders::is_over(answer.order.state) &&
+  if (is_edit && orders::is_over(answer.order.state) &&
       (answer.outcome == outcome::refused || is_cancelled_by_edit(answer.order))) {
     const bool was_lost_race = answer.code != 0 && answer.reason == refusal_reason::order_in_doubt;
     tell_order_gone(answer);

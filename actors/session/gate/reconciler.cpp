@@ -224,6 +224,8 @@ void reconciler::on_placed_again(const orders::errand& task, const std::string& 
       answer.outcome = outcome::in_doubt;
       answer.text = "the lost order has the new terms, and is placed as soon as it can be; for now: " + answer.text;
     } else if (answer.sent == was_sent::yes) {
+      answer.reason = refusal_reason::cancelled;
+      answer.order.state = venues::order_state::cancelled;
       answer.text = "a loss took this order, and the exchange does not take it again: " + answer.text;
       core_.context.notify(fact::order_alarm{label, {}}, core_.now(), answer.text);
     }

@@ -33,23 +33,21 @@ std::optional<order_outcome> check_request(const session_context& context, const
 }
 
 std::optional<order_outcome> check_request(const session_context& context, const edit_order& wanted, base::moment now) {
+  const auto& book = context.orders->book();
+  const auto& one = book.live().at(book.number_of(wanted.name));
+  if (auto too_small = why_too_small(one, wanted.amount))
+    return too_small;
   const auto wrong = why_not(context, wanted, now);
   if (!wrong)
     return std::nullopt;
-  const auto& book = context.orders->book();
-  const auto& one = book.live().at(book.number_of(wanted.name));
   const auto left = wanted.amount.value_or(one.amount) - (one.filled - one.latest().traded);
-  if (left <= base::decimal{} && !one.filled.is_zero())
-    return refusal_of(refusal_reason::filled, *wrong);
   return refusal_of(broken_rule(context, one.asked.instrument, left, wanted.price.value_or(one.price), *wrong), *wrong);
 }
 
 std::optional<order_outcome> why_too_small(const orders::intent& one, const std::optional<base::decimal>& amount) {
-  // The exchange judges the fills of the attempt that it has.
-  const auto before = one.latest().is_over() ? one.filled : one.filled - one.latest().traded;
-  if (!amount || *amount > before)
+  if (!amount || *amount > one.filled || one.filled.is_zero())
     return std::nullopt;
-  return refusal_of(refusal_reason::filled,
+  return refusal_of(refusal_reason::bad_amount,
                     fmt::format("{} of it are filled already, which leaves nothing to change: cancel it instead",
                                 one.filled.to_string()));
 }

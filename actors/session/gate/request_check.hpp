@@ -7,6 +7,7 @@ namespace cafnode::session::gate {
 /// The refusal of a request that its instrument cannot take, with the reason; none: it may.
 [[nodiscard]] std::optional<order_outcome> check_request(const session_context& context, const place_order& wanted,
                                                          base::moment now);
+/// Of an order that is not settled.
 [[nodiscard]] std::optional<order_outcome> check_request(const session_context& context, const edit_order& wanted,
                                                          base::moment now);
 

@@ -6,15 +6,15 @@
 
 namespace cafnode::deribit {
 
-/// Our word for an error in answer to an order, an edit or a cancel; `detail` is the error's `data.reason`. `none`: the
+/// Our word for an error in answer to an order, an edit or a cancel; `text` is all that the error says. `none`: the
 /// code has no word of its own.
-[[nodiscard]] constexpr venues::refusal_reason refusal_reason_of(int code, std::string_view detail) noexcept {
+[[nodiscard]] constexpr venues::refusal_reason refusal_reason_of(int code, std::string_view text) noexcept {
   using reason = venues::refusal_reason;
   switch (code) {
   case -32602:
-    return detail == "must conform to tick size"             ? reason::off_tick
-           : detail == "must be a multiple of contract size" ? reason::bad_amount
-                                                             : reason::none;
+    return text.find("tick size") != std::string_view::npos       ? reason::off_tick
+           : text.find("contract size") != std::string_view::npos ? reason::bad_amount
+                                                                  : reason::none;
   case 10026:
   case 10043:
     return reason::off_tick;
@@ -30,6 +30,7 @@ namespace cafnode::deribit {
   case 10011:
     return reason::price_out_of_range;
   case 10009:
+  case 10018:
   case 10037:
   case 10038:
   case 10039:
@@ -39,7 +40,6 @@ namespace cafnode::deribit {
   case 10015:
   case 10016:
   case 10017:
-  case 10018:
   case 11013:
   case 11022:
   case 11035:
@@ -58,7 +58,7 @@ namespace cafnode::deribit {
   case 11054:
     return reason::would_cross;
   case 11030:
-    return detail.find("reduce_only") != std::string_view::npos ? reason::not_reducing : reason::none;
+    return text.find("reduce_only") != std::string_view::npos ? reason::not_reducing : reason::none;
   case 11098:
     return reason::not_permitted;
   case 13888:

@@ -1,5 +1,6 @@
 // What a bot that quotes meets: many edits of one order, and many cancels at once.
 #include "actors/session/asked_again.hpp"
+#include "actors/session/cancel_while_down.hpp"
 #include "actors/session/gate/cancel_queue.hpp"
 #include "runtime/process/tell.hpp"
 #include "tests/actors/session/order_steps.hpp"
@@ -261,6 +262,36 @@ SCENARIO("what a mass cancel has not been seen to end is cancelled by itself") {
   world.world.pass(501ms);
   CHECK(world.sent("cancel o0") == 0);
   CHECK(world.sent("cancel o1") == 1);
+}
+
+SCENARIO("no order leaves while a mass cancel has no answer, and the board shows it") {
+  quoting_world world{owned_alone()};
+  world.quote(0);
+  world.quote(1);
+  world.cancel_all({}, true);
+  for (std::size_t each = 0; each < 2; ++each)
+    world.peer_says(venues::order_updated{world.at(50'000, 2, each, order_state::cancelled)});
+  world.ask_gate(test::wanted());
+  CHECK(world.record->is_waiting(session::mass_cancel_name));
+  CHECK(world.machine().placed.size() == 2);
+  world.peer_says(venues::all_cancelled{world.request("cancel_all"), 0});
+  CHECK_FALSE(world.record->is_waiting(session::mass_cancel_name));
+  CHECK(world.machine().placed.size() == 3);
+}
+
+SCENARIO("an edit to less than is filled is refused here, and leaves the order editable") {
+  quoting_world world;
+  world.quote(0);
+  venues::fill_report fill;
+  fill.trade_id = "t1";
+  fill.order_id = "o0";
+  fill.label = world.labels.front();
+  fill.amount = units(6);
+  world.peer_says(venues::filled{fill});
+  CHECK(world.ask_gate(session::edit_order{"q0", units(6), std::nullopt})->value().reason ==
+        refusal_reason::bad_amount);
+  world.edit(40'000);
+  CHECK(world.machine().edited.size() == 1);
 }
 
 SCENARIO("average price and time of creation are those of the whole order") {
