@@ -36,7 +36,7 @@ std::string cancel_summary(const value& report, const cancel_filter& filter) {
   const auto left = count_at(report, "/left");
   if (matched == 0)
     return fmt::format("no live order {}: nothing was cancelled\n",
-                       cancel_query(filter).empty() ? "was found" : "matches (names are case-sensitive)");
+                       cancel_query(filter).empty() || !is_so(report, "/complete") ? "was found" : "matches");
   if (left == 0)
     return fmt::format("{} cancelled, or filled meanwhile; none is left\n", counted_orders(matched));
   std::string out = fmt::format("{} of {} may still live:\n", left, counted_orders(matched));
@@ -84,12 +84,13 @@ exit_code cancel_all_orders(const options& chosen, const cancel_filter& filter) 
     matched = std::max(matched, count_at(report, "/matched"));
     report.get_object()["matched"] = matched;
     is_durable = is_so(report, "/durable");
-    if (left < std::exchange(fewest, std::min(fewest, left)))
+    const bool has_progress = left < std::exchange(fewest, std::min(fewest, left));
+    if (has_progress)
       got_on = cancel_clock::now();
     const bool is_over = left == 0 && (is_durable || !list_at(report, "/warnings").empty());
     if (is_over || cancel_clock::now() - got_on >= chosen.timeout)
       return tell_cancelled(chosen, report, filter);
-    if (!chosen.as_json)
+    if (!chosen.as_json && has_progress)
       base::write_error(fmt::format("{} of {} left\n", left, counted_orders(matched)));
   }
 }

@@ -50,7 +50,15 @@ std::string end_text(const value& attempt) {
                      reason_text(text_at(attempt, "/cancel_reason")));
 }
 
-void tell_attempt(const value& attempt, bool is_first, story& all) {
+/// Whether an attempt that was planned then still has the terms that it was placed with.
+bool is_unedited_since(const value& order, std::int64_t planned_ms) {
+  const auto& edits = list_at(order, "/edits");
+  return edits.empty() ? text_at(order, "/asked/amount") == text_at(order, "/amount") &&
+                             text_at(order, "/asked/price") == text_at(order, "/price")
+                       : count_at(edits.back(), "/at_ms") < planned_ms;
+}
+
+void tell_attempt(const value& order, const value& attempt, bool is_first, story& all) {
   const auto planned = count_at(attempt, "/planned_ms"), created = count_at(attempt, "/created_ms"),
              updated = count_at(attempt, "/updated_ms");
   const std::string label = text_at(attempt, "/label"), id = text_at(attempt, "/order_id");
@@ -59,7 +67,9 @@ void tell_attempt(const value& attempt, bool is_first, story& all) {
     all.push_back(
         {created, act::taken, created > 0, fmt::format("a second order {} was found under the label {}", id, label)});
   else if (planned > 0 && !is_first)
-    all.push_back({planned, act::sent, true, fmt::format("placed again: {}, as {}", terms_of(attempt), label)});
+    all.push_back({planned, act::sent, true,
+                   fmt::format("placed again{}, as {}",
+                               is_unedited_since(order, planned) ? ": " + terms_of(attempt) : "", label)});
   if (id != "-" && !is_second)
     all.push_back({std::max(created, planned), act::taken, created > 0, "the exchange took it as " + id});
   const bool is_told = text_at(attempt, "/ended_by") == "told" && updated > 0;
@@ -100,7 +110,7 @@ story story_of(const value& order) {
   tell_wish(order, all);
   const auto& attempts = list_at(order, "/attempts");
   for (const value& each : attempts)
-    tell_attempt(each, &each == &attempts.front(), all);
+    tell_attempt(order, each, &each == &attempts.front(), all);
   for (const value& each : list_at(order, "/fills"))
     tell_fill(each, all);
   std::stable_sort(all.begin(), all.end(), [](const happening& one, const happening& other) {
@@ -157,8 +167,7 @@ std::string order_text(const value& order, const look& how) {
   };
   line("filled", fmt::format("{} of {}, {} left", text_at(order, "/filled"), text_at(order, "/amount"),
                              text_at(order, "/remainder")));
-  if (text_at(order, "/filled") != "0" && text_at(order, "/average_price") != "0" &&
-      text_at(order, "/average_price") != "-")
+  if (text_at(order, "/filled") != "0" && text_at(order, "/average_price") != "-")
     line("average price", text_at(order, "/average_price"));
   line("connection", text_at(order, "/connection"));
   if (is_so(order, "/wanted"))

@@ -1,3 +1,5 @@
+#include "actors/orders/instrument_book.hpp"
+#include "actors/orders/name_distance.hpp"
 #include "control/api_call.hpp"
 #include "control/json_writer.hpp"
 #include "control/orders/order_refusal.hpp"
@@ -52,6 +54,29 @@ std::vector<std::string> deserted_warnings(const node_views& views, const cancel
   return warnings;
 }
 
+/// A mistyped instrument must not look like an empty book. Empty: an exchange lists the name, or no order has one that
+/// is near it.
+std::string typo_warning(const node_views& views, const std::string& instrument) {
+  if (instrument.empty())
+    return {};
+  if (views.instruments)
+    for (const auto& [exchange, book] : views.instruments())
+      if (const auto table = book->table(); table && table->find(instrument) != nullptr)
+        return {};
+  constexpr std::size_t typos_max = 2;
+  orders::name_distance distance{instrument};
+  std::string near;
+  for (const auto& each : order_holders(views))
+    if (each.orders && near.empty())
+      each.orders->read([&](const orders::ledger& book) {
+        for (const auto& [number, one] : book.live())
+          if (near.empty() && one.asked.instrument != instrument &&
+              distance.to(one.asked.instrument, typos_max + 1) <= typos_max)
+            near = one.asked.instrument;
+      });
+  return near.empty() ? near : fmt::format("no order is on {}, but there are orders on {}", instrument, near);
+}
+
 std::string report_json(const cancel_all_report& report) {
   json_writer out;
   out.open_object().field("complete", report.is_complete()).field("matched", report.matched);
@@ -74,15 +99,18 @@ void ask_cancel_all(api_call& call, bool only_waits) {
     return call.fail(order_refusal(deadline ? wanted.fault() : deadline.fault()));
   wanted.value().only_waits = only_waits;
   auto warnings = deserted_warnings(call.views, wanted.value());
-  call.actions.cancel_all(
-      std::move(wanted).value(), deadline.value(),
-      [reply = call.reply, warnings = std::move(warnings)](base::result<cancel_all_report, action_failure> outcome) {
-        if (!outcome)
-          return reply->send(to_response(order_refusal(outcome.fault())));
-        auto& report = outcome.value();
-        report.warnings.insert(report.warnings.end(), warnings.begin(), warnings.end());
-        reply->send({report.is_complete() ? 200 : 202, "application/json", report_json(report)});
-      });
+  auto typo = only_waits ? std::string{} : typo_warning(call.views, wanted.value().filter.instrument);
+  call.actions.cancel_all(std::move(wanted).value(), deadline.value(),
+                          [reply = call.reply, warnings = std::move(warnings),
+                           typo = std::move(typo)](base::result<cancel_all_report, action_failure> outcome) {
+                            if (!outcome)
+                              return reply->send(to_response(order_refusal(outcome.fault())));
+                            auto& report = outcome.value();
+                            report.warnings.insert(report.warnings.end(), warnings.begin(), warnings.end());
+                            if (report.matched == 0 && !typo.empty())
+                              report.warnings.push_back(typo);
+                            reply->send({report.is_complete() ? 200 : 202, "application/json", report_json(report)});
+                          });
 }
 
 } // namespace

@@ -154,7 +154,9 @@ private:
         tally_.missed(node, "has not answered in time");
     const auto done = std::exchange(done_, nullptr);
     if (tally_.names_nothing())
-      done(base::failure{action_failure{action_fault::not_found, "no connection has the name " + wanted_.connection,
+      done(base::failure{action_failure{action_fault::not_found,
+                                        (wanted_.pool.empty() ? "no connection" : "no connection of " + wanted_.pool) +
+                                            " has the name " + wanted_.connection,
                                         "nothing was cancelled; `cafctl conn ls` and `cafctl pool show` list the names",
                                         session::refusal_reason::not_found}});
     else

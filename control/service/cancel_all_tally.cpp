@@ -28,6 +28,7 @@ void cancel_all_tally::missed(const std::string& node, const std::string& why) {
 void cancel_all_tally::read_log(const pool::pool_picture& picture, base::time_point now) {
   const auto& tables = picture.tables();
   has_master_ = now < picture.lease_until || (picture.offered.empty() && tables.connections.empty());
+  is_behind_ = !has_master_ && !picture.has_caught_up;
   for (const auto& [name, connection] : tables.connections) {
     if ((!wanted_.pool.empty() && connection.pool != wanted_.pool) ||
         (!wanted_.connection.empty() && name != wanted_.connection))
@@ -111,6 +112,11 @@ cancel_all_report cancel_all_tally::report() const {
     for (const auto& each : row.held.connections)
       if (!each.is_pooled || !pooled_.contains(each.name))
         add(each);
+    if (const auto unseen = std::ranges::find_if(row.held.connections, &held_connection::is_unseen);
+        unseen != row.held.connections.end())
+      made.warnings.push_back(unseen->name +
+                              " has not been live since its node started: orders from before that are "
+                              "cancelled only if a state folder has kept them; ask again when it is live");
     if (row.trouble.empty())
       made.is_durable = made.is_durable && !needs_marking(node);
     else if (needs_other_nodes())
@@ -120,15 +126,19 @@ cancel_all_report cancel_all_tally::report() const {
   if (!has_master_ && !wanted_.only_waits &&
       (pooled_.empty() ? needs_other_nodes() || !wanted_.pool.empty() : !made.is_durable)) {
     made.is_durable = false;
-    made.warnings.emplace_back("this node does not reach a master: each node that it reaches has cancelled what it "
-                               "holds, and the log takes the cancel when a master is back; ask again then");
+    made.warnings.emplace_back(is_behind_
+                                   ? "this node has not caught up with the cluster's log, so orders of pools may "
+                                     "not be cancelled: ask again, or ask another node"
+                                   : "this node does not reach a master: each node that it reaches has cancelled "
+                                     "what it holds, and the log takes the cancel when a master is back; ask "
+                                     "again then");
   }
   return made;
 }
 
 bool cancel_all_tally::is_final() const {
   const auto made = report();
-  return made.left == 0 && (made.is_durable || !has_master_);
+  return made.left == 0 && (made.is_durable || (!has_master_ && !is_behind_));
 }
 
 bool cancel_all_tally::names_nothing() const {

@@ -62,6 +62,7 @@ private:
   std::map<std::string, pooled_row> pooled_; // by connection
   bool is_current_ = false;
   bool has_master_ = true;
+  bool is_behind_ = false; // this node has pools, and has not read the log yet
 };
 
 } // namespace cafnode::control

@@ -7,6 +7,7 @@
 #include "runtime/process/ask.hpp"
 
 #include <algorithm>
+#include <atomic>
 
 namespace cafnode::control {
 
@@ -17,7 +18,7 @@ void fields(Archive& all, cancel_all_request& of) {
 
 template<class Archive>
 void fields(Archive& all, held_connection& of) {
-  all(of.name, of.is_pooled, of.is_durable, of.matched, of.left, of.named);
+  all(of.name, of.is_pooled, of.is_durable, of.matched, of.left, of.named, of.is_unseen);
 }
 
 template<class Archive>
@@ -31,6 +32,7 @@ constexpr std::uint16_t cancel_request_kind = 1;
 constexpr std::uint16_t held_orders_kind = 2;
 /// A gate that is stuck, or whose disk is, must not hold up the answer for the others.
 constexpr std::chrono::seconds gate_patience{2};
+constexpr std::chrono::milliseconds disk_patience{500};
 
 bool is_meant(const session::connection_record& connection, const cancel_all_request& wanted) {
   const auto& name = connection.name();
@@ -49,12 +51,19 @@ public:
 
   void take(const session::connection_record& connection, session::orders_marked marked) {
     held_connection row{connection.name(), is_of_pool(connection), marked.is_durable, marked.count};
+    // Without a gate the ledger does not show the cancels that were written for it.
+    const bool also_wanted = !marked.is_durable || !connection.gate();
     if (const auto ledger = connection.orders())
-      ledger->read([&](const orders::ledger& book) { count_left(row, book, wanted_.filter, !marked.is_durable); });
+      ledger->read([&](const orders::ledger& book) { count_left(row, book, wanted_.filter, also_wanted); });
+    if (row.left == 0 && connection.is_waiting(session::mass_cancel_name)) { // it would hit orders that are placed now
+      row.left = 1;
+      row.named.emplace_back(session::mass_cancel_name);
+    }
+    row.is_unseen = !row.is_pooled && connection.counters.lives == 0;
     row.named.resize(std::min(row.named.size(), cancel_all_report::named_max - named_));
     named_ += row.named.size();
     held_.has_named_connection |= row.name == wanted_.connection;
-    if (row.is_pooled || row.matched != 0 || row.left != 0)
+    if (row.is_pooled || row.matched != 0 || row.left != 0 || row.is_unseen)
       add(std::move(row));
     answered();
   }
@@ -83,9 +92,22 @@ private:
   std::size_t open_ = 1; // until all gates are asked
 };
 
-/// Writes the cancels for the next gate. They are not known to be durable: whoever asks again finds that gate.
-session::orders_marked mark_while_down(const session::connection_record& connection,
-                                       const orders::order_filter& filter) {
+/// Calls `then` once the disk has taken all, or has had its time. The journal's thread only counts down.
+void await_disk(process::process_base& self, const std::shared_ptr<std::atomic<std::size_t>>& unwritten,
+                base::time_point until, std::function<void(bool)> then) {
+  constexpr std::chrono::milliseconds look_every{2};
+  if (*unwritten == 0 || self.now().steady >= until)
+    return then(*unwritten == 0);
+  const auto timer = std::make_shared<process::timer>();
+  *timer = self.after(look_every, [&self, unwritten, until, then = std::move(then), timer] {
+    await_disk(self, unwritten, until, then);
+  });
+}
+
+/// Writes the cancels for the next gate.
+void mark_while_down(process::process_base& self, const std::shared_ptr<gate_round>& round,
+                     const std::shared_ptr<session::connection_record>& record, const orders::order_filter& filter) {
+  const auto& connection = *record;
   std::vector<std::string> labels;
   if (const auto ledger = connection.orders())
     ledger->read([&](const orders::ledger& book) {
@@ -93,9 +115,13 @@ session::orders_marked mark_while_down(const session::connection_record& connect
         if (filter.matches(one) && (one.is_wanted || orders::may_live(one)))
           labels.push_back(one.latest().report.label);
     });
+  const auto unwritten = std::make_shared<std::atomic<std::size_t>>(labels.size());
   for (const auto& each : labels)
-    session::cancel_while_down(connection, each, [] {});
-  return {labels.size(), labels.empty()};
+    session::cancel_while_down(connection, each, [unwritten] { --*unwritten; });
+  await_disk(self, unwritten, self.now().steady + disk_patience,
+             [round, record, count = labels.size()](bool is_durable) {
+               round->take(*record, {count, is_durable});
+             });
 }
 
 } // namespace
@@ -107,7 +133,7 @@ bool is_of_pool(const session::connection_record& connection) {
 void count_left(held_connection& row, const orders::ledger& book, const orders::order_filter& filter,
                 bool also_wanted) {
   for (const auto& [number, one] : book.live()) {
-    if (!filter.matches(one) || (one.is_wanted ? !also_wanted : !orders::may_live(one)))
+    if (!filter.matches(one) || !orders::may_live(one) || (one.is_wanted && !also_wanted))
       continue;
     if (++row.left <= cancel_all_report::named_max)
       row.named.push_back(one.id.empty() ? one.latest().report.label : one.id);
@@ -123,17 +149,17 @@ void cancel_held_orders(process::process_base& self, const session::board& board
       continue;
     round->expect();
     const auto gate = connection->gate();
-    if (wanted.only_waits || !gate) {
-      round->take(*connection,
-                  wanted.only_waits ? session::orders_marked{0, true} : mark_while_down(*connection, wanted.filter));
-      continue;
-    }
-    process::ask(
-        self, gate, gate_patience, session::cancel_orders{wanted.filter, is_account_wide},
-        [round, connection](const session::orders_marked& marked) { round->take(*connection, marked); },
-        [round, connection, filter = wanted.filter](const caf::error&) {
-          round->take(*connection, mark_while_down(*connection, filter));
-        });
+    if (wanted.only_waits)
+      round->take(*connection, {0, true});
+    else if (!gate)
+      mark_while_down(self, round, connection, wanted.filter);
+    else
+      process::ask(
+          self, gate, gate_patience, session::cancel_orders{wanted.filter, is_account_wide},
+          [round, connection](const session::orders_marked& marked) { round->take(*connection, marked); },
+          [&self, round, connection, filter = wanted.filter](const caf::error&) {
+            mark_while_down(self, round, connection, filter);
+          });
   }
   round->answered();
 }

@@ -16,6 +16,7 @@ struct held_connection {
   std::uint64_t matched = 0;
   std::uint64_t left = 0;
   std::vector<std::string> named{}; // some of those
+  bool is_unseen = false;           // it has not been live since its node started, so it may not know all its orders
 };
 
 struct held_orders {

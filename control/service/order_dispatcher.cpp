@@ -119,7 +119,10 @@ void order_dispatcher::dispatch(const order_call<session::edit_order>& call) {
     ask_gate(call, connection);
 }
 
-void order_dispatcher::dispatch(const order_call<session::cancel_order>& call) {
+void order_dispatcher::dispatch(const order_call<session::cancel_order>& asked) {
+  auto call = asked;
+  if (const auto at = now(); at.steady >= call.asked.steady + call.deadline / 2) // a cancel is never too old
+    call.asked = at;
   const auto connection = route(call);
   if (connection && !connection->gate() && connection->orders())
     cancel_while_down(call, *connection);

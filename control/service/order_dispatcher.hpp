@@ -40,7 +40,7 @@ public:
 
   void dispatch(const order_call<session::place_order>& call);
   void dispatch(const order_call<session::edit_order>& call);
-  void dispatch(const order_call<session::cancel_order>& call);
+  void dispatch(const order_call<session::cancel_order>& asked);
   void cancel_all(const cancel_all_request& wanted, base::time_point until,
                   std::shared_ptr<answer_once<cancel_all_report>> answer);
 

@@ -31,7 +31,8 @@ struct service_inputs {
 /// The one way in for orders of a node, for the control API and the simulation alike. It takes each request to the gate
 /// of the node's own connection, or to the pools. Requests reach a gate in the order in which they were made here.
 ///
-/// Any thread; no call blocks. Each completion is called once, from any thread, within its deadline. `target` is a
+/// Any thread; no call blocks. Each completion is called once, from any thread, within its deadline; that of a
+/// cancel begins anew if the node stood still. `target` is a
 /// connection or a pool; empty: the pool that has the order.
 class order_service {
 public:

@@ -51,7 +51,8 @@ def filters_and_refusals(binaries, _):
             expect((status, said["error"]["details"]["reason"], said["error"]["details"]["sent"])
                    == (422, "off_tick", "no"), f"{target} says {said}")
         ends_with(one, TOKYO, "order cancel --all --side sell", 0, "no live order matches")
-        ends_with(one, TOKYO, "order cancel --all --instrument ETH-PERPETUAL", 0, "no live order matches")
+        ends_with(one, TOKYO, "order cancel --all --instrument SOL_USDC-PERPETUAL", 0, "no live order matches")
+        ends_with(one, TOKYO, "order cancel --all --instrument btc-perpetual", 7, "there are orders on BTC-PERPETUAL")
         ends_with(one, TOKYO, "order cancel --all --connection nobody", 5)
         ends_with(one, TOKYO, "order cancel --all --pool nobody", 5)
         ends_with(one, TOKYO, "order cancel --side buy", 2)
@@ -73,10 +74,10 @@ def during_a_takeover(binaries, _):
         end(one, lost)
         status, said = call(one, other, "PATCH", "orders?timeout_ms=20000", {"id": "q1", "price": "49000"})
         expect(status == 200, f"the edit is answered {said}")
-        wait_for("the exchange has logged it", lambda: any(
-            each["label"].startswith("quotes-1.") for each in logged(one, "order_placed")[placed:]))
-        again = [each["price"] for each in logged(one, "order_placed")[placed:] if each["label"].startswith("quotes-1.")]
+        again = wait_for("the exchange has logged it", lambda: [
+            each["price"] for each in logged(one, "order_placed")[placed:] if each["label"].startswith("quotes-1.")])
         expect(again == ["49000"], f"the new owner has placed it at {again}")
+        expect(not logged(one, "order_edited"), "and has not edited it to what it is")
         says(one, other, "order show q1", "edited to 10 at 49000")
         one.start(lost)
         says(one, lost, "pool show quotes", "4 healthy")

@@ -18,6 +18,7 @@ struct tally_rig : pool_rig {
   control::cancel_all_report read(bool has_master = true) {
     pool_picture picture;
     picture.state = pool_state::recall(state.checkpoint()).value();
+    picture.has_caught_up = true;
     picture.lease_until = has_master ? now + 1s : now;
     tally.read_log(picture, now);
     return tally.report();
@@ -47,6 +48,22 @@ SCENARIO("orders that are placed after the owner has cancelled its own are not m
   rig.tally.heard(rig.row("q-1").node, {{{"q-1", true, true}}}, true);
   rig.tally.committed();
   CHECK(rig.read().is_complete());
+}
+
+SCENARIO("a connection that has not been live yet may have orders that nobody knows") {
+  control::cancel_all_tally tally{{}};
+  tally.heard("a1", {{{"alpha", false, true, 0, 0, {}, true}}}, true);
+  CHECK(tally.is_final());
+  CHECK_FALSE(tally.report().is_complete());
+}
+
+SCENARIO("a node that has just started waits for the log, and promises nothing") {
+  control::cancel_all_tally tally{{}};
+  pool_picture picture;
+  picture.offered = {"q"};
+  tally.read_log(picture, base::time_point{1h});
+  CHECK_FALSE(tally.is_final());
+  CHECK(tally.report().warnings.at(0).starts_with("this node has not caught up"));
 }
 
 SCENARIO("a report says which nodes were not reached, and that there is no master") {
