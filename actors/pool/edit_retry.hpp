@@ -23,6 +23,16 @@ namespace cafnode::pool {
          (seen == seen_before + 1 && edit.price.value_or(price) == price && edit.amount.value_or(amount) == amount);
 }
 
+/// Whether this refusal holds for the tries before it, too: no try could succeed any more, and none has.
+[[nodiscard]] inline bool refuses_all_tries(const session::order_outcome& refusal, const orders::ledger& book,
+                                            const std::string& name, std::optional<std::uint64_t> seen_before) {
+  using session::refusal_reason;
+  const bool is_lasting = refusal.reason == refusal_reason::filled || refusal.reason == refusal_reason::cancelled ||
+                          refusal.reason == refusal_reason::bad_amount;
+  const auto one = is_lasting ? book.find(book.number_of(name)) : std::nullopt;
+  return one && !orders::is_in_doubt(*one) && edits_seen(book, *one) == seen_before;
+}
+
 /// Whether `newer` sets every field that `older` sets.
 [[nodiscard]] inline bool replaces(const session::edit_order& newer, const session::edit_order& older) noexcept {
   return (newer.amount || !older.amount) && (newer.price || !older.price);

@@ -256,6 +256,9 @@ void order_router::conclude(job& one, pool_answer answer) {
     one.not_before = at_.now() + 4 * pool_tick;
     return wait(one, what.text);
   }
+  if (is_edit && is_refused && one.is_doubtful &&
+      refuses_all_tries(what, at_.picture.state.ledger(one.connection)->book(), name, one.edits_before))
+    one.is_doubtful = false;
   if (is_edit && is_refused && one.is_doubtful) { // the refusal says nothing of the try before
     one.hindrance = what.text.substr(0, what.text.find(": nothing was sent"));
     return give_up(one);

@@ -28,6 +28,7 @@ void cancel_all_tally::missed(const std::string& node, const std::string& why) {
 void cancel_all_tally::read_log(const pool::pool_picture& picture, base::time_point now) {
   const auto& tables = picture.tables();
   has_master_ = now < picture.lease_until || (picture.offered.empty() && tables.connections.empty());
+  has_entry_ = tables.format() >= 2;
   is_behind_ = !has_master_ && !picture.has_caught_up;
   for (const auto& [name, connection] : tables.connections) {
     if ((!wanted_.pool.empty() && connection.pool != wanted_.pool) ||
@@ -92,6 +93,15 @@ bool cancel_all_tally::needs_other_nodes() const {
   return wanted_.pool.empty() && (wanted_.connection.empty() || !is_found);
 }
 
+std::string cancel_all_tally::why_not_durable() const {
+  if (is_behind_)
+    return "this node has not caught up with the cluster's log, so orders of pools may not be cancelled: ask again, or "
+           "ask another node";
+  return std::string{"this node does not reach a master: each node that it reaches has cancelled what it holds, and "} +
+         (has_entry_ ? "the log takes the cancel when a master is back; ask again then"
+                     : "nothing is kept for the others until all nodes are upgraded: ask again when a master is back");
+}
+
 cancel_all_report cancel_all_tally::report() const {
   cancel_all_report made;
   const auto add = [&made](const held_connection& row) {
@@ -126,12 +136,7 @@ cancel_all_report cancel_all_tally::report() const {
   if (!has_master_ && !wanted_.only_waits &&
       (pooled_.empty() ? needs_other_nodes() || !wanted_.pool.empty() : !made.is_durable)) {
     made.is_durable = false;
-    made.warnings.emplace_back(is_behind_
-                                   ? "this node has not caught up with the cluster's log, so orders of pools may "
-                                     "not be cancelled: ask again, or ask another node"
-                                   : "this node does not reach a master: each node that it reaches has cancelled "
-                                     "what it holds, and the log takes the cancel when a master is back; ask "
-                                     "again then");
+    made.warnings.push_back(why_not_durable());
   }
   return made;
 }

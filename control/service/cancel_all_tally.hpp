@@ -55,6 +55,7 @@ private:
   };
 
   [[nodiscard]] bool needs_other_nodes() const;
+  [[nodiscard]] std::string why_not_durable() const;
   [[nodiscard]] held_connection merged(const std::string& name, const pooled_row& row) const;
 
   cancel_all_request wanted_;
@@ -62,6 +63,7 @@ private:
   std::map<std::string, pooled_row> pooled_; // by connection
   bool is_current_ = false;
   bool has_master_ = true;
+  bool has_entry_ = true;  // every node reads the entry that cancels many orders
   bool is_behind_ = false; // this node has pools, and has not read the log yet
 };
 

@@ -123,6 +123,17 @@ SCENARIO("an edit without an answer is repeated only if the order has had no oth
   CHECK_FALSE(may());
 }
 
+SCENARIO("a lasting refusal of a repeated edit is final if no try before it has changed the order") {
+  current_rig rig;
+  const auto is_final = [&rig](session::refusal_reason reason) {
+    return refuses_all_tries(session::refusal_of(reason, {}), rig.state.ledger("q-1")->book(), "x", 0);
+  };
+  CHECK(is_final(session::refusal_reason::filled));
+  CHECK_FALSE(is_final(session::refusal_reason::over_budget));
+  rig.write("q-1", orders::command::edit{rig.state.order("q", "x")->latest().report.label, {whole(100), whole(2)}});
+  CHECK_FALSE(is_final(session::refusal_reason::filled));
+}
+
 SCENARIO("an answer crosses nodes with its reason, and is read without one from a node of format 1") {
   routed_answer answer{superseded_edit(), 3, 4};
   auto parcel = parcel_of(answer);
