@@ -3,11 +3,24 @@
 #include "actors/session/asked_again.hpp"
 #include "runtime/base/points.hpp"
 
+#include <algorithm>
+
 namespace cafnode::session::gate {
 
 namespace {
 
 constexpr std::int64_t set_back_max_ms = 60'000; // the exchange's clock, while the block was reckoned by the old one
+
+constexpr std::chrono::milliseconds terms_wait{25};
+constexpr std::size_t terms_waits_max = 80;
+
+/// Whether an order is known by its trades alone, and is being looked up. Until then any request with its id would fit
+/// it, also that of a user who wants other terms.
+bool lacks_terms(const orders::ledger& book) {
+  return std::ranges::any_of(book.live(), [](const auto& each) {
+    return orders::is_in_doubt(each.second) && each.second.latest().report.amount.is_zero();
+  });
+}
 
 } // namespace
 
@@ -17,6 +30,11 @@ void block_sweeper::sweep() {
   if (!tenure || tenure->is_swept || !core_.is_live || token_ != 0)
     return;
   const auto& block = tenure->unswept;
+  if (instruments_ == block.instruments.size() && waits_ < terms_waits_max && lacks_terms(core_.book())) {
+    ++waits_;
+    timer_ = core_.self.after(terms_wait, [this] { sweep(); });
+    return;
+  }
   tenure->is_swept = instruments_ == block.instruments.size() || CAFNODE_MUTANT(block_unswept);
   if (tenure->is_swept)
     return;

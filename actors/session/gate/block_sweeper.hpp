@@ -33,6 +33,7 @@ private:
   std::int64_t trades_from_ms_ = 0; // of the next one
   orders::question asked_;
   orders::refused_questions refusals_;
+  std::size_t waits_ = 0; // for the terms of the orders that were found
   process::timer timer_;
   process::timer named_timer_;
 };
