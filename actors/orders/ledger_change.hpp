@@ -39,7 +39,7 @@ applied ledger::change(std::uint64_t number, How how) {
       return {false, number, {}};
     if (terms != std::pair{one.amount, one.price} && one.asked.kind == venues::order_kind::limit &&
         !terms.first.is_zero())
-      edits_.add(number, {one.latest().report.updated_ms, one.amount, one.price});
+      edits_.add(number, {wants_again(one) ? 0 : one.latest().report.updated_ms, one.amount, one.price});
   } else {
     auto one = ended_.find(number);
     if (!one || !how(*one))

@@ -51,11 +51,12 @@ std::string end_text(const value& attempt) {
 }
 
 /// Whether an attempt that was planned then still has the terms that it was placed with.
-bool is_unedited_since(const value& order, std::int64_t planned_ms) {
+bool is_unedited_since(const value& order, std::int64_t planned_ms, bool is_last) {
   const auto& edits = list_at(order, "/edits");
-  return edits.empty() ? text_at(order, "/asked/amount") == text_at(order, "/amount") &&
-                             text_at(order, "/asked/price") == text_at(order, "/price")
-                       : count_at(edits.back(), "/at_ms") < planned_ms;
+  return edits.empty()
+             ? text_at(order, "/asked/amount") == text_at(order, "/amount") &&
+                   text_at(order, "/asked/price") == text_at(order, "/price")
+             : count_at(edits.back(), "/at_ms") < planned_ms && (is_last || count_at(edits.back(), "/at_ms") > 0);
 }
 
 void tell_attempt(const value& order, const value& attempt, bool is_first, story& all) {
@@ -69,7 +70,10 @@ void tell_attempt(const value& order, const value& attempt, bool is_first, story
   else if (planned > 0 && !is_first)
     all.push_back({planned, act::sent, true,
                    fmt::format("placed again{}, as {}",
-                               is_unedited_since(order, planned) ? ": " + terms_of(attempt) : "", label)});
+                               is_unedited_since(order, planned, &attempt == &list_at(order, "/attempts").back())
+                                   ? ": " + terms_of(attempt)
+                                   : "",
+                               label)});
   if (id != "-" && !is_second)
     all.push_back({std::max(created, planned), act::taken, created > 0, "the exchange took it as " + id});
   const bool is_told = text_at(attempt, "/ended_by") == "told" && updated > 0;
@@ -97,9 +101,19 @@ void tell_wish(const value& order, story& all) {
   if (const auto earlier = count_at(order, "/edit_count") - std::ssize(edits); earlier > 0 && !edits.empty())
     all.push_back({count_at(edits.front(), "/at_ms"), act::changed, false,
                    fmt::format("{} earlier edit{} not shown", earlier, earlier == 1 ? " is" : "s are")});
-  for (const value& each : edits)
-    all.push_back({std::max(placed, count_at(each, "/at_ms")), act::changed, true,
-                   fmt::format("edited to {} at {}", text_at(each, "/amount"), text_at(each, "/price"))});
+  const auto& attempts = list_at(order, "/attempts");
+  // An edit of a lost order has no time: it stands before the last attempt, or behind it if that was lost.
+  const auto lost_ms =
+      attempts.empty() ? placed
+      : text_at(order, "/waits_for") == "place_again"
+          ? std::max(count_at(attempts.back(), "/planned_ms"), count_at(attempts.back(), "/updated_ms")) + 1
+          : count_at(attempts.back(), "/planned_ms") - 1;
+  for (const value& each : edits) {
+    const auto at_ms = count_at(each, "/at_ms");
+    all.push_back({std::max(placed, at_ms > 0 ? at_ms : lost_ms), act::changed, at_ms > 0,
+                   fmt::format("edited to {} at {}{}", text_at(each, "/amount"), text_at(each, "/price"),
+                               at_ms > 0 ? "" : " while it was lost")});
+  }
   if (edits.empty() && is_limit && (amount != text_at(order, "/amount") || price != text_at(order, "/price")))
     all.push_back({std::max(placed, count_at(order, "/attempts/0/created_ms")), act::changed, false,
                    "changed since then to " + terms_of(order)});

@@ -222,15 +222,31 @@ void admission_queue::serve() {
   wake_by(expires_);
 }
 
+/// The edit of a lost order is not refused: whenever the order is placed again, it must be with the newest terms.
+void admission_queue::expire_edit(std::uint64_t intent) {
+  const auto* one = core_.find_live(intent);
+  const bool is_lost = one != nullptr && orders::wants_again(*one) && core_.context.writes_format(2);
+  auto edit = *edits_.take(intent);
+  if (!is_lost || why_too_small(*one, edit.amount)) {
+    constexpr auto* in_doubt =
+        "what this order is now is being found out: nothing was sent; try again once it is known";
+    return edit.answer(!core_.is_live                    ? refusal_for(gate_verdict::not_live)
+                       : edits_in_line_.contains(intent) ? refusal_for(gate_verdict::over_rate)
+                                                         : refusal_of(refusal_reason::order_in_doubt, in_doubt));
+  }
+  core_.apply(orders::command::amended{intent, edit.amount.value_or(one->amount), edit.price.value_or(one->price)});
+  auto answer = outcome_of(core_.book(), intent, {}, outcome::in_doubt);
+  answer.reason = refusal_reason::not_live;
+  answer.order.state = venues::order_state::unknown;
+  answer.text = "the lost order has the new terms, and is placed as soon as it can be";
+  barrier_.after(core_.context.orders->latest_record(),
+                 [edit = std::move(edit), answer](const char*) mutable { edit.answer(answer); });
+}
+
 /// Refuses what has waited until `at`.
 void admission_queue::expire(base::time_point at) {
   for (const auto intent : edits_.due_by(at))
-    edits_.refuse(intent,
-                  !core_.is_live ? refusal_for(gate_verdict::not_live)
-                  : edits_in_line_.contains(intent)
-                      ? refusal_for(gate_verdict::over_rate)
-                      : refusal_of(refusal_reason::order_in_doubt, "what this order is now is being found out: "
-                                                                   "nothing was sent; try again once it is known"));
+    expire_edit(intent);
   expires_ = edits_.next_deadline();
   for (auto& each : std::exchange(line_, {})) {
     const auto* order = std::get_if<new_order>(&each);

@@ -47,6 +47,7 @@ private:
   std::size_t take_back(const std::function<bool(const place_order&)>& is_meant);
   void review(std::uint64_t intent);
   void expire(base::time_point at);
+  void expire_edit(std::uint64_t intent);
   void wake_by(base::time_point at);
   void turn_away(const turn& next, gate_verdict why);
   void send(const new_order& order);

@@ -153,9 +153,12 @@ bool cancel_queue::take(const order_news& news) {
     return false;
   core_.policy.answered();
   const auto at = core_.now().steady;
-  if (const auto* failed = std::get_if<venues::request_failed>(&news.what);
-      failed != nullptr && failed->disposition == venues::disposition::back_off)
+  const auto* failed = std::get_if<venues::request_failed>(&news.what);
+  if (failed != nullptr && failed->disposition == venues::disposition::back_off)
     core_.policy.drain(at);
+  if (failed != nullptr && failed->disposition == venues::disposition::unknown)
+    core_.context.notify(fact::order_alarm{}, core_.now(),
+                         "a mass cancel got no answer: the exchange may still carry it out, also on new orders");
   mass_->is_answered = true;
   mass_->shown = nullptr;
   mass_->until = std::holds_alternative<venues::all_cancelled>(news.what) ? at + mass_reports_wait_max : at;

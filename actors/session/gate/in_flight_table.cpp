@@ -207,6 +207,8 @@ void in_flight_table::settle_failed(entry one, const venues::request_failed& fai
   const bool was_told = // by the stream, as the answer would have
       unknown && is_place &&
       (sent == nullptr || sent->is_over() || (sent->is_known() && sent->standing == orders::standing::open));
+  if (lost_race && what.kind == kind::edit) // it was not carried out, so nobody has to wait until it cannot be
+    core_.apply(orders::command::edit_settled{what.label});
   if (!was_told && unknown && is_place)
     writer_.note_error(what.label, failed);
   if (!was_told && (unknown || lost_race))

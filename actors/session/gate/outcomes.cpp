@@ -48,6 +48,8 @@ order_outcome cancel_outcome(const orders::intent& one) {
     answer.reason = refusal_reason::filled;
     answer.text = "this order is over: it was filled before it could be cancelled";
   } else {
+    if (one.attempts.size() > 1) // whatever became of the last try to place it again
+      answer.order.state = venues::order_state::cancelled;
     answer.text = "the exchange does not have this order now, and will not get it again";
   }
   return answer;

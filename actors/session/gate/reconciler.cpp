@@ -222,6 +222,7 @@ void reconciler::on_placed_again(const orders::errand& task, const std::string& 
     const auto* one = core_.find_live(task.intent);
     if (one != nullptr && (orders::wants_again(*one) || orders::may_live(*one))) {
       answer.outcome = outcome::in_doubt;
+      answer.order.state = venues::order_state::unknown;
       answer.text = "the lost order has the new terms, and is placed as soon as it can be; for now: " + answer.text;
     } else if (answer.sent == was_sent::yes) {
       answer.reason = refusal_reason::cancelled;

@@ -294,6 +294,30 @@ SCENARIO("an edit to less than is filled is refused here, and leaves the order e
   CHECK(world.machine().edited.size() == 1);
 }
 
+SCENARIO("an edit that a fill has overtaken leaves the order editable as soon as it was looked up") {
+  quoting_world world;
+  world.quote(0);
+  world.edit(40'000);
+  world.peer_says(venues::request_failed{world.request("edit"), 11008, venues::disposition::gone, "already_filled"});
+  world.peer_says(venues::orders_listed{world.request("order o0"), {world.at(50'000, 1)}});
+  world.edit(41'000);
+  CHECK(world.machine().edited.size() == 2);
+}
+
+SCENARIO("a lost order that the exchange does not take for now keeps the terms of its newest edit") {
+  quoting_world world;
+  world.quote(0);
+  auto gone = world.at(50'000, base::to_unix_ms(world.world.now().wall), 0, order_state::cancelled);
+  gone.cancel_reason = "cancel_on_disconnect";
+  world.peer_says(venues::order_updated{gone});
+  world.peer_says(venues::request_failed{world.request("place"), 10041, venues::disposition::retry, "settlement"});
+  const auto edited = world.ask_gate(session::edit_order{"q0", std::nullopt, units(40'000), 10ms});
+  world.world.pass(11ms);
+  CHECK(edited->value().outcome == outcome::in_doubt);
+  world.world.pass(1s);
+  CHECK(world.machine().placed.back().price == units(40'000));
+}
+
 SCENARIO("average price and time of creation are those of the whole order") {
   orders::intent whole;
   whole.attempts.resize(2);
