@@ -2,6 +2,7 @@
 # Installs what is missing, builds, and runs every test. Ends with ctest's own summary; its exit status is ctest's.
 #
 #   scripts/test.sh           the release build and its tests
+#   scripts/test.sh --ci      with warnings as errors; before that the tests of what reads outside bytes, with sanitizers
 #   scripts/test.sh --full    also whether each header compiles alone; before that everything under the address and
 #                             undefined-behaviour sanitizers, and each fuzz target for 30 s where clang has libFuzzer;
 #                             then random supervision scripts on OTP's own supervisor and on ours, where there is erl
@@ -29,15 +30,23 @@ step() {
   fi
 }
 
-build() {
+configure() {
   cmake --preset "$@" >"build/configure-$1.log" 2>&1 || {
     cat "build/configure-$1.log"
     return 1
   }
-  cmake --build --preset "$1" --parallel "$JOBS"
 }
 
+build() { configure "$@" && cmake --build --preset "$1" --parallel "$JOBS"; }
+
 sanitized_suite() { build asan-ubsan && ctest --preset asan-ubsan --parallel "$JOBS" -LE 'tree|full'; }
+
+# Sockets, disks, exchanges' frames and configuration files.
+sanitized_readers() {
+  local -a tests=(net_tests store_tests venues_tests conf_tests)
+  configure asan-ubsan && cmake --build --preset asan-ubsan --parallel "$JOBS" --target "${tests[@]}" &&
+    ctest --preset asan-ubsan --parallel "$JOBS" -R "^($(IFS='|' && echo "${tests[*]}"))\$"
+}
 
 has_libfuzzer() {
   local probe='extern "C" int LLVMFuzzerTestOneInput(const unsigned char*, unsigned long) { return 0; }'
@@ -120,24 +129,29 @@ full_steps() {
 }
 
 main() {
-  local full=no
+  local full=no ci=no
   case "${1:-}" in
     "") scripts/setup.sh ;;
+    --ci)
+      ci=yes
+      scripts/setup.sh --full
+      ;;
     --full)
       full=yes
       scripts/setup.sh --full
       ;;
     *)
-      printf 'usage: scripts/test.sh [--full]\n' >&2
+      printf 'usage: scripts/test.sh [--ci | --full]\n' >&2
       exit 2
       ;;
   esac
   mkdir -p build
   [[ $full == no ]] || full_steps
+  [[ $ci == no ]] || step "sanitizers: what reads outside bytes" sanitized_readers
 
   headline "release: build"
   local -a strict=()
-  [[ $full == no ]] || strict=(-DCAFNODE_WERROR=ON)
+  [[ $full == no && $ci == no ]] || strict=(-DCAFNODE_WERROR=ON)
   build release ${strict[@]+"${strict[@]}"}
   if [[ $full == yes ]] && command -v erl >/dev/null && command -v erlc >/dev/null; then
     step "OTP: $OTP_SCRIPTS random scripts on its supervisor and on ours" held_against_otp
