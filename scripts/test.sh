@@ -2,7 +2,7 @@
 # Installs what is missing, builds, and runs every test. Ends with ctest's own summary; its exit status is ctest's.
 #
 #   scripts/test.sh           the release build and its tests
-#   scripts/test.sh --ci      with warnings as errors; before that the tests of what reads outside bytes, with sanitizers
+#   scripts/test.sh --ci      with warnings as errors; before that, sanitizers on what reads outside bytes
 #   scripts/test.sh --full    also whether each header compiles alone; before that everything under the address and
 #                             undefined-behaviour sanitizers, and each fuzz target for 30 s where clang has libFuzzer;
 #                             then random supervision scripts on OTP's own supervisor and on ours, where there is erl

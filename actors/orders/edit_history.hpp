@@ -2,6 +2,7 @@
 
 #include "runtime/base/decimal.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <vector>
@@ -21,29 +22,31 @@ struct recent_edits {
   std::vector<order_edit> last; // oldest first
 };
 
-/// The last edits of the newest edited orders of a ledger. It is not part of a snapshot. Pure.
+/// The last edits of the orders of a ledger that were edited last. It is not part of a snapshot. Pure.
 class edit_history {
 public:
   static constexpr std::size_t edits_max = 5;
-  static constexpr std::size_t orders_max = 2'000;
+  static constexpr std::size_t orders_max = 256;
 
   void add(std::uint64_t intent, order_edit edit) {
-    auto& of = orders_[intent];
+    auto& [of, turn] = orders_[intent];
+    turn = ++turns_;
     ++of.count;
     if (of.last.size() == edits_max)
       of.last.erase(of.last.begin());
     of.last.push_back(edit);
-    if (orders_.size() > orders_max) // the oldest order but the one that is being edited
-      orders_.erase(orders_.begin()->first == intent ? std::next(orders_.begin()) : orders_.begin());
+    if (orders_.size() > orders_max)
+      orders_.erase(std::ranges::min_element(orders_, {}, [](const auto& each) { return each.second.second; }));
   }
 
   [[nodiscard]] recent_edits of(std::uint64_t intent) const {
     const auto found = orders_.find(intent);
-    return found == orders_.end() ? recent_edits{} : found->second;
+    return found == orders_.end() ? recent_edits{} : found->second.first;
   }
 
 private:
-  std::map<std::uint64_t, recent_edits> orders_;
+  std::map<std::uint64_t, std::pair<recent_edits, std::uint64_t>> orders_; // with the turn of the last edit
+  std::uint64_t turns_ = 0;
 };
 
 } // namespace cafnode::orders

@@ -125,7 +125,7 @@ void order_dispatcher::dispatch(const order_call<session::cancel_order>& asked) 
     call.asked = at;
   const auto connection = route(call);
   if (connection && !connection->gate() && connection->orders())
-    cancel_while_down(call, *connection);
+    cancel_while_down(call, connection);
   else if (connection)
     ask_gate(call, connection);
 }
@@ -150,7 +150,7 @@ void order_dispatcher::ask_gate(const order_call<Order>& call,
         const bool is_unread = reason == caf::sec::request_receiver_down;
         if constexpr (std::is_same_v<Order, session::cancel_order>)
           if (is_unread)
-            return cancel_while_down(call, *connection);
+            return cancel_while_down(call, connection);
         if (is_unread)
           call.answer->fail(action_fault::unavailable, refusal_reason::not_live,
                             "the order gate ended before it read this: nothing was done; try again");
@@ -163,10 +163,15 @@ void order_dispatcher::ask_gate(const order_call<Order>& call,
 }
 
 void order_dispatcher::cancel_while_down(const order_call<session::cancel_order>& call,
-                                         const session::connection_record& connection) {
+                                         const std::shared_ptr<session::connection_record>& connection) {
   const auto number = ++last_deadline_;
   const auto outcome = std::make_shared<session::order_outcome>();
-  const auto on_durable = [this, number, outcome, answer = std::weak_ptr{call.answer}](order_dispatcher&) {
+  const auto on_durable = [this, number, outcome, ledger = std::weak_ptr{connection->orders()}, name = call.order.name,
+                           answer = std::weak_ptr{call.answer}](order_dispatcher&) {
+    // What became of the order may have become known while the disk took its time.
+    const auto kept = ledger.lock();
+    if (const auto known = kept ? kept->find(name) : std::nullopt; known && !orders::may_live(*known))
+      *outcome = session::cancel_taken(*known, {});
     const auto waiting = answer.lock();
     if (waiting && outcome->outcome == session::outcome::refused)
       waiting->fail(action_fault::refused, outcome->reason, outcome->text);
@@ -180,7 +185,7 @@ void order_dispatcher::cancel_while_down(const order_call<session::cancel_order>
         answer->fail(action_fault::timed_out, refusal_reason::not_durable, "the disk has not taken the cancel in time");
         deadlines_.erase(number);
       });
-  *outcome = session::cancel_while_down(connection, call.order.name, [self = address(), on_durable] {
+  *outcome = session::cancel_while_down(*connection, call.order.name, [self = address(), on_durable] {
     if (const auto still = caf::actor_cast<caf::actor>(self))
       process::tell_anonymous(still, dispatcher_work{on_durable});
   });

@@ -57,7 +57,8 @@ private:
   void ask_pools(const order_call<Order>& call);
   template<class Order>
   void ask_gate(const order_call<Order>& call, const std::shared_ptr<session::connection_record>& connection);
-  void cancel_while_down(const order_call<session::cancel_order>& call, const session::connection_record& connection);
+  void cancel_while_down(const order_call<session::cancel_order>& call,
+                         const std::shared_ptr<session::connection_record>& connection);
   /// A request is open for as long as what this gives is held.
   [[nodiscard]] std::shared_ptr<void> hold_open();
   void end_if_idle();

@@ -28,6 +28,10 @@ set_tests_properties(mutants PROPERTIES LABELS "chaos;full" TIMEOUT 900)
 # Killed 75 ms after its start, while a slow disk held the note of what it had spent.
 add_test(NAME killed_in_set_up COMMAND caf-chaos sim --replay 6022938)
 
+# An edit that was carried out just before somebody else cancelled the order; a cancel that waited for a failing disk.
+add_test(NAME edited_then_cancelled COMMAND caf-chaos sim --replay 7002602)
+add_test(NAME cancelled_while_down COMMAND caf-chaos sim --replay 7002014)
+
 # A remembered address leads to one who has stolen the name of a node that is linked.
 add_test(NAME impostor_dialed COMMAND caf-chaos members --replay 122584)
 

@@ -38,6 +38,7 @@ def bad_input(one):
 def actors(one):
     one.begin("kill_actor", CLIENT)
     wait_for("the client is back", lambda: one.row(CLIENT)["incarnation"] == 2)
+    one.wait_until_live()
     one.begin("freeze_actor", CLIENT, lease_ms=500)
     expect(one.row(CLIENT)["fault"] == "freeze_actor", "the tree does not mark what is frozen")
     one.refused(409, {"run": "other", "type": "kill_actor", "target": CLIENT}, "'test' holds this node")

@@ -144,8 +144,8 @@ bool in_flight_table::may_have_cancelled(const request& what, const venues::requ
 
 void in_flight_table::finish(entry& one, order_outcome answer) {
   const bool is_edit = one.what.kind == kind::edit;
-  if (is_edit && orders::is_over(answer.order.state) &&
-      (answer.outcome == outcome::refused || is_cancelled_by_edit(answer.order))) {
+  if (is_edit && answer.outcome != outcome::done && orders::is_over(answer.order.state) &&
+      (answer.outcome == outcome::refused || answer.order.cancel_reason.starts_with("edit_"))) {
     const bool was_lost_race = answer.code != 0 && answer.reason == refusal_reason::order_in_doubt;
     tell_order_gone(answer);
     if (is_cancelled_by_edit(answer.order) && !was_lost_race)
@@ -185,6 +185,8 @@ void in_flight_table::settle_accepted(entry one, const venues::order_accepted& a
     core_.apply(orders::command::edit_settled{what.label});
   auto answer = outcome_of(core_.book(), what.intent, what.label, outcome::done);
   answer.sent = was_sent::yes;
+  if (is_edit && is_cancelled_by_edit(order))
+    answer.outcome = outcome::refused;
   if (!readable || contradicts) {
     answer.outcome = outcome::in_doubt;
     answer.reason = refusal_reason::order_in_doubt;
