@@ -70,14 +70,14 @@ std::size_t cancel_queue::cancel_matching(const cancel_orders& wanted) {
     core_.apply(orders::command::unwanted{number, {}});
     enqueue(number);
   }
-  const bool is_under_way = mass_ && mass_->token != 0 && !mass_->is_answered;
-  if (wanted.is_account_wide && core_.context.config.gate.exclusive_account && queue_.size() > 1 && !is_under_way)
+  if (wanted.is_account_wide && core_.context.config.gate.exclusive_account && queue_.size() > 1 &&
+      !awaits_mass_cancel())
     mass_ = {wanted.filter.instrument, core_.now().steady + mass_cancel_wait_max};
   return matching.size();
 }
 
 bool cancel_queue::waits_for_mass_cancel(base::time_point at) {
-  if (mass_ && mass_->token != 0 && !mass_->is_answered)
+  if (awaits_mass_cancel())
     return true;
   if (!mass_ || at >= mass_->until) {
     mass_.reset();
@@ -131,7 +131,7 @@ void cancel_queue::serve() {
     else if (!is_under_way) // the reconciler sends it when the connection is live
       answer(intent, core_.is_live ? order_outcome{} : refusal_for(gate_verdict::not_live));
   }
-  if (mass_ && (mass_->token == 0 || mass_->is_answered))
+  if (!awaits_mass_cancel())
     mass_.reset();
 }
 

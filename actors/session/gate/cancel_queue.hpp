@@ -34,7 +34,7 @@ public:
   void serve();
 
   /// While it is not, nothing else is sent.
-  [[nodiscard]] bool empty() const noexcept { return queue_.empty() && !(mass_ && mass_->shown); }
+  [[nodiscard]] bool empty() const noexcept { return queue_.empty() && !awaits_mass_cancel(); }
 
 private:
   struct waiter {
@@ -51,6 +51,8 @@ private:
     bool is_answered = false;
     std::shared_ptr<void> shown{}; // on the board, until it is answered
   };
+
+  [[nodiscard]] bool awaits_mass_cancel() const noexcept { return mass_ && mass_->token != 0 && !mass_->is_answered; }
 
   /// Whether single cancels wait for the mass cancel. Sends it when it can.
   [[nodiscard]] bool waits_for_mass_cancel(base::time_point at);

@@ -121,7 +121,7 @@ SCENARIO("an order that got an unknown error and is not found is refused with th
   }
   const auto again = one.ask_gate(order);
   CHECK((*again)->outcome == outcome::refused);
-  CHECK((*again)->text == "19999 new_lock");
+  CHECK((*again)->text.starts_with("19999 new_lock; that was the answer to the first request"));
   CHECK(one.machine().placed.size() == 1);
 }
 

@@ -78,7 +78,7 @@ SCENARIO("the story of an order is told by time, and what it waits for at the en
         "                         changed since then to 10 at 100\n"
         "1970-01-01 00:00:02.000  filled 4 at 100, fee 0.1 BTC, trade t1\n"
         "1970-01-01 00:00:03.000  the exchange: cancelled, 4 filled: its connection was lost (cancel_on_disconnect)\n"
-        "1970-01-01 00:00:04.000  placed again: 6 at 100, as a.2\n"
+        "1970-01-01 00:00:04.000  placed again, as a.2\n"
         "now it waits for the exchange to say whether it has this order: its request was not answered; it cannot "
         "arrive any more after 1970-01-01 00:00:09.000\n"
         "a is closed for 5s: this is what was last known of it, and the exchange is asked before the connection is "
