@@ -32,6 +32,9 @@ add_test(NAME killed_in_set_up COMMAND caf-chaos sim --replay 6022938)
 add_test(NAME edited_then_cancelled COMMAND caf-chaos sim --replay 7002602)
 add_test(NAME cancelled_while_down COMMAND caf-chaos sim --replay 7002014)
 
+# A spread that trades at zero.
+add_test(NAME fill_at_zero COMMAND caf-chaos sim --replay 7003703)
+
 # A remembered address leads to one who has stolen the name of a node that is linked.
 add_test(NAME impostor_dialed COMMAND caf-chaos members --replay 122584)
 

@@ -84,7 +84,10 @@ void ledger_writer::learn(const venues::fill_report& fill) {
   if (!taken.fill)
     return;
   raise_alarm(taken, fill.order_id);
-  barrier_.publish(core_.context.make_notice(fact::seen(*taken.fill), core_.now(), "filled"));
+  auto seen = fact::seen(*taken.fill);
+  if ((fill.lacks & venues::field_price) == 0) // a combination may trade at zero
+    seen.price = fill.price;
+  barrier_.publish(core_.context.make_notice(std::move(seen), core_.now(), "filled"));
 }
 
 void ledger_writer::raise_alarm(const orders::applied& taken, const std::string& order_id) {
