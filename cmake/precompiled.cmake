@@ -22,9 +22,9 @@ set(cafnode_precompiled_libraries_std fmt::fmt)
 set(cafnode_precompiled_libraries_caf fmt::fmt CAF::core)
 set(cafnode_precompiled_libraries_net fmt::fmt Boost::headers Boost::json)
 
-# With sanitizers, optimizing the tests' own code takes far longer than running it. A set is compiled as its users are.
+# Optimizing the tests' own code takes far longer than running it. A set is compiled as its users are.
 function(cafnode_spare_optimizer target kind)
-  if(CAFNODE_SANITIZE AND kind MATCHES "_test$")
+  if(kind MATCHES "_test$")
     target_compile_options(${target} PRIVATE -O0)
   endif()
 endfunction()

@@ -1,5 +1,5 @@
 # Several sources of a target compiled as one, where a preset has CMAKE_UNITY_BUILD on: a third of the time.
-# Sources whose names would clash are compiled alone (namesakes.py finds them).
+# Sources whose private names would clash go to different batches (batches.py sorts them).
 function(cafnode_unite target)
   if(NOT CMAKE_UNITY_BUILD)
     return()
@@ -7,10 +7,16 @@ function(cafnode_unite target)
   get_target_property(sources ${target} SOURCES)
   list(FILTER sources INCLUDE REGEX "\\.cpp$")
   find_package(Python3 REQUIRED COMPONENTS Interpreter)
-  execute_process(COMMAND ${Python3_EXECUTABLE} "${PROJECT_SOURCE_DIR}/cmake/namesakes.py" "${CMAKE_CURRENT_SOURCE_DIR}"
-    ${sources} OUTPUT_VARIABLE alone COMMAND_ERROR_IS_FATAL ANY)
-  string(REGEX MATCHALL "[^\n]+" alone "${alone}")
+  execute_process(COMMAND ${Python3_EXECUTABLE} "${PROJECT_SOURCE_DIR}/cmake/batches.py" "${PROJECT_SOURCE_DIR}"
+    "${CMAKE_CURRENT_SOURCE_DIR}" ${sources} OUTPUT_VARIABLE batches COMMAND_ERROR_IS_FATAL ANY)
+  string(REGEX MATCHALL "[^\n]+" batches "${batches}")
   # GCC takes them all for headers.
   target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-  set_source_files_properties(${alone} TARGET_DIRECTORY ${target} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
+  set(number 0)
+  foreach(batch IN LISTS batches)
+    separate_arguments(batch)
+    set_source_files_properties(${batch} TARGET_DIRECTORY ${target} PROPERTIES UNITY_GROUP ${number})
+    math(EXPR number "${number} + 1")
+  endforeach()
 endfunction()
