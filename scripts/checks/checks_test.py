@@ -97,8 +97,7 @@ class points_test(sample_case):
         sample = {"a/b.cpp": 'if (CAFNODE_MUTANT(wrong)) x();\nif (CAFNODE_MAYBE("b.rare")) y();\n',
                   "a/CMakeLists.txt": "cafnode_module(a SOURCES c.cpp\n  POINTS b.cpp\n  DEPS x)\n",
                   points.TABLES[0]: 'mutant{"wrong",\n "a/b.cpp", "does it", "rule"},\n',
-                  **dict.fromkeys(points.TABLES[1:], ""),
-                  points.PAGE: "| `wrong` |\n"}
+                  **dict.fromkeys(points.TABLES[1:], "")}
         return points.faults_in(self.tree({**sample, **(files or {})}))
 
     def assert_fault(self, expected, files):
@@ -120,10 +119,9 @@ class points_test(sample_case):
         self.assert_fault("a/b.cpp:2: b.rare stands in a/b.cpp already",
                           {"a/b.cpp": 'CAFNODE_MUTANT(wrong) CAFNODE_MAYBE("b.rare")\nCAFNODE_MAYBE("b.rare")\n'})
 
-    def test_a_mutant_is_in_the_table_with_its_file_and_on_the_page(self):
+    def test_a_mutant_is_in_the_table_with_its_file(self):
         self.assert_fault("is in no table", {points.TABLES[0]: 'mutant{"wrong", "a/c.cpp", "does it", "rule"},\n'})
         self.assert_fault("mutant gone stands nowhere", {points.TABLES[0]: 'mutant{"gone", "a/b.cpp", "", ""},\n'})
-        self.assert_fault("table of mutants", {points.PAGE: "nothing\n"})
 
 
 class floors_test(sample_case):

@@ -2,7 +2,7 @@
 """Named points and mutants (runtime/base/points.hpp) stand where they cost a release nothing, and are in the tables.
 
 They stand in sources, never in headers; a source that has some is listed under POINTS of its module, and no other is.
-Each name stands in one place. Each mutant is in the table of the search, with its file, and on the page of tests.
+Each name stands in one place. Each mutant is in the table of the search, with its file.
 
     points.py --binaries SHIPPED EQUIPPED    the names are in the program EQUIPPED, and none is in SHIPPED
 """
@@ -16,7 +16,6 @@ import tree
 MACROS = "runtime/base/points.hpp"
 TABLES = ("chaos/search/mutants.hpp", "chaos/members/member_mutants.hpp", "chaos/group/group_mutants.hpp",
           "chaos/pool_life/pool_mutants.hpp")
-PAGE = "docs/testing.md"
 USE = re.compile(r'CAFNODE_(MAYBE|MUTANT)\(\s*"?([\w.]+)"?\s*\)')
 ENTRY = re.compile(r'mutant\{\s*"(\w+)",\s*"([\w./]+)"')
 LIST = re.compile(r"\bPOINTS\s((?:\s*[\w/]+\.cpp)+)")
@@ -58,7 +57,6 @@ def place_faults(root, found):
 
 def table_faults(root, found):
     table = dict(entry for one in TABLES for entry in ENTRY.findall(tree.read(root, one)))
-    page = tree.read(root, PAGE)
     mutants = {name: places[0] for (kind, name), places in found.items() if kind == "MUTANT"}
     for name, (path, line) in mutants.items():
         if table.get(name) != path:
@@ -66,8 +64,6 @@ def table_faults(root, found):
     for name in table:
         if name not in mutants:
             yield f"{TABLES[0]}:1: mutant {name} stands nowhere in the product"
-        if f"`{name}`" not in page:
-            yield f"{PAGE}:1: mutant {name} is not in the table of mutants"
 
 
 def faults_in(root):
