@@ -12,6 +12,8 @@ endfunction()
 
 cafnode_check(tree.floors ${Python3_EXECUTABLE} scripts/checks/floors.py)
 cafnode_check(tree.sizes ${Python3_EXECUTABLE} scripts/checks/sizes.py)
+cafnode_check(tree.classes ${Python3_EXECUTABLE} scripts/checks/classes.py)
+cafnode_check(tree.classes_can_fail ${Python3_EXECUTABLE} scripts/checks/classes_test.py)
 cafnode_check(tree.text ${Python3_EXECUTABLE} scripts/checks/text.py)
 cafnode_check(tree.metrics ${Python3_EXECUTABLE} scripts/checks/metrics.py)
 cafnode_check(tree.points ${Python3_EXECUTABLE} scripts/checks/points.py)

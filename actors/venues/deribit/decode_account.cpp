@@ -349,4 +349,9 @@ decode_fault frame_decoder::read_changes(account_changes& to) {
   });
 }
 
+decode_fault frame_decoder::read_positions(std::vector<venues::position_report>& to) {
+  to.clear();
+  return state_->content([&] { return read_position_array(state_->in, to); });
+}
+
 } // namespace cafnode::deribit

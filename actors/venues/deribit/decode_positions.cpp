@@ -81,9 +81,4 @@ bool read_position_array(reader& in, std::vector<venues::position_report>& to) {
   return in.records("positions", to, [&](auto& position) { return read_position(in, position); });
 }
 
-decode_fault frame_decoder::read_positions(std::vector<venues::position_report>& to) {
-  to.clear();
-  return state_->content([&] { return read_position_array(state_->in, to); });
-}
-
 } // namespace cafnode::deribit
