@@ -69,8 +69,8 @@ class Batch:
     private: Names = field(default_factory=dict)
     declared: Names = field(default_factory=dict)
 
-    def fits(self, other: "Batch") -> bool:
-        return self.lines + other.lines <= BATCH_LINES_MAX and not (
+    def fits(self, other: "Batch", lines_max: int) -> bool:
+        return self.lines + other.lines <= lines_max and not (
             clash(other.private, self.private) or clash(other.private, self.declared)
             or clash(self.private, other.declared))
 
@@ -91,18 +91,18 @@ def batch_of(root: pathlib.Path, folder: pathlib.Path, name: str) -> Batch:
     return Batch([name], text_of(source).count("\n"), dict(names_in(source)), declared)
 
 
-def main(root: str, folder: str, *sources: str) -> None:
+def sort_into_batches(root: pathlib.Path, folder: pathlib.Path, sources: list[str], lines_max: int) -> list[list[str]]:
     batches: list[Batch] = []
     for name in sources:
-        single = batch_of(pathlib.Path(root), pathlib.Path(folder), name)
-        home = next((batch for batch in batches if batch.fits(single)), None)
+        single = batch_of(root, folder, name)
+        home = next((batch for batch in batches if batch.fits(single, lines_max)), None)
         if home is None:
             batches.append(single)
         else:
             home.take(single)
-    for batch in batches:
-        print(" ".join(batch.sources))
+    return [batch.sources for batch in batches]
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    for names in sort_into_batches(pathlib.Path(sys.argv[1]), pathlib.Path(sys.argv[2]), sys.argv[3:], BATCH_LINES_MAX):
+        print(" ".join(names))

@@ -4,7 +4,8 @@
 #   scripts/setup.sh          what building, testing and running need
 #   scripts/setup.sh --full   also clang with its sanitizers' runtime (fuzzing), clang-format 14 (the format check),
 #                             Erlang (supervision beside OTP's), and Node.js with npm where there is none (the check
-#                             with a public client library), iproute2 and nftables (a cluster in network namespaces)
+#                             with a public client library), iproute2 and nftables (a cluster in network namespaces),
+#                             and the linters: clang-tidy, flake8, mypy, shellcheck
 #
 # Asks nothing, and changes nothing when all is there. As root, or with sudo.
 set -euo pipefail
@@ -30,7 +31,7 @@ needed_packages() {
 
 # Wanted only for --full; where the archive has no such package, that step of the full run is skipped and says so.
 full_packages() {
-  printf '%s\n' clang clang-format-14 erlang-base iproute2 nftables libraft-dev
+  printf '%s\n' clang clang-format-14 erlang-base iproute2 nftables libraft-dev clang-tidy flake8 mypy shellcheck
   # Wherever they come from: another archive's Node.js does not stand beside Debian's npm.
   if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
     printf '%s\n' nodejs npm

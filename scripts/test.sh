@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds, and runs every test. Ends with ctest's own summary; its exit status is ctest's.
+# Installs what is missing, builds, and runs the tests. Ends with ctest's own summary; its exit status is ctest's.
 #
-#   scripts/test.sh           the release build and its tests
-#   scripts/test.sh --ci      with warnings as errors; before that, sanitizers on what reads outside bytes
+#   scripts/test.sh           the release build and its quick tests (all but those labelled full)
+#   scripts/test.sh --ci      with warnings as errors; also linters, and sanitizers on what reads outside bytes
 #   scripts/test.sh --full    also whether each header compiles alone; before that everything under the address and
 #                             undefined-behaviour sanitizers, and each fuzz target for 30 s where clang has libFuzzer;
 #                             then random supervision scripts on OTP's own supervisor and on ours, where there is erl
@@ -47,6 +47,8 @@ sanitized_readers() {
   configure asan-ubsan && cmake --build --preset asan-ubsan --parallel "$JOBS" --target "${tests[@]}" &&
     ctest --preset asan-ubsan --parallel "$JOBS" -R "^($(IFS='|' && echo "${tests[*]}"))\$"
 }
+
+linters() { python3 scripts/lint.py && python3 scripts/lint_test.py; }
 
 has_libfuzzer() {
   local probe='extern "C" int LLVMFuzzerTestOneInput(const unsigned char*, unsigned long) { return 0; }'
@@ -153,6 +155,7 @@ main() {
   local -a strict=()
   [[ $full == no && $ci == no ]] || strict=(-DCAFNODE_WERROR=ON)
   build release ${strict[@]+"${strict[@]}"}
+  [[ $full == no && $ci == no ]] || step "linters: files that are not exempt" linters
   if [[ $full == yes ]] && command -v erl >/dev/null && command -v erlc >/dev/null; then
     step "OTP: $OTP_SCRIPTS random scripts on its supervisor and on ours" held_against_otp
   fi

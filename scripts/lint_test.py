@@ -1,0 +1,52 @@
+#!/usr/bin/env python3
+"""Each linter fails on a bad new file, passes a good one, and does not look at an exempt one."""
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+LINT = pathlib.Path(__file__).resolve().with_name("lint.py")
+UNTYPED = "def f(a):\n    return a\n"
+# tool, file, good text, bad text, what the finding says
+SAMPLES = [
+    ("clang-tidy", "a/b.cpp", "int* f() { return nullptr; }\n", "int* f() { return 0; }\n", "modernize-use-nullptr"),
+    ("clang-tidy", "a/b.hpp", "struct good {};\n", "struct Bad {};\n", "readability-identifier-naming"),
+    ("clang-tidy", "tests/b.cpp", "int f(int a) { return a; }\n", "int f(int a) { return a - a; }\n", "redundant"),
+    ("flake8", "tests/b.py", "A = 1\n", "import os\n", "F401"),
+    ("mypy", "a/b.py", "def f(a: int) -> int:\n    return a\n", UNTYPED, "no-untyped-def"),
+    ("shellcheck", "a/b.sh", '#!/bin/sh\necho "$1"\n', "#!/bin/sh\necho $1\n", "SC2086"),
+]
+
+
+def lint(tool, files):
+    with tempfile.TemporaryDirectory() as folder:
+        for name, content in {"build/compile_commands.json": "[]", **files}.items():
+            path = pathlib.Path(folder, name)
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_text(content, encoding="utf-8")
+        return subprocess.run([sys.executable, LINT, "--only", tool, "--root", folder, "--build", f"{folder}/build"],
+                              capture_output=True, text=True, check=False)
+
+
+class LintTest(unittest.TestCase):
+    def test_a_bad_new_file_fails(self):
+        for tool, name, _, bad, finding in SAMPLES:
+            with self.subTest(tool=tool, file=name):
+                done = lint(tool, {name: bad})
+                self.assertEqual(1, done.returncode, done.stderr)
+                self.assertIn(finding, done.stdout)
+
+    def test_a_good_new_file_passes_beside_a_bad_exempt_one(self):
+        for tool, name, good, bad, _ in SAMPLES:
+            with self.subTest(tool=tool, file=name):
+                old = name.replace("/b.", "/old.")
+                done = lint(tool, {name: good, old: bad, "scripts/checks/exempt.txt": old})
+                self.assertEqual((0, f"{tool}: clean\n"), (done.returncode, done.stdout), done.stderr)
+
+    def test_tests_need_no_annotations(self):
+        self.assertEqual(0, lint("mypy", {"tests/b.py": UNTYPED}).returncode)
+
+
+if __name__ == "__main__":
+    unittest.main()
