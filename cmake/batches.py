@@ -16,6 +16,7 @@ BATCH_LINES_MAX = 3500  # larger batches save little more, and each edit compile
 TYPE = re.compile(r"(?:template.*>\s*)?(?:struct|class|enum class|enum)\s+(\w+)")
 ALIAS = re.compile(r"(?:using|namespace)\s+(\w+)\s*=")
 OTHER = re.compile(r"[\w\[:<][^(={;]*?[\s*&>](\w+)\s*(?:\(|=|\{|;|\[)")
+FURTHER = re.compile(r", (\w+)(?: = |\{)")  # constexpr int a = 1, b = 2;
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.M)
 NAMESPACE = re.compile(r"^namespace ([\w:]+) \{", re.M)
 
@@ -42,7 +43,8 @@ def names_in(path: pathlib.Path) -> Names:
         if alias := ALIAS.match(line):
             names[alias[1]] = line
         elif inside and (found := TYPE.match(line) or OTHER.match(line)):
-            names[found[1]] = f"{path}: {line}"
+            more = FURTHER.findall(line) if line.startswith("constexpr ") else []
+            names |= dict.fromkeys([found[1], *more], f"{path}: {line}")
     return names
 
 
