@@ -42,7 +42,9 @@ def names_in(path: pathlib.Path) -> Names:
             continue
         if alias := ALIAS.match(line):
             names[alias[1]] = line
-        elif inside and (found := TYPE.match(line) or OTHER.match(line)):
+        elif inside and (found := TYPE.match(line)):
+            names |= dict.fromkeys([found[1], f"{found[1]}::"], f"{path}: {line}")  # a type hides a namespace, too
+        elif inside and (found := OTHER.match(line)):
             more = FURTHER.findall(line) if line.startswith("constexpr ") else []
             names |= dict.fromkeys([found[1], *more], f"{path}: {line}")
     return names
@@ -88,7 +90,9 @@ def batch_of(root: pathlib.Path, folder: pathlib.Path, name: str) -> Batch:
     namespaces = set(NAMESPACE.findall(text_of(source)))
     declared: Names = {}
     for header in sorted(headers_of(root, source)):
-        if header.parent == source.parent or namespaces & set(NAMESPACE.findall(text_of(header))):
+        opened = set(NAMESPACE.findall(text_of(header)))
+        declared |= {f"{part}::": "namespace" for namespace in opened for part in namespace.split("::")}
+        if header.parent == source.parent or namespaces & opened:
             declared |= names_in(header)
     return Batch([name], text_of(source).count("\n"), dict(names_in(source)), declared)
 
