@@ -21,7 +21,7 @@ cluster:                   # other nodes, once this one has a certificate: docs/
   # seeds: "10.0.0.8:7700,10.0.0.9:7700"        # some of the others; they name the rest
   address: 127.0.0.1       # where they reach this one, TCP and UDP
   port: 7700
-  voters: 3                # who is master: docs/master.md
+  voters: 3                # who is master: docs/cluster.md
   placement: spread        # a voter a region; or metro, and
   # metro: tokyo
   preferred: false
