@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Follows "Three machines, from nothing" of docs/cluster.md, line by line, in three network namespaces; then a firewall
+"""Follows "A three-node cluster" of docs/deploy.md, line by line, in three network namespaces; then a firewall
 closes UDP, and then the way between two of them. Ends with 77 where namespaces or nftables cannot be had.
 
     three_machines.py FOLDER_OF_PROGRAMS
@@ -26,7 +26,7 @@ def shell(text, folder=None):
 
 def blocks_of_page():
     """The commands of each block."""
-    part = (ROOT / "docs/cluster.md").read_text().split("## Three machines, from nothing")[1].split("\n## ")[0]
+    part = (ROOT / "docs/deploy.md").read_text().split("## A three-node cluster")[1].split("\n## ")[0]
     return ["\n".join(re.findall(r"^\$ (.*)", block.replace("\\\n", ""), re.M)) for block in part.split("```")[1::2]]
 
 
