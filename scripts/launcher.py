@@ -236,7 +236,7 @@ class launch:
         address = "" if self.control == 7601 else f"CAF_ADDR={self.socket} "
         say(f"ask it yourself      {address}{self.relative(self.bin)}/cafctl status | sup tree | conn ls | event tail")
         if self.arguments.nodes > 2:
-            say("see a pool survive   pkill -9 -f 'name singapore-1'")
+            say("see a pool survive   follow docs/tutorial.md")
         say()
 
     @staticmethod

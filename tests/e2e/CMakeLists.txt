@@ -36,6 +36,10 @@ endforeach()
 add_test(NAME three_machines COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/three_machines.py"
                                      $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(three_machines PROPERTIES LABELS "e2e;full" TIMEOUT 180 SKIP_RETURN_CODE 77)
+# Alone: scripts/run.sh takes its usual ports, and its pool has the default, short timeouts.
+add_test(NAME tutorial COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/tutorial.py"
+                               $<TARGET_FILE_DIR:caf-node>)
+set_tests_properties(tutorial PROPERTIES LABELS e2e TIMEOUT 120 RUN_SERIAL TRUE)
 
 add_test(NAME run_smoke COMMAND "${PROJECT_SOURCE_DIR}/scripts/run.sh" --smoke)
 add_test(NAME cluster_bench COMMAND caf-bench cluster --asks 200 --rounds 2 --idle 1 --nodes 3

@@ -1,0 +1,118 @@
+#!/usr/bin/env python3
+"""Runs the commands of docs/tutorial.md on the real programs, and compares what they print with the page.
+
+    tutorial.py FOLDER_OF_PROGRAMS
+"""
+import os
+import pathlib
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+
+from real_cluster import ROOT
+from real_processes import PATIENCE_SECONDS, expect, failed, wait_for
+
+ELIDED = "..."
+DEMO_ORDERS = 12
+CHANGES_SOMETHING = re.compile(r"kill |cafctl \w+ (move|place|edit|cancel)\b")
+# What differs from run to run, and what stands for it on both sides of a comparison.
+VARYING = [
+    (r"\d{4}-\d\d-\d\d [\d:.]+", "TIME"),
+    (r"(quotes-\d)\.\w+\.\w+\.\w+\.(\w+)\.\w+", r"\1.ATTEMPT-\2"),
+    (r"\b1\d{6}\b", "EXCHANGE-ID"),
+    (r"\b(HEDGE|STANDBY)\b", "FOLLOWER"),
+    (r"^(quotes-\d) [a-z]+-1\b", r"\1 NODE"),
+]
+
+
+def steps_of(page):
+    """Each command of the page, with the lines shown below it."""
+    steps = []
+    for block in page.split("```")[1::2]:
+        for step in re.split(r"^\$ ", block, flags=re.M)[1:]:
+            command, *shown = step.splitlines()
+            steps.append((command, shown))
+    return steps
+
+
+def normalized(lines):
+    for line in filter(None, (" ".join(each.split()) for each in lines)):
+        for pattern, instead in VARYING:
+            line = re.sub(pattern, instead, line)
+        yield line
+
+
+def matches(shown, printed):
+    """`...` stands for any lines where it is alone, and for any text within a line. Nothing shown: anything goes."""
+    pattern = "".join(r"(?:.*\n)*" if line == ELIDED else ".*".join(map(re.escape, line.split(ELIDED))) + r"\n"
+                      for line in normalized(shown or [ELIDED]))
+    return re.fullmatch(pattern, "".join(f"{line}\n" for line in normalized(printed.splitlines()))) is not None
+
+
+class terminal:
+    """The reader's second terminal: it remembers what was exported."""
+
+    def __init__(self, folder, environment):
+        self.folder, self.environment = folder, environment
+        self.exports = []
+        self.printed = ""
+
+    def shows(self, command, shown):
+        done = subprocess.run(["bash", "-ec", "\n".join([*self.exports, command])], cwd=self.folder, text=True,
+                              env=self.environment, capture_output=True, timeout=PATIENCE_SECONDS, check=False)
+        self.printed = f"{done.stdout}{done.stderr}(exit code {done.returncode})"
+        return done.returncode == 0 and matches(shown, done.stdout)
+
+    def follow(self, command, shown):
+        """A command that only looks is repeated until it agrees, since a reader is slower than this test."""
+        try:
+            if CHANGES_SOMETHING.match(command):
+                expect(self.shows(command, shown), "it differs")
+            else:
+                wait_for("it agrees", lambda: self.shows(command, shown))
+        except failed:
+            raise failed("\n".join([f"$ {command}", "the page shows:", *shown, "it printed:", self.printed])) from None
+        if command.startswith("export "):
+            self.exports.append(command)
+        print(f"ok: {command}", flush=True)
+
+
+def checkout_in(folder, binaries):
+    """A built checkout with its own var/, and an environment in which cafctl reaches only its nodes."""
+    for part in ("scripts", "conf"):
+        shutil.copytree(ROOT / part, folder / part)
+    (folder / "build/release").mkdir(parents=True)
+    (folder / "build/release/bin").symlink_to(binaries)
+    inherited = {name: os.environ[name] for name in ("PATH", "LD_LIBRARY_PATH") if name in os.environ}
+    return {**inherited, "CAFNODE_BIN": str(binaries), "XDG_RUNTIME_DIR": str(folder)}
+
+
+def follow_page(folder, binaries):
+    (start, _), export, *steps = steps_of((ROOT / "docs/tutorial.md").read_text(encoding="utf-8"))
+    expect(any(command.startswith("kill -9") for command, _ in steps), "the page kills no node")
+    environment = checkout_in(folder, binaries)
+    reader = terminal(folder, {**environment, "CAF_ADDR": str(folder / "caf-node/tokyo-1.sock")})
+    with subprocess.Popen(["bash", "-c", f"exec {start}"], cwd=folder, env=environment) as launcher:
+        try:
+            reader.follow(*export)
+            reader.follow("cafctl order ls | grep -c 'demo-.* open'", [str(DEMO_ORDERS)])
+            for step in steps:
+                reader.follow(*step)
+        finally:
+            launcher.send_signal(signal.SIGINT)
+    expect(launcher.returncode == 0, f"{start} ended with {launcher.returncode} after Ctrl-C")
+
+
+def main():
+    with tempfile.TemporaryDirectory(prefix="tutorial-") as folder:
+        try:
+            follow_page(pathlib.Path(folder), pathlib.Path(sys.argv[1]).resolve())
+        except failed as why:
+            sys.exit(f"tutorial: {why}")
+
+
+if __name__ == "__main__":
+    main()
