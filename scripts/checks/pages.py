@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What the pages point at is there: links, headings, files and folders of this tree, decision records."""
+"""What the pages point at is there: links, headings, files and folders of this tree."""
 import itertools
 import pathlib
 import re
@@ -8,12 +8,10 @@ import sys
 import tree
 
 HISTORY = {"CHANGELOG.md"}  # tells of what was
-DECISIONS = "docs/decisions"
 LINK = re.compile(r"\[[^\]]*\]\(([^)\s]+)\)")
 SPAN = re.compile(r"`([^`]+)`")
 PATH = re.compile(r"[\w.*{},<>-]+(?:/[\w.*{},<>-]+)+/?")
 FILE = re.compile(r"[a-z]\w*\.(?:cpp|hpp|py|sh|cmake|md|supp)")
-RECORD = re.compile(r"(?<![\w.,/-])(00\d\d)(?![\w.,-])")
 
 
 def pages(root):
@@ -63,20 +61,12 @@ def name_faults(root, page, text, tops, names):
             yield f"no file of the tree is called '{span}'"
 
 
-def record_faults(root, text):
-    for number in RECORD.findall(text):
-        if not any((root / DECISIONS).glob(f"{number}-*.md")):
-            yield f"there is no decision record {number}"
-
-
 def faults_of(root, page, tops, names):
     inside = False
     for number, line in enumerate(tree.read(root, page).split("\n"), 1):
         if line.startswith("```"):
             inside = not inside
         found = [] if inside else [link_faults(root, page, line), name_faults(root, page, line, tops, names)]
-        if page.as_posix().startswith("docs/") and not inside:
-            found.append(record_faults(root, line))
         yield from (f"{page}:{number}: {fault}" for fault in itertools.chain.from_iterable(found))
 
 
