@@ -1,4 +1,5 @@
 # Whole lives of a node under faults, judged by the exchange's log.
+add_subdirectory(driver)
 add_subdirectory(ways)
 add_subdirectory(shim)
 add_subdirectory(network)
@@ -17,8 +18,8 @@ add_subdirectory(pool_life)
 
 cafnode_program(caf-chaos POINTS PRECOMPILED caf
   SOURCES life_script.cpp main.cpp members_command.cpp report_command.cpp run_again.cpp run_command.cpp
-          script_command.cpp consensus_command.cpp script_line.cpp shim_command.cpp
-          sim_command.cpp sim_line.cpp
+          script_command.cpp script_line.cpp shim_command.cpp
+          sim_command.cpp sim_line.cpp simulation_commands.cpp
           stop_signals.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_life cafnode::chaos_members cafnode::chaos_processes cafnode::chaos_report
        cafnode::chaos_group cafnode::chaos_pool_life cafnode::chaos_script

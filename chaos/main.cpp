@@ -1,12 +1,8 @@
-#include "chaos/consensus_command.hpp"
 #include "chaos/judge/tables.hpp"
-#include "chaos/members_command.hpp"
-#include "chaos/pool_life/pool_search.hpp"
 #include "chaos/report_command.hpp"
 #include "chaos/script_line.hpp"
-#include "chaos/search/mutants_command.hpp"
 #include "chaos/shim_command.hpp"
-#include "chaos/sim_line.hpp"
+#include "chaos/simulation_commands.hpp"
 #include "runtime/base/standard_output.hpp"
 
 #include <CLI/CLI.hpp>
@@ -14,7 +10,6 @@
 #include <cstdio>
 #include <exception>
 #include <functional>
-#include <thread>
 
 namespace {
 
@@ -22,39 +17,6 @@ using namespace cafnode::chaos;
 
 /// What the command line asks for; gives the program's exit code.
 using command = std::function<int()>;
-
-void add_mutants(CLI::App& app, mutants_options& options, command& chosen) {
-  auto* mutants = app.add_subcommand("mutants", "Whether lives notice the mistakes that can be switched on");
-  mutants->add_option("--first", options.first, "The first seed")
-      ->capture_default_str()
-      ->check(CLI::Range(1, 2'000'000'000));
-  mutants->add_option("--seeds", options.seeds, "Lives until a mutant counts as missed")
-      ->capture_default_str()
-      ->check(CLI::Range(1, 1'000'000)); // as far as the next range
-  mutants->add_option("--ranges", options.ranges, "Ranges of seeds in which each is looked for")
-      ->capture_default_str()
-      ->check(CLI::Range(1, 100));
-  mutants->add_option("--processes", options.processes, "At once; one for each core")->check(CLI::Range(1, 256));
-  mutants->add_option("--only", options.only, "One mutant");
-  mutants->callback([&options, &chosen] { chosen = [&options] { return run_mutants(options); }; });
-}
-
-void add_pools(CLI::App& app, pool_search& options, command& chosen) {
-  auto* lives = app.add_subcommand("pools", "Lives of 3 and 5 nodes with a pool, under orders");
-  options.processes = std::max(1U, std::thread::hardware_concurrency());
-  lives->add_option("--first", options.first, "The first seed")
-      ->capture_default_str()
-      ->check(CLI::Range(1, 2'000'000'000));
-  lives->add_option("--seeds", options.seeds, "How many lives")
-      ->capture_default_str()
-      ->check(CLI::Range(1, 100'000'000));
-  lives->add_option("--processes", options.processes, "At once; one for each core")->check(CLI::Range(1, 256));
-  lives->add_option("--replay", options.replay, "One life again, with its story; shrunk, if it breaks a rule")
-      ->check(CLI::Range(1, 2'100'000'000));
-  lives->add_option("--mutant", options.mutant, "With this mistake switched on");
-  lives->add_flag("--mutants", options.hunts, "Instead: after how many lives each mistake is noticed");
-  lives->callback([&options, &chosen] { chosen = [&options] { return search_pools(options); }; });
-}
 
 void add_report(CLI::App& app, report_options& options, command& chosen) {
   auto* report = app.add_subcommand("report", "What a run of a script left, from its journal");
@@ -103,13 +65,7 @@ int main(int argc, char** argv) {
   CLI::App app{"caf-chaos: lives of a node under faults, judged by the exchange's log", "caf-chaos"};
   app.require_subcommand(1);
   command chosen;
-  add_sim_command(app, chosen);
-  add_members_command(app, chosen);
-  add_consensus_command(app, chosen);
-  pool_search pools;
-  add_pools(app, pools, chosen);
-  mutants_options mistakes;
-  add_mutants(app, mistakes, chosen);
+  add_simulation_commands(app, chosen);
   shim_options between;
   add_shim(app, between, chosen);
   report_options reports;

@@ -1,13 +1,12 @@
 #include "chaos/sim_line.hpp"
 
-#include "chaos/seed_text.hpp"
+#include "chaos/search/node_simulation.hpp"
 #include "chaos/sim_command.hpp"
+#include "chaos/simulation_commands.hpp"
 
 #include <CLI/CLI.hpp>
 
 #include <memory>
-#include <optional>
-#include <thread>
 
 namespace cafnode::chaos {
 
@@ -24,11 +23,9 @@ void add_size(CLI::App& sim, life_size& size) {
   sim.add_option("--faults", size.faults, "In each life")->capture_default_str()->check(CLI::Range(0, 10'000));
 }
 
-int run(const sim_options& options, const std::optional<std::uint64_t>& replay, std::uint64_t hours) {
-  if (replay)
-    return replay_seed(*replay, options.batch.size);
+int run(const sim_options& options, std::uint64_t hours) {
   if (hours != 0)
-    return run_long({options.batch.first, std::chrono::hours{hours}, options.batch.size});
+    return run_long({options.search.first, std::chrono::hours{hours}, options.size});
   return run_sim(options);
 }
 
@@ -37,31 +34,18 @@ int run(const sim_options& options, const std::optional<std::uint64_t>& replay, 
 void add_sim_command(CLI::App& app, std::function<int()>& chosen) {
   struct line {
     sim_options options;
-    std::optional<std::uint64_t> replay;
     std::uint64_t hours = 0;
   };
 
   const auto said = std::make_shared<line>();
-  auto& batch = said->options.batch;
-  batch.processes = std::max(1U, std::thread::hardware_concurrency());
-  auto* sim = app.add_subcommand("sim", "Whole lives in virtual time, from seeds");
-  sim->add_option("--first", batch.first, "The first seed")->capture_default_str()->check(CLI::Range(1, 2'000'000'000));
-  sim->add_option("--seeds", batch.seeds, "How many lives")->capture_default_str()->check(CLI::Range(1, 10'000'000));
-  sim->add_option("--processes", batch.processes, "That live at once")
-      ->capture_default_str()
-      ->check(CLI::Range(1, 256));
-  add_size(*sim, batch.size);
-  sim->add_option("--shrink", said->options.shrink_tries, "Lives to make a failing one smaller; 0: leave it")
-      ->capture_default_str()
-      ->check(CLI::Range(0, 100'000));
+  auto* sim = &add_search_command(app, node_simulation{batch_options{}}.info(), said->options.search);
+  add_size(*sim, said->options.size);
   sim->add_option("--script-out", said->options.script_out,
                   "Write the first failing life, made smaller, there as a script; printed, unless said");
-  auto* replay =
-      sim->add_option("--replay", said->replay, "Live this seed only, and tell the whole story")->check(why_no_seed);
   sim->add_option("--hours-virtual", said->hours, "One life of so many hours instead, watched for growth")
       ->check(CLI::Range(1, 10'000))
-      ->excludes(replay);
-  sim->callback([said, &chosen] { chosen = [said] { return run(said->options, said->replay, said->hours); }; });
+      ->excludes("--replay", "--mutant", "--mutants");
+  sim->callback([said, &chosen] { chosen = [said] { return run(said->options, said->hours); }; });
 }
 
 } // namespace cafnode::chaos

@@ -11,7 +11,6 @@ namespace {
 using namespace consensus;
 using namespace std::chrono_literals;
 
-constexpr std::int64_t strikes_max = 40;
 constexpr int stormy_units = 30;
 constexpr int bound_patiences = 25; // and three stalls: so long after the last fault a master has come, and has lasted
 constexpr int lasting_patiences = 2;
@@ -94,7 +93,7 @@ private:
     const auto calm = chance_.chance(1, 10) ? duration{} : 5 * unit_;
     const auto lasts = stormy_units * unit_;
     duration at{};
-    for (auto left = chance_.between(3, strikes_max); left > 0; --left) {
+    for (auto left = chance_.between(3, std::int64_t{group_faults_max}); left > 0; --left) {
       at = (at + duration{chance_.between(0, one_of<duration>(chance_, {reach_ * 4, unit_, lasts}).count())}) % lasts;
       if (const auto seed = chance_.next(); (wanted_.spared >> left & 1U) == 0)
         world_.after(calm + at, [this, &faults, seed] {
@@ -166,18 +165,9 @@ group_verdict live_as_group(const group_wish& wanted) {
   std::optional<one_mutant> mutated;
   if (!wanted.mutant.empty())
     mutated.emplace(wanted.mutant);
-  return group_life{wanted}.run();
-}
-
-group_wish shrunk(group_wish failing) {
-  const auto violation = live_as_group(failing).violation;
-  for (std::int64_t each = 0; each < 2 * strikes_max && !violation.empty(); ++each) {
-    auto smaller = failing;
-    smaller.spared |= std::uint64_t{2} << each % strikes_max;
-    if (smaller.spared != failing.spared && live_as_group(smaller).violation == violation)
-      failing = smaller;
-  }
-  return failing;
+  auto verdict = group_life{wanted}.run();
+  verdict.mutant_reached = mutated && mutated->was_reached();
+  return verdict;
 }
 
 } // namespace cafnode::chaos

@@ -10,6 +10,8 @@ namespace cafnode::chaos {
 /// What lives have been through: none may stay at zero, or they prove nothing of it.
 inline constexpr std::array<std::string_view, 5> group_teeth{"faults", "leaders", "commits", "rosters", "snapshots"};
 
+inline constexpr std::size_t group_faults_max = 40; // in one run
+
 struct group_wish {
   std::uint64_t seed = 1;
   std::string mutant{};
@@ -22,6 +24,7 @@ struct group_verdict {
   std::array<std::uint64_t, group_teeth.size()> teeth{};
   std::uint64_t fingerprint = 0;
   std::string story;
+  bool mutant_reached = false;
 };
 
 /// One life of a group of 3, 5 or 7: users and faults; then a majority is left alone while what befell the others stays

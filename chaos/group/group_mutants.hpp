@@ -1,18 +1,13 @@
 #pragma once
 
+#include "chaos/driver/mutant.hpp"
+
 #include <array>
-#include <cstdint>
-#include <string_view>
 
 namespace cafnode::chaos {
 
 /// A wrong behaviour of the log or its master that can be switched on. Most were bugs of other implementations.
-struct group_mutant {
-  std::string_view name;
-  std::string_view file;
-  std::string_view mistake;
-  std::uint64_t life; // the first that noticed it when this was written; 0: only a scenario does
-};
+using group_mutant = driver::mutant;
 
 inline constexpr std::array group_mutants{
     group_mutant{"stepping_down_frees_vote", "runtime/consensus/core/replica.cpp",

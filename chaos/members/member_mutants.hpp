@@ -1,18 +1,13 @@
 #pragma once
 
+#include "chaos/driver/mutant.hpp"
+
 #include <array>
-#include <cstdint>
-#include <string_view>
 
 namespace cafnode::chaos {
 
 /// A wrong behaviour of a cluster's membership that can be switched on: what the lives have to notice.
-struct member_mutant {
-  std::string_view name;
-  std::string_view file;    // where it stands
-  std::string_view mistake; // what it does wrong
-  std::uint64_t life;       // the first that noticed it when it was written down: where to begin to look
-};
+using member_mutant = driver::mutant;
 
 inline constexpr std::array member_mutants{
     member_mutant{"dead_life_believed", "runtime/cluster/members/membership.cpp",

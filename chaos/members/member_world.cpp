@@ -1,5 +1,5 @@
+#include "chaos/group/one_mutant.hpp"
 #include "chaos/members/member_life.hpp"
-#include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
 
@@ -12,18 +12,6 @@ namespace {
 constexpr auto tick = 200ms;
 constexpr auto quiet_end = 30s; // without a fault, at the end
 constexpr std::size_t violations_max = 5;
-
-class points final : public base::point_desk {
-public:
-  explicit points(std::string mutant) : mutant_{std::move(mutant)} {}
-
-  bool fires(std::string_view) override { return false; }
-
-  bool is_on(std::string_view mutant) override { return mutant == mutant_; }
-
-private:
-  std::string mutant_;
-};
 
 } // namespace
 
@@ -150,9 +138,10 @@ void member_life::turn(member_process& one) {
 }
 
 members_verdict live_as_members(const members_options& options) {
-  points desk{options.mutant};
-  const base::point_scope scope{desk};
-  return member_life{options}.run();
+  one_mutant mutated{options.mutant};
+  auto verdict = member_life{options}.run();
+  verdict.mutant_reached = mutated.was_reached();
+  return verdict;
 }
 
 } // namespace cafnode::chaos

@@ -21,6 +21,7 @@ struct members_verdict {
   std::uint64_t fingerprint = 0; // of all that happened: the same seed gives the same
   std::uint32_t restarts = 0, cuts = 0, one_way_cuts = 0, freezes = 0, leaves = 0, impostors = 0, forgotten = 0;
   std::uint32_t raised = 0, names_taken = 0, links = 0;
+  bool mutant_reached = false;
 };
 
 /// One life: some nodes come, go, freeze, are cut off and are forgotten; then it is quiet, and all that live have to

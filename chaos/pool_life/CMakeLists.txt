@@ -1,5 +1,5 @@
 # Whole lives of a cluster with a pool, from seeds.
 cafnode_module(chaos_pool_life PRECOMPILED caf
-  HEADERS pool_life.hpp pool_mutants.hpp pool_plan.hpp pool_search.hpp
-  SOURCES pool_life.cpp pool_plan.cpp pool_search.cpp
-  DEPS cafnode::chaos_life cafnode::chaos_script cafnode::chaos_search)
+  HEADERS pool_life.hpp pool_mutants.hpp pool_plan.hpp pool_simulation.hpp
+  SOURCES pool_life.cpp pool_plan.cpp pool_simulation.cpp
+  DEPS cafnode::chaos_driver cafnode::chaos_life cafnode::chaos_script cafnode::chaos_search)

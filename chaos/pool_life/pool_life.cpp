@@ -220,7 +220,9 @@ pool_verdict live_pool(const pool_life_plan& plan, bool tells) {
   if (plan.mood != pool_mood::storm)
     points.silence();
   const base::point_scope asked{points};
-  return pool_life{plan, points}.run(tells);
+  auto verdict = pool_life{plan, points}.run(tells);
+  verdict.mutant_reached = points.mutant_reached() > 0;
+  return verdict;
 }
 
 } // namespace cafnode::chaos

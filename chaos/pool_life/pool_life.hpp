@@ -24,6 +24,7 @@ struct pool_verdict {
   std::map<std::string_view, std::size_t> teeth;
   std::uint64_t fingerprint = 0; // of the exchange's log
   std::string story;             // where it was asked for
+  bool mutant_reached = false;
 };
 
 /// Real nodes, log, pools and ledgers against the simulator, in virtual time; the same plan gives the same.

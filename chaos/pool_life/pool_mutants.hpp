@@ -1,16 +1,13 @@
 #pragma once
 
+#include "chaos/driver/mutant.hpp"
+
 #include <array>
-#include <string_view>
 
 namespace cafnode::chaos {
 
 /// A wrong behaviour of the pools that can be switched on.
-struct pool_mutant {
-  std::string_view name;
-  std::string_view file;
-  std::string_view mistake;
-};
+using pool_mutant = driver::mutant;
 
 inline constexpr std::array pool_mutants{
     pool_mutant{"sent_uncommitted", "actors/pool/berth.cpp", "sends an order before the log has its plan"},

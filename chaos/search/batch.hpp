@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/driver/sweep.hpp"
 #include "chaos/judge/tally.hpp"
 #include "chaos/plan/life_plan.hpp"
 
@@ -21,11 +22,7 @@ struct batch_options {
 };
 
 /// A life that failed.
-struct failed_life {
-  std::uint64_t seed = 0;
-  std::string rule; // the first that it broke; "crashed", "endless", "not_the_same"
-  std::string text; // what is held against it, or how it ended
-};
+using failed_life = driver::failure;
 
 /// What all lives of a batch came to.
 struct batch_report {
@@ -35,12 +32,7 @@ struct batch_report {
   std::size_t fills = 0;
   std::map<std::string, std::size_t> hits; // of faults, by type
   tally found;
-  std::vector<failed_life> failed; // by seed; at most `failed_max`
-
-  static constexpr std::size_t failed_max = 1000;
-
-  /// Why the batch is red, a sentence each; empty: it is not.
-  [[nodiscard]] std::vector<std::string> why_red() const;
+  std::vector<failed_life> failed; // by seed; bounded as in `driver::sweep_report`
 };
 
 /// Lives them all, a share of them a second time: in another process, and as another one of the lives that it lives.

@@ -78,8 +78,8 @@ public:
   helpers(const helpers&) = delete;
   helpers& operator=(const helpers&) = delete;
 
-  void run(std::size_t count) {
-    for (std::size_t begun = 0; begun < count || !running_.empty(); listen())
+  void run(std::size_t count, const std::function<bool()>& is_enough) {
+    for (std::size_t begun = 0; (begun < count || !running_.empty()) && !(is_enough && is_enough()); listen())
       while (running_.size() < options_.processes && begun < count) {
         const auto next = std::min(begun + options_.jobs_each, count);
         begin(begun, next);
@@ -167,8 +167,9 @@ private:
 
 } // namespace
 
-void job_pool::run(std::size_t count, const worker& work, const taker& take) const {
-  helpers{options_, work, take}.run(count);
+void job_pool::run(std::size_t count, const worker& work, const taker& take,
+                   const std::function<bool()>& is_enough) const {
+  helpers{options_, work, take}.run(count, is_enough);
 }
 
 } // namespace cafnode::chaos

@@ -37,8 +37,8 @@ public:
 
   explicit job_pool(options wanted) : options_{wanted} {}
 
-  /// Does the jobs 0 to `count`; tells each as it ends, in no order.
-  void run(std::size_t count, const worker& work, const taker& take) const;
+  /// Does the jobs 0 to `count`; tells each as it ends, in no order. Once `is_enough` holds, the rest is given up.
+  void run(std::size_t count, const worker& work, const taker& take, const std::function<bool()>& is_enough = {}) const;
 
 private:
   options options_;

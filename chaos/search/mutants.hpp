@@ -1,20 +1,14 @@
 #pragma once
 
+#include "chaos/driver/mutant.hpp"
+
 #include <array>
-#include <string_view>
 
 namespace cafnode::chaos {
 
-/// A wrong behaviour that can be switched on in the product's own code (CAFNODE_MUTANT): what the judge has to notice.
-struct mutant {
-  std::string_view name;
-  std::string_view file;    // where it stands
-  std::string_view mistake; // what it does wrong
-  std::string_view rule;    // of the judge, which it must break
-  std::size_t nodes = 1;    // of the lives in which it is looked for
-};
+using driver::mutant;
 
-/// All there are. scripts/checks/points.py holds the table to the code, and the page of tests to the table.
+/// Those of `caf-chaos sim`.
 inline constexpr std::array mutants{
     // What becomes of orders when a connection, or their gate, is lost.
     mutant{"loss_is_release", "actors/orders/ledger.cpp", "takes the end of a connection for the end of its orders",

@@ -1,8 +1,6 @@
 #include "chaos/search/shrink.hpp"
 
 #include <algorithm>
-#include <set>
-#include <string>
 #include <utility>
 #include <vector>
 
@@ -12,130 +10,138 @@ using namespace std::chrono_literals;
 
 namespace {
 
-class shrinker {
-public:
-  shrinker(life_plan plan, const still_fails& fails, std::size_t tries_max)
-      : best_{std::move(plan)}, fails_{fails}, tries_left_{tries_max}, tries_max_{tries_max} {}
-
-  shrunk run() {
-    try_out([](life_plan& plan) { plan.lasting.reset(); });
-    drop_kinds_of_faults();
-    drop(&life_plan::faults);
-    drop(&life_plan::others);
-    drop(&life_plan::operations);
-    drop(&life_plan::faults); // some were needed only for requests that are gone
-    make_plain();
-    shorten();
-    return {std::move(best_), tries_max_ - tries_left_};
-  }
-
-private:
-  /// Keeps what `change` makes of the best plan if that still fails.
-  template<class Change>
-  bool try_out(const Change& change) {
-    if (tries_left_ == 0)
-      return false;
-    auto candidate = best_;
-    change(candidate);
-    --tries_left_;
-    if (!fails_(candidate))
-      return false;
-    best_ = std::move(candidate);
-    return true;
-  }
-
-  void drop_kinds_of_faults() {
-    std::set<std::string> types;
-    for (const auto& fault : best_.faults)
-      types.insert(fault.what.type);
-    for (const auto& type : types)
-      try_out([&type](life_plan& plan) {
-        std::erase_if(plan.faults, [&type](const planned_fault& fault) { return fault.what.type == type; });
-      });
-  }
-
-  /// Delta debugging (Zeller): takes out halves, then quarters, down to single things.
-  template<class Thing>
-  void drop(std::vector<Thing> life_plan::*list) {
-    auto length = (best_.*list).size();
-    while (length > 0 && tries_left_ > 0) {
-      bool dropped = false;
-      for (std::size_t from = 0; from < (best_.*list).size();) {
-        const auto gone = try_out([&](life_plan& plan) {
-          auto& things = plan.*list;
-          const auto first = things.begin() + static_cast<std::ptrdiff_t>(from);
-          things.erase(first, first + static_cast<std::ptrdiff_t>(std::min(length, things.size() - from)));
-        });
-        dropped = dropped || gone;
-        if (!gone)
-          from += length;
-      }
-      if (length > 1 || !dropped)
-        length /= 2;
-    }
-  }
-
-  /// Nothing drawn where it need not be.
-  void make_plain() {
-    try_out([](life_plan& plan) { plan.world.travel_most = plan.world.travel_least; });
-    try_out([](life_plan& plan) { plan.world.exchange_settings = "{}"; });
-    try_out([](life_plan& plan) { plan.world.order = base::order_policy::first_come; });
-    try_out([](life_plan& plan) {
-      for (auto& node : plan.world.nodes) {
-        node.order = base::order_policy::first_come;
-        node.drift_ppm = 0;
-        node.ahead = 0us;
-        node.messages_per_turn = node_plan{}.messages_per_turn;
-      }
-    });
-    for (std::size_t index = 0; index < best_.operations.size(); ++index)
-      try_out([index](life_plan& plan) {
-        auto& one = plan.operations[index];
-        one.post_only = one.reduce_only = one.immediate = false;
-      });
-  }
-
-  void shorten() {
-    try_out([](life_plan& plan) { round_times(plan); });
-    try_out([](life_plan& plan) { plan.size.span = std::min(plan.size.span, last_thing(plan) + 1s); });
-    for (std::size_t index = 0; index < best_.faults.size(); ++index)
-      while (best_.faults[index].what.lasts > 1ms &&
-             try_out([index](life_plan& plan) { plan.faults[index].what.lasts /= 2; }))
-        continue;
-  }
-
-  static void round_times(life_plan& plan) {
-    const auto round = [](auto& things) {
-      for (auto& one : things)
-        one.at = std::chrono::round<std::chrono::milliseconds>(one.at);
-    };
-    round(plan.faults);
-    round(plan.others);
-    round(plan.operations);
-  }
-
-  static std::chrono::milliseconds last_thing(const life_plan& plan) {
-    auto last = 0us;
-    const auto look = [&last](const auto& things) {
-      for (const auto& one : things)
-        last = std::max(last, one.at);
-    };
-    look(plan.faults);
-    look(plan.others);
-    look(plan.operations);
-    return std::chrono::ceil<std::chrono::milliseconds>(last);
-  }
-
-  life_plan best_;
-  const still_fails& fails_;
-  std::size_t tries_left_;
-  std::size_t tries_max_;
+/// The lists of steps, in the order in which the shrinker tries them.
+enum plan_list : std::uint8_t {
+  lasting_fault,
+  fault_types, // each by the index of its first fault
+  single_faults,
+  others_requests,
+  user_requests,
+  world_variety, // by `variety`
+  order_flags,   // by the index of the request
+  time_detail,   // by `timing`
+  fault_lengths, // each step halves one fault
+  plan_lists,
 };
+
+enum variety : std::uint8_t { travel_jitter, exchange_settings, turn_order, node_quirks, varieties };
+
+enum timing : std::uint8_t { microseconds_in_times, idle_end, timings };
+
+constexpr std::size_t halvings_max = 64; // of one fault
+
+std::size_t first_of_type(const life_plan& plan, std::size_t fault) {
+  const auto is_alike = [&](const planned_fault& one) { return one.what.type == plan.faults[fault].what.type; };
+  return static_cast<std::size_t>(std::ranges::find_if(plan.faults, is_alike) - plan.faults.begin());
+}
+
+bool keeps_fault(const life_plan& plan, std::size_t fault, const driver::omissions& omitted) {
+  return !omitted.has(single_faults, fault) && !omitted.has(fault_types, first_of_type(plan, fault));
+}
+
+std::size_t halvings_of(std::size_t fault, const driver::omissions& omitted) {
+  std::size_t count = 0;
+  while (omitted.has(fault_lengths, fault * halvings_max + count))
+    ++count;
+  return count;
+}
+
+std::chrono::milliseconds length_of(const life_plan& plan, std::size_t fault, const driver::omissions& omitted) {
+  return std::chrono::milliseconds{plan.faults[fault].what.lasts.count() >> halvings_of(fault, omitted)};
+}
+
+void reduce_faults(life_plan& plan, const driver::omissions& omitted) {
+  std::vector<planned_fault> rest;
+  for (std::size_t fault = 0; fault < plan.faults.size(); ++fault)
+    if (keeps_fault(plan, fault, omitted))
+      rest.emplace_back(plan.faults[fault]).what.lasts = length_of(plan, fault, omitted);
+  plan.faults = std::move(rest);
+  if (omitted.has(lasting_fault, 0))
+    plan.lasting.reset();
+}
+
+void reduce_requests(life_plan& plan, const driver::omissions& omitted) {
+  for (std::size_t index = 0; index < plan.operations.size(); ++index)
+    if (auto& one = plan.operations[index]; omitted.has(order_flags, index))
+      one.post_only = one.reduce_only = one.immediate = false;
+  omitted.apply(user_requests, plan.operations);
+  omitted.apply(others_requests, plan.others);
+}
+
+/// Nothing drawn where it need not be.
+void make_plain(world_plan& world, const driver::omissions& omitted) {
+  if (omitted.has(world_variety, travel_jitter))
+    world.travel_most = world.travel_least;
+  if (omitted.has(world_variety, exchange_settings))
+    world.exchange_settings = "{}";
+  if (omitted.has(world_variety, turn_order))
+    world.order = base::order_policy::first_come;
+  if (!omitted.has(world_variety, node_quirks))
+    return;
+  for (auto& node : world.nodes) {
+    node.order = base::order_policy::first_come;
+    node.drift_ppm = 0;
+    node.ahead = 0us;
+    node.messages_per_turn = node_plan{}.messages_per_turn;
+  }
+}
+
+void shorten(life_plan& plan, const driver::omissions& omitted) {
+  auto last = 0us;
+  const auto look = [&](auto& things) {
+    for (auto& one : things) {
+      if (omitted.has(time_detail, microseconds_in_times))
+        one.at = std::chrono::round<std::chrono::milliseconds>(one.at);
+      last = std::max(last, one.at);
+    }
+  };
+  look(plan.faults);
+  look(plan.others);
+  look(plan.operations);
+  if (omitted.has(time_detail, idle_end))
+    plan.size.span = std::min(plan.size.span, std::chrono::ceil<std::chrono::milliseconds>(last) + 1s);
+}
 
 } // namespace
 
+driver::step_lists removable_steps(const life_plan& whole, const driver::omissions& omitted) {
+  driver::step_lists lists(plan_lists);
+  lists[lasting_fault] = driver::all_steps(whole.lasting ? 1 : 0);
+  lists[others_requests] = driver::all_steps(whole.others.size());
+  lists[user_requests] = driver::all_steps(whole.operations.size());
+  lists[world_variety] = driver::all_steps(varieties);
+  lists[time_detail] = driver::all_steps(timings);
+  for (std::size_t fault = 0; fault < whole.faults.size(); ++fault) {
+    if (!keeps_fault(whole, fault, omitted))
+      continue;
+    lists[single_faults].push_back(fault);
+    if (const auto type = first_of_type(whole, fault); std::ranges::count(lists[fault_types], type) == 0)
+      lists[fault_types].push_back(type);
+    if (length_of(whole, fault, omitted) > 1ms)
+      lists[fault_lengths].push_back(fault * halvings_max + halvings_of(fault, omitted));
+  }
+  for (std::size_t index = 0; index < whole.operations.size(); ++index)
+    if (const auto& one = whole.operations[index];
+        !omitted.has(user_requests, index) && (one.post_only || one.reduce_only || one.immediate))
+      lists[order_flags].push_back(index);
+  return lists;
+}
+
+life_plan reduced(life_plan whole, const driver::omissions& omitted) {
+  if (omitted.empty())
+    return whole;
+  reduce_faults(whole, omitted);
+  reduce_requests(whole, omitted);
+  make_plain(whole.world, omitted);
+  shorten(whole, omitted);
+  return whole;
+}
+
 shrunk shrink(life_plan plan, const still_fails& fails, std::size_t tries_max) {
-  return shrinker{std::move(plan), fails, tries_max}.run();
+  const auto small =
+      driver::shrink([&](const driver::omissions& omitted) { return removable_steps(plan, omitted); },
+                     [&](const driver::omissions& omitted) { return fails(reduced(plan, omitted)); }, tries_max);
+  return {reduced(std::move(plan), small.omitted), small.tries};
 }
 
 } // namespace cafnode::chaos

@@ -1,11 +1,18 @@
 #pragma once
 
+#include "chaos/driver/shrinker.hpp"
 #include "chaos/plan/life_plan.hpp"
 
 #include <cstddef>
 #include <functional>
 
 namespace cafnode::chaos {
+
+/// What a plan can still do without, for the driver's shrinker.
+[[nodiscard]] driver::step_lists removable_steps(const life_plan& whole, const driver::omissions& omitted);
+
+/// The plan without these steps.
+[[nodiscard]] life_plan reduced(life_plan whole, const driver::omissions& omitted);
 
 /// Whether a plan still fails in the way that is looked into: the same rule, the same kind of story.
 using still_fails = std::function<bool(const life_plan&)>;

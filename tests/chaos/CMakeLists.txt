@@ -1,3 +1,4 @@
+add_subdirectory(driver)
 add_subdirectory(judge)
 add_subdirectory(members)
 add_subdirectory(report)

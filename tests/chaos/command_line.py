@@ -38,9 +38,16 @@ def all_wrong(program, folder):
     yield wrong(program, ["sim", "--replay", "0", "--operations", "1"], 0, "seed 0: fingerprint")
     yield wrong(program, [*simulated, "--journal", report, "--html", report], 2, "named for two reports")
     yield wrong(program, ["run", good, "--programs", folder], 1, "there is no program")
+    for simulation in ("sim", "members", "consensus", "pools"):
+        yield wrong(program, [simulation, "--mutant", "typo"], 2, "there is no mutant typo")
+        yield wrong(program, ["mutants", "--list"], 0, f"\n| {simulation} | `")
+    yield wrong(program, ["mutants", "--simulation", "typo"], 2, "consensus")
+    yield wrong(program, ["mutants", "--only", "term_from_log"], 0, "1 of 1 mistakes caught")
+    yield wrong(program, ["consensus", "--replay", "1", "--mutant", "term_from_log"], 1, "shrunk to")
     with open("/dev/full", "w", encoding="ascii") as full:
         yield wrong(program, simulated, 1, "standard output", full)
         yield wrong(program, ["sim", "--replay", "1", "--operations", "1"], 1, "standard output", full)
+        yield wrong(program, ["mutants", "--list"], 1, "standard output", full)
         yield wrong(program, ["tables"], 1, "standard output", full)
 
 

@@ -1,0 +1,78 @@
+#include "chaos/pool_life/pool_simulation.hpp"
+
+#include "chaos/pool_life/pool_life.hpp"
+#include "chaos/pool_life/pool_mutants.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::chaos {
+
+namespace {
+
+constexpr std::uint64_t runs_for_every_danger = 1'000;
+constexpr std::size_t fault_list = 0;
+constexpr std::size_t request_list = 1;
+
+std::string replay_text(const pool_life_plan& plan, const pool_verdict& found) {
+  std::string text;
+  if (const auto& world = plan.world; world.pool && world.cluster) {
+    const auto& rules = world.pool->rules;
+    text = fmt::format("{} nodes, {}; {} connections, {}, {}, after a loss {}, cover {}; {} orders a second\n",
+                       world.nodes.size(), distance_words.at(static_cast<std::size_t>(world.cluster->apart)),
+                       world.pool->count, conf::word_of(rules.durability), conf::word_of(rules.strategy),
+                       conf::word_of(rules.after_loss), conf::word_of(rules.cover), world.orders_per_second);
+  }
+  text += found.story;
+  for (const auto& each : found.violations)
+    text += to_text(each);
+  return text + fmt::format("{} violations\n", found.violations.size());
+}
+
+} // namespace
+
+driver::simulation_info pool_simulation::info() const {
+  return {.name = "pools",
+          .help = "Lives of 3 and 5 nodes with a pool, under orders",
+          .mutants = pool_mutants,
+          .seeds = 3'000,
+          .hunt_seeds = 3'000};
+}
+
+driver::run_result pool_simulation::run(const driver::trial& wanted) {
+  auto plan = draw_pool_life(wanted.seed);
+  plan.mutant = wanted.mutant;
+  wanted.omitted.apply(fault_list, plan.faults);
+  wanted.omitted.apply(request_list, plan.operations);
+  const bool is_replay = wanted.made_for == driver::purpose::replay;
+  const auto found = live_pool(plan, is_replay);
+  driver::run_result result{.fingerprint = found.fingerprint, .mutant_reached = found.mutant_reached};
+  for (const auto& each : found.violations)
+    result.violations.push_back({each.rule, each.rule + ": " + each.why});
+  for (const auto& [name, count] : found.teeth)
+    result.counters.emplace(name, count);
+  if (is_replay)
+    result.story = replay_text(plan, found);
+  return result;
+}
+
+driver::step_lists pool_simulation::steps(const driver::trial& wanted) const {
+  const auto plan = draw_pool_life(wanted.seed);
+  return {driver::all_steps(plan.faults.size()), driver::all_steps(plan.operations.size())};
+}
+
+std::string pool_simulation::summary(const driver::sweep_totals& totals) const {
+  auto text = fmt::format("{} lives of a pool:", totals.runs);
+  for (const auto each : pool_teeth)
+    text += fmt::format(" {} {}", each, totals.count(each));
+  return text + "\n";
+}
+
+std::vector<std::string> pool_simulation::problems(const driver::sweep_totals& totals) const {
+  std::vector<std::string> found;
+  for (const auto each : pool_teeth)
+    if (totals.runs >= runs_for_every_danger && totals.count(each) == 0)
+      found.push_back(fmt::format("{} never happened: that proves too little", each));
+  return found;
+}
+
+} // namespace cafnode::chaos

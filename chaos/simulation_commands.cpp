@@ -1,0 +1,119 @@
+#include "chaos/simulation_commands.hpp"
+
+#include "chaos/group/consensus_simulation.hpp"
+#include "chaos/members/members_simulation.hpp"
+#include "chaos/members_command.hpp"
+#include "chaos/pool_life/pool_simulation.hpp"
+#include "chaos/search/node_simulation.hpp"
+#include "chaos/seed_text.hpp"
+#include "chaos/sim_line.hpp"
+
+#include <CLI/CLI.hpp>
+#include <fmt/format.h>
+
+#include <cstdio>
+#include <memory>
+#include <thread>
+
+namespace cafnode::chaos {
+
+namespace {
+
+using simulation_list = std::vector<std::shared_ptr<driver::simulation>>;
+
+/// Those without flags of their own. A new simulation needs one entry here.
+simulation_list plain_simulations() {
+  return {std::make_shared<consensus_simulation>(), std::make_shared<pool_simulation>()};
+}
+
+simulation_list all_simulations() {
+  auto all = plain_simulations();
+  all.insert(all.begin(), {std::make_shared<node_simulation>(batch_options{}), std::make_shared<members_simulation>()});
+  return all;
+}
+
+void add_first_and_processes(CLI::App& command, std::uint64_t& first, std::size_t& processes) {
+  processes = std::max(1U, std::thread::hardware_concurrency());
+  command.add_option("--first", first, "The first seed")->capture_default_str()->check(CLI::Range(1, 2'000'000'000));
+  command.add_option("--processes", processes, "At once; one for each core")->check(CLI::Range(1, 256));
+}
+
+struct mutants_line {
+  driver::hunt_options hunt;
+  std::string simulation;
+  bool lists = false;
+};
+
+int run_mutants_line(const mutants_line& line, const simulation_list& all) {
+  const bool is_plain_hunt = !line.lists && line.hunt.only.empty();
+  const std::string by_default = is_plain_hunt ? "sim" : "all";
+  const auto& name = line.simulation.empty() ? by_default : line.simulation;
+  std::vector<driver::simulation*> subjects;
+  for (const auto& each : all)
+    if (name == "all" || name == each->info().name)
+      subjects.push_back(each.get());
+  return line.lists ? driver::list_mutants(subjects, line.hunt.only, standard_console())
+                    : driver::hunt_mutants(subjects, line.hunt, standard_console());
+}
+
+void add_mutants_command(CLI::App& app, std::function<int()>& chosen) {
+  const auto line = std::make_shared<mutants_line>();
+  const auto all = all_simulations();
+  std::vector<std::string> names{"all"};
+  for (const auto& each : all)
+    names.emplace_back(each->info().name);
+  auto& command = *app.add_subcommand("mutants", "Whether the simulations catch the bugs that can be switched on");
+  add_first_and_processes(command, line->hunt.first, line->hunt.processes);
+  command.add_option("--seeds", line->hunt.seeds, "Runs until a mutant counts as missed; 2000 or more by default")
+      ->check(CLI::Range(1, static_cast<int>(driver::hunt_options::range_width)));
+  command.add_option("--ranges", line->hunt.ranges, "Ranges of seeds in which each is looked for")
+      ->capture_default_str()
+      ->check(CLI::Range(1, 100));
+  command.add_option("--only", line->hunt.only, "One mutant, of any simulation");
+  command.add_option("--simulation", line->simulation, "Whose mutants; by default sim, and all for --list and --only")
+      ->check(CLI::IsMember(names));
+  command.add_flag("--list", line->lists, "Print each mutant with its file and what it does; run nothing");
+  command.callback([line, all, &chosen] { chosen = [line, all] { return run_mutants_line(*line, all); }; });
+}
+
+} // namespace
+
+driver::console standard_console() {
+  return {[](std::string_view text) {
+            fmt::print("{}", text);
+            static_cast<void>(std::fflush(stdout)); // main looks at the stream's error flag
+          },
+          [](std::string_view text) { fmt::print(stderr, "{}", text); }};
+}
+
+CLI::App& add_search_command(CLI::App& app, const driver::simulation_info& info, driver::search_options& options) {
+  auto& command = *app.add_subcommand(std::string{info.name}, std::string{info.help});
+  add_first_and_processes(command, options.first, options.processes);
+  command.add_option("--seeds", options.seeds, "How many runs")
+      ->default_str(std::to_string(info.seeds))
+      ->check(CLI::Range(1, 100'000'000));
+  command.add_option("--replay", options.replay, "Run this seed only, and print its story")->check(why_no_seed);
+  command
+      .add_option("--shrink", options.shrink_tries,
+                  fmt::format("Tries to make a failing run smaller, in a {}; 0: leave it",
+                              info.shrinks_in_sweep ? "sweep" : "replay"))
+      ->capture_default_str()
+      ->check(CLI::Range(0, 100'000));
+  command.add_option("--mutant", options.mutant, "With this bug switched on; see `caf-chaos mutants --list`");
+  command.add_flag("--mutants", options.hunts, "Instead: after how many runs each mutant is caught");
+  return command;
+}
+
+void add_simulation_commands(CLI::App& app, std::function<int()>& chosen) {
+  add_sim_command(app, chosen);
+  add_members_command(app, chosen);
+  for (const auto& subject : plain_simulations()) {
+    const auto options = std::make_shared<driver::search_options>();
+    add_search_command(app, subject->info(), *options).callback([subject, options, &chosen] {
+      chosen = [subject, options] { return driver::search(*subject, *options, standard_console()); };
+    });
+  }
+  add_mutants_command(app, chosen);
+}
+
+} // namespace cafnode::chaos
