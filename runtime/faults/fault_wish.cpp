@@ -1,5 +1,7 @@
 #include "runtime/faults/fault_wish.hpp"
 
+#include "runtime/base/spelling.hpp"
+
 #include <fmt/format.h>
 
 #include <charconv>
@@ -9,11 +11,6 @@ namespace cafnode::faults {
 namespace {
 
 constexpr std::int64_t span_max = 86'400'000; // a day
-
-/// Milliseconds in one of `unit`; 0: there is no such unit.
-std::int64_t ms_in(std::string_view unit) noexcept {
-  return unit == "ms" ? 1 : unit == "s" ? 1000 : unit == "m" ? 60'000 : unit == "h" ? 3'600'000 : 0;
-}
 
 } // namespace
 
@@ -37,16 +34,14 @@ outcome<std::chrono::milliseconds> span_param(const fault_wish& wish, const std:
   if (given == wish.params.end())
     return otherwise;
   const auto& text = given->second;
-  const auto* const end = text.data() + text.size();
-  std::int64_t value = 0;
-  const auto [rest, problem] = std::from_chars(text.data(), end, value);
-  const auto factor = ms_in({rest, static_cast<std::size_t>(end - rest)});
-  if (problem != std::errc{} || factor == 0 || value > span_max / factor || value < -span_max / factor)
+  const bool is_negative = text.starts_with('-');
+  const auto span = base::parse_duration(std::string_view{text}.substr(is_negative ? 1 : 0));
+  if (!span || span.value().count() > span_max)
     return base::failure{
         refusal{refusal_code::bad_value,
                 fmt::format("'{}' of {} is a time of at most a day, such as 250ms, 5s, 2m or 1h, not '{}'", name,
                             wish.type, text)}};
-  return std::chrono::milliseconds{value * factor};
+  return is_negative ? -span.value() : span.value();
 }
 
 outcome<std::size_t> count_param(const fault_wish& wish, const std::string& name, std::size_t otherwise,
@@ -55,9 +50,11 @@ outcome<std::size_t> count_param(const fault_wish& wish, const std::string& name
   if (given == wish.params.end())
     return otherwise;
   const auto& text = given->second;
-  const auto* const end = text.data() + text.size();
+  const auto plain = base::normalize_number(text);
+  const std::string_view digits = plain ? plain.value() : text;
+  const auto* const end = digits.data() + digits.size();
   std::size_t value = 0;
-  const auto [rest, problem] = std::from_chars(text.data(), end, value);
+  const auto [rest, problem] = std::from_chars(digits.data(), end, value);
   if (problem != std::errc{} || rest != end || value == 0 || value > most)
     return base::failure{
         refusal{refusal_code::bad_value,
