@@ -105,7 +105,7 @@ private:
       add(fault_code::bad_value, path + ".url.path", path + ".url.path must begin with '/'", {});
     if (!exchange.url.tls && !exchange.url.ca_file.empty())
       add(fault_code::contradiction, path + ".url.ca_file", path + ".url.ca_file is of no use without TLS",
-          "set tls: true", severity::warning);
+          "set tls: true, or leave ca_file out");
     if (!exchange.url.tls && !is_loopback(exchange.url.host))
       add(fault_code::insecure, path + ".url.tls",
           path + ".url.tls: credentials and orders would cross the network in clear", "set tls: true",

@@ -1,11 +1,14 @@
 #include "conf/decoder.hpp"
 
+#include "conf/endpoint_url.hpp"
 #include "conf/field.hpp"
 #include "conf/scalar.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 namespace cafnode::conf {
@@ -100,7 +103,7 @@ private:
     if (member == nullptr)
       sink_->add(fault_code::wrong_version, root.at, std::string{key}, fmt::format("{} is missing", key),
                  fmt::format("write '{}: {}'", key, wanted));
-    else if (member->value.kind != node_kind::broken && member->value.text != wanted)
+    else if (member->value.kind != node_kind::broken && !base::equal_ignoring_case(member->value.text, wanted))
       sink_->add(fault_code::wrong_version, member->value.at, std::string{key},
                  fmt::format("{} is not one that this program reads", key), fmt::format("write '{}: {}'", key, wanted));
   }
@@ -116,6 +119,8 @@ private:
         to.list = &member.value;
       else if (const auto* key = find_key(to.in, relative))
         read_key(*key, member, to, path);
+      else if (to.in == scope::exchange && relative == "url" && member.value.kind == node_kind::scalar)
+        read_url(map, member, to, path);
       else if (is_section(to.in, relative))
         read_section(member, to, relative, path);
       else
@@ -142,6 +147,34 @@ private:
     else if (member.value.kind == node_kind::scalar || member.value.kind == node_kind::list)
       sink_->add(fault_code::wrong_type, member.value.at, path, fmt::format("{} must be a map of keys", path),
                  "write its keys below it, indented");
+  }
+
+  /// `url: wss://host/path` stands for the keys of the section.
+  void read_url(const document_node& map, const document_member& member, target& to, const std::string& path) {
+    where_[path] = member.at;
+    const auto split = split_websocket_url(member.value.text);
+    if (!split) {
+      sink_->add(fault_code::bad_value, member.value.at, path, fmt::format("{} {}", path, split.fault()),
+                 "write wss://HOST[:PORT]/PATH, or the keys host, port and tls below it");
+      sink_->mark_broken(path);
+      to.seen.insert({"url.host", "url.port", "url.tls"});
+      return;
+    }
+    const auto& url = split.value();
+    const std::array<std::pair<std::string_view, std::string>, 4> parts{{{"url.host", url.host},
+                                                                         {"url.port", url.port},
+                                                                         {"url.tls", url.tls ? "true" : "false"},
+                                                                         {"url.path", url.path}}};
+    for (const auto& [name, text] : parts) {
+      if (name == "url.path" && text.empty())
+        continue;
+      if (const auto* twice = find_member(map, name))
+        sink_->add(fault_code::duplicate_key, twice->at, joined(to.path, name),
+                   fmt::format("{} is also a part of {}", joined(to.path, name), path), "keep one of the two");
+      auto part = member;
+      part.value.text = text;
+      read_key(*find_key(to.in, name), part, to, joined(to.path, name));
+    }
   }
 
   void note_unknown(const document_member& member, const target& to, const std::string& prefix) {
@@ -216,8 +249,8 @@ private:
       return;
     }
     const auto* name = find_member(entry, "name");
-    if (name != nullptr && is_name(name->value.text)) {
-      const auto named = joined(list, name->value.text);
+    if (name != nullptr && is_name(normalize_name(name->value.text))) {
+      const auto named = joined(list, normalize_name(name->value.text));
       // A name that is there twice is a fault of its own; until then the paths must not be mixed up.
       if (!where_.contains(named))
         path = named;

@@ -26,7 +26,7 @@ std::string write_text(const std::string& text) {
   const bool bare = !text.empty() &&
                     text.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._/-") ==
                         std::string::npos &&
-                    text.front() != '-';
+                    text.front() != '-' && text != "null" && text != "Null" && text != "NULL";
   return bare ? text : quoted(text);
 }
 
@@ -106,31 +106,73 @@ constexpr std::array<std::string_view, 3> scope_titles{"## The node\n", "## Each
 constexpr std::string_view preamble =
     R"(# Configuration
 
-`caf-node --config FILE` reads one YAML file; `--check-config` only checks it, `--print-config` prints what is in
-force and where each value came from. Flags win over variables (`CAF_NODE_REGION`, `CAF_NODE_LOG_LEVEL`, ...), those
-over the file, the file over the defaults. Every fault is reported at its place, all at once. The file begins with
-`apiVersion: caf-node/v1` and `kind: Node`; [conf/node.yaml](../conf/node.yaml) is a complete example.
+`caf-node --config FILE` reads one YAML or JSON file in UTF-8. It begins with `apiVersion: caf-node/v1` and
+`kind: Node`; [conf/node.yaml](../conf/node.yaml) is a complete example. Flags override variables, variables override
+the file, and the file overrides the defaults. All errors are reported at once, each with its line.
 
-`cafctl config validate FILE` checks a file where no node runs, without the variables and flags of one. `cafctl config
-schema` prints this page as JSON Schema (draft-07), with `x-effect` for what a change takes and `x-pushed-by` for who
-may push it: an editor with yaml-language-server completes and checks by it in a file that begins with
-`# yaml-language-server: $schema=PATH`. The schema does not know the ranges of durations and sizes, nor what two keys
-make of each other.
+| command | what it does |
+|---|---|
+| `caf-node --check-config` | checks the file, with this node's flags and variables |
+| `caf-node --print-config --show-origin` | prints the configuration in force, and where each value came from |
+| `cafctl config validate FILE` | checks a file alone; needs no node |
+| `cafctl config apply FILE` | applies a file to a running node; SIGHUP reloads the node's own |
+| `cafctl config schema` | prints this page as JSON Schema (draft-07) |
 
-Durations carry their unit (`250ms`, `5s`, `2m`, `1h`), so do sizes (`64KiB`, `4MiB`); a switch is `true` or
-`false`; names are `[a-z0-9-]{1,32}`. Anchors, aliases, tags, tabs in the indentation, duplicate and unknown keys,
-leading zeros are refused.
+For completion in an editor, begin the file with `# yaml-language-server: $schema=PATH`. The schema has `x-effect` and
+`x-pushed-by` for the column "change". It wants choices in lower case and numbers without quotes, and does not check
+the ranges of durations and sizes or conflicts between keys.
 
-Secrets are never in the file: `{from: env, name: VARIABLE}` or `{from: file, path: FILE}` says where they are. Such a
-file must not be writable by its group nor open to others in any way (mode 0600 or 0640).
+## Values
 
-A running node takes a changed file over by `cafctl config apply FILE`, or its own on SIGHUP; see
-[operations.md](operations.md#changing-the-configuration-of-a-running-node). What is marked `live` touches no socket,
-`restart_child` restarts the connections that it concerns, and `restart_node` waits for a restart of the node.
+Any value may be in quotes. Flags and variables take the same forms.
 
-What says where secrets are, where they go, or who may do what is marked `owner`: a change of it is taken over the
-node's unix socket (from its own user and root) or from the node's file on SIGHUP, and refused over TCP, whatever the
-token is good for. The same holds for a new exchange, and for a new connection with `auth` of its own.
+| kind | accepted | rejected |
+|---|---|---|
+| duration | `250ms`, `500MS`, `1.5s`, `10 s`, `1m30s`, `2h`, `5 minutes`, `0` | `10` (no unit), `0.5ms` |
+| size | `64KiB`, `1.5 MiB`, `4Mi`, `100B` | `4MB`, `64K` (1000 or 1024?) |
+| whole number | `1000`, `1_000`, `10.` | `1,000`, `1.000`, `010` (octal?) |
+| true or false | `true`, `False`, `TRUE` | `yes`, `on`, `1` |
+| one word | any case: `info`, `INFO` | |
+| name | letters, digits and `-`; `TOKYO` is stored as `tokyo` | `_`, `.`, more than 32 characters |
+| host | `test.deribit.com`, `10.0.0.7`, `::1` | `host:443` (the port has its own key) |
+
+An exchange's `url` is either a section or one text: `url: wss://test.deribit.com/ws/api/v2`. The port defaults to 443,
+or 80 with `ws://`. Beside that form, write the CA file as `url.ca_file: FILE`.
+
+Anchors, aliases, tags, tabs in the indentation, control characters, and duplicate or unknown keys are rejected.
+
+## Secrets
+
+Secrets are never written in the file. `{from: env, name: VARIABLE}` or `{from: file, path: FILE}` says where one is.
+Such a file must not be writable by its group or accessible to others (mode 0600 or 0640). A byte order mark and blanks
+around a secret or token are ignored.
+
+## Variables
+
+Each key of the node has a variable: `CAF_NODE_` and its path in upper case with `_` for `.`, without a leading `node.`
+(`CAF_NODE_REGION`, `CAF_NODE_LOG_LEVEL`). An empty variable counts as unset. An unknown `CAF_NODE_*` gives a warning
+with the nearest name. These are read too; a key's own variable overrides them:
+
+| variable | sets |
+|---|---|
+| `CAF_NODE_CONFIG` | `--config` |
+| `CAF_NODE_STATE` | `--state`; overrides systemd's `STATE_DIRECTORY` |
+| `NODE_REGION` | `node.region` |
+| `NODE_ADDRESS` | `cluster.address`; as `ADDRESS:PORT` also `cluster.port` |
+| `HEARTBEAT_INTERVAL_MS` | `cluster.heartbeat.interval`, in milliseconds |
+| `HEARTBEAT_TIMEOUT_MS` | `cluster.heartbeat.timeout`, in milliseconds |
+
+## Changing a running node
+
+| change | effect |
+|---|---|
+| `live` | applies at once; no socket is touched |
+| `restart_child` | restarts the affected connections |
+| `restart_node` | applies at the node's next start |
+| `owner` | is accepted only over the unix socket (from the node's user or root) or on SIGHUP, never over TCP |
+
+`owner` marks the keys that decide where secrets are read, where they are sent, and who may do what. Adding an exchange,
+or a connection with its own `auth`, is restricted in the same way.
 )";
 
 } // namespace

@@ -50,6 +50,22 @@ bool is_closed(std::string_view text) {
   return false;
 }
 
+/// yaml-cpp gives the escapes `\_` and `\N` as single bytes of Latin-1. The file itself is known to be UTF-8.
+std::string with_escapes_in_utf8(std::string_view text) {
+  std::string out;
+  while (!text.empty()) {
+    const auto length = base::utf8_length(text);
+    out.append(length == 0 ? "\xc2" : "").append(text.substr(0, std::max<std::size_t>(length, 1)));
+    text.remove_prefix(std::max<std::size_t>(length, 1));
+  }
+  return out;
+}
+
+/// One that the file could not hold as it is.
+bool has_control(std::string_view text) {
+  return std::ranges::any_of(text, [](unsigned char c) { return (c < 0x20 && c != '\t' && c != '\n') || c == 0x7f; });
+}
+
 /// Builds the tree from the parser's events.
 class tree_builder final : public YAML::EventHandler {
 public:
@@ -88,11 +104,16 @@ public:
   void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t, const std::string& value) override {
     document_node node;
     node.kind = node_kind::scalar;
-    node.text = value;
+    node.text = with_escapes_in_utf8(value);
     node.quoted = tag == "!";
     node.at = position_of(mark, value.size() + (node.quoted ? 2 : 0));
     if (node.quoted && !is_closed(from_->from(node.at)))
       stop(fault_code::syntax, node.at, "this quote is never closed", "close it, or write the value without quotes");
+    if (from_->from(node.at).starts_with('"') && has_control(value)) {
+      sink_->add(fault_code::bad_utf8, node.at, path(), "an escape here stands for a control character",
+                 "write a backslash as \\\\, or use single quotes");
+      node.kind = node_kind::broken;
+    }
     if (has_tag(mark, tag))
       node.kind = node_kind::broken;
     put(std::move(node));
@@ -246,6 +267,10 @@ bool check_text(const source& from, fault_sink& sink) {
   if (from.text().size() > document_bytes_max) {
     sink.add(fault_code::too_large, {}, {}, fmt::format("the file is larger than {} bytes", document_bytes_max),
              "a configuration is a few kilobytes: is this the right file?");
+    return false;
+  }
+  if (from.text().starts_with("\xff\xfe") || from.text().starts_with("\xfe\xff")) {
+    sink.add(fault_code::bad_utf8, {}, {}, "the file is UTF-16", "save the file as UTF-8 text");
     return false;
   }
   bool good = true;

@@ -1,11 +1,15 @@
 #include "conf/field.hpp"
 
+#include "conf/endpoint_url.hpp"
+#include "conf/loopback.hpp"
 #include "conf/scalar.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <limits>
 #include <type_traits>
 
@@ -75,14 +79,9 @@ bool in_range(const reading& in, std::uint64_t value) {
   return false;
 }
 
-/// A quoted "5" is a text to YAML, and so it is here.
+/// Quotes mean nothing: JSON and templates put them around every value.
 const std::string* plain_scalar(const reading& in) {
-  const auto* text = scalar_of(in, in.node, describe_form(in.of.form));
-  if (text == nullptr || !in.node.quoted)
-    return text;
-  in.fail(fault_code::wrong_type, in.node, fmt::format("must be {}, not a quoted text", describe_form(in.of.form)),
-          "take the quotes away");
-  return nullptr;
+  return scalar_of(in, in.node, describe_form(in.of.form));
 }
 
 void read(const reading& in, bool* into) {
@@ -149,11 +148,52 @@ bool right_text(const reading& in, std::string_view text) {
   }
 }
 
-void read(const reading& in, std::string* into) {
+/// The host without brackets; none, and a fault, where a scheme or a port stands with it.
+std::optional<std::string> bare_host(const reading& in, std::string_view text) {
+  const auto section = in.of.path.substr(0, in.of.path.rfind('.'));
+  auto parts = split_host_port(base::trim_blanks(text));
+  if (text.find("://") != std::string_view::npos)
+    in.fail(fault_code::bad_value, in.node, "is a URL, not a host",
+            section == "url" ? "write 'url: wss://HOST/PATH', or only the host here" : "write only the host");
+  else if (!parts.port.empty() && text.find('@') == std::string_view::npos)
+    in.fail(fault_code::bad_value, in.node, "has a port", fmt::format("the port belongs in {}.port", section));
+  else if (parts.host.find(':') != std::string::npos && !is_address(parts.host))
+    in.fail(fault_code::bad_value, in.node, "has a ':' and is no IPv6 address",
+            fmt::format("a port belongs in {}.port", section));
+  else
+    return text.find('@') == std::string_view::npos ? std::move(parts.host) : std::string{text};
+  return std::nullopt;
+}
+
+/// The entries of a list, with commas between them; none, and a fault, where one is no text.
+std::optional<std::string> joined_entries(const reading& in) {
+  std::string all;
+  for (const auto& item : in.node.items) {
+    const auto* text = scalar_of(in, item, "a list of HOST:PORT");
+    if (text == nullptr)
+      return std::nullopt;
+    all.append(all.empty() ? "" : ",").append(*text);
+  }
+  return all;
+}
+
+/// The text in the one spelling that is stored; none: its fault is noted.
+std::optional<std::string> normalized_text(const reading& in) {
+  if (in.node.kind == node_kind::list && in.of.path == "cluster.seeds")
+    return joined_entries(in);
   const auto* text = scalar_of(in, in.node, describe_form(in.of.form));
   if (text == nullptr)
+    return std::nullopt;
+  if (in.of.form == value_form::host)
+    return bare_host(in, *text);
+  return in.of.form == value_form::name ? normalize_name(*text) : *text;
+}
+
+void read(const reading& in, std::string* into) {
+  const auto text = normalized_text(in);
+  if (!text)
     return;
-  if (right_text(in, *text))
+  if (right_text(in, *text) || (in.node.kind == node_kind::list && in.node.items.empty()))
     *into = *text;
   else
     in.fail(fault_code::bad_value, in.node, fmt::format("is not {}", describe_form(in.of.form)),
@@ -166,10 +206,9 @@ std::optional<std::size_t> choose(const reading& in, const document_node& node,
   const auto* text = scalar_of(in, node, "one word");
   if (text == nullptr)
     return std::nullopt;
-  const auto found = std::find(words.begin(), words.end(), *text);
-  if (found != words.end())
-    return static_cast<std::size_t>(found - words.begin());
-  const auto meant = nearest(*text, words);
+  if (const auto found = find_word(*text, words))
+    return found;
+  const auto meant = nearest(base::to_lower(*text), words);
   in.fail(fault_code::bad_value, node, fmt::format("is none of {}", fmt::join(words, ", ")),
           meant.empty() ? std::string{} : fmt::format("did you mean '{}'?", meant));
   return std::nullopt;
@@ -196,13 +235,14 @@ void read(const reading& in, std::vector<std::string>* into) {
     const auto* text = scalar_of(in, item, "a list of channel names");
     if (text == nullptr)
       continue;
-    if (!is_channel(*text))
+    auto entry = in.of.path == "pool.regions" ? normalize_name(*text) : *text;
+    if (!is_channel(entry))
       in.fail(fault_code::bad_value, item, "has an entry that is no channel name",
               "letters, digits and . _ - : { }, at most 128");
-    else if (std::find(out.begin(), out.end(), *text) != out.end())
+    else if (std::find(out.begin(), out.end(), entry) != out.end())
       in.fail(fault_code::not_unique, item, "has this entry twice");
     else
-      out.push_back(*text);
+      out.push_back(std::move(entry));
   }
   *into = std::move(out);
 }
@@ -219,6 +259,7 @@ constexpr std::string_view reference_hint = "use {from: env, name: VARIABLE} or 
 
 /// The two values of a reference. Nothing that stands here is repeated in a fault: it may be the secret itself.
 bool read_reference_parts(const reading& in, secret_reference& out) {
+  constexpr std::array<std::string_view, 2> origins{"env", "file"};
   bool good = true;
   std::string_view wanted = "name";
   const auto fail = [&](fault_code code, position at, std::string message) {
@@ -230,10 +271,10 @@ bool read_reference_parts(const reading& in, secret_reference& out) {
       fail(fault_code::unknown_key, member.at, "is a reference, and has a key that none has");
     else if (member.value.kind != node_kind::scalar || member.value.text.empty() || member.value.text.size() > 4096)
       fail(fault_code::wrong_type, member.at, fmt::format("needs one word as its '{}'", member.key));
-    else if (member.key == "from" && member.value.text != "env" && member.value.text != "file")
+    else if (member.key == "from" && !find_word(member.value.text, origins))
       fail(fault_code::bad_value, member.value.at, "can come from env or file only");
     else if (member.key == "from")
-      out.from = member.value.text == "env" ? secret_origin::env : secret_origin::file;
+      out.from = find_word(member.value.text, origins) == 0U ? secret_origin::env : secret_origin::file;
     else {
       wanted = member.key;
       out.name = member.value.text;

@@ -87,18 +87,28 @@ std::string default_json(const key& key, const field& value) {
   return is_json ? written : base::json_string(written);
 }
 
-constexpr std::string_view name_pattern = "^[a-z0-9][a-z0-9-]{0,31}$";
-constexpr std::string_view host_pattern = "^[0-9A-Za-z.:-]{1,253}$";
+constexpr std::string_view name_pattern = "^[A-Za-z0-9][A-Za-z0-9-]{0,31}$";
+constexpr std::string_view host_pattern = R"(^([0-9A-Za-z.-]{1,253}|\[?[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*\]?)$)";
 constexpr std::string_view channel_pattern = "^[0-9A-Za-z._:{}-]{1,128}$";
 constexpr std::string_view line_pattern = "^[^\\n]*$";
-constexpr std::string_view duration_pattern = "^(0|[1-9][0-9]*)(ms|s|m|h)$";
-constexpr std::string_view size_pattern = "^(0|[1-9][0-9]*)(B|KiB|MiB|GiB)$";
+constexpr std::string_view duration_pattern =
+    "^(0|([0-9_.]*[0-9][.]? *([mM]?[sS]|[mM]|[hH]|m?sec|min|(millisecond|second|minute|hour)s?) *)+)$";
+constexpr std::string_view size_pattern = "^(0|[0-9_.]*[0-9][.]? *([bB]|[kKmMgG][iI][bB]?))$";
+constexpr std::string_view url_pattern = "^[wW][sS][sS]?://[^@# ]+$";
 constexpr std::string_view secret_reference_json = R"({"$ref": "#/definitions/secret"})";
 
 /// A text with a pattern. Its range, where the pattern cannot tell it, stands in the description.
 void write_pattern(object_writer& to, std::string_view pattern) {
   to.text("type", "string");
   to.text("pattern", pattern);
+}
+
+/// A text with a unit, or a bare 0.
+void write_quantity(object_writer& to, std::string_view pattern) {
+  to.member("type", R"(["string", "integer"])");
+  to.text("pattern", pattern);
+  to.member("minimum", "0");
+  to.member("maximum", "0");
 }
 
 std::string text_json(const key& key) {
@@ -115,9 +125,9 @@ void write_form(object_writer& to, const key& key, const field& value) {
     to.member("minimum", std::to_string(key.low));
     return to.member("maximum", std::to_string(key.high));
   case value_form::duration:
-    return write_pattern(to, duration_pattern);
+    return write_quantity(to, duration_pattern);
   case value_form::size:
-    return write_pattern(to, size_pattern);
+    return write_quantity(to, size_pattern);
   case value_form::name:
     return write_pattern(to, name_pattern);
   case value_form::host:
@@ -134,7 +144,9 @@ void write_form(object_writer& to, const key& key, const field& value) {
   case value_form::text_or_secret:
     return to.member("anyOf", fmt::format("[{{{}}}, {}]", text_json(key), secret_reference_json));
   case value_form::text:
-    to.text("type", "string");
+    to.member("type", key.path == "cluster.seeds" ? R"(["string", "array"])" : R"("string")");
+    if (key.path == "cluster.seeds")
+      to.member("items", R"({"type": "string"})");
     to.member("minLength", std::to_string(key.low));
     to.member("maxLength", std::to_string(key.high));
     return to.text("pattern", line_pattern);
@@ -227,7 +239,12 @@ private:
   void write_section(scope in, const std::string& prefix, const std::string& name) {
     const auto below = fmt::format("{}{}.", prefix, name);
     to_.open(name);
-    to_.member("type", has_required(in, below) ? R"("object")" : R"(["object", "null"])");
+    if (below == "url.") {
+      to_.member("type", R"(["object", "string"])");
+      to_.text("pattern", url_pattern);
+    } else {
+      to_.member("type", has_required(in, below) ? R"("object")" : R"(["object", "null"])");
+    }
     to_.open("properties");
     const auto required = write_members(in, below);
     to_.close();

@@ -3,6 +3,7 @@
 #include "conf/control_check.hpp"
 #include "conf/decoder.hpp"
 #include "conf/field.hpp"
+#include "conf/variables.hpp"
 #include "runtime/base/descriptor.hpp"
 #include "runtime/base/result.hpp"
 
@@ -84,13 +85,6 @@ void check_again(loaded& into, const values& all) {
   }
 }
 
-std::string without_mark(std::string text) {
-  constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
-  if (text.starts_with(byte_order_mark))
-    text.erase(0, byte_order_mark.size());
-  return text;
-}
-
 } // namespace
 
 base::result<std::string, fault> read_text_file(const std::string& path) {
@@ -116,7 +110,7 @@ base::result<std::string, fault> read_text_file(const std::string& path) {
 
 loaded load_text(std::string name, std::string text) {
   loaded out;
-  const source from{std::move(name), without_mark(std::move(text))};
+  const source from{std::move(name), std::move(text)};
   fault_sink sink{from};
   if (const auto root = parse_document(from, sink)) {
     const auto where = decode_document(*root, out, sink);
@@ -182,20 +176,19 @@ std::vector<overridden_value> overridden_in(const loaded& file, const loaded& in
 }
 
 std::vector<override_value> overrides_from_environment(const std::function<const char*(const char*)>& look_up) {
-  std::vector<override_value> out;
+  auto out = short_variables(look_up);
   for (const auto& key : schema()) {
     if (key.in != scope::node)
       continue;
-    auto path = key.path;
-    if (path.starts_with("node."))
-      path.remove_prefix(5);
-    std::string name = "CAF_NODE_";
-    for (const char c : path)
-      name += c == '.' ? '_' : c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+    auto name = variable_of(key);
     // An empty variable counts as unset, as everywhere in the shell.
-    const auto* text = look_up(name.c_str());
-    if (text != nullptr && *text != '\0')
-      out.push_back({std::string{key.path}, text, origin::env, std::move(name)});
+    const auto* given = look_up(name.c_str());
+    std::string_view text = given == nullptr ? "" : given;
+    text.remove_suffix(text.ends_with('\r') ? 1 : 0); // from a file of variables with CRLF
+    if (text.empty())
+      continue;
+    std::erase_if(out, [&key](const override_value& each) { return each.path == key.path; });
+    out.push_back({std::string{key.path}, std::string{text}, origin::env, std::move(name)});
   }
   return out;
 }

@@ -18,7 +18,7 @@ control:                   # health, metrics and the control API
 
 cluster:                   # other nodes, once this one has a certificate: docs/cluster.md
   # identity: /etc/caf-node/identity/node.pem   # as `cafctl tls cert create` makes it
-  # seeds: "10.0.0.8:7700,10.0.0.9:7700"        # some of the others; they name the rest
+  # seeds: [10.0.0.8:7700, 10.0.0.9:7700]       # some of the others; they name the rest
   address: 127.0.0.1       # where they reach this one, TCP and UDP
   port: 7700
   voters: 3                # who is master: docs/cluster.md
@@ -28,6 +28,7 @@ cluster:                   # other nodes, once this one has a certificate: docs/
   lease: 50ms
   orders_need_lease: true
   order_way: 500ms
+  heartbeat: {interval: 0s, timeout: 0s}   # of the failure detector; 0 is automatic
 
 log:
   level: info              # trace, debug, info, warn, error

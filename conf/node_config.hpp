@@ -200,6 +200,8 @@ struct cluster_config {
   std::chrono::milliseconds lease{50};
   bool orders_need_lease = true;
   std::chrono::milliseconds order_way{500};
+  std::chrono::milliseconds heartbeat_interval{0}; // of the failure detector; 0: by distance
+  std::chrono::milliseconds heartbeat_timeout{0};  // 0: eight intervals
 };
 
 /// Who hears that a pool is degraded, or well again.

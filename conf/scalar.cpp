@@ -1,13 +1,13 @@
 #include "conf/scalar.hpp"
 
 #include "runtime/base/json_text.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <limits>
 #include <numeric>
 
 namespace cafnode::conf {
@@ -28,7 +28,12 @@ bool is_digit(char c) noexcept {
 }
 
 template<class Number>
-base::result<Number, std::string> read_number(std::string_view text) {
+base::result<Number, std::string> read_number(std::string_view written) {
+  const auto plain = base::normalize_number(written);
+  if (!plain)
+    return base::failure{plain.fault()};
+  std::string_view text = plain.value();
+  text.remove_suffix(text.ends_with(".0") ? 2 : 0); // not .000: that may be a thousand
   const auto digits = !text.empty() && text.front() == '-' ? text.substr(1) : text;
   if (digits.empty() || !std::all_of(digits.begin(), digits.end(), is_digit))
     return base::failure{std::string{"is not a whole number"}};
@@ -41,23 +46,6 @@ base::result<Number, std::string> read_number(std::string_view text) {
   if (read.ec != std::errc{})
     return base::failure{std::string{"is too large"}};
   return value;
-}
-
-/// A number directly followed by one of `units`; the result counts the smallest of them.
-base::result<std::uint64_t, std::string> read_with_unit(std::string_view text, const std::array<unit, 4>& units,
-                                                        std::string_view example) {
-  const auto end = std::find_if_not(text.begin(), text.end(), is_digit);
-  const auto digits = text.substr(0, static_cast<std::size_t>(end - text.begin()));
-  const auto suffix = text.substr(digits.size());
-  const auto found = std::find_if(units.begin(), units.end(), [&](const unit& u) { return u.name == suffix; });
-  if (digits.empty() || found == units.end())
-    return base::failure{fmt::format("is not a whole number with its unit, such as {}", example)};
-  const auto count = read_number<std::uint64_t>(digits);
-  if (!count)
-    return base::failure{count.fault()};
-  if (count.value() > static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max()) / found->factor)
-    return base::failure{std::string{"is too large"}};
-  return count.value() * found->factor;
 }
 
 std::string write_with_unit(std::uint64_t count, const std::array<unit, 4>& units, std::string_view zero) {
@@ -98,20 +86,17 @@ base::result<std::uint64_t, std::string> read_unsigned(std::string_view text) {
 }
 
 base::result<bool, std::string> read_boolean(std::string_view text) {
-  if (text == "true" || text == "false")
-    return text == "true";
+  if (const auto word = base::to_lower(base::trim_blanks(text)); word == "true" || word == "false")
+    return word == "true";
   return base::failure{std::string{"is neither true nor false"}};
 }
 
 base::result<std::chrono::milliseconds, std::string> read_duration(std::string_view text) {
-  const auto count = read_with_unit(text, time_units, "250ms, 5s or 2m");
-  if (!count)
-    return base::failure{count.fault()};
-  return std::chrono::milliseconds{static_cast<std::int64_t>(count.value())};
+  return base::parse_duration(text);
 }
 
 base::result<std::uint64_t, std::string> read_size(std::string_view text) {
-  return read_with_unit(text, size_units, "64KiB or 4MiB");
+  return base::parse_size(text);
 }
 
 std::string write_duration(std::chrono::milliseconds span) {
@@ -126,6 +111,16 @@ bool is_name(std::string_view text) noexcept {
   const auto allowed = [](char c) { return is_digit(c) || (c >= 'a' && c <= 'z') || c == '-'; };
   // A dash in front would be a flag that lost its value: `--region --check-config`.
   return !text.empty() && text.size() <= 32 && text.front() != '-' && std::all_of(text.begin(), text.end(), allowed);
+}
+
+std::string normalize_name(std::string_view text) {
+  return base::to_lower(base::trim_blanks(text));
+}
+
+std::optional<std::size_t> find_word(std::string_view text, std::span<const std::string_view> words) noexcept {
+  const auto is_it = [word = base::trim_blanks(text)](auto each) { return base::equal_ignoring_case(each, word); };
+  const auto found = std::ranges::find_if(words, is_it);
+  return found == words.end() ? std::nullopt : std::optional{static_cast<std::size_t>(found - words.begin())};
 }
 
 std::string printable(std::string_view text, std::size_t most) {

@@ -4,6 +4,8 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,19 +15,19 @@ namespace cafnode::conf {
 /// Readers of single values, stricter than YAML: what people get wrong silently is refused. Each fault is the rest of a
 /// sentence, "is ...", without the value itself.
 
-/// Whole numbers in decimal: `0`, `-5`, `7601`. Not `010`, `1e3`, `0x10`, `1_000`, `+1`, `1.0`.
+/// Whole numbers in decimal: `0`, `-5`, `7601`, `1_000`, `10.`, `10.0`. Not `010`, `1e3`, `0x10`, `1,000`, `1.000`.
 [[nodiscard]] base::result<std::int64_t, std::string> read_integer(std::string_view text);
 
 /// As read_integer, from 0 to 2^64-1.
 [[nodiscard]] base::result<std::uint64_t, std::string> read_unsigned(std::string_view text);
 
-/// `true` or `false`, nothing else.
+/// `true` or `false` in any case, nothing else.
 [[nodiscard]] base::result<bool, std::string> read_boolean(std::string_view text);
 
-/// A whole number and its unit: ms, s, m or h. `0s` needs its unit, too.
+/// `250ms`, `1.5s`, `1m30s`: see base::parse_duration.
 [[nodiscard]] base::result<std::chrono::milliseconds, std::string> read_duration(std::string_view text);
 
-/// Bytes: a whole number and B, KiB, MiB or GiB.
+/// Bytes, `64KiB`: see base::parse_size.
 [[nodiscard]] base::result<std::uint64_t, std::string> read_size(std::string_view text);
 
 /// The shortest notation that reads back as the same span: `10s`, `1500ms`, `2m`.
@@ -36,6 +38,13 @@ namespace cafnode::conf {
 
 /// [a-z0-9-]{1,32}, as every name in the configuration.
 [[nodiscard]] bool is_name(std::string_view text) noexcept;
+
+/// A name as it is stored and compared: `TOKYO` is `tokyo`.
+[[nodiscard]] std::string normalize_name(std::string_view text);
+
+/// The index of the word that `text` is, in any case; none: it is not among them.
+[[nodiscard]] std::optional<std::size_t> find_word(std::string_view text,
+                                                   std::span<const std::string_view> words) noexcept;
 
 /// A text of unknown origin as it may stand in a message: without control characters, cut at `most` bytes.
 [[nodiscard]] std::string printable(std::string_view text, std::size_t most = 80);

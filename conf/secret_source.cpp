@@ -1,5 +1,7 @@
 #include "conf/secret_source.hpp"
 
+#include "runtime/base/spelling.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -21,11 +23,10 @@ constexpr std::size_t secret_bytes_max = std::size_t{64} << 10U;
 using outcome = base::result<base::secret, std::string>;
 
 outcome checked(std::string text, const std::string& where) {
-  if (text.ends_with('\n'))
-    text.pop_back();
-  if (text.ends_with('\r'))
-    text.pop_back();
-  base::secret found{std::move(text)};
+  const base::secret raw{std::move(text)}; // so that it is wiped
+  if (raw.reveal().starts_with("\xff\xfe") || raw.reveal().starts_with("\xfe\xff"))
+    return base::failure{fmt::format("{} is UTF-16: save it as UTF-8 text", where)};
+  base::secret found{std::string{base::trim_blanks(base::skip_byte_order_mark(raw.reveal()))}};
   if (found.empty())
     return base::failure{fmt::format("{} is empty: put the secret there", where)};
   if (found.reveal().find('\0') != std::string_view::npos || found.reveal().find('\n') != std::string_view::npos)

@@ -1,14 +1,32 @@
 #include "conf/document.hpp"
 #include "conf/excerpt.hpp"
 #include "conf/scalar.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <algorithm>
 #include <tuple>
 
 namespace cafnode::conf {
 
+namespace {
+
+/// What a copy from a web page or a chat leaves at or above a line, and nobody sees; empty: nothing.
+std::string_view pasted_debris(const source& from, std::uint32_t line) {
+  if (from.line(line).starts_with("```"))
+    return "this is a Markdown code fence: delete it, and its partner";
+  for (const auto number : {line, line - 1})
+    if (from.line(number).find("\xc2\xa0") != std::string_view::npos)
+      return "this line or the one above has a no-break space (U+00A0): replace it with a plain space";
+  return {};
+}
+
+} // namespace
+
 source::source(std::string name, std::string text, source_kind kind)
     : name_{std::move(name)}, text_{std::move(text)}, kind_{kind} {
+  text_.erase(0, text_.size() - base::skip_byte_order_mark(text_).size());
+  if (text_.find('\n') == std::string::npos) // lines may end in CR alone
+    std::ranges::replace(text_, '\r', '\n');
   starts_.push_back(0);
   for (std::size_t i = 0; i < text_.size(); ++i)
     if (text_[i] == '\n')
@@ -43,6 +61,9 @@ void fault_sink::add(fault_code code, position at, std::string path, std::string
     hint = "mend these first";
     path.clear();
   }
+  const bool is_misread = code == fault_code::syntax || code == fault_code::unknown_key;
+  if (const auto debris = pasted_debris(*from_, at.line); is_misread && !debris.empty())
+    hint = debris;
   constexpr std::size_t path_bytes_max = 256;
   path = printable(path, path_bytes_max);
   fault found{code, level, from_->name(), at.line, at.column, std::move(path), std::move(message), std::move(hint), {}};

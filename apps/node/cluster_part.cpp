@@ -57,8 +57,9 @@ public:
       return base::failure{desk.fault()};
     log_ = desk.value().get();
     const auto id = cluster::draw_life_id();
-    auto ports = cluster::node_ports::open(
-        *inputs_.host, {config.cluster.address, config.cluster.port, id, tls_, std::move(desk).value()});
+    auto ports = cluster::node_ports::open(*inputs_.host, {config.cluster.address, config.cluster.port, id, tls_,
+                                                           std::move(desk).value(), config.cluster.heartbeat_interval,
+                                                           config.cluster.heartbeat_timeout});
     if (!ports)
       return base::failure{control_failure{exit_code::temporary, ports.fault()}};
     ports_ = std::move(ports).value();

@@ -72,6 +72,10 @@ std::optional<std::string> why_not_reached(const conf::node_config& config) {
   const auto& where = config.cluster;
   if (config.region == cluster::agent_root)
     return "node.region cannot be '" + config.region + "': a part of the tree is called so";
+  if (where.heartbeat_timeout.count() != 0 && where.heartbeat_timeout < 3 * where.heartbeat_interval)
+    return fmt::format("cluster.heartbeat.timeout ({} ms) must be at least three times cluster.heartbeat.interval ({} "
+                       "ms), or one late heartbeat counts as a failure",
+                       where.heartbeat_timeout.count(), where.heartbeat_interval.count());
   if (!conf::is_address(where.address))
     return "cluster.address " + where.address + " is no address of this machine: a name belongs in cluster.advertise";
   const auto told = cluster::split_address(describe(config, {}, 0).address);

@@ -1,6 +1,7 @@
 #include "apps/node/app.hpp"
 #include "apps/node/cluster_settings.hpp"
 #include "apps/node/options.hpp"
+#include "conf/variables.hpp"
 #include "runtime/base/standard_output.hpp"
 #include "runtime/host/last_words.hpp"
 #include "runtime/host/process_files.hpp"
@@ -8,6 +9,7 @@
 #include <CLI/CLI.hpp>
 
 #include <cstdio>
+#include <cstdlib>
 #include <exception>
 #include <sstream>
 #include <string_view>
@@ -43,6 +45,11 @@ constexpr flag flags[] = {
 
 std::string check_text(const std::string& text) {
   return text.empty() ? "is empty: leave it out, or give it a value" : "";
+}
+
+bool is_set(const char* variable) {
+  const char* value = std::getenv(variable);
+  return value != nullptr && *value != '\0';
 }
 
 /// CLI11 takes the next word for the value of "--name=", and so would lose both.
@@ -89,12 +96,13 @@ int parse_and_run(int argc, char** argv) {
   CLI::App app{"caf-node: keeps exchange connections and the orders on them alive", "caf-node"};
   app.set_version_flag("--version", std::string{"caf-node "} + CAFNODE_VERSION);
   app.add_option("--config", options.config_file, "The configuration; without it a built-in default is used")
-      ->check(check_text);
-  app.add_option("--state", options.state_folder,
-                 "Folder where orders and versions of the configuration are kept; by default $STATE_DIRECTORY, or in "
-                 "memory only")
       ->check(check_text)
-      ->envname("STATE_DIRECTORY");
+      ->envname(conf::config_variable);
+  app.add_option("--state", options.state_folder,
+                 "Folder where orders and versions of the configuration are kept; by default $CAF_NODE_STATE, "
+                 "$STATE_DIRECTORY, or in memory only")
+      ->check(check_text)
+      ->envname(is_set(conf::state_variable) ? conf::state_variable : "STATE_DIRECTORY");
   bool check = false;
   bool print = false;
   bool schema = false;

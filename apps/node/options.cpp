@@ -1,14 +1,22 @@
 #include "apps/node/options.hpp"
 
+#include "conf/variables.hpp"
+
 #include <cstdio>
 #include <cstdlib>
 #include <string>
+#include <unistd.h>
 
 namespace cafnode::node {
 
 conf::loaded load(const node_options& options) {
   auto config = options.config_file.empty() ? conf::load_built_in() : conf::load_file(options.config_file);
   add_overrides(config, options);
+  std::vector<std::string_view> environment;
+  for (char** entry = environ; *entry != nullptr; ++entry)
+    environment.emplace_back(*entry);
+  for (auto& warning : conf::unknown_variables(environment, config.config))
+    config.faults.push_back(std::move(warning));
   return config;
 }
 

@@ -29,10 +29,16 @@ base::result<std::unique_ptr<node_ports>, std::string> node_ports::open(host::ac
                                                                         const port_options& options) {
   std::unique_ptr<node_ports> made{new node_ports{host}};
   made->log_ = options.log;
-  auto beats = make_beat_thread(
-      {options.address, options.port, options.life_id, news_to_agent(host.system(), options.log.get())});
+  auto beats = make_beat_thread({options.address,
+                                 options.port,
+                                 options.life_id,
+                                 news_to_agent(host.system(), options.log.get()),
+                                 {},
+                                 options.heartbeat_interval});
   if (!beats)
     return base::failure{beats.fault()};
+  const auto usual_timeout = options.heartbeat_interval * static_cast<std::int64_t>(silence::beats_missed);
+  beats.value()->wait_at_least(options.heartbeat_timeout.count() != 0 ? options.heartbeat_timeout : usual_timeout);
   made->beats_ = std::move(beats).value();
   auto desk = make_tcp_desk(
       {options.address, options.port, options.tls, &host.clock(), &made->actors_.context(), &made->streams_.context()},

@@ -12,6 +12,8 @@ struct port_options {
   std::uint64_t life_id = 0;
   std::shared_ptr<identity::link_tls_source> tls; // null: everybody on this machine is believed
   std::shared_ptr<log_desk> log{};                // null: the node has no part in the log; nobody else keeps it
+  std::chrono::milliseconds heartbeat_interval{}; // 0: by distance
+  std::chrono::milliseconds heartbeat_timeout{};  // the least; 0: eight intervals
 };
 
 /// Where a real node meets the others: its two ports, and four threads that wait for nothing else, one each for

@@ -36,10 +36,10 @@ std::string violation_in(const std::string& text) {
   return root ? schema_violation(the_schema(), *root) : "";
 }
 
-/// What a schema cannot know: ranges behind a unit, quotes, and what only one key asks of its text.
+/// What a schema cannot know: ranges behind a unit, and what only one key asks of its text.
 bool is_beyond_schema(const key& of, const fault& found) {
   if (of.form == value_form::duration || of.form == value_form::size)
-    return found.code == fault_code::out_of_range || found.message.find("quoted") != std::string::npos;
+    return found.code == fault_code::out_of_range || found.message.ends_with("of milliseconds");
   return found.message.ends_with("is no URL") || found.message.find("is no whole address") != std::string::npos ||
          found.message.find("must begin with '/'") != std::string::npos;
 }
@@ -75,6 +75,10 @@ const std::vector<std::string> samples{"true",
                                        "30s",
                                        "05s",
                                        "5 s",
+                                       "1m30s",
+                                       "1.5s",
+                                       "500MS",
+                                       "'h:1'",
                                        "5d",
                                        "1h",
                                        "1MiB",
@@ -126,7 +130,10 @@ SCENARIO("the schema takes and refuses each value as the loader does") {
       // An editor takes a bare 5 for a number where the loader takes it for a text.
       const bool is_bare = is_textual(key) && (sample.find_first_not_of("-0123456789.") == std::string::npos ||
                                                sample == "true" || sample == "false");
-      if (is_bare)
+      // The loader also takes numbers and switches in quotes, which an editor should not suggest.
+      const bool is_quoted =
+          sample.starts_with('\'') && (key.form == value_form::integer || key.form == value_form::boolean);
+      if (is_bare || is_quoted)
         continue;
       const auto text = document_with(key, &sample);
       const auto outcome = load_text("f.yaml", text);
@@ -157,6 +164,8 @@ SCENARIO("the schema wants what is required, and knows no key that the loader do
   CHECK(violation_in(at_end(exchange + "[{name: c}]}]\nlog: {leven: info}\n")) == ".log: has 'leven'");
   CHECK(violation_in(at_end(exchange + "[]}]\n")) == ".exchanges[].connections: minItems");
   CHECK(violation_in(at_end("exchanges: []\n")) == "");
+  CHECK(violation_in(at_end("exchanges: [{name: x, venue: deribit, url: 'wss://h/a', connections: [{name: c}]}]")) ==
+        "");
   CHECK(violation_in("apiVersion: caf-node/v2\nkind: Node\n") == ".apiVersion: const");
   CHECK(violation_in("[]") == ": is array");
 }

@@ -10,8 +10,11 @@ SCENARIO("a whole number is decimal digits and nothing that other readers take f
   CHECK(read_integer("-5").value() == -5);
   CHECK(read_integer("9223372036854775807").value() == INT64_MAX);
   CHECK(read_unsigned("18446744073709551615").value() == UINT64_MAX);
-  for (const auto* text : {"", "-", "+1", "010", "-010", "00", "1e3", "1.0", "0x10", "1_000", "1,000", " 1", "1 ",
-                           "one", "9223372036854775808", "99999999999999999999999"})
+  for (const auto* text : {"1_000", "+1000", "1000.", "1000.0", " 1000 "})
+    CHECK_MESSAGE(read_integer(text).value() == 1000, text);
+  CHECK(read_integer("1,000").fault().find("decimal point or a thousands separator") != std::string::npos);
+  for (const auto* text : {"", "-", "010", "-010", "00", "1e3", "1.000", "1.5", "0x10", "_1", "1_", "1__0", "1 000",
+                           "+-1", "one", "9223372036854775808", "99999999999999999999999"})
     CHECK_MESSAGE(!read_integer(text), text);
   CHECK(read_unsigned("-1").fault() == "is negative");
   CHECK(read_integer("010").fault().find("octal") != std::string::npos);
@@ -20,26 +23,39 @@ SCENARIO("a whole number is decimal digits and nothing that other readers take f
 SCENARIO("a switch is true or false, not one of YAML's other words") {
   CHECK(read_boolean("true").value());
   CHECK_FALSE(read_boolean("false").value());
-  for (const auto* text : {"yes", "no", "on", "off", "True", "TRUE", "1", "0", ""})
+  CHECK(read_boolean("True").value());
+  CHECK_FALSE(read_boolean("FALSE").value());
+  for (const auto* text : {"yes", "no", "on", "off", "1", "0", ""})
     CHECK_MESSAGE(!read_boolean(text), text);
 }
 
-SCENARIO("a duration is a whole number with its unit") {
+SCENARIO("a duration is numbers with their units, and exact") {
   CHECK(read_duration("250ms").value() == milliseconds{250});
   CHECK(read_duration("5s").value() == milliseconds{5000});
   CHECK(read_duration("2m").value() == milliseconds{120'000});
   CHECK(read_duration("1h").value() == milliseconds{3'600'000});
   CHECK(read_duration("0s").value() == milliseconds{0});
-  for (const auto* text : {"", "5", "s", "5 s", "5S", "-5s", "1.5s", "05s", "5sec", "5us", "9223372036854775807s"})
+  for (const auto* text : {"1m30s", "1.5m", "90 s", "90_000MS", "1 min 30 sec", "0h01m30.s", "90 seconds"})
+    CHECK_MESSAGE(read_duration(text).value() == milliseconds{90'000}, text);
+  CHECK(read_duration(".001s").value() == milliseconds{1});
+  CHECK(read_duration("0").value() == milliseconds{0});
+  CHECK(read_duration("10").fault().find("without a unit") != std::string::npos);
+  CHECK(read_duration("1,5s").fault().find("has a comma") != std::string::npos);
+  CHECK(read_duration("1.0005s").fault() == "is not a whole number of milliseconds");
+  for (const auto* text :
+       {"", "s", "-5s", "1m30", "30s1m", "1s1s", "1 0s", "1.2.3s", "1.2.s", "1e3s", "5us", "9223372036854775807s"})
     CHECK_MESSAGE(!read_duration(text), text);
 }
 
-SCENARIO("a size is a whole number of bytes, KiB, MiB or GiB") {
+SCENARIO("a size is a number of bytes, KiB, MiB or GiB") {
   CHECK(read_size("100B").value() == 100);
   CHECK(read_size("64KiB").value() == 65'536);
   CHECK(read_size("4MiB").value() == 4'194'304);
   CHECK(read_size("2GiB").value() == 2'147'483'648);
-  for (const auto* text : {"", "64", "64K", "64kb", "64KB", "1.5MiB", "-1B", "9223372036854775807GiB"})
+  CHECK(read_size("1.5 mib").value() == 1'572'864);
+  CHECK(read_size("4Mi").value() == 4'194'304);
+  CHECK(read_size("4MB").fault().find("1000 or in 1024") != std::string::npos);
+  for (const auto* text : {"", "64", "64K", "64kb", "64KB", "1.5B", "-1B", "9223372036854775807GiB"})
     CHECK_MESSAGE(!read_size(text), text);
 }
 

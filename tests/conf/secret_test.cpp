@@ -170,3 +170,12 @@ SCENARIO("a client id is written down or referred to") {
   CHECK(resolve_text({"", file.reference()}).value() == "from-file");
   CHECK_FALSE(resolve_text({}).has_value());
 }
+
+SCENARIO("what an editor puts around a secret or a token is no part of it") {
+  for (const auto* text : {"\xef\xbb\xbfsecret-0123456789\r\n", "secret-0123456789 \n", " secret-0123456789\t\n\n"}) {
+    const secret_file file{text, 0600};
+    CHECK(resolve_secret(file.reference()).value().reveal() == "secret-0123456789");
+    CHECK(read_token(file.reference().name).value().reveal() == "secret-0123456789");
+  }
+  CHECK(refusal_of(secret_file{"\xff\xfes", 0600}.reference()).find("UTF-16") != std::string::npos);
+}

@@ -104,8 +104,10 @@ void beat_table::turn(std::uint64_t now_us, silence::microseconds span, bool tel
       one.stream.tick(span);
     }
     judge(one, now_us, tells_all);
-    const auto every = is_urgent(one) ? fast : slow * timing_.slower;
-    pace_ = std::min(pace_, every);
+    const bool is_fixed = timing_.interval.count() != 0;
+    const auto every = is_fixed ? timing_.interval : is_urgent(one) ? fast : slow * timing_.slower;
+    // A long interval is cut into equal turns, so that what others send is still read soon.
+    pace_ = std::min(pace_, is_fixed ? every / ((every + slow - silence::microseconds{1}) / slow) : every);
     if (now_us >= one.due_us)
       one.due_us = send(one, beat_way::datagram, every, now_us);
     if (!one.misses_datagrams && !one.datagrams.is_silent())
@@ -140,7 +142,10 @@ std::uint64_t beat_table::send(partner& one, beat_way way, silence::microseconds
   const auto& heard = way == beat_way::stream ? one.stream : one.datagrams;
   beat what{life_id_, one.life_id, one.number, now_us, heard.echo_us()};
   what.held_us = what.echo_us == 0 ? 0 : now_us - heard.heard_us();
-  what.every_us = static_cast<std::uint64_t>(every.count());
+  // The other end waits for eight of these: with a configured interval, the configured timeout is to count instead.
+  const auto eighth = timing_.least / static_cast<std::int64_t>(silence::beats_missed);
+  const bool is_fixed = way == beat_way::datagram && timing_.interval.count() != 0;
+  what.every_us = static_cast<std::uint64_t>((is_fixed ? std::min(every, eighth) : every).count());
   what.role = role_;
   what.least_us = static_cast<std::uint64_t>(timing_.least.count());
   what.misses_datagrams = one.datagrams.is_silent();

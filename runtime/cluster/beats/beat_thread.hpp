@@ -26,6 +26,8 @@ struct beat_options {
 
   /// Gets the datagrams that are no partner's heartbeats, and calls nothing of the thread. May be empty.
   std::function<void(std::span<const unsigned char>)> on_stranger = {};
+
+  std::chrono::microseconds interval{}; // see beat_timing
 };
 
 /// The fault says why the port cannot be had.

@@ -10,6 +10,7 @@ struct beat_timing {
   bool is_punctual = false;                 // heartbeats may go every millisecond
   std::chrono::microseconds least{150'000}; // the shortest silence that it can tell from its own stumbling
   int slower = 1; // than every 10 ms, so many times: for simulated lives that are about something else
+  std::chrono::microseconds interval{}; // between heartbeats to every partner, as configured; 0: by distance
 };
 
 /// The self-test of a host: how late the thread of the heartbeats wakes up, and what follows from it. It promises

@@ -1,7 +1,7 @@
 apiVersion: caf-node/v1
 kind: Cluster
 nodes: 1
-node: {region: Tokyo, io_threads: 010}
+node: {region: Tokyo_1, io_threads: 010}
 control: {port: 99999}
 log: {level: inof}
 drain_timeout: 10
@@ -9,7 +9,7 @@ exchanges:
   - name: deribit
     name: other
     venue: deribitt
-    url: {host: www.deribit.com, port: "443", tls: yes}
+    url: {host: www.deribit.com, port: https, tls: yes}
     auth:
       client_id: abc
       client_secret: hunter2

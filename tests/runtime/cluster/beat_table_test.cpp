@@ -171,3 +171,21 @@ SCENARIO("no more partners are taken than there are seats, and a seat is free ag
   one.end(5);
   CHECK(one.begin(999, 999, {}) == 4);
 }
+
+SCENARIO("with a configured interval, heartbeats go at that rate and the configured timeout counts") {
+  cluster_of two{2};
+  two.nodes[0]->promise({.is_punctual = true, .least = 300ms, .interval = 95ms});
+  std::size_t sent = 0;
+  for (int turn = 0; turn < 950; ++turn) {
+    two.turn();
+    sent += two.nodes[0]->to_send().size();
+  }
+  CHECK(sent == 10);
+  CHECK(two.nodes[0]->pace() == 9500us);
+  two.is_down = true;
+  two.turns(200); // the last heartbeat left 95 ms before
+  CHECK_FALSE(two.news[1].back().is_silent);
+  two.turns(10);
+  CHECK(two.news[1].back().is_silent);
+  CHECK(two.news[1].back().limit_us == 300'000);
+}

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "runtime/base/result.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace cafnode::conf {
+
+/// The parts of an address as text; the keys that they stand for check them.
+struct url_parts {
+  std::string host; // without brackets
+  std::string port; // empty: none was given
+  std::string path; // with its query; empty: none was given
+  bool tls = false;
+};
+
+/// Splits `HOST`, `HOST:PORT`, `[IPV6]:PORT` or a bare IPv6 address.
+[[nodiscard]] url_parts split_host_port(std::string_view text);
+
+/// Splits `wss://HOST[:PORT][/PATH]` or `ws://...`; the port is 443 or 80 by default. The error is the rest of a
+/// sentence, and never repeats the URL, which may hold a password.
+[[nodiscard]] base::result<url_parts, std::string> split_websocket_url(std::string_view text);
+
+} // namespace cafnode::conf
