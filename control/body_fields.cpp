@@ -22,6 +22,7 @@ boost::json::parse_options options() {
 
 body_fields::body_fields(std::string_view body) {
   boost::system::error_code fault;
+  body = base::skip_byte_order_mark(body);
   boost::json::value parsed = boost::json::parse(body, fault, {}, options());
   if (fault)
     fault_ = bad_request("the body is not JSON: " + fault.message());
@@ -47,6 +48,11 @@ void body_fields::fail(std::string_view name, std::string_view what, std::string
 
 std::string body_fields::text(std::string_view name, text_kind kind) {
   const boost::json::value* given = take(name);
+  constexpr std::int64_t exact_max =
+      (std::int64_t{1} << 53) - 1; // beyond it the sender may have rounded two IDs to one
+  if (given != nullptr && kind == text_kind::order_id && given->is_int64() && given->get_int64() >= 0 &&
+      given->get_int64() <= exact_max)
+    return std::to_string(given->get_int64());
   if (given == nullptr || !given->is_string() || given->get_string().empty()) {
     fail(name, given == nullptr ? "is missing" : "is not a string with something in it");
     return {};
@@ -55,7 +61,7 @@ std::string body_fields::text(std::string_view name, text_kind kind) {
   const auto wrong = why_not(kind, text);
   if (wrong)
     fail(name, *wrong);
-  return wrong ? std::string{} : text;
+  return wrong ? std::string{} : normalized(kind, text);
 }
 
 std::string body_fields::any_text(std::string_view name) {
@@ -74,7 +80,12 @@ std::optional<base::decimal> body_fields::number(std::string_view name, std::str
     return std::nullopt;
   }
   const std::string_view text{given->get_string()};
-  const auto parsed = base::decimal::parse(text);
+  const auto plain = base::normalize_number(text);
+  if (!plain) {
+    fail(name, fmt::format("\"{}\" {}", shown(text), plain.fault()));
+    return std::nullopt;
+  }
+  const auto parsed = base::decimal::parse(plain.value());
   if (parsed && (!above_zero || parsed.value().raw() > 0))
     return parsed.value();
   if (!parsed && parsed.fault() == base::decimal_fault::out_of_range)

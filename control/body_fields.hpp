@@ -3,6 +3,7 @@
 #include "control/api_fault.hpp"
 #include "control/request_text.hpp"
 #include "runtime/base/decimal.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <boost/json/object.hpp>
 
@@ -57,7 +58,7 @@ public:
       return *otherwise;
     std::string known;
     for (const auto& [spelling, value] : words) {
-      if (given != nullptr && given->is_string() && std::string_view{given->get_string()} == spelling)
+      if (given != nullptr && given->is_string() && base::equal_ignoring_case(given->get_string(), spelling))
         return value;
       known += (known.empty() ? "" : ", ") + std::string{spelling};
     }

@@ -13,7 +13,9 @@ namespace {
 
 using base::failure;
 
-std::optional<std::uint64_t> parse_count(std::string_view text) {
+std::optional<std::uint64_t> parse_count(std::string_view written) {
+  const auto plain = base::normalize_number(written);
+  const std::string_view text = plain ? std::string_view{plain.value()} : written;
   std::uint64_t number = 0;
   const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), number);
   if (fault != std::errc{} || end != text.data() + text.size())
@@ -21,11 +23,11 @@ std::optional<std::uint64_t> parse_count(std::string_view text) {
   return number;
 }
 
-/// Orders are found by all their names: one must not stand for two. Exchanges number theirs, some behind a currency;
-/// and labels have five dots.
-bool could_be_the_exchanges(std::string_view id) noexcept {
-  const bool has_word = std::any_of(id.begin(), id.end(), [](char c) { return c >= 'a' && c <= 'z'; });
-  return !id.empty() && (!has_word || std::count(id.begin(), id.end(), '.') == 5);
+/// Why a new order cannot have this ID; empty: it can. Orders are found by their labels too, which have five dots.
+std::string_view why_no_id(std::string_view id) noexcept {
+  if (std::count(id.begin(), id.end(), '.') == 5)
+    return "has five dots, as the labels of orders have: use fewer or more";
+  return !id.empty() && id.find_first_not_of("._-:") == std::string_view::npos ? "needs a letter or a digit" : "";
 }
 
 /// The order parts that `place` has beyond its numbers.
@@ -87,12 +89,13 @@ reading<std::string> read_text(const net::http_request& request, std::string_vie
   const std::string_view text = request.query_value(name);
   if (const auto wrong = why_not(kind, text))
     return failure{bad_request(fmt::format("{} {}", name, *wrong))};
-  return std::string{text};
+  return normalized(kind, text);
 }
 
 bool has_flag(const net::http_request& request, std::string_view name) {
   return std::any_of(request.query.begin(), request.query.end(), [name](const auto& given) {
-    return given.first == name && (given.second.empty() || given.second == "1" || given.second == "true");
+    return given.first == name &&
+           (given.second.empty() || given.second == "1" || base::equal_ignoring_case(given.second, "true"));
   });
 }
 
@@ -123,8 +126,8 @@ reading<addressed<session::place_order>> read_place(std::string_view body) {
   asked.connection = fields.text("connection", text_kind::connection);
   if (fields.may_have("id"))
     asked.order.id = fields.text("id", text_kind::order_id);
-  if (could_be_the_exchanges(asked.order.id))
-    fields.forbid("id", "could be an id or a label that an exchange's order has: put a word into it, as in hedge-7");
+  if (const auto wrong = why_no_id(asked.order.id); !wrong.empty())
+    fields.forbid("id", wrong);
   asked.order.instrument = fields.text("instrument", text_kind::instrument);
   read_manner(fields, asked.order);
   asked.order.amount = fields.amount("amount");

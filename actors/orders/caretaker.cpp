@@ -1,5 +1,6 @@
 #include "actors/orders/caretaker.hpp"
 
+#include "actors/orders/order_names.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/base/points.hpp"
 
@@ -317,7 +318,7 @@ void caretaker::answered(const errand& which, const answer_worth& worth, const l
   const auto at_ms = worth.exchange_ms == 0 ? exchange_->ms(now) : worth.exchange_ms;
   const auto& asked = which.what.ask;
   for (const auto& name : worth.unclear)
-    if (const auto number = book.number_of(name); book.live().contains(number))
+    if (const auto number = number_at_exchange(book, name); book.live().contains(number))
       course_of(number).known.unclear_ms = at_ms;
   if (which.what.act == step::act::ask) {
     --under_way_;

@@ -1,6 +1,7 @@
 // Where a request goes.
 #include "actors/orders/instrument_table.hpp"
 #include "actors/orders/number_rules.hpp"
+#include "actors/orders/order_names.hpp"
 #include "actors/pool/order_router.hpp"
 #include "actors/pool/part_answers.hpp"
 #include "actors/pool/plan/distribution.hpp"
@@ -14,6 +15,16 @@ namespace cafnode::pool {
 namespace {
 
 constexpr const char* no_master = "this node does not reach a master (see `cafctl master show`)";
+
+/// A node of format 1 rejects an ID without a lower-case letter: a client that repeats its request there would be told
+/// that nothing was placed. Empty: no node would.
+std::string node_that_rejects(const pool_tables& tables, const std::string& id) {
+  if (orders::looks_like_exchange_id(id) && id.find(own_id_sign) == std::string::npos)
+    for (const auto& [name, node] : tables.nodes)
+      if (node.said.format < 2)
+        return name;
+  return {};
+}
 
 } // namespace
 
@@ -54,6 +65,11 @@ bool order_router::goes_to_stray(job& one, const std::string& id) {
 }
 
 void order_router::place_anew(job& one, const pool_spec& pool, session::place_order& order) {
+  if (const auto old = node_that_rejects(at_.tables(), order.id); !old.empty())
+    return finish(one, answer_of(request_end::answered, session::refusal_reason::bad_request,
+                                 fmt::format("{} runs an older version, which takes no id without a lower-case letter: "
+                                             "nothing was sent; use one as in hedge-7 until all nodes are upgraded",
+                                             old)));
   const bool is_named = one.wanted.target != pool.name;
   if (!order.id.empty() && goes_ahead(pool, order.id)) {
     const auto home = home_of(pool, order.id);

@@ -4,6 +4,7 @@
 #include "control/json_writer.hpp"
 #include "control/orders/order_refusal.hpp"
 #include "control/pools/pool_orders.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
 
@@ -21,7 +22,7 @@ reading<cancel_all_request> read_cancel_all(const api_call& call) {
     if (!*each)
       return base::failure{each->fault()};
   cancel_all_request wanted{pool.value(), connection.value(), {instrument.value()}};
-  const std::string_view side = call.request.query_value("side");
+  const auto side = base::to_lower(call.request.query_value("side"));
   if (side == "buy" || side == "sell")
     wanted.filter.side = side == "buy" ? venues::side::buy : venues::side::sell;
   else if (!side.empty())

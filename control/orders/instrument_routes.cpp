@@ -145,7 +145,8 @@ void get_instrument(api_call& call) {
   for (const auto& [name, table] : tables_of(call.views, exchange.value())) {
     if (!table)
       continue;
-    if (const auto* found = table->find(call.name)) {
+    const auto* exact = table->find(call.name);
+    if (const auto* found = exact != nullptr ? exact : table->find(normalized(text_kind::instrument, call.name))) {
       json_writer out;
       write_instrument(out, name, *found);
       return call.answer(std::move(out).take());

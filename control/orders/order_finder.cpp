@@ -34,7 +34,7 @@ reading<held_order> find_order(const node_views& views, const std::string& conne
   std::optional<held_order> found;
   for (auto& holder : holders) {
     auto one = holder.orders ? holder.orders->find(name) : std::nullopt;
-    if (!one)
+    if (!one || (waiting && one->id != name)) // the user's ID wins over the exchange's, also while its order waits
       continue;
     if (found) // exchanges number their orders each by itself
       return base::failure{api_fault{409, "ambiguous",

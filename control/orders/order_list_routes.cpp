@@ -5,6 +5,7 @@
 #include "control/orders/page_place.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
 
@@ -91,14 +92,14 @@ reading<order_filter> read_filter(const api_call& call) {
   filter.limit = limit.value();
   if (auto fault = read_names(call, filter))
     return base::failure{std::move(*fault)};
-  filter.states = split(call.request.query_value("state"));
+  filter.states = split(base::to_lower(call.request.query_value("state")));
   for (const std::string& each : filter.states)
     if (std::find(states.begin(), states.end(), each) == states.end())
       return base::failure{bad_request(fmt::format("there is no state '{}' of an order", shown(each)),
                                        fmt::format("one or more of {}, with commas between", fmt::join(states, ", ")))};
   filter.whole = has_flag(call.request, "attempts");
   filter.all = has_flag(call.request, "all");
-  const std::string_view side = call.request.query_value("side");
+  const auto side = base::to_lower(call.request.query_value("side"));
   if (side == "buy" || side == "sell")
     filter.side = side == "buy" ? venues::side::buy : venues::side::sell;
   else if (!side.empty())

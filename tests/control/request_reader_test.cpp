@@ -153,3 +153,38 @@ SCENARIO("what means nothing on a market order is refused, not ignored") {
                    more + "}")
             .has_value());
 }
+
+SCENARIO("an order is read as people type it, and its ID as it stands") {
+  const auto read = read_place("\xef\xbb\xbf"
+                               R"({"connection":"ALPHA","instrument":"xrp_usdc-30dec23-0d625-c","side":"SELL",)"
+                               R"("amount":"1_000","price":"10.","tif":"Fill_Or_Kill","id":"HEDGE-7"})");
+  REQUIRE_MESSAGE(read.has_value(), fault_of(read));
+  const auto& order = read.value().order;
+  CHECK(read.value().connection == "alpha");
+  CHECK(order.instrument == "XRP_USDC-30DEC23-0d625-C");
+  CHECK(order.side == venues::side::sell);
+  CHECK(order.amount.to_string() == "1000");
+  CHECK(order.price.to_string() == "10");
+  CHECK(order.tif == venues::time_in_force::fill_or_kill);
+  CHECK(order.id == "HEDGE-7");
+  CHECK(fault_of(read_edit(R"({"id":"a","amount":"1,000"})")).starts_with("amount \"1,000\" has a comma"));
+}
+
+SCENARIO("an ID may be a number, but not what a label or no name at all looks like") {
+  const auto with_id = [](const std::string& id) {
+    return read_place(R"({"connection":"a","instrument":"I","side":"buy","amount":"1","price":"1","id":)" + id + "}");
+  };
+  CHECK(with_id(R"("1001")").value().order.id == "1001");
+  CHECK(with_id("1001").value().order.id == "1001");
+  CHECK_FALSE(with_id("9007199254740992").has_value());
+  CHECK(fault_of(with_id(R"("a.b.c.d.e.f")")).starts_with("id has five dots"));
+  CHECK(fault_of(with_id(R"("-")")) == "id needs a letter or a digit");
+}
+
+SCENARIO("a path or a reason is any UTF-8 without control characters") {
+  const std::string reason = "Größe für 東京 – ✓";
+  CHECK(read_text(with_query("why", reason), "why", text_kind::path).value() == reason);
+  CHECK(shown(reason) == reason);
+  for (const auto* bad : {"a\x1b", "\xc2\x9b", "\xe6\x9d"})
+    CHECK_FALSE(read_text(with_query("why", bad), "why", text_kind::path).has_value());
+}

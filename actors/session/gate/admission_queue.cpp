@@ -1,5 +1,6 @@
 #include "actors/session/gate/admission_queue.hpp"
 
+#include "actors/orders/order_names.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/gate/outcomes.hpp"
 #include "actors/session/gate/request_check.hpp"
@@ -48,6 +49,11 @@ void admission_queue::ask(const place_order& wanted, caf::response_promise promi
         "the id " + wanted.id + " stands for another order: nothing was sent; take a new id for a new order"));
   if (answer_if_known(wanted, promise))
     return;
+  if (orders::looks_like_exchange_id(wanted.id) && orders::live_number_of_exchange_id(core_.book(), wanted.id) != 0)
+    return promise.deliver(
+        refusal_of(refusal_reason::id_taken, "the id " + wanted.id +
+                                                 " is the exchange's id of an open order, so a cancel "
+                                                 "could mean either: nothing was sent; take another id"));
   auto wrong = why_not_taken(wanted.asked_ms, false);
   wrong = wrong ? wrong : check_request(core_.context, wanted, asked);
   wrong = wrong ? wrong : why_not_taken(0, true);
@@ -65,7 +71,7 @@ void admission_queue::ask(const edit_order& wanted, caf::response_promise promis
   const auto intent = core_.book().number_of(wanted.name);
   const auto* one = core_.find_live(intent);
   const auto ended = one == nullptr ? core_.book().find(intent) : std::nullopt;
-  if (one == nullptr && !ended && core_.context.outside.record->is_waiting(wanted.name))
+  if (core_.book().number_of_id(wanted.name) == 0 && core_.context.outside.record->is_waiting(wanted.name))
     return promise.deliver(
         refusal_of(refusal_reason::over_budget, "the order itself still waits for the rate budget: nothing was sent"));
   if (one == nullptr && !ended)
@@ -86,11 +92,14 @@ void admission_queue::ask(const edit_order& wanted, caf::response_promise promis
 
 void admission_queue::ask(const cancel_order& wanted, caf::response_promise promise) {
   sweeper_.name_stray({wanted.name, {}, {}, {}, {}, {}});
-  if (const auto intent = core_.book().number_of(wanted.name); intent != 0) {
+  // The user's ID wins over the exchange's, also while its order waits for the budget.
+  const auto has_id = [&wanted](const place_order& each) { return !each.id.empty() && each.id == wanted.name; };
+  const bool has_waited = core_.book().number_of_id(wanted.name) == 0 && take_back(has_id) != 0;
+  if (const auto intent = has_waited ? 0 : core_.book().number_of(wanted.name); intent != 0) {
     cancels_.cancel(intent, std::move(promise), std::min(wanted.waits_at_most, order_wait_max));
     return core_.attend();
   }
-  if (take_back([&wanted](const place_order& each) { return !each.id.empty() && each.id == wanted.name; }) == 0)
+  if (!has_waited)
     return promise.deliver(
         refusal_of(refusal_reason::not_found, "no order of this connection has the id or label " + wanted.name));
   promise.deliver(

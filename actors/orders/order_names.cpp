@@ -1,0 +1,28 @@
+#include "actors/orders/order_names.hpp"
+
+#include "actors/orders/ledger.hpp"
+
+#include <algorithm>
+
+namespace cafnode::orders {
+
+bool looks_like_exchange_id(std::string_view id) noexcept {
+  return !id.empty() && std::ranges::none_of(id, [](char each) { return each >= 'a' && each <= 'z'; });
+}
+
+std::uint64_t live_number_of_exchange_id(const ledger& book, std::string_view order_id) {
+  for (const auto& [number, one] : book.live())
+    for (const auto& each : one.attempts)
+      if (each.is_known() && each.report.order_id == order_id)
+        return number;
+  return 0;
+}
+
+std::uint64_t number_at_exchange(const ledger& book, std::string_view name) {
+  if (name.empty() || book.number_of_id(name) == 0)
+    return book.number_of(name);
+  const auto live = live_number_of_exchange_id(book, name);
+  return live != 0 ? live : book.ended().number_of_order(name);
+}
+
+} // namespace cafnode::orders
