@@ -1,7 +1,11 @@
 #include "apps/ctl/app_grammar.hpp"
 
+#include "runtime/base/spelling.hpp"
+
 #include <CLI/CLI.hpp>
 
+#include <algorithm>
+#include <array>
 #include <sstream>
 #include <string>
 #include <utility>
@@ -39,7 +43,34 @@ argument_word argument_of(const CLI::Option& option) {
   return out;
 }
 
+/// Only what can never be an order's ID, whose case counts.
+bool is_name_argument(const CLI::Option& option) {
+  constexpr std::array<std::string_view, 7> names{"REGION", "NODE", "CLUSTER", "POOL", "node", "connection", "pool"};
+  return std::ranges::count(names, option.get_single_name()) != 0;
+}
+
+void accept_spellings_of(CLI::Option& option) {
+  const auto type = option.get_type_name();
+  if (!choices_of(option).empty() || is_name_argument(option))
+    option.transform([](const std::string& text) { return base::to_lower(text); });
+  else if (type.starts_with("INT") || type.starts_with("UINT"))
+    option.transform([](const std::string& text) {
+      const auto plain = base::normalize_number(text);
+      if (!plain)
+        throw CLI::ValidationError{plain.fault()};
+      return plain.value();
+    });
+}
+
 } // namespace
+
+void accept_spellings(CLI::App& app) {
+  for (CLI::Option* each : app.get_options())
+    if (each->get_items_expected_max() > 0)
+      accept_spellings_of(*each);
+  for (CLI::App* each : app.get_subcommands({}))
+    accept_spellings(*each);
+}
 
 command_word grammar_of(const CLI::App& app) {
   command_word out{app.get_name(), app.get_description(), {}, {}, {}};

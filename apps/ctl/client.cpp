@@ -1,6 +1,7 @@
 #include "apps/ctl/client.hpp"
 
 #include "apps/ctl/views.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -21,6 +22,13 @@ std::optional<Number> parse_number(std::string_view text) {
   Number number{};
   const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), number);
   return fault == std::errc{} && end == text.data() + text.size() ? std::optional{number} : std::nullopt;
+}
+
+/// On the command line a bare number counts seconds.
+std::optional<std::chrono::milliseconds> read_span(std::string_view text) {
+  const bool is_bare = text.find_first_not_of("0123456789_.") == std::string_view::npos;
+  const auto span = base::parse_duration(std::string{text} + (is_bare ? "s" : ""));
+  return span ? std::optional{span.value()} : std::nullopt;
 }
 
 /// Cuts the host off `text`; what is left begins with ':' or is empty.
@@ -87,23 +95,12 @@ std::optional<node_address> parse_address(std::string_view text) {
 }
 
 std::optional<std::chrono::milliseconds> parse_span(std::string_view text) {
-  std::int64_t unit = 1000;
-  if (text.ends_with("ms")) {
-    unit = 1;
-    text.remove_suffix(2);
-  } else if (text.ends_with('s') || text.ends_with('m')) {
-    unit = text.back() == 's' ? 1000 : 60'000;
-    text.remove_suffix(1);
-  }
-  constexpr std::int64_t day = 86'400'000;
-  const auto count = parse_number<std::int64_t>(text);
-  if (!count || *count < 1 || *count > day / unit)
-    return std::nullopt;
-  return std::chrono::milliseconds{*count * unit};
+  const auto span = read_span(text);
+  return span && span->count() > 0 && *span <= std::chrono::hours{24} ? span : std::nullopt;
 }
 
 bool is_zero_span(std::string_view text) {
-  return text == "0" || text == "0ms" || text == "0s" || text == "0m";
+  return read_span(text) == std::chrono::milliseconds{0};
 }
 
 std::string percent_encoded(std::string_view text) {

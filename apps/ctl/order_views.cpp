@@ -1,5 +1,6 @@
 #include "apps/ctl/order_views.hpp"
 
+#include "runtime/base/decimal.hpp"
 #include "runtime/terminal/table.hpp"
 
 #include <fmt/format.h>
@@ -67,8 +68,17 @@ std::string not_live_text(const value& orders, const look& how) {
   return out;
 }
 
+/// A spreadsheet evaluates a cell that begins with one of these signs, unless an apostrophe stands before it.
+std::string without_formula(const std::string& text) {
+  constexpr std::string_view signs = "=+-@";
+  const auto first = text.find_first_not_of(" \t\r\n");
+  const bool is_formula = first != std::string::npos && signs.find(text[first]) != std::string_view::npos;
+  return is_formula && !base::decimal::parse(text) ? "'" + text : text;
+}
+
+/// Semicolons and tabs too: some spreadsheets split there, and what follows would begin a cell.
 std::string quoted(const std::string& text) {
-  if (text.find_first_of(",\"\n") == std::string::npos)
+  if (text.find_first_of(",;\t\"\r\n") == std::string::npos)
     return text;
   std::string out = "\"";
   for (const char letter : text)
@@ -202,7 +212,7 @@ std::string order_csv_line(const value& order) {
   std::string out;
   for (const auto& each : csv_columns) {
     const std::string text = each.is_time ? moment_text(count_at(order, each.pointer)) : text_at(order, each.pointer);
-    out += (&each == &csv_columns.front() ? "" : ",") + (text == "-" ? std::string{} : quoted(text));
+    out += (&each == &csv_columns.front() ? "" : ",") + (text == "-" ? std::string{} : quoted(without_formula(text)));
   }
   return out + "\r\n";
 }

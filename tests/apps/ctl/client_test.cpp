@@ -106,7 +106,9 @@ SCENARIO("a span is a number with a unit, seconds by default") {
   CHECK(parse_span("5s") == 5s);
   CHECK(parse_span("5") == 5s);
   CHECK(parse_span("2m") == 2min);
-  for (const char* text : {"", "0", "-1s", "1.5s", "s", "ms", "5h", "86401s", "99999999999999999999"}) {
+  CHECK(parse_span("1.5S") == 1500ms);
+  CHECK(parse_span("1m30s") == 90s);
+  for (const char* text : {"", "0", "-1s", "1,5s", "s", "ms", "25h", "86401s", "99999999999999999999"}) {
     CAPTURE(text);
     CHECK_FALSE(parse_span(text).has_value());
   }

@@ -98,3 +98,11 @@ SCENARIO("a value with a comma or a quote stands in quotes in a spreadsheet") {
   CHECK(line.starts_with("a,,"));
   CHECK(line.ends_with(",\"say \"\"no\"\", then go\"\r\n"));
 }
+
+SCENARIO("no cell of the export is a formula, and a negative price stays a number") {
+  const auto line = order_csv_line(boost::json::parse(
+      R"({"id":"-A1","label":"@x","order_id":" +1","price":"-5.5","cancel_reason":"=1+1","note":"a;=1"})"));
+  CHECK(line.starts_with("'-A1,'@x,' +1,"));
+  CHECK(line.find(",-5.5,") != std::string::npos);
+  CHECK(line.ends_with(",'=1+1,\"a;=1\"\r\n"));
+}
