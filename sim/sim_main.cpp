@@ -1,3 +1,4 @@
+#include "runtime/base/spelling.hpp"
 #include "runtime/base/standard_output.hpp"
 #include "sim/audit_file.hpp"
 #include "sim/deribit/rpc_text.hpp"
@@ -7,6 +8,7 @@
 #include <CLI/CLI.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/signal_set.hpp>
+#include <boost/json/stream_parser.hpp>
 #include <fmt/format.h>
 
 #include <csignal>
@@ -58,6 +60,15 @@ struct configuration {
 
 using faulty = base::failure<std::string>;
 
+/// Where a text stops being JSON, and why.
+std::string json_error(std::string_view text) {
+  boost::json::stream_parser parser;
+  boost::system::error_code error;
+  const auto good = text.substr(0, parser.write(text, error));
+  return fmt::format("line {}: {}; JSON has no comments, no trailing commas and no NaN",
+                     std::ranges::count(good, '\n') + 1, error ? error.message() : "it ends too early");
+}
+
 base::result<boost::json::value, std::string> read_file(const std::string& path) {
   std::ifstream file{path, std::ios::binary};
   if (!file)
@@ -66,9 +77,11 @@ base::result<boost::json::value, std::string> read_file(const std::string& path)
   text << file.rdbuf();
   if (text.view().size() > (std::size_t{10} << 20U))
     return faulty{fmt::format("'{}' is larger than 10 MB", path)};
-  auto value = sim::parse_json(text.view());
+  auto value = sim::parse_json(base::skip_byte_order_mark(text.view()));
+  if (text.view().starts_with("\xff\xfe") || text.view().starts_with("\xfe\xff"))
+    return faulty{fmt::format("'{}' is UTF-16: save it as UTF-8 text", path)};
   if (!value)
-    return faulty{fmt::format("'{}' is not JSON", path)};
+    return faulty{fmt::format("'{}' is not JSON: {}", path, json_error(base::skip_byte_order_mark(text.view())))};
   return std::move(*value);
 }
 
@@ -300,6 +313,8 @@ int run(int argc, char** argv) {
   }
   if (given.explain_settings)
     return print(sim::explain_settings());
+  if (!given.tls && !(given.certificate.empty() && given.key.empty()))
+    return complain(exit_config, "--cert and --key are of no use without TLS: add --tls, or leave them out");
   const auto chosen = configure(given);
   if (!chosen)
     return complain(exit_config, chosen.fault());

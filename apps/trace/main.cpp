@@ -1,4 +1,5 @@
 #include "apps/trace/runner.hpp"
+#include "runtime/base/spelling.hpp"
 #include "runtime/base/standard_output.hpp"
 
 #include <CLI/CLI.hpp>
@@ -38,7 +39,7 @@ int print(const std::string& text) {
 /// The trace of the script in `source`, each line ended by `end`; none when `source` is no script, which is said.
 std::optional<std::string> trace_of(std::string_view where, std::string_view source, std::string_view end,
                                     trace_options options) {
-  const auto read = read_script(source);
+  const auto read = read_script(base::skip_byte_order_mark(source));
   if (const auto* wrong = std::get_if<std::string>(&read)) {
     complain(where, *wrong);
     return std::nullopt;

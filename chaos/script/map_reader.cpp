@@ -15,7 +15,7 @@ using conf::node_kind;
 namespace {
 
 constexpr std::chrono::milliseconds longest = std::chrono::hours{24};
-constexpr std::string_view example_span = "write a whole number and its unit: 250ms, 5s, 2m";
+constexpr std::string_view example_span = "write a number and its unit: 250ms, 1.5s, 1m30s";
 
 } // namespace
 
@@ -75,10 +75,10 @@ void map_reader::read(std::string_view key, std::string& into) const {
 
 void map_reader::read_name(std::string_view key, std::string& into) const {
   const auto given = text(key);
-  if (given && !conf::is_name(*given))
+  if (given && !conf::is_name(conf::normalize_name(*given)))
     blame(key, fault_code::bad_value, fmt::format("{} has 1 to 32 small letters, digits and '-'", key));
   else if (given)
-    into = *given;
+    into = conf::normalize_name(*given);
 }
 
 void map_reader::read(std::string_view key, std::uint64_t& into, std::uint64_t least, std::uint64_t most) const {
@@ -154,6 +154,8 @@ void map_reader::read_word(std::string_view key, std::string& into, const std::v
     return;
   if (std::ranges::find(words, *given) != words.end())
     into = *given;
+  else if (const auto found = conf::find_word(*given, words))
+    into = words[*found];
   else
     blame(key, fault_code::bad_value, fmt::format("'{}' cannot be '{}'", key, conf::printable(*given, 40)),
           perhaps_meant(*given, words));

@@ -4,6 +4,7 @@
 #include "chaos/script/read_check.hpp"
 #include "chaos/script/read_step.hpp"
 #include "conf/scalar.hpp"
+#include "runtime/base/spelling.hpp"
 #include "sim/deribit/settings.hpp"
 
 #include <boost/json/object.hpp>
@@ -147,7 +148,7 @@ steady_state read_steady(const map_reader& top, const script_stage& stage) {
 }
 
 void check_header(const map_reader& in, std::string_view key, std::string_view wanted) {
-  if (in.text(key).value_or("") != wanted)
+  if (!base::equal_ignoring_case(in.text(key).value_or(""), wanted))
     in.blame(key, fault_code::wrong_version,
              in.has(key) ? fmt::format("{} is not one that this program reads", key)
                          : fmt::format("{} is missing", key),

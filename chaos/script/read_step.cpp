@@ -5,6 +5,7 @@
 #include "chaos/script/read_check.hpp"
 #include "chaos/script/read_script.hpp"
 #include "conf/scalar.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
 
@@ -31,7 +32,7 @@ const document_node* member_of(const document_node& map, std::string_view key) {
 
 const fault_kind* kind_in(const document_node& map) {
   const auto* type = member_of(map, "type");
-  return type == nullptr ? nullptr : find_fault_kind(type->text);
+  return type == nullptr ? nullptr : find_fault_kind(conf::normalize_name(type->text));
 }
 
 /// The keys of a fault are its own and those of its kind; of a kind that there is not, whatever there is.
@@ -46,6 +47,14 @@ std::vector<std::string_view> fault_keys(const document_node& map, const fault_k
   return keys;
 }
 
+/// Counts and words in the one spelling that those who carry a fault out know.
+std::string normalized_param(const fault_param& param, const std::string& text) {
+  if (const auto count = conf::read_integer(text); count && param.type == param_type::count)
+    return std::to_string(count.value());
+  const auto word = conf::find_word(text, param.words);
+  return word ? std::string{param.words[*word]} : text;
+}
+
 void read_params(const map_reader& in, const fault_kind& kind, fault_order& into) {
   for (const auto& param : kind.params) {
     const auto given = in.text(param.name);
@@ -54,10 +63,10 @@ void read_params(const map_reader& in, const fault_kind& kind, fault_order& into
         in.blame("", fault_code::missing_key, fmt::format("{} needs '{}': {}", kind.type, param.name, param.what));
       continue;
     }
-    if (const auto wrong = why_not(kind, param.name, *given))
+    if (const auto wrong = why_not(kind, param.name, normalized_param(param, *given)))
       in.blame(param.name, fault_code::bad_value, *wrong);
     else
-      into.params.emplace(param.name, *given);
+      into.params.emplace(param.name, normalized_param(param, *given));
   }
 }
 
@@ -86,7 +95,7 @@ void read_rate(const map_reader& in, script_workload& into) {
     return;
   const auto slash = given->find('/');
   const auto count = conf::read_unsigned(std::string_view{*given}.substr(0, slash));
-  const auto unit = slash == std::string::npos ? std::string{} : given->substr(slash + 1);
+  const auto unit = slash == std::string::npos ? std::string{} : conf::normalize_name(given->substr(slash + 1));
   constexpr std::uint64_t per_second_max = 1'000;
   if (!count || (unit != "s" && unit != "m"))
     in.blame("rate", fault_code::bad_value, "rate is so many requests in a time", "write 5/s, or 30/m");
@@ -117,7 +126,7 @@ std::vector<std::string_view> request_keys(std::string_view act) {
 
 user_operation read_operation(const document_node& from, const std::string& path, conf::fault_sink& sink) {
   const auto* given = member_of(from, "do");
-  auto keys = request_keys(given == nullptr ? "place" : given->text);
+  auto keys = request_keys(given == nullptr ? "place" : conf::normalize_name(given->text));
   keys.insert(keys.end(), {"at", "connection", "do"});
   const map_reader in{from, path, sink, keys};
   user_operation out;
@@ -140,7 +149,10 @@ user_operation read_operation(const document_node& from, const std::string& path
   out.aims_at = order;
   out.buys = side == "buy";
   out.ticks_away = read_ticks(in);
-  if (const auto read = base::decimal::parse(amount); read && read.value() >= base::decimal{})
+  const auto plain = base::normalize_number(amount);
+  if (!plain)
+    in.blame("amount", fault_code::bad_value, "amount " + plain.fault());
+  else if (const auto read = base::decimal::parse(plain.value()); read && read.value() >= base::decimal{})
     out.amount = read.value(); // nothing, too: users are wrong now and then
   else
     in.blame("amount", fault_code::bad_value, "amount is a number from zero");

@@ -52,7 +52,7 @@ def filters_and_refusals(binaries, _):
                    == (422, "off_tick", "no"), f"{target} says {said}")
         ends_with(one, TOKYO, "order cancel --all --side sell", 0, "no live order matches")
         ends_with(one, TOKYO, "order cancel --all --instrument SOL_USDC-PERPETUAL", 0, "no live order matches")
-        ends_with(one, TOKYO, "order cancel --all --instrument btc-perpetual", 7, "there are orders on BTC-PERPETUAL")
+        ends_with(one, TOKYO, "order cancel --all --instrument BTC-PERPETAUL", 7, "there are orders on BTC-PERPETUAL")
         ends_with(one, TOKYO, "order cancel --all --connection nobody", 5)
         ends_with(one, TOKYO, "order cancel --all --pool nobody", 5)
         ends_with(one, TOKYO, "order cancel --side buy", 2)
@@ -122,12 +122,16 @@ def beside_the_last_release(binaries, _):
             one.start(name)
             for each in ALL:
                 says(one, each, "pool show quotes", "4 healthy")
+            if name != ALL[-1]:
+                ends_with(one, name, "order place --id HEDGE-7 quotes buy 10 BTC-PERPETUAL --price 50000", 1,
+                          "until all nodes are upgraded")
             for number in range(1, 5):
                 one.place(name, f"r{turn}-{number}", f"quotes-{number}")
                 for step, by in enumerate(ALL):
                     says(one, by, f"order edit r{turn}-{number} --price {49000 + step}", f"{49000 + step}  ")
             ends_with(one, name, "order cancel --all --pool quotes --timeout 20s", 0, "5 orders cancelled")
             expect(not one.book(), f"nothing rests after {name} was upgraded")
+        one.place(TOKYO, "HEDGE-7")
 
 
 if __name__ == "__main__":

@@ -216,3 +216,15 @@ SCENARIO("every script that is shipped is a good one") {
   }
   CHECK(found > 0);
 }
+
+SCENARIO("a script is read with a byte order mark, and with words, times and counts as people type them") {
+  const auto read_as_typed =
+      read("\xef\xbb\xbf" +
+           with("timeout: 1m30s\nsteps:\n  - fault: {type: Exchange_Reject_Next, count: 1_0, for: 1.5 s}\n"));
+  REQUIRE(read_as_typed.faults == "");
+  CHECK(read_as_typed.made->timeout == 90s);
+  const auto& fault = read_as_typed.made->steps.at(0).faults.at(0).what;
+  CHECK(fault.type == "exchange_reject_next");
+  CHECK(fault.params.at("count") == "10");
+  CHECK(fault.lasts == 1500ms);
+}
