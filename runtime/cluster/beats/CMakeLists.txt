@@ -1,11 +1,11 @@
 # Heartbeats: who falls silent. Knows no actors.
 set(sources beat.cpp beat_port.cpp beat_seal.cpp beat_table.cpp beat_thread.cpp introducer.cpp punctuality.cpp
-            silence.cpp urgent_thread.cpp)
+            silence.cpp urgent_thread.cpp beat_dispatcher.cpp)
 set_source_files_properties(beat_seal.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON) # it says how OpenSSL is included
 cafnode_module(beats
   HEADERS alarm_tally.hpp beat.hpp beat_figures.hpp beat_port.hpp beat_role.hpp beat_seal.hpp beat_table.hpp
           beat_thread.hpp detector.hpp introducer.hpp master_sight.hpp punctuality.hpp silence.hpp urgent_mutex.hpp
-          urgent_thread.hpp beat_bell.hpp master_watch.hpp
+          urgent_thread.hpp beat_bell.hpp master_watch.hpp beat_dispatcher.hpp spsc_ring.hpp triple_buffer.hpp
   SOURCES ${sources}
   DEPS cafnode::base Threads::Threads
   PRIVATE_DEPS OpenSSL::Crypto)

@@ -110,6 +110,11 @@ std::uint64_t beat_port::send(std::span<const parcel> all) {
   return sent;
 }
 
+void beat_port::send_one(const parcel& one) const noexcept {
+  ::sendto(socket_.get(), one.text.data(), one.text.size(), MSG_DONTWAIT | MSG_NOSIGNAL,
+           reinterpret_cast<const sockaddr*>(&one.to->where), one.to->size);
+}
+
 void beat_port::hear(const std::function<void(std::span<const unsigned char>, std::uint64_t)>& each) {
   for (int round = 0; round < rounds_max; ++round) {
     for (std::size_t i = 0; i < batch; ++i) {

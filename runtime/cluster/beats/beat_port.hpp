@@ -44,6 +44,9 @@ public:
   /// How many went.
   std::uint64_t send(std::span<const parcel> all);
 
+  /// Unlike the others, from any thread.
+  void send_one(const parcel& one) const noexcept;
+
   /// Calls `each` for what has come, with when the system has got it. Not for all at once: whoever floods the port gets
   /// no processor for it.
   void hear(const std::function<void(std::span<const unsigned char>, std::uint64_t came_us)>& each);

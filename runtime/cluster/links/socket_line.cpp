@@ -1,7 +1,6 @@
 #include "runtime/cluster/links/socket_line.hpp"
 
 #include "runtime/base/descriptor.hpp"
-#include "runtime/cluster/beats/urgent_mutex.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/posix/stream_descriptor.hpp>
@@ -16,7 +15,7 @@ namespace cafnode::cluster {
 
 namespace {
 
-/// The socket, and what waits to be written to it. Any thread; that of the heartbeats is among them.
+/// The socket, and what waits to be written to it. Any thread.
 class shared_socket {
 public:
   shared_socket(int socket, line_session session) : socket_{socket}, session_{std::move(session)} {
@@ -76,7 +75,7 @@ private:
 
   base::descriptor socket_;
   std::atomic<bool> is_cut_{false};
-  urgent_mutex mutex_; // of what follows
+  std::mutex mutex_; // of what follows
   line_session session_;
   std::string waiting_;
   std::size_t done_ = 0; // of that

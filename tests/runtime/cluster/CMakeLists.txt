@@ -1,6 +1,6 @@
 cafnode_test(cluster_tests
   SOURCES beat_table_test.cpp beat_test.cpp greeting_test.cpp introducer_test.cpp punctuality_test.cpp silence_test.cpp
-          membership_test.cpp seed_names_test.cpp socket_line_test.cpp
+          membership_test.cpp seed_names_test.cpp socket_line_test.cpp beat_thread_test.cpp
   DEPS cafnode::cluster
   LABELS unit)
 
