@@ -114,7 +114,8 @@ result<std::vector<certificate>> read_certificates(std::string_view pem, const s
   ERR_clear_error();
   const bio_pointer text{BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size()))};
   std::vector<certificate> out;
-  while (X509* each = PEM_read_bio_X509(text.get(), nullptr, nullptr, nullptr)) {
+  const auto never_prompt = [](char*, int, int, void*) { return -1; };
+  while (X509* each = PEM_read_bio_X509(text.get(), nullptr, never_prompt, nullptr)) {
     out.push_back(describe({each, X509_free}));
     if (out.size() > certificates_max)
       return base::failure{fault{name + " has more than 16 certificates", "leave those that are needed"}};

@@ -3,6 +3,7 @@
 #include "runtime/base/invariant.hpp"
 #include "runtime/net/dialer.hpp"
 #include "runtime/net/endpoint_text.hpp"
+#include "runtime/net/http_interim.hpp"
 #include "runtime/net/retry_after.hpp"
 #include "runtime/net/tls_source.hpp"
 
@@ -25,8 +26,6 @@ using steady = std::chrono::steady_clock;
 
 namespace {
 
-constexpr std::size_t head_bytes_max = std::size_t{32} << 10U;
-
 /// The state behind an http_ask. Its asynchronous steps keep it alive, so that a request can be dropped at any stage.
 class asking : public std::enable_shared_from_this<asking> {
 public:
@@ -41,10 +40,7 @@ public:
                                                 options_.where.tls != nullptr || options_.where.tls_from != nullptr))},
         done_{std::move(done)},
         timer_{io.get_executor()},
-        buffer_{head_bytes_max + options_.answer_bytes_max} {
-    parser_.header_limit(head_bytes_max);
-    parser_.body_limit(options_.answer_bytes_max);
-  }
+        buffer_{answer_head_bytes_max + options_.answer_bytes_max} {}
 
   void start() {
     if (forged_)
@@ -98,7 +94,14 @@ private:
       return;
     if (error)
       return fail(http_fault::broken, fmt::format("asking {} failed: {}", where_, error.message()));
-    http::async_read(*stream_, buffer_, parser_,
+    read_answer();
+  }
+
+  void read_answer() {
+    parser_.emplace();
+    parser_->header_limit(answer_head_bytes_max);
+    parser_->body_limit(options_.answer_bytes_max);
+    http::async_read(*stream_, buffer_, *parser_,
                      [self = shared_from_this()](const error_code& failed, std::size_t) { self->on_read(failed); });
   }
 
@@ -112,9 +115,14 @@ private:
     }
     if (error)
       return fail(http_fault::broken, fmt::format("reading the answer of {} failed: {}", where_, error.message()));
+    if (is_interim_status(parser_->get().result_int())) {
+      if (++interim_answers_ <= interim_answers_max)
+        return read_answer();
+      return fail(http_fault::broken, fmt::format("{} sent more than {} interim answers", where_, interim_answers_max));
+    }
     trial_->proven();
     trial_->acquit(); // it ends now, and that is as it should be
-    auto& answer = parser_.get();
+    auto& answer = parser_->get();
     http_reply_read read{static_cast<int>(answer.result_int()), std::move(answer.body()), {}};
     const auto wish = answer[http::field::retry_after];
     const auto date = answer[http::field::date];
@@ -169,7 +177,8 @@ private:
   std::optional<link_stream> stream_;
   bool sent_ = false;
   boost::beast::flat_buffer buffer_;
-  http::response_parser<http::string_body> parser_;
+  std::optional<http::response_parser<http::string_body>> parser_;
+  int interim_answers_ = 0;
 };
 
 /// What the owner holds.

@@ -1,12 +1,13 @@
 #include "runtime/net/http_client.hpp"
 
+#include "runtime/net/address_race.hpp"
+#include "runtime/net/http_interim.hpp"
 #include "runtime/net/line_splitter.hpp"
 #include "runtime/net/link_stream.hpp"
 #include "runtime/net/local_socket.hpp"
 #include "runtime/net/name_lookup.hpp"
 #include "runtime/net/tcp_listener.hpp"
 
-#include <boost/asio/connect.hpp>
 #include <boost/asio/local/stream_protocol.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
@@ -16,7 +17,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <sys/un.h>
 #include <unistd.h>
 
@@ -49,9 +49,7 @@ public:
       : call_{call},
         where_{call.socket.empty() ? fmt::format("{}:{}", call.host, call.port) : call.socket},
         stream_{stream_socket{io_.get_executor()}, nullptr},
-        deadline_{steady::now() + call.timeout} {
-    parser_.body_limit(boost::none);
-  }
+        deadline_{steady::now() + call.timeout} {}
 
   /// Connects, asks, and reads the header of the answer.
   std::optional<http_failure> begin() {
@@ -64,14 +62,13 @@ public:
     asio::async_write(stream_, asio::buffer(text), completion{outcome_});
     if (auto fault = wait("asking"))
       return fault;
-    http::async_read_header(stream_, buffer_, parser_, completion{outcome_});
-    return wait("waiting for the answer of");
+    return read_head();
   }
 
   [[nodiscard]] http_response head() {
     http_response out;
-    out.status = static_cast<int>(parser_.get().result_int());
-    const auto type = parser_.get()[http::field::content_type];
+    out.status = static_cast<int>(parser_->get().result_int());
+    const auto type = parser_->get()[http::field::content_type];
     out.content_type.assign(type.data(), type.size());
     return out;
   }
@@ -86,12 +83,12 @@ public:
 
   std::optional<http_failure> read_body(const body_sink& sink) {
     std::array<char, 8192> block{};
-    while (!parser_.is_done()) {
-      auto& body = parser_.get().body();
+    while (!parser_->is_done()) {
+      auto& body = parser_->get().body();
       body.data = block.data();
       body.size = block.size();
       body.more = true;
-      http::async_read_some(stream_, buffer_, parser_, completion{outcome_});
+      http::async_read_some(stream_, buffer_, *parser_, completion{outcome_});
       if (auto fault = wait("reading the answer of"))
         return fault;
       if (!sink({block.data(), block.size() - body.size}))
@@ -101,22 +98,44 @@ public:
   }
 
 private:
+  std::optional<http_failure> read_head() {
+    for (int interim = 0; interim <= interim_answers_max; ++interim) {
+      parser_.emplace();
+      parser_->header_limit(answer_head_bytes_max);
+      parser_->body_limit(boost::none);
+      http::async_read_header(stream_, buffer_, *parser_, completion{outcome_});
+      if (auto fault = wait("waiting for the answer of"))
+        return fault;
+      if (!is_interim_status(parser_->get().result_int()))
+        return std::nullopt;
+    }
+    return http_failure{http_fault::broken,
+                        fmt::format("{} sent more than {} interim answers", where_, interim_answers_max)};
+  }
+
+  /// One address is named already; of several each has its clause.
+  [[nodiscard]] http_failure lost_race(const std::string& clauses) const {
+    const auto why = addresses_.size() == 1 ? clauses.substr(clauses.rfind(": ") + 2) : clauses;
+    return {http_fault::unreachable, fmt::format("connecting to {} failed: {}", where_, why)};
+  }
+
   std::optional<http_failure> connect() {
     if (auto fault = look_up())
       return fault;
     std::vector<std::optional<tcp_listener>> before;
     for (const auto& each : addresses_)
       before.push_back(checked() ? listener_of(each) : std::nullopt);
-    tcp_socket socket{io_.get_executor()};
-    asio::async_connect(socket, addresses_,
-                        [this](const error_code& error, const tcp::endpoint&) { outcome_ = error; });
-    if (auto fault = wait("connecting to")) {
-      error_code ignored;
-      socket.close(ignored);
-      io_.restart();
-      io_.poll();
+    std::optional<address_race::outcome> raced;
+    race_ = address_race::start(io_, by_turns(addresses_), std::make_shared<address_memory>(),
+                                [this, &raced](address_race::outcome result) {
+                                  outcome_ = error_code{};
+                                  raced.emplace(std::move(result));
+                                });
+    if (auto fault = wait("connecting to"))
       return not_reached(*fault);
-    }
+    if (!*raced)
+      return lost_race(raced->fault().text);
+    auto socket = std::move(*raced).value().socket;
     auto fault = checked() ? untrusted(socket, before) : std::nullopt;
     stream_ = stream{std::move(socket), nullptr};
     return fault;
@@ -231,6 +250,8 @@ private:
   void abandon() {
     if (lookup_)
       lookup_->cancel();
+    if (race_)
+      race_->cancel();
     stream_.close();
     io_.restart();
     io_.poll();
@@ -242,12 +263,13 @@ private:
   const http_call& call_;
   std::string where_;
   std::shared_ptr<name_lookup> lookup_;
+  std::shared_ptr<address_race> race_;
   stream stream_;
   steady::time_point deadline_;
   std::vector<tcp::endpoint> addresses_;
   bool sent_ = false;
   boost::beast::flat_buffer buffer_{std::size_t{128} << 10U};
-  http::response_parser<http::buffer_body> parser_;
+  std::optional<http::response_parser<http::buffer_body>> parser_;
   std::optional<error_code> outcome_;
 };
 

@@ -10,7 +10,7 @@
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
+#include <poll.h>
 #include <sys/socket.h>
 #include <utility>
 
@@ -201,7 +201,9 @@ void http_connection::on_header(const error_code& error) {
     now_does(http_doing::asking, shared_->options.body_timeout);
     stay_.since = since;
   }
-  if (view(parser_->get()[http::field::expect]) != "100-continue")
+  if (parser_->chunked())
+    header_ = parser_->get().base();
+  if (parser_->get().version() < 11 || lower(view(parser_->get()[http::field::expect])) != "100-continue")
     return read_body();
   out_ = "HTTP/1.1 100 Continue\r\n\r\n";
   asio::async_write(stream_, asio::buffer(out_), [self = shared_from_this()](const error_code& failed, std::size_t) {
@@ -250,14 +252,21 @@ void http_connection::on_request(const error_code& error) {
     return drop();
   if (error)
     return on_bad_read(error);
-  const auto& request = parser_->get();
+  auto& request = parser_->get();
+  if (header_) // Beast adds trailers to the header, which RFC 9112, 7.1.2 forbids
+    request.base() = *std::exchange(header_, std::nullopt);
   keep_alive_ = request.keep_alive() && !urgent_only_;
   body_wanted_ = request.method() != http::verb::head;
   chunked_ = request.version() >= 11;
   const auto hosts = request.count(http::field::host);
   if (hosts > 1 || (hosts == 0 && chunked_))
     return refuse(http_error(400, "bad_request", "the request names no host, or two"));
-  if (shared_->origin == http_origin::tcp && hosts == 1 && !is_called(view(request[http::field::host])))
+  const auto absolute = split_absolute_target(view(request.target()));
+  if (absolute) {
+    request.set(http::field::host, absolute->authority);
+    request.target(absolute->origin_form);
+  }
+  if (shared_->origin == http_origin::tcp && (hosts == 1 || absolute) && !is_called(view(request[http::field::host])))
     return refuse(http_error(403, "wrong_host", "this server answers only requests for this machine's own name",
                              "ask for it by its address"));
   hand_over(request);
@@ -307,11 +316,21 @@ void http_connection::queue(std::shared_ptr<http_request> request) {
   });
 }
 
-/// While it waited nobody read from it. One that has closed its side meanwhile does not wait for an answer.
+/// While it waited nobody read from it. A client that has only closed its sending side still waits for its answer (RFC
+/// 9112, 9.6). TCP tells the two apart only once something is sent: so the "H" that every answer begins with goes
+/// ahead, and a client on this machine that has gone resets the connection at once. One farther away gets its work
+/// done.
 bool http_connection::has_left() {
-  char next = 0;
-  const auto got = ::recv(stream_.socket().native_handle(), &next, 1, MSG_PEEK | MSG_DONTWAIT);
-  return got == 0 || (got < 0 && errno != EAGAIN && errno != EWOULDBLOCK && errno != EINTR);
+  const int socket = stream_.socket().native_handle();
+  const auto events = [socket] {
+    pollfd watched{socket, POLLRDHUP, 0};
+    return ::poll(&watched, 1, 0) == 1 ? watched.revents : 0;
+  };
+  if (const auto now = events(); now != POLLRDHUP)
+    return now != 0;
+  has_sent_probe_ = stream_.tls() != nullptr ? stream_.tls()->write("H", 1).outcome == tls_outcome::done
+                                             : ::send(socket, "H", 1, MSG_DONTWAIT | MSG_NOSIGNAL) == 1;
+  return (events() & (POLLHUP | POLLERR)) != 0;
 }
 
 void http_connection::ask(http_request request) {
@@ -335,6 +354,7 @@ void http_connection::answer(std::uint64_t exchange, http_response response) {
 void http_connection::write_answer(http_response response) {
   answering_ = false;
   out_ = answer_head(response, keep_alive_) + fmt::format("Content-Length: {}\r\n\r\n", response.body.size());
+  out_.erase(0, std::exchange(has_sent_probe_, false) ? 1 : 0);
   if (body_wanted_ && response.body.size() <= copied_max)
     out_ += response.body;
   else if (body_wanted_)

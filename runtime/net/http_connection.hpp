@@ -103,6 +103,7 @@ private:
   void make_room_for_answer();
   void on_answered(const error_code& error);
   void watch_client();
+  void on_half_closed();
   void write_stream(std::string text);
   void flush_stream();
   void end_stream();
@@ -113,7 +114,8 @@ private:
   stream stream_;
   boost::beast::basic_flat_buffer<wiped_bytes> buffer_;
   std::optional<request_parser> parser_;
-  steady_timer deadline_; // of what it does now
+  std::optional<request_parser::value_type::header_type> header_; // of a chunked request, without its trailers
+  steady_timer deadline_;                                         // of what it does now
   http_stay stay_;
   std::uint64_t exchange_ = 0;
   bool urgent_only_;
@@ -126,6 +128,8 @@ private:
   bool chunked_ = true;
   bool writing_ = false; // part of a stream
   bool stream_ended_ = false;
+  bool has_sent_probe_ = false; // the first byte of the answer has gone ahead; see has_left()
+  bool owes_probe_ = false;     // see on_half_closed()
   std::shared_ptr<http_backlog> backlog_;
   std::string out_;       // being written
   std::string long_body_; // behind it

@@ -4,6 +4,7 @@
 #include <boost/asio/write.hpp>
 #include <fmt/format.h>
 
+#include <netinet/tcp.h>
 #include <utility>
 
 // Answers that go on until the client leaves, and how a client is let go.
@@ -15,6 +16,7 @@ namespace {
 
 constexpr std::size_t linger_bytes_max = std::size_t{8} << 20U;
 constexpr std::chrono::seconds linger_limit{2};
+constexpr int keep_alive_idle_s = 30;
 
 } // namespace
 
@@ -40,7 +42,7 @@ void http_connection::start_stream(std::uint64_t exchange, int status, const std
     backlog_->leave();
   stream_ended_ = !body_wanted_;
   watch_client();
-  write_stream(answer_head({status, content_type, {}}, false) +
+  write_stream(answer_head({status, content_type, {}}, false).substr(std::exchange(has_sent_probe_, false) ? 1 : 0) +
                (chunked_ ? "Transfer-Encoding: chunked\r\n\r\n" : "\r\n"));
 }
 
@@ -48,11 +50,28 @@ void http_connection::watch_client() {
   stream_.async_read_some(asio::buffer(scratch_),
                           [self = shared_from_this()](const error_code& error, std::size_t got) {
                             self->lingered_ += got;
-                            if (error || self->lingered_ > linger_bytes_max)
+                            if (error == asio::error::eof && self->stay_.doing == http_doing::following)
+                              self->on_half_closed();
+                            else if (error || self->lingered_ > linger_bytes_max)
                               self->drop();
                             else
                               self->watch_client();
                           });
+}
+
+/// A follower that sends no more may still read. One that has gone answers the next byte with a reset: a leading zero
+/// of the next chunk's size is such a byte, and TCP's keep-alive finds those who go later while the stream is quiet.
+void http_connection::on_half_closed() {
+  if (is_gone())
+    return;
+  error_code ignored;
+  stream_.socket().set_option(asio::socket_base::keep_alive{true}, ignored);
+  ::setsockopt(stream_.socket().native_handle(), IPPROTO_TCP, TCP_KEEPIDLE, &keep_alive_idle_s, sizeof(int));
+  stream_.socket().async_wait(stream_socket::wait_error,
+                              [self = shared_from_this()](const error_code&) { self->drop(); });
+  owes_probe_ = chunked_;
+  if (!writing_)
+    flush_stream();
 }
 
 void http_connection::continue_stream(std::uint64_t exchange) {
@@ -76,6 +95,8 @@ void http_connection::write_stream(std::string text) {
 void http_connection::flush_stream() {
   if (stream_ended_)
     return end_stream();
+  if (std::exchange(owes_probe_, false))
+    return write_stream("0");
   auto text = backlog_->take();
   if (!text.empty())
     return write_stream(chunked_ ? fmt::format("{:x}\r\n{}\r\n", text.size(), text) : std::move(text));

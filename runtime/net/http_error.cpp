@@ -5,7 +5,25 @@
 #include <boost/beast/http/status.hpp>
 #include <fmt/format.h>
 
+#include <array>
+#include <ctime>
+
 namespace cafnode::net {
+
+namespace {
+
+/// Now, as RFC 9110, 5.6.7 writes it, whatever the locale is.
+std::string http_date_now() {
+  constexpr std::array days{"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
+  constexpr std::array months{"Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
+  const auto now = std::time(nullptr);
+  std::tm at{};
+  ::gmtime_r(&now, &at);
+  return fmt::format("{}, {:02} {} {} {:02}:{:02}:{:02} GMT", days[static_cast<std::size_t>(at.tm_wday)], at.tm_mday,
+                     months[static_cast<std::size_t>(at.tm_mon)], at.tm_year + 1900, at.tm_hour, at.tm_min, at.tm_sec);
+}
+
+} // namespace
 
 http_response http_error(int status, std::string_view code, std::string_view message, std::string_view hint,
                          std::string_view details) {
@@ -27,6 +45,7 @@ std::string answer_head(const http_response& response, bool keep_alive) {
                           "X-Content-Type-Options: nosniff\r\nConnection: {}\r\n",
                           response.status, std::string_view{reason.data(), reason.size()}, response.content_type,
                           keep_alive ? "keep-alive" : "close");
+  text += fmt::format("Date: {}\r\n", http_date_now());
   for (const auto& [name, value] : response.headers)
     text += fmt::format("{}: {}\r\n", name, value);
   return text;

@@ -74,6 +74,19 @@ std::optional<http_target> parse_target(std::string_view text) {
   return out;
 }
 
+std::optional<absolute_target> split_absolute_target(std::string_view text) {
+  const auto mark = text.find("://");
+  const auto scheme = text.substr(0, mark);
+  if (mark == std::string_view::npos || !(equal_ignoring_case(scheme, "http") || equal_ignoring_case(scheme, "https")))
+    return std::nullopt;
+  text.remove_prefix(mark + 3);
+  const auto authority = text.substr(0, text.find_first_of("/?#"));
+  if (authority.empty() || authority.find('@') != std::string_view::npos)
+    return std::nullopt;
+  text.remove_prefix(authority.size());
+  return absolute_target{std::string{authority}, std::string{text.starts_with('/') ? "" : "/"}.append(text)};
+}
+
 std::string_view host_of(std::string_view host_field) {
   const auto bracket = host_field.rfind(']');
   const auto colon = host_field.find(':', bracket == std::string_view::npos ? 0 : bracket);

@@ -19,6 +19,15 @@ struct http_target {
 /// NUL. A '+' in the query is a space.
 [[nodiscard]] std::optional<http_target> parse_target(std::string_view text);
 
+/// A target like "http://node:7601/livez" in its parts (RFC 9112, 3.2.2).
+struct absolute_target {
+  std::string authority; // stands for the Host field
+  std::string origin_form;
+};
+
+/// None for a target that does not begin with "http://" or "https://" and a host, or that names a user.
+[[nodiscard]] std::optional<absolute_target> split_absolute_target(std::string_view text);
+
 /// The name or address in a Host field, without port and brackets; empty where what stands behind it is no port.
 [[nodiscard]] std::string_view host_of(std::string_view host_field);
 

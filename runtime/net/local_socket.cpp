@@ -1,5 +1,7 @@
 #include "runtime/net/local_socket.hpp"
 
+#include "runtime/base/volumes.hpp"
+
 #include <fmt/format.h>
 
 #include <cerrno>
@@ -23,6 +25,8 @@ using kind = local_socket_fault::kind;
 
 constexpr int waiting_max = 4'096; // the system has a bound of its own
 constexpr int swept_max = 1'000;
+constexpr int lock_tries_max = 200;
+constexpr useconds_t lock_pause_us = 5'000;
 
 /// A descriptor that closes itself.
 struct owned {
@@ -71,7 +75,8 @@ std::optional<fault> replaceable(const std::string& folder) {
       if (owner != ::geteuid() && owner != 0)
         return fault{kind::unsafe, fmt::format("{} belongs to user {}, who could replace {}: take a folder elsewhere",
                                                above, owner, below)};
-    if ((target.st_mode & (S_IWGRP | S_IWOTH)) != 0 && (target.st_mode & S_ISVTX) == 0)
+    if ((target.st_mode & (S_IWGRP | S_IWOTH)) != 0 && (target.st_mode & S_ISVTX) == 0 &&
+        !base::is_volume(above, target) && !base::is_below_private_folder(above))
       return fault{kind::unsafe, fmt::format("others may write to {}, and could replace {}: run 'chmod go-w {}', or "
                                              "take a folder elsewhere",
                                              above, below, above)};
@@ -84,11 +89,14 @@ std::optional<fault> exposed(const std::string& folder, int opened) {
 
   if (::fstat(opened, &about) != 0)
     return system_fault("cannot look at " + folder);
+  const bool is_shared = (about.st_mode & (S_IWGRP | S_IWOTH)) != 0;
+  if (is_shared && base::is_volume(folder, about))
+    return replaceable(folder);
   if (about.st_uid != ::geteuid())
     return fault{kind::unsafe, fmt::format("{} belongs to user {}, not to this one ({}): remove it, or set "
                                            "control.socket to a path of your own",
                                            folder, about.st_uid, ::geteuid())};
-  if ((about.st_mode & 0077U) != 0)
+  if (is_shared) // to look into it is harmless: the socket has mode 0600
     return fault{kind::unsafe, fmt::format("{} has mode {:04o}, which lets others in: run 'chmod 0700 {}'", folder,
                                            about.st_mode & 07777U, folder)};
   return replaceable(folder);
@@ -114,6 +122,18 @@ base::result<int, fault> open_folder(const std::string& folder) {
   if (::mkdir(folder.c_str(), 0700) != 0 && errno != EEXIST)
     return base::failure{system_fault("cannot make the folder " + folder)};
   return open_present_folder(folder);
+}
+
+/// Whoever can read the folder can hold its lock, so the wait has an end.
+bool lock_folder(int folder) {
+  for (int tries = 0; tries < lock_tries_max; ++tries) {
+    if (::flock(folder, LOCK_EX | LOCK_NB) == 0)
+      return true;
+    if (errno != EWOULDBLOCK)
+      return false;
+    ::usleep(lock_pause_us);
+  }
+  return false;
 }
 
 /// Whether somebody listens at `at`; connects for a moment to find out who.
@@ -202,7 +222,7 @@ base::result<local_socket, fault> local_socket::listen(const std::string& path) 
   if (!folder)
     return base::failure{folder.fault()};
   const owned locked{folder.value()};
-  if (::flock(locked.number, LOCK_EX) != 0)
+  if (!lock_folder(locked.number))
     return base::failure{system_fault("cannot lock the folder of " + path)};
   if (auto why = clear(path, *at))
     return base::failure{std::move(*why)};
@@ -238,7 +258,7 @@ local_socket::~local_socket() {
     return;
   const owned folder{::open(folder_of(path_).c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)};
   if (folder.number >= 0)
-    ::flock(folder.number, LOCK_EX);
+    lock_folder(folder.number);
 
   struct stat about {};
 
@@ -253,7 +273,7 @@ void sweep_local_sockets(const std::string& folder) {
     return;
   const owned locked{opened.value()};
   const std::unique_ptr<DIR, int (*)(DIR*)> list{::opendir(folder.c_str()), ::closedir};
-  if (::flock(locked.number, LOCK_EX) != 0 || !list)
+  if (!lock_folder(locked.number) || !list)
     return;
   const dirent* entry = nullptr;
   for (int seen = 0; seen < swept_max && (entry = ::readdir(list.get())) != nullptr; ++seen) {

@@ -24,7 +24,8 @@ struct local_socket_fault {
 class local_socket {
 public:
   /// Listens at `path`. Its folder is made if it is missing; it must be a real folder (no symbolic link), this user's
-  /// own, of mode 0700, and nobody else may be able to replace it. What a dead process left at `path` is replaced.
+  /// own or a container's volume, and nobody else may be able to write to it or replace it. What a dead process left at
+  /// `path` is replaced.
   [[nodiscard]] static base::result<local_socket, local_socket_fault> listen(const std::string& path);
 
   /// Why listen() would fail at `path`, by looking only: nothing is made or removed. A folder that is missing is one

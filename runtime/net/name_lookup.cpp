@@ -1,17 +1,20 @@
 #include "runtime/net/name_lookup.hpp"
 
+#include "runtime/net/resolver_config.hpp"
+
 #include <boost/asio/posix/basic_stream_descriptor.hpp>
 #include <boost/asio/post.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <ares.h>
-#include <array>
 #include <atomic>
 #include <cstring>
+#include <fstream>
 #include <map>
 #include <netinet/in.h>
 #include <optional>
+#include <sstream>
 #include <sys/time.h>
 #include <utility>
 
@@ -22,9 +25,6 @@ using steady = std::chrono::steady_clock;
 
 namespace {
 
-// A server that says nothing for two seconds is asked again, or the next one is; three rounds.
-constexpr int server_patience_ms = 2000;
-constexpr int rounds = 3;
 constexpr std::chrono::milliseconds wait_for_six{50}; // RFC 8305, 3
 constexpr std::chrono::seconds wait_for_four{1};
 constexpr std::size_t addresses_max = 32;
@@ -54,7 +54,7 @@ std::optional<asio::ip::address> to_address(const sockaddr* from) {
 } // namespace
 
 /// One channel of c-ares for one look-up: it reads /etc/resolv.conf and /etc/hosts anew, and what one look-up waits for
-/// is nobody else's.
+/// is nobody else's. c-ares gets one absolute name at a time: its own search differs from glibc's, and by version.
 struct name_lookup::resolver {
   using descriptor = asio::posix::basic_stream_descriptor<io_executor>;
 
@@ -74,6 +74,7 @@ struct name_lookup::resolver {
     resolver* owner = nullptr;
     bool over = false;
     int status = ARES_SUCCESS;
+    int timeouts = 0;
     addresses found;
   };
 
@@ -90,7 +91,11 @@ struct name_lookup::resolver {
       ares_destroy(channel); // tells both families and all sockets, while they still stand
   }
 
-  int open(const std::string& servers);
+  int open(const lookup_question& question);
+  int use_servers();
+  void ask_next_name();
+  void learn_from_miss();
+  [[nodiscard]] bool has_finished_name() const;
   void ask(const std::string& host, int kind, family& into);
   void watch_socket(int socket, bool readable, bool writable);
   void await(int socket);
@@ -102,7 +107,7 @@ struct name_lookup::resolver {
     static_cast<resolver*>(self)->watch_socket(socket, readable != 0, writable != 0);
   }
 
-  static void on_answer(void* of, int status, int, ares_addrinfo* found);
+  static void on_answer(void* of, int status, int timeouts, ares_addrinfo* found);
 
   name_lookup& owner;
   std::string host;
@@ -111,24 +116,77 @@ struct name_lookup::resolver {
   std::map<int, std::shared_ptr<watch>> sockets;
   family six;
   family four;
-  std::optional<steady::time_point> first_found;
+  std::optional<steady::time_point> first_found; // or since when the name is known not to exist
+  resolver_config config;
+  std::vector<std::string> names; // that are left to ask for, the next one first
+  int trouble = ARES_SUCCESS;     // the first failure of the servers: it explains more than a later "not found"
 };
 
-int name_lookup::resolver::open(const std::string& servers) {
+int name_lookup::resolver::open(const lookup_question& question) {
   if (!library_is_ready())
     return ARES_ENOTINITIALIZED;
-  ares_options options{};
-  options.timeout = server_patience_ms;
-  options.tries = rounds;
+  std::ifstream file{question.resolver_file};
+  config = read_resolver_config(file, resolver_environment::of_this_process());
+  std::string dns_only = "b";
+  ares_options options{}; // with no search domain
+  options.timeout = static_cast<int>(std::chrono::milliseconds{config.timeout}.count());
+  options.tries = config.attempts;
+  options.lookups = dns_only.data();
   options.sock_state_cb = on_socket;
   options.sock_state_cb_data = this;
-  const int status =
-      ares_init_options(&channel, &options, ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_SOCK_STATE_CB);
+  const int status = ares_init_options(&channel, &options,
+                                       ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_LOOKUPS | ARES_OPT_DOMAINS |
+                                           ARES_OPT_NOROTATE | ARES_OPT_SOCK_STATE_CB);
   if (status != ARES_SUCCESS) {
     channel = nullptr;
     return status;
   }
-  return servers.empty() ? ARES_SUCCESS : ares_set_servers_ports_csv(channel, servers.c_str());
+  names = search_names(config, host);
+  if (question.servers.empty())
+    return ARES_SUCCESS;
+  config.servers.clear();
+  std::istringstream list{question.servers};
+  for (std::string server; std::getline(list, server, ',');)
+    config.servers.push_back(server);
+  return use_servers();
+}
+
+int name_lookup::resolver::use_servers() {
+  std::string list;
+  for (const auto& server : config.servers)
+    list.append(list.empty() ? "" : ",").append(server);
+  return ares_set_servers_ports_csv(channel, list.c_str());
+}
+
+void name_lookup::resolver::ask_next_name() {
+  const auto name = names.front();
+  names.erase(names.begin());
+  six = four = family{this, false, ARES_SUCCESS, 0, {}};
+  first_found.reset();
+  ask(name, AF_INET6, six);
+  ask(name, AF_INET, four);
+}
+
+bool name_lookup::resolver::has_finished_name() const {
+  const auto settled = settles_at();
+  return (six.over && four.over) || (settled && *settled <= steady::now());
+}
+
+/// A name had no address. After a SERVFAIL the search goes on; after silence of all servers only the name itself is
+/// still asked for, as in glibc. Unlike glibc, the search does not wait for a silent server again with each name.
+void name_lookup::resolver::learn_from_miss() {
+  if (!six.over)
+    ares_cancel(channel);
+  const auto servers = std::max<std::ptrdiff_t>(std::ssize(config.servers), 1);
+  const bool is_answered = four.status == ARES_SUCCESS || four.status == ARES_ENOTFOUND || four.status == ARES_ENODATA;
+  if (!is_answered && trouble == ARES_SUCCESS)
+    trouble = four.status;
+  if (!is_answered && four.timeouts >= servers * config.attempts)
+    std::erase_if(names, [this](const std::string& name) { return name != host + "."; });
+  if (const auto silent = four.timeouts % servers; is_answered && silent != 0) {
+    std::rotate(config.servers.begin(), config.servers.begin() + silent, config.servers.end());
+    static_cast<void>(use_servers()); // or they stay as they are
+  }
 }
 
 void name_lookup::resolver::ask(const std::string& name, int kind, family& into) {
@@ -138,10 +196,14 @@ void name_lookup::resolver::ask(const std::string& name, int kind, family& into)
   ares_getaddrinfo(channel, name.c_str(), nullptr, &hints, on_answer, &into);
 }
 
-void name_lookup::resolver::on_answer(void* of, int status, int, ares_addrinfo* found) {
+void name_lookup::resolver::on_answer(void* of, int status, int timeouts, ares_addrinfo* found) {
   auto& into = *static_cast<family*>(of);
   into.over = true;
   into.status = status;
+  into.timeouts = timeouts;
+  // Not by IPv6's word: some servers deny a name that only lacks such an address (RFC 4074, 4.2).
+  if (status == ARES_ENOTFOUND && &into == &into.owner->four && !into.owner->first_found)
+    into.owner->first_found = steady::now();
   if (found == nullptr)
     return;
   for (const auto* node = found->nodes; node != nullptr && into.found.size() < addresses_max; node = node->ai_next)
@@ -194,7 +256,7 @@ void name_lookup::resolver::await(int socket) {
 std::optional<steady::time_point> name_lookup::resolver::settles_at() const {
   if (!first_found)
     return std::nullopt;
-  return *first_found + (four.found.empty() ? steady::duration{wait_for_four} : steady::duration{wait_for_six});
+  return *first_found + (!four.over ? steady::duration{wait_for_four} : steady::duration{wait_for_six});
 }
 
 void name_lookup::resolver::arm() {
@@ -221,7 +283,7 @@ name_lookup::outcome name_lookup::resolver::answer(const std::string& name) cons
   if (!all.empty())
     return all;
   // IPv4's own words, for most names have no other kind.
-  const int status = four.status != ARES_SUCCESS ? four.status : six.status;
+  const int status = trouble != ARES_SUCCESS ? trouble : four.status != ARES_SUCCESS ? four.status : six.status;
   const auto why = status == ARES_SUCCESS ? "the answer is empty" : ares_strerror(status);
   return base::failure{fmt::format("the host name {} has no address: {}", name, why)};
 }
@@ -251,15 +313,16 @@ name_lookup::~name_lookup() = default;
 void name_lookup::begin(const lookup_question& question) {
   resolver_ = std::make_unique<resolver>(*this);
   resolver_->host = question.host;
-  if (const int status =
-          names_are_lost.load(std::memory_order_relaxed) ? ARES_ECONNREFUSED : resolver_->open(question.servers);
-      status != ARES_SUCCESS) {
-    resolver_->six.over = resolver_->four.over = true;
-    resolver_->four.status = status;
-  } else {
-    resolver_->ask(question.host, AF_INET6, resolver_->six);
-    resolver_->ask(question.host, AF_INET, resolver_->four);
-  }
+  resolver_->six.over = resolver_->four.over = true;
+  std::ifstream hosts{question.hosts_file};
+  if (names_are_lost.load(std::memory_order_relaxed))
+    resolver_->trouble = ARES_ECONNREFUSED;
+  else if (resolver_->four.found = addresses_in_hosts(hosts, question.host); resolver_->four.found.empty())
+    resolver_->trouble = resolver_->open(question);
+  if (resolver_->trouble != ARES_SUCCESS)
+    resolver_->names.clear();
+  else if (!resolver_->names.empty())
+    resolver_->ask_next_name();
   // Whatever is known already is told from outside this call.
   asio::post(io_.get_executor(), [self = shared_from_this()] { self->go_on(); });
 }
@@ -267,9 +330,14 @@ void name_lookup::begin(const lookup_question& question) {
 void name_lookup::go_on() {
   if (!resolver_)
     return;
-  const auto settled = resolver_->settles_at();
-  if ((resolver_->six.over && resolver_->four.over) || (settled && *settled <= steady::now()))
-    return end();
+  while (resolver_->has_finished_name()) {
+    if (!resolver_->six.found.empty() || !resolver_->four.found.empty())
+      return end();
+    resolver_->learn_from_miss();
+    if (resolver_->names.empty())
+      return end();
+    resolver_->ask_next_name();
+  }
   resolver_->arm();
 }
 

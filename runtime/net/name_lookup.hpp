@@ -16,14 +16,17 @@ namespace cafnode::net {
 struct lookup_question {
   std::string host;
   std::string servers; // "127.0.0.1:5353,[::1]:53"; empty: those of /etc/resolv.conf, as it stands at that moment
+  std::string hosts_file = "/etc/hosts";
+  std::string resolver_file = "/etc/resolv.conf"; // for the search list and the options
 
   friend bool operator==(const lookup_question&, const lookup_question&) = default;
 };
 
 /// Asks for all addresses of a name on the I/O thread itself, without blocking it: /etc/hosts first, then the name
-/// servers (c-ares). IPv4 and IPv6 are asked for side by side; once one of them has come the other has a short while
-/// only (RFC 8305, 3), so a name server that answers one kind alone delays nothing. Any number of look-ups run side by
-/// side. One thread.
+/// servers (c-ares). As with glibc, a name in the hosts file has no other address of either family, and the first name
+/// of the search list that has any address gives them all. IPv4 and IPv6 are asked for side by side; once one of them
+/// has come the other has a short while only (RFC 8305, 3), so a name server that answers one kind alone delays
+/// nothing. Any number of look-ups run side by side. One thread.
 class name_lookup : public std::enable_shared_from_this<name_lookup> {
 public:
   using addresses = std::vector<boost::asio::ip::address>;

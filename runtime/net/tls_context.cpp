@@ -1,5 +1,6 @@
 #include "runtime/net/tls_context.hpp"
 
+#include "runtime/base/volumes.hpp"
 #include "runtime/net/tls_fault.hpp"
 
 #include <fmt/format.h>
@@ -71,15 +72,33 @@ std::optional<std::string> key_exposed(const std::string& file) {
     return fmt::format("cannot read the private key {}: {}", file, std::strerror(errno));
   constexpr mode_t allowed = 0740;
   const auto mode = static_cast<unsigned>(info.st_mode & 07777U);
-  if ((info.st_mode & 0777U & ~allowed) == 0)
+  if ((base::mode_without_volume_group(file, info) & ~allowed) == 0)
     return std::nullopt;
   return fmt::format("the private key {0} has mode {1:04o}, so others can use it; run: chmod 600 {0}", file, mode);
 }
 
+/// Without it OpenSSL asks at the terminal, and the thread waits there. `is_encrypted` may be null.
+int refuse_passphrase(char*, int, int, void* is_encrypted) {
+  if (is_encrypted != nullptr)
+    *static_cast<bool*>(is_encrypted) = true;
+  return -1;
+}
+
 std::optional<std::string> load_pair(SSL_CTX* context, const std::string& chain_file, const std::string& key_file) {
+  SSL_CTX_set_default_passwd_cb(context, refuse_passphrase);
   if (SSL_CTX_use_certificate_chain_file(context, chain_file.c_str()) != 1)
     return fmt::format("no certificate chain in {}: {}", chain_file, take_openssl_fault());
-  if (SSL_CTX_use_PrivateKey_file(context, key_file.c_str(), SSL_FILETYPE_PEM) != 1)
+  bool is_encrypted = false;
+  SSL_CTX_set_default_passwd_cb_userdata(context, &is_encrypted);
+  const bool has_key = SSL_CTX_use_PrivateKey_file(context, key_file.c_str(), SSL_FILETYPE_PEM) == 1;
+  SSL_CTX_set_default_passwd_cb_userdata(context, nullptr);
+  if (!has_key && is_encrypted) {
+    ERR_clear_error();
+    return fmt::format("the private key {0} is encrypted, and nobody is asked for a passphrase; write it without one: "
+                       "openssl pkey -in {0} -out NEW",
+                       key_file);
+  }
+  if (!has_key)
     return fmt::format("the private key {} cannot be used with the certificate {}: {}", key_file, chain_file,
                        take_openssl_fault());
   if (SSL_CTX_check_private_key(context) != 1)

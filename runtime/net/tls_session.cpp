@@ -135,7 +135,11 @@ int tls_session::fault_errno() const noexcept {
 
 bool tls_session::certifies(std::string_view name) const {
   auto* own = SSL_get_certificate(ssl_);
-  return own != nullptr && !name.empty() && X509_check_host(own, name.data(), name.size(), 0, nullptr) == 1;
+  if (own == nullptr || name.empty())
+    return false;
+  const std::string text{name};
+  return is_address(text) ? X509_check_ip_asc(own, text.c_str(), 0) == 1
+                          : X509_check_host(own, text.data(), text.size(), 0, nullptr) == 1;
 }
 
 tls_step tls_session::handshake() {

@@ -142,6 +142,7 @@ base::result<tls_server, std::string> load_tls_server(const tls_files& files) {
                    SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER | SSL_MODE_RELEASE_BUFFERS);
   SSL_CTX_set_session_cache_mode(context.get(), SSL_SESS_CACHE_OFF);
   SSL_CTX_set_num_tickets(context.get(), 0);
+  SSL_CTX_set_default_passwd_cb(context.get(), [](char*, int, int, void*) { return -1; }); // never a prompt
   if (SSL_CTX_use_certificate_chain_file(context.get(), files.chain.c_str()) != 1)
     return base::failure{fmt::format("cannot use the certificate '{}': {}", files.chain, openssl_says())};
   if (SSL_CTX_use_PrivateKey_file(context.get(), files.key.c_str(), SSL_FILETYPE_PEM) != 1)

@@ -38,6 +38,7 @@ question read_question(std::string_view packet) {
 std::string answer_to(std::string_view packet, const question& asked, const name_reply& reply) {
   std::string out{packet.substr(0, 2)};
   out += std::string{"\x81\x80\0\x01\0", 5} + static_cast<char>(reply.addresses.size()) + std::string(4, '\0');
+  out[3] = static_cast<char>(0x80 | reply.code);
   out += asked.bytes;
   for (const auto& address : reply.addresses) {
     std::array<char, 16> raw{};

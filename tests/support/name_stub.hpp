@@ -16,6 +16,7 @@ namespace cafnode::test {
 struct name_reply {
   std::vector<std::string> addresses;
   std::chrono::milliseconds after{0};
+  int code = 0; // RCODE: 2 is SERVFAIL, 3 NXDOMAIN
 };
 
 /// A name server on 127.0.0.1 and a free UDP port, on a thread of its own; any number of questions may be open.

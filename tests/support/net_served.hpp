@@ -87,6 +87,9 @@ public:
     }
   }
 
+  /// Closes its sending side alone.
+  void half_close() const { ::shutdown(socket_, SHUT_WR); }
+
   /// What comes within `span`, in one block.
   [[nodiscard]] std::string read_for(std::chrono::milliseconds span) const {
     pollfd waits{socket_, POLLIN, 0};

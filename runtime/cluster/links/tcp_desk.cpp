@@ -29,6 +29,7 @@ const observe::channel log{"cluster"};
 
 constexpr std::size_t visits_max = 64; // at once: then the one that has taken longest goes
 constexpr std::chrono::milliseconds accept_again{100};
+constexpr std::chrono::seconds lookup_patience{10}; // resolv.conf may give a silent name server 5 s
 
 /// One dial, from the look-up of the name on.
 struct dial {
@@ -130,7 +131,19 @@ private:
       return fail(one, one->address + " is no HOST:PORT");
     const auto host = parts->host;
     const auto port = parts->port;
-    one->timer.expires_after(patience);
+    if (const auto known = net::name_lookup::known_addresses(host); !known.empty())
+      return connect(one, known, port);
+    limit(one, lookup_patience);
+    one->lookup = net::name_lookup::start(io_, {host, {}}, [this, one, port](const net::name_lookup::outcome& found) {
+      one->lookup = nullptr;
+      if (!found)
+        return fail(one, "the name cannot be looked up: " + found.fault());
+      connect(one, found.value(), port);
+    });
+  }
+
+  void limit(const std::shared_ptr<cluster::dial>& one, std::chrono::seconds span) {
+    one->timer.expires_after(span);
     one->timer.async_wait([this, one](const error_code& stopped) {
       if (stopped)
         return;
@@ -141,14 +154,6 @@ private:
       error_code ignored;
       one->socket.close(ignored);
     });
-    if (const auto known = net::name_lookup::known_addresses(host); !known.empty())
-      return connect(one, known, port);
-    one->lookup = net::name_lookup::start(io_, {host, {}}, [this, one, port](const net::name_lookup::outcome& found) {
-      one->lookup = nullptr;
-      if (!found)
-        return fail(one, "the name cannot be looked up: " + found.fault());
-      connect(one, found.value(), port);
-    });
   }
 
   void connect(const std::shared_ptr<cluster::dial>& one, const net::name_lookup::addresses& found,
@@ -158,6 +163,7 @@ private:
         one->places.emplace(one->places.begin(), each, port);
     if (one->places.empty())
       return fail(one, "without a certificate only this machine is dialed");
+    limit(one, patience);
     // One that is silent, or this node itself, must not be the first each time.
     std::swap(one->places.back(), one->places[chance_.next() % one->places.size()]);
     try_next(one);

@@ -139,7 +139,7 @@ TEST_CASE("a request that breaks a limit or the protocol is refused, and costs i
     status = "400";
   }
   SUBCASE("a target that is no path") {
-    request = get("Host: localhost\r\n", "http://localhost/");
+    request = get("Host: localhost\r\n", "ftp://localhost/");
     status = "400";
   }
   SUBCASE("a foreign name that was made to lead here") {

@@ -12,7 +12,7 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
-#include <string>
+#include <sys/file.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/un.h>
@@ -94,7 +94,7 @@ SCENARIO("what others could use or replace is refused, with what to do") {
   std::string says;
   SUBCASE("a folder that lets others in") {
     fs::create_directory(folder);
-    ::chmod(folder.c_str(), 0750);
+    ::chmod(folder.c_str(), 0770);
     says = "run 'chmod 0700 " + folder;
   }
   SUBCASE("a link to a folder") {
@@ -127,6 +127,37 @@ SCENARIO("what others could use or replace is refused, with what to do") {
   REQUIRE_FALSE(made.has_value());
   CHECK(made.fault().why == kind::unsafe);
   CHECK_MESSAGE(made.fault().text.find(says) != std::string::npos, made.fault().text);
+}
+
+SCENARIO("a socket can be had where systemd or a pod's volume has it") {
+  const scratch at;
+  const auto volume = at.path + "/volume";
+  fs::create_directory(volume);
+  auto path = volume + "/node.sock";
+  SUBCASE("in a runtime directory of mode 0755") {
+    ::chmod(volume.c_str(), 0755);
+  }
+  SUBCASE("in a folder after fsGroup") {
+    ::chmod(volume.c_str(), 02770);
+  }
+  SUBCASE("below a folder of mode 0777 that nobody else can reach") {
+    ::chmod(volume.c_str(), 0777);
+    path = volume + "/own/node.sock";
+  }
+  CHECK_FALSE(net::local_socket::why_not(path).has_value());
+  const auto made = net::local_socket::listen(path);
+  REQUIRE_MESSAGE(made.has_value(), made.fault().text);
+  CHECK(mode_of(path) == 0600);
+}
+
+SCENARIO("whoever holds the lock of the folder fails a start, and does not hang it") {
+  const scratch at;
+  const int folder = ::open(at.path.c_str(), O_RDONLY | O_DIRECTORY);
+  REQUIRE(::flock(folder, LOCK_EX) == 0);
+  const auto made = net::local_socket::listen(at.path + "/node.sock");
+  ::close(folder);
+  REQUIRE_FALSE(made.has_value());
+  CHECK(made.fault().text.starts_with("cannot lock the folder"));
 }
 
 SCENARIO("a path that is too long for a socket is refused") {

@@ -2,6 +2,7 @@
 #include "tests/support/net_peer.hpp"
 
 #include <doctest/doctest.h>
+#include <openssl/pem.h>
 #include <openssl/ssl.h>
 
 #include <filesystem>
@@ -51,6 +52,19 @@ TEST_CASE("a server's context needs a chain and the key that belongs to it") {
   CHECK(says(net::make_tls_server(identity.chain_file(), "/nowhere/key.pem").fault(), "/nowhere/key.pem"));
   CHECK(says(net::make_tls_server(identity.key_file(), identity.key_file()).fault(), "no certificate chain in"));
   CHECK(says(net::make_tls_server(identity.chain_file(), other.key_file()).fault(), "key values mismatch"));
+}
+
+TEST_CASE("an encrypted key is refused as such, and nobody is asked for its passphrase") {
+  const net_identity identity{"localhost"};
+  auto* plain = BIO_new_file(identity.key_file().c_str(), "r");
+  auto* key = PEM_read_bio_PrivateKey(plain, nullptr, nullptr, nullptr);
+  BIO_free(plain);
+  auto* encrypted = BIO_new_file(identity.key_file().c_str(), "w");
+  std::string passphrase = "of this test";
+  CHECK(PEM_write_bio_PrivateKey(encrypted, key, EVP_aes_256_cbc(), nullptr, 0, nullptr, passphrase.data()) == 1);
+  BIO_free(encrypted);
+  EVP_PKEY_free(key);
+  CHECK(says(net::make_tls_server(identity.chain_file(), identity.key_file()).fault(), "is encrypted"));
 }
 
 TEST_CASE("a private key that others can reach is refused with the command that mends it") {
