@@ -1,6 +1,7 @@
 #include "conf/secret_source.hpp"
 
 #include "runtime/base/spelling.hpp"
+#include "runtime/base/volumes.hpp"
 
 #include <fmt/format.h>
 
@@ -61,8 +62,11 @@ std::string refusal(const std::string& path, const struct stat& about, secrecy w
     return fmt::format("{} is not a plain file", path);
   if (wanted == secrecy::owner_only && about.st_uid != ::geteuid() && about.st_uid != 0)
     return fmt::format("{} belongs to user {}: it must be this user's or root's", path, about.st_uid);
-  const mode_t never = wanted == secrecy::owner_only ? S_IRWXG | S_IRWXO : S_IWGRP | S_IRWXO;
-  if ((about.st_mode & never) != 0)
+  // 0440 is how systemd and Kubernetes hand out secrets, and root's file is read through its group; a file of this
+  // user gets 0640 by accident, from a umask.
+  const bool is_handed_out = (about.st_mode & S_IWUSR) == 0 || about.st_uid != ::geteuid();
+  const mode_t never = wanted == secrecy::owner_only && !is_handed_out ? S_IRWXG | S_IRWXO : S_IWGRP | S_IRWXO;
+  if ((base::mode_without_volume_group(path, about) & never) != 0)
     return fmt::format("{} has mode {:04o}, which lets others at the secret: run 'chmod 0600 {}'", path,
                        about.st_mode & 07777U, path);
   if (static_cast<std::size_t>(about.st_size) > secret_bytes_max)

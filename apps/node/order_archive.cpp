@@ -2,6 +2,7 @@
 
 #include "actors/orders/open_records.hpp"
 #include "runtime/observe/log.hpp"
+#include "runtime/store/disk_file.hpp"
 
 #include <utility>
 
@@ -21,6 +22,8 @@ store::result<std::shared_ptr<orders::order_records>> open_orders(const std::str
         "placed again; start the node with --state FOLDER");
     return std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>());
   }
+  if (const auto warning = store::copy_on_write_warning(state_folder); !warning.empty())
+    log.warn(warning);
   store::journal_options options;
   options.log.seed = seed;
   return orders::open_records(state_folder + "/orders", options, [alarm = std::move(alarm)](std::string_view text) {

@@ -1,7 +1,7 @@
 #pragma once
 
+#include <memory>
 #include <string>
-#include <utility>
 #include <vector>
 
 namespace cafnode::node {
@@ -11,13 +11,18 @@ namespace cafnode::node {
 class remembered_nodes {
 public:
   /// An empty folder: nothing is kept.
-  explicit remembered_nodes(std::string state_folder) : folder_{std::move(state_folder)} {}
+  explicit remembered_nodes(std::string state_folder);
 
   [[nodiscard]] std::vector<std::string> read() const;
+
+  /// Returns at once: a thread writes and syncs the latest list, at the latest when the last copy of this goes.
   void write(const std::vector<std::string>& addresses) const;
 
 private:
+  class writer;
+
   std::string folder_;
+  std::shared_ptr<writer> writer_; // null: nothing is kept
 };
 
 } // namespace cafnode::node

@@ -1,5 +1,7 @@
 #include "control/config/store_folder.hpp"
 
+#include "runtime/base/volumes.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -55,19 +57,48 @@ store_result<stored> make_folder(const std::string& path) {
   return stored{};
 }
 
+/// In a folder that others can enter, the store's files must keep them out themselves.
+std::optional<store_fault> close_files(const std::string& path, int folder) {
+  for (const char* name : {"config.db", "config.db-journal", "config.lock"}) {
+    struct stat about {};
+
+    if (::fstatat(folder, name, &about, AT_SYMLINK_NOFOLLOW) != 0)
+      continue;
+    if (!S_ISREG(about.st_mode) || about.st_uid != ::geteuid())
+      return store_fault{store_errc::unsafe, fmt::format("{}/{} is not a plain file of this user", path, name),
+                         "move it away, or change its owner"};
+    if ((about.st_mode & 0077U) != 0 && ::fchmodat(folder, name, 0600, 0) != 0)
+      return system_fault(errno, fmt::format("{}/{} cannot be closed to others", path, name));
+  }
+  return std::nullopt;
+}
+
+/// Why somebody else could put another store into the folder. Its group loses the right to, which a umask of 002 gives.
+std::optional<store_fault> open_to_writers(const std::string& path, int folder, const struct stat& about) {
+  const bool is_shared = (about.st_mode & (S_IWGRP | S_IWOTH)) != 0;
+  if (is_shared && base::is_volume(path, about))
+    return std::nullopt;
+  if (about.st_uid != ::geteuid())
+    return store_fault{store_errc::unsafe,
+                       fmt::format("{} belongs to user {}, not to this one ({})", path, about.st_uid, ::geteuid()),
+                       "take a folder of your own, or change its owner"};
+  if (!is_shared || base::is_below_private_folder(path) ||
+      ((about.st_mode & S_IWOTH) == 0 && ::fchmod(folder, about.st_mode & 07757U) == 0))
+    return std::nullopt;
+  return store_fault{store_errc::unsafe,
+                     fmt::format("{} has mode {:04o}, which lets others in", path, about.st_mode & 07777U),
+                     fmt::format("run 'chmod 0700 {}'", path)};
+}
+
 std::optional<store_fault> exposed(const std::string& path, int folder) {
   struct stat about {};
 
   if (::fstat(folder, &about) != 0)
     return system_fault(errno, fmt::format("cannot look at {}", path));
-  if (about.st_uid != ::geteuid())
-    return store_fault{store_errc::unsafe,
-                       fmt::format("{} belongs to user {}, not to this one ({})", path, about.st_uid, ::geteuid()),
-                       "take a folder of your own, or change its owner"};
-  if ((about.st_mode & 0077U) != 0)
-    return store_fault{store_errc::unsafe,
-                       fmt::format("{} has mode {:04o}, which lets others in", path, about.st_mode & 07777U),
-                       fmt::format("run 'chmod 0700 {}'", path)};
+  if (auto why = open_to_writers(path, folder, about))
+    return why;
+  if (auto why = (about.st_mode & 0077U) != 0 ? close_files(path, folder) : std::nullopt)
+    return why;
   if (::faccessat(folder, ".", W_OK | X_OK, AT_EACCESS) != 0)
     return system_fault(errno, fmt::format("{} cannot be written to", path));
   return std::nullopt;

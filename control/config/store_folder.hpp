@@ -7,7 +7,8 @@
 
 namespace cafnode::control {
 
-/// A folder that is this user's alone, and held: no other process can open it as long as this lives.
+/// A folder that only this user can write to, or a container's volume, and held: no other process can open it as long
+/// as this lives.
 class store_folder final : public store_files {
 public:
   /// Opens the folder at `path`, made with mode 0700 if it is missing, and holds it by a lock on `config.lock` in it.

@@ -1,6 +1,7 @@
 #include "runtime/identity/key_files.hpp"
 
 #include "runtime/base/descriptor.hpp"
+#include "runtime/base/volumes.hpp"
 
 #include <fmt/format.h>
 
@@ -47,8 +48,9 @@ std::optional<fault> open_to_others(const std::string& path, bool is_written) {
 
     if (::stat(folder.c_str(), &about) != 0)
       return system_fault("look at", folder.string(), errno);
-    const bool is_safe =
-        (about.st_mode & others_write) == 0 || ((about.st_mode & S_ISVTX) != 0 && !(is_nearest && is_written));
+    const bool is_safe = (about.st_mode & others_write) == 0 ||
+                         ((about.st_mode & S_ISVTX) != 0 && !(is_nearest && is_written)) ||
+                         base::is_volume(folder.string(), about);
     if (!is_trusted(about.st_uid))
       return fault{
           fmt::format("the folder {} belongs to another user, who could replace what is in it", folder.string()),
@@ -82,7 +84,7 @@ result<base::wiped_text> read_file(const std::string& path, mode_t closed) {
     return base::failure{fault{path + " is not a plain file", "take one that 'cafctl tls' made"}};
   if (!is_trusted(about.st_uid))
     return base::failure{fault{path + " belongs to another user", "make it your own with chown"}};
-  if ((about.st_mode & closed) != 0)
+  if ((base::mode_without_volume_group(path, about) & closed) != 0)
     return base::failure{fault{fmt::format("{} has mode {:04o}: others can get at it", path, about.st_mode & 07777U),
                                fmt::format("run 'chmod {} {}'", closed == others_write ? "go-w" : "600", path)}};
   base::wiped_text text(file_max + 1, '\0');
@@ -187,6 +189,8 @@ result<bool> replace_secret_file(const std::string& path, std::string_view text,
   // A renewal that was cut short may have got as far as this.
   if (linked != 0 && !std::filesystem::equivalent(path, kept, ignored))
     return base::failure{link_fault(kept, linked)};
+  if (auto synced = keep_names(kept); !synced) // the old key must outlast a loss of power before it is replaced
+    return synced;
   if (::rename(written.name().c_str(), path.c_str()) != 0)
     return base::failure{system_fault("replace", path, errno)};
   return keep_names(path);

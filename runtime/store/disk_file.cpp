@@ -7,7 +7,11 @@
 #include <atomic>
 #include <cerrno>
 #include <fcntl.h>
+#include <linux/fs.h>
+#include <linux/magic.h>
+#include <sys/ioctl.h>
 #include <sys/stat.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 namespace cafnode::store {
@@ -22,6 +26,18 @@ outcome<std::uint64_t> length_of(int descriptor) {
   if (::fstat(descriptor, &about) != 0)
     return base::failure{errno};
   return static_cast<std::uint64_t>(about.st_size);
+}
+
+/// On btrfs a write takes new room even where the file has some, unless the file was marked while it was empty.
+void overwrite_in_place(int descriptor) {
+  struct statfs about {};
+
+  int flags = 0;
+  if (::fstatfs(descriptor, &about) != 0 || static_cast<std::uint32_t>(about.f_type) != BTRFS_SUPER_MAGIC ||
+      ::ioctl(descriptor, FS_IOC_GETFLAGS, &flags) != 0)
+    return;
+  flags = (flags | FS_NOCOW_FL) & ~FS_COMPR_FL;
+  ::ioctl(descriptor, FS_IOC_SETFLAGS, &flags);
 }
 
 class disk_file final : public file {
@@ -84,6 +100,7 @@ outcome<done> disk_file::write(std::uint64_t at, std::string_view bytes) {
 /// By zeros that are really written: where room is only promised, the file system has to note at each sync which part
 /// of it is in use now.
 outcome<done> disk_file::reserve(std::uint64_t size) {
+  overwrite_in_place(file_.get());
   const std::string zeros(static_cast<std::size_t>(std::min<std::uint64_t>(size, zeros_at_once)), '\0');
   for (std::uint64_t at = 0; at < size; at += zeros.size())
     if (auto written = write(at, std::string_view{zeros}.substr(0, static_cast<std::size_t>(size - at))); !written)
@@ -92,6 +109,32 @@ outcome<done> disk_file::reserve(std::uint64_t size) {
 }
 
 } // namespace
+
+std::string_view copy_on_write_name(std::uint32_t file_system_type) noexcept {
+  switch (file_system_type) {
+  case BTRFS_SUPER_MAGIC:
+    return "btrfs";
+  case 0x2fc12fc1:
+    return "ZFS";
+  case 0xca451a4e:
+    return "bcachefs";
+  default:
+    return {};
+  }
+}
+
+std::string copy_on_write_warning(const std::string& folder) {
+  struct statfs about {};
+
+  const auto name = ::statfs(folder.c_str(), &about) == 0 ? copy_on_write_name(static_cast<std::uint32_t>(about.f_type))
+                                                          : std::string_view{};
+  if (name.empty())
+    return {};
+  return folder + " is on " + std::string{name} +
+         ", which copies on write: " + (name == "btrfs" ? "after a snapshot, or without room for metadata, " : "") +
+         "the room that the journal reserves does not hold, and on a full disk cancels are kept in memory only; keep "
+         "room free there";
+}
 
 bool leads_to(const std::string& path, int descriptor) {
   struct stat there {};

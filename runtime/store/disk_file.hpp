@@ -11,6 +11,12 @@ namespace cafnode::store {
 /// and `makes`.
 [[nodiscard]] outcome<std::unique_ptr<file>> open_disk_file(int folder, const std::string& name, bool makes);
 
+/// The name of a file system, by statfs(2)'s type, if it can need new room to overwrite a file; else empty.
+[[nodiscard]] std::string_view copy_on_write_name(std::uint32_t file_system_type) noexcept;
+
+/// What an operator must know about a full disk if `folder` is on such a file system; else empty.
+[[nodiscard]] std::string copy_on_write_warning(const std::string& folder);
+
 /// Whether this path is that of the open file, or folder.
 [[nodiscard]] bool leads_to(const std::string& path, int descriptor);
 

@@ -1,6 +1,7 @@
 #include "runtime/store/disk_folder.hpp"
 
 #include "runtime/base/descriptor.hpp"
+#include "runtime/base/volumes.hpp"
 #include "runtime/store/disk_file.hpp"
 
 #include <array>
@@ -110,9 +111,8 @@ std::string folder_above(std::string path) {
 std::optional<fault> make_folder(const std::string& path) {
   if (::mkdir(path.c_str(), 0700) != 0)
     return errno == EEXIST ? std::nullopt : std::optional{system_fault(errno, "cannot make the folder " + path)};
-  const base::descriptor above{::open(folder_above(path).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
-  if (above.get() < 0 || ::fsync(above.get()) != 0)
-    return system_fault(errno, "cannot keep the new folder " + path);
+  if (const auto synced = sync_name_of(path); !synced)
+    return system_fault(synced.fault(), "cannot keep the new folder " + path);
   return std::nullopt;
 }
 
@@ -120,7 +120,7 @@ std::optional<fault> make_folder(const std::string& path) {
 result<done> disk_folder::settle_again() {
   if (is_in_place())
     return done{};
-  static_cast<void>(::mkdir(folder_above(path_).c_str(), 0700));
+  static_cast<void>(make_folder(folder_above(path_)));
   auto found = hold_folder(path_);
   if (!found)
     return base::failure{found.fault()};
@@ -145,6 +145,9 @@ std::optional<fault> exposed(const std::string& path, int folder) {
     return fault{path + " belongs to user " + std::to_string(about.st_uid) + ", not to this one (" +
                      std::to_string(::geteuid()) + ")",
                  "take a folder of your own, or change its owner", true};
+  // Kubernetes opens each folder of a volume to its fsGroup at every mount.
+  if (base::is_group_volume(about) && (about.st_mode & S_IRWXO) == 0 && ::fchmod(folder, 0700) == 0)
+    return std::nullopt;
   if ((about.st_mode & 0077U) != 0)
     return fault{path + " lets others in", "run 'chmod 0700 " + path + "'", true};
   return std::nullopt;
@@ -189,6 +192,25 @@ result<shared_folder> hold_folder(const std::string& path) {
 }
 
 } // namespace
+
+outcome<done> sync_name_of(const std::string& path) {
+  const base::descriptor above{::open(folder_above(path).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
+  return outcome_of(above.get() < 0 ? -1 : ::fsync(above.get()));
+}
+
+outcome<done> replace_file(const std::string& path, std::string_view text) {
+  const auto draft = path + ".new";
+  ::unlink(draft.c_str());
+  const auto content = open_disk_file(AT_FDCWD, draft, true);
+  if (!content)
+    return base::failure{content.fault()};
+  auto written = content.value()->write(0, text);
+  if (written)
+    written = content.value()->sync();
+  if (written)
+    written = outcome_of(::renameat(AT_FDCWD, draft.c_str(), AT_FDCWD, path.c_str()));
+  return written ? sync_name_of(path) : written;
+}
 
 result<std::unique_ptr<files>> open_folder(const std::string& path) {
   auto held = hold_folder(path);

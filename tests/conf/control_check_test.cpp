@@ -97,6 +97,13 @@ SCENARIO("a token comes from a file that its owner alone can read") {
   put("0123456789abcdef0123\n", 0600);
   REQUIRE(read_token(name).has_value());
   CHECK(read_token(name).value().reveal() == "0123456789abcdef0123");
+  ::chmod(name, 0440); // as a service manager hands it out
+  CHECK(read_token(name).has_value());
+  for (const mode_t mode : {0444, 0460}) {
+    ::chmod(name, mode);
+    CHECK_FALSE(read_token(name).has_value());
+  }
+  ::chmod(name, 0600);
   for (const mode_t mode : {0640, 0604, 0620, 0644}) {
     put("0123456789abcdef0123\n", mode);
     CHECK(read_token(name).fault().find("chmod 0600") != std::string::npos);

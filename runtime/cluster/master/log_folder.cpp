@@ -1,5 +1,6 @@
 #include "runtime/cluster/master/log_folder.hpp"
 
+#include "runtime/store/disk_folder.hpp"
 #include "runtime/store/open_journal.hpp"
 
 #include <fmt/format.h>
@@ -38,10 +39,13 @@ store::result<opened_log> read_log(const std::string& folder, const std::functio
 /// Gives where it is now.
 store::result<std::string> set_aside(const std::string& folder, const store::fault& damage) {
   for (int each = 1; each <= damaged_max; ++each)
-    if (auto name = damaged_name(folder, each); std::rename(folder.c_str(), name.c_str()) == 0)
+    if (auto name = damaged_name(folder, each); std::rename(folder.c_str(), name.c_str()) == 0) {
+      if (const auto synced = store::sync_name_of(name); !synced)
+        return base::failure{store::system_fault(synced.fault(), "cannot keep the new name " + name)};
       return name;
-    else if (errno != ENOTEMPTY && errno != EEXIST)
+    } else if (errno != ENOTEMPTY && errno != EEXIST) {
       return base::failure{store::system_fault(errno, damage.message + ", and cannot be moved away")};
+    }
   return base::failure{store::fault{
       damage.message, "not for the first time: change the disk, or remove " + folder + ".damaged-*", true}};
 }

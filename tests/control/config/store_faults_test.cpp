@@ -60,13 +60,36 @@ SCENARIO("the folder of the store is made for its user alone") {
   CHECK((about.st_mode & 07777U) == 0600U);
 }
 
-SCENARIO("a folder that lets others in is refused") {
+SCENARIO("a folder as systemd or fsGroup leaves it keeps its store, in a file that is closed to others") {
+  for (const mode_t mode : {0755U, 02770U, 02775U}) {
+    CAPTURE(mode);
+    on_disk at;
+    make_store(at);
+    const auto file = at.folder + "/config.db";
+    REQUIRE(::chmod(at.folder.c_str(), mode) == 0);
+    REQUIRE(::chmod(file.c_str(), 0660) == 0);
+    CHECK(open_sqlite_config_store(at.folder).has_value());
+    CHECK(std::filesystem::status(file).permissions() == std::filesystem::perms{0600});
+  }
+}
+
+SCENARIO("in a folder that others can enter, a link in the place of the store is refused") {
   on_disk at;
   make_store(at);
-  REQUIRE(::chmod(at.folder.c_str(), 0750) == 0);
+  REQUIRE(::chmod(at.folder.c_str(), 0755) == 0);
+  std::filesystem::rename(at.folder + "/config.db", at.folder + "/other.db");
+  std::filesystem::create_symlink("other.db", at.folder + "/config.db");
+  CHECK(fault_of_opening(at.folder).message == at.folder + "/config.db is not a plain file of this user");
+}
+
+SCENARIO("a folder that everybody can write to is refused") {
+  on_disk at;
+  make_store(at);
+  std::filesystem::permissions(std::filesystem::path{at.folder}.parent_path(), std::filesystem::perms{0755});
+  REQUIRE(::chmod(at.folder.c_str(), 0777) == 0);
   const auto fault = fault_of_opening(at.folder);
   CHECK(fault.code == store_errc::unsafe);
-  CHECK(fault.message == at.folder + " has mode 0750, which lets others in");
+  CHECK(fault.message == at.folder + " has mode 0777, which lets others in");
   CHECK(fault.hint == "run 'chmod 0700 " + at.folder + "'");
 }
 

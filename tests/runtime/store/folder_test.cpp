@@ -1,3 +1,4 @@
+#include "runtime/store/disk_file.hpp"
 #include "runtime/store/disk_folder.hpp"
 #include "runtime/store/open_journal.hpp"
 #include "tests/runtime/store/store_rig.hpp"
@@ -9,6 +10,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <thread>
@@ -114,6 +116,33 @@ SCENARIO("a folder has one process at a time, and a second one is told which") {
   CHECK(second.fault().hint == "each node needs a folder of its own");
   first = base::failure{fault{}};
   CHECK(open_folder(path));
+}
+
+SCENARIO("a folder that was opened to a volume's group is closed again") {
+  const own_folder own;
+  REQUIRE(::chmod(own.path.c_str(), 02770) == 0);
+  CHECK(open_folder(own.path));
+  CHECK(std::filesystem::status(own.path).permissions() == std::filesystem::perms{0700});
+}
+
+SCENARIO("a file is replaced as a whole, whatever an earlier try left") {
+  const own_folder own;
+  const auto path = own.path + "/nodes";
+  std::ofstream{path} << "old";
+  std::ofstream{path + ".new"} << "left by a crash, and longer";
+  REQUIRE(replace_file(path, "new"));
+  std::string text;
+  std::getline(std::ifstream{path}, text);
+  CHECK(text == "new");
+  CHECK(std::filesystem::status(path).permissions() == std::filesystem::perms{0600});
+  CHECK_FALSE(std::filesystem::exists(path + ".new"));
+  CHECK(replace_file(own.path + "/no/nodes", "new").fault() == ENOENT);
+}
+
+SCENARIO("file systems that copy on write are known by their type") {
+  CHECK(copy_on_write_name(0x9123683e) == "btrfs");
+  CHECK(copy_on_write_name(0x2fc12fc1) == "ZFS");
+  CHECK(copy_on_write_name(0xef53).empty()); // ext4
 }
 
 SCENARIO("a folder that others may look into, or that cannot be made, is refused") {
