@@ -43,6 +43,19 @@ void fail_down(const order_call<Order>& call) {
                     call.target + " is down, between two attempts to connect, or has no account: nothing was sent");
 }
 
+/// The answer to a cancel waits for the journal, also when the exchange has long done its part.
+template<class Order>
+std::string timeout_text(const order_call<Order>& call, const session::connection_record& connection) {
+  if constexpr (std::is_same_v<Order, session::cancel_order>) {
+    const auto ledger = connection.orders();
+    if (const auto known = ledger ? ledger->find(call.order.name) : std::nullopt; known && !orders::may_live(*known))
+      return fmt::format("the order is not open at the exchange, but the cancel was not known to be on disk within {} "
+                         "ms, so a crash may bring the order back; `cafctl status` tells whether the disk is full",
+                         call.deadline.count());
+  }
+  return fmt::format("the order gate did not answer within {} ms", call.deadline.count());
+}
+
 } // namespace
 
 order_dispatcher::order_dispatcher(caf::actor_config& config, std::shared_ptr<const service_inputs> inputs,
@@ -157,7 +170,7 @@ void order_dispatcher::ask_gate(const order_call<Order>& call,
         else
           call.answer->fail(action_fault::timed_out, refusal_reason::no_answer,
                             reason == caf::sec::request_timeout
-                                ? fmt::format("the order gate did not answer within {} ms", call.deadline.count())
+                                ? timeout_text(call, *connection)
                                 : "the order gate did not answer: " + process::text_of(reason));
       });
 }
