@@ -1,9 +1,11 @@
 #include "apps/node/machine_watch.hpp"
 
-#include <fstream>
+#include "runtime/host/child_processes.hpp"
+
 #include <sys/resource.h>
 #include <sys/statvfs.h>
 #include <sys/timex.h>
+#include <utility>
 
 namespace cafnode::node {
 
@@ -17,22 +19,6 @@ std::uint32_t permille(std::uint64_t part, std::uint64_t whole) noexcept {
   return whole == 0 ? 0 : static_cast<std::uint32_t>(part * 1000 / whole);
 }
 
-std::uint32_t memory_in_use() {
-  std::ifstream file{"/proc/meminfo"};
-  std::uint64_t total = 0;
-  std::uint64_t available = 0;
-  std::string unit;
-  for (std::string name; available == 0 && file >> name;) {
-    std::uint64_t size = 0;
-    file >> size >> unit;
-    if (name == "MemTotal:")
-      total = size;
-    else if (name == "MemAvailable:")
-      available = size;
-  }
-  return permille(total - available, total);
-}
-
 std::optional<std::uint32_t> clock_error_us() {
   ntptimeval kept{};
   const int state = ::ntp_gettime(&kept);
@@ -40,6 +26,11 @@ std::optional<std::uint32_t> clock_error_us() {
 }
 
 } // namespace
+
+machine_watch::machine_watch(std::string folder)
+    : folder_{std::move(folder)}, may_ask_clock_{host::survives_call_filter([] {
+        static_cast<void>(clock_error_us());
+      })} {}
 
 cluster::health machine_watch::look() {
   cluster::health how;
@@ -52,8 +43,10 @@ cluster::health machine_watch::look() {
     how.cpu_permille = permille(static_cast<std::uint64_t>(used_us - used_us_), static_cast<std::uint64_t>(span_us));
   looked_ = now;
   used_us_ = used_us;
-  how.memory_permille = memory_in_use();
-  how.clock_error_us = clock_error_us();
+  const auto memory = limits_.memory();
+  how.memory_permille = permille(memory.used_bytes, memory.limit_bytes);
+  if (may_ask_clock_)
+    how.clock_error_us = clock_error_us();
 
   struct statvfs disk {};
 

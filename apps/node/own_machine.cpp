@@ -3,12 +3,12 @@
 #include "actors/pool/pool_offer.hpp"
 #include "actors/session/depot.hpp"
 #include "apps/node/file_plan.hpp"
+#include "runtime/base/resource_limits.hpp"
 #include "runtime/host/process_files.hpp"
 #include "runtime/host/thread_rehearsal.hpp"
 
 #include <algorithm>
 #include <cstdio>
-#include <thread>
 #include <unistd.h>
 
 namespace cafnode::node {
@@ -29,13 +29,13 @@ std::uint64_t seed_of(const conf::node_config& config, const base::clock_source&
 }
 
 std::size_t io_threads_of(const conf::node_config& config) {
-  return config.io_threads != 0 ? config.io_threads : std::max<std::size_t>(1, std::thread::hardware_concurrency());
+  return config.io_threads != 0 ? config.io_threads : base::usable_cores();
 }
 
 bool has_threads(const conf::node_config& config, bool is_clustered) {
   constexpr std::size_t others =
       9; // the one aside, CAF's scheduler and clock, the log, control, and what libraries may start
-  const auto rehearsed = host::rehearse_threads(io_threads_of(config) + others + (is_clustered ? 6 : 0));
+  const auto rehearsed = host::rehearse_threads(io_threads_of(config) + others + (is_clustered ? 8 : 0));
   if (!rehearsed)
     std::fprintf(stderr,
                  "caf-node: %s: raise the limits of this process (ulimit -u, ulimit -v; TasksMax=, LimitNPROC= and "

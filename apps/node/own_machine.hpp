@@ -19,7 +19,7 @@ namespace cafnode::node {
 /// The configured seed, or one that no other start on this machine has.
 [[nodiscard]] std::uint64_t seed_of(const conf::node_config& config, const base::clock_source& clock);
 
-/// As configured, or one for each processor.
+/// As configured, or one for each core that this process may use.
 [[nodiscard]] std::size_t io_threads_of(const conf::node_config& config);
 
 /// Whether the system gives as many threads as the node has; else a sentence on standard error.

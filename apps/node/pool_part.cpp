@@ -5,6 +5,7 @@
 #include "actors/session/io_seats.hpp"
 #include "apps/node/alert_sink.hpp"
 #include "apps/node/cluster_settings.hpp"
+#include "runtime/base/resource_limits.hpp"
 #include "runtime/cluster/master/lease_clock.hpp"
 #include "runtime/cluster/members/life_id.hpp"
 #include "runtime/observe/log.hpp"
@@ -41,7 +42,7 @@ base::result<supervision::child_spec, std::string> pools_of(const cluster_inputs
                            {config.name,
                             config.region,
                             address.substr(0, address.rfind(':')),
-                            std::max(1U, std::thread::hardware_concurrency()),
+                            base::usable_cores(),
                             cluster::draw_life_id(),
                             std::move(offers).value(),
                             {session::seats_on(inputs.host->engine()),

@@ -1,6 +1,7 @@
 #include "runtime/host/process_files.hpp"
 
 #include "runtime/base/standard_output.hpp"
+#include "runtime/host/child_processes.hpp"
 
 #include <algorithm>
 #include <csignal>
@@ -14,6 +15,7 @@ void prepare_files() noexcept {
   for (const int each : {SIGPIPE, SIGUSR1, SIGUSR2})
     static_cast<void>(std::signal(each, SIG_IGN));
   static_cast<void>(std::signal(SIGXFSZ, SIG_IGN));
+  prepare_children();
   base::hold_standard_files();
 }
 

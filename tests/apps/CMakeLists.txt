@@ -18,6 +18,9 @@ add_test(NAME stop_storm COMMAND ${Python3_EXECUTABLE} "${PROJECT_SOURCE_DIR}/sc
                                  --bin $<TARGET_FILE_DIR:caf-node> --rounds 10 --patience 4)
 add_test(NAME stop_in_time COMMAND ${Python3_EXECUTABLE} "${PROJECT_SOURCE_DIR}/scripts/stop_in_time.py"
                                    --bin $<TARGET_FILE_DIR:caf-node>)
+add_test(NAME on_hosts COMMAND ${Python3_EXECUTABLE} "${PROJECT_SOURCE_DIR}/tests/e2e/on_hosts.py"
+                               $<TARGET_FILE_DIR:caf-node>)
+set_tests_properties(on_hosts PROPERTIES LABELS e2e TIMEOUT 120)
 set_tests_properties(stop_storm stop_in_time PROPERTIES LABELS e2e TIMEOUT 300)
 
 cafnode_test(node_parts_tests
