@@ -7,13 +7,13 @@
 #include "chaos/search/node_simulation.hpp"
 #include "chaos/seed_text.hpp"
 #include "chaos/sim_line.hpp"
+#include "runtime/base/resource_limits.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
 #include <cstdio>
 #include <memory>
-#include <thread>
 
 namespace cafnode::chaos {
 
@@ -33,7 +33,7 @@ simulation_list all_simulations() {
 }
 
 void add_first_and_processes(CLI::App& command, std::uint64_t& first, std::size_t& processes) {
-  processes = std::max(1U, std::thread::hardware_concurrency());
+  processes = base::usable_cores();
   command.add_option("--first", first, "The first seed")->capture_default_str()->check(CLI::Range(1, 2'000'000'000));
   command.add_option("--processes", processes, "At once; one for each core")->check(CLI::Range(1, 256));
 }
