@@ -17,7 +17,7 @@ public:
   virtual void send(const std::string& address, std::span<const unsigned char> datagram) = 0;
 };
 
-/// What is called is called on the thread, and has to be quick.
+/// The callbacks run one at a time on an ordinary thread: a slow one delays news, and no datagram.
 struct beat_options {
   std::string address; // no name
   std::uint16_t port = 0;
