@@ -1,6 +1,3 @@
-# Their beds name what they compare as the libraries do: they are not compiled as one.
-set(CMAKE_UNITY_BUILD OFF)
-
 cafnode_program(caf-bench PRECOMPILED caf
   SOURCES bare_client.cpp bare_disk.cpp bare_writer.cpp bench_main.cpp cluster_bench.cpp config_bed.cpp
           config_bench.cpp connections_bench.cpp contestant.cpp decode_bench.cpp heartbeat_bench.cpp ledger_bench.cpp
@@ -8,7 +5,7 @@ cafnode_program(caf-bench PRECOMPILED caf
           scratch_folder.cpp session_bed.cpp sim_bench.cpp simulator.cpp storm_bench.cpp stub_exchange.cpp
           supervise_bare.cpp supervise_bed.cpp supervise_bench.cpp supervise_otp.cpp supervise_ours.cpp
           cluster_bed.cpp cluster_talk.cpp detection_bench.cpp failover_bench.cpp voter_trio.cpp write_load.cpp
-          bulk_bench.cpp pool_bed.cpp pools_bench.cpp
+          bulk_bench.cpp pool_bed.cpp pools_bench.cpp contest.cpp guarded_run.cpp run_sizes.cpp
   DEPS cafnode::chaos_life cafnode::cluster cafnode::node cafnode::control cafnode::conf cafnode::host cafnode::session
        cafnode::chaos_group cafnode::chaos_processes
        cafnode::venues cafnode::net cafnode::orders cafnode::store Boost::json simdjson::simdjson fmt::fmt)

@@ -1,18 +1,12 @@
-#include "bench/cluster_bench.hpp"
-#include "bench/config_bench.hpp"
-#include "bench/connections_bench.hpp"
-#include "bench/decode_bench.hpp"
-#include "bench/failover_bench.hpp"
+#include "bench/guarded_run.hpp"
 #include "bench/heartbeat_bench.hpp"
-#include "bench/orders_bench.hpp"
-#include "bench/pools_bench.hpp"
 #include "bench/report.hpp"
-#include "bench/sim_bench.hpp"
-#include "bench/supervise_bench.hpp"
+#include "bench/run_sizes.hpp"
 #include "runtime/base/standard_output.hpp"
 
 #include <CLI/CLI.hpp>
 
+#include <algorithm>
 #include <cstdio>
 #include <exception>
 #include <functional>
@@ -33,12 +27,16 @@ report decode_report(const decode_options& options) {
                          {{"frames_per_s", one.ours_per_s}, {"bytes", one.bytes}},
                          {{"simdjson", {{"frames_per_s", one.simdjson_per_s}}},
                           {"boost_json", {{"frames_per_s", one.boost_json_per_s}}}},
-                         {{"frames_per_s", "frames_per_s"}}});
+                         {{"frames_per_s", "frames_per_s"}},
+                         {},
+                         control_run{"simdjson",
+                                     {{"frames_per_s", one.control_per_s}},
+                                     {{"frames_per_s", one.simdjson_per_s}},
+                                     round_tolerance}});
   return out;
 }
 
-void add_supervise(CLI::App& app, std::function<report()>& bench) {
-  const auto options = std::make_shared<supervise_options>();
+void add_supervise(CLI::App& app, supervise_options* options, std::function<report()>& bench) {
   const auto quick = std::make_shared<bool>(false);
   auto* supervise = app.add_subcommand("supervise", "Restarts, starts, stops and bytes, beside bare CAF and OTP");
   supervise->add_option("--case", options->cases, "restart, spawn, children, ask; all unless said")->delimiter(',');
@@ -46,12 +44,16 @@ void add_supervise(CLI::App& app, std::function<report()>& bench) {
   supervise->add_option("--on", options->places, "Where restarts run: home, scheduler; both unless said")
       ->delimiter(',');
   supervise->add_option("--children", options->children, "How many start and stop; several counts")->delimiter(',');
-  supervise->add_option("--rounds", options->rounds, "Crashes, and children of the spawn case")->capture_default_str();
-  supervise->add_option("--repeat", options->repeat, "Runs by turns; the best counts")->capture_default_str();
+  supervise->add_option("--rounds", options->rounds, "Crashes, and children of the spawn case")
+      ->check(CLI::PositiveNumber)
+      ->capture_default_str();
+  supervise->add_option("--repeat", options->repeat, "Runs in a drawn order; the best counts")
+      ->check(CLI::PositiveNumber)
+      ->capture_default_str();
   supervise->add_option("--otp-source", options->otp_source, "The Erlang program")->capture_default_str();
   supervise->add_flag("!--no-otp", options->otp, "Leave OTP out even if erl is here");
   supervise->add_flag("!--no-caf", options->bare, "Leave bare CAF out: with --no-otp only ours runs, for a profiler");
-  supervise->add_flag("--quick", *quick, "Seconds instead of minutes, without OTP");
+  supervise->add_flag("--quick", *quick, "A few seconds, without OTP");
   supervise->callback([options, quick, &bench] {
     if (*quick)
       *options = quick_options();
@@ -59,8 +61,7 @@ void add_supervise(CLI::App& app, std::function<report()>& bench) {
   });
 }
 
-void add_sim(CLI::App& app, std::function<report()>& bench) {
-  const auto options = std::make_shared<sim_options>();
+void add_sim(CLI::App& app, sim_options* options, std::function<report()>& bench) {
   auto* sim = app.add_subcommand("sim", "Whole lives of a node under faults, in virtual time on one core");
   sim->add_option("--lives", options->lives, "From seed 1 on")->check(CLI::Range(1, 1'000'000))->capture_default_str();
   sim->add_option("--connections", options->connections, "Of the node")
@@ -71,11 +72,11 @@ void add_sim(CLI::App& app, std::function<report()>& bench) {
   sim->callback([options, &bench] { bench = [options] { return run_sim_bench(*options); }; });
 }
 
-void add_orders(CLI::App& app, std::function<report()>& bench) {
-  const auto options = std::make_shared<orders_options>();
+void add_orders(CLI::App& app, orders_options* options, std::function<report()>& bench) {
   auto* orders = app.add_subcommand("orders", "What an order costs on its way out, after a loss, and once it is over");
-  orders->add_option("--case", options->cases, "place, place_local, place_quorum, ledger, storm; all unless said")
-      ->delimiter(',');
+  orders->add_option("--case", options->cases, "place, place_local, place_quorum, ledger, storm")
+      ->delimiter(',')
+      ->capture_default_str();
   orders->add_option("--rounds", options->place.rounds, "Orders of place and place_local")->capture_default_str();
   orders->add_option("--ended", options->ledger.ended, "Orders of ledger that are over")->capture_default_str();
   orders->add_option("--folder", options->folder, "Where its journals are: on the disk that is meant; by default here");
@@ -85,8 +86,7 @@ void add_orders(CLI::App& app, std::function<report()>& bench) {
   orders->callback([options, &bench] { bench = [options] { return run_orders(*options); }; });
 }
 
-void add_cluster(CLI::App& app, std::function<report()>& bench) {
-  const auto options = std::make_shared<cluster_options>();
+void add_cluster(CLI::App& app, cluster_options* options, std::function<report()>& bench) {
   auto* cluster = app.add_subcommand(
       "cluster", "Messages between nodes beside OTP, how soon a death is noticed, and what that costs");
   cluster->add_option("--case", options->cases, "All unless said")
@@ -107,12 +107,12 @@ void add_cluster(CLI::App& app, std::function<report()>& bench) {
   cluster->callback([options, &bench] { bench = [options] { return run_cluster(*options); }; });
 }
 
-void add_failover(CLI::App& app, std::function<report()>& bench) {
-  const auto options = std::make_shared<failover_options>();
+void add_failover(CLI::App& app, failover_options* options, std::function<report()>& bench) {
   auto* failover = app.add_subcommand("failover", "How soon another master acts, and what a commit takes, beside etcd");
-  failover->add_option("--case", options->cases, "All unless said")
+  failover->add_option("--case", options->cases, "All with --full")
       ->delimiter(',')
-      ->check(CLI::IsMember(options->cases));
+      ->check(CLI::IsMember(failover_options{}.cases))
+      ->capture_default_str();
   failover->add_option("--rounds", options->rounds, "Masters that are struck")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
@@ -124,10 +124,12 @@ void add_failover(CLI::App& app, std::function<report()>& bench) {
   failover->callback([options, &bench] { bench = [options] { return run_failover(*options); }; });
 }
 
-void add_pools(CLI::App& app, std::function<report()>& bench) {
-  const auto options = std::make_shared<pools_options>();
+void add_pools(CLI::App& app, pools_options* options, std::function<report()>& bench) {
   auto* pools = app.add_subcommand("pools", "How soon the orders of a lost node live again, beside what was stated");
-  pools->add_option("--case", options->cases, "All unless said")->delimiter(',')->check(CLI::IsMember(options->cases));
+  pools->add_option("--case", options->cases, "All with --full")
+      ->delimiter(',')
+      ->check(CLI::IsMember(pools_options{}.cases))
+      ->capture_default_str();
   pools->add_option("--rounds", options->rounds, "Of some eight seconds each")
       ->check(CLI::Range(1, 900))
       ->capture_default_str();
@@ -137,59 +139,83 @@ void add_pools(CLI::App& app, std::function<report()>& bench) {
   pools->callback([options, &bench] { bench = [options] { return run_pools(*options); }; });
 }
 
+void add_heartbeat(CLI::App& app, run_sizes& sizes, std::function<report()>& bench) {
+  auto* heartbeat = app.add_subcommand("heartbeat", "test_request in to public/test out, beside bare Beast");
+  heartbeat->add_option("--rounds", sizes.heartbeat_rounds, "Questions to each, in a drawn order")
+      ->check(CLI::PositiveNumber)
+      ->capture_default_str();
+  heartbeat->add_option("--loads", sizes.heartbeat_loads, "Other connections in the loaded case")
+      ->capture_default_str();
+  heartbeat->callback(
+      [&sizes, &bench] { bench = [&sizes] { return run_heartbeat(sizes.heartbeat_rounds, sizes.heartbeat_loads); }; });
+}
+
+void add_connections(CLI::App& app, connections_options* options, std::function<report()>& bench) {
+  auto* connections = app.add_subcommand("connections", "Many connections against exchange-sim, plain and TLS");
+  connections->add_option("--case", options->cases, "All with --full")
+      ->delimiter(',')
+      ->check(CLI::IsMember(connections_options{}.cases))
+      ->capture_default_str();
+  connections->add_option("--count", options->count, "Connections")->capture_default_str();
+  connections->add_option("--watch", options->watch_seconds, "Seconds to watch their heartbeats")
+      ->capture_default_str();
+  connections->add_option("--busy", options->busy, "Processes beside it that use all the processor time they get")
+      ->capture_default_str();
+  connections->callback([options, &bench] { bench = [options] { return run_connections(*options); }; });
+}
+
+int measure_and_print(const std::function<report()>& bench, bool json) {
+  try {
+    const auto measured = bench();
+    if (const auto why = base::write_output(json ? to_json(measured) + "\n" : to_table(measured)); !why.empty())
+      throw std::runtime_error{"standard output could not be written: " + why};
+    return 0;
+  } catch (const std::exception& problem) {
+    std::fprintf(stderr, "caf-bench: %s\n", problem.what());
+    return 1;
+  }
+}
+
 int run(int argc, char** argv) {
   CLI::App app{"caf-bench: measures caf-node beside its peers, in one run", "caf-bench"};
   app.require_subcommand(1);
   app.fallthrough();
   bool json = false;
   app.add_flag("--json", json, "One JSON object a benchmark instead of a table");
+  app.add_flag("--full")->description("All cases at their full sizes; without it a run ends within a minute");
+  // It chooses the defaults of the other flags, so it is read before them.
+  auto sizes = std::count(argv, argv + argc, std::string_view{"--full"}) != 0 ? run_sizes{} : short_sizes();
   std::function<report()> bench;
 
-  std::size_t rounds = 20'000;
-  std::size_t loads = 1000;
-  auto* heartbeat = app.add_subcommand("heartbeat", "test_request in to public/test out, beside bare Beast");
-  heartbeat->add_option("--rounds", rounds, "Questions to each, in turn")->capture_default_str();
-  heartbeat->add_option("--loads", loads, "Other connections in the loaded case")->capture_default_str();
-  heartbeat->callback([&] { bench = [&] { return run_heartbeat(rounds, loads); }; });
+  add_heartbeat(app, sizes, bench);
+  add_connections(app, &sizes.connections, bench);
 
-  connections_options many;
-  auto* connections = app.add_subcommand("connections", "Many connections against exchange-sim, plain and TLS");
-  connections->add_option("--count", many.count, "Connections")->capture_default_str();
-  connections->add_option("--watch", many.watch_seconds, "Seconds to watch their heartbeats")->capture_default_str();
-  connections->add_option("--busy", many.busy, "Processes beside it that use all the processor time they get")
-      ->capture_default_str();
-  connections->callback([&] { bench = [&] { return run_connections(many); }; });
-
-  config_options changes;
   auto* config = app.add_subcommand("config", "Changes of a running node's configuration, against exchange-sim");
-  config->add_option("--count", changes.count, "Connections")->check(CLI::Range(2, 20'000))->capture_default_str();
-  config->add_option("--rounds", changes.rounds, "Changes of each case")
+  config->add_option("--count", sizes.config.count, "Connections")->check(CLI::Range(2, 20'000))->capture_default_str();
+  config->add_option("--rounds", sizes.config.rounds, "Changes of each case")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
-  config->callback([&] { bench = [&] { return run_config(changes); }; });
+  config->callback([&] { bench = [&] { return run_config(sizes.config); }; });
 
-  decode_options decoding;
   auto* decode = app.add_subcommand("decode", "Frames per second through the protocol machine, beside JSON libraries");
-  decode->add_option("--frames", decoding.frames, "Folder of recorded frames")->capture_default_str();
-  decode->callback([&] { bench = [&] { return decode_report(decoding); }; });
+  decode->add_option("--frames", sizes.decode.frames, "Folder of Deribit frames")->capture_default_str();
+  decode->callback([&] { bench = [&] { return decode_report(sizes.decode); }; });
 
-  add_supervise(app, bench);
-  add_sim(app, bench);
-  add_orders(app, bench);
-  add_cluster(app, bench);
-  add_failover(app, bench);
-  add_pools(app, bench);
+  add_supervise(app, &sizes.supervise, bench);
+  add_sim(app, &sizes.sim, bench);
+  add_orders(app, &sizes.orders, bench);
+  add_cluster(app, &sizes.cluster, bench);
+  add_failover(app, &sizes.failover, bench);
+  add_pools(app, &sizes.pools, bench);
 
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& problem) {
     return app.exit(problem) == 0 ? 0 : 2;
   }
-  const auto measured = bench();
-  const auto why = base::write_output(json ? to_json(measured) + "\n" : to_table(measured));
-  if (!why.empty())
-    std::fprintf(stderr, "caf-bench: standard output could not be written: %s\n", why.c_str());
-  return why.empty() ? 0 : 1;
+  if (!sizes.cluster.beats.empty()) // this very process is the one that is killed or stopped
+    return measure_and_print(bench, json);
+  return run_guarded([&] { return measure_and_print(bench, json); });
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "bench/bulk_bench.hpp"
 
+#include "bench/contest.hpp"
 #include "bench/pool_bed.hpp"
 #include "chaos/plan/world_plan.hpp"
 #include "chaos/script/scene.hpp"
@@ -20,11 +21,6 @@ constexpr std::size_t cancelled_orders = 100;
 constexpr std::size_t node_count = 3;
 constexpr std::uint32_t ample_orders_per_second = 2'000;
 constexpr auto all_credits_back = 5500ms;
-
-void require(bool holds, const std::string& what) {
-  if (!holds)
-    throw std::runtime_error{"not measured: " + what};
-}
 
 double ms_between(std::int64_t from_us, std::int64_t to_us) {
   return static_cast<double>(to_us - from_us) / 1000;
@@ -123,8 +119,10 @@ takeover_times take_over(const std::string& folder) {
 
 bench_case big_takeover_case(std::size_t rounds, const std::string& folder) {
   std::vector<takeover_times> all;
-  while (all.size() < rounds)
+  while (all.size() < rounds) {
+    progress("clusters", all.size(), rounds);
     all.push_back(take_over(folder));
+  }
   const auto worst =
       std::ranges::max(all, {}, [](const takeover_times& each) { return each.live_again_ms / each.stated_ms; });
   return {"big_takeover",

@@ -1,5 +1,6 @@
 #include "bench/cluster_bed.hpp"
 
+#include "bench/contest.hpp"
 #include "runtime/base/descriptor.hpp"
 #include "runtime/cluster/beats/beat_port.hpp"
 #include "runtime/cluster/links/line_session.hpp"
@@ -101,26 +102,37 @@ figures talk_over_tls(const trial_nodes& two, const talk_plan& plan) {
   if (!at_loopback(::bind, door.get(), port) || ::listen(door.get(), 1) != 0 ||
       !at_loopback(::connect, own.get(), port))
     throw std::runtime_error{"bare TLS: no connection"};
-  const std::string question(talk_plan::bytes, '?'), word(talk_plan::bytes, '!');
+  const std::string word(talk_plan::bytes, '!');
   auto heard = word;
   const side_process echo{[&] {
     auto there = shake_hands(*two.tls(1), identity::link_end::listening, ::accept(door.get(), nullptr, nullptr));
-    while (there.read(heard) && (heard != question || there.write(heard)))
-      continue;
+    for (std::size_t arrived = 0; there.read(heard) && (heard == word || there.write(counted_message(arrived)));)
+      ++arrived;
   }};
   auto here = shake_hands(*two.tls(0), identity::link_end::dialing, own.get());
+  std::size_t sent = 0;
   const auto ask_after = [&](std::size_t words) {
+    const auto question = counted_message(sent + words);
+    sent += words + 1;
     const auto began = base::clock::now();
     while (words-- > 0 && here.write(word))
       continue;
     if (!here.write(question) || here.read(heard) != talk_plan::bytes)
       throw std::runtime_error{"bare TLS: no answer"};
-    return std::chrono::duration<double, std::micro>(base::clock::now() - began).count();
+    const std::chrono::duration<double, std::micro> took = base::clock::now() - began;
+    require(heard == question, "bare TLS: an answer does not match its question");
+    return took.count();
   };
   std::vector<double> times;
   for (std::size_t i = 0; i < talk_plan::warm_up + plan.asks + plan.batches(); ++i)
     times.push_back(ask_after(i < talk_plan::warm_up + plan.asks ? 0 : talk_plan::batch));
   return talk_figures(plan, times);
+}
+
+std::string counted_message(std::size_t count) {
+  auto text = std::to_string(count);
+  text.resize(talk_plan::bytes, '?');
+  return text;
 }
 
 figures talk_figures(const talk_plan& plan, const std::vector<double>& times_us) {

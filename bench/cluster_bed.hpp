@@ -60,6 +60,9 @@ struct talk_plan {
   [[nodiscard]] std::size_t batches() const noexcept { return asks * 20 / batch; }
 };
 
+/// A question says how many messages were sent before it, and its answer how many have arrived. They must be equal.
+[[nodiscard]] std::string counted_message(std::size_t count);
+
 /// p50_us, p99_us and per_s, of the times of all rounds.
 [[nodiscard]] figures talk_figures(const talk_plan& plan, const std::vector<double>& times_us);
 

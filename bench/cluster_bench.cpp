@@ -1,6 +1,7 @@
 #include "bench/cluster_bench.hpp"
 
 #include "bench/cluster_bed.hpp"
+#include "bench/contest.hpp"
 #include "bench/contestant.hpp"
 #include "bench/supervise_otp.hpp"
 #include "runtime/net/http_client.hpp"
@@ -18,7 +19,7 @@ namespace cafnode::bench {
 namespace {
 
 constexpr std::chrono::seconds talk_limit{120};
-constexpr int talk_runs = 3; // by turns; the middle one counts
+constexpr int talk_runs = 3; // in a drawn order; the middle one counts
 
 struct talker {
   std::string name;
@@ -53,10 +54,18 @@ void add_talk(report& out, const cluster_options& options) {
     peers.push_back({"otp", [&] { return otp.run({std::to_string(options.asks), std::to_string(free_port())}); }});
   else
     out.notes.push_back("otp: " + otp.absent());
-  for (int run = 0; run < talk_runs; ++run)
-    for (auto* side : {&ours, &peers})
-      for (auto& each : *side)
+  std::vector<talker> stand_in{peers.front()};
+  std::vector<std::function<void()>> seats;
+  std::size_t done = 0;
+  for (auto* side : {&ours, &peers, &stand_in})
+    for (auto& each : *side)
+      seats.emplace_back([&] {
+        progress("runs", done++, seats.size() * talk_runs);
         each.runs.push_back(each.run());
+      });
+  progress("remote_ask and messages");
+  for (int run = 0; run < talk_runs; ++run)
+    run_in_drawn_order(seats);
   const auto add = [&](const bench_case& shape, const std::vector<std::string>& names) {
     for (const auto& each : ours) {
       auto& made = out.cases.emplace_back(shape);
@@ -64,6 +73,8 @@ void add_talk(report& out, const cluster_options& options) {
       made.ours = each.middle(names);
       for (const auto& peer : peers)
         made.peers.emplace_back(peer.name, peer.middle(names));
+      if (each.name.empty()) // the other cases share the peers' runs
+        made.control = {"tls", stand_in.front().middle(names), peers.front().middle(names), run_tolerance};
     }
   };
   if (options.wants("remote_ask"))
@@ -98,6 +109,7 @@ void wait_until_linked(const trial_nodes& all, std::size_t count) {
 
 /// Whole nodes without connections, at rest.
 bench_case growth_case(std::size_t count, std::chrono::seconds watched) {
+  progress(fmt::format("growth_{}", count));
   const trial_nodes all{count};
   std::deque<side_process> nodes;
   for (std::size_t place = 0; place < count; ++place)
@@ -106,10 +118,13 @@ bench_case growth_case(std::size_t count, std::chrono::seconds watched) {
   double used = 0;
   for (const auto& each : nodes)
     used -= each.processor_seconds();
+  const auto began = std::chrono::steady_clock::now();
   std::this_thread::sleep_for(watched);
   for (const auto& each : nodes)
     used += each.processor_seconds();
-  const auto percent = 100 * used / static_cast<double>(count) / static_cast<double>(watched.count());
+  const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
+  const auto percent = 100 * used / static_cast<double>(count) / took.count();
+  wait_until_linked(all, count); // a node that has ended uses no time
   return {
       fmt::format("growth_{}", count), {{"cpu_percent", percent}}, {}, {}, {{{}, "cpu_percent", count <= 3 ? 3. : 5.}}};
 }

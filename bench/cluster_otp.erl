@@ -24,6 +24,7 @@ main([Asks, Port]) ->
 
 ask(Asks) ->
     Echo = gen_server:call(?ECHO, who),
+    put(sent, 0),
     Word = binary:copy(<<"!">>, 64),
     Rounds = fun(Count, Words) -> [one_round(Echo, Word, Words) || _ <- lists:seq(1, Count)] end,
     Rounds(?WARM_UP, 0),
@@ -32,14 +33,20 @@ ask(Asks) ->
     [lists:nth(Asks div 2, Times), lists:nth(Asks * 99 div 100, Times),
      1.0e6 * length(Batches) * ?BATCH / lists:sum(Batches)].
 
+%% The answer says how many messages have arrived before its question.
 one_round(Echo, Word, Words) ->
+    Sent = get(sent) + Words,
+    put(sent, Sent + 1),
+    Question = counted(Sent),
     Began = erlang:monotonic_time(nanosecond),
     [Echo ! Word || _ <- lists:seq(1, Words)],
-    Word = gen_server:call(Echo, Word, 10000),
+    Question = gen_server:call(Echo, Question, 10000),
     (erlang:monotonic_time(nanosecond) - Began) / 1000.
 
-init([]) -> {ok, none}.
-handle_call(who, _, State) -> {reply, self(), State};
-handle_call(Word, _, State) -> {reply, Word, State}.
+counted(Count) -> <<Count:64, 0:448>>.
+
+init([]) -> {ok, 0}.
+handle_call(who, _, Arrived) -> {reply, self(), Arrived};
+handle_call(_, _, Arrived) -> {reply, counted(Arrived), Arrived + 1}.
 handle_cast(_, State) -> {noreply, State}.
-handle_info(_, State) -> {noreply, State}.
+handle_info(_, Arrived) -> {noreply, Arrived + 1}.

@@ -25,9 +25,13 @@ private:
   caf::behavior behave() override {
     return {[this](const cluster::parcel& what) {
       if (current_message_id().is_request())
-        make_response_promise().deliver(what);
+        make_response_promise().deliver(
+            cluster::parcel{what.schema, what.kind, what.version, counted_message(arrived_)});
+      ++arrived_;
     }};
   }
+
+  std::size_t arrived_ = 0;
 };
 
 class far_asker final : public process::process_base {
@@ -56,13 +60,18 @@ private:
     const auto asks = talk_plan::warm_up + plan_.asks;
     if (times_.size() == asks + plan_.batches())
       return done_->set_value(times_);
+    const auto words = times_.size() < asks ? 0 : talk_plan::batch;
+    question_.bytes = counted_message(sent_ + words);
+    sent_ += words + 1;
     const auto began = base::clock::now();
-    for (std::size_t i = 0; i < talk_plan::batch && times_.size() >= asks; ++i)
+    for (std::size_t i = 0; i < words; ++i)
       process::tell(*this, echo_, word_);
     process::ask(
-        *this, echo_, std::chrono::seconds{10}, word_,
-        [this, began](const cluster::parcel&) {
+        *this, echo_, std::chrono::seconds{10}, question_,
+        [this, began](const cluster::parcel& answer) {
           times_.push_back(std::chrono::duration<double, std::micro>(base::clock::now() - began).count());
+          if (answer.bytes != question_.bytes)
+            return done_->set_value({});
           next();
         },
         [this](const caf::error&) { done_->set_value({}); });
@@ -71,6 +80,8 @@ private:
   talk_plan plan_;
   std::promise<std::vector<double>>* done_;
   const cluster::parcel word_{cluster::parcel_schema::user, 1, 1, std::string(talk_plan::bytes, '!')};
+  cluster::parcel question_ = word_;
+  std::size_t sent_ = 0;
   caf::actor echo_;
   std::vector<double> times_;
   process::timer timer_;
@@ -124,7 +135,7 @@ figures talk_as_actors(const trial_nodes& two, const talk_plan& plan) {
   here.spawn<far_asker>(plan, &done);
   const auto times = done.get_future().get();
   if (times.empty())
-    throw std::runtime_error{"a process on another node did not answer"};
+    throw std::runtime_error{"a process on another node did not answer, or did not get all messages"};
   return talk_figures(plan, times);
 }
 

@@ -1,6 +1,7 @@
 #include "bench/config_bed.hpp"
 
 #include "actors/session/io_seats.hpp"
+#include "bench/no_notices.hpp"
 #include "control/push/config_startup.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
@@ -15,11 +16,6 @@ namespace cafnode::bench {
 namespace {
 
 constexpr std::chrono::seconds end_max{15};
-
-class no_notices final : public session::notice_sink {
-public:
-  void publish(session::notice) override {}
-};
 
 /// Asks one question for somebody who is no actor.
 class one_question final : public process::process_base {

@@ -1,6 +1,9 @@
 #include "bench/connections_bench.hpp"
 
+#include "bench/contest.hpp"
 #include "bench/contestant.hpp"
+#include "bench/processor.hpp"
+#include "bench/scratch_folder.hpp"
 #include "bench/session_bed.hpp"
 #include "bench/simulator.hpp"
 
@@ -8,17 +11,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <chrono>
 #include <csignal>
-#include <cstdlib>
+#include <filesystem>
 #include <fstream>
 #include <set>
-#include <stdexcept>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <thread>
-#include <unistd.h>
 
 namespace cafnode::bench {
 
@@ -26,6 +26,7 @@ namespace {
 
 using clock = std::chrono::steady_clock;
 
+constexpr std::chrono::seconds heartbeat_wait{12}; // their interval, and time for the answers
 const std::string kept_account = "sim-key";
 const std::string cut_account = "sim-key-1";
 
@@ -48,13 +49,6 @@ double processor_seconds() {
     return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
   };
   return seconds(used.ru_utime) + seconds(used.ru_stime);
-}
-
-void raise_file_limit() {
-  rlimit limit{};
-  ::getrlimit(RLIMIT_NOFILE, &limit);
-  limit.rlim_cur = limit.rlim_max;
-  ::setrlimit(RLIMIT_NOFILE, &limit);
 }
 
 conf::connection_config some(const std::string& name, const std::string& account, const char* secret,
@@ -114,15 +108,16 @@ heartbeat_counts heartbeats_of(const simulator& exchange, const std::string& acc
   return all;
 }
 
-heartbeat_counts heartbeats_of_all(const simulator& exchange) {
+heartbeat_counts heartbeats_of_all(const simulator& exchange, const session_bed& bed) {
   auto all = heartbeats_of(exchange, kept_account);
   const auto more = heartbeats_of(exchange, cut_account);
   all.asked += more.asked;
   all.missed += more.missed;
   all.worst_us = std::max(all.worst_us, more.worst_us);
-  // One that was closed for its silence is in no row any more.
-  const auto status = boost::json::parse(exchange.get("/status"));
-  all.missed += status.at("connections_closed").to_number<double>();
+  // One that was closed for its silence is in no row any more. The exchange's own count of closed connections would
+  // include the one that has read the instruments.
+  for (const auto& record : bed.board().all())
+    all.missed += static_cast<double>(record->counters.lives - (record->view().phase == session::phase::live ? 1 : 0));
   return all;
 }
 
@@ -137,7 +132,7 @@ void wait_for_all(const session_bed& bed, std::size_t count) {
     throw std::runtime_error{fmt::format("only {} of {} connections came up", bed.live(), count)};
 }
 
-figures measure(bool tls, const connections_options& options) {
+figures measure_at_rest(bool tls, const connections_options& options) {
   const simulator exchange = make_exchange(tls);
   const double before = resident_bytes();
   const auto started = clock::now();
@@ -145,15 +140,16 @@ figures measure(bool tls, const connections_options& options) {
   wait_for_all(bed, options.count);
   figures out{{"seconds_to_live", seconds_since(started)}};
   std::this_thread::sleep_for(std::chrono::seconds{2});
-  const auto storm = heartbeats_of_all(exchange);
+  const auto storm = heartbeats_of_all(exchange, bed);
   out.emplace_back("storm_heartbeats_missed", storm.missed);
   out.emplace_back("storm_worst_answer_us", storm.worst_us);
   const double cpu = processor_seconds();
   const auto watched = clock::now();
-  std::this_thread::sleep_for(std::chrono::seconds{options.watch_seconds});
+  keep_busy(0, std::chrono::seconds{options.watch_seconds});
   out.emplace_back("cpu_percent", (processor_seconds() - cpu) / seconds_since(watched) * 100);
   out.emplace_back("bytes_per_connection", (resident_bytes() - before) / static_cast<double>(options.count));
-  const auto all = heartbeats_of_all(exchange);
+  const auto all = heartbeats_of_all(exchange, bed);
+  require(all.asked > 0 || options.watch_seconds < 2 * heartbeat_wait.count(), "the exchange asked for no heartbeat");
   out.emplace_back("heartbeats_asked", all.asked);
   out.emplace_back("heartbeats_missed", all.missed);
   out.emplace_back("worst_answer_us", all.worst_us);
@@ -168,13 +164,17 @@ figures measure_half_cut(bool tls, const connections_options& options) {
   wait_for_all(bed, options.count);
   std::this_thread::sleep_for(std::chrono::seconds{2});
   const auto before = heartbeats_of(exchange, kept_account);
+  const auto doomed = heartbeats_of(exchange, cut_account).connections;
   const auto cut_at = clock::now();
   exchange.post("/kill", fmt::format(R"({{"target":"{}","how":"rst"}})", cut_account));
   while (bed.live() == options.count && seconds_since(cut_at) < 10)
     std::this_thread::sleep_for(std::chrono::milliseconds{1});
   wait_for_all(bed, options.count);
   figures out{{"cut", static_cast<double>(options.count / 2)}, {"seconds_to_live", seconds_since(cut_at)}};
-  std::this_thread::sleep_for(std::chrono::seconds{12}); // the interval of heartbeats, and their answers
+  keep_busy(0, heartbeat_wait);
+  require(std::ranges::none_of(heartbeats_of(exchange, cut_account).connections,
+                               [&doomed](std::int64_t id) { return doomed.contains(id); }),
+          "a connection that was to be cut is still there");
   const auto after = heartbeats_of(exchange, kept_account);
   std::size_t lost = 0;
   for (const auto each : before.connections)
@@ -225,15 +225,19 @@ report run_connections(const connections_options& options) {
   const std::chrono::seconds limit{options.watch_seconds + 600};
   const std::vector<aim> storm_aims{{{}, "storm_heartbeats_missed", 0}, {{}, "heartbeats_missed", 0}};
   const std::vector<aim> cut_aims{{{}, "heartbeats_missed", 0}};
-  for (const bool tls : {false, true})
+  const scratch_folder certificates{std::filesystem::temp_directory_path()};
+  ::setenv("TMPDIR", certificates.path().c_str(), 1); // where exchange-sim leaves its own
+  for (const auto& name : options.cases) {
+    progress(name);
+    const bool tls = name.starts_with("tls");
+    const bool is_cut = name.ends_with("_cut");
     measured.cases.push_back(
-        {tls ? "tls" : "plain", measure_apart([&] { return measure(tls, options); }, limit), {}, {}, storm_aims});
-  for (const bool tls : {false, true})
-    measured.cases.push_back({tls ? "tls, half cut at once" : "plain, half cut at once",
-                              measure_apart([&] { return measure_half_cut(tls, options); }, limit),
-                              {},
-                              {},
-                              cut_aims});
+        {fmt::format("{}{}", tls ? "tls" : "plain", is_cut ? ", half cut at once" : ""),
+         measure_apart([&] { return is_cut ? measure_half_cut(tls, options) : measure_at_rest(tls, options); }, limit),
+         {},
+         {},
+         is_cut ? cut_aims : storm_aims});
+  }
   if (options.busy > 0)
     measured.notes.push_back(fmt::format("beside {} processes that use all the time they get", options.busy));
   return measured;

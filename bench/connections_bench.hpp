@@ -3,10 +3,13 @@
 #include "bench/report.hpp"
 
 #include <cstddef>
+#include <string>
+#include <vector>
 
 namespace cafnode::bench {
 
 struct connections_options {
+  std::vector<std::string> cases{"plain", "tls", "plain_cut", "tls_cut"};
   std::size_t count = 5000;
   int watch_seconds = 60;
   std::size_t busy = 0; // other processes that use all the processor time they get

@@ -75,7 +75,7 @@ figures figures_in(const std::string& text) {
   return out;
 }
 
-figures measure(const std::function<void(int)>& become, std::chrono::seconds limit) {
+figures measure_child(const std::function<void(int)>& become, std::chrono::seconds limit) {
   int ends[2];
   if (::pipe2(ends, O_CLOEXEC) != 0)
     throw std::runtime_error{"no pipe for a contestant"};
@@ -100,11 +100,11 @@ figures measure(const std::function<void(int)>& become, std::chrono::seconds lim
 } // namespace
 
 figures measure_apart(const std::function<figures()>& work, std::chrono::seconds limit) {
-  return measure([&](int output) { work_apart(work, output); }, limit);
+  return measure_child([&](int output) { work_apart(work, output); }, limit);
 }
 
 figures measure_program(const std::vector<std::string>& words, std::chrono::seconds limit) {
-  return measure([&](int output) { become_program(words, output); }, limit);
+  return measure_child([&](int output) { become_program(words, output); }, limit);
 }
 
 } // namespace cafnode::bench

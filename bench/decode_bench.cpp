@@ -1,6 +1,7 @@
 #include "bench/decode_bench.hpp"
 
 #include "actors/venues/deribit/make_machine.hpp"
+#include "bench/contest.hpp"
 
 #include <boost/json.hpp>
 #include <simdjson.h>
@@ -24,7 +25,9 @@ public:
   void send(venues::lane, std::string_view frame) override { last_sent = frame; }
 
   void emit(const venues::event& happened) override {
-    ++events;
+    if (std::holds_alternative<venues::ticker>(happened) || std::holds_alternative<venues::book_changed>(happened) ||
+        std::holds_alternative<venues::order_updated>(happened))
+      ++events;
     if (std::holds_alternative<venues::protocol_fault>(happened))
       ++faults;
   }
@@ -32,7 +35,7 @@ public:
   void close(venues::give_up, std::string_view, std::chrono::milliseconds) override { ++faults; }
 
   std::string last_sent;
-  std::size_t events = 0;
+  std::size_t events = 0; // of the kinds that the frames carry
   std::size_t faults = 0;
 };
 
@@ -57,13 +60,18 @@ bool load(const std::string& path, std::vector<padded_frame>& to) {
 }
 
 /// A machine that is live on the channels of the recorded frames.
-class contestant {
+class live_machine {
 public:
-  contestant() {
+  explicit live_machine(const std::vector<padded_frame>& frames) {
     venues::machine_config config;
     config.client_id = "id";
     config.client_secret = base::secret{"secret"};
-    config.channels = {"ticker.BTC-PERPETUAL.100ms", "book.BTC-PERPETUAL.100ms", "user.orders.option.BTC.raw"};
+    for (const auto& frame : frames) {
+      const auto parsed = boost::json::parse(frame.text());
+      const std::string channel{parsed.at("params").at("channel").as_string()};
+      if (std::ranges::count(config.channels, channel) == 0)
+        config.channels.push_back(channel);
+    }
     machine_ = deribit::make_machine(std::move(config));
     machine_->open({}, out);
     answer(1, R"("ok")");
@@ -127,19 +135,26 @@ private:
   std::array<unsigned char, 256 * 1024> buffer_{};
 };
 
-decode_case measure(std::string name, const std::vector<padded_frame>& frames, const decode_options& options) {
-  contestant ours;
+decode_case decode_frames(std::string name, const std::vector<padded_frame>& frames, const decode_options& options) {
+  live_machine ours{frames};
   auto others = std::make_unique<peers>();
-  const std::array<work, 3> works{work{[&ours](const padded_frame& frame) {
-                                    ours.receive(frame);
-                                    return ours.out.faults == 0;
-                                  }},
-                                  work{[&others](const padded_frame& frame) { return others->parse_simdjson(frame); }},
-                                  work{[&others](const padded_frame& frame) { return others->parse_boost(frame); }}};
-  std::array<std::vector<double>, 3> rates;
+  auto stand_in = std::make_unique<peers>();
+  const std::array<work, 4> works{
+      work{[&ours](const padded_frame& frame) {
+        const auto before = ours.out.events;
+        ours.receive(frame);
+        return ours.out.faults == 0 && ours.out.events == before + 1;
+      }},
+      work{[&others](const padded_frame& frame) { return others->parse_simdjson(frame); }},
+      work{[&others](const padded_frame& frame) { return others->parse_boost(frame); }},
+      work{[&stand_in](const padded_frame& frame) { return stand_in->parse_simdjson(frame); }}};
+  std::array<std::vector<double>, 4> rates;
+  std::vector<std::function<void()>> seats;
+  for (std::size_t who = 0; who < works.size(); ++who)
+    seats.emplace_back([&, who] { rates[who].push_back(run_round(frames, options.round, works[who])); });
+  progress(name);
   for (std::size_t round = 0; round < options.rounds; ++round)
-    for (std::size_t who = 0; who < works.size(); ++who)
-      rates[who].push_back(run_round(frames, options.round, works[who]));
+    run_in_drawn_order(seats);
   decode_case result;
   result.name = std::move(name);
   for (const auto& frame : frames)
@@ -147,6 +162,7 @@ decode_case measure(std::string name, const std::vector<padded_frame>& frames, c
   result.ours_per_s = middle_of(rates[0]);
   result.simdjson_per_s = middle_of(rates[1]);
   result.boost_json_per_s = middle_of(rates[2]);
+  result.control_per_s = middle_of(rates[3]);
   return result;
 }
 
@@ -169,10 +185,10 @@ decode_result run_decode(const decode_options& options) {
         result.failure = "no frame in " + options.frames + "/" + file + ".json: name the folder of recorded frames";
         return result;
       }
-    result.cases.push_back(measure(one.name, frames, options));
+    result.cases.push_back(decode_frames(one.name, frames, options));
     const auto& last = result.cases.back();
     if (last.ours_per_s < 0 || last.simdjson_per_s < 0 || last.boost_json_per_s < 0) {
-      result.failure = std::string{"the "} + one.name + " frames could not be decoded";
+      result.failure = std::string{"the "} + one.name + " frames could not be decoded, each into one event";
       return result;
     }
   }

@@ -9,8 +9,8 @@ namespace cafnode::bench {
 
 struct decode_options {
   std::string frames = "tests/frames/deribit"; // the folder with the recorded frames
-  std::size_t rounds = 15;                     // the middle one counts
-  std::chrono::milliseconds round{20};         // for each contestant in each round
+  std::size_t rounds = 750;                    // the middle one counts
+  std::chrono::milliseconds round{1};          // for each contestant; less than a time slice, so most are undisturbed
 };
 
 /// Frames per second of one kind of frame, and what the libraries alone make of the same bytes.
@@ -20,6 +20,7 @@ struct decode_case {
   double ours_per_s = 0;
   double simdjson_per_s = 0;   // simdjson's document parser
   double boost_json_per_s = 0; // boost::json::parse into memory that is used again
+  double control_per_s = 0;    // a second simdjson parser
 };
 
 struct decode_result {
@@ -27,8 +28,8 @@ struct decode_result {
   std::string failure; // what went wrong; empty when nothing did
 };
 
-/// Decodes recorded frames through the protocol machine, beside the libraries alone, by turns. Blocks for about
-/// `3 * cases * rounds * round`.
+/// Decodes recorded frames through the protocol machine, beside the libraries alone, in a drawn order. Blocks for about
+/// `4 * cases * rounds * round`.
 [[nodiscard]] decode_result run_decode(const decode_options& options);
 
 } // namespace cafnode::bench

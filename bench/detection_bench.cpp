@@ -1,5 +1,6 @@
 #include "bench/cluster_bed.hpp"
 #include "bench/cluster_bench.hpp"
+#include "bench/contest.hpp"
 #include "bench/processor.hpp"
 #include "runtime/cluster/beats/beat_thread.hpp"
 #include "runtime/cluster/beats/urgent_mutex.hpp"
@@ -105,11 +106,18 @@ private:
 
 bench_case struck_case(const std::string& name, int signal, std::size_t rounds, observers& two) {
   std::vector<double> times;
-  for (std::size_t i = 0; i < rounds; ++i) {
+  double early = 0; // suspicions that came before the strike: they answer nothing
+  progress(name);
+  for (std::size_t tries = 0; times.size() < rounds; ++tries) {
+    require(tries < 2 * rounds + 2, "the observers suspect the process before it is struck");
+    progress("rounds", times.size(), rounds);
     const auto node = two.start_node();
     std::this_thread::sleep_for(warm_up);
     const auto struck = clock::now();
-    times.push_back(std::chrono::duration<double, std::milli>(two.end_node(node, signal) - struck).count());
+    if (const auto noticed = two.end_node(node, signal); noticed > struck)
+      times.push_back(std::chrono::duration<double, std::milli>(noticed - struck).count());
+    else
+      ++early;
   }
   std::ranges::sort(times);
   const auto rank = [&times](std::size_t percent) { return times[(times.size() * percent + 99) / 100 - 1]; };
@@ -117,7 +125,7 @@ bench_case struck_case(const std::string& name, int signal, std::size_t rounds, 
           {{"detected_p50_ms", rank(50)},
            {"detected_p99_ms", rank(99)},
            {"detected_max_ms", times.back()},
-           {"false_alarms", two.false_alarms()}},
+           {"false_alarms", two.false_alarms() + early}},
           {},
           {},
           {{{}, "detected_p99_ms", 10}}};
@@ -125,6 +133,7 @@ bench_case struck_case(const std::string& name, int signal, std::size_t rounds, 
 
 /// How often both say at once that a process is silent which is well, beside `hogs` threads that never rest.
 bench_case well_case(const std::string& name, std::size_t seconds, unsigned hogs, observers& two) {
+  progress(name);
   const auto node = two.start_node();
   keep_busy(hogs, std::chrono::seconds{seconds});
   two.end_node(node, SIGKILL);

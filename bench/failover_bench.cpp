@@ -1,6 +1,7 @@
 #include "bench/failover_bench.hpp"
 
 #include "bench/bare_disk.hpp"
+#include "bench/contest.hpp"
 #include "bench/processor.hpp"
 #include "bench/voter_trio.hpp"
 #include "bench/write_load.hpp"
@@ -23,7 +24,9 @@ figures takeovers(voter_trio& trio, const std::string& how, std::size_t rounds) 
   std::map<std::string, std::vector<double>> times; // by step, from the strike
   std::vector<double> trips;
   base::rng chance{rounds};
-  for (std::size_t round = 0; round < rounds; ++round) {
+  for (std::size_t tries = 0; times["acting"].size() < rounds; ++tries) {
+    require(tries < 2 * rounds + 2, "the leader changes before it is struck");
+    progress("rounds", times["acting"].size(), rounds);
     const auto before = trio.settle();
     std::this_thread::sleep_for(std::chrono::microseconds{chance.between(0, 10'000)});
     std::function<void()> heal = [&] {
@@ -37,6 +40,9 @@ figures takeovers(voter_trio& trio, const std::string& how, std::size_t rounds) 
     const auto next = trio.await_successor(before);
     heal();
     const auto took_ms = std::chrono::duration<double, std::milli>(next.since - struck).count();
+    if (std::ranges::any_of(next.steps, [took_ms](const auto& step) { return step.second > took_ms; }))
+      continue; // this takeover began before the strike
+    require(find_figure(next.steps, "acting").has_value(), "the successor does not say when it began to act");
     for (const auto& [step, earlier] : next.steps)
       times[step == "suspected" ? "detected" : step].push_back(took_ms - earlier);
     if (how == "continents") {
@@ -63,23 +69,38 @@ figures takeovers(voter_trio& trio, const std::string& how, std::size_t rounds) 
   return out;
 }
 
-std::unique_ptr<voter_trio> peer_trio(const failover_options& options, int heartbeat_ms, report& out) {
-  auto trio = options.without_etcd ? nullptr : etcd_trio(options.folder, heartbeat_ms);
-  if (!trio)
-    out.notes = {"etcd is left out, or not installed (etcd-server)"};
-  return trio;
+bool etcd_takes_part(const failover_options& options, report& out) {
+  if (!options.without_etcd && has_etcd())
+    return true;
+  out.notes = {"etcd is left out, or not installed (etcd-server)"};
+  return false;
 }
 
 void add_takeover(report& out, const std::string& how, const failover_options& options) {
   const auto apart = how == "partition" ? std::optional{chaos::distances::none} : std::nullopt;
   bench_case made{how,
-                  takeovers(*our_trio(options.folder, apart), how, options.rounds),
+                  {},
                   {},
                   {{"acting_p50_ms", "p50"}, {"acting_p99_ms", "p99"}},
                   {{{}, "detected_p99_ms", 10}, {{}, "acting_p99_ms", 60}}};
-  for (const int heartbeat_ms : {10, 5})
-    if (const auto peer = apart ? nullptr : peer_trio(options, heartbeat_ms, out))
-      made.peers.emplace_back(heartbeat_ms == 10 ? "etcd" : "etcd_5_50", takeovers(*peer, how, options.rounds));
+  const auto of_etcd = [&](int heartbeat_ms) {
+    progress(fmt::format("{}, etcd with heartbeats of {} ms", how, heartbeat_ms));
+    return takeovers(*etcd_trio(options.folder, heartbeat_ms), how, options.rounds);
+  };
+  std::vector<std::function<void()>> seats{[&] {
+    progress(how + ", ours");
+    made.ours = takeovers(*our_trio(options.folder, apart), how, options.rounds);
+  }};
+  figures stand_in;
+  if (!apart && etcd_takes_part(options, out)) {
+    made.peers = {{"etcd", {}}, {"etcd_5_50", {}}};
+    seats.emplace_back([&] { made.peers[0].second = of_etcd(10); });
+    seats.emplace_back([&] { made.peers[1].second = of_etcd(5); });
+    seats.emplace_back([&] { stand_in = of_etcd(10); });
+  }
+  run_in_drawn_order(seats);
+  if (!made.peers.empty())
+    made.control = {"etcd", stand_in, made.peers[0].second, run_tolerance};
   out.cases.push_back(std::move(made));
 }
 
@@ -105,12 +126,24 @@ void add_commits(report& out, const failover_options& options) {
       return write_load(trio.write_call(trio.settle().place), in_flight, lasts);
     };
     bench_case made{in_flight == 1 ? "commit" : fmt::format("commit_{}", in_flight),
-                    load(*our_trio(options.folder, {})),
+                    {},
                     {},
                     {{"p50_us", "p50"}, {"p99_us", "p99"}, {"per_s", "per_s"}}};
-    if (const auto peer = peer_trio(options, 100, out))
-      made.peers.emplace_back("etcd", load(*peer));
-    made.peers.emplace_back("fdatasync", bare_syncs(options.folder));
+    std::vector<std::function<figures()>> peers;
+    if (etcd_takes_part(options, out)) {
+      made.peers.emplace_back("etcd", figures{});
+      peers.emplace_back([&] { return load(*etcd_trio(options.folder, 100)); });
+    }
+    made.peers.emplace_back("fdatasync", figures{});
+    peers.emplace_back([&] { return bare_syncs(options.folder); });
+    figures stand_in;
+    std::vector<std::function<void()>> seats{[&] { made.ours = load(*our_trio(options.folder, {})); },
+                                             [&] { stand_in = peers[0](); }};
+    for (std::size_t i = 0; i < peers.size(); ++i)
+      seats.emplace_back([&, i] { made.peers[i].second = peers[i](); });
+    progress(made.name);
+    run_in_drawn_order(seats);
+    made.control = {made.peers[0].first, stand_in, made.peers[0].second, run_tolerance};
     out.cases.push_back(std::move(made));
   }
 }
@@ -133,7 +166,8 @@ bench_case undisturbed(const std::string& name, const failover_options& options)
 
 report run_failover(const failover_options& options) {
   report out{"failover", {}};
-  for (const auto& name : options.cases)
+  for (const auto& name : options.cases) {
+    progress(name);
     if (name == "commit")
       add_commits(out, options);
     else if (name == "idle" || name == "busy")
@@ -147,6 +181,7 @@ report run_failover(const failover_options& options) {
            {{{}, "round_trips", 2.2}}});
     else
       add_takeover(out, name, options);
+  }
   return out;
 }
 

@@ -1,10 +1,12 @@
 #include "bench/heartbeat_bench.hpp"
 
 #include "bench/bare_client.hpp"
+#include "bench/contest.hpp"
 #include "bench/processor.hpp"
 #include "bench/session_bed.hpp"
 #include "bench/stub_exchange.hpp"
 
+#include <optional>
 #include <stdexcept>
 #include <utility>
 
@@ -29,7 +31,14 @@ conf::exchange_config entry(const std::string& name, std::uint16_t port, const s
   return exchange;
 }
 
-bench_case measure(const std::string& name, std::size_t rounds, std::size_t loads) {
+void start_bare(bare_client& client, const std::string& probe, std::size_t loads) {
+  client.connect(probe, 1);
+  client.connect("/load/bare", loads);
+  client.run();
+}
+
+/// In a control a second bare client takes the seat of ours.
+stub_exchange::samples time_answers(std::size_t rounds, std::size_t loads, bool is_control) {
   // The exchange on one processor, both clients on the next: whoever is asked, the wake-up is the same.
   stay_on_processor(0);
   stub_exchange exchange;
@@ -38,25 +47,50 @@ bench_case measure(const std::string& name, std::size_t rounds, std::size_t load
   config.exchanges.push_back(entry("probe", exchange.port(), "/probe/ours", 1, {}));
   if (loads > 0)
     config.exchanges.push_back(entry("load", exchange.port(), "/load", loads, {"ticker.BTC-PERPETUAL.100ms"}));
-  const session_bed ours{config, 1};
+  std::optional<session_bed> ours;
+  bare_client stand_in{exchange.port()};
   bare_client beast{exchange.port()};
-  beast.connect("/probe/beast", 1);
-  beast.connect("/load/bare", loads);
-  beast.run();
+  run_in_drawn_order({[&] { start_bare(beast, "/probe/beast", loads); },
+                      [&] {
+                        if (is_control)
+                          start_bare(stand_in, "/probe/ours", loads);
+                        else
+                          ours.emplace(config, 1);
+                      }});
   stay_on_processor(0);
-  if (!exchange.wait_for(loads * 2) || !ours.wait_for_live(loads + 1, 60))
+  if (!exchange.wait_for(loads * 2) || (ours && !ours->wait_for_live(loads + 1, 60)))
     throw std::runtime_error{"the connections of the benchmark did not all come up"};
   auto samples = exchange.measure(rounds);
-  return {name,
-          percentiles(samples.ours_us),
-          {{"beast", percentiles(samples.beast_us)}},
-          {{"p50_us", "p50"}, {"p99_us", "p99"}, {"p999_us", "p999"}}};
+  if (ours) {
+    require(ours->live() == loads + 1, "a connection of ours did not stay live");
+    for (const auto& record : ours->board().all())
+      require(record->counters.protocol_faults == 0, "a connection of ours has rejected a frame");
+  }
+  return samples;
+}
+
+bench_case heartbeat_case(const std::string& name, std::size_t rounds, std::size_t loads) {
+  progress(name);
+  auto samples = time_answers(rounds, loads, false);
+  bench_case done{name,
+                  percentiles(samples.ours_us),
+                  {{"beast", percentiles(samples.beast_us)}},
+                  {{"p50_us", "p50"}, {"p99_us", "p99"}, {"p999_us", "p999"}}};
+  done.ours.emplace_back("rounds_discarded", samples.discarded);
+  done.ours.emplace_back("load_frames_per_s", samples.load_frames_per_s);
+  if (loads == 0)
+    done.aims = {{"beast", "p50", 1.1}, {"beast", "p99", 1.5}};
+  progress(name + ", control");
+  samples = time_answers(rounds, loads, true);
+  done.control = {"beast", percentiles(samples.ours_us), percentiles(samples.beast_us), round_tolerance};
+  return done;
 }
 
 } // namespace
 
 report run_heartbeat(std::size_t rounds, std::size_t loads) {
-  return {"heartbeat", {measure("idle", rounds, 0), measure("loaded", rounds, loads)}};
+  raise_file_limit();
+  return {"heartbeat", {heartbeat_case("idle", rounds, 0), heartbeat_case("loaded", rounds, loads)}};
 }
 
 } // namespace cafnode::bench

@@ -2,6 +2,7 @@
 
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/open_records.hpp"
+#include "bench/contest.hpp"
 #include "bench/scratch_folder.hpp"
 #include "bench/supervise_bed.hpp"
 
@@ -141,8 +142,10 @@ std::int64_t write_orders(const std::string& folder, const ledger_options& optio
   order_desk desk{*records};
   for (std::size_t i = 0; i < options.live; ++i)
     desk.report(desk.place(), venues::order_state::open);
-  for (std::size_t i = 0; i < options.ended; ++i)
+  for (std::size_t i = 0; i < options.ended; ++i) {
+    progress("orders written", i, options.ended);
     desk.fill_one();
+  }
   return desk.last();
 }
 
@@ -164,6 +167,8 @@ bench_case ledger_case(const ledger_options& options) {
   for (std::size_t i = 0; i < options.more; ++i)
     desk.fill_one();
   auto steps = percentiles(desk.steps_us());
+  require(book.book().number_of("desk-7-77") != 0 && book.book().number_of("ETH-99") == 0,
+          "a look-up does not tell an order of ours from that of somebody else");
   const auto known = longest_us(1000, [&] { static_cast<void>(book.book().number_of("desk-7-77")); });
   const auto of_others = longest_us(1000, [&] { static_cast<void>(book.book().number_of("ETH-99")); });
   const auto page = longest_us(200, [&] { static_cast<void>(book.live_after(0, 50)); });

@@ -2,28 +2,12 @@
 
 #include <fmt/format.h>
 
-#include <arpa/inet.h>
 #include <chrono>
-#include <stdexcept>
-#include <sys/socket.h>
 #include <unistd.h>
 
 namespace cafnode::bench {
 
 namespace {
-
-/// The value of a key as it stands in the text, texts without their marks.
-std::string_view value_of(std::string_view key, std::string_view request) {
-  const auto at = request.find(key);
-  if (at == std::string_view::npos)
-    return "0";
-  const auto begin = at + key.size();
-  return request.substr(begin, request.find_first_of(",\"}", begin) - begin);
-}
-
-bool asks_for(std::string_view method, std::string_view request) {
-  return request.find(method) != std::string_view::npos;
-}
 
 std::int64_t now_us() {
   const auto since = std::chrono::system_clock::now().time_since_epoch();
@@ -42,25 +26,31 @@ std::string result_for(std::string_view request) {
 
 } // namespace
 
-order_exchange::order_exchange() : listener_{::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)} {
-  sockaddr_in here{};
-  here.sin_family = AF_INET;
-  here.sin_addr.s_addr = ::htonl(INADDR_LOOPBACK);
-  socklen_t size = sizeof here;
-  auto* address = reinterpret_cast<sockaddr*>(&here);
-  if (::bind(listener_, address, size) != 0 || ::listen(listener_, 8) != 0 ||
-      ::getsockname(listener_, address, &size) != 0)
-    throw std::runtime_error{"no port for the exchange of the benchmark"};
-  port_ = ::ntohs(here.sin_port);
+std::string_view value_of(std::string_view key, std::string_view request) {
+  const auto at = request.find(key);
+  if (at == std::string_view::npos)
+    return "0";
+  const auto begin = at + key.size();
+  return request.substr(begin, request.find_first_of(",\"}", begin) - begin);
 }
+
+bool asks_for(std::string_view method, std::string_view request) {
+  return request.find(method) != std::string_view::npos;
+}
+
+std::string reply_to(std::string_view request) {
+  return fmt::format(R"({{"jsonrpc":"2.0","id":{},"result":{},"usIn":{},"usOut":{}}})", value_of("\"id\":", request),
+                     result_for(request), now_us(), now_us());
+}
+
+order_exchange::order_exchange() : listener_{listen_on_loopback(port_)} {}
 
 order_exchange::~order_exchange() {
   ::close(listener_);
 }
 
 void order_exchange::answer(std::string_view request) {
-  ours_->write(fmt::format(R"({{"jsonrpc":"2.0","id":{},"result":{},"usIn":{},"usOut":{}}})",
-                           value_of("\"id\":", request), result_for(request), now_us(), now_us()));
+  ours_->write(reply_to(request));
 }
 
 void order_exchange::welcome_ours() {
@@ -70,10 +60,6 @@ void order_exchange::welcome_ours() {
     is_last = asks_for("get_open_orders", request);
     answer(request);
   }
-}
-
-void order_exchange::welcome_bare() {
-  bare_ = std::make_unique<order_wire>(listener_);
 }
 
 std::string_view order_exchange::next_order() {
@@ -88,11 +74,12 @@ std::string_view order_exchange::next_order() {
 void order_exchange::answer_order(std::string_view order) {
   const auto now = now_us();
   ours_->write(fmt::format(
-      R"({{"jsonrpc":"2.0","id":{},"result":{{"order":{{"label":"{}","price":1000.0,"amount":10.0,"direction":"buy",)"
+      R"({{"jsonrpc":"2.0","id":{},"result":{{"order":{{"label":"{}","price":{},"amount":10.0,"direction":"buy",)"
       R"("time_in_force":"immediate_or_cancel","instrument_name":"BTC-PERPETUAL","order_id":"{}",)"
       R"("creation_timestamp":{},"filled_amount":0.0,"last_update_timestamp":{},"post_only":false,"reduce_only":false,)"
       R"("average_price":0.0,"order_state":"cancelled","order_type":"limit"}},"trades":[]}},"usIn":{},"usOut":{}}})",
-      value_of("\"id\":", order), value_of("\"label\":\"", order), ++last_order_, now / 1000, now / 1000, now, now));
+      value_of("\"id\":", order), value_of("\"label\":\"", order), value_of("\"price\":", order), ++last_order_,
+      now / 1000, now / 1000, now, now));
 }
 
 } // namespace cafnode::bench

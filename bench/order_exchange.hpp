@@ -9,7 +9,15 @@
 
 namespace cafnode::bench {
 
-/// Just enough of Deribit to take orders from one connection of ours, and the same bytes from a bare client. It works
+/// The value of a key as it stands in the text, texts without their marks.
+[[nodiscard]] std::string_view value_of(std::string_view key, std::string_view request);
+
+[[nodiscard]] bool asks_for(std::string_view method, std::string_view request);
+
+/// A plausible reply, under the request's id, to anything but an order.
+[[nodiscard]] std::string reply_to(std::string_view request);
+
+/// Just enough of Deribit to take orders from one connection of ours, and the same bytes from bare clients. It works
 /// in the thread that calls it. Each order is over as soon as it is answered, so that none pile up.
 class order_exchange {
 public:
@@ -22,22 +30,20 @@ public:
 
   /// Takes the connection of ours, and answers until it has asked for its open orders.
   void welcome_ours();
-  void welcome_bare();
+
+  /// Takes the connection of a bare client. Before ours is started, which dials a second time to read the instruments.
+  [[nodiscard]] std::unique_ptr<order_wire> welcome_bare() const { return std::make_unique<order_wire>(listener_); }
 
   /// The next order of ours; what else is asked meanwhile is answered. Good until the next call.
   [[nodiscard]] std::string_view next_order();
   void answer_order(std::string_view order);
 
-  /// The next frame of the bare client.
-  [[nodiscard]] std::string_view next_bare() { return bare_->read(); }
-
 private:
   void answer(std::string_view request);
 
-  int listener_ = -1;
   std::uint16_t port_ = 0;
+  int listener_ = -1;
   std::unique_ptr<order_wire> ours_;
-  std::unique_ptr<order_wire> bare_;
   std::uint64_t last_order_ = 0;
 };
 

@@ -4,6 +4,7 @@
 #include <openssl/sha.h>
 
 #include <array>
+#include <cerrno>
 #include <cstdint>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -43,6 +44,20 @@ std::string accept_key(std::string_view request) {
 
 } // namespace
 
+int listen_on_loopback(std::uint16_t& port) {
+  const int listener = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  sockaddr_in bound{};
+  bound.sin_family = AF_INET;
+  bound.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  socklen_t size = sizeof bound;
+  auto* address = reinterpret_cast<sockaddr*>(&bound);
+  if (::bind(listener, address, size) != 0 || ::listen(listener, SOMAXCONN) != 0 ||
+      ::getsockname(listener, address, &size) != 0)
+    throw std::runtime_error{"no port for the exchange of the benchmark"};
+  port = ntohs(bound.sin_port);
+  return listener;
+}
+
 order_wire::order_wire(int listener) {
   wait_for(listener, "a connection");
   socket_ = ::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC);
@@ -53,6 +68,8 @@ order_wire::order_wire(int listener) {
   const auto answer = "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
                       "Sec-WebSocket-Accept: " +
                       accept_key(in_) + "\r\n\r\n";
+  const auto target = in_.find(' ') + 1;
+  path_ = in_.substr(target, in_.find(' ', target) - target);
   in_.clear();
   ::send(socket_, answer.data(), answer.size(), MSG_NOSIGNAL);
 }
@@ -61,13 +78,15 @@ order_wire::~order_wire() {
   ::close(socket_);
 }
 
-void order_wire::receive() {
+bool order_wire::receive(bool waits) {
   if (done_ > 0 && done_ == in_.size()) {
     in_.clear();
     done_ = 0;
   }
   std::array<char, 65'536> some; // not set to zeros each time
   auto got = ::recv(socket_, some.data(), some.size(), MSG_DONTWAIT);
+  if (got < 0 && !waits && errno == EAGAIN)
+    return false;
   if (got < 0) {
     wait_for(socket_, "a frame");
     got = ::recv(socket_, some.data(), some.size(), 0);
@@ -75,6 +94,7 @@ void order_wire::receive() {
   if (got <= 0)
     throw std::runtime_error{"a connection of the benchmark has ended"};
   in_.append(some.data(), static_cast<std::size_t>(got));
+  return true;
 }
 
 order_wire::found order_wire::take_frame() {
@@ -94,7 +114,10 @@ order_wire::found order_wire::take_frame() {
   for (std::size_t i = 0; i < size; ++i)
     text_[i] = static_cast<char>(text_[i] ^ left[head - 4 + i % 4]);
   done_ += head + size;
-  return (byte(0) & 0x0fU) == 1 ? found::text : found::other;
+  const auto opcode = byte(0) & 0x0fU;
+  if (opcode == 8)
+    throw std::runtime_error{"a connection of the benchmark was closed"};
+  return opcode == 1 ? found::text : opcode == 10 ? found::pong : found::other;
 }
 
 std::string_view order_wire::read() {
@@ -102,6 +125,28 @@ std::string_view order_wire::read() {
     if (next == found::nothing)
       receive();
   return text_;
+}
+
+std::optional<std::string_view> order_wire::try_read() {
+  for (auto next = take_frame(); next != found::text; next = take_frame())
+    if (next == found::nothing && !receive(false))
+      return std::nullopt;
+  return text_;
+}
+
+std::optional<std::string_view> order_wire::read_before_pong() {
+  for (auto next = take_frame(); next != found::pong; next = take_frame()) {
+    if (next == found::text)
+      return text_;
+    if (next == found::nothing)
+      receive();
+  }
+  return std::nullopt;
+}
+
+void order_wire::ping() {
+  constexpr std::string_view frame = "\x89\x02ok";
+  ::send(socket_, frame.data(), frame.size(), MSG_NOSIGNAL);
 }
 
 void order_wire::write(std::string_view text) {

@@ -1,10 +1,15 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
 namespace cafnode::bench {
+
+/// A socket that listens on a free port of loopback, which it stores in `port`. Throws std::runtime_error.
+[[nodiscard]] int listen_on_loopback(std::uint16_t& port);
 
 /// The exchange's end of one WebSocket, as bare as it can be: it is not what is measured.
 class order_wire {
@@ -19,15 +24,28 @@ public:
   /// The next text frame; good until the next call.
   [[nodiscard]] std::string_view read();
 
+  /// The same without waiting; none: no whole one is there.
+  [[nodiscard]] std::optional<std::string_view> try_read();
+
+  /// The same after `ping`; none: the pong has come.
+  [[nodiscard]] std::optional<std::string_view> read_before_pong();
+
   void write(std::string_view text);
+  void ping();
+
+  /// What the upgrade asked for.
+  [[nodiscard]] const std::string& path() const noexcept { return path_; }
+
+  [[nodiscard]] int descriptor() const noexcept { return socket_; }
 
 private:
-  enum class found { nothing, text, other };
+  enum class found { nothing, text, pong, other };
 
-  void receive();
+  bool receive(bool waits = true);
   found take_frame();
 
   int socket_ = -1;
+  std::string path_;
   std::string in_;
   std::size_t done_ = 0; // bytes of it
   std::string text_;

@@ -1,5 +1,6 @@
 #include "bench/orders_bench.hpp"
 
+#include "bench/contest.hpp"
 #include "bench/pools_bench.hpp"
 
 #include <algorithm>
@@ -12,6 +13,7 @@ report run_orders(orders_options options) {
   options.place.folder = options.ledger.folder = options.folder;
   report out{"orders", {}};
   for (const auto& name : options.cases) {
+    progress(name);
     if (name == "place" || name == "place_local")
       out.cases.push_back(place_case(options.place, name == "place_local"));
     else if (name == "place_quorum")

@@ -2,6 +2,7 @@
 
 #include "actors/pool/plan/node_selector.hpp"
 #include "bench/bulk_bench.hpp"
+#include "bench/contest.hpp"
 #include "bench/pool_bed.hpp"
 #include "chaos/plan/world_plan.hpp"
 #include "chaos/script/scene.hpp"
@@ -113,7 +114,7 @@ void lose(pool_bed& bed, const std::string& victim, loss_times& ours, loss_times
       live += order.lives() ? 1 : 0;
       placed = std::max(placed, order.placed_us);
     }
-    return live == resting && proven > at;
+    return live == resting && proven > at && placed > at; // or the log has not shown the loss yet
   });
   ours.proven.push_back(ms_of(proven - at));
   ours.live_again.push_back(ms_of(std::max(placed, proven) - at));
@@ -127,6 +128,7 @@ bench_case loss_case(const std::string& name, const pools_options& options) {
   for (std::size_t round = 0; ours.proven.size() < options.rounds; ++round) {
     if (round > 2 * options.rounds + 2)
       throw std::runtime_error{"no bound is stated"};
+    progress("rounds", ours.proven.size(), options.rounds);
     if (!name.ends_with("again"))
       even_out(bed, labels);
     const auto victim = choose_victim(bed, name, round);
@@ -155,10 +157,14 @@ bench_case move_case(const pools_options& options) {
   fill_book(bed);
   std::vector<double> gaps;
   for (std::size_t round = 0; round < options.rounds; ++round) {
+    progress("rounds", round, options.rounds);
     bed.rest(2500ms);
+    const auto owner = [&bed, round] { return text_in(list_in(bed.pool(), "connections").at(round % 4), "node"); };
+    const auto before = owner();
     const auto at = bed.stage().now_us();
     bed.ask("node-1", "POST", "/api/v1/connections/" + chaos::pool_connection(round % 4) + "/move");
     gaps.push_back(ms_of(bed.stage().now_us() - at));
+    bed.wait_for("the connection is on another node", [&] { return owner() != before; });
   }
   bed.rest(1s);
   const auto all = chaos::read_audit(bed.stage().audit()).orders;
@@ -211,6 +217,7 @@ std::pair<std::vector<double>, std::vector<double>> place_times(conf::pool_durab
   std::map<std::string, std::int64_t> asked;
   std::vector<double> orders, commits;
   while (asked.size() < rounds) {
+    progress("rounds", asked.size(), rounds);
     bed.rest(210ms);
     const auto before = bed.stage().now_us();
     bed.ask(node, "POST", "/api/v1/log/value?key=user/bench", R"({"value":"1"})");
@@ -232,26 +239,31 @@ std::pair<std::vector<double>, std::vector<double>> place_times(conf::pool_durab
 
 report run_pools(const pools_options& options) {
   report out{"pools", {}};
-  for (const auto& name : options.cases)
+  for (const auto& name : options.cases) {
+    progress(name);
     out.cases.push_back(name == "move"        ? move_case(options)
                         : name == "placement" ? placement_case(options)
                         : name == "big_takeover"
                             ? big_takeover_case(std::min(options.rounds, big_rounds_max), options.folder)
                         : name == "cancel_all" ? cancel_all_case(options.folder)
                                                : loss_case(name, options));
+  }
   return out;
 }
 
 bench_case place_quorum_case(std::size_t rounds, const std::string& folder) {
-  auto [ours, commits] = place_times(conf::pool_durability::quorum, rounds, folder);
-  auto ahead = place_times(conf::pool_durability::local, rounds, folder).first;
+  std::vector<double> ours, commits, ahead, stand_in;
+  run_in_drawn_order({[&] { std::tie(ours, commits) = place_times(conf::pool_durability::quorum, rounds, folder); },
+                      [&] { ahead = place_times(conf::pool_durability::local, rounds, folder).first; },
+                      [&] { stand_in = place_times(conf::pool_durability::local, rounds, folder).first; }});
   return {"place_quorum",
           percentiles(ours),
           {{"local", percentiles(ahead)},
            {"commit", percentiles(commits)},
            {"bound", {{"p50_us", quantile(ahead, 50) + quantile(commits, 50)}}}},
           {{"p50_us", "p50"}},
-          {{"bound", "p50", 1.15}}};
+          {{"bound", "p50", 1.15}},
+          control_run{"local", percentiles(stand_in), percentiles(ahead), run_tolerance}};
 }
 
 } // namespace cafnode::bench

@@ -9,6 +9,12 @@ namespace cafnode::bench {
 /// decides which contestant pays for it.
 void stay_on_processor(unsigned index);
 
+/// Gives the calling thread all its processors back, so that the next case and its programs are not tied to one.
+void leave_processor();
+
+/// Raises the limit on open files as far as allowed.
+void raise_file_limit();
+
 /// Waits so long, while so many threads spin.
 void keep_busy(std::size_t threads, std::chrono::seconds lasts);
 

@@ -1,10 +1,12 @@
 #include "bench/report.hpp"
 
+#include "bench/contest.hpp"
 #include "runtime/base/json_text.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <optional>
 
 namespace cafnode::bench {
@@ -56,7 +58,7 @@ std::string row(const std::string& who, const figures& all, const figures& aims)
   return out + "\n";
 }
 
-std::string case_json(const bench_case& measured) {
+std::string case_json(const bench_case& measured, const std::string& more_fields = {}) {
   std::string peers;
   std::string ratios;
   for (const auto& [name, peer] : measured.peers) {
@@ -64,8 +66,43 @@ std::string case_json(const bench_case& measured) {
     ratios +=
         fmt::format("{}{}:{}", ratios.empty() ? "" : ",", base::json_string(name), object(ratios_to(measured, peer)));
   }
-  return fmt::format(R"({{"case":{},"ours":{},"peers":{{{}}},"ratio":{{{}}},"aim":{{{}}}}})",
-                     base::json_string(measured.name), object(measured.ours), peers, ratios, aims_json(measured));
+  return fmt::format(R"({{"case":{},"ours":{},"peers":{{{}}},"ratio":{{{}}},"aim":{{{}}}{}}})",
+                     base::json_string(measured.name), object(measured.ours), peers, ratios, aims_json(measured),
+                     more_fields);
+}
+
+struct judged_control {
+  bench_case shown;
+  std::string of; // the case that it checks
+  double tolerance = 0;
+  bool is_trusted = false;
+  std::string verdict;
+};
+
+judged_control judge_control(const bench_case& measured, const control_run& control, std::string name) {
+  bench_case shown{std::move(name), control.in_our_seat, {{control.peer, control.in_own_seat}}, measured.ratios};
+  const auto& judged = measured.ratios.at(0).second;
+  const double ratio = find_figure(ratios_to(shown, control.in_own_seat), judged).value_or(0);
+  const bool is_trusted = std::abs(ratio - 1) <= control.tolerance;
+  auto verdict = fmt::format("{} in both seats: {} {:.3f}, {} 1 +/- {}", control.peer, judged, ratio,
+                             is_trusted ? "within" : "outside", control.tolerance);
+  return {std::move(shown), measured.name, control.tolerance, is_trusted, std::move(verdict)};
+}
+
+std::vector<judged_control> controls_of(const report& measured) {
+  std::vector<judged_control> out;
+  for (const auto& one : measured.cases)
+    if (one.control)
+      out.push_back(judge_control(one, *one.control, out.empty() ? "control" : "control_" + one.name));
+  return out;
+}
+
+std::vector<std::string> notes_of(const report& measured) {
+  auto notes = measured.notes;
+  for (const auto& each : controls_of(measured))
+    if (!each.is_trusted)
+      notes.push_back(fmt::format("this run is not to be trusted: in '{}', {}", each.of, each.verdict));
+  return notes;
 }
 
 } // namespace
@@ -81,10 +118,18 @@ std::string to_json(const report& measured) {
   std::string cases;
   for (const auto& one : measured.cases)
     cases += (cases.empty() ? "" : ",") + case_json(one);
+  const auto controls = controls_of(measured);
+  for (const auto& each : controls)
+    cases += "," + case_json(each.shown, fmt::format(R"(,"of":{},"tolerance":{},"trusted":{})",
+                                                     base::json_string(each.of), each.tolerance, each.is_trusted));
+  const auto trusted =
+      controls.empty() ? ""
+                       : fmt::format(R"(,"trusted":{})", std::ranges::all_of(controls, &judged_control::is_trusted));
   std::string notes;
-  for (const auto& note : measured.notes)
+  for (const auto& note : notes_of(measured))
     notes += (notes.empty() ? "" : ",") + base::json_string(note);
-  return fmt::format(R"({{"bench":{},"cases":[{}],"notes":[{}]}})", base::json_string(measured.bench), cases, notes);
+  return fmt::format(R"({{"bench":{},"cases":[{}],"notes":[{}]{}}})", base::json_string(measured.bench), cases, notes,
+                     trusted);
 }
 
 std::string to_table(const report& measured) {
@@ -96,13 +141,16 @@ std::string to_table(const report& measured) {
       if (const auto ratios = ratios_to(one, peer); !ratios.empty())
         out += row("ours / " + name, ratios, aims_for(one, name));
     }
+    if (one.control)
+      out += fmt::format("  {:<20}  {}\n", "control", judge_control(one, *one.control, {}).verdict);
   }
-  for (const auto& note : measured.notes)
+  for (const auto& note : notes_of(measured))
     out += fmt::format("{}: {}\n", measured.bench, note);
   return out;
 }
 
 figures percentiles(std::vector<double>& samples_us) {
+  require(!samples_us.empty(), "there is no sample");
   std::sort(samples_us.begin(), samples_us.end());
   const auto at = [&](std::size_t per_10000) {
     return samples_us[std::min(samples_us.size() - 1, samples_us.size() * per_10000 / 10'000)];

@@ -15,6 +15,12 @@ public:
 
   [[nodiscard]] const std::string& path() const noexcept { return path_; }
 
+  /// From here on, notes every scratch folder that this process or a forked child makes.
+  static void start_recording();
+
+  /// Removes those that are still there, because their process was killed.
+  static void remove_recorded();
+
 private:
   std::string path_;
 };

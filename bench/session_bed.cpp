@@ -2,6 +2,8 @@
 
 #include "actors/session/depot.hpp"
 #include "actors/session/io_seats.hpp"
+#include "bench/contest.hpp"
+#include "bench/no_notices.hpp"
 #include "supervisors/supervisor.hpp"
 
 #include <chrono>
@@ -13,12 +15,7 @@ namespace cafnode::bench {
 
 namespace {
 
-class no_notices final : public session::notice_sink {
-public:
-  void publish(session::notice) override {}
-};
-
-class no_events final : public supervision::event_sink {
+class unread_events final : public supervision::event_sink {
 public:
   void publish(const supervision::event&) override {}
 };
@@ -42,7 +39,7 @@ session_bed::session_bed(const conf::node_config& config, std::size_t io_threads
   }
   const auto depot = std::make_shared<session::depot>(
       session::depot_inputs{session::seats_on(host_->engine()), &host_->clock(), board_, std::make_shared<no_notices>(),
-                            std::make_shared<no_events>(), 1, std::move(records)});
+                            std::make_shared<unread_events>(), 1, std::move(records)});
   depot->want(std::move(wanted), 1);
   const auto outcome = supervision::start_supervisor(host_->system(), nullptr, depot->root_plan());
   if (const auto* up = std::get_if<supervision::started>(&outcome))
@@ -63,8 +60,10 @@ std::size_t session_bed::live() const {
 
 bool session_bed::wait_for_live(std::size_t count, int seconds) const {
   for (int tries = 0; tries < seconds * 100; ++tries) {
-    if (live() >= count)
+    const auto up = live();
+    if (up >= count)
       return true;
+    progress("connections live", up, count);
     std::this_thread::sleep_for(std::chrono::milliseconds{10});
   }
   return false;

@@ -1,5 +1,6 @@
 #include "bench/sim_bench.hpp"
 
+#include "bench/contest.hpp"
 #include "bench/processor.hpp"
 #include "chaos/group/group_life.hpp"
 #include "chaos/life/verdict.hpp"
@@ -24,8 +25,11 @@ double seconds_used() {
 bench_case consensus_case(std::size_t lives) {
   const double start = seconds_used();
   double broken = 0;
-  for (std::uint64_t seed = 1; seed <= lives; ++seed)
+  for (std::uint64_t seed = 1; seed <= lives; ++seed) {
+    progress("consensus", seed - 1, lives);
     broken += chaos::live_as_group({seed}).violation.empty() ? 0 : 1;
+  }
+  require(broken == 0, "a simulated log broke its rules: caf-chaos consensus shows how");
   return {"consensus",
           {{"seeds_per_minute", static_cast<double>(lives) / (seconds_used() - start) * 60}, {"broken", broken}},
           {},
@@ -35,6 +39,7 @@ bench_case consensus_case(std::size_t lives) {
 } // namespace
 
 report run_sim_bench(const sim_options& options) {
+  progress("one_node");
   stay_on_processor(1);
   chaos::life_size size;
   size.connections = options.connections;
@@ -46,9 +51,12 @@ report run_sim_bench(const sim_options& options) {
   const double start = seconds_used();
   const auto began = std::chrono::steady_clock::now();
   for (std::uint64_t seed = 1; seed <= options.lives; ++seed) {
+    progress("one_node", seed - 1, options.lives);
     const double born = seconds_used();
     const auto life = chaos::live_through(chaos::plan_of(seed, size));
-    orders += chaos::verdict_on(life).orders;
+    const auto verdict = chaos::verdict_on(life);
+    require(verdict.violations.empty(), "a simulated node broke its rules: caf-chaos sim shows how");
+    orders += verdict.orders;
     virtual_s += static_cast<double>(life.written.told.looks.back().at_us) / 1e6;
     lives_us.push_back((seconds_used() - born) * 1e6);
   }

@@ -1,5 +1,6 @@
 #include "bench/storm_bench.hpp"
 
+#include "bench/contest.hpp"
 #include "chaos/life/verdict.hpp"
 
 #include <fmt/format.h>
@@ -64,12 +65,12 @@ bench_case storm(std::size_t orders, const storm_options& options) {
   std::int64_t last_us = 0;
   std::size_t live = 0;
   for (const auto& [id, order] : log.orders)
-    if (order.lives()) {
+    if (order.lives() && order.placed_us >= opened_us) {
       ++live;
       last_us = std::max(last_us, order.placed_us);
     }
   if (live != orders || opened_us == 0)
-    throw std::runtime_error{fmt::format("{} of {} orders live after the storm", live, orders)};
+    throw std::runtime_error{fmt::format("{} of {} orders were placed again after the storm", live, orders)};
   const auto name = fmt::format("storm_{}", orders);
   return {name,
           {{"total_ms", static_cast<double>(last_us - opened_us) / 1000}},
@@ -82,8 +83,10 @@ bench_case storm(std::size_t orders, const storm_options& options) {
 
 std::vector<bench_case> storm_cases(const storm_options& options) {
   std::vector<bench_case> out;
-  for (const auto orders : options.orders)
+  for (const auto orders : options.orders) {
+    progress(fmt::format("storm of {} orders", orders));
     out.push_back(storm(orders, options));
+  }
   return out;
 }
 

@@ -1,31 +1,32 @@
 #include "bench/stub_exchange.hpp"
 
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
-#include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/http/empty_body.hpp>
-#include <boost/beast/http/read.hpp>
-#include <boost/beast/websocket.hpp>
+#include "bench/contest.hpp"
+#include "bench/order_exchange.hpp"
+#include "bench/order_wire.hpp"
+#include "runtime/base/descriptor.hpp"
 
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
 #include <atomic>
 #include <chrono>
+#include <map>
 #include <mutex>
+#include <optional>
 #include <string>
-#include <sys/socket.h>
+#include <sys/epoll.h>
 #include <thread>
 
 namespace cafnode::bench {
 
-namespace asio = boost::asio;
-namespace beast = boost::beast;
-using tcp = asio::ip::tcp;
-using clock = std::chrono::steady_clock;
-
 namespace {
+
+using clock = std::chrono::steady_clock;
 
 constexpr std::string_view test_request = R"({"params":{"type":"test_request"},"method":"heartbeat","jsonrpc":"2.0"})";
 // As recorded, with the length of a real one.
-constexpr std::string_view ticker =
+constexpr std::string_view ticker_frame =
     R"({"jsonrpc":"2.0","method":"subscription","params":{"channel":"ticker.BTC-PERPETUAL.100ms","data":{)"
     R"("timestamp":1790133840887,"stats":{"volume_usd":96383940.0,"volume":1423.5,"price_change":-0.4213,)"
     R"("low":67010.5,"high":68420.0},"state":"open","settlement_price":67810.22,"open_interest":1002034570,)"
@@ -33,138 +34,138 @@ constexpr std::string_view ticker =
     R"("instrument_name":"BTC-PERPETUAL","index_price":67414.3,"funding_8h":1.423e-5,)"
     R"("estimated_delivery_price":67414.3,"current_funding":0.0,"best_bid_price":67412.0,)"
     R"("best_bid_amount":42310.0,"best_ask_price":67412.5,"best_ask_amount":18760.0}}})";
-constexpr int frames_per_second = 10;
+constexpr double frames_per_second = 10;
+constexpr double load_share_min = 0.8;    // of those, in a run of a second or more
+constexpr std::size_t discarded_max = 10; // and one for each hundred rounds
 
-/// A text frame as a server writes it: not masked.
-std::string framed(std::string_view text) {
-  std::string frame{static_cast<char>(0x81)};
-  if (text.size() < 126) {
-    frame.push_back(static_cast<char>(text.size()));
-  } else {
-    frame.push_back(126);
-    frame.push_back(static_cast<char>(text.size() >> 8U));
-    frame.push_back(static_cast<char>(text.size() & 0xffU));
-  }
-  return frame.append(text);
-}
-
-/// The id of a request, as it stands in the text.
-std::string_view id_of(std::string_view request) {
-  const auto at = request.find("\"id\":");
-  if (at == std::string_view::npos)
-    return "0";
-  const auto end = request.find_first_of(",}", at + 5);
-  return request.substr(at + 5, end - at - 5);
-}
-
-std::string answer_to(std::string_view request) {
-  std::string result = "\"ok\"";
-  if (const auto channels = request.find("\"channels\":"); channels != std::string_view::npos)
-    result = request.substr(channels + 11, request.find(']', channels) - channels - 10);
-  if (request.find("public/test") != std::string_view::npos)
-    result = R"({"version":"1.2.26"})";
-  return R"({"jsonrpc":"2.0","id":)" + std::string{id_of(request)} + R"(,"result":)" + result + "}";
-}
-
-struct peer {
-  explicit peer(tcp::socket socket) : stream{std::move(socket)} {}
-
-  std::string_view read() {
-    buffer.clear();
-    stream.read(buffer);
-    return {static_cast<const char*>(buffer.data().data()), buffer.size()};
-  }
-
-  void write(std::string_view text) { stream.write(asio::buffer(text)); }
-
-  beast::websocket::stream<tcp::socket> stream;
-  beast::flat_buffer buffer;
-};
-
-double ask(peer& probe) {
+/// Microseconds from a test_request to its answer; none if more than one public/test came.
+///
+/// A test_request has no id, and a client may send public/test of its own accord. So each question is followed by two
+/// pings, one after the other: whatever the question caused arrives before the second pong. A round thus never leaves
+/// an answer behind for the next one, and the client is idle when that starts.
+std::optional<double> time_answer(order_wire& probe) {
+  std::size_t answers = 0;
+  const auto reply = [&](std::string_view request) {
+    answers += asks_for("\"public/test\"", request) ? 1 : 0;
+    probe.write(reply_to(request));
+  };
   const auto asked = clock::now();
+  auto answered = asked;
   probe.write(test_request);
-  auto answer = probe.read();
-  const auto answered = clock::now();
-  probe.write(answer_to(answer));
+  while (answers == 0) {
+    const auto request = probe.read();
+    answered = clock::now();
+    reply(request);
+  }
+  for (int fence = 0; fence < 2; ++fence) {
+    probe.ping();
+    while (const auto request = probe.read_before_pong())
+      reply(*request);
+  }
+  if (answers > 1)
+    return std::nullopt;
   return std::chrono::duration<double, std::micro>(answered - asked).count();
 }
 
 } // namespace
 
 struct stub_exchange::machinery {
-  machinery() : acceptor{io, {asio::ip::address_v4::loopback(), 0}} {
-    accepting = std::thread{[this] { accept(); }};
-    pushing = std::thread{[this] { push(); }};
+  machinery() {
+    watch(EPOLL_CTL_ADD, listener.get());
+    serving = std::jthread{[this](const std::stop_token& end) { serve(end); }};
   }
 
-  ~machinery() {
-    ending = true;
-    ::shutdown(acceptor.native_handle(), SHUT_RDWR);
-    accepting.join();
-    pushing.join();
+  void watch(int change, int descriptor) const {
+    epoll_event wanted{EPOLLIN, {.fd = descriptor}};
+    ::epoll_ctl(events.get(), change, descriptor, &wanted);
   }
 
-  void accept() {
-    while (!ending) {
-      beast::error_code failed;
-      auto socket = acceptor.accept(failed);
-      if (failed)
-        return;
-      socket.set_option(tcp::no_delay{true});
-      welcome(std::make_unique<peer>(std::move(socket)));
-    }
-  }
-
-  void welcome(std::unique_ptr<peer> newcomer) {
-    beast::http::request<beast::http::empty_body> upgrade;
-    beast::http::read(newcomer->stream.next_layer(), newcomer->buffer, upgrade);
-    const std::string path{upgrade.target()};
-    newcomer->stream.text(true);
-    newcomer->stream.accept(upgrade);
-    const std::lock_guard guard{mutex};
-    if (path == "/probe/beast") {
-      beast_probe = std::move(newcomer);
-    } else if (path == "/probe/ours") {
-      newcomer->write(answer_to(newcomer->read())); // set_heartbeat
-      ours_probe = std::move(newcomer);
-    } else {
-      if (path == "/load")
-        while (newcomer->stream.is_open()) {
-          const std::string request{newcomer->read()};
-          newcomer->write(answer_to(request));
-          if (request.find("subscribe") != std::string::npos)
-            break;
-        }
-      loads.push_back(std::move(newcomer));
-    }
-  }
-
-  /// Spreads the frames evenly: each millisecond a part of the connections gets one.
-  void push() {
-    const auto frame = framed(ticker);
-    auto next = clock::now();
-    std::size_t at = 0;
-    while (!ending) {
-      next += std::chrono::milliseconds{1};
-      std::this_thread::sleep_until(next);
+  void serve(const std::stop_token& end) {
+    std::array<epoll_event, 64> ready{};
+    while (!end.stop_requested()) {
+      const int count = ::epoll_wait(events.get(), ready.data(), static_cast<int>(ready.size()), 1);
       const std::lock_guard guard{mutex};
-      const std::size_t share = loads.size() * frames_per_second / 1000;
-      for (std::size_t i = 0; i < share; ++i, ++at)
-        ::send(loads[at % loads.size()]->stream.next_layer().native_handle(), frame.data(), frame.size(),
-               MSG_DONTWAIT | MSG_NOSIGNAL);
+      for (int i = 0; i < count; ++i)
+        attend(ready[static_cast<std::size_t>(i)].data.fd);
+      push();
     }
   }
 
-  asio::io_context io;
-  tcp::acceptor acceptor;
-  std::atomic<bool> ending{false};
+  void attend(int descriptor) {
+    try {
+      if (descriptor == listener.get())
+        welcome(std::make_shared<order_wire>(descriptor));
+      else if (const auto found = served.find(descriptor); found != served.end())
+        answer(found->second);
+    } catch (const std::runtime_error&) { // it has ended; `measure` notices if that matters
+      std::erase_if(loads, [descriptor](const auto& each) { return each->descriptor() == descriptor; });
+      if (served.contains(descriptor))
+        watch(EPOLL_CTL_DEL, descriptor);
+      served.erase(descriptor);
+    }
+  }
+
+  void welcome(const std::shared_ptr<order_wire>& newcomer) {
+    if (newcomer->path() == "/probe/ours" && !ours_probe)
+      ours_probe = newcomer;
+    if (newcomer->path() == "/probe/beast" && !beast_probe)
+      beast_probe = newcomer;
+    if (newcomer->path() == "/load/bare")
+      loads.push_back(newcomer);
+    adopt(newcomer);
+  }
+
+  void adopt(const std::shared_ptr<order_wire>& wire) {
+    served[wire->descriptor()] = wire;
+    watch(EPOLL_CTL_ADD, wire->descriptor());
+  }
+
+  void answer(const std::shared_ptr<order_wire>& wire) {
+    while (const auto request = wire->try_read()) {
+      if (wire->path() == "/load" && asks_for("/subscribe\"", *request))
+        loads.push_back(wire);
+      wire->write(reply_to(*request));
+    }
+  }
+
+  /// Spreads the frames evenly: each millisecond a part of the connections gets one. Makes up for a second at most.
+  void push() {
+    const auto now = clock::now();
+    const std::chrono::duration<double> passed = now - std::exchange(pushed_at, now);
+    const double per_second = static_cast<double>(loads.size()) * frames_per_second;
+    frames_due = std::min(frames_due + passed.count() * per_second, per_second);
+    while (frames_due >= 1) {
+      loads[pushed++ % loads.size()]->write(ticker_frame);
+      frames_due -= 1;
+    }
+  }
+
+  /// Takes the probes from the serving thread, or gives them back. Returns how many load connections there are.
+  std::size_t set_timing(bool is_timing) {
+    const std::lock_guard guard{mutex};
+    for (const auto& probe : {ours_probe, beast_probe}) {
+      if (!is_timing) {
+        adopt(probe);
+        continue;
+      }
+      watch(EPOLL_CTL_DEL, probe->descriptor());
+      served.erase(probe->descriptor());
+    }
+    return loads.size();
+  }
+
+  std::uint16_t port = 0;
+  base::descriptor listener{listen_on_loopback(port)};
+  base::descriptor events{::epoll_create1(EPOLL_CLOEXEC)};
   std::mutex mutex;
-  std::unique_ptr<peer> ours_probe;
-  std::unique_ptr<peer> beast_probe;
-  std::vector<std::unique_ptr<peer>> loads;
-  std::thread accepting;
-  std::thread pushing;
+  std::map<int, std::shared_ptr<order_wire>> served; // by descriptor
+  std::shared_ptr<order_wire> ours_probe;
+  std::shared_ptr<order_wire> beast_probe;
+  std::vector<std::shared_ptr<order_wire>> loads;
+  clock::time_point pushed_at = clock::now();
+  double frames_due = 0;
+  std::atomic<std::size_t> pushed{0};
+  std::jthread serving; // last: it uses all of the above
 };
 
 stub_exchange::stub_exchange() : machinery_{std::make_unique<machinery>()} {}
@@ -172,7 +173,7 @@ stub_exchange::stub_exchange() : machinery_{std::make_unique<machinery>()} {}
 stub_exchange::~stub_exchange() = default;
 
 std::uint16_t stub_exchange::port() const noexcept {
-  return machinery_->acceptor.local_endpoint().port();
+  return machinery_->port;
 }
 
 bool stub_exchange::wait_for(std::size_t loads) {
@@ -187,19 +188,32 @@ bool stub_exchange::wait_for(std::size_t loads) {
   return false;
 }
 
-stub_exchange::samples stub_exchange::measure(std::size_t rounds) {
-  constexpr std::size_t warm_up = 500;
+stub_exchange::samples stub_exchange::measure(std::size_t rounds, std::size_t warm_up) {
+  auto& all = *machinery_;
+  const auto loads = all.set_timing(true);
+  const std::size_t pushed_before = all.pushed;
+  const auto began = clock::now();
   samples measured;
-  measured.ours_us.reserve(rounds);
-  measured.beast_us.reserve(rounds);
-  for (std::size_t round = 0; round < rounds + warm_up; ++round) {
-    const double ours = ask(*machinery_->ours_probe);
-    const double beast = ask(*machinery_->beast_probe);
-    if (round < warm_up)
-      continue;
-    measured.ours_us.push_back(ours);
-    measured.beast_us.push_back(beast);
+  std::optional<double> ours_us;
+  std::optional<double> beast_us;
+  const std::vector<std::function<void()>> seats{[&] { ours_us = time_answer(*all.ours_probe); },
+                                                 [&] { beast_us = time_answer(*all.beast_probe); }};
+  for (std::size_t round = 0; measured.ours_us.size() < rounds; ++round) {
+    progress("rounds", measured.ours_us.size(), rounds);
+    run_in_drawn_order(seats);
+    if (!ours_us || !beast_us) {
+      require(++measured.discarded <= discarded_max + rounds / 100, "a client sends more answers than it is asked for");
+    } else if (round >= warm_up) {
+      measured.ours_us.push_back(*ours_us);
+      measured.beast_us.push_back(*beast_us);
+    }
   }
+  const std::chrono::duration<double> took = clock::now() - began;
+  measured.load_frames_per_s = static_cast<double>(all.pushed - pushed_before) / took.count();
+  require(all.set_timing(false) == loads, "a connection of the load has ended");
+  const double wanted = static_cast<double>(loads) * frames_per_second;
+  require(took.count() < 1 || measured.load_frames_per_s >= load_share_min * wanted,
+          fmt::format("the load was {:.0f} frames per second instead of {:.0f}", measured.load_frames_per_s, wanted));
   return measured;
 }
 

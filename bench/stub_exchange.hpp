@@ -8,9 +8,10 @@
 namespace cafnode::bench {
 
 /// Just enough of Deribit to time a client: it asks for signs of life and measures how long each takes, and pushes
-/// ticker frames to other connections. Its own threads; clients say by their path what they are:
+/// ticker frames to other connections. A thread of its own answers all other requests. Clients say by their path what
+/// they are:
 ///
-///   /probe/ours, /probe/beast   asked in turn by `measure`
+///   /probe/ours, /probe/beast   the first connection on each is asked by `measure`; a later one reads the instruments
 ///   /load                       gets ten ticker frames per second, once it has subscribed (or at once with /load/bare)
 class stub_exchange {
 public:
@@ -27,11 +28,14 @@ public:
   struct samples {
     std::vector<double> ours_us;
     std::vector<double> beast_us;
+    std::size_t discarded = 0; // rounds in which a client sent a public/test of its own accord
+    double load_frames_per_s = 0;
   };
 
-  /// Asks each probe `rounds` times, in turn, after some rounds that do not count. From test_request written to
-  /// public/test read.
-  [[nodiscard]] samples measure(std::size_t rounds);
+  /// Asks each probe `rounds` times, in a drawn order, after `warm_up` rounds that do not count. From test_request
+  /// written to public/test read. Throws std::runtime_error if the answers do not match the questions one to one, or if
+  /// the load was not kept up.
+  [[nodiscard]] samples measure(std::size_t rounds, std::size_t warm_up = 500);
 
 private:
   struct machinery;

@@ -110,7 +110,7 @@ private:
   bool stopping_ = false;
 };
 
-void stop(supervise_bed& bed, const caf::actor& parent) {
+void stop_parent(supervise_bed& bed, const caf::actor& parent) {
   std::promise<void> ended;
   const auto watcher = bed.spawn<end_watcher>(parent, ended);
   caf::anon_send(parent, stop_atom::value);
@@ -122,7 +122,7 @@ bare_parent::spawn_function spawner(start_count& count) {
   return [&count](caf::event_based_actor& self, std::size_t) { return self.spawn<bare_child<Role>>(Role{count}); };
 }
 
-void feed(supervise_bed& bed, const caf::actor& parent, start_count& count) {
+void feed_parent(supervise_bed& bed, const caf::actor& parent, start_count& count) {
   const auto question = [](std::size_t) { return start_atom::value; };
   bed.spawn<feeder<decltype(question), caf::actor>>(parent, count, question);
 }
@@ -138,8 +138,8 @@ figures restart_bare(const restart_work& work) {
     };
     const auto parent = bed.spawn<bare_parent>(work.strategy, loop.children.size(), make);
     loop.done.get_future().wait();
-    stop(bed, parent);
-    loop.children.clear();
+    stop_parent(bed, parent);
+    loop.release_children();
   });
 }
 
@@ -149,9 +149,9 @@ figures spawn_bare(std::size_t children) {
   count.wanted = children;
   count.timed = true;
   const auto parent = bed.spawn<bare_parent>(strategy::simple_one_for_one, std::size_t{0}, spawner<count_role>(count));
-  feed(bed, parent, count);
+  feed_parent(bed, parent, count);
   count.all_ready.get_future().wait();
-  stop(bed, parent);
+  stop_parent(bed, parent);
   return percentiles(count.samples_us);
 }
 
@@ -163,10 +163,10 @@ figures children_bare(const children_work& work) {
   const auto began = run_now();
   const auto parent = bed.spawn<bare_parent>(work.strategy, simple ? 0 : work.children, spawner<bare_role>(count));
   if (simple)
-    feed(bed, parent, count);
+    feed_parent(bed, parent, count);
   count.all_ready.get_future().wait();
   const auto ready = run_now();
-  stop(bed, parent);
+  stop_parent(bed, parent);
   return start_stop_figures(work.children, began, ready, run_now());
 }
 

@@ -1,5 +1,7 @@
 #include "bench/supervise_bed.hpp"
 
+#include "bench/contest.hpp"
+
 #include <fstream>
 #include <malloc.h>
 #include <stdexcept>
@@ -39,11 +41,20 @@ caf::behavior end_watcher::make_behavior() {
 void crash_loop::on_ready(std::size_t index, caf::event_based_actor& child) {
   const auto now = steady::now();
   children[index] = caf::actor{&child};
+  if (++starts > children.size() && replaced == 1 && index != victim)
+    ++strangers;
   if (--awaited > 0)
     return;
   ended_at = now;
   samples_us.push_back(std::chrono::duration<double, std::micro>(now - crashed_at).count());
   child.send(driver, ready_atom::value);
+}
+
+void crash_loop::release_children() {
+  require(crashes == (at_once ? children.size() : rounds) && starts == children.size() + rounds * replaced &&
+              strangers == 0,
+          "the children that started are not the replacements of those that crashed");
+  children.clear();
 }
 
 crash_driver::crash_driver(caf::actor_config& config, crash_loop& loop)
@@ -78,6 +89,7 @@ void crash_driver::on_ready() {
 }
 
 void crash_role::crash() const {
+  ++loop->crashes;
   loop->crashed_at = steady::now();
   throw std::runtime_error{"boom"};
 }

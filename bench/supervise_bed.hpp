@@ -82,10 +82,17 @@ struct crash_loop {
   std::vector<double> samples_us;
   caf::actor driver;
   caf::actor asker; // may be none
+  std::size_t crashes = 0;
+  std::size_t starts = 0;
+  std::size_t strangers = 0;   // children that started in the place of another one, which had crashed
+  std::size_t short_pages = 0; // answers to the asker that lacked a child
   bool over = false;
   std::promise<void> done;
 
   void on_ready(std::size_t index, caf::event_based_actor& child);
+
+  /// Once it is over. Throws std::runtime_error unless each crash brought just the children that it should.
+  void release_children();
 };
 
 /// Drives a crash_loop from when its first children are ready.

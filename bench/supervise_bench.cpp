@@ -1,5 +1,6 @@
 #include "bench/supervise_bench.hpp"
 
+#include "bench/contest.hpp"
 #include "bench/contestant.hpp"
 #include "bench/processor.hpp"
 #include "bench/supervise_cases.hpp"
@@ -54,14 +55,25 @@ void keep_the_best(figures& best, const figures& next) {
                                                    : std::min(best[i].second, next[i].second);
 }
 
-/// All contestants by turns, `repeat` times; the first is ours.
+/// All contestants in a drawn order, `repeat` times; the first is ours. The first peer runs twice, as the control.
 bench_case run_case(std::string name, const std::vector<contestant>& contestants, std::size_t repeat) {
-  bench_case out{std::move(name), {}, {}, {}, {}};
+  progress(name);
+  auto seated = contestants;
+  if (contestants.size() > 1)
+    seated.push_back(contestants[1]);
+  std::vector<figures> best(seated.size());
+  std::vector<std::function<void()>> seats;
+  for (std::size_t i = 0; i < seated.size(); ++i)
+    seats.emplace_back([&, i] { keep_the_best(best[i], seated[i].run()); });
+  for (std::size_t turn = 0; turn < repeat; ++turn) {
+    progress("runs", turn, repeat);
+    run_in_drawn_order(seats);
+  }
+  bench_case out{std::move(name), best[0], {}, {}, {}};
   for (std::size_t i = 1; i < contestants.size(); ++i)
-    out.peers.push_back({contestants[i].name, {}});
-  for (std::size_t turn = 0; turn < repeat; ++turn)
-    for (std::size_t i = 0; i < contestants.size(); ++i)
-      keep_the_best(i == 0 ? out.ours : out.peers[i - 1].second, contestants[i].run());
+    out.peers.emplace_back(contestants[i].name, best[i]);
+  if (contestants.size() > 1)
+    out.control = {contestants[1].name, best.back(), best[1], run_tolerance};
   return out;
 }
 

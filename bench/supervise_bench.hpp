@@ -14,7 +14,7 @@ struct supervise_options {
   std::vector<std::string> places{"home", "scheduler"}; // where the restarts run
   std::vector<std::size_t> children{1000, 10'000, 100'000, 1'000'000};
   std::size_t rounds = 20'000;
-  std::size_t repeat = 5; // runs of each contestant, by turns; the best of each figure counts
+  std::size_t repeat = 5; // runs of each contestant, in a drawn order; the best of each figure counts
   std::string otp_source = "bench/supervise_otp.erl";
   bool otp = true;  // OTP takes part, where it is found
   bool bare = true; // bare CAF takes part

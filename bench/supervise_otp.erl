@@ -120,21 +120,23 @@ asks(Mode, Count, Rounds) ->
     receive {ready, _} -> ok end,
     Pids = maps:from_list([receive {child, Index, Pid} -> {Index, Pid} end || Index <- lists:seq(1, Count)]),
     Self = self(),
-    spawn_link(fun() -> Self ! {asked, ask(Supervisor, Counters, [])} end),
+    spawn_link(fun() -> Self ! {asked, ask(Supervisor, Counters, Count, [])} end),
     storm(Mode, Counters, Pids, Count, Rounds),
     atomics:put(Counters, ?OVER, 1),
-    Samples = receive {asked, All} -> All end,
+    Samples = receive {asked, All} -> All; {'EXIT', _, {{badmatch, _}, _}} -> halt(1) end,
     stop(Supervisor),
     percentiles(Samples) ++ [{"asks", length(Samples)}].
 
-ask(Supervisor, Counters, Samples) ->
+ask(Supervisor, Counters, Count, Samples) ->
     case atomics:get(Counters, ?OVER) of
         1 ->
             Samples;
         0 ->
             Asked = now_ns(),
-            _ = supervisor:which_children(Supervisor),
-            ask(Supervisor, Counters, [now_ns() - Asked | Samples])
+            Children = supervisor:which_children(Supervisor),
+            Took = now_ns() - Asked,
+            Count = length(Children),
+            ask(Supervisor, Counters, Count, [Took | Samples])
     end.
 
 storm(all_at_once, Counters, Pids, Count, _) ->

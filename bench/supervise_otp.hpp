@@ -1,8 +1,8 @@
 #pragma once
 
 #include "bench/report.hpp"
+#include "bench/scratch_folder.hpp"
 
-#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -13,7 +13,6 @@ class otp_peer {
 public:
   /// Why it cannot take part; empty when it can.
   explicit otp_peer(const std::string& source);
-  ~otp_peer();
   otp_peer(const otp_peer&) = delete;
   otp_peer& operator=(const otp_peer&) = delete;
 
@@ -23,7 +22,7 @@ public:
   [[nodiscard]] figures run(const std::vector<std::string>& words) const;
 
 private:
-  std::filesystem::path folder_;
+  scratch_folder folder_;
   std::string module_;
   std::string absent_;
 };

@@ -1,4 +1,5 @@
 // Our contestant: processes under our supervisor.
+#include "bench/contest.hpp"
 #include "bench/supervise_cases.hpp"
 #include "runtime/process/process_base.hpp"
 #include "runtime/process/tell.hpp"
@@ -113,8 +114,9 @@ private:
   void ask() {
     const auto asked = steady::now();
     request(supervisor_, caf::infinite, supervision::which_children{})
-        .then([this, asked](const supervision::children_page&) {
+        .then([this, asked](const supervision::children_page& page) {
           samples_us_->push_back(milliseconds_between(asked, steady::now()) * 1000);
+          loop_->short_pages += page.lines.size() == loop_->children.size() ? 0 : 1;
           // After an answer: a short run can be over before this one hears of its supervisor.
           if (!loop_->over)
             return ask();
@@ -140,7 +142,7 @@ figures restart_ours(const restart_work& work) {
     const auto supervisor = start_crashing(bed, work.strategy, loop);
     loop.done.get_future().wait();
     stop(bed, supervisor);
-    loop.children.clear();
+    loop.release_children();
   });
 }
 
@@ -196,7 +198,8 @@ figures ask_ours(const ask_work& work) {
   caf::anon_send(loop.asker, supervisor);
   done.get_future().wait();
   stop(bed, supervisor);
-  loop.children.clear();
+  require(loop.short_pages == 0, "an answer did not list all children");
+  loop.release_children();
   loop.driver = nullptr;
   loop.asker = nullptr;
   const auto asks = static_cast<double>(samples_us.size());

@@ -26,9 +26,9 @@ json::value fetch_json(net::http_call call) {
   return answer && answer.value().status == 200 ? json::parse(answer.value().body) : json::value{};
 }
 
-class ours final : public voter_trio {
+class our_voters final : public voter_trio {
 public:
-  ours(const std::string& above, std::optional<chaos::distances> apart) : voter_trio{above} {
+  our_voters(const std::string& above, std::optional<chaos::distances> apart) : voter_trio{above} {
     look_every_ = std::chrono::milliseconds{80}; // a master says by itself since when it acts
     chaos::world_plan plan;
     plan.cluster = {apart.value_or(chaos::distances::none), 1};
@@ -160,7 +160,7 @@ private:
             fmt::format("--election-timeout={}", 10 * heartbeat_ms_)};
   }
 
-  /// It counts from when it is elected: it has no lease to wait for.
+  /// It counts from when it leads and reports its new term: it has no lease to wait for.
   look look_at(std::size_t place) const override {
     const auto at = base::clock::now();
     const auto said = fetch_json(call_to(place, "/v3/maintenance/status", "{}"));
@@ -215,18 +215,22 @@ voter_trio::reign voter_trio::await_successor(const reign& before) {
   for (const auto end = base::clock::now() + trio_patience; base::clock::now() < end;) {
     std::this_thread::sleep_for(look_every_);
     for (std::size_t step = 1; step < count; ++step)
-      if (const auto seen = look_at((before.place + step) % count); seen.leads)
+      if (const auto seen = look_at((before.place + step) % count); seen.leads && seen.leads->term > before.term)
         return *seen.leads;
   }
   throw std::runtime_error{command(0).front() + ": nobody takes over"};
 }
 
 std::unique_ptr<voter_trio> our_trio(const std::string& folder, std::optional<chaos::distances> apart) {
-  return std::make_unique<ours>(folder, apart);
+  return std::make_unique<our_voters>(folder, apart);
+}
+
+bool has_etcd() {
+  return std::filesystem::exists(etcd::program);
 }
 
 std::unique_ptr<voter_trio> etcd_trio(const std::string& folder, int heartbeat_ms) {
-  return std::filesystem::exists(etcd::program) ? std::make_unique<etcd>(folder, heartbeat_ms) : nullptr;
+  return has_etcd() ? std::make_unique<etcd>(folder, heartbeat_ms) : nullptr;
 }
 
 } // namespace cafnode::bench

@@ -30,7 +30,7 @@ public:
   /// Waits until all three are in step.
   reign settle();
 
-  /// Waits until another one leads.
+  /// Waits until another one leads, in a later term.
   reign await_successor(const reign& before);
 
   void signal(std::size_t place, int number);
@@ -64,6 +64,8 @@ private:
 
 /// With their logs below `folder`. With distances, even `none`, the shim is between them, and they can be cut.
 [[nodiscard]] std::unique_ptr<voter_trio> our_trio(const std::string& folder, std::optional<chaos::distances> apart);
+
+[[nodiscard]] bool has_etcd();
 
 /// Null: it is not installed. Its election timeout is ten heartbeats.
 [[nodiscard]] std::unique_ptr<voter_trio> etcd_trio(const std::string& folder, int heartbeat_ms);

@@ -1,5 +1,6 @@
 #include "bench/write_load.hpp"
 
+#include "bench/contest.hpp"
 #include "runtime/base/time.hpp"
 
 #include <boost/asio/generic/stream_protocol.hpp>
@@ -9,6 +10,8 @@
 #include <boost/asio/write.hpp>
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <cstdlib>
 #include <deque>
 
 namespace cafnode::bench {
@@ -23,7 +26,14 @@ struct tally {
   base::time_point end{};
   std::vector<double> times_us{};
   double failed = 0;
+  std::vector<std::uint64_t> revisions{};
 };
+
+/// Ours is a number and etcd's a text. 0: the answer has none.
+std::uint64_t revision_in(const std::string& answer) {
+  const auto digits = answer.find_first_of("0123456789", answer.find("\"revision\":"));
+  return digits == std::string::npos ? 0 : std::strtoull(answer.c_str() + digits, nullptr, 10);
+}
 
 struct writer {
   void ask() {
@@ -43,10 +53,12 @@ struct writer {
       answer.append(piece.data(), size);
       if (!answer.ends_with("}") && !answer.ends_with("}\n") && !answer.ends_with("\r\n0\r\n\r\n"))
         return read();
-      if (answer.starts_with("HTTP/1.1 200"))
+      if (answer.starts_with("HTTP/1.1 200")) {
         all.times_us.push_back(std::chrono::duration<double, std::micro>(base::clock::now() - asked).count());
-      else
+        all.revisions.push_back(revision_in(answer));
+      } else {
         ++all.failed;
+      }
       ask();
     });
   }
@@ -79,6 +91,9 @@ figures write_load(const net::http_call& call, std::size_t in_flight, std::chron
   const std::chrono::duration<double> took = base::clock::now() - began;
   if (all.times_us.empty())
     throw std::runtime_error{call.target + ": no write was done"};
+  std::ranges::sort(all.revisions);
+  require(all.revisions.front() != 0 && std::ranges::adjacent_find(all.revisions) == all.revisions.end(),
+          "the writes were not each answered with a revision of their own");
   auto out = percentiles(all.times_us);
   out.resize(2);
   out.emplace_back("per_s", static_cast<double>(all.times_us.size()) / took.count());

@@ -1,8 +1,16 @@
 # What the benchmarks themselves promise: a short run of real supervisors in real time, without OTP.
-set(bench_sources contestant processor report sim_bench supervise_bare supervise_bed supervise_bench
-  supervise_otp supervise_ours)
+set(bench_sources contest contestant order_exchange order_wire processor report scratch_folder sim_bench stub_exchange
+  supervise_bare supervise_bed supervise_bench supervise_otp supervise_ours)
 list(TRANSFORM bench_sources PREPEND "${PROJECT_SOURCE_DIR}/bench/")
 list(TRANSFORM bench_sources APPEND ".cpp")
 cafnode_test(bench_tests PRECOMPILED caf
-  SOURCES contestant_test.cpp report_test.cpp sim_bench_test.cpp supervise_bench_test.cpp ${bench_sources}
-  DEPS cafnode::chaos_group cafnode::chaos_life cafnode::host cafnode::supervision fmt::fmt LABELS bench TIMEOUT 120)
+  SOURCES contest_test.cpp contestant_test.cpp report_test.cpp sim_bench_test.cpp stub_exchange_test.cpp
+          supervise_bench_test.cpp ${bench_sources}
+  DEPS cafnode::chaos_group cafnode::chaos_life cafnode::host cafnode::supervision fmt::fmt OpenSSL::Crypto
+  LABELS bench TIMEOUT 120)
+
+if(NOT CAFNODE_SANITIZE) # there caf-bench is not built
+  add_test(NAME bench_program COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/bench_program.py"
+                                      $<TARGET_FILE:caf-bench>)
+  set_tests_properties(bench_program PROPERTIES LABELS bench TIMEOUT 120)
+endif()

@@ -39,6 +39,9 @@ SCENARIO("a quick run has every case with every figure, for us and for bare CAF"
         CHECK(*find_figure(*figures, "restarts_per_s") * *find_figure(*figures, "sustained_p50_us") < 2e6);
       }
     }
+  REQUIRE(find(all, "spawn").control);
+  CHECK(find(all, "spawn").control->peer == "caf");
+  check_positive(find(all, "spawn").control->in_our_seat, {"p50_us"});
   check_positive(find(all, "spawn").ours, {"p50_us", "p99_us"});
   for (const std::string strategy : {"one_for_one", "simple_one_for_one"}) {
     const auto& children = find(all, "children " + strategy + " 1000");

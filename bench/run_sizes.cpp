@@ -1,0 +1,29 @@
+#include "bench/run_sizes.hpp"
+
+namespace cafnode::bench {
+
+run_sizes short_sizes() {
+  run_sizes sizes;
+  sizes.heartbeat_rounds = 5000;
+  sizes.connections.cases = {"plain", "tls"};
+  sizes.connections.count = 500;
+  sizes.connections.watch_seconds = 16;
+  sizes.supervise.rounds = 2000;
+  sizes.supervise.repeat = 2;
+  sizes.supervise.children = {1000, 10'000};
+  sizes.orders.cases = {"place", "place_local", "ledger", "storm"};
+  sizes.orders.place.rounds = 4000;
+  sizes.orders.ledger.ended = 100'000;
+  sizes.orders.storm.orders = {20, 100};
+  sizes.cluster.asks = 4000;
+  sizes.cluster.rounds = 10;
+  sizes.cluster.idle_seconds = 2;
+  sizes.cluster.nodes = {3};
+  sizes.failover.cases = {"sigkill"};
+  sizes.failover.rounds = 10;
+  sizes.pools.cases = {"node_killed", "placement"};
+  sizes.pools.rounds = 2;
+  return sizes;
+}
+
+} // namespace cafnode::bench
