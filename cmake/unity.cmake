@@ -1,13 +1,16 @@
 # Several sources of a target compiled as one, where a preset has CMAKE_UNITY_BUILD on: a third of the time.
 # Sources whose private names would clash go to different batches (batches.py sorts them).
+if(CMAKE_UNITY_BUILD)
+  find_package(Python3 REQUIRED COMPONENTS Interpreter)
+endif()
+
 function(cafnode_unite target)
   if(NOT CMAKE_UNITY_BUILD)
     return()
   endif()
   get_target_property(sources ${target} SOURCES)
   list(FILTER sources INCLUDE REGEX "\\.cpp$")
-  find_package(Python3 REQUIRED COMPONENTS Interpreter)
-  execute_process(COMMAND ${Python3_EXECUTABLE} "${PROJECT_SOURCE_DIR}/cmake/batches.py" "${PROJECT_SOURCE_DIR}"
+  execute_process(COMMAND ${Python3_EXECUTABLE} -S "${PROJECT_SOURCE_DIR}/cmake/batches.py" "${PROJECT_SOURCE_DIR}"
     "${CMAKE_CURRENT_SOURCE_DIR}" ${sources} OUTPUT_VARIABLE batches COMMAND_ERROR_IS_FATAL ANY)
   string(REGEX MATCHALL "[^\n]+" batches "${batches}")
   # GCC takes them all for headers.
