@@ -19,10 +19,6 @@ constexpr std::size_t pieces_at_once = 8; // orders wait behind them
 
 } // namespace
 
-bool pool_master::acts() const {
-  return at_.picture.has_caught_up && at_.inputs.master->lease.left().epoch != 0;
-}
-
 void pool_master::act(bool is_second) {
   const auto epoch = at_.inputs.master->lease.left().epoch;
   if (epoch == 0)

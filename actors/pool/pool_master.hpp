@@ -15,7 +15,6 @@ public:
   /// The lookout has just looked.
   void act(bool is_second);
   void saw(const batch& entry);
-  [[nodiscard]] bool acts() const;
 
 private:
   void rescue_queue();

@@ -63,10 +63,6 @@ void exchange_desk::end(std::uint64_t fault) {
   static_cast<void>(call("DELETE", fmt::format("/faults/{}", fault)));
 }
 
-void exchange_desk::end_all() {
-  static_cast<void>(call("DELETE", "/faults"));
-}
-
 std::size_t exchange_desk::active() {
   const auto answer = call("GET", "/faults");
   const auto* all = answer.body.if_array();

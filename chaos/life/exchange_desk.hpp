@@ -38,7 +38,6 @@ public:
   std::optional<std::uint64_t> begin(const fault_order& order, const std::string& account, std::string& trouble);
 
   void end(std::uint64_t fault);
-  void end_all();
 
   /// How many faults are under way; one when nobody answers, since then nobody knows.
   [[nodiscard]] std::size_t active();

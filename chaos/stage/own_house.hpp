@@ -43,8 +43,6 @@ public:
 
   [[nodiscard]] program& node_program(std::size_t place) noexcept { return nodes_[place]; }
 
-  [[nodiscard]] program& exchange_program() noexcept { return exchange_; }
-
   /// Starts the node again, after its end; it need not answer yet. Empty: done.
   [[nodiscard]] std::string start_node(std::size_t place);
 

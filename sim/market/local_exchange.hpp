@@ -63,7 +63,6 @@ private:
   void run_late(base::moment now);
 
   static constexpr std::size_t late_max = 10'000;
-  static constexpr std::size_t notifications_max = 100'000;
 
   exchange_options options_;
   listings floor_;

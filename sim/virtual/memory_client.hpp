@@ -53,9 +53,6 @@ public:
   /// Reads nothing until it goes on.
   void hold(bool still) { link_.down->hold(still); }
 
-  /// What was sent stays under way until it goes on.
-  void hold_sent(bool still) { link_.up->hold(still); }
-
   /// Both ways, which are there for as long as something is on them.
   [[nodiscard]] const memory_link& ways() const noexcept { return link_; }
 

@@ -226,11 +226,6 @@ void socket_bench::client::send(std::string_view text) {
   parts_->socket.write(asio::const_buffer{text.data(), text.size()}, fault);
 }
 
-void socket_bench::client::send_raw(std::string_view bytes) {
-  beast::error_code fault;
-  asio::write(parts_->socket.next_layer(), asio::const_buffer{bytes.data(), bytes.size()}, fault);
-}
-
 void socket_bench::client::ping(std::string_view payload) {
   beast::error_code fault;
   parts_->socket.ping({payload.data(), payload.size()}, fault);

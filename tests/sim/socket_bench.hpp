@@ -86,7 +86,6 @@ public:
   [[nodiscard]] std::string address() const;
 
   void send(std::string_view text);
-  void send_raw(std::string_view bytes); // below the WebSocket
   void ping(std::string_view payload);
 
   /// Calls a method and waits for its answer.

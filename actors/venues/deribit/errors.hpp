@@ -28,7 +28,6 @@ struct error_rule {
 [[nodiscard]] venues::disposition disposition_of(int code, std::string_view reason, bool changes_orders) noexcept;
 
 inline constexpr int code_too_many_requests = 10028;
-inline constexpr int code_unauthorized = 13009;
 inline constexpr int code_cancel_on_disconnect_off = 13042;
 
 /// Whether it says that the instrument takes no such order: what is known of it may be out of date.

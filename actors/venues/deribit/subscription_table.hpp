@@ -134,9 +134,6 @@ public:
   /// The unsubscribe call was answered: of what was `releasing`, the wished is `wanted` again, and the rest dropped.
   void end_unsubscribe(base::time_point now);
 
-  /// Whether there are books to be renewed.
-  [[nodiscard]] bool has_broken() const noexcept { return broken_ > 0; }
-
   /// How many calls it takes to ask for all channels that are wished.
   [[nodiscard]] std::size_t calls() const noexcept;
 
