@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
+
 using namespace cafnode::cluster;
 using namespace std::chrono_literals;
 
