@@ -16,6 +16,7 @@ FUZZ_SECONDS=${CAFNODE_FUZZ_SECONDS:-30}
 OTP_SCRIPTS=${CAFNODE_OTP_SCRIPTS:-300}
 export NINJA_STATUS="[%f/%t, %es] " CLICOLOR_FORCE=0
 failed=()
+linters=""
 
 headline() { printf '\n==== %s ====\n' "$*"; }
 
@@ -41,14 +42,26 @@ build() { configure "$@" && cmake --build --preset "$1" --parallel "$JOBS"; }
 
 sanitized_suite() { build asan-ubsan && ctest --preset asan-ubsan --parallel "$JOBS" -LE 'tree|full'; }
 
-# Sockets, disks, exchanges' frames and configuration files.
+# Sockets, disks, exchanges' frames and configuration files. Not optimized: these tests run for less time than they
+# take to compile.
 sanitized_readers() {
   local -a tests=(net_tests store_tests venues_tests conf_tests)
-  configure asan-ubsan && cmake --build --preset asan-ubsan --parallel "$JOBS" --target "${tests[@]}" &&
-    ctest --preset asan-ubsan --parallel "$JOBS" -R "^($(IFS='|' && echo "${tests[*]}"))\$"
+  configure asan-quick && cmake --build --preset asan-quick --parallel "$JOBS" --target "${tests[@]}" &&
+    ctest --preset asan-quick --parallel "$JOBS" -R "^($(IFS='|' && echo "${tests[*]}"))\$"
 }
 
-linters() { python3 scripts/lint.py && python3 scripts/lint_test.py; }
+# Many tests wait more than they compute, so the linters run beside them, on what they leave of the cores.
+start_linters() {
+  (nice -n 19 python3 scripts/lint.py && nice -n 19 python3 scripts/lint_test.py) >build/lint.log 2>&1 &
+  linters=$!
+}
+
+await_linters() {
+  wait "$linters" && return
+  headline "FAILED: linters"
+  cat build/lint.log
+  return 1
+}
 
 has_libfuzzer() {
   local probe='extern "C" int LLVMFuzzerTestOneInput(const unsigned char*, unsigned long) { return 0; }'
@@ -155,7 +168,6 @@ main() {
   local -a strict=()
   [[ $full == no && $ci == no ]] || strict=(-DCAFNODE_WERROR=ON)
   build release ${strict[@]+"${strict[@]}"}
-  [[ $full == no && $ci == no ]] || step "linters: files that are not exempt" linters
   if [[ $full == yes ]] && command -v erl >/dev/null && command -v erlc >/dev/null; then
     step "OTP: $OTP_SCRIPTS random scripts on its supervisor and on ours" held_against_otp
   fi
@@ -166,7 +178,11 @@ main() {
   headline "release: tests"
   local -a left_out=()
   [[ $full == yes ]] || left_out=(-LE full)
-  ctest --preset release --parallel "$JOBS" ${left_out[@]+"${left_out[@]}"}
+  [[ $full == no && $ci == no ]] || start_linters
+  local status=0
+  ctest --preset release --parallel "$JOBS" ${left_out[@]+"${left_out[@]}"} || status=$?
+  [[ -z $linters ]] || await_linters || failed+=(linters)
+  [[ $status -eq 0 ]] || return $status
   [[ ${#failed[@]} -eq 0 ]]
 }
 
