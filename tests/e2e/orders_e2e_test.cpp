@@ -62,7 +62,7 @@ SCENARIO("e2e: what the exchange cancels with a cut connection is placed again, 
   REQUIRE(world.wait_for_live("alpha", 2));
   REQUIRE(node_world::wait([&] {
     return find(world, label).cancel_reason == "cancel_on_disconnect" &&
-           world.connection("alpha")->counters.orders_open == 1;
+           world.connection("alpha")->counters.orders_open == 1 && world.orders().back().standing != standing::asked;
   }));
   const auto known = world.orders();
   REQUIRE(known.size() == 2);
