@@ -9,6 +9,6 @@ cafnode_module(pool PRECOMPILED caf
     bulk_canceller.hpp edit_guard.hpp edit_retry.hpp
   SOURCES cover_holder.cpp key_watch.cpp move_desk.cpp order_parcels.cpp order_router.cpp order_router_choice.cpp
     part_answers.cpp pool_keeper.cpp pool_log.cpp pool_offer.cpp pool_tree.cpp self_report.cpp tenure_journal.cpp
-    bulk_canceller.cpp
+    bulk_canceller.cpp pool_board.cpp
   POINTS berth.cpp edit_guard.cpp order_desk.cpp pool_master.cpp tenancy.cpp
   DEPS cafnode::pool_plan cafnode::agent cafnode::session)

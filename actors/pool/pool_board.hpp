@@ -31,6 +31,8 @@ struct pool_picture {
 /// Where the keeper of the pools has its picture. Any thread.
 class pool_board {
 public:
+  pool_board();
+
   /// Gives what `how` makes of it. The keeper waits meanwhile.
   template<class How>
   auto read(How how) const {
@@ -48,7 +50,7 @@ public:
 
 private:
   mutable std::mutex mutex_;
-  std::shared_ptr<const pool_picture> shown_ = std::make_shared<const pool_picture>();
+  std::shared_ptr<const pool_picture> shown_;
 };
 
 } // namespace cafnode::pool

@@ -4,6 +4,34 @@
 
 namespace cafnode::session {
 
+session_context::session_context(session_config settings, session_outside world, std::int64_t birth_ms)
+    : config{std::move(settings)},
+      outside{std::move(world)},
+      orders{open_orders(config, outside.records, birth_ms)},
+      positions{outside.tenure ? outside.tenure->positions.get() : join_account(config, *orders)},
+      spending{outside.budget},
+      pulse{{config.heartbeat.interval, config.heartbeat.silence_limit}},
+      answers{config.heartbeat} {
+  outside.record->set_orders(orders);
+}
+
+venues::live_settings session_context::take_settings() {
+  auto now = outside.settings();
+  config = std::move(now.config);
+  outside.record->counters.settings.store(now.version, std::memory_order_relaxed);
+  pulse.use({config.heartbeat.interval, config.heartbeat.silence_limit});
+  answers.use(config.heartbeat);
+  return std::move(now.machine);
+}
+
+notice session_context::make_notice(fact::any what, base::moment at, std::string cause) const {
+  return {std::move(what), config.exchange, config.path, at, std::move(cause)};
+}
+
+void session_context::notify(fact::any what, base::moment at, std::string cause) const {
+  outside.notices->publish(make_notice(std::move(what), at, std::move(cause)));
+}
+
 std::shared_ptr<orders::kept_ledger> session_context::open_orders(const session_config& config,
                                                                   std::shared_ptr<orders::order_records> records,
                                                                   std::int64_t birth_ms) {

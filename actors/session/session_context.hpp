@@ -94,16 +94,7 @@ struct session_outside {
 /// link. All three are pinned to one thread, and only they touch it, so nothing here is locked; the orders alone can be
 /// copied by others, through the board.
 struct session_context {
-  session_context(session_config settings, session_outside world, std::int64_t birth_ms)
-      : config{std::move(settings)},
-        outside{std::move(world)},
-        orders{open_orders(config, outside.records, birth_ms)},
-        positions{outside.tenure ? outside.tenure->positions.get() : join_account(config, *orders)},
-        spending{outside.budget},
-        pulse{{config.heartbeat.interval, config.heartbeat.silence_limit}},
-        answers{config.heartbeat} {
-    outside.record->set_orders(orders);
-  }
+  session_context(session_config settings, session_outside world, std::int64_t birth_ms);
 
   session_config config;
   session_outside outside;
@@ -135,14 +126,7 @@ struct session_context {
 
   /// Takes over what the configuration says now; gives what the machine has to know of it. Only on the connection's
   /// own thread.
-  venues::live_settings take_settings() {
-    auto now = outside.settings();
-    config = std::move(now.config);
-    outside.record->counters.settings.store(now.version, std::memory_order_relaxed);
-    pulse.use({config.heartbeat.interval, config.heartbeat.silence_limit});
-    answers.use(config.heartbeat);
-    return std::move(now.machine);
-  }
+  venues::live_settings take_settings();
 
   /// The ledger of a connection, with whatever is known of its orders from before.
   static std::shared_ptr<orders::kept_ledger>
@@ -161,13 +145,8 @@ struct session_context {
   using untold_fills = std::vector<std::pair<std::uint64_t, notice>>;
   untold_fills untold;
 
-  [[nodiscard]] notice make_notice(fact::any what, base::moment at, std::string cause) const {
-    return {std::move(what), config.exchange, config.path, at, std::move(cause)};
-  }
-
-  void notify(fact::any what, base::moment at, std::string cause) const {
-    outside.notices->publish(make_notice(std::move(what), at, std::move(cause)));
-  }
+  [[nodiscard]] notice make_notice(fact::any what, base::moment at, std::string cause) const;
+  void notify(fact::any what, base::moment at, std::string cause) const;
 };
 
 } // namespace cafnode::session
