@@ -73,6 +73,8 @@ void ended_shelf::add(std::uint64_t number, std::string_view id, std::string_vie
   const auto begin = static_cast<std::uint32_t>(last.bytes.size());
   last.bytes.append(packed);
   last.starts.emplace_back(number, begin);
+  places_.resize(shards);
+  ids_.resize(shards);
   places_[number % shards][number] = {first_block_ + blocks_.size() - 1, begin,
                                       static_cast<std::uint32_t>(packed.size())};
   if (!id.empty())
@@ -100,6 +102,8 @@ void ended_shelf::drop_oldest() {
 }
 
 const ended_shelf::place* ended_shelf::find_place(std::uint64_t number) const {
+  if (places_.empty())
+    return nullptr;
   const auto& places = places_[number % shards];
   const auto found = places.find(number);
   return found == places.end() ? nullptr : &found->second;
@@ -115,11 +119,13 @@ std::optional<intent> ended_shelf::find(std::uint64_t number) const {
 }
 
 void ended_shelf::erase(std::uint64_t number) {
-  if (places_[number % shards].erase(number) > 0)
+  if (!places_.empty() && places_[number % shards].erase(number) > 0)
     --count_;
 }
 
 std::uint64_t ended_shelf::number_of_id(std::string_view id) const {
+  if (ids_.empty())
+    return 0;
   const auto& ids = ids_[hash_of(id) % shards];
   const auto found = ids.find(hash_of(id));
   if (found == ids.end())

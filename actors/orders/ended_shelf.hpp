@@ -4,7 +4,6 @@
 
 #include <boost/unordered/unordered_flat_map.hpp>
 
-#include <array>
 #include <cstdint>
 #include <deque>
 #include <functional>
@@ -81,8 +80,8 @@ private:
   std::size_t count_ = 0;
   std::deque<block> blocks_;
   std::uint64_t first_block_ = 0;
-  std::array<number_map, shards> places_;
-  std::array<id_map, shards> ids_;
+  std::vector<number_map> places_; // both are empty until the first order: 512 empty maps take 24 kB
+  std::vector<id_map> ids_;
 };
 
 } // namespace cafnode::orders
