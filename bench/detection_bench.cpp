@@ -2,6 +2,7 @@
 #include "bench/cluster_bench.hpp"
 #include "bench/contest.hpp"
 #include "bench/processor.hpp"
+#include "runtime/base/resource_limits.hpp"
 #include "runtime/cluster/beats/beat_thread.hpp"
 #include "runtime/cluster/beats/urgent_mutex.hpp"
 
@@ -155,7 +156,7 @@ void add_detection(report& out, const cluster_options& options) {
   if (options.wants("idle"))
     out.cases.push_back(well_case("idle", options.idle_seconds, 0, two));
   if (options.wants("busy"))
-    out.cases.push_back(well_case("busy", options.idle_seconds, std::thread::hardware_concurrency(), two));
+    out.cases.push_back(well_case("busy", options.idle_seconds, base::usable_cores(), two));
   if (!two.is_real_time())
     out.notes.emplace_back("real-time scheduling is not allowed here: a silence takes 150 ms");
 }

@@ -5,6 +5,7 @@
 #include "bench/processor.hpp"
 #include "bench/voter_trio.hpp"
 #include "bench/write_load.hpp"
+#include "runtime/base/resource_limits.hpp"
 #include "runtime/base/rng.hpp"
 
 #include <fmt/format.h>
@@ -151,7 +152,7 @@ void add_commits(report& out, const failover_options& options) {
 bench_case undisturbed(const std::string& name, const failover_options& options) {
   const auto trio = our_trio(options.folder, {});
   const auto before = trio->settle();
-  keep_busy(name == "busy" ? std::thread::hardware_concurrency() : 0, std::chrono::seconds{options.idle_seconds});
+  keep_busy(name == "busy" ? base::usable_cores() : 0, std::chrono::seconds{options.idle_seconds});
   const auto after = trio->settle();
   return {name,
           {{"seconds", options.idle_seconds},
