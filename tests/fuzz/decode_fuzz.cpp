@@ -73,7 +73,7 @@ std::unique_ptr<venues::machine> live_machine(balancing_outbox& out) {
   config.client_id = "id";
   config.client_secret = base::secret{"secret"};
   config.channels = {
-      "ticker.BTC-PERPETUAL.100ms",       "ticker.BTC-25DEC26-76000-C.100ms", "book.BTC-PERPETUAL.100ms",
+      "ticker.BTC-PERPETUAL.100ms",       "ticker.BTC-26MAR27-64000-C.100ms", "book.BTC-PERPETUAL.100ms",
       "book.BTC-PERPETUAL.none.10.100ms", "trades.BTC-PERPETUAL.100ms",       "user.orders.option.BTC.raw",
       "user.trades.option.BTC.raw",       "user.changes.any.any.raw",         "platform_state"};
   auto machine = deribit::make_machine(std::move(config));

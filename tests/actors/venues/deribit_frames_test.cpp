@@ -1,5 +1,5 @@
 #include "tests/actors/venues/deribit_rig.hpp"
-#include "tests/support/source_tree.hpp"
+#include "tests/actors/venues/frame_files.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,6 +8,8 @@
 using namespace cafnode;
 using namespace std::chrono_literals;
 using test::deribit_rig;
+using test::frame_number;
+using test::frame_text;
 using test::recorded_frame;
 
 namespace {
@@ -19,9 +21,10 @@ base::decimal number(std::string_view text) {
 deribit_rig live_rig() {
   auto config = deribit_rig::default_config();
   for (const auto* more :
-       {"ticker.BTC-25DEC26-76000-C.100ms", "book.BTC-PERPETUAL.none.10.100ms", "user.orders.option.BTC.raw",
-        "user.orders.any.any.100ms", "user.trades.option.BTC.raw", "user.changes.any.any.raw", "platform_state"})
+       {"book.BTC-PERPETUAL.none.10.100ms", "user.orders.option.BTC.raw", "user.orders.any.any.100ms",
+        "user.trades.option.BTC.raw", "user.changes.any.any.raw", "platform_state"})
     config.channels.emplace_back(more);
+  config.channels.push_back(frame_text("ticker_option.json", "channel"));
   deribit_rig rig{std::move(config)};
   rig.go_live();
   rig.out.forget();
@@ -38,17 +41,39 @@ void replay_answer(deribit_rig& rig, std::string_view name, venues::request_id i
 
 } // namespace
 
-SCENARIO("every recorded frame says where it is from") {
+SCENARIO("every frame is JSON, and every notification is understood") {
   std::size_t frames = 0;
-  for (const auto& entry : std::filesystem::directory_iterator{test::source_tree() + "/tests/frames/deribit"}) {
+  for (const auto& entry : std::filesystem::directory_iterator{test::frames_folder()}) {
     if (entry.path().extension() != ".json")
       continue;
     ++frames;
-    auto source = entry.path();
-    source.replace_extension(".source");
-    CHECK_MESSAGE(std::filesystem::file_size(source) > 20, entry.path().string());
+    const auto name = entry.path().filename().string();
+    CAPTURE(name);
+    auto rig = live_rig();
+    const auto frame = recorded_frame(name);
+    rig.receive(frame);
+    for (const auto& fault : rig.out.all<venues::protocol_fault>()) {
+      CHECK(fault.kind != venues::fault_kind::not_json);
+      CHECK(frame.find(R"("method":)") == std::string::npos); // an answer is a fault here: nothing was asked
+    }
   }
   CHECK(frames >= 20);
+}
+
+SCENARIO("the numbers of the project's own frames are read digit for digit, exponents too") {
+  auto rig = live_rig();
+  const auto receive = [&rig](std::string_view name) { rig.receive(test::frame_in(test::own_frames_folder(), name)); };
+  receive("ticker_perpetual.json");
+  CHECK(rig.out.all<venues::ticker>().at(0).mark == number("61308.52"));
+  CHECK(rig.out.all<venues::ticker>().at(0).at_ms == 1796000002200);
+  receive("book_snapshot.json");
+  CHECK(rig.out.bids.at(0).price == number("61307"));
+  CHECK(rig.out.bids.at(0).amount == number("2500400"));
+  receive("book_change_1.json");
+  CHECK(rig.out.bids.at(0).amount == number("2500400"));
+  CHECK(rig.out.bids.at(3).amount == number("4000000"));
+  receive("user_trades.json");
+  CHECK(rig.out.all<venues::filled>().at(0).fill.fee == number("0.00024"));
 }
 
 SCENARIO("recorded tickers are read exactly") {
@@ -57,15 +82,15 @@ SCENARIO("recorded tickers are read exactly") {
   rig.receive(recorded_frame("ticker_option.json"));
   const auto tickers = rig.out.all<venues::ticker>();
   REQUIRE(tickers.size() == 2);
-  CHECK(tickers[0].best_bid == number("83212"));
-  CHECK(tickers[0].best_bid_amount == number("71750"));
-  CHECK(tickers[0].best_ask == number("83212.5"));
-  CHECK(tickers[0].best_ask_amount == number("261910"));
-  CHECK(tickers[0].last == number("83216"));
-  CHECK(tickers[0].mark == number("83212.14"));
-  CHECK(tickers[0].index == number("83251.03"));
-  CHECK(tickers[0].at_ms == 1790755218559);
-  CHECK(tickers[1].best_bid == number("0.1255"));
+  CHECK(tickers[0].best_bid == frame_number("ticker_perpetual.json", "best_bid_price"));
+  CHECK(tickers[0].best_bid_amount == frame_number("ticker_perpetual.json", "best_bid_amount"));
+  CHECK(tickers[0].best_ask == frame_number("ticker_perpetual.json", "best_ask_price"));
+  CHECK(tickers[0].best_ask_amount == frame_number("ticker_perpetual.json", "best_ask_amount"));
+  CHECK(tickers[0].last == frame_number("ticker_perpetual.json", "last_price"));
+  CHECK(tickers[0].mark == frame_number("ticker_perpetual.json", "mark_price"));
+  CHECK(tickers[0].index == frame_number("ticker_perpetual.json", "index_price"));
+  CHECK(std::to_string(tickers[0].at_ms) == frame_text("ticker_perpetual.json", "timestamp"));
+  CHECK(tickers[1].best_bid == frame_number("ticker_option.json", "best_bid_price"));
 }
 
 SCENARIO("an empty side of a ticker is zero, whether it says so or says null") {
@@ -84,12 +109,14 @@ SCENARIO("a recorded book is a snapshot and the changes that follow it") {
   rig.receive(recorded_frame("book_snapshot.json"));
   CHECK(rig.out.bids.size() == 12);
   CHECK(rig.out.asks.size() == 12);
-  CHECK(rig.out.bids[0].price == number("76914"));
-  CHECK(rig.out.bids[0].amount == number("1000200"));
+  const auto best = rig.out.bids.at(0), last = rig.out.bids.back();
+  CHECK(best.price > last.price);
+  CHECK(best.price < rig.out.asks.at(0).price);
   rig.receive(recorded_frame("book_change_1.json"));
-  CHECK(rig.out.bids[0].amount == number("1000200"));
+  CHECK(rig.out.bids[0].price == best.price);
+  CHECK(rig.out.bids[0].amount == best.amount); // the change writes it with an exponent
   CHECK(rig.out.bids[2].change == venues::level_change::removed);
-  CHECK(rig.out.bids[3].amount == number("3000000"));
+  CHECK(rig.out.bids[3].amount == last.amount);
   rig.receive(recorded_frame("book_change_2.json"));
   const auto books = rig.out.all<venues::book_changed>();
   REQUIRE(books.size() == 3);
@@ -105,13 +132,12 @@ SCENARIO("recorded trades and other channels are told") {
   rig.receive(recorded_frame("trades.json"));
   const auto trades = rig.out.all<venues::public_trade>();
   REQUIRE(trades.size() == 3);
-  CHECK(trades[2].price == number("76919.5"));
-  CHECK(trades[2].amount == number("6000"));
-  CHECK(trades[2].trade_seq == 140284856);
+  CHECK(trades[2].price == frame_number("trades.json", "price", 2));
+  CHECK(trades[2].amount == frame_number("trades.json", "amount", 2));
+  CHECK(std::to_string(trades[2].trade_seq) == frame_text("trades.json", "trade_seq", 2));
   rig.receive(recorded_frame("book_grouped.json"));
   CHECK(rig.out.all<venues::raw_notification>().size() == 1);
-  CHECK(rig.out.raw_data.starts_with(R"({"timestamp":1789344931549)"));
-  CHECK(rig.out.raw_data.ends_with("[77012.0,1990.0]]}"));
+  CHECK(recorded_frame("book_grouped.json").ends_with(R"("data":)" + rig.out.raw_data + "}}"));
   rig.receive(recorded_frame("platform_locked.json"));
   REQUIRE(rig.out.all<venues::platform_changed>().size() == 1);
   CHECK(rig.out.all<venues::platform_changed>()[0].locked);
@@ -127,11 +153,11 @@ SCENARIO("news of an order come alone, in an array, or wrapped") {
   const auto news = rig.out.all<venues::order_updated>();
   REQUIRE(news.size() == 5);
   CHECK(news[0].order.state == venues::order_state::open);
-  CHECK(news[0].order.price == number("0.0065"));
+  CHECK(news[0].order.price == frame_number("user_order_open.json", "price"));
   CHECK(news[0].order.cancel_reason.empty());
   CHECK(news[1].order.state == venues::order_state::cancelled);
   CHECK(news[1].order.cancel_reason == "user_request");
-  CHECK(news[1].order.filled == number("0.5"));
+  CHECK(news[1].order.filled == frame_number("user_order_cancelled.json", "filled_amount"));
   CHECK(news[1].order.replaced);
   CHECK(news[2].order.cancel_reason.empty());
   CHECK(news[4].order.label == "a");
@@ -141,7 +167,7 @@ SCENARIO("recorded fills are read; changes of the account tell no order or fill 
   auto rig = live_rig();
   rig.receive(recorded_frame("user_trades.json"));
   REQUIRE(rig.out.all<venues::filled>().size() == 1);
-  CHECK(rig.out.all<venues::filled>()[0].fill.fee == number("0.00015"));
+  CHECK(rig.out.all<venues::filled>()[0].fill.fee == frame_number("user_trades.json", "fee"));
   CHECK(rig.out.all<venues::filled>()[0].fill.maker);
   rig.receive(recorded_frame("user_changes.json"));
   CHECK(rig.out.all<venues::filled>().size() == 1);
@@ -159,15 +185,15 @@ SCENARIO("recorded answers settle the requests they belong to") {
   replay_answer(rig, "positions.json", rig.machine->list_positions(rig.now, rig.out));
   const auto accepted = rig.out.all<venues::order_accepted>();
   REQUIRE(accepted.size() == 4);
-  CHECK(accepted[0].order.order_id == "USDC-104819327443");
-  CHECK(accepted[0].order.price == number("2973.55"));
+  CHECK(accepted[0].order.order_id == frame_text("buy_ok.json", "order_id"));
+  CHECK(accepted[0].order.price == frame_number("buy_ok.json", "price"));
   CHECK(accepted[1].order.replaced);
   CHECK(accepted[2].order.state == venues::order_state::cancelled);
   CHECK(accepted[3].order.state == venues::order_state::untriggered);
   CHECK(accepted[3].order.kind == venues::order_kind::market);
   CHECK(accepted[3].order.price.is_zero());
   REQUIRE(rig.out.all<venues::positions_listed>().size() == 1);
-  CHECK(rig.out.all<venues::positions_listed>()[0].positions.at(0).size == number("50"));
+  CHECK(rig.out.all<venues::positions_listed>()[0].positions.at(0).size == frame_number("positions.json", "size"));
   CHECK(rig.machine->pending() == 0);
 }
 

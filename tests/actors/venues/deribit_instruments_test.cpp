@@ -1,4 +1,5 @@
 #include "tests/actors/venues/deribit_rig.hpp"
+#include "tests/actors/venues/frame_files.hpp"
 
 #include <doctest/doctest.h>
 
@@ -48,7 +49,8 @@ SCENARIO("futures are listed first; they name the other parts") {
   CHECK(perpetual.contract == number("10"));
   CHECK(perpetual.state == venues::instrument_state::open);
   CHECK_FALSE(perpetual.is_spread);
-  CHECK(listed.instruments[1].expires_ms == 1798185600000);
+  CHECK(std::to_string(listed.instruments[1].expires_ms) ==
+        test::frame_text("instruments_future.json", "expiration_timestamp", 1));
   CHECK(rig.machine->pending() == 0);
   CHECK(rig.machine->traffic().sent.other == rig.machine->traffic().answered.other); // it has a pool of its own
 }

@@ -1,11 +1,8 @@
 #include "tests/actors/venues/deribit_rig.hpp"
 
-#include "tests/support/source_tree.hpp"
+#include "tests/actors/venues/frame_files.hpp"
 
 #include <doctest/doctest.h>
-
-#include <fstream>
-#include <sstream>
 
 namespace cafnode::test {
 
@@ -114,14 +111,7 @@ void deribit_rig::confirm_subscription() {
 }
 
 std::string recorded_frame(std::string_view name) {
-  std::ifstream file{test::source_tree() + "/tests/frames/deribit/" + std::string{name}};
-  std::stringstream text;
-  text << file.rdbuf();
-  auto frame = text.str();
-  while (!frame.empty() && frame.back() == '\n')
-    frame.pop_back();
-  REQUIRE_MESSAGE(!frame.empty(), name);
-  return frame;
+  return frame_in(frames_folder(), name);
 }
 
 std::string order_json(std::string_view id, std::string_view label, std::string_view state, std::string_view filled) {

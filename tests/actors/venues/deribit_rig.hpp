@@ -49,7 +49,7 @@ private:
   std::string padded_;
 };
 
-/// The text of a frame under tests/frames/deribit.
+/// The text of a frame under tests/frames/deribit, or in the folder that CAFNODE_FRAMES names.
 [[nodiscard]] std::string recorded_frame(std::string_view name);
 
 /// One order as JSON, open unless `state` says otherwise.
