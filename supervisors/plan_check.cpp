@@ -182,7 +182,8 @@ constexpr std::array fault_names{"invalid_strategy",
                                  "invalid_healthy_after",
                                  "invalid_replacement",
                                  "missing_path",
-                                 "path_too_long"};
+                                 "path_too_long",
+                                 "invalid_partition_count"};
 
 } // namespace
 

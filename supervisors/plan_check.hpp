@@ -44,7 +44,8 @@ enum class plan_fault_code {
   invalid_healthy_after,   // negative, or more than a day
   invalid_replacement,     // neither of the two, or make before break under a group strategy
   missing_path,
-  path_too_long, // above `path_max` bytes
+  path_too_long,           // above `path_max` bytes
+  invalid_partition_count, // 0, or above `partitions_max`
 };
 
 /// Longest of the spans that have no limit of their own.

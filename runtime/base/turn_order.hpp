@@ -32,6 +32,8 @@ public:
   turn_order(std::optional<std::uint64_t> seed) // NOLINT(google-explicit-constructor): a seed is an order
       : turn_order{seed ? order_policy::uniform : order_policy::first_come, seed.value_or(0)} {}
 
+  turn_order(std::nullopt_t) {} // NOLINT(google-explicit-constructor): no seed
+
   turn_order(std::uint64_t seed) : turn_order{order_policy::uniform, seed} {} // NOLINT(google-explicit-constructor)
 
   /// The place of who is next among `ready`, of whom there is at least one; `id_of` gives a number that stays with

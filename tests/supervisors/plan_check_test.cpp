@@ -161,7 +161,7 @@ TEST_CASE("the text of many faults is cut to what a reason carries") {
 
 TEST_CASE("every fault has a name of its own") {
   std::vector<std::string_view> names;
-  for (int i = 0; i <= static_cast<int>(code::path_too_long); ++i)
+  for (int i = 0; i <= static_cast<int>(code::invalid_partition_count); ++i)
     names.push_back(to_string(static_cast<code>(i)));
   std::ranges::sort(names);
   CHECK(std::ranges::adjacent_find(names) == names.end());
