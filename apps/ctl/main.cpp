@@ -156,9 +156,7 @@ void settle(line& said) {
 
 /// What is no request of the node's user, and what only such a one can tell.
 std::string wrong_together(const line& said) {
-  if (!said.market || (said.order.tif.empty() && !said.order.post_only))
-    return {};
-  return fmt::format("a market order trades at once: it takes no {}", said.order.tif.empty() ? "--post-only" : "--tif");
+  return said.market && said.order.post_only ? "a market order trades at once: it takes no --post-only" : "";
 }
 
 base::result<node_address, ctl_fault> find(const node_wish& wish) {

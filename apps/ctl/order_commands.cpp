@@ -37,8 +37,9 @@ std::string order_body(const new_order& order) {
   std::string body = fmt::format("{{{},{},{},{}", member("connection", order.connection), member("side", order.side),
                                  member("amount", order.amount), member("instrument", order.instrument));
   body += "," + member("type", order.price.empty() ? "market" : "limit");
-  for (const auto& [name, text] : {std::pair{"price", &order.price}, std::pair{"tif", &order.tif},
-                                   std::pair{"id", &order.id}, std::pair{"after_loss", &order.after_loss}})
+  const std::string tif = order.price.empty() ? "" : order.tif; // a market order has none
+  for (const auto& [name, text] : {std::pair{"price", &order.price}, std::pair{"tif", &tif}, std::pair{"id", &order.id},
+                                   std::pair{"after_loss", &order.after_loss}})
     if (!text->empty())
       body += "," + member(name, *text);
   return body + fmt::format(R"(,"post_only":{},"reduce_only":{}}})", order.post_only, order.reduce_only);
@@ -89,6 +90,8 @@ exit_code show_order(const options& chosen, const order_name& which) {
 }
 
 exit_code place_order(const options& chosen, const new_order& order) {
+  if (order.price.empty() && order.tif == "fill_or_kill" && !chosen.as_json)
+    base::write_error("cafctl: --tif has no effect on a market order: it may be filled in part\n");
   const answer done = client{chosen.where, chosen.timeout}.change("POST", std::string{orders_path}, order_body(order));
   if (done)
     return tell(chosen, done.value());

@@ -2,6 +2,8 @@
 
 #include <CLI/CLI.hpp>
 
+#include <utility>
+
 namespace cafnode::ctl {
 
 namespace {
@@ -21,7 +23,7 @@ void add_place(CLI::App& orders, line& said) {
   kind->require_option(1);
   place->add_option("--id", said.order.id, "Your own name for it: the same command again places nothing a second time")
       ->check(check_text);
-  place->add_option("--tif", said.order.tif)
+  place->add_option("--tif", said.order.tif, "Of a limit order; a market order trades at once, whatever this says")
       ->check(CLI::IsMember({"good_til_cancelled", "good_til_day", "fill_or_kill", "immediate_or_cancel"}));
   place->add_flag("--post-only", said.order.post_only, "Refused if it would trade at once");
   place->add_flag("--reduce-only", said.order.reduce_only, "Only makes a position smaller");
@@ -42,6 +44,17 @@ void add_name(CLI::App& command, line& said) {
       ->check(check_text);
 }
 
+/// The form `CONNECTION LABEL`. To be added behind ORDER and --connection: options are read in the order of adding.
+void add_label(CLI::App& command, line& said) {
+  const auto take = [&said](const std::string& label) {
+    said.which.connection = std::exchange(said.which.name, label);
+  };
+  command
+      .add_option_function<std::string>("LABEL", take, "With two words, the first is the connection and this the order")
+      ->check(check_text)
+      ->excludes("--connection");
+}
+
 void add_cancel(CLI::App& orders, line& said) {
   const auto run = [](const line& with) {
     const auto& which = with.orders;
@@ -58,6 +71,7 @@ void add_cancel(CLI::App& orders, line& said) {
                      "Every order of the cluster that the options below match; waits until they are gone")
           ->excludes(name);
   cancel->add_option("--connection", said.which.connection, "Of this connection or pool")->check(check_text);
+  add_label(*cancel, said);
   cancel->add_option("--pool", said.name, "With --all: of this pool")->check(check_text)->needs(all);
   cancel->add_option("--instrument", said.orders.instrument, "With --all: on this instrument")
       ->check(check_text)
@@ -76,6 +90,7 @@ void add_changes(CLI::App& orders, line& said) {
       orders, "edit", "Change an open order",
       [](const line& with) { return edit_order(with.chosen, with.which, with.amount, with.price); }, said);
   add_name(*edit, said);
+  add_label(*edit, said);
   CLI::Option_group* terms = edit->add_option_group("terms", "One or both of");
   terms->add_option("--amount", said.amount, "The new total, fills included")->check(check_text);
   terms->add_option("--price", said.price, "The new price")->check(check_text);

@@ -45,6 +45,37 @@ SCENARIO("an order is changed, cancelled and shown by its name alone") {
   CHECK(cafctl({"order", "reconcile", "a", "--addr", node.address()}).status == 0);
 }
 
+SCENARIO("an order is changed and cancelled by its connection and its label") {
+  fake_node node;
+  node.answers("PATCH /api/v1/orders", 200, R"({"outcome":"done","order":{"label":"n1"}})");
+  node.answers("DELETE /api/v1/orders", 200, R"({"outcome":"done","order":{"label":"n1"}})");
+  CHECK(cafctl({"order", "edit", "alpha", "n1", "--amount", "20", "--price", "7", "--addr", node.address()}).status ==
+        0);
+  CHECK(node.heard() ==
+        R"(PATCH /api/v1/orders?timeout_ms=4500 {"id":"n1","connection":"alpha","amount":"20","price":"7"})");
+  CHECK(cafctl({"order", "cancel", "alpha", "n1", "--addr", node.address()}).status == 0);
+  CHECK(node.heard() == "DELETE /api/v1/orders?connection=alpha&id=n1&timeout_ms=4500 ");
+  CHECK(cafctl({"order", "cancel", "alpha", "n1", "--connection", "bravo", "--addr", node.address()}).status == 2);
+  CHECK(cafctl({"order", "cancel", "alpha", "n1", "--all", "--addr", node.address()}).status == 2);
+  CHECK(cafctl({"order", "cancel", "alpha", "", "--addr", node.address()}).status == 2);
+  CHECK(cafctl({"order", "cancel", "alpha", "n1", "n2", "--addr", node.address()}).status == 2);
+}
+
+SCENARIO("a market order is placed without the time in force that it was given") {
+  fake_node node;
+  node.answers("POST /api/v1/orders", 200, R"({"outcome":"done","order":{"label":"n1"}})");
+  const auto place = [&node](const std::string& tif) {
+    return cafctl({"order", "place", "a", "buy", "1", "I", "--market", "--tif", tif, "--addr", node.address()});
+  };
+  const auto at_once = place("immediate_or_cancel");
+  CHECK(at_once.status == 0);
+  CHECK(at_once.err.empty());
+  CHECK(node.heard().find(R"("type":"market","post_only":false)") != std::string::npos);
+  const auto whole = place("fill_or_kill");
+  CHECK(whole.status == 0);
+  CHECK(whole.err.find("may be filled in part") != std::string::npos);
+}
+
 SCENARIO("orders are exported a line each, for programs or for a spreadsheet") {
   fake_node node;
   node.answers("GET /api/v1/orders", 200, R"({"orders":[{"id":"a"},{"id":"b","note":"x, y"}],"next":null})");

@@ -201,7 +201,7 @@ SCENARIO("a mistyped command or option ends with 2 and says what was perhaps mea
   CHECK(hint({"tree"}).find("did you mean 'sup tree'?") != std::string::npos);
   CHECK(hint({"sup", "tree", "--limt", "3"}).find("did you mean '--limit'?") != std::string::npos);
   CHECK(hint({"conn"}).find("one of 'ls', 'show', 'close' or 'move'") != std::string::npos);
-  CHECK(hint({"order", "place", "a", "buy", "1", "I", "--market", "--tif", "fill_or_kill"}).find("no --tif") !=
+  CHECK(hint({"order", "place", "a", "buy", "1", "I", "--market", "--post-only"}).find("no --post-only") !=
         std::string::npos);
 }
 
