@@ -120,10 +120,26 @@ bool could_be_forged(const net::http_request& request) {
          !is_json(request.header("content-type"));
 }
 
+bool takes_parameter(const route& asked, const std::string& name) {
+  return name.find(' ') == std::string::npos && asked.parameters.find(" " + name + " ") != std::string_view::npos;
+}
+
+bool is_flag(const std::string& name) {
+  return flags.find(" " + name + " ") != std::string_view::npos;
+}
+
+/// A read changes nothing, so it goes ahead without unknown and empty parameters: clients add cache breakers, and send
+/// `after=` for the first page.
+void drop_idle_parameters(const route& asked, net::http_request& request) {
+  std::erase_if(request.query, [&asked](const auto& given) {
+    return !takes_parameter(asked, given.first) || (given.second.empty() && !is_flag(given.first));
+  });
+}
+
 /// What is wrong with a parameter's value, whatever the route makes of it. An empty one may be a variable of a script
 /// that was not set: it is no word for "all". Only a flag may stand alone.
 std::optional<api_fault> value_fault(const std::string& name, const std::string& value) {
-  if (flags.find(" " + name + " ") == std::string_view::npos)
+  if (!is_flag(name))
     return value.empty() ? std::optional{bad_request(fmt::format("the parameter {} is empty", name),
                                                      "give it a value, or leave it out")}
                          : std::nullopt;
@@ -138,8 +154,7 @@ std::optional<api_fault> value_fault(const std::string& name, const std::string&
 std::optional<api_fault> query_fault(const route& asked, const net::http_request& request) {
   for (auto at = request.query.begin(); at != request.query.end(); ++at) {
     const auto& name = at->first;
-    const auto spaced = " " + name + " ";
-    if (name.find(' ') != std::string::npos || asked.parameters.find(spaced) == std::string_view::npos)
+    if (!takes_parameter(asked, name))
       return bad_request(fmt::format("there is no parameter '{}' here", shown(name)),
                          asked.parameters.size() > 1 ? fmt::format("what there is:{}", asked.parameters) : "");
     if (std::any_of(request.query.begin(), at, [&name](const auto& before) { return before.first == name; }))
@@ -209,6 +224,8 @@ void dispatch(const access_rules& rules, api_call call) {
           (methods.empty() ? "" : ", ") + std::string{candidate.method == "GET" ? "GET, HEAD" : candidate.method};
       continue;
     }
+    if (method == "GET")
+      drop_idle_parameters(candidate, call.request);
     if (const auto refusal = why_refused(candidate, rules, call.request))
       return call.fail(*refusal);
     if (const std::string node{call.request.header("x-caf-relay")}; !node.empty() && node != call.views.facts.name)

@@ -85,29 +85,37 @@ SCENARIO("the names that venues use pass") {
   CHECK(control::why_not(text_kind::connection, "a_b") == "is not at most 64 letters, digits and '-'");
 }
 
-SCENARIO("a parameter that is there twice, or that nobody knows, is refused") {
+SCENARIO("a parameter that is there twice is refused, and so is an unknown one of a change") {
   watched_rig rig;
   const auto twice = rig.ask("DELETE", "/api/v1/orders?connection=alpha&id=a&id=b");
   CHECK(twice->response.status == 400);
   CHECK(twice->at("/error/message") == "the parameter id is there twice");
   CHECK(rig.ask("GET", "/api/v1/tree?limit=1&limit=1")->response.status == 400);
-  const auto unknown = rig.ask("GET", "/api/v1/events?limt=1");
-  CHECK(unknown->at("/error/message") == "there is no parameter 'limt' here");
-  CHECK(unknown->at("/error/hint") == "what there is: limit since kind follow ");
-  CHECK(rig.ask("GET", "/api/v1/events?limit since=1")->response.status == 400);
+  const auto unknown = rig.ask("POST", "/api/v1/connections/alpha/close?timeout=1");
+  CHECK(unknown->at("/error/message") == "there is no parameter 'timeout' here");
+  CHECK(unknown->at("/error/hint") == "what there is: timeout_ms ");
+  CHECK(rig.ask("DELETE", "/api/v1/orders?id=a&connection id=1")->response.status == 400);
   CHECK(rig.reached == 0);
 }
 
-SCENARIO("an empty parameter is refused, and a flag that is neither set nor unset") {
+SCENARIO("a read is answered as if its empty and unknown parameters were not there") {
   watched_rig rig;
-  for (const auto* target :
-       {"/api/v1/tree?limit=", "/api/v1/tree?path", "/api/v1/tree?after=", "/api/v1/tree/show?path=",
-        "/api/v1/orders?state=", "/api/v1/orders?connection=", "/api/v1/events?kind=", "/api/v1/events?since="}) {
+  for (const std::string target :
+       {"/api/v1/tree?path=&limit=&after=", "/api/v1/tree?path", "/api/v1/tree/show?path=", "/api/v1/orders?state=",
+        "/api/v1/orders?connection=&timeout_ms=1000", "/api/v1/events?kind=&since=", "/api/v1/events?limit since=1",
+        "/api/v1/status?_=1&_=2", "/readyz?probe=kubelet"}) {
     CAPTURE(target);
-    const auto answer = rig.ask("GET", target);
-    CHECK(answer->response.status == 400);
-    CHECK(answer->at("/error/message").find(" is empty") != std::string::npos);
+    const auto answer = rig.ask("GET", target), plain = rig.ask("GET", target.substr(0, target.find('?')));
+    CHECK(answer->response.status == plain->response.status);
+    CHECK(answer->response.body == plain->response.body);
   }
+  CHECK(rig.ask("GET", "/api/v1/tree?after=&limit=0&_=1")->response.status == 400);
+}
+
+SCENARIO("an empty parameter of a change is refused, and a flag that is neither set nor unset") {
+  watched_rig rig;
+  CHECK(rig.ask("DELETE", "/api/v1/orders?all=true&instrument=")->at("/error/message") ==
+        "the parameter instrument is empty");
   CHECK(rig.ask("DELETE", "/api/v1/orders?connection=alpha&id=a&timeout_ms=")->response.status == 400);
   CHECK(rig.reached == 0);
   for (const auto* target : {"/api/v1/events?follow=2", "/api/v1/events?follow=yes", "/readyz?verbose=on"})
