@@ -4,7 +4,7 @@ cafnode_module(orders
     fill_feed.hpp instrument_book.hpp instrument_reading.hpp instrument_table.hpp intent.hpp kept_ledger.hpp label.hpp
     ledger.hpp ledger_archive.hpp ledger_change.hpp name_distance.hpp number_rules.hpp open_records.hpp
     order_filter.hpp order_names.hpp order_records.hpp position_check.hpp reading.hpp written.hpp
-    answer_worth.hpp closed_order_scans.hpp leg_book.hpp legs.hpp refused_questions.hpp restore_rules.hpp
+    answer_worth.hpp closed_order_scans.hpp leg_book.hpp legs.hpp own_label.hpp refused_questions.hpp restore_rules.hpp
   SOURCES
     command.cpp ended_shelf.cpp exchange_clock.cpp fill_feed.cpp instrument_book.cpp instrument_reading.cpp
     instrument_table.cpp kept_ledger.cpp ledger_archive.cpp ledger_written.cpp name_distance.cpp number_rules.cpp

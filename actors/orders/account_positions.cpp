@@ -2,6 +2,7 @@
 
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/legs.hpp"
+#include "actors/orders/own_label.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/base/record_codec.hpp"
 
@@ -52,7 +53,7 @@ enum class owner : std::uint8_t { others, ledger, will_be_ledger };
 /// Whose a trade is, as far as this ledger can tell.
 owner owner_of(const venues::fill_report& trade, const ledger& book) {
   if (is_leg(book, trade)) {
-    if (!book.labels().read(trade.label))
+    if (!has_own_label(book, trade.label))
       return owner::others;
     return book.legs().has(trade) ? owner::ledger : owner::will_be_ledger;
   }
@@ -62,6 +63,8 @@ owner owner_of(const venues::fill_report& trade, const ledger& book) {
     return owner::ledger;
   if (!one)
     return book.labels().read(trade.label) ? owner::will_be_ledger : owner::others;
+  if (book.labels().read_legacy(trade.label) && trade.order_id != one->latest().report.order_id)
+    return owner::others;
   const bool is_known = std::any_of(one->fills.begin(), one->fills.end(), [&trade](const fill& each) {
     return each.trade_id == trade.trade_id && each.order_id == trade.order_id;
   });

@@ -16,7 +16,8 @@ bool is_of_another(const command::any& what, const kept_ledger& here, order_reco
   const auto& label = report != nullptr ? report->report.label : trade->fill.label;
   // Reports of orders that live here come first, and others' labels are told apart without a search.
   const auto& book = here.book();
-  if (book.find_attempt(label) != nullptr || !book.labels().read(label) || book.number_of(label) != 0)
+  if (book.find_attempt(label) != nullptr || !(book.labels().read(label) || book.labels().read_legacy(label)) ||
+      book.number_of(label) != 0)
     return false;
   for (const auto& each : records.opened())
     if (const auto one = each.get() == &here ? std::nullopt : each->find(label))

@@ -80,7 +80,7 @@ std::size_t length_max(std::size_t name) {
 } // namespace
 
 label_shape::label_shape(std::string_view connection, std::string_view system, const venues::label_rules& rules)
-    : system_{hash_of(system)} {
+    : system_{hash_of(system)}, legacy_head_{std::string{connection} + '.'} {
   CAFNODE_INVARIANT(rules.bytes_max >= 32, "no label of ours is that short");
   const auto sign = sign_of(rules);
   const bool readable = !sign.empty() && takes(rules, connection) && length_max(connection.size()) <= rules.bytes_max;
@@ -131,6 +131,21 @@ std::optional<label_parts> label_shape::read(std::string_view label) const {
     return std::nullopt;
   return label_parts{static_cast<std::int64_t>(numbers[0]), numbers[1], static_cast<std::uint32_t>(numbers[2]),
                      static_cast<std::uint32_t>(numbers[3])};
+}
+
+std::optional<label_parts> label_shape::read_legacy(std::string_view label) const {
+  constexpr auto birth_digits = spoken.parts[0];
+  if (!label.starts_with(legacy_head_))
+    return std::nullopt;
+  label.remove_prefix(legacy_head_.size());
+  if (label.find('.') != birth_digits)
+    return std::nullopt;
+  const auto sequence_text = label.substr(birth_digits + 1);
+  const auto birth = number_in(label.substr(0, birth_digits));
+  const auto sequence = sequence_text.size() <= spoken.parts[1] ? number_in(sequence_text) : std::nullopt;
+  if (!birth || !sequence || label.starts_with('0') || sequence_text.starts_with('0'))
+    return std::nullopt;
+  return label_parts{static_cast<std::int64_t>(*birth), *sequence, 0, 1};
 }
 
 } // namespace cafnode::orders

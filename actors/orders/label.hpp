@@ -36,6 +36,10 @@ public:
   /// None: it is no label of this connection.
   [[nodiscard]] std::optional<label_parts> read(std::string_view label) const;
 
+  /// Reads a legacy label, `<connection>.<birth>.<sequence>`, as nodes wrote them before they had a ledger. It has no
+  /// check, so another node's connection of this name may have written it. None: it has another shape or connection.
+  [[nodiscard]] std::optional<label_parts> read_legacy(std::string_view label) const;
+
   /// A sum of a user's id that fits into a label; never 0.
   [[nodiscard]] std::uint32_t mark_of(std::string_view id) const;
 
@@ -45,6 +49,7 @@ private:
   std::string head_; // the connection, and a sign where there is one
   std::string sign_; // between the parts; empty: they have fixed widths
   std::uint64_t system_;
+  std::string legacy_head_;
 };
 
 } // namespace cafnode::orders

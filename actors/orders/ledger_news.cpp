@@ -1,5 +1,6 @@
 #include "actors/orders/ledger.hpp"
 #include "actors/orders/ledger_change.hpp"
+#include "actors/orders/own_label.hpp"
 #include "actors/orders/reading.hpp"
 #include "runtime/base/points.hpp"
 
@@ -20,6 +21,13 @@ constexpr std::uint64_t stray_bit = std::uint64_t{1} << 63U;
 std::uint64_t stray_number(const label_parts& parts) noexcept {
   const auto mixed = static_cast<std::uint64_t>(parts.birth_ms) * 0x9e3779b97f4a7c15ULL + parts.intent;
   return mixed | stray_bit;
+}
+
+/// Whether an order with a legacy label was left by a run that ended before this ledger began. What was placed later
+/// belongs to a node that still runs, and what is over is none of this ledger's business.
+bool was_left_resting(const label_parts& parts, const venues::order_report& report, std::int64_t birth_ms) noexcept {
+  return report.state == venues::order_state::open && !report.order_id.empty() && parts.birth_ms < birth_ms &&
+         report.created_ms > 0 && report.created_ms <= birth_ms;
 }
 
 /// The attempt that a report is of: that with the exchange's id, else the one whose label it has.
@@ -105,6 +113,8 @@ bool stands_before(const fill& one, const fill& other) noexcept {
 
 ledger::place_of ledger::locate(std::string_view label) const {
   const auto parts = labels_.read(label);
+  if (const auto legacy = parts ? std::nullopt : labels_.read_legacy(label))
+    return {stray_number(*legacy), legacy->attempt};
   if (!parts && label.find('.') != std::string_view::npos && CAFNODE_MUTANT(siblings_adopted))
     return {std::hash<std::string_view>{}(label) | stray_bit, 1};
   if (!parts || parts->intent == 0)
@@ -194,6 +204,8 @@ applied ledger::apply(const command::reported& what) {
     label = which->report.label;
     if (!is_of_another(*which, report))
       return hear(one, *which, what, done);
+    if (labels_.read_legacy(label)) // a second order is cancelled, and this one may be somebody else's
+      return false;
     one.attempts.push_back(found_as(report, which->number, which->report));
     one.attempts.back().is_second = true;
     done.alarm = alarm_kind::second;
@@ -210,7 +222,8 @@ applied ledger::apply(const command::reported& what) {
 /// An order of this connection that this ledger never planned: its journal was lost, or it never had one.
 applied ledger::take_stray(std::string_view label, const venues::order_report& report) {
   const auto at = locate(label);
-  if (at.intent == 0)
+  const auto legacy = labels_.read_legacy(label);
+  if (at.intent == 0 || (legacy && !was_left_resting(*legacy, report, birth_ms_)))
     return {};
   if (at.intent < stray_bit) // given after what this ledger was read from: nobody gets that number again
     last_ = std::max(last_, at.intent);
@@ -307,7 +320,7 @@ applied ledger::apply(const command::traded& what) {
 }
 
 applied ledger::apply(const command::leg_traded& what) {
-  return {labels_.read(what.leg.label) && legs_.add(what), 0, {}};
+  return {has_own_label(*this, what.leg.label) && legs_.add(what), 0, {}};
 }
 
 applied ledger::apply(const command::expired& what) {

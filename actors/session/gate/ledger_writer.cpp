@@ -33,6 +33,13 @@ bool only_confirms_edit(const orders::attempt* known, const venues::order_report
   return known->edit.has_value() || (known->report.amount == report.amount && known->report.price == report.price);
 }
 
+/// Whether this is an order with a legacy label that no earlier run of this connection can have left:
+/// cancel-on-disconnect leaves none, and pools never wrote such labels.
+bool is_foreign_legacy(const gate_core& core, const std::string& label) {
+  const bool leaves_orders = !core.context.config.cancel_on_disconnect && !core.context.outside.tenure;
+  return !leaves_orders && core.book().labels().read_legacy(label) && core.book().number_of(label) == 0;
+}
+
 } // namespace
 
 bool ledger_writer::learn(const venues::order_report& report, std::string_view source, std::int64_t asked_ms) {
@@ -45,7 +52,8 @@ void ledger_writer::learn_edited(const venues::order_report& report) {
 
 bool ledger_writer::take(venues::order_report report, std::string_view source, std::int64_t asked_ms,
                          bool answers_edit) {
-  if (orders::is_leg(core_.book(), report) || (orders::is_over(report.state) && is_bygone(report.label)))
+  if (is_foreign_legacy(core_, report.label) || orders::is_leg(core_.book(), report) ||
+      (orders::is_over(report.state) && is_bygone(report.label)))
     return false;
   const auto* before = core_.book().find_attempt(report.label);
   const auto settled_ms = report.updated_ms + orders::ledger_limits{}.lag_max_ms;

@@ -282,8 +282,12 @@ void reconciler::listed(const orders::errand& asked, const venues::orders_listed
       report.state = venues::order_state::cancelled;
     const auto asked_ms = orders.exchange_ms != 0 ? orders.exchange_ms : base::to_unix_ms(core_.now().wall);
     const bool was_due = announced_ && should_have_been_streamed(core_, report);
-    if (writer_.learn(report, "query", asked_ms) && was_due)
+    const bool was_unknown = is_list && !announced_ && core_.book().number_of(report.label) == 0;
+    const bool is_news = writer_.learn(report, "query", asked_ms);
+    if (is_news && was_due)
       stream_.learned_otherwise(report.label, core_.now().steady);
+    if (is_news && was_unknown && !report.label.empty()) // an earlier run left it: it counts as adopted
+      doubted_before_.push_back(core_.book().number_of(report.label));
     foreign_ += is_list && core_.book().number_of(report.label.empty() ? report.order_id : report.label) == 0 ? 1 : 0;
   }
   if (is_list && announced_ && orders.unreadable == 0)

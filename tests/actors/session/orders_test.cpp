@@ -334,6 +334,7 @@ SCENARIO("orders that an earlier run of the connection left at the exchange are 
   CHECK(world.record->counters.orders_open == 1);
   CHECK(world.notices->latest(session::fact::order_alarm::kind, "order_id") == "o9");
   CHECK(world.notices->latest(session::fact::reconciled::kind, "foreign") == "1");
+  CHECK(world.notices->latest(session::fact::reconciled::kind, "adopted") == "1");
   const auto cancelled = world.ask_gate(session::cancel_order{label});
   CHECK(world.link().sent.back().starts_with("cancel o9"));
 }
