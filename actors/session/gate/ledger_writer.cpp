@@ -37,7 +37,7 @@ bool only_confirms_edit(const orders::attempt* known, const venues::order_report
 /// cancel-on-disconnect leaves none, and pools never wrote such labels.
 bool is_foreign_legacy(const gate_core& core, const std::string& label) {
   const bool leaves_orders = !core.context.config.cancel_on_disconnect && !core.context.outside.tenure;
-  return !leaves_orders && core.book().labels().read_legacy(label) && core.book().number_of(label) == 0;
+  return !leaves_orders && core.book().labels().read_legacy(label) && core.book().find_attempt(label) == nullptr;
 }
 
 } // namespace
