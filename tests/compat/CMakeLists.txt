@@ -1,0 +1,14 @@
+# What earlier releases offered and stored, held against the real programs.
+function(cafnode_compat_test name)
+  add_test(NAME compat_${name} COMMAND ${Python3_EXECUTABLE} -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py"
+                                       --bin $<TARGET_FILE_DIR:caf-node> ${ARGN})
+  set_tests_properties(compat_${name} PROPERTIES LABELS e2e TIMEOUT 300)
+endfunction()
+
+if(CAFNODE_INSTALL)
+  cafnode_compat_test(interface --cmake "${CMAKE_COMMAND}" --build "${PROJECT_BINARY_DIR}")
+else()
+  cafnode_compat_test(interface)
+endif()
+cafnode_compat_test(stored)
+cafnode_compat_test(legacy_orders)
