@@ -44,8 +44,8 @@ void read_manner(body_fields& fields, session::place_order& order) {
                                           {"fill_or_kill", time_in_force::fill_or_kill},
                                           {"immediate_or_cancel", time_in_force::immediate_or_cancel}},
                                          time_in_force::good_til_cancelled);
-  if (order.kind == order_kind::market)
-    fields.forbid("tif", "means nothing on a market order, which trades at once: leave it out");
+  if (order.kind == order_kind::market) // it trades at once, and is sent without a time in force
+    order.tif = time_in_force::good_til_cancelled;
   order.post_only = fields.flag("post_only");
   if (order.kind == order_kind::market && order.post_only)
     fields.forbid("post_only", "cannot be on a market order, which trades at once: leave it out");

@@ -146,12 +146,13 @@ SCENARIO("a price may be zero or below, an amount may not") {
   CHECK_FALSE(read_place(R"({"connection":"a","instrument":"I","side":"buy","amount":"1","price":"--5"})").has_value());
 }
 
-SCENARIO("what means nothing on a market order is refused, not ignored") {
-  for (const auto* more : {R"("tif":"fill_or_kill")", R"("tif":"good_til_cancelled")", R"("post_only":true)"})
-    CHECK_FALSE(
-        read_place(std::string{R"({"connection":"a","instrument":"I","side":"buy","type":"market","amount":"1",)"} +
-                   more + "}")
-            .has_value());
+SCENARIO("a market order drops its time in force, and cannot be post-only") {
+  const std::string head = R"({"connection":"a","instrument":"I","side":"buy","type":"market","amount":"1",)";
+  const auto read = read_place(head + R"("tif":"immediate_or_cancel"})");
+  REQUIRE(read.has_value());
+  CHECK(read.value().order.tif == cafnode::venues::time_in_force::good_til_cancelled);
+  CHECK_FALSE(read_place(head + R"("tif":"never"})").has_value());
+  CHECK_FALSE(read_place(head + R"("post_only":true})").has_value());
 }
 
 SCENARIO("an order is read as people type it, and its ID as it stands") {
