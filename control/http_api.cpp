@@ -4,6 +4,7 @@
 #include "control/cluster/relay.hpp"
 #include "control/request_text.hpp"
 #include "runtime/base/invariant.hpp"
+#include "runtime/base/spelling.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 
 #include <fmt/format.h>
@@ -144,7 +145,7 @@ std::optional<api_fault> value_fault(const std::string& name, const std::string&
                                                      "give it a value, or leave it out")}
                          : std::nullopt;
   constexpr std::array<std::string_view, 5> known{"", "1", "true", "0", "false"};
-  if (std::find(known.begin(), known.end(), value) != known.end())
+  if (std::ranges::any_of(known, [&value](std::string_view word) { return base::equal_ignoring_case(value, word); }))
     return std::nullopt;
   return bad_request(fmt::format("{} is none of 1, true, 0, false", name));
 }

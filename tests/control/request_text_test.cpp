@@ -120,7 +120,7 @@ SCENARIO("an empty parameter of a change is refused, and a flag that is neither 
   CHECK(rig.reached == 0);
   for (const auto* target : {"/api/v1/events?follow=2", "/api/v1/events?follow=yes", "/readyz?verbose=on"})
     CHECK(rig.ask("GET", target)->at("/error/message").find("none of 1, true, 0, false") != std::string::npos);
-  for (const auto* target : {"/readyz?verbose", "/readyz?verbose=1", "/readyz?verbose=true"})
+  for (const auto* target : {"/readyz?verbose", "/readyz?verbose=1", "/readyz?verbose=true", "/readyz?verbose=True"})
     CHECK(rig.ask("GET", target)->response.body.find("checks") != std::string::npos);
   for (const auto* target : {"/api/v1/events?follow=0", "/api/v1/events?follow=false"})
     CHECK(rig.ask("GET", target)->at("/last_seq") == "0");
