@@ -231,7 +231,8 @@ void dispatch(const access_rules& rules, api_call call) {
       return call.fail(*refusal);
     if (const std::string node{call.request.header("x-caf-relay")}; !node.empty() && node != call.views.facts.name)
       return relay(rules, call, node);
-    call.name = *name;
+    const bool keeps_case = candidate.head == "/api/v1/orders/" || candidate.head == "/api/v1/instruments/";
+    call.name = keeps_case ? std::string{*name} : base::to_lower(*name); // of a connection, a pool or a node
     return candidate.answer(call);
   }
   call.fail(no_route(call.request, methods));

@@ -2,6 +2,7 @@
 
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/legs.hpp"
+#include "actors/orders/order_names.hpp"
 #include "actors/orders/own_label.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/base/record_codec.hpp"
@@ -58,7 +59,7 @@ owner owner_of(const venues::fill_report& trade, const ledger& book) {
     return book.legs().has(trade) ? owner::ledger : owner::will_be_ledger;
   }
   const auto& name = trade.label.empty() ? trade.order_id : trade.label;
-  const auto one = book.find(book.number_of(name));
+  const auto one = book.find(number_at_exchange(book, name));
   if (!one && book.has_forgotten(trade.label))
     return owner::ledger;
   if (!one)

@@ -245,6 +245,7 @@ int run(int count, char** words) {
   add_tls(app, said);
   add_chaos(app, said);
   add_completion(app, said);
+  accept_spellings(app);
   if (count > 1 && std::string_view{words[1]} == "__complete")
     return complete(app, {words + 2, words + count});
   if (count > 1)

@@ -104,10 +104,8 @@ void add_changes(CLI::App& orders, line& said) {
 
 void add_filter(CLI::App& command, line& said) {
   command.add_option("CONNECTION", said.orders.connection, "Of this connection; of all without it")->check(check_text);
-  command
-      .add_option("--state", said.orders.state,
-                  "In one of these, with commas between: open, untriggered, in_doubt, filled, ...; live: all that are "
-                  "not over")
+  command.add_option("--state", said.orders.state, "In one of these, with commas between; live: all that are not over")
+      ->type_name("{live,open,untriggered,triggered,in_doubt,unknown,filled,cancelled,rejected}")
       ->check(check_text);
   command.add_option("--instrument", said.orders.instrument, "On this instrument")->check(check_text);
   command.add_option("--side", said.orders.side, "buy or sell")->check(CLI::IsMember({"buy", "sell"}));

@@ -29,7 +29,7 @@ constexpr auto good_order =
 SCENARIO("a count of the query is a whole number within its range") {
   CHECK(read_count({}, "limit", 7, 1, 10).value() == 7);
   CHECK(read_count(with_query("limit", "10"), "limit", 7, 1, 10).value() == 10);
-  for (const char* text : {"0", "11", "-1", "1.0", "1e1", " 1", "x", "99999999999999999999999"}) {
+  for (const char* text : {"0", "11", "-1", "1.0", "1e1", "1,0", "x", "99999999999999999999999"}) {
     CAPTURE(text);
     CHECK(fault_of(read_count(with_query("limit", text), "limit", 7, 1, 10)) ==
           "limit is not a whole number from 1 to 10");

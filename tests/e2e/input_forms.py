@@ -42,10 +42,10 @@ def orders_in_a_pool(binaries, _):
             labels = {one.place(by, name)["order"]["label"] for by in ALL}
             expect(len(labels) == 1, f"{name} was placed as {labels}")
         expect(len(one.book()) == 4, "each ID is one order")
-        ends_with(one, SINGAPORE, "order place --id 1001 QUOTES buy 10. btc-perpetual --price 50_000", 0, "before")
+        ends_with(one, SINGAPORE, "order place --id 1001 QUOTES BUY 10. btc-perpetual --price 50_000", 0, "before")
         ends_with(one, SINGAPORE, "order place quotes buy 1,000 BTC-PERPETUAL --price 50000", 1, "has a comma")
         ends_with(one, FRANKFURT, "order cancel HEDGE-7 --timeout 4.5S", 0)
-        says(one, FRANKFURT, "order ls --state OPEN --side buy", "hedge-7")
+        says(one, FRANKFURT, "order ls --state OPEN --side BUY", "hedge-7")
         ends_with(one, TOKYO, "order cancel --all --instrument btc-perpetual --timeout 20s", 0, "3 orders cancelled")
 
 

@@ -1,6 +1,7 @@
 #include "actors/session/gate/reconciler.hpp"
 
 #include "actors/orders/instrument_book.hpp"
+#include "actors/orders/order_names.hpp"
 #include "actors/orders/restore_rules.hpp"
 #include "actors/session/gate/request_check.hpp"
 #include "runtime/base/points.hpp"
@@ -288,7 +289,8 @@ void reconciler::listed(const orders::errand& asked, const venues::orders_listed
       stream_.learned_otherwise(report.label, core_.now().steady);
     if (is_news && was_unknown && !report.label.empty()) // an earlier run left it: it counts as adopted
       doubted_before_.push_back(core_.book().number_of(report.label));
-    foreign_ += is_list && core_.book().number_of(report.label.empty() ? report.order_id : report.label) == 0 ? 1 : 0;
+    const auto& name = report.label.empty() ? report.order_id : report.label;
+    foreign_ += is_list && orders::number_at_exchange(core_.book(), name) == 0 ? 1 : 0;
   }
   if (is_list && announced_ && orders.unreadable == 0)
     doubt_unlisted(orders);

@@ -155,6 +155,7 @@ private:
     figures_.least_us = static_cast<std::uint32_t>(timing.least.count());
     promised_us_ = wished_us_;
     timing.least = std::max(timing.least, microseconds{promised_us_});
+    timing.interval = options_.interval;
     table_.promise(timing);
   }
 

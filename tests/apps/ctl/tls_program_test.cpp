@@ -134,7 +134,7 @@ SCENARIO("inspect ends with 1 and says what to do when other nodes would refuse 
 
 SCENARIO("what makes no sense is refused before a file is made") {
   const tls_folder folder;
-  CHECK(folder.tls({"ca", "create", "Prod", "--folder", folder.at("")}).status == 2);
+  CHECK(folder.tls({"ca", "create", "prod_1", "--folder", folder.at("")}).status == 2);
   CHECK(folder.tls({"ca", "create"}).status == 2);
   CHECK(folder.tls({"ca", "create", "prod", "--days", "0", "--folder", folder.at("")}).status == 2);
   CHECK(folder.tls({"ca"}).status == 2);
