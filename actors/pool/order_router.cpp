@@ -19,6 +19,7 @@ constexpr std::chrono::seconds owner_patience{25};
 /// At the gate, in one try: well within what its node waits for the gate.
 constexpr std::chrono::milliseconds edit_wait_max{3000}, cancel_wait_max{8000};
 constexpr std::size_t id_bytes_max = 60; // those of its parts are longer
+constexpr unsigned times_logged_max = 3; // an owner that goes on committing is alive, only not heard here
 
 /// Of the order that a wish is about; empty: of none.
 std::string name_in(const order_wish& wish) {
@@ -190,13 +191,21 @@ void order_router::log_for_new_owner(job& one) {
   const auto& tables = at_.tables();
   const auto& row = tables.connections.at(one.connection);
   const auto* sight = row_of(at_.picture.seen.nodes, row.node);
-  if ((sight != nullptr && sight->link.is_heard) || one.logged_under == row.epoch || !at_.has_lease() ||
-      tables.format() < 2 || tables.spec_of(row).rules.when_unavailable == conf::pool_wait::refuse ||
-      !may_repeat_edit(one))
+  if ((sight != nullptr && sight->link.is_heard) || !at_.has_lease() || tables.format() < 2 ||
+      tables.spec_of(row).rules.when_unavailable == conf::pool_wait::refuse || !may_repeat_edit(one))
     return;
   const auto intent = at_.picture.state.ledger(one.connection)->book().number_of(edit->name);
+  if (one.logged_under == row.epoch) {
+    // The log drops the edit if it commits one more batch of the owner, as it may just after that one's death.
+    const auto* owner = row_of(tables.nodes, row.node);
+    if (owner == nullptr || owner->heard_at <= one.logged_seen || one.times_logged >= times_logged_max ||
+        tables.extension.edits.of(one.connection).contains(intent))
+      return;
+  }
   at_.out.push(command::takeover_edit{one.connection, row.epoch, tables.applied, intent, edit->amount, edit->price});
   one.logged_under = row.epoch;
+  one.logged_seen = tables.applied;
+  ++one.times_logged;
   one.is_doubtful = true;
 }
 

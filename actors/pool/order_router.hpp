@@ -46,6 +46,8 @@ private:
     std::optional<std::uint64_t> edits_before{}; // of its order, when it was first routed
     std::uint64_t ticket = 0;                    // of the node of the last try
     std::optional<std::uint64_t> logged_under{}; // the epoch under which the log has it for a new owner
+    std::uint64_t logged_seen = 0;               // the last entry that this node had applied then
+    unsigned times_logged = 0;
     bool is_superseded = false;
   };
 
