@@ -48,8 +48,8 @@ constexpr std::array keys{
       "Port of the control API; 0 picks a free one."},
   key{node, "control.socket", form::text, 1, 107, restart_node, owner, false,
       [](in o) -> field { return &o.node->control.socket; },
-      "Unix socket of the control API, for the node's own user and root. Its folder has mode 0700. `off` disables "
-      "it.", "NAME.sock in `$RUNTIME_DIRECTORY/control`, `$XDG_RUNTIME_DIR/caf-node` or `/tmp/caf-node-UID`"},
+      "Unix socket of the control API, for the node's own user and root. Others may not write to its folder. `off` "
+      "disables it.", "NAME.sock in `$RUNTIME_DIRECTORY/control`, `$XDG_RUNTIME_DIR/caf-node` or `/tmp/caf-node-UID`"},
   key{node, "control.tls.certificate", form::text, 1, 4096, restart_node, owner, false,
       [](in o) -> field { return &o.node->control.tls_certificate; },
       "PEM file with the certificate chain of the control API over TCP.", "no TLS"},
