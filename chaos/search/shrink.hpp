@@ -25,6 +25,6 @@ struct shrunk {
 /// Makes a failing plan as small as it can be made within `tries_max` tries: whole kinds of faults out, then faults,
 /// then what others and users ask for, then what is left simpler, shorter and rounder. Each thing of a plan has a
 /// stream of chance of its own, so what stays is as it was. Pure, but for what `fails` does.
-[[nodiscard]] shrunk shrink(life_plan plan, const still_fails& fails, std::size_t tries_max = 500);
+[[nodiscard]] struct shrunk shrink(life_plan plan, const still_fails& fails, std::size_t tries_max = 500);
 
 } // namespace cafnode::chaos

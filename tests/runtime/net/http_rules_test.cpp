@@ -9,6 +9,7 @@
 #include "tests/support/net_probe.hpp"
 #include "tests/support/net_served.hpp"
 
+#include <boost/asio/ip/tcp.hpp>
 #include <doctest/doctest.h>
 
 #include <future>
