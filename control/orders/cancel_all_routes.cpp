@@ -55,25 +55,39 @@ std::vector<std::string> deserted_warnings(const node_views& views, const cancel
   return warnings;
 }
 
-/// A mistyped instrument must not look like an empty book. Empty: an exchange lists the name, or no order has one that
-/// is near it.
+/// Whether `name` has the letters of `part` in their order, as BTC-PERPETUAL has those of BTCPERP.
+bool abbreviates(std::string_view part, std::string_view name) noexcept {
+  for (const char each : name)
+    part.remove_prefix(part.starts_with(each) ? 1 : 0);
+  return part.empty();
+}
+
+/// A mistyped instrument must not look like an empty book. Empty: an exchange lists the name, or no order is live.
+/// Without a list, only a name that is near that of an order, or abbreviates it, counts as mistyped.
 std::string typo_warning(const node_views& views, const std::string& instrument) {
   if (instrument.empty())
     return {};
+  bool has_list = false;
   if (views.instruments)
-    for (const auto& [exchange, book] : views.instruments())
-      if (const auto table = book->table(); table && table->find(instrument) != nullptr)
+    for (const auto& [exchange, book] : views.instruments()) {
+      const auto table = book->table();
+      if (table && table->find(instrument) != nullptr)
         return {};
+      has_list = has_list || table != nullptr;
+    }
   constexpr std::size_t typos_max = 2;
   orders::name_distance distance{instrument};
+  auto least = has_list ? orders::name_distance::far + 1 : typos_max + 1;
   std::string near;
   for (const auto& each : order_holders(views))
-    if (each.orders && near.empty())
+    if (each.orders)
       each.orders->read([&](const orders::ledger& book) {
         for (const auto& [number, one] : book.live())
-          if (near.empty() && one.asked.instrument != instrument &&
-              distance.to(one.asked.instrument, typos_max + 1) <= typos_max)
-            near = one.asked.instrument;
+          if (const auto& name = one.asked.instrument; name != instrument) {
+            const auto apart = abbreviates(instrument, name) ? 1 : distance.to(name, orders::name_distance::far);
+            near = apart < least ? name : near;
+            least = std::min(least, apart);
+          }
       });
   return near.empty() ? near : fmt::format("no order is on {}, but there are orders on {}", instrument, near);
 }

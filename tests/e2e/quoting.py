@@ -51,8 +51,9 @@ def filters_and_refusals(binaries, _):
             expect((status, said["error"]["details"]["reason"], said["error"]["details"]["sent"])
                    == (422, "off_tick", "no"), f"{target} says {said}")
         ends_with(one, TOKYO, "order cancel --all --side sell", 0, "no live order matches")
-        ends_with(one, TOKYO, "order cancel --all --instrument SOL_USDC-PERPETUAL", 0, "no live order matches")
-        ends_with(one, TOKYO, "order cancel --all --instrument BTC-PERPETAUL", 7, "there are orders on BTC-PERPETUAL")
+        ends_with(one, TOKYO, "order cancel --all --instrument ETH_USDC-PERPETUAL", 0, "no live order matches")
+        for typo in ("BTC-PERPETAUL", "BTC-PERP", "BTCPERP", "BTC"):
+            ends_with(one, TOKYO, f"order cancel --all --instrument {typo}", 7, "there are orders on BTC-PERPETUAL")
         ends_with(one, TOKYO, "order cancel --all --connection nobody", 5)
         ends_with(one, TOKYO, "order cancel --all --pool nobody", 5)
         ends_with(one, TOKYO, "order cancel --side buy", 2)
