@@ -66,9 +66,11 @@ std::string refusal(const std::string& path, const struct stat& about, secrecy w
   // user gets 0640 by accident, from a umask.
   const bool is_handed_out = (about.st_mode & S_IWUSR) == 0 || about.st_uid != ::geteuid();
   const mode_t never = wanted == secrecy::owner_only && !is_handed_out ? S_IRWXG | S_IRWXO : S_IWGRP | S_IRWXO;
-  if ((base::mode_without_volume_group(path, about) & never) != 0)
-    return fmt::format("{} has mode {:04o}, which lets others at the secret: run 'chmod 0600 {}'", path,
-                       about.st_mode & 07777U, path);
+  if ((base::mode_without_volume_group(path, about) & never) != 0) {
+    const auto chown = about.st_uid == ::geteuid() ? "" : fmt::format("'chown {} {}' and ", ::geteuid(), path);
+    return fmt::format("{} has mode {:04o}, which lets others at the secret: run {}'chmod 0600 {}'", path,
+                       about.st_mode & 07777U, chown, path);
+  }
   if (static_cast<std::size_t>(about.st_size) > secret_bytes_max)
     return fmt::format("{} is larger than {} bytes: is this the right file?", path, secret_bytes_max);
   return {};

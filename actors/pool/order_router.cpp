@@ -269,7 +269,7 @@ void order_router::conclude(job& one, pool_answer answer) {
       refuses_all_tries(what, at_.picture.state.ledger(one.connection)->book(), name, one.edits_before))
     one.is_doubtful = false;
   if (is_edit && is_refused && one.is_doubtful) { // the refusal says nothing of the try before
-    one.hindrance = what.text.substr(0, what.text.find(": nothing was sent"));
+    one.hindrance = what.text;
     return give_up(one);
   }
   if (is_edit && !is_refused)
@@ -319,7 +319,8 @@ void order_router::give_up(job& one) {
   if (one.out_under || one.heard || one.is_doubtful || one.command > at_.out.committed() ||
       (is_place && at_.tables().claim_of(one.pool, name) != nullptr))
     finish(one, answer_of(request_end::unknown,
-                          fmt::format("{}: it is not known what has become of {}", why, name.empty() ? "this" : name)));
+                          fmt::format("{}: it is not known what has become of {}",
+                                      why.substr(0, why.find(": nothing was sent")), name.empty() ? "this" : name)));
   else
     finish(one, answer_of(request_end::unavailable, one.hindrance.empty() ? refusal_reason::expired : one.reason,
                           why + ": this request has sent nothing"));

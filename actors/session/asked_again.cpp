@@ -61,10 +61,10 @@ order_outcome answer_again(const orders::intent& known, const place_order& wante
   order_outcome answer;
   if (known.asked != terms_of(wanted)) {
     answer.reason = refusal_reason::id_taken;
-    answer.text =
-        fmt::format("the id {} stands for another order, of {} {} at {}: nothing was sent; take a new "
-                    "id for a new order",
-                    wanted.id, known.asked.amount.to_string(), known.asked.instrument, known.asked.price.to_string());
+    answer.text = fmt::format("the id {} stands for another order, to {} {} {} at {}: nothing was sent; take a new "
+                              "id for a new order",
+                              wanted.id, known.asked.side == venues::side::buy ? "buy" : "sell",
+                              known.asked.amount.to_string(), known.asked.instrument, known.asked.price.to_string());
     return answer;
   }
   // Where only the rest was refused, after a loss, the order is what it was before.

@@ -78,7 +78,8 @@ exit_code list_orders(const options& chosen, const order_filter& filter) {
       chosen, [&](const client& node) { return node.get_pages(target, separator, "orders"); },
       [&](const value& orders, const look& how) {
         const bool says_so = hides_some && list_at(orders, "/orders").empty();
-        return orders_text(orders, how) + (says_so ? "no order is live; --all shows those that are over, too\n" : "");
+        return orders_text(orders, how) +
+               (says_so ? "no live order matches; --all shows those that are over, too\n" : "");
       });
 }
 

@@ -36,7 +36,7 @@ SCENARIO("a record that is damaged after it was synced is told from a write that
         CHECK_FALSE(rig.start());
         CHECK(
             has(rig.fault.message, "disk/log-0000000000000001 is damaged: record 1, at byte 64, was on the disk once"));
-        CHECK(has(rig.fault.hint, "from a copy"));
+        CHECK(has(rig.fault.hint, "an older copy can place filled orders again"));
       }
     }
     WHEN("the second one is") {
@@ -126,7 +126,7 @@ SCENARIO("files that were removed, or emptied, are missed by those that are left
       THEN("nobody begins anew in silence") {
         CHECK_FALSE(rig.start());
         CHECK(has(rig.fault.message, "disk/ is damaged: records 1 to 3 were on the disk once, and no file has them"));
-        CHECK(has(rig.fault.hint, "from a copy"));
+        CHECK(has(rig.fault.hint, "an older copy can place filled orders again"));
       }
     }
     WHEN("all behind its head is zeros") {
