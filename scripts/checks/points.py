@@ -74,7 +74,8 @@ def faults_in(root):
 def binary_faults(root, shipped, equipped):
     shipped_bytes, equipped_bytes = (pathlib.Path(one).read_bytes() for one in (shipped, equipped))
     for _, name in uses(root):
-        if name.encode() in shipped_bytes:
+        # Not as the end of a longer name: a function may be called may_be_sent_again.
+        if shipped_bytes.count(name.encode()) > shipped_bytes.count(b"_" + name.encode()):
             yield f"{shipped}: {name} is in it: it was linked with points"
         if name.encode() not in equipped_bytes:
             yield f"{equipped}: {name} is not in it: it was linked without points, or this check finds nothing"
