@@ -10,5 +10,8 @@ if(CAFNODE_INSTALL)
 else()
   cafnode_compat_test(interface)
 endif()
+if(CAFNODE_SANITIZE) # it asks caf-bench too, which is not built there
+  set_tests_properties(compat_interface PROPERTIES DISABLED ON)
+endif()
 cafnode_compat_test(stored)
 cafnode_compat_test(legacy_orders)
