@@ -42,12 +42,11 @@ build() { configure "$@" && cmake --build --preset "$1" --parallel "$JOBS"; }
 
 sanitized_suite() { build asan-ubsan && ctest --preset asan-ubsan --parallel "$JOBS" -LE 'tree|full'; }
 
-# Sockets, disks, exchanges' frames and configuration files. Not optimized: these tests run for less time than they
-# take to compile.
+# Sockets, disks, exchanges' frames and configuration files.
 sanitized_readers() {
   local -a tests=(net_tests store_tests venues_tests conf_tests)
-  configure asan-quick && cmake --build --preset asan-quick --parallel "$JOBS" --target "${tests[@]}" &&
-    ctest --preset asan-quick --parallel "$JOBS" -R "^($(IFS='|' && echo "${tests[*]}"))\$"
+  configure asan-ubsan && cmake --build --preset asan-ubsan --parallel "$JOBS" --target "${tests[@]}" &&
+    ctest --preset asan-ubsan --parallel "$JOBS" -R "^($(IFS='|' && echo "${tests[*]}"))\$"
 }
 
 # Many tests wait more than they compute, so the linters run beside them, on what they leave of the cores.
