@@ -11,8 +11,7 @@
 
 namespace cafnode::supervision {
 
-/// A hot change that is being carried out, with all that it takes to undo it. Kept for programs that include this
-/// header; a supervisor holds the same in `hot_change`.
+/// A hot change that is being carried out, with all that it takes to undo it.
 struct change_work {
   std::uint64_t call = 0;
   std::shared_ptr<const change_plan> plan;

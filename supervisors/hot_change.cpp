@@ -1,5 +1,6 @@
 #include "supervisors/hot_change.hpp"
 
+#include "supervisors/change_work.hpp"
 #include "supervisors/plan_check.hpp"
 #include "supervisors/restart_plan.hpp"
 
@@ -11,22 +12,7 @@
 
 namespace cafnode::supervision {
 
-/// A change that is being carried out, with all that it takes to undo it.
-struct hot_change::work {
-  call_id call = 0;
-  std::shared_ptr<const change_plan> plan;
-  supervisor_flags flags;
-  std::vector<child_spec> children; // as wanted
-  supervisor_flags old_flags;
-  std::vector<current_child> old_children; // in their start order
-  std::vector<slot_key> begun;             // started so far by the new specs or, undoing, the old, in that order
-  std::vector<slot_key> removed;           // not wanted any more, to be forgotten when all has started
-  std::vector<slot_key> lost;              // the old one did not come up again during the undoing
-  std::vector<slot_key> left_stopped;      // before the change, until one of their group is tried again
-  bool undoing = false;
-  std::string failed; // whose start made it necessary
-  end_reason why;
-};
+struct hot_change::work : change_work {};
 
 hot_change::hot_change(ground on) : on_{on} {}
 
