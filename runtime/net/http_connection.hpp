@@ -35,6 +35,9 @@ struct http_shared {
   std::unordered_set<http_connection*> live; // those not dropped yet
   std::size_t unread = 0;                    // bytes of their answers that are being written
   std::shared_ptr<spare_files> spares = std::make_shared<spare_files>();
+  std::unordered_set<ws_session*> websockets; // those not dropped yet
+
+  [[nodiscard]] std::size_t places_taken() const noexcept { return live.size() + websockets.size(); }
 };
 
 /// Takes back what a connection gave up, as soon as its socket is closed.
@@ -67,6 +70,9 @@ public:
 
   /// The stream under way has something to write, or is over.
   void continue_stream(std::uint64_t exchange);
+
+  /// Hands the socket to a WebSocket session, and ends.
+  void upgrade(std::uint64_t exchange, ws_upgrade how);
 
   void drop();
 

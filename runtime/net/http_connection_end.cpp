@@ -1,9 +1,11 @@
 #include "runtime/net/http_connection.hpp"
 #include "runtime/net/http_error.hpp"
+#include "runtime/net/ws_accept.hpp"
 
 #include <boost/asio/write.hpp>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <netinet/tcp.h>
 #include <utility>
 
@@ -44,6 +46,20 @@ void http_connection::start_stream(std::uint64_t exchange, int status, const std
   watch_client();
   write_stream(answer_head({status, content_type, {}}, false).substr(std::exchange(has_sent_probe_, false) ? 1 : 0) +
                (chunked_ ? "Transfer-Encoding: chunked\r\n\r\n" : "\r\n"));
+}
+
+void http_connection::upgrade(std::uint64_t exchange, ws_upgrade how) {
+  if (!answering_ || exchange != exchange_)
+    return;
+  if (buffer_.size() > 0 || has_sent_probe_)
+    return refuse(http_error(400, "bad_request", "the client did not wait for the answer to its upgrade"));
+  const auto most = std::min(shared_->options.websockets_max, shared_->options.connections_max / 2);
+  if (shared_->websockets.size() >= most)
+    return refuse(http_error(503, "too_many_streams", fmt::format("{} WebSockets are open already", most),
+                             "close one, or ask another node"));
+  const auto forget = [shared = shared_](ws_session* gone) { shared->websockets.erase(gone); };
+  shared_->websockets.insert(accept_websocket(std::move(stream_), std::move(how), forget).get());
+  drop();
 }
 
 void http_connection::watch_client() {

@@ -100,6 +100,13 @@ public:
     return started;
   }
 
+  void upgrade(ws_upgrade how) override {
+    if (!used_.exchange(true))
+      exchange_.post([how = std::move(how)](http_connection& connection, std::uint64_t number) mutable {
+        connection.upgrade(number, std::move(how));
+      });
+  }
+
 private:
   http_exchange exchange_;
   std::atomic<bool> used_{false};

@@ -83,6 +83,8 @@ public:
     const std::vector<http_connection*> all{shared_->live.begin(), shared_->live.end()};
     for (auto* connection : all)
       connection->drop();
+    for (auto* session : std::vector<ws_session*>{shared_->websockets.begin(), shared_->websockets.end()})
+      session->drop();
   }
 
   void use_tls(std::shared_ptr<const tls_context> tls) { shared_->options.tls = std::move(tls); }
@@ -116,10 +118,10 @@ private:
       return turn_away(socket, http_error(403, "forbidden", "this socket serves the node's own user and root only",
                                           "ask as that user, or over TCP with a token"));
     const auto& options = shared_->options;
-    if (shared_->live.size() >= options.connections_max)
+    if (shared_->places_taken() >= options.connections_max)
       make_room();
-    const bool urgent_only = shared_->live.size() >= options.connections_max;
-    if (shared_->live.size() < options.connections_max + options.urgent_max)
+    const bool urgent_only = shared_->places_taken() >= options.connections_max;
+    if (shared_->places_taken() < options.connections_max + options.urgent_max)
       std::make_shared<http_connection>(std::move(socket), shared_, urgent_only)->begin();
     else
       turn_away(socket, too_many_clients());

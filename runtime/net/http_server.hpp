@@ -2,6 +2,7 @@
 
 #include "runtime/base/result.hpp"
 #include "runtime/base/secret.hpp"
+#include "runtime/net/ws_session.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -68,6 +69,10 @@ public:
 
   /// Starts an endless response instead of `send`. The stream may be used from any thread.
   virtual std::shared_ptr<http_stream> stream(int status, std::string content_type) = 0;
+
+  /// Continues as a WebSocket instead of `send`; see ws_request.hpp for the checks that come first. Where that cannot
+  /// be, the client gets an error and the handler is never called.
+  virtual void upgrade(ws_upgrade /*how*/) { send({501, "text/plain", "no WebSocket can be opened this way\n"}); }
 };
 
 using http_handler = std::function<void(http_request request, std::shared_ptr<http_reply> reply)>;
@@ -93,6 +98,9 @@ struct http_server_options {
   /// Hears, on the io_context's thread, each time that a client could not be accepted, for want of open files most
   /// likely. A few are kept in reserve, so that some clients are served all the same. May be empty.
   std::function<void(const std::string& why)> on_accept_failed = {};
+
+  /// WebSockets count among the connections, and take at most so many of their places and never more than half.
+  std::size_t websockets_max = 64;
 };
 
 /// A small HTTP/1.1 server for the control page, health and metrics. Handlers run on the io_context's thread and must
