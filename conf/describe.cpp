@@ -182,9 +182,18 @@ std::string write_value(const field& value) {
 }
 
 std::string_view describe_form(value_form form) noexcept {
-  constexpr std::array<std::string_view, 11> names{
-      "true or false", "a whole number", "a duration",           "a size", "a text", "a name", "a host", "one word",
-      "a list",        "a reference",    "a text or a reference"};
+  constexpr std::array<std::string_view, 12> names{"true or false",
+                                                   "a whole number",
+                                                   "a duration",
+                                                   "a size",
+                                                   "a text",
+                                                   "a name",
+                                                   "a host",
+                                                   "one word",
+                                                   "a list",
+                                                   "a reference",
+                                                   "a text or a reference",
+                                                   "a place"};
   return names[static_cast<std::size_t>(form)];
 }
 
@@ -205,6 +214,8 @@ std::string describe_range(const key& key) {
     return "1 to 32 of a-z, 0-9 and -";
   case value_form::host:
     return "a host name or an address";
+  case value_form::location:
+    return "a city, a cloud region, or latitude and longitude";
   case value_form::choice:
     return fmt::format("one of {}", fmt::join(words_of_key(key, blank.all), ", "));
   case value_form::text_list:

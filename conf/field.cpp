@@ -2,6 +2,7 @@
 
 #include "conf/endpoint_url.hpp"
 #include "conf/loopback.hpp"
+#include "conf/places.hpp"
 #include "conf/scalar.hpp"
 #include "runtime/base/spelling.hpp"
 
@@ -166,10 +167,10 @@ std::optional<std::string> bare_host(const reading& in, std::string_view text) {
 }
 
 /// The entries of a list, with commas between them; none, and a fault, where one is no text.
-std::optional<std::string> joined_entries(const reading& in) {
+std::optional<std::string> joined_entries(const reading& in, std::string_view wanted) {
   std::string all;
   for (const auto& item : in.node.items) {
-    const auto* text = scalar_of(in, item, "a list of HOST:PORT");
+    const auto* text = scalar_of(in, item, wanted);
     if (text == nullptr)
       return std::nullopt;
     all.append(all.empty() ? "" : ",").append(*text);
@@ -177,10 +178,29 @@ std::optional<std::string> joined_entries(const reading& in) {
   return all;
 }
 
+/// A place or its coordinates, these also as a list; none, and a fault, if it is neither.
+std::optional<std::string> location_text(const reading& in) {
+  constexpr std::string_view wanted = "a place or [LATITUDE, LONGITUDE]";
+  std::optional<std::string> text;
+  if (in.node.kind == node_kind::list)
+    text = joined_entries(in, wanted);
+  else if (const auto* scalar = scalar_of(in, in.node, wanted))
+    text = *scalar;
+  if (!text)
+    return std::nullopt;
+  const auto parsed = parse_location(*text);
+  if (parsed)
+    return text;
+  in.fail(fault_code::bad_value, in.node, parsed.fault(), "write a city, a cloud region, or degrees: [35.68, 139.69]");
+  return std::nullopt;
+}
+
 /// The text in the one spelling that is stored; none: its fault is noted.
 std::optional<std::string> normalized_text(const reading& in) {
   if (in.node.kind == node_kind::list && in.of.path == "cluster.seeds")
-    return joined_entries(in);
+    return joined_entries(in, "a list of HOST:PORT");
+  if (in.of.form == value_form::location)
+    return location_text(in);
   const auto* text = scalar_of(in, in.node, describe_form(in.of.form));
   if (text == nullptr)
     return std::nullopt;

@@ -143,6 +143,8 @@ void write_form(object_writer& to, const key& key, const field& value) {
     return to.member("allOf", fmt::format("[{}]", secret_reference_json));
   case value_form::text_or_secret:
     return to.member("anyOf", fmt::format("[{{{}}}, {}]", text_json(key), secret_reference_json));
+  case value_form::location:
+    return to.member("type", R"(["string", "array"])");
   case value_form::text:
     to.member("type", key.path == "cluster.seeds" ? R"(["string", "array"])" : R"("string")");
     if (key.path == "cluster.seeds")

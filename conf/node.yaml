@@ -6,6 +6,7 @@ kind: Node
 node:
   # name: tokyo-1          # in logs, events and metrics; the host's name unless set
   region: local            # `--region tokyo` wins over it
+  # location: [35.68, 139.69]   # on the map; or a city or cloud region. By the region's name unless set
   io_threads: 0            # threads that own exchange connections; 0: one per core
   seed: 0                  # of the jitter, to repeat a run; 0: from the system
 
@@ -40,6 +41,7 @@ drain_timeout: 10s         # a stop takes no longer
 exchanges:
   - name: deribit
     venue: deribit
+    # location: london     # on the map; the venue's site unless set
     url:
       host: 127.0.0.1
       port: 9443

@@ -169,6 +169,7 @@ struct exchange_config {
   limits_config limits;
   deribit_config deribit;
   std::vector<connection_config> connections;
+  std::string location{}; // on the map; empty: the venue's site
 };
 
 inline constexpr std::string_view socket_off = "off";
@@ -223,6 +224,7 @@ struct node_config {
   std::string log_file; // empty: standard error
   std::chrono::milliseconds drain_timeout{10'000};
   std::vector<exchange_config> exchanges;
+  std::string location{}; // on the map; empty: by the region's name
 };
 
 /// What a node runs on without a file: four connections to a simulator on this machine, credentials from the

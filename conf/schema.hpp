@@ -50,6 +50,7 @@ enum class value_form : std::uint8_t {
   text_list, // each entry a channel name, `low` to `high` of them
   secret,    // a reference
   text_or_secret,
+  location, // see places.hpp
 };
 
 /// A byte count among the fields, so that it reads and prints with its unit.

@@ -85,6 +85,13 @@ SCENARIO("a port inside a host is rejected, and so is a CA file without TLS") {
         std::string::npos);
 }
 
+SCENARIO("a location is a place, or coordinates as a list or one text") {
+  for (const auto* written : {"Sao Paulo", "[-23.55, -46.63]", "'23.55S, 46.63W'"})
+    CHECK_MESSAGE(node_with(std::string{"node: {location: "} + written + "}").faults.empty(), written);
+  CHECK(only_error(node_with("node: {location: [139.69, 35.68]}")).find("latitude comes first") != std::string::npos);
+  CHECK(only_error(node_with("node: {location: {lat: 1}}")).find("[LATITUDE, LONGITUDE]") != std::string::npos);
+}
+
 SCENARIO("seeds are a list or one text") {
   CHECK(node_with("cluster: {seeds: [a:1, '[::1]:2']}").config.cluster.seeds == "a:1,[::1]:2");
   CHECK(node_with("cluster: {seeds: 'a:1,b:2'}").config.cluster.seeds == "a:1,b:2");

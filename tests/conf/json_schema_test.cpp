@@ -133,7 +133,7 @@ SCENARIO("the schema takes and refuses each value as the loader does") {
       // The loader also takes numbers and switches in quotes, which an editor should not suggest.
       const bool is_quoted =
           sample.starts_with('\'') && (key.form == value_form::integer || key.form == value_form::boolean);
-      if (is_bare || is_quoted)
+      if (is_bare || is_quoted || key.form == value_form::location) // only the loader knows the places
         continue;
       const auto text = document_with(key, &sample);
       const auto outcome = load_text("f.yaml", text);
