@@ -197,6 +197,8 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
     const bool is_alert = is_own && (each.kind == happened::degraded || each.kind == happened::recovered ||
                                      happened::needs_person(each.kind));
     each.at = now();
+    if (!parts_->picture->has_caught_up) // it happened before this run, at a time that the log does not keep
+      each.fields.push_back(observe::kv("replayed", true));
     if (happened::needs_person(each.kind)) {
       const auto guard = inputs_->board->changing();
       parts_->picture->calls_for_help[each.subject] = each;
