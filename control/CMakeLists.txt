@@ -12,6 +12,10 @@ cafnode_module(control PRECOMPILED caf
           telemetry/telemetry.hpp telemetry/to_event.hpp telemetry/tree_metrics.hpp tree/actor_sight.hpp
           tree/restart_answer.hpp tree/tree_history.hpp tree/tree_json.hpp tree/tree_node.hpp tree/tree_row.hpp
           tree/tree_store.hpp tree/tree_view.hpp view_json.hpp
+          dashboard/dashboard_model.hpp dashboard/dashboard_routes.hpp dashboard/dashboard_service.hpp
+          dashboard/dashboard_source.hpp dashboard/node_meter.hpp dashboard/page_logins.hpp dashboard/route_reader.hpp
+          dashboard/stream_client.hpp dashboard/view_poller.hpp dashboard/watched_view.hpp stream/state_table.hpp
+          stream/subscription_hub.hpp dashboard/dashboard_inputs.hpp dashboard/json_access.hpp
   SOURCES access.cpp api_fault.cpp body_fields.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp cluster/node_routes.cpp
           cluster/cluster_metrics.cpp cluster/member_event.cpp cluster/relay.cpp connection_routes.cpp
           cluster/log_routes.cpp cluster/master_routes.cpp cluster/placement_price.cpp cluster/role_event.cpp
@@ -30,6 +34,10 @@ cafnode_module(control PRECOMPILED caf
           view_json.cpp
     pools/pool_metrics.cpp pools/pool_orders.cpp pools/pool_routes.cpp pools/pool_summary.cpp
     orders/cancel_all_routes.cpp orders/order_refusal.cpp
+          dashboard/dashboard_model.cpp dashboard/dashboard_routes.cpp dashboard/dashboard_service.cpp
+          dashboard/dashboard_source.cpp dashboard/node_meter.cpp dashboard/page_logins.cpp dashboard/route_reader.cpp
+          dashboard/stream_client.cpp dashboard/view_poller.cpp dashboard/watched_view.cpp stream/state_table.cpp
+          stream/subscription_hub.cpp dashboard/page_routes.cpp
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json

@@ -13,6 +13,8 @@
 
 namespace cafnode::control {
 
+struct dashboard_context;
+
 /// One request on its way through a route.
 struct api_call {
   const node_views& views;
@@ -21,6 +23,7 @@ struct api_call {
   net::http_request request;
   std::shared_ptr<net::http_reply> reply;
   std::string name; // what stands in the route's {name}
+  const dashboard_context* dashboard = nullptr;
 
   void answer(std::string json, int status = 200) const { reply->send({status, "application/json", std::move(json)}); }
 
@@ -66,6 +69,7 @@ void get_nodes(api_call& call);
 void post_node_drain(api_call& call);
 void post_node_undrain(api_call& call);
 void post_node_forget(api_call& call);
+void post_node_kill(api_call& call);
 void post_node_promote(api_call& call);
 void post_node_demote(api_call& call);
 void get_master(api_call& call);

@@ -106,6 +106,9 @@ struct control_actions {
 
   /// Cancels many orders, on all nodes. Completes when none is left, or with those that are.
   std::function<void(cancel_all_request, milliseconds deadline, completion<cancel_all_report>)> cancel_all;
+
+  /// Ends this process as a crash would, once the caller has had time to read its answer.
+  std::function<void()> kill_node;
 };
 
 } // namespace cafnode::control

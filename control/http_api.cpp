@@ -2,10 +2,10 @@
 
 #include "control/api_call.hpp"
 #include "control/cluster/relay.hpp"
+#include "control/dashboard/dashboard_routes.hpp"
 #include "control/request_text.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/base/spelling.hpp"
-#include "runtime/cluster/cluster_board.hpp"
 
 #include <fmt/format.h>
 
@@ -30,7 +30,6 @@ struct route {
 
 constexpr bool with_body = true;
 
-constexpr std::chrono::seconds relay_patience{4}; // cafctl waits a little longer
 constexpr std::string_view change = " timeout_ms ";
 constexpr std::string_view of_value = " key epoch if_revision timeout_ms ";
 constexpr std::string_view flags = " follow verbose force attempts all own ";
@@ -51,7 +50,7 @@ constexpr std::array routes{
     route{"GET", "/api/v1/events", "", false, scope::read, " limit since kind follow ", get_events},
     route{"GET", "/api/v1/events/kinds", "", false, scope::read, " ", get_event_kinds},
     route{"GET", "/api/v1/orders", "", false, scope::read,
-          " connection state instrument side attempts all limit after ", get_orders},
+          " connection state instrument side attempts all own limit after ", get_orders},
     route{"GET", "/api/v1/orders/", "", true, scope::read, " connection ", get_order},
     route{"GET", "/api/v1/fills", "", false, scope::read, " limit after own ", get_fills},
     route{"GET", "/api/v1/positions", "", false, scope::read, " ", get_positions},
@@ -82,6 +81,7 @@ constexpr std::array routes{
     route{"POST", "/api/v1/nodes/", "/drain", true, scope::operate, " force timeout_ms ", post_node_drain},
     route{"POST", "/api/v1/nodes/", "/undrain", true, scope::operate, change, post_node_undrain},
     route{"POST", "/api/v1/nodes/", "/forget", true, scope::operate, change, post_node_forget},
+    route{"POST", "/api/v1/nodes/", "/kill", true, scope::operate, change, post_node_kill},
     route{"POST", "/api/v1/nodes/", "/promote", true, scope::operate, change, post_node_promote},
     route{"POST", "/api/v1/nodes/", "/demote", true, scope::operate, change, post_node_demote},
     route{"GET", "/api/v1/master", "", false, scope::read, " ", get_master},
@@ -91,6 +91,13 @@ constexpr std::array routes{
     route{"DELETE", "/api/v1/log/value", "", false, scope::operate, of_value, delete_log_value},
     route{"GET", "/api/v1/log/changes", "", false, scope::read, " prefix after wait_ms ", get_log_changes},
     route{"POST", "/api/v1/log/recover", "", false, scope::operate, change, post_log_recover, with_body},
+    route{"GET", "/api/v1/dashboard", "", false, scope::read, " ", get_dashboard},
+    route{"GET", "/api/v1/dashboard/node", "", false, scope::read, " ", get_dashboard_node},
+    route{"GET", "/api/v1/dashboard/history", "", false, scope::read, " ", get_dashboard_history},
+    route{"GET", "/api/v1/stream", "", false, scope::read, " ", get_stream},
+    route{"GET", "/api/v1/ui/session", "", false, scope::read, " ", get_ui_session},
+    route{"POST", "/api/v1/ui/session", "", false, scope::none, change, post_ui_session, with_body},
+    route{"POST", "/api/v1/ui/links", "", false, scope::read, change, post_ui_link, with_body},
     route{"GET", "/healthz/role", "", false, scope::none, " ", get_role},
     route{"GET", "/livez", "", false, scope::none, " ", get_livez},
     route{"GET", "/healthz", "", false, scope::none, " ", get_livez},
@@ -192,24 +199,12 @@ api_fault no_route(const net::http_request& request, const std::string& methods)
 void relay(const access_rules& rules, const api_call& call, const std::string& node) {
   if (const auto refusal = why_not_allowed(rules, call.request, scope::read)) // also for what is open to all here
     return call.fail(*refusal);
-  if (call.request.method != "GET")
-    return call.fail(bad_request("another node can only be looked at from here", "ask that node itself"));
+  if (call.request.method != "GET" && !is_relayed_write(call.request))
+    return call.fail(bad_request("another node can only be looked at from here, or have an actor killed or restarted",
+                                 "ask that node itself"));
   if (call.request.origin == net::http_origin::tcp && call.request.authorization.empty())
     return call.fail({403, "forbidden", "over TCP it takes a token to look at another node", "use the unix socket"});
-  if (!call.actions.ask_node)
-    return call.fail(
-        {501, "not_implemented", "this node is in no cluster", "see cluster.identity in its configuration"});
-  if (call.views.cluster && call.views.cluster->latest()->find(node) == nullptr)
-    return call.fail({404, "not_found", "no node has the name " + shown(node), "`cafctl node ls` shows all"});
-  call.actions.ask_node(node, question_text(call.request), relay_patience,
-                        [reply = call.reply, node](const base::result<std::string, action_failure>& outcome) {
-                          if (!outcome)
-                            return reply->send(to_response(to_fault(outcome.fault())));
-                          auto answer = read_answer(outcome.value());
-                          reply->send(answer ? std::move(*answer)
-                                             : to_response({502, "bad_answer", node + " answers what cannot be read",
-                                                            "run one version on all nodes"}));
-                        });
+  forward_to_node(call, node);
 }
 
 void dispatch(const access_rules& rules, api_call call) {
@@ -235,7 +230,8 @@ void dispatch(const access_rules& rules, api_call call) {
     call.name = keeps_case ? std::string{*name} : base::to_lower(*name); // of a connection, a pool or a node
     return candidate.answer(call);
   }
-  call.fail(no_route(call.request, methods));
+  if (!serve_page(call))
+    call.fail(no_route(call.request, methods));
 }
 
 } // namespace
@@ -245,12 +241,27 @@ struct http_api::state {
       : views{std::move(what_is)},
         actions{std::move(what_can_be)},
         rules{std::move(who_may)},
-        followers{views.events, views.post} {}
+        hub{std::make_shared<subscription_hub>(views.post)},
+        followers{views.events, hub},
+        dashboard{std::make_shared<dashboard_service>(
+            views, actions, [this](auto request, auto reply) { handle(std::move(request), std::move(reply)); }, hub)} {
+    dashboard->start();
+  }
+
+  void handle(net::http_request request, std::shared_ptr<net::http_reply> reply) {
+    adopt_protocol_token(request);
+    const auto with_session = logins.with_session(rules, request, views.clock->now().wall);
+    const dashboard_context context{dashboard, logins, with_session ? *with_session : rules, with_session.has_value()};
+    dispatch(context.rules, {views, actions, followers, std::move(request), std::move(reply), {}, &context});
+  }
 
   const node_views views;
   const control_actions actions;
   access_rules rules;
+  std::shared_ptr<subscription_hub> hub;
   event_followers followers;
+  std::shared_ptr<dashboard_service> dashboard;
+  page_logins logins;
 };
 
 http_api::http_api(node_views views, control_actions actions, access_rules rules)
@@ -266,8 +277,7 @@ net::http_handler http_api::handler() const {
 }
 
 void http_api::handle(net::http_request request, std::shared_ptr<net::http_reply> reply) const {
-  dispatch(state_->rules,
-           {state_->views, state_->actions, state_->followers, std::move(request), std::move(reply), {}});
+  state_->handle(std::move(request), std::move(reply));
 }
 
 void http_api::know(std::vector<access_token> tokens) {
@@ -275,8 +285,9 @@ void http_api::know(std::vector<access_token> tokens) {
 }
 
 bool is_health(std::string_view path) {
-  return std::any_of(routes.begin(), routes.end(),
-                     [path](const route& each) { return each.needed == scope::none && each.head == path; });
+  return std::any_of(routes.begin(), routes.end(), [path](const route& each) {
+    return each.needed == scope::none && each.method == "GET" && each.head == path;
+  });
 }
 
 std::vector<route_facts> route_table() {

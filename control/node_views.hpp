@@ -38,6 +38,8 @@ class order_records;
 
 namespace cafnode::control {
 
+struct dashboard_inputs;
+
 /// How far the node is in its own life.
 enum class node_stage : std::uint8_t { starting, serving, draining };
 
@@ -77,6 +79,8 @@ struct node_views {
   std::shared_ptr<const cluster::cluster_board> cluster = {}; // null: the node is in none
   std::shared_ptr<const cluster::master_board> master = {};   // likewise
   std::shared_ptr<const pool::pool_board> pools = {};         // likewise
+
+  std::shared_ptr<dashboard_inputs> dashboard = {}; // null: no page, no places and no timers
 };
 
 } // namespace cafnode::control

@@ -97,6 +97,14 @@ node_health health_from(node_stage stage, bool is_well) {
   return is_well ? node_health::ok : node_health::degraded;
 }
 
+void write_state(json_writer& out, const node_views& views, const std::vector<std::string>& wrong) {
+  out.field("state", to_string(health_from(views.stage->load(), wrong.empty())));
+  out.key("why").open_array();
+  for (const auto& each : wrong)
+    out.value(each);
+  out.close_array();
+}
+
 std::int64_t milliseconds_between(base::time_point from, base::time_point to) {
   return std::max<std::int64_t>(0, std::chrono::duration_cast<std::chrono::milliseconds>(to - from).count());
 }
@@ -214,17 +222,16 @@ node_health health_of(const node_views& views) {
   return health_from(views.stage->load(), what_is_wrong(views, total_of(*views.board), views.tree->counts()).empty());
 }
 
+void write_verdict(json_writer& out, const node_views& views) {
+  write_state(out, views, what_is_wrong(views, total_of(*views.board), views.tree->counts()));
+}
+
 std::string status_json(const node_views& views) {
   const base::moment now = views.clock->now();
   const totals sum = total_of(*views.board);
   const tree_counts tree = views.tree->counts();
-  const auto wrong = what_is_wrong(views, sum, tree);
   json_writer out;
-  out.open_object().field("state", to_string(health_from(views.stage->load(), wrong.empty())));
-  out.key("why").open_array();
-  for (const auto& each : wrong)
-    out.value(each);
-  out.close_array();
+  write_state(out.open_object(), views, what_is_wrong(views, sum, tree));
   write_node(out, views.facts, now);
   write_totals(out, sum, deserted_orders(views));
   write_tree_counts(out, tree);

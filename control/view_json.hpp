@@ -19,6 +19,9 @@ enum class node_health : std::uint8_t { ok, degraded, starting, draining };
 /// Why no connection takes a new order, whatever its exchange says; empty: they do.
 [[nodiscard]] std::string why_no_orders(const node_views& views);
 
+/// The members `state` and `why` of the status.
+void write_verdict(json_writer& out, const node_views& views);
+
 /// The body of /api/v1/status.
 [[nodiscard]] std::string status_json(const node_views& views);
 

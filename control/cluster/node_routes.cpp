@@ -1,8 +1,10 @@
 #include "control/api_call.hpp"
 #include "control/cluster/member_event.hpp"
+#include "control/cluster/relay.hpp"
 #include "control/json_writer.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
+#include "runtime/base/spelling.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
 
@@ -134,6 +136,16 @@ void post_node_drain(api_call& call) {
 
 void post_node_undrain(api_call& call) {
   change_member(call, cluster::member_act::undrain);
+}
+
+void post_node_kill(api_call& call) {
+  if (call.name != base::to_lower(call.views.facts.name))
+    return forward_to_node(call, call.name);
+  if (!call.views.chaos || !call.actions.kill_node)
+    return call.fail({403, "chaos_not_allowed", call.name + " allows no faults",
+                      "start it with --allow-chaos, and never one whose orders matter"});
+  call.answer("{\"ok\":true}", 202);
+  call.actions.kill_node();
 }
 
 void post_node_forget(api_call& call) {

@@ -1,7 +1,9 @@
 #include "control/cluster/relay.hpp"
 
-#include "control/api_fault.hpp"
+#include "control/api_call.hpp"
+#include "control/request_text.hpp"
 #include "runtime/base/record_codec.hpp"
+#include "runtime/cluster/cluster_board.hpp"
 
 #include <utility>
 #include <vector>
@@ -9,6 +11,8 @@
 namespace cafnode::control {
 
 namespace {
+
+constexpr std::chrono::seconds relay_patience{4}; // cafctl waits a little longer
 
 class reply_by_text final : public net::http_reply {
 public:
@@ -43,6 +47,29 @@ private:
 
 } // namespace
 
+bool is_relayed_write(const net::http_request& request) {
+  const auto& path = request.path;
+  return request.method == "POST" && (path == "/api/v1/tree/kill" || path == "/api/v1/tree/restart" ||
+                                      (path.starts_with("/api/v1/nodes/") && path.ends_with("/kill")));
+}
+
+void forward_to_node(const api_call& call, const std::string& node) {
+  if (!call.actions.ask_node)
+    return call.fail(
+        {501, "not_implemented", "this node is in no cluster", "see cluster.identity in its configuration"});
+  if (call.views.cluster && call.views.cluster->latest()->find(node) == nullptr)
+    return call.fail({404, "not_found", "no node has the name " + shown(node), "`cafctl node ls` shows all"});
+  call.actions.ask_node(node, question_text(call.request), relay_patience,
+                        [reply = call.reply, node](const base::result<std::string, action_failure>& outcome) {
+                          if (!outcome)
+                            return reply->send(to_response(to_fault(outcome.fault())));
+                          auto answer = read_answer(outcome.value());
+                          reply->send(answer ? std::move(*answer)
+                                             : to_response({502, "bad_answer", node + " answers what cannot be read",
+                                                            "run one version on all nodes"}));
+                        });
+}
+
 std::string question_text(const net::http_request& request) {
   std::vector<std::string> query;
   for (const auto& [name, value] : request.query) {
@@ -52,6 +79,8 @@ std::string question_text(const net::http_request& request) {
   std::string text;
   base::record_writer to{text};
   to(request.path, query);
+  if (is_relayed_write(request))
+    to(request.method, request.body);
   return text;
 }
 
@@ -60,9 +89,13 @@ std::optional<net::http_request> read_question(std::string_view text) {
   std::vector<std::string> query;
   base::record_reader from{text};
   from(request.path, query);
-  if (!from.is_good() || query.size() % 2 != 0)
-    return std::nullopt;
   request.method = "GET";
+  if (!from.rest().empty()) {
+    from(request.method, request.body);
+    request.headers.emplace_back("x-caf-node", "1");
+  }
+  if (!from.is_good() || query.size() % 2 != 0 || (request.method != "GET" && !is_relayed_write(request)))
+    return std::nullopt;
   request.origin = net::http_origin::local; // the other node has asked who it is
   for (std::size_t at = 0; at < query.size(); at += 2)
     request.query.emplace_back(std::move(query[at]), std::move(query[at + 1]));

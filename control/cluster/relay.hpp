@@ -11,7 +11,16 @@
 /// How one node's control API asks another's: requests and answers as texts that travel between nodes.
 namespace cafnode::control {
 
-/// Only what reads: the method, the path and the query.
+struct api_call;
+
+/// Whether it is one of the few writes that a node carries out for another: they kill or restart, and move no order.
+[[nodiscard]] bool is_relayed_write(const net::http_request& request);
+
+/// Has that node answer the call, which this one has allowed.
+void forward_to_node(const api_call& call, const std::string& node);
+
+/// The path and the query; of a relayed write also the method and the body. An older node takes that for a GET, and
+/// refuses it.
 [[nodiscard]] std::string question_text(const net::http_request& request);
 [[nodiscard]] std::optional<net::http_request> read_question(std::string_view text);
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace cafnode::control {
 
@@ -14,9 +15,44 @@ constexpr std::size_t queue_max = 4'096; // events that wait for one follower
 constexpr std::size_t batch_max = 256;   // written before others get their turn on the control thread
 constexpr std::size_t kept_max = 100'000;
 
-bool matches(const observe::event& happened, const std::string& kind) {
-  return kind.empty() || happened.kind == kind;
+bool matches(const observe::event& happened, std::string_view kinds) {
+  for (auto rest = kinds; !rest.empty();) {
+    const auto kind = rest.substr(0, rest.find(','));
+    if (kind == happened.kind)
+      return true;
+    rest.remove_prefix(std::min(kind.size() + 1, rest.size()));
+  }
+  return kinds.empty();
 }
+
+std::string lost_line(std::uint64_t count) {
+  return count == 0 ? std::string{} : fmt::format("{{\"lost\":{}}}\n", count);
+}
+
+/// The events after number `seen`, a batch of JSON lines at a time.
+class event_lines final : public feed {
+public:
+  event_lines(std::shared_ptr<observe::event_subscription> queue, std::string kinds, std::uint64_t seen)
+      : queue_{std::move(queue)}, kinds_{std::move(kinds)}, seen_{seen} {}
+
+  std::optional<std::string> next() override {
+    const auto batch = queue_->take(batch_max);
+    if (batch.empty())
+      return std::nullopt;
+    std::string lines; // may stay empty; the hub then asks again in its next turn
+    for (const auto& happened : batch)
+      if (happened->seq > seen_ && matches(*happened, kinds_))
+        lines += observe::to_json(*happened) + "\n";
+    const auto lost = queue_->lost();
+    return lines + lost_line(lost - std::exchange(lost_, lost));
+  }
+
+private:
+  std::shared_ptr<observe::event_subscription> queue_;
+  std::string kinds_;
+  std::uint64_t seen_;
+  std::uint64_t lost_ = 0; // reported already
+};
 
 } // namespace
 
@@ -34,77 +70,55 @@ matching_events events_matching(const observe::event_log& log, const event_filte
   return found;
 }
 
-struct event_followers::follower : std::enable_shared_from_this<event_followers::follower> {
-  void write(const observe::event_ptr& happened) {
-    if (happened->seq > seen && matches(*happened, kind))
-      is_there = is_there && stream->write(observe::to_json(*happened) + "\n");
-    seen = std::max(seen, happened->seq);
-  }
+struct event_followers::follower final : outlet {
+  [[nodiscard]] bool is_open() const override { return is_there; }
 
-  void tell_lost(std::uint64_t count) {
-    if (count > 0)
-      is_there = is_there && stream->write(fmt::format("{{\"lost\":{}}}\n", count));
-  }
+  /// The stream has a bound of its own, at which it drops its reader.
+  [[nodiscard]] bool has_room() const override { return true; }
 
-  void drain() {
-    if (!is_there || !subscription)
-      return;
-    const auto batch = subscription->take(batch_max);
-    for (const auto& happened : batch)
-      write(happened);
-    const std::uint64_t lost_by_now = subscription->lost();
-    tell_lost(lost_by_now - lost);
-    lost = lost_by_now;
-    if (!is_there)
-      subscription.reset();
-    else if (batch.size() == batch_max)
-      post([weak = weak_from_this()] { drain(weak); });
-  }
+  void send(std::string lines) override { is_there = is_there && (lines.empty() || stream->write(lines)); }
 
-  static void drain(const std::weak_ptr<follower>& whose) {
-    if (const auto alive = whose.lock())
-      alive->drain();
-  }
-
-  std::string kind;
-  post_function post;
   std::shared_ptr<net::http_stream> stream;
-  std::shared_ptr<observe::event_subscription> subscription;
-  std::uint64_t seen = 0; // the number of the last event that was looked at
-  std::uint64_t lost = 0; // told already
+  subscription_hub::client_id id = 0;
   bool is_there = true;
 };
 
 event_followers::event_followers(std::shared_ptr<observe::event_log> log, post_function post)
-    : log_{std::move(log)}, post_{std::move(post)} {
-  CAFNODE_INVARIANT(log_ != nullptr && post_ != nullptr, "followers of events need a log and a thread");
+    : event_followers{std::move(log), post ? std::make_shared<subscription_hub>(std::move(post)) : nullptr} {}
+
+event_followers::event_followers(std::shared_ptr<observe::event_log> log, std::shared_ptr<subscription_hub> hub)
+    : log_{std::move(log)}, hub_{std::move(hub)} {
+  CAFNODE_INVARIANT(log_ != nullptr && hub_ != nullptr, "followers of events need a log and a thread");
 }
 
 bool event_followers::add(const std::shared_ptr<net::http_reply>& reply, event_filter filter) {
   forget_those_gone();
-  const auto joined = std::make_shared<follower>();
-  joined->kind = filter.kind;
-  joined->post = post_;
-  const std::weak_ptr<follower> weak = joined;
   // Subscribed before the past is read, so that nothing falls between the two; what comes twice is told by its number.
-  joined->subscription = log_->subscribe(queue_max, [weak, post = post_] { post([weak] { follower::drain(weak); }); });
-  if (!joined->subscription)
+  auto subscription = log_->subscribe(queue_max, hub_->waker());
+  if (!subscription)
     return false;
+  const auto joined = std::make_shared<follower>();
   joined->stream = reply->stream(200, "application/x-ndjson");
   filter.kept = event_filter::end::newest;
   filter.limit = std::min(filter.since == 0 ? filter.limit : past_max, past_max);
   const matching_events past = events_matching(*log_, filter);
-  joined->tell_lost(filter.since == 0 ? 0 : past.left_out);
+  joined->send(lost_line(filter.since == 0 ? 0 : past.left_out));
   for (const auto& happened : past.page.events)
-    joined->write(happened);
-  joined->seen = std::max(joined->seen, past.page.last_seq);
+    joined->send(observe::to_json(*happened) + "\n");
+  joined->id = hub_->add(joined);
+  hub_->subscribe(joined->id, "events",
+                  std::make_unique<event_lines>(std::move(subscription), filter.kind, past.page.last_seq));
   followers_.push_back(joined);
   return true;
 }
 
 void event_followers::forget_those_gone() {
-  // A blank line means nothing to a reader of JSON lines, and tells whether there still is one.
-  std::erase_if(followers_, [](const auto& each) { return !each->is_there || !each->stream->write("\n"); });
+  std::erase_if(followers_, [this](const auto& each) {
+    each->send("\n"); // means nothing to a reader of JSON lines, and tells whether there still is one
+    if (!each->is_there)
+      hub_->remove(each->id);
+    return !each->is_there;
+  });
 }
 
 } // namespace cafnode::control

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "control/node_views.hpp"
+#include "control/stream/subscription_hub.hpp"
 #include "runtime/net/http_server.hpp"
 
 #include <cstdint>
@@ -17,7 +18,7 @@ struct event_filter {
   std::uint64_t since = 0; // only those behind this number
   std::size_t limit = 100; // of those that are there already
   end kept = end::newest;  // which of them, when there are more
-  std::string kind;        // empty: every kind
+  std::string kind;        // one, or several between commas; empty: every kind
 };
 
 /// Some of the events that are there already, oldest first.
@@ -33,6 +34,7 @@ struct matching_events {
 class event_followers {
 public:
   event_followers(std::shared_ptr<observe::event_log> log, post_function post);
+  event_followers(std::shared_ptr<observe::event_log> log, std::shared_ptr<subscription_hub> hub);
 
   /// The most of the past that one follower is sent: what fits into a stream that nobody has read from yet.
   static constexpr std::size_t past_max = 2'000;
@@ -46,7 +48,7 @@ private:
   void forget_those_gone();
 
   std::shared_ptr<observe::event_log> log_;
-  post_function post_;
+  std::shared_ptr<subscription_hub> hub_;
   std::vector<std::shared_ptr<follower>> followers_;
 };
 

@@ -3,6 +3,7 @@
 #include "control/events/event_pages.hpp"
 #include "control/json_writer.hpp"
 #include "control/request_reader.hpp"
+#include "runtime/net/ws_request.hpp"
 
 #include <fmt/format.h>
 
@@ -14,6 +15,7 @@ namespace {
 
 constexpr std::uint64_t events_default = 100;
 constexpr std::uint64_t events_max = 10'000;
+constexpr std::size_t kinds_max = 64;
 constexpr std::size_t kind_shown_max = 40; // bytes of one that is not there
 
 reading<event_filter> read_filter(const net::http_request& request) {
@@ -27,10 +29,13 @@ reading<event_filter> read_filter(const net::http_request& request) {
   filter.limit = limit.value();
   filter.since = since.value();
   filter.kept = request.query_value("since").empty() ? event_filter::end::newest : event_filter::end::oldest;
-  const auto kind = read_text(request, "kind", text_kind::word);
-  if (!kind)
-    return base::failure{kind.fault()};
-  filter.kind = kind.value();
+  filter.kind = request.query_value("kind");
+  if (net::header_entries(filter.kind).size() > kinds_max)
+    return base::failure{bad_request(fmt::format("kind lists more than {} kinds", kinds_max))};
+  for (const auto kind : net::header_entries(filter.kind))
+    if (const auto why = why_not(text_kind::word, kind))
+      return base::failure{bad_request("kind " + *why)};
+  filter.kind = fmt::format("{}", fmt::join(net::header_entries(filter.kind), ","));
   return filter;
 }
 
@@ -40,9 +45,10 @@ void get_events(api_call& call) {
   const auto filter = read_filter(call.request);
   if (!filter)
     return call.fail(filter.fault());
-  if (const std::string& kind = filter.value().kind; !kind.empty() && !is_event_kind(*call.views.events, kind))
-    return call.fail(bad_request(fmt::format("there is no kind of event '{}'", kind.substr(0, kind_shown_max)),
-                                 fmt::format("the kinds are {}", fmt::join(event_kinds(*call.views.events), ", "))));
+  for (const auto kind : net::header_entries(filter.value().kind))
+    if (!is_event_kind(*call.views.events, kind))
+      return call.fail(bad_request(fmt::format("there is no kind of event '{}'", kind.substr(0, kind_shown_max)),
+                                   fmt::format("the kinds are {}", fmt::join(event_kinds(*call.views.events), ", "))));
   if (!has_flag(call.request, "follow"))
     return answer_in_turns(call.views.post, call.reply, events_matching(*call.views.events, filter.value()),
                            filter.value().since == 0);

@@ -223,9 +223,12 @@ void get_orders(api_call& call) {
   if (!filter)
     return call.fail(filter.fault());
   const std::string& wanted = filter.value().connection;
-  if (const auto behind = not_read_yet(call.views, wanted))
+  const bool only_own = has_flag(call.request, "own");
+  if (const auto behind = only_own ? std::nullopt : not_read_yet(call.views, wanted))
     return call.fail(*behind);
-  const auto holders = order_holders(call.views);
+  auto holders = order_holders(call.views);
+  if (only_own)
+    std::erase_if(holders, [](const order_holder& each) { return !each.pool.empty(); });
   if (!wanted.empty() &&
       std::ranges::none_of(holders, [&](const order_holder& each) { return each.is_called(wanted); }))
     return call.fail(no_such_connection(wanted));

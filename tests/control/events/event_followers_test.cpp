@@ -65,6 +65,14 @@ SCENARIO("events of one kind are picked out") {
   CHECK(page->at("/events/2") == "none");
 }
 
+SCENARIO("events of several kinds are picked out") {
+  api_rig rig;
+  for (const auto* kind : {"silent", "phase_changed", "refused"})
+    rig.happened(kind);
+  CHECK(rig.ask("GET", "/api/v1/events?kind=silent,refused")->at("/events/1/seq") == "3");
+  CHECK(rig.ask("GET", "/api/v1/events?kind=silent,slient")->response.status == 400);
+}
+
 SCENARIO("bad questions about events are refused") {
   api_rig rig;
   CHECK(rig.ask("GET", "/api/v1/events?since=x")->response.status == 400);

@@ -1,0 +1,87 @@
+#include "control/dashboard/page_logins.hpp"
+
+#include "runtime/net/signing.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+// A session token is session.EXPIRY_MS.NONCE and then, for each of its scopes, .SIGNATURE of what stands before these.
+namespace cafnode::control {
+
+namespace {
+
+constexpr std::string_view bearer_scheme = "Bearer ";
+constexpr std::string_view session_prefix = "session.";
+constexpr std::size_t signature_length = 32; // hex digits
+constexpr std::size_t session_length_max = 256;
+
+std::vector<std::string_view> dotted_parts(std::string_view text) {
+  std::vector<std::string_view> parts;
+  while (!text.empty()) {
+    parts.push_back(text.substr(0, text.find('.')));
+    text.remove_prefix(std::min(parts.back().size() + 1, text.size()));
+  }
+  return parts;
+}
+
+} // namespace
+
+page_logins::page_logins() : process_key_{net::random_hex(32)} {}
+
+std::string page_logins::create_link(std::vector<scope> scopes, base::time_point expires) {
+  if (links_.size() >= links_max)
+    links_.erase(links_.begin());
+  auto code = net::random_hex(16);
+  links_.push_back({base::secret{code}, std::move(scopes), expires});
+  return code;
+}
+
+std::optional<std::string> page_logins::redeem(std::string_view code, const access_rules& rules, base::moment now) {
+  std::erase_if(links_, [now](const link& each) { return each.expires <= now.steady; });
+  const auto found = std::ranges::find_if(
+      links_, [code](const link& each) { return base::equal_in_constant_time(each.code.reveal(), code); });
+  if (found == links_.end())
+    return std::nullopt;
+  const auto claim =
+      fmt::format("{}{}.{}", session_prefix, base::to_unix_ms(now.wall + session_lifetime), net::random_hex(8));
+  auto token = claim;
+  for (const auto granted : found->scopes)
+    token += "." + signature(rules, granted, claim);
+  links_.erase(found);
+  return token;
+}
+
+std::string page_logins::signature(const access_rules& rules, scope granted, std::string_view claim) const {
+  const auto configured = std::ranges::find(rules.tokens, granted, &access_token::good_for);
+  const auto& key = configured != rules.tokens.end() ? configured->text : process_key_;
+  return net::hmac_hex(key.reveal(), fmt::format("{} {}", claim, to_string(granted))).substr(0, signature_length);
+}
+
+std::optional<access_rules> page_logins::with_session(const access_rules& rules, const net::http_request& request,
+                                                      base::wall_time now) const {
+  if (request.authorization.size() != 1 || !request.authorization.front().reveal().starts_with(bearer_scheme))
+    return std::nullopt;
+  const auto token = request.authorization.front().reveal().substr(bearer_scheme.size());
+  if (!token.starts_with(session_prefix) || token.size() > session_length_max)
+    return std::nullopt;
+  const auto parts = dotted_parts(token);
+  std::int64_t expires_ms = 0;
+  if (parts.size() > 3)
+    std::from_chars(parts[1].data(), parts[1].data() + parts[1].size(), expires_ms);
+  if (expires_ms <= base::to_unix_ms(now))
+    return std::nullopt;
+  const std::string_view claim{token.data(), parts[2].data() + parts[2].size()};
+  auto widened = rules;
+  for (const auto granted : {scope::read, scope::operate, scope::trade}) {
+    const auto expected = signature(rules, granted, claim);
+    const auto matches = [&expected](std::string_view given) { return base::equal_in_constant_time(expected, given); };
+    if (std::any_of(parts.begin() + 3, parts.end(), matches))
+      widened.tokens.push_back({base::secret{std::string{token}}, granted});
+  }
+  return widened.tokens.size() > rules.tokens.size() ? std::optional{std::move(widened)} : std::nullopt;
+}
+
+} // namespace cafnode::control

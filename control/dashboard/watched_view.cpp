@@ -1,0 +1,166 @@
+#include "control/dashboard/watched_view.hpp"
+
+#include "control/dashboard/json_access.hpp"
+#include "control/request_text.hpp"
+
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <utility>
+#include <vector>
+
+namespace cafnode::control {
+
+struct view_kind {
+  std::string_view name;
+  std::string_view path; // ends in '/' if the parameter `name` completes it
+  std::string_view list{};
+  std::array<std::string_view, 2> key{};
+};
+
+namespace {
+
+constexpr std::array view_kinds{
+    view_kind{"node", "/api/v1/dashboard/node"},
+    view_kind{"history", "/api/v1/dashboard/history"},
+    view_kind{"master", "/api/v1/master"},
+    view_kind{"tree", "/api/v1/tree", "rows", {"path"}},
+    view_kind{"actor", "/api/v1/tree/show"},
+    view_kind{"connections", "/api/v1/connections", "connections", {"name"}},
+    view_kind{"pools", "/api/v1/pools", "pools", {"name"}},
+    view_kind{"orders", "/api/v1/orders", "orders", {"connection", "number"}},
+    view_kind{"order", "/api/v1/orders/"},
+    view_kind{"fills", "/api/v1/fills", "fills", {"number"}},
+    view_kind{"positions", "/api/v1/positions", "positions", {"account", "instrument"}},
+    view_kind{"events", "/api/v1/events", "events"},
+    view_kind{"event_kinds", "/api/v1/events/kinds"},
+    view_kind{"config", "/api/v1/config"},
+    view_kind{"config_history", "/api/v1/config/history", "versions", {"version"}},
+    view_kind{"config_version", "/api/v1/config/version"},
+    view_kind{"config_diff", "/api/v1/config/diff"},
+};
+
+api_fault no_such_view(std::string_view name) {
+  std::vector<std::string_view> names{"dashboard"};
+  for (const auto& each : view_kinds)
+    names.push_back(each.name);
+  return bad_request(fmt::format("there is no view '{}'", shown(name)),
+                     fmt::format("the views are {}", fmt::join(names, ", ")));
+}
+
+std::string row_key(const view_kind& kind, const boost::json::value& row) {
+  std::string key;
+  for (const auto field : kind.key)
+    if (const auto& part = json_access::member(row, field); !part.is_null())
+      key += (key.empty() ? "" : "/") + (part.is_string() ? json_access::text(row, field) : serialize(part));
+  return key;
+}
+
+boost::json::value error_head(const boost::json::value& body) {
+  auto error = json_access::member(body, "error");
+  if (!error.is_object())
+    error = boost::json::object{{"code", "bad_answer"}, {"message", "the response cannot be read"}};
+  return boost::json::object{{"error", std::move(error)}};
+}
+
+} // namespace
+
+watched_view::watched_view(const view_kind& kind, view_request wanted, std::uint64_t limit)
+    : kind_{&kind}, wanted_{std::move(wanted)}, limit_{limit} {}
+
+base::result<watched_view, api_fault> watched_view::open(view_request wanted) {
+  const auto* kind = std::ranges::find(view_kinds, wanted.view, &view_kind::name);
+  if (kind == view_kinds.end())
+    return base::failure{no_such_view(wanted.view)};
+  std::uint64_t limit = rows_default;
+  if (const auto given = wanted.query.extract("limit")) {
+    const auto& digits = given.mapped();
+    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), limit);
+    if (error != std::errc{} || end != digits.data() + digits.size() || limit == 0 || limit > rows_max)
+      return base::failure{bad_request(fmt::format("limit is not a number from 1 to {}", rows_max))};
+  }
+  if (wanted.query.contains("follow") || wanted.query.contains("since"))
+    return base::failure{bad_request("a view follows its route by itself, and takes neither follow nor since")};
+  if (kind->path.ends_with('/') && wanted.query["name"].empty())
+    return base::failure{bad_request("this view needs the parameter name")};
+  return watched_view{*kind, std::move(wanted), limit};
+}
+
+net::http_request watched_view::next_request() const {
+  net::http_request request;
+  request.path = kind_->path;
+  request.query.assign(wanted_.query.begin(), wanted_.query.end());
+  if (request.path.ends_with('/'))
+    request.path += wanted_.query.at("name");
+  request.query.emplace_back("limit", std::to_string(limit_));
+  if (events_read_ != 0)
+    request.query.emplace_back("since", std::to_string(events_read_));
+  return request;
+}
+
+void watched_view::absorb(const net::http_response& response, base::wall_time now) {
+  boost::system::error_code ignored;
+  head_ = boost::json::parse(response.body, ignored);
+  std::optional<state_table::rows> rows{std::in_place};
+  if (response.status != 200 || !head_.is_object()) {
+    head_ = error_head(head_);
+    events_read_ = 0;
+  } else if (kind_->name == "events") {
+    rows = take_events();
+  } else if (!kind_->list.empty()) {
+    rows = take_list();
+  }
+  if (!rows)
+    return;
+  (*rows)["#"] = serialize(head_);
+  (*rows)["#at"] = std::to_string(base::to_unix_ms(now));
+  table_.replace(std::move(*rows));
+}
+
+state_table::rows watched_view::take_list() {
+  state_table::rows rows;
+  boost::json::array order;
+  auto& head = head_.get_object();
+  if (auto* entries = head[kind_->list].if_array())
+    for (auto& entry : *entries) {
+      if (auto* fields = entry.if_object()) { // they would change every row at every read; `since` says the same
+        fields->erase("in_state_ms");
+        fields->erase("in_phase_ms");
+      }
+      auto key = row_key(*kind_, entry);
+      if (rows.emplace(key, serialize(entry)).second)
+        order.emplace_back(key);
+    }
+  head.erase(kind_->list);
+  head["order"] = std::move(order);
+  return rows;
+}
+
+/// Only what is new is read. None: more has happened than one response holds, or the node has restarted. The next
+/// request then reads the latest events anew, so the table never has a gap.
+std::optional<state_table::rows> watched_view::take_events() {
+  const auto& fresh = json_access::list(head_, "events");
+  const auto last = json_access::number(head_, "last_seq");
+  const auto before = std::exchange(events_read_, last);
+  if (before != 0 && (fresh.size() >= limit_ || last < before || json_access::member(head_, "gap") == true)) {
+    events_read_ = 0;
+    return std::nullopt;
+  }
+  if (before == 0)
+    events_.clear();
+  for (const auto& each : fresh)
+    events_[json_access::number(each, "seq")] = serialize(each);
+  while (events_.size() > limit_)
+    events_.erase(events_.begin());
+  head_ = boost::json::object{{"last_seq", last}};
+  state_table::rows rows;
+  for (const auto& [number, json] : events_)
+    rows.emplace(std::to_string(number), json);
+  return rows;
+}
+
+} // namespace cafnode::control

@@ -1,0 +1,161 @@
+#include "control/dashboard/dashboard_model.hpp"
+#include "control/dashboard/view_poller.hpp"
+#include "tests/control/api_rig.hpp"
+
+#include <boost/json/parse.hpp>
+#include <doctest/doctest.h>
+
+#include <string>
+#include <vector>
+
+using namespace cafnode;
+using namespace std::chrono_literals;
+using control::view_poller;
+using control::watched_view;
+
+namespace {
+
+boost::json::object rows_after(watched_view& view, std::string body, int status = 200) {
+  view.absorb({status, "application/json", std::move(body)}, {});
+  return boost::json::parse(view.table().message_since(0, "t")).at("rows").as_object();
+}
+
+struct poller_fixture {
+  auto watch(const std::string& node, std::size_t number = 0) {
+    return poller->watch({"tree", node, {{"path", std::to_string(number)}}});
+  }
+
+  void answer_all() {
+    for (const auto& done : std::exchange(reads, {}))
+      done({200, "application/json", "{}"});
+  }
+
+  std::shared_ptr<test::hand_clock> clock = std::make_shared<test::hand_clock>();
+  base::duration cost{};
+  std::vector<std::function<void(const net::http_response&)>> reads;
+  std::shared_ptr<view_poller> poller = std::make_shared<view_poller>(
+      clock,
+      [this](const std::string&, const net::http_request&, auto done) {
+        clock->pass(cost);
+        reads.push_back(std::move(done));
+      },
+      [] {});
+};
+
+} // namespace
+
+TEST_CASE("a view has a row for each entry, and none after an error") {
+  auto view = watched_view::open({"tree", "a", {}}).value();
+  const auto rows = rows_after(view, R"({"rows":[{"path":"z","in_state_ms":5},{"path":"y"}],"next":"y"})");
+  CHECK(rows.at("z") == boost::json::parse(R"({"path":"z"})"));
+  CHECK(rows.at("#") == boost::json::parse(R"({"order":["z","y"],"next":"y"})"));
+  const auto failed = rows_after(view, R"({"error":{"code":"unavailable"}})", 503);
+  CHECK_FALSE(failed.contains("z"));
+  CHECK(failed.at("#").at("error").at("code") == "unavailable");
+  CHECK(rows_after(view, "[no json").at("#").at("error").at("code") == "bad_answer");
+}
+
+TEST_CASE("a view that cannot be had is refused") {
+  CHECK(watched_view::open({"trees", "a", {}}).fault().hint.find("tree,") != std::string::npos);
+  CHECK_FALSE(watched_view::open({"tree", "a", {{"limit", "501"}}}).has_value());
+  CHECK_FALSE(watched_view::open({"events", "a", {{"follow", "1"}}}).has_value());
+  CHECK_FALSE(watched_view::open({"order", "a", {}}).has_value());
+}
+
+TEST_CASE("events are read from where the view has come to, and anew rather than with a gap") {
+  auto view = watched_view::open({"events", "a", {{"limit", "2"}}}).value();
+  rows_after(view, R"({"events":[{"seq":1},{"seq":2}],"last_seq":3})");
+  CHECK(view.next_request().query_value("since") == "3");
+  const auto rows = rows_after(view, R"({"events":[{"seq":4}],"last_seq":4})");
+  CHECK((!rows.contains("1") && rows.contains("2") && rows.contains("4")));
+  SUBCASE("a burst") {
+    rows_after(view, R"({"events":[{"seq":5},{"seq":6}],"last_seq":9})");
+  }
+  SUBCASE("a restart") {
+    rows_after(view, R"({"events":[],"last_seq":1})");
+  }
+  CHECK(view.next_request().query_value("since").empty());
+  CHECK_FALSE(rows_after(view, R"({"events":[{"seq":9}],"last_seq":9})").contains("4"));
+}
+
+TEST_CASE_FIXTURE(poller_fixture, "a view is read once a second for all who hold it, and no more when nobody does") {
+  auto one = watch("a").value(), other = watch("a").value();
+  poller->poll();
+  CHECK(reads.size() == 1);
+  answer_all();
+  poller->poll();
+  CHECK(reads.empty());
+  clock->pass(1s);
+  poller->poll();
+  CHECK(reads.size() == 1);
+  answer_all();
+  one = other = nullptr;
+  clock->pass(1s);
+  poller->poll();
+  CHECK(reads.empty());
+}
+
+TEST_CASE_FIXTURE(poller_fixture, "views, and the reads that wait for one node, are bounded") {
+  std::vector<std::shared_ptr<const watched_view>> held;
+  while (held.size() < view_poller::views_max)
+    held.push_back(watch("frozen", held.size()).value());
+  CHECK(watch("other").fault().code == "too_many_views");
+  held.push_back(poller->watch({"node", "other", {}}, true).value());
+  poller->poll();
+  CHECK(reads.size() == view_poller::reads_per_node_max + 1);
+}
+
+TEST_CASE_FIXTURE(poller_fixture, "costly views get a fifth of the thread") {
+  cost = 50ms;
+  std::vector<std::shared_ptr<const watched_view>> held;
+  while (held.size() < 100)
+    held.push_back(watch("a", held.size()).value());
+  std::size_t started = 0;
+  for (const auto end = clock->at.steady + 10s; clock->at.steady < end; clock->pass(20ms)) {
+    poller->poll();
+    started += reads.size();
+    answer_all();
+  }
+  CHECK(started <= 41);
+  CHECK(started >= 35);
+}
+
+TEST_CASE("the dashboard shows nothing old of a dead node but its place, and reads an older node's gossip") {
+  const control::dashboard_parts parts{
+      boost::json::parse(R"({"nodes":[
+        {"name":"dead","region":"x","state":"down","health":{"cpu_permille":5},"sees":[{"node":"old"}]},
+        {"name":"old","region":"tokyo","state":"up","health":{"exchanges":[{"name":"e","round_trip_us":7}]}}]})"),
+      boost::json::parse(R"({"master":"old"})"),
+      boost::json::parse(R"({"pools":[{"name":"p","connections":[{"node":"dead","open":3}]}]})"),
+      {{"dead",
+        {boost::json::parse(R"({"location":{"latitude":1},"orders":{"sent":9,"own_open":4},
+                                "exchanges":[{"name":"e","venue":"deribit","round_trip_us":5}]})"),
+         true}}}};
+  const boost::json::value dashboard = control::build_dashboard(parts);
+  CHECK(dashboard.at_pointer("/nodes/0/location/latitude") == 1);
+  CHECK(dashboard.at_pointer("/nodes/0/health").is_null());
+  CHECK(dashboard.at_pointer("/nodes/0/links").as_array().empty());
+  CHECK(dashboard.at_pointer("/nodes/0/orders/sent").is_null());
+  CHECK(dashboard.at_pointer("/nodes/0/orders/open") == 3);
+  CHECK(dashboard.at_pointer("/exchanges/0/links/0/round_trip_us").is_null());
+  CHECK(dashboard.at_pointer("/nodes/1/location/name") == "tokyo");
+  CHECK(dashboard.at_pointer("/exchanges/0/links/1/round_trip_us") == 7);
+}
+
+TEST_CASE("orders sent stay counted when their connection has moved away") {
+  test::api_rig rig;
+  const auto record = rig.connection("alpha", session::phase::live);
+  record->counters.orders_sent = 2;
+  CHECK(rig.ask("GET", "/api/v1/dashboard")->at("/nodes/0/orders/sent") == "2");
+  record->counters.orders_sent = 3;
+  rig.board->close("alpha");
+  const auto dashboard = rig.ask("GET", "/api/v1/dashboard");
+  CHECK(dashboard->at("/nodes/0/orders/sent") == "3");
+  CHECK(dashboard->at("/cluster/master") == "tokyo-1");
+}
+
+TEST_CASE("a build without the page says so") {
+  const auto answer = test::api_rig{}.ask("GET", "/")->response;
+  CHECK(answer.status == 404);
+  CHECK(answer.body.find("built without its dashboard page") != std::string::npos);
+}
