@@ -24,7 +24,7 @@ set(cafnode_folders
   runtime/host
   runtime/consensus runtime/cluster
   actors/session actors/pool
-  control
+  control web
   apps sim chaos bench
   tests)
 if(CAFNODE_LIBRARY_ONLY)

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Installs the packages that caf-node builds with and that are missing. For Debian 12 and 13; Ubuntu 24.04 is untried.
 #
-#   scripts/setup.sh          what building, testing and running need
+#   scripts/setup.sh          what building and running need
+#   scripts/setup.sh --test   also Chromium (the page's tests)
 #   scripts/setup.sh --full   also clang with its sanitizers' runtime (fuzzing), clang-format 14 (the format check),
-#                             Erlang (supervision beside OTP's), and Node.js with npm where there is none (the check
-#                             with a public client library), iproute2 and nftables (a cluster in network namespaces),
+#                             Erlang (supervision beside OTP's), iproute2 and nftables (a cluster in namespaces),
 #                             and the linters: clang-tidy, flake8, mypy, shellcheck
 #
 # Asks nothing, and changes nothing when all is there. As root, or with sudo.
@@ -27,15 +27,20 @@ needed_packages() {
   printf '%s\n' g++ cmake ninja-build ccache pkg-config python3 openssl ca-certificates \
     libcaf-dev libc-ares-dev libssl-dev libfmt-dev libspdlog-dev libyaml-cpp-dev libsimdjson-dev prometheus-cpp-dev \
     libsqlite3-dev libcli11-dev doctest-dev
+  # For the page. Wherever they come from: another archive's Node.js does not stand beside Debian's npm.
+  if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
+    printf '%s\n' nodejs npm
+  fi
+}
+
+# The page's tests are skipped without a browser.
+test_packages() {
+  command -v chromium >/dev/null || printf '%s\n' chromium fonts-dejavu-core
 }
 
 # Wanted only for --full; where the archive has no such package, that step of the full run is skipped and says so.
 full_packages() {
   printf '%s\n' clang clang-format-14 erlang-base iproute2 nftables libraft-dev clang-tidy flake8 mypy shellcheck
-  # Wherever they come from: another archive's Node.js does not stand beside Debian's npm.
-  if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
-    printf '%s\n' nodejs npm
-  fi
   local major
   major=$(apt-cache depends clang 2>/dev/null | sed -n 's/.*Depends: clang-\([0-9]*\)$/\1/p' | head -n 1)
   printf '%s\n' "libclang-rt-${major:-14}-dev"
@@ -91,16 +96,18 @@ install_packages() {
 }
 
 main() {
-  local full=no
+  local full=no test=no
   case "${1:-}" in
     "") ;;
-    --full) full=yes ;;
-    *) say "usage: scripts/setup.sh [--full]"; exit 2 ;;
+    --test) test=yes ;;
+    --full) full=yes test=yes ;;
+    *) say "usage: scripts/setup.sh [--test | --full]"; exit 2 ;;
   esac
   command -v dpkg-query >/dev/null || die "this is not Debian or Ubuntu; CONTRIBUTING.md lists what to install by hand"
 
   local -a wanted missing
   mapfile -t wanted < <(needed_packages)
+  [[ $test == no ]] || mapfile -t -O "${#wanted[@]}" wanted < <(test_packages)
   [[ $full == no ]] || mapfile -t -O "${#wanted[@]}" wanted < <(full_packages)
   mapfile -t missing < <(missing_of "${wanted[@]}")
   if [[ ${#missing[@]} -eq 0 ]] && boost_installed; then
@@ -111,7 +118,7 @@ main() {
   say "refreshing the package lists"
   apt_get update >/dev/null || say "could not refresh them; going on with those at hand"
   if [[ $full == yes ]]; then # the lists know better now which clang there is
-    mapfile -t wanted < <(needed_packages && full_packages)
+    mapfile -t wanted < <(needed_packages && test_packages && full_packages)
     mapfile -t missing < <(missing_of "${wanted[@]}")
   fi
   local -a chosen=()

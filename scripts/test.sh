@@ -145,7 +145,7 @@ full_steps() {
 main() {
   local full=no ci=no
   case "${1:-}" in
-    "") scripts/setup.sh ;;
+    "") scripts/setup.sh --test ;;
     --ci)
       ci=yes
       scripts/setup.sh --full

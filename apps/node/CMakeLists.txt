@@ -13,7 +13,7 @@ cafnode_module(daemon PRECOMPILED caf
           master_part.cpp options.cpp order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
           alert_sink.cpp pool_part.cpp
   DEPS cafnode::node cafnode::cluster cafnode::control cafnode::conf cafnode::observe cafnode::host cafnode::net
-       cafnode::orders cafnode::session cafnode::pool fmt::fmt)
+       cafnode::orders cafnode::session cafnode::pool cafnode::page fmt::fmt)
 target_compile_definitions(cafnode_daemon PRIVATE CAFNODE_VERSION="${PROJECT_VERSION}")
 
 cafnode_program(caf-node INSTALL node SOURCES main.cpp DEPS cafnode::daemon)

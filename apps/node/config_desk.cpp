@@ -6,6 +6,7 @@
 #include "apps/node/rehearsal.hpp"
 #include "conf/pool_check.hpp"
 #include "control/config/sqlite_config_store.hpp"
+#include "control/dashboard/dashboard_inputs.hpp"
 #include "control/telemetry/board_metrics.hpp"
 #include "runtime/observe/log.hpp"
 #include "runtime/observe/metric_names.hpp"
@@ -106,6 +107,7 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
   outside.use = [set_drain = inputs.set_drain, sight](const conf::node_config& wanted) {
     control::renew_board_metrics(sight->metrics, sight->board, *sight->views.clock, wanted);
     observe::set_log_level(static_cast<observe::level>(wanted.log_level));
+    sight->views.dashboard->sites.use(wanted);
     set_drain(wanted.drain_timeout);
   };
   outside.show = [sight](std::uint64_t version, bool drifts) {

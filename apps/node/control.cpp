@@ -3,6 +3,7 @@
 #include "apps/node/listeners.hpp"
 #include "control/cluster/relay.hpp"
 #include "control/config/config_version.hpp"
+#include "control/dashboard/dashboard_inputs.hpp"
 #include "control/http_api.hpp"
 #include "runtime/host/last_words.hpp"
 #include "runtime/net/post_gate.hpp"
@@ -10,10 +11,9 @@
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/post.hpp>
+#include <boost/asio/steady_timer.hpp>
 
-#include <exception>
-#include <functional>
+#include <csignal>
 #include <new>
 #include <pthread.h>
 #include <thread>
@@ -26,10 +26,23 @@ namespace {
 
 const observe::channel log{"control"};
 
+constexpr std::chrono::milliseconds kill_delay{100}; // for the answer to leave
+
+/// By the configured name, which the certificate is made for. A wildcard address is reached as localhost.
+std::string page_url_of(const net::http_server_options& options, std::uint16_t port) {
+  auto host = options.names.empty() ? options.address : options.names.front();
+  if (host == "0.0.0.0" || host == "::")
+    host = "localhost";
+  if (host.find(':') != std::string::npos)
+    host = "[" + host + "]";
+  return (options.tls ? "https://" : "http://") + host + ":" + std::to_string(port) + "/";
+}
+
 class control_thread final : public control_server {
 public:
   control_thread(control::access_rules rules, control::node_views views, control::control_actions actions)
-      : api_{with_thread(std::move(views)), std::move(actions), std::move(rules)} {}
+      : dashboard_{views.dashboard},
+        api_{with_thread(std::move(views)), with_kill(std::move(actions)), std::move(rules)} {}
 
   ~control_thread() override {
     // First nobody posts any more; then the servers end on the thread that they live on, where no connection of theirs
@@ -56,6 +69,8 @@ public:
     server_ = std::move(made).value();
     address_ = options.address.find(':') == std::string::npos ? options.address : "[" + options.address + "]";
     address_ += ":" + std::to_string(server_->port());
+    if (dashboard_)
+      dashboard_->page_url = page_url_of(options, server_->port());
     if (!socket)
       return true;
     path_ = socket->path();
@@ -119,7 +134,22 @@ private:
   /// The gate may outlive this: whoever publishes an event keeps it for as long as that takes.
   control::node_views with_thread(control::node_views views) {
     views.post = [gate = gate_](const std::function<void()>& work) { gate->post(work); };
+    if (dashboard_)
+      dashboard_->post_after = [this](base::duration delay, auto work) { run_after(delay, std::move(work)); };
     return views;
+  }
+
+  control::control_actions with_kill(control::control_actions actions) {
+    actions.kill_node = [this] {
+      log.warn("an operator kills this node");
+      run_after(kill_delay, [] { ::kill(::getpid(), SIGKILL); });
+    };
+    return actions;
+  }
+
+  void run_after(base::duration delay, std::function<void()> work) {
+    const auto timer = std::make_shared<boost::asio::steady_timer>(io_, delay);
+    timer->async_wait([timer, work = std::move(work)](const boost::system::error_code&) { work(); });
   }
 
   void run() {
@@ -140,6 +170,7 @@ private:
   net::http_server_options local_options_;
   boost::asio::io_context io_{1};
   std::shared_ptr<net::post_gate> gate_ = std::make_shared<net::post_gate>(io_);
+  std::shared_ptr<control::dashboard_inputs> dashboard_; // may be null
   control::http_api api_;
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work_{io_.get_executor()};
   std::unique_ptr<net::http_server> server_;

@@ -2,6 +2,7 @@
 
 #include "actors/orders/order_records.hpp"
 #include "actors/pool/pool_board.hpp"
+#include "apps/node/machine_watch.hpp"
 #include "control/cluster/cluster_metrics.hpp"
 #include "control/pools/pool_metrics.hpp"
 #include "control/telemetry/board_metrics.hpp"
@@ -11,6 +12,7 @@
 #include "runtime/observe/log.hpp"
 #include "runtime/observe/metric_names.hpp"
 #include "runtime/observe/process_metrics.hpp"
+#include "web/embedded_page.hpp"
 
 #include <string>
 #include <unistd.h>
@@ -51,6 +53,10 @@ node_sight::node_sight(const conf::node_config& config, const base::clock_source
   views.tree = tree;
   views.events = std::make_shared<observe::event_log>(observe::event_log_config{});
   views.metrics_text = [this] { return metrics.render(); };
+  views.dashboard = std::make_shared<control::dashboard_inputs>();
+  views.dashboard->sites.use(config);
+  views.dashboard->page = web::embedded_page();
+  views.dashboard->measure = [machine = machine_watch{""}]() mutable { return machine.look(); };
   told = std::make_shared<control::telemetry>(tree, views.events, metrics);
   add_metrics(metrics, board, stage, tree, clock, config);
   metrics.add_reading(observe::metric::events_lost, {},

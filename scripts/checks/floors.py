@@ -30,6 +30,7 @@ HOST = "runtime/host"
 SESSION = "actors/session"
 POOL = "actors/pool"
 CONTROL = "control"
+WEB = "web"
 LINE = "sim/line"
 MARKET = "sim/market"
 DERIBIT = "sim/deribit"
@@ -62,8 +63,9 @@ EDGES = {
     POOL: {BASE, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, CONSENSUS, CLUSTER, SESSION},
     CONTROL: {BASE, OBSERVE, CONF, VENUES, ORDERS, PROCESS, SUPERVISORS, FAULTS, NET, HOST, SESSION, CONFIG_STORE,
               CONSENSUS, CLUSTER, POOL},
+    WEB: {CONTROL},
     "apps": {BASE, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS, IDENTITY, NET,
-             CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL},
+             CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB},
     # What a user of the installed library has.
     EXAMPLES: {BASE, PROCESS, VIRTUAL, SUPERVISORS},
     # The simulator writes its own encoders: it would prove nothing if it shared the node's. What Deribit does and what

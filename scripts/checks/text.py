@@ -8,9 +8,10 @@ import tree
 
 COLUMNS_MAX = 120
 TEXT_SUFFIXES = {".cpp", ".hpp", ".py", ".sh", ".cmake", ".txt", ".md", ".yaml", ".yml", ".json", ".js", ".mjs", ".css",
-                 ".html", ".toml", ".supp"}
+                 ".html", ".toml", ".supp", ".ts", ".tsx"}
 TEXT_NAMES = {".clang-format", ".clang-tidy", ".editorconfig", ".gitignore", "CMakeLists.txt"}
-WRAPPED_SUFFIXES = {".cpp", ".hpp", ".py", ".sh", ".cmake", ".yaml", ".yml", ".js", ".mjs"}
+WRAPPED_SUFFIXES = {".cpp", ".hpp", ".py", ".sh", ".cmake", ".yaml", ".yml", ".js", ".mjs", ".ts", ".tsx",
+                    ".css"}
 CLOCK_PLACES = ("runtime/process/timer_thread.cpp", "runtime/host/", "runtime/net/", "sim/", "bench/", "apps/", "e2e/",
                 "chaos/stage/", "chaos/shim/")
 CLOCKLESS_PLACES = ("sim/line/", "sim/market/", "sim/deribit/", "sim/virtual/")

@@ -1,0 +1,134 @@
+// What the page can do, each with the cafctl command that does the same. Pure.
+import type {Call} from "../api/login";
+import type {ClusterNode, Scope} from "../api/types";
+
+export interface Options {
+  target: string;
+  force: boolean;
+}
+
+export interface Action {
+  title: string; // also the words on the button that confirms it
+  effect: string;
+  scope: Scope;
+  isDestructive?: boolean;
+  typeToConfirm?: string;
+  targets?: {label: string; any: string; names: string[]};
+  forceLabel?: string;
+  command: (options: Options) => (string | false)[];
+  request: (options: Options) => Call;
+}
+
+const FORCE_LABEL = "Even if that cancels orders that end with their session";
+
+/** One line for a POSIX shell. Names stay one word each, whatever is in them. */
+export function commandLine(action: Action, options: Options): string {
+  const quoted = (word: string): string =>
+    /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+  return ["cafctl", ...action.command(options)]
+    .filter((word): word is string => Boolean(word))
+    .map(quoted)
+    .join(" ");
+}
+
+function api(path: string[], query: Record<string, string | boolean> = {}): string {
+  const given = Object.entries({...query, timeout_ms: "20000"}).filter(([, value]) => value);
+  const parameters = new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
+  return `/api/v1/${path.map(encodeURIComponent).join("/")}?${parameters}`;
+}
+
+export function killActor(node: string, path: string): Action {
+  const isRoot = !path.includes("/");
+  return {
+    title: `Kill ${path}`,
+    scope: "operate",
+    isDestructive: true,
+    typeToConfirm: isRoot ? node : undefined,
+    effect: isRoot
+      ? `This is the root of a tree: ${node} stops with it.`
+      : `The actor on ${node} ends as if it had crashed, and its supervisor reacts. This counts as a failure. ` +
+        "If a socket closes with it, the exchange may cancel that connection's orders.",
+    command: () => ["--node", node, "sup", "kill", path, isRoot && "--yes"],
+    request: () => ({method: "POST", path: api(["tree", "kill"]), body: {path}, node}),
+  };
+}
+
+export function restartActor(node: string, path: string): Action {
+  return {
+    title: `Restart ${path}`,
+    scope: "operate",
+    effect:
+      `Its supervisor on ${node} stops it and starts it again, with the siblings that its strategy ties to it. ` +
+      "If a socket closes with it, the exchange may cancel that connection's orders.",
+    command: () => ["--node", node, "sup", "restart", path],
+    request: () => ({method: "POST", path: api(["tree", "restart"]), body: {path}, node}),
+  };
+}
+
+export function moveConnection(name: string, nodes: string[]): Action {
+  return {
+    title: `Move ${name}`,
+    scope: "operate",
+    forceLabel: FORCE_LABEL,
+    effect: "Another node takes the connection over. Its orders stay on the book and keep their place in the queue.",
+    targets: {label: "To", any: "the fittest node", names: nodes},
+    command: ({target, force}) => ["conn", "move", name, target, force && "--force"],
+    request: ({target, force}) => ({method: "POST", path: api(["connections", name, "move"], {to: target, force})}),
+  };
+}
+
+export function drainNode(name: string): Action {
+  return {
+    title: `Drain ${name}`,
+    scope: "operate",
+    forceLabel: FORCE_LABEL,
+    effect: "The node hands over its pool connections and the master role, and gets none until it is undrained.",
+    command: ({force}) => ["node", "drain", name, force && "--force"],
+    request: ({force}) => ({method: "POST", path: api(["nodes", name, "drain"], {force})}),
+  };
+}
+
+export function undrainNode(name: string): Action {
+  return {
+    title: `Undrain ${name}`,
+    scope: "operate",
+    effect: "The node may get pool connections and the master role again.",
+    command: () => ["node", "undrain", name],
+    request: () => ({method: "POST", path: api(["nodes", name, "undrain"])}),
+  };
+}
+
+export function transferMaster(to: string): Action {
+  return {
+    title: `Make ${to} the master`,
+    scope: "operate",
+    effect: "The master hands over its role. Connections and orders stay where they are.",
+    command: () => ["master", "transfer", to],
+    request: () => ({method: "POST", path: api(["master", "transfer"], {to})}),
+  };
+}
+
+export function killNode({name, self}: ClusterNode): Action {
+  return {
+    title: `Kill ${name}`,
+    scope: "operate",
+    isDestructive: true,
+    effect:
+      "The process ends as in a crash. The other nodes take over its pool connections and restore their orders." +
+      (self ? " This node serves the page, which will wait until it is back." : ""),
+    command: () => ["node", "kill", name],
+    request: () => ({method: "POST", path: api(["nodes", name, "kill"])}),
+  };
+}
+
+export function cancelAll(pools: string[]): Action {
+  return {
+    title: "Cancel all orders",
+    scope: "trade",
+    isDestructive: true,
+    effect: "Every open order is cancelled and not placed again, whatever this page's filters show.",
+    targets: pools.length > 0 ? {label: "In", any: "the whole cluster", names: pools} : undefined,
+    command: ({target}) => ["order", "cancel", "--all", target && "--pool", target],
+    request: ({target}) => ({method: "DELETE", path: api(["orders"], {all: true, pool: target})}),
+  };
+}

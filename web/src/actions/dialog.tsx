@@ -1,0 +1,131 @@
+import type {VNode} from "preact";
+import {useState} from "preact/hooks";
+import {type Answer, call} from "../api/login";
+import {stream} from "../api/stream";
+import {counted} from "../format";
+import {Modal} from "../parts/modal";
+import {type Action, commandLine} from "./catalogue";
+
+const ACTION_TIMEOUT_MS = 25_000;
+const DONE_SHOWN_MS = 6000;
+
+// One dialog for the page: it must outlive the row or panel that opened it.
+let asked: Action | undefined;
+let done: string | undefined;
+
+function ask(action: Action | undefined): void {
+  asked = action;
+  stream.onChange();
+}
+
+function announce(text: string): void {
+  done = text;
+  setTimeout(() => {
+    if (done === text) done = undefined;
+  }, DONE_SHOWN_MS);
+}
+
+/** Absent without the scope, which the server checks as well. */
+export function ActionButton({action, label}: {action: Action; label: string}): VNode | null {
+  if (!stream.scopes.includes(action.scope)) return null;
+  return (
+    <button
+      class={action.isDestructive ? "button risky" : "button"}
+      disabled={!stream.isLive}
+      title={action.title}
+      onClick={() => ask(action)}
+    >
+      {label}
+    </button>
+  );
+}
+
+/** What a cancel of all has left undone; undefined if the action is complete. */
+function shortfall({body, error}: Answer): string | undefined {
+  if (error) return [error.message, error.hint].filter(Boolean).join(": ");
+  if (body.complete !== false) return undefined;
+  const warnings = (body.warnings as {message: string}[]).map(({message}) => message);
+  return [`Not complete: ${counted(Number(body.left), "order")} known to be left`, ...warnings].join("; ");
+}
+
+function outcome(action: Action, {body}: Answer): string {
+  if (typeof body.matched === "number") return `${counted(body.matched, "order")} cancelled, or filled meanwhile`;
+  return typeof body.text === "string" ? body.text : `Done: ${action.title}`;
+}
+
+function Confirmation({action}: {action: Action}): VNode {
+  const [options, setOptions] = useState({target: "", force: false});
+  const [typed, setTyped] = useState("");
+  const [isBusy, setBusy] = useState(false);
+  const [failure, setFailure] = useState<string>();
+  const perform = async (): Promise<void> => {
+    setBusy(true);
+    const answer = await call(action.request(options), ACTION_TIMEOUT_MS).catch(() => undefined);
+    const why = answer ? shortfall(answer) : "The node did not answer. It may still have happened: look first.";
+    if (answer?.status === 401) stream.reconnect();
+    setBusy(false);
+    setFailure(why);
+    if (why && asked !== action) stream.notice = `${action.title}: ${why}`;
+    if (answer && !why) announce(outcome(action, answer));
+    if (!why && asked === action) ask(undefined);
+  };
+  const isConfirmed = action.typeToConfirm === undefined || typed.trim() === action.typeToConfirm;
+  return (
+    <Modal title={`${action.title}?`} onClose={() => ask(undefined)}>
+      <p>{action.effect}</p>
+      {action.targets && (
+        <label class="field">
+          {action.targets.label}
+          <select onChange={(event) => setOptions({...options, target: event.currentTarget.value})}>
+            <option value="">{action.targets.any}</option>
+            {action.targets.names.map((name) => (
+              <option key={name} value={name}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      {action.forceLabel && (
+        <label class="check">
+          <input type="checkbox" onChange={(event) => setOptions({...options, force: event.currentTarget.checked})} />
+          {action.forceLabel}
+        </label>
+      )}
+      <p class="muted">The same from a terminal:</p>
+      <pre class="command">{commandLine(action, options)}</pre>
+      {action.typeToConfirm && (
+        <label class="field">
+          Type {action.typeToConfirm} to confirm
+          <input type="text" onInput={(event) => setTyped(event.currentTarget.value)} />
+        </label>
+      )}
+      {failure && (
+        <p class="problem" role="alert">
+          {failure}
+        </p>
+      )}
+      <div class="buttons">
+        <button class="button" autofocus onClick={() => ask(undefined)}>
+          {isBusy ? "Close" : "Go back"}
+        </button>
+        <button
+          class={action.isDestructive ? "button danger" : "button primary"}
+          disabled={isBusy || !isConfirmed || !stream.isLive}
+          onClick={perform}
+        >
+          {isBusy ? "Working…" : action.title}
+        </button>
+      </div>
+    </Modal>
+  );
+}
+
+export function ActionDialog(): VNode {
+  return (
+    <>
+      {asked && <Confirmation action={asked} />}
+      <div role="status">{done && <p class="toast">{done}</p>}</div>
+    </>
+  );
+}

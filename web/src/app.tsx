@@ -1,0 +1,129 @@
+import type {VNode} from "preact";
+import {ActionDialog} from "./actions/dialog";
+import {stream} from "./api/stream";
+import type {Dashboard} from "./api/types";
+import {currentDashboard} from "./api/views";
+import {age, time} from "./format";
+import {clusterVerdict} from "./map/overview";
+import {MapPage} from "./map/page";
+import {ConfigPage} from "./pages/config";
+import {EventsPage} from "./pages/events";
+import {FailoversPage} from "./pages/failovers";
+import {FillsPage} from "./pages/fills";
+import {OrdersPage} from "./pages/orders";
+import {PoolsPage} from "./pages/pools";
+import {TreePage} from "./pages/tree";
+import {Access, LoginForm} from "./parts/access";
+import {State} from "./parts/badges";
+import {linkTo, page} from "./route";
+import {chooseTheme, theme} from "./theme";
+
+const PAGES: {name: string; label: string; View: (props: {dashboard: Dashboard}) => VNode}[] = [
+  {name: "map", label: "Map", View: MapPage},
+  {name: "tree", label: "Supervision", View: TreePage},
+  {name: "pools", label: "Connections", View: PoolsPage},
+  {name: "orders", label: "Orders", View: OrdersPage},
+  {name: "fills", label: "Fills", View: FillsPage},
+  {name: "events", label: "Events", View: EventsPage},
+  {name: "failovers", label: "Failovers", View: FailoversPage},
+  {name: "config", label: "Configuration", View: ConfigPage},
+];
+
+function Header({dashboard}: {dashboard?: Dashboard}): VNode {
+  const other = theme() === "dark" ? "light" : "dark";
+  return (
+    <header class="top">
+      <a class="brand" href={linkTo("map")}>
+        <img src="/ui/icon.svg" alt="" width="26" height="26" />
+        caf-node
+      </a>
+      {dashboard && <State of={stream.isLive ? clusterVerdict(dashboard) : "unknown"} />}
+      <nav aria-label="Views">
+        {PAGES.map(({name, label}) => (
+          <a key={name} href={linkTo(name)} aria-current={name === page() ? "page" : undefined}>
+            {label}
+          </a>
+        ))}
+      </nav>
+      <div class="tools">
+        {dashboard && (
+          <span class="clock">
+            via {dashboard.cluster.node} · {time(stream.now, stream.now, "s")} UTC
+          </span>
+        )}
+        {dashboard && <Access />}
+        <button
+          class="button"
+          aria-label={`Switch to the ${other} theme`}
+          title={`Switch to the ${other} theme`}
+          onClick={() => {
+            chooseTheme(other);
+            stream.onChange();
+          }}
+        >
+          <svg viewBox="-8 -8 16 16" aria-hidden="true">
+            <circle r="6.5" fill="none" stroke="currentColor" stroke-width="1.5" />
+            <path d="M0-6.5a6.5 6.5 0 0 1 0 13z" fill="currentColor" />
+          </svg>
+        </button>
+      </div>
+    </header>
+  );
+}
+
+function Banners({dashboard}: {dashboard?: Dashboard}): VNode {
+  const silence = performance.now() - stream.newsAt;
+  const isStale = !stream.isLive && !stream.needsToken && silence > (dashboard ? 1000 : 3000);
+  return (
+    <section class="banners" aria-label="Notices">
+      {isStale && (
+        <p class="banner stale-banner">
+          <b role="alert">No news from {dashboard?.cluster.node ?? "the node"}.</b>
+          {dashboard && ` What you see is ${age(silence)} old.`} Reconnecting…
+        </p>
+      )}
+      {stream.notice && (
+        <p class="banner">
+          <span role="alert">{stream.notice}</span>
+          <button
+            class="button"
+            onClick={() => {
+              stream.notice = undefined;
+              stream.onChange();
+            }}
+          >
+            Dismiss
+          </button>
+        </p>
+      )}
+    </section>
+  );
+}
+
+export function App(): VNode {
+  const dashboard = stream.needsToken ? undefined : currentDashboard();
+  const shown = PAGES.find(({name}) => name === page());
+  document.title = `${stream.isLive || !dashboard ? "" : "(no news) "}${shown?.label ?? "Not found"} · caf-node`;
+  return (
+    <>
+      <Header dashboard={dashboard} />
+      <Banners dashboard={dashboard} />
+      <main class={`${shown?.name ?? "no"}-page${dashboard && !stream.isLive ? " stale" : ""}`}>
+        <h1 class="hidden">{shown?.label ?? "Not found"}</h1>
+        {stream.needsToken ? (
+          <section class="card login">
+            <h2>This node needs a login</h2>
+            <LoginForm />
+          </section>
+        ) : !dashboard ? (
+          <p class="empty">Connecting…</p>
+        ) : shown ? (
+          <shown.View dashboard={dashboard} />
+        ) : (
+          <p class="empty">There is no such view. Choose one above.</p>
+        )}
+      </main>
+      <ActionDialog />
+    </>
+  );
+}

@@ -1,0 +1,39 @@
+// Events as sentences. Pure.
+import type {NodeEvent} from "../api/types";
+import {counted, words} from "../format";
+import {type Tone, toneOf} from "../parts/badges";
+
+const BAD = /lost|failed|failing|alarm|exceeded|given_up|in_doubt|refused|differs|stuck|exhausted|fenced|undone/;
+const WARN = /degraded|silent|missed|closed|ended|fault|stalled|circuit_opened|missing|restart_scheduled/;
+const GOOD = /recovered|replaced|moved|applied|restart_completed|order_again/;
+
+export function toneOfEvent({kind, fields}: NodeEvent): Tone {
+  if (kind === "node_changed") return toneOf(String(fields.to));
+  if (kind === "role_changed") return fields.master === "none" ? "bad" : "good";
+  return BAD.test(kind) ? "bad" : WARN.test(kind) ? "warn" : GOOD.test(kind) ? "good" : "quiet";
+}
+
+function sentence({kind, subject, cause, fields}: NodeEvent): string {
+  switch (kind) {
+    case "node_changed":
+      return `${subject} is ${fields.to}`;
+    case "role_changed":
+      return fields.master === "none" ? "No master is known" : `${fields.master} is master`;
+    case "connection_lost":
+      return `${subject} lost on ${fields.node}, with ${counted(Number(fields.orders), "order")}`;
+    case "replaced":
+      return `${subject} is live again on ${fields.to}`;
+    case "connection_moved":
+      return `${subject} moved from ${fields.from} to ${fields.to}`;
+    case "pool_degraded":
+      return `Pool ${subject} is degraded`;
+    case "pool_recovered":
+      return `Pool ${subject} is healthy`;
+    default:
+      return `${subject}: ${words(kind)}${cause && `, ${cause}`}`;
+  }
+}
+
+export function describeEvent(event: NodeEvent): {text: string; tone: Tone} {
+  return {text: sentence(event), tone: toneOfEvent(event)};
+}

@@ -1,0 +1,86 @@
+import type {VNode} from "preact";
+import {useState} from "preact/hooks";
+import {stream} from "../api/stream";
+import type {Dashboard, NodeEvent} from "../api/types";
+import {memberNames, queryOf, useView, useViews} from "../api/views";
+import {time} from "../format";
+import {State} from "../parts/badges";
+import {named, Search, Select} from "../parts/controls";
+import {DataTable, merged} from "../parts/data_table";
+import {parameter} from "../route";
+import {toneOfEvent} from "./event_text";
+
+const ROUTINE =
+  /^(order_changed|fill_seen|phase_changed|reconciled|child_(add|start[ei]|ready|stop|delet)|supervisor_st)/;
+const TOLD_BY_ALL = /^(connection_|replace|pool_|cover_|orders_given_up)/; // every node reads them from the log
+const SUPERVISOR_FIELDS = ["supervisor", "strategy", "children", "window_ms", "restarts_allowed", "child", "type"];
+
+type Row = NodeEvent & {source: string};
+
+function fieldsText({fields}: NodeEvent): string {
+  return Object.entries(fields)
+    .filter(([name]) => !("supervisor" in fields && SUPERVISOR_FIELDS.includes(name)))
+    .map(([name, value]) => `${name}=${value}`)
+    .join(" ");
+}
+
+function useEvents(dashboard: Dashboard, kinds: string[]): {rows: Row[]; sources: ReturnType<typeof useViews>} {
+  const [node, kind, text] = [parameter("node"), parameter("kind"), parameter("text").toLowerCase()];
+  const wanted = kind === "all" ? "" : kind || kinds.filter((each) => !ROUTINE.test(each)).join();
+  const names = kinds.length === 0 ? [] : node ? [node] : memberNames(dashboard);
+  const limit = names.length > 5 ? "60" : "200";
+  const sources = useViews<NodeEvent>(
+    names.map((each) => ({view: "events", node: each, query: queryOf({kind: wanted, limit})})),
+  );
+  const rows = merged(sources)
+    .filter((row) => node || row.source === dashboard.cluster.node || !TOLD_BY_ALL.test(row.kind))
+    .filter((row) => !text || `${row.kind} ${row.subject} ${row.cause} ${fieldsText(row)}`.toLowerCase().includes(text))
+    .sort((a, b) => (a.at < b.at ? 1 : a.at > b.at ? -1 : b.seq - a.seq));
+  return {rows, sources};
+}
+
+export function EventsPage({dashboard}: {dashboard: Dashboard}): VNode {
+  const listed = useView<never, {kinds: string[]}>({view: "event_kinds"});
+  const kinds = listed.head?.kinds ?? [];
+  const {rows, sources} = useEvents(dashboard, kinds);
+  const [held, setHeld] = useState<{rows: Row[]; at: number; address: string}>();
+  const paused = held?.address === location.hash ? held : undefined;
+  return (
+    <section class="card" aria-label="Events">
+      <div class="filters">
+        <Select name="node" label="Node" choices={[["", "all"], ...named(memberNames(dashboard))]} />
+        <Select name="kind" label="Kind" choices={[["", "all but routine"], ["all", "all"], ...named(kinds)]} />
+        <Search name="text" label="Contains" hint="quotes-1" />
+        <button
+          class="button"
+          onClick={() => setHeld(paused ? undefined : {rows, at: stream.now, address: location.hash})}
+        >
+          {paused ? "Resume" : "Pause"}
+        </button>
+      </div>
+      {paused && <p class="problem">Paused at {time(paused.at, stream.now, "s")}: later events are not shown.</p>}
+      <DataTable
+        label="Events"
+        rows={paused?.rows ?? rows}
+        sources={[listed, ...sources]}
+        rowKey={(row) => `${row.source}/${row.seq}`}
+        empty="None of the nodes' latest events matches."
+        columns={[
+          {name: "Time, UTC", kind: "code", cell: (row) => time(row.at, stream.now)},
+          {name: "Node", cell: (row) => row.source},
+          {name: "Kind", cell: (row) => <State of={row.kind} tone={toneOfEvent(row)} />},
+          {name: "Subject", cell: (row) => row.subject},
+          {
+            name: "Details",
+            kind: "text",
+            cell: (row) => (
+              <>
+                {row.cause} <code class="muted">{fieldsText(row)}</code>
+              </>
+            ),
+          },
+        ]}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,165 @@
+import type {VNode} from "preact";
+import {moveConnection} from "../actions/catalogue";
+import {ActionButton} from "../actions/dialog";
+import {stream} from "../api/stream";
+import type {Connection, Dashboard, Pool} from "../api/types";
+import {memberNames, queryOf, useView, useViews} from "../api/views";
+import {age, count, latency, span, time, UNKNOWN, words} from "../format";
+import {State} from "../parts/badges";
+import {named, Pager, Select} from "../parts/controls";
+import {type Column, DataTable, merged, Problem, Problems} from "../parts/data_table";
+import {linkTo, parameter} from "../route";
+
+function Losses({pool}: {pool: Pool}): VNode {
+  return (
+    <DataTable
+      label={`Recovery times of ${pool.name}`}
+      rows={pool.losses}
+      rowKey={({of, name}) => `${of}/${name}`}
+      empty="No node runs a connection of this pool."
+      columns={[
+        {
+          name: "If lost",
+          cell: ({of, name}) => (
+            <>
+              <span class="muted">{of}</span> {name}
+            </>
+          ),
+        },
+        {name: "Orders proven", kind: "number", cell: (loss) => span(loss.proven_ms)},
+        {
+          name: "Live again",
+          kind: "number",
+          cell: (loss) => (loss.why_not ? <span class="bad">{loss.why_not}</span> : span(loss.live_again_ms)),
+        },
+        {name: "At worst", kind: "number", cell: (loss) => span(loss.live_again_at_worst_ms)},
+      ]}
+    />
+  );
+}
+
+function PoolCard({pool}: {pool: Pool}): VNode {
+  const move: Column<Pool["connections"][number]> = {
+    name: "Action",
+    cell: ({name, node}) => (
+      <ActionButton
+        label="Move"
+        action={moveConnection(
+          name,
+          pool.nodes.filter((each) => each.name !== node).map((each) => each.name),
+        )}
+      />
+    ),
+  };
+  return (
+    <section class="card">
+      <header>
+        <h2>Pool {pool.name}</h2>
+        <State of={pool.state} />
+        <span class="muted">
+          {pool.account} · {words(pool.strategy)} · durability {pool.durability} · after a loss: {pool.after_loss}
+        </span>
+      </header>
+      {pool.troubles.map((text) => (
+        <Problem key={text} text={text} />
+      ))}
+      <div class="columns">
+        <div>
+          <DataTable
+            label={`Connections of ${pool.name}`}
+            rows={pool.connections}
+            rowKey={({name}) => name}
+            empty="The pool has no connections."
+            columns={[
+              {name: "Connection", cell: ({name}) => <a href={linkTo("orders", {connection: name})}>{name}</a>},
+              {name: "Node", cell: ({node, to}) => `${node || UNKNOWN}${to && ` → ${to}`}`},
+              {
+                name: "State",
+                cell: ({state, trouble}) => (
+                  <>
+                    <State of={state} /> {trouble}
+                  </>
+                ),
+              },
+              {name: "For", kind: "number", cell: (each) => age(each.for_ms)},
+              {name: "Open", kind: "number", cell: (each) => count(each.open)},
+              {name: "In doubt", kind: "number", cell: (each) => count(each.in_doubt)},
+              {name: "To restore", kind: "number", cell: (each) => count(each.to_place_again)},
+              {name: "Latency", kind: "number", cell: (each) => latency(each.order_latency_us)},
+              ...(stream.scopes.includes("operate") ? [move] : []),
+            ]}
+          />
+        </div>
+        <div>
+          <Losses pool={pool} />
+        </div>
+      </div>
+    </section>
+  );
+}
+
+function lastClose({last_close: close}: Connection): string {
+  return close ? `${time(close.at, stream.now, "s")} ${words(close.cause)}${close.text && `: ${close.text}`}` : "";
+}
+
+function Connections({dashboard}: {dashboard: Dashboard}): VNode {
+  const node = parameter("node");
+  const names = node ? [node] : memberNames(dashboard);
+  const query = queryOf({after: node && parameter("after"), limit: String(Math.ceil(150 / Math.max(1, names.length)))});
+  const sources = useViews<Connection>(names.map((each) => ({view: "connections", node: each, query})));
+  const rows = merged(sources).sort((a, b) => Number(a.phase === "live") - Number(b.phase === "live"));
+  return (
+    <section class="card">
+      <header>
+        <h2>Connections by node</h2>
+      </header>
+      <div class="filters">
+        <Select name="node" label="Node" choices={[["", "all"], ...named(memberNames(dashboard))]} />
+      </div>
+      <DataTable
+        label="Connections"
+        rows={rows}
+        sources={sources}
+        rowKey={({source, name}) => `${source}/${name}`}
+        empty="No connection is configured."
+        columns={[
+          {
+            name: "Connection",
+            cell: ({source, name, path}) => <a href={linkTo("tree", {node: source, path})}>{name}</a>,
+          },
+          {name: "Node", cell: ({source}) => source},
+          {name: "Exchange", cell: ({exchange}) => exchange},
+          {name: "Phase", cell: ({phase}) => <State of={phase} />},
+          {name: "For", kind: "number", cell: ({since}) => age(stream.now - Date.parse(since))},
+          {name: "Dials", kind: "number", cell: ({opens}) => count(opens)},
+          {name: "Last frame", kind: "number", cell: (each) => span(each.last_frame_ago_ms)},
+          {name: "Missed beats", kind: "number", cell: ({heartbeats}) => count(heartbeats.missed)},
+          {name: "Open", kind: "number", cell: ({orders}) => count(orders.open)},
+          {
+            name: "Restored within",
+            kind: "number",
+            cell: ({orders}) => span(orders.open > 0 ? orders.restored_within_ms : null),
+          },
+          {name: "Last close", kind: "text", cell: lastClose},
+        ]}
+      />
+      <Pager sources={sources} narrow="Choose a node to page through its connections." />
+    </section>
+  );
+}
+
+export function PoolsPage({dashboard}: {dashboard: Dashboard}): VNode {
+  const pools = useView<Pool>(dashboard.pools.length > 0 ? {view: "pools"} : undefined);
+  return (
+    <>
+      <Problems sources={[pools]} />
+      {dashboard.pools.length === 0 && (
+        <p class="card empty">No pool is configured: each connection stays on its node.</p>
+      )}
+      {pools.rows.map((pool) => (
+        <PoolCard key={pool.name} pool={pool} />
+      ))}
+      <Connections dashboard={dashboard} />
+    </>
+  );
+}
