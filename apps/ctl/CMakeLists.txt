@@ -2,7 +2,7 @@ cafnode_module(ctl PRECOMPILED net
   HEADERS client.hpp commands.hpp completion.hpp config_commands.hpp config_offline.hpp config_views.hpp fault.hpp
           find.hpp grammar.hpp instrument_views.hpp last_words.hpp node_views.hpp order_commands.hpp order_views.hpp
           all_nodes.hpp master_commands.hpp master_views.hpp pool_commands.hpp pool_views.hpp output.hpp
-          position_views.hpp show.hpp tls_commands.hpp tree.hpp views.hpp words.hpp
+          position_views.hpp show.hpp tls_commands.hpp tree.hpp views.hpp words.hpp ui_command.hpp
   SOURCES chaos_commands.cpp client.cpp commands.cpp completion.cpp config_commands.cpp config_offline.cpp
           config_views.cpp fault.cpp file_offers.cpp fill_commands.cpp find.cpp grammar.cpp
           instrument_commands.cpp
@@ -10,7 +10,7 @@ cafnode_module(ctl PRECOMPILED net
           order_views.cpp output.cpp
           position_commands.cpp position_views.cpp show.cpp tls_commands.cpp tls_inspect.cpp tree.cpp views.cpp
           all_nodes.cpp master_commands.cpp master_views.cpp pool_commands.cpp pool_views.cpp
-    rolling_restart.cpp words.cpp cancel_all_command.cpp
+    rolling_restart.cpp words.cpp cancel_all_command.cpp ui_command.cpp
   DEPS cafnode::base cafnode::conf cafnode::identity cafnode::net cafnode::terminal Boost::json
   PRIVATE_DEPS fmt::fmt)
 
@@ -18,5 +18,5 @@ cafnode_module(ctl PRECOMPILED net
 cafnode_program(cafctl INSTALL node
   SOURCES app_grammar.cpp chaos_line.cpp config_line.cpp instrument_line.cpp line.cpp main.cpp node_line.cpp
           master_line.cpp order_line.cpp
-          position_line.cpp tls_line.cpp
+          position_line.cpp tls_line.cpp ui_line.cpp
   DEPS cafnode::ctl fmt::fmt)

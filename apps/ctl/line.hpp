@@ -73,6 +73,8 @@ void add_pools(CLI::App& app, line& said);
 void add_master(CLI::App& app, line& said);
 void add_log(CLI::App& app, line& said);
 
+void add_ui(CLI::App& app, line& said);
+
 /// The commands about what can be traded.
 void add_instruments(CLI::App& app, line& said);
 

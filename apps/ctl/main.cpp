@@ -231,6 +231,7 @@ int run(int count, char** words) {
   app.require_subcommand(1);
   add_globals(app, said);
   add_views(app, said);
+  add_ui(app, said);
   add_connections(app, said);
   add_events(app, said);
   add_orders(app, said);

@@ -73,6 +73,7 @@ void add_nodes(CLI::App& app, line& said) {
   };
   add_drains(*nodes, said);
   add_change("undrain", "Take that back");
+  add_change("kill", "End it as a crash would; only one that runs with --allow-chaos");
   add_change("promote", "Give a learner a vote");
   add_change("demote", "Make a voter a learner");
   add_change("forget", "Take one that is down or has left off the list, for good");

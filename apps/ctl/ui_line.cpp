@@ -1,0 +1,23 @@
+#include "apps/ctl/line.hpp"
+#include "apps/ctl/ui_command.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <memory>
+
+namespace cafnode::ctl {
+
+void add_ui(CLI::App& app, line& said) {
+  const auto wanted = std::make_shared<ui_options>();
+  CLI::App* ui = add(
+      app, "ui", "Open the dashboard in a browser, logged in by a link that works once",
+      [wanted](const line& with) { return open_dashboard(with.chosen, *wanted); }, said);
+  ui->add_flag("--read-only", wanted->read_only, "The page may only look");
+  ui->add_flag("--print", wanted->print_only, "Only print the link");
+  ui->add_option_function<std::string>(
+        "--valid-for", [wanted](const std::string& span) { wanted->valid_for = *parse_span(span); },
+        "How long the link waits to be used: 2m unless said, at most 24h")
+      ->check(check_span);
+}
+
+} // namespace cafnode::ctl
