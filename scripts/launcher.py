@@ -5,6 +5,7 @@ Called by scripts/run.sh. Python's standard library only.
 """
 import argparse
 import ctypes
+import fcntl
 import json
 import os
 import pathlib
@@ -17,7 +18,7 @@ import time
 import urllib.error
 import urllib.request
 
-import regions
+import demo_cluster
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 STATE = ROOT / "var"
@@ -25,6 +26,7 @@ WATCHED = {signal.SIGCHLD, signal.SIGINT, signal.SIGTERM, signal.SIGHUP}
 START_SECONDS = 20
 STOP_SECONDS = 20
 CONNECT_SECONDS = 15
+REVIVE_SECONDS = 10
 LOG_TAIL_LINES = 15
 PR_SET_PDEATHSIG = 1
 
@@ -37,21 +39,21 @@ def complain(text):
     print(f"run: {text}", file=sys.stderr, flush=True)
 
 
-def is_free(port):
+def is_free(port, address):
     with socket.socket() as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:
-            probe.bind(("127.0.0.1", port))
+            probe.bind((address, port))
         except OSError:
             return False
         return True
 
 
-def choose_port(usual, what):
-    if is_free(usual):
+def choose_port(usual, what, address="127.0.0.1"):
+    if is_free(usual, address):
         return usual
     with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
+        probe.bind((address, 0))
         port = probe.getsockname()[1]
     complain(f"port {usual} ({what}) is taken; using {port}")
     return port
@@ -74,6 +76,7 @@ class part:
         self.name = name
         self.log = log
         self.is_asked = False
+        self.back_at = None  # of a node that was killed
         self.again = lambda: part(name, command, log, environment)
         output = open(log, "ab") if log else None
         self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output, cwd=ROOT,
@@ -143,20 +146,28 @@ class launch:
         self.arguments = arguments
         self.bin = pathlib.Path(arguments.bin).resolve()
         self.parts = []
-        self.pool = regions.POOL if arguments.nodes > 1 else ""
         self.port = choose_port(9443, "exchange simulator")
         self.sim_control = choose_port(9444, "the simulator's control API")
         self.control = choose_port(7601, "caf-node's control API")
-        ports = [choose_port(7700 + number, "a node's links") for number in range(arguments.nodes)]
-        self.cluster = regions.cluster_plan(self.bin, STATE / "cluster", ports)
+        # The last node serves the page, so that it goes on when the first, the master, is killed.
+        self.page = choose_port(7602, "the page") if arguments.nodes > 1 else self.control
+        ports = tuple(choose_port(usual, "the nodes' links", "127.0.0.2") for usual in (7700, 7701))
+        self.cluster = demo_cluster.DemoCluster(self.bin, STATE, arguments.nodes, ports)
         for folder in ("log", "sim"):
             (STATE / folder).mkdir(parents=True, exist_ok=True)
         self.audit = STATE / "sim" / "audit.jsonl"
 
     def check_programs(self):
-        for name in ("caf-node", "cafctl", "exchange-sim"):
+        for name in ("caf-node", "cafctl", "exchange-sim", "demo-shim"):
             if not (self.bin / name).is_file():
                 raise broken_start(f"there is no {self.bin / name}; build it first")
+
+    def claim_folder(self):
+        self.lock = open(STATE / "run.lock", "w")
+        try:
+            fcntl.flock(self.lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except OSError:
+            raise broken_start(f"another run.sh uses {self.relative(STATE)}/; stop it first") from None
 
     def fresh_log(self, name):
         """The path of a log; what the last run wrote is kept beside it."""
@@ -178,37 +189,39 @@ class launch:
             log=self.fresh_log("exchange-sim"))
         self.wait_for(sim, f"http://127.0.0.1:{self.sim_control}/status")
 
-    def node_command(self):
-        command = [self.bin / "caf-node", "--control-port", str(self.control)]
-        first = self.cluster.members[0]
-        command += self.cluster.flags_of(first) if self.arguments.nodes > 1 else ["--region", first.region]
-        if self.port != 9443 or self.pool:  # else the built-in configuration is the same
-            config = STATE / "node.yaml"
-            text = (ROOT / "conf" / "node.yaml").read_text()
-            config.write_text(text.replace("port: 9443", f"port: {self.port}") + self.pool)
-            command += ["--config", config]
-        return command
+    def start_shim(self):
+        """Gives, for each node, the port that leads to the exchange from as far away as the node's region is."""
+        shim = self.start("demo-shim", self.cluster.shim_command(self.port), log=self.fresh_log("demo-shim"))
+        return [int(port) for port in self.find_in_log(shim, r"exchange ports ([\d ]+)\n", "its ports").split()]
 
-    def start_node(self):
-        node = self.start("caf-node", self.node_command(), log=self.fresh_log("caf-node"), environment={
-            "CAF_DERIBIT_CLIENT_ID": "sim-key", "CAF_DERIBIT_CLIENT_SECRET": "sim-secret", **regions.POOL_SECRET})
-        self.wait_for(node, f"http://127.0.0.1:{self.control}/livez")
-        self.socket = self.find_socket(node)
+    def start_nodes(self, exchange_ports):
+        self.nodes = ["caf-node", *self.cluster.names[1:]]
+        for number, name in enumerate(self.nodes):
+            control = self.control if number == 0 else self.page if name == self.nodes[-1] else 0
+            node = self.start(name, self.cluster.node_command(number, exchange_ports[number], control),
+                              log=self.fresh_log(name), environment=demo_cluster.ENVIRONMENT)
+            if control:
+                self.wait_for(node, f"http://127.0.0.1:{control}/livez")
+            if number == 0:  # over TCP one may only look
+                self.socket = self.find_in_log(node, r'"socket":"([^"]+)"', "where its control socket is")
+        self.sockets = [self.socket, *map(self.cluster.socket_of, range(1, len(self.nodes)))]
 
-    def start_others(self):
-        """The other regions: they watch the market, and share the pool."""
-        for each in self.cluster.members[1:]:
-            self.start(each.name, self.cluster.watcher_command(each, self.port, self.pool),
-                       log=self.fresh_log(each.name), environment=regions.POOL_SECRET)
-
-    def find_socket(self, node):
-        """The unix socket of the node, as its log tells: over TCP one may only look."""
+    def find_in_log(self, child, pattern, what):
         deadline = time.monotonic() + START_SECONDS
-        while not (told := re.findall(r'"socket":"([^"]+)"', node.log.read_text(errors="replace"))):
-            if time.monotonic() > deadline:
-                raise broken_start(f"{node.name} did not say where its control socket is; see {node.log}")
+        while not (told := re.findall(pattern, child.log.read_text(errors="replace"))):
+            if child.ended():
+                child.tell_end()
+            if child.ended() or time.monotonic() > deadline:
+                raise broken_start(f"{child.name} did not say {what}; see {child.log}")
             self.next_signal(0.05)
         return told[-1]
+
+    def make_link(self):
+        done = subprocess.run([self.bin / "cafctl", "--addr", self.sockets[-1], "ui", "--print", "--valid-for", "24h"],
+                              capture_output=True, text=True)
+        if done.returncode != 0:
+            raise broken_start(f"there is no link to the page: {done.stderr.strip()}")
+        self.link = done.stdout.strip()
 
     def wait_for(self, child, url):
         """Waits until `url` answers that all is well."""
@@ -228,15 +241,14 @@ class launch:
             raise stopped
 
     def announce(self):
-        say(f"exchange simulator   ws://127.0.0.1:{self.port}/ws/api/v2   control http://127.0.0.1:{self.sim_control}/")
-        say(f"caf-node             control http://127.0.0.1:{self.control}/api/v1/status   "
-            f"metrics http://127.0.0.1:{self.control}/metrics")
-        say(f"logs                 {self.relative(STATE / 'log')}/caf-node.log  exchange-sim.log   "
-            f"audit log {self.relative(self.audit)}")
+        cafctl = f"{self.relative(self.bin)}/cafctl"
+        page_node = f"--addr {self.relative(self.sockets[-1])} " if self.arguments.nodes > 1 else ""
         address = "" if self.control == 7601 else f"CAF_ADDR={self.socket} "
-        say(f"ask it yourself      {address}{self.relative(self.bin)}/cafctl status | sup tree | conn ls | event tail")
-        if self.arguments.nodes > 2:
-            say("see a pool survive   follow docs/tutorial.md")
+        say(f"\nOpen the map:  {self.link}\n")
+        say(f"log in again   {cafctl} {page_node}ui   (a link logs in once)")
+        say(f"ask it         {address}{cafctl} status | sup tree | conn ls | event tail; see docs/tutorial.md")
+        say(f"ports          control API {self.control}, simulator {self.port} and {self.sim_control}; "
+            f"logs in {self.relative(STATE / 'log')}")
         say()
 
     @staticmethod
@@ -249,15 +261,10 @@ class launch:
         while not is_well(self.control) and time.monotonic() < deadline:
             self.next_signal(0.05)
 
-    def rest_orders(self):
-        """Twelve orders of the pool, far from the market: what a loss takes, and what comes back."""
-        for number in range(12 if self.pool else 0):
-            line = f"order place --id demo-{number + 1} quotes-{number % 4 + 1} buy 10 BTC-PERPETUAL --price 50000"
-            done = subprocess.run([self.bin / "cafctl", "--addr", self.socket, *line.split()], capture_output=True,
-                                  text=True)
-            if done.returncode != 0:
-                return complain(f"{line}: {done.stderr.strip()}")
-            self.next_signal(0)
+    def start_orders(self):
+        connections = [f"quotes-{number}" for number in range(1, 5)] if self.cluster.has_pool else ["alpha", "bravo"]
+        self.start("order flow", [sys.executable, ROOT / "scripts/demo_orders.py", *self.sockets, "--connections",
+                                  *connections], log=self.fresh_log("order-flow"))
 
     def start_view(self, socket):
         every = "1s" if sys.stdout.isatty() else "10s"
@@ -274,42 +281,43 @@ class launch:
     def revive(self, node):
         """Somebody tries what the loss of a node does: time to see it, through another node where it was the first."""
         is_viewed = node.name == "caf-node" and self.arguments.nodes > 1
-        if is_viewed:
-            self.look_through(self.cluster.folder / f"{self.cluster.members[1].name}.sock")
-        back = time.monotonic() + 3
-        while (left := back - time.monotonic()) > 0:
-            self.next_signal(left)
-        again = self.parts[self.parts.index(node)] = node.again()
-        if is_viewed:
-            self.wait_for(again, f"http://127.0.0.1:{self.control}/livez")
-            self.look_through(self.socket)
+        if node.back_at is None:
+            node.back_at = time.monotonic() + REVIVE_SECONDS
+            if is_viewed:
+                self.look_through(self.sockets[1])
+        elif time.monotonic() >= node.back_at:
+            again = self.parts[self.parts.index(node)] = node.again()
+            if is_viewed:
+                self.wait_for(again, f"http://127.0.0.1:{self.control}/livez")
+                self.look_through(self.socket)
 
     def run(self):
         self.check_programs()
+        self.claim_folder()
         self.start_simulator()
-        self.cluster.make_certificates()
-        self.start_node()
-        self.start_others()
+        self.cluster.prepare()
+        self.start_nodes(self.start_shim())
+        self.make_link()
         self.announce()
         self.wait_for_connections()
         if sys.stdout.isatty():
             say("Ctrl-C stops everything.\n")
         self.start_view(self.socket)
-        self.rest_orders()
+        self.start_orders()
         while True:
-            self.next_signal(1)
-            for each in self.parts:
-                if each.process.poll() == -signal.SIGKILL and each.name not in ("exchange-sim", "status view"):
+            self.next_signal(0.25)
+            for each in list(self.parts):
+                if each.process.poll() == -signal.SIGKILL and each.name in self.nodes:
                     self.revive(each)
-                elif each.ended():
+                elif each.ended() and each in self.parts:
                     each.tell_end()
                     return 1
 
     def stop(self):
         clean = True
-        for each in self.parts[1:]:  # together, so that no node leaves its orders to another
+        for each in self.parts[2:]:  # together, so that no node leaves its orders to another
             each.ask_to_stop()
-        for each in reversed(self.parts):  # the node before its exchange
+        for each in reversed(self.parts):  # the nodes before the shim and the exchange
             clean = each.stop() and clean
         return clean
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds caf-node and runs it against the exchange simulator on this machine: three nodes, four supervised connections,
-# a pool with twelve orders, a live view.
+# Builds caf-node and runs it against the exchange simulator on this machine: three nodes as far apart as Tokyo,
+# Singapore and Frankfurt, a pool with some order flow, and the address of the map.
 #
 #   scripts/run.sh            a cluster in three regions, until Ctrl-C; --nodes N for another number
 #   scripts/run.sh --smoke    unattended: breaks things on purpose, waits until they heal, ends with 0 if all did
@@ -12,7 +12,7 @@ cd "$(dirname "$0")/.."
 
 programs=(caf-node exchange-sim)
 case "${1:-}" in
-  "" | --nodes) programs+=(cafctl) ;;
+  "" | --nodes) programs+=(cafctl demo-shim) ;;
   --smoke) programs+=(caf-chaos) ;;
   --soak | --orders | --pool-soak)
     [[ $# -eq 2 ]] || { printf 'usage: scripts/run.sh %s MINUTES\n' "$1" >&2; exit 2; }

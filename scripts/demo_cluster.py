@@ -1,0 +1,72 @@
+"""The nodes of scripts/run.sh: their addresses behind the shim, configurations, state folders and command lines."""
+import os
+import pathlib
+import secrets
+import shutil
+from typing import Sequence
+
+import regions
+
+ROOT = pathlib.Path(__file__).resolve().parent.parent
+ENVIRONMENT = {"CAF_DERIBIT_CLIENT_ID": "sim-key", "CAF_DERIBIT_CLIENT_SECRET": "sim-secret", **regions.POOL_SECRET}
+
+
+class DemoCluster:
+    """The first node has conf/node.yaml, the others watch the market, and all share a pool."""
+
+    def __init__(self, binaries: pathlib.Path, folder: pathlib.Path, count: int, ports: tuple[int, int]) -> None:
+        """Each node listens at the first of `ports`, on an address of its own, and the shim at the second."""
+        self.binaries, self.folder = binaries, folder
+        self.link_port, self.front_port = ports
+        self.plan = regions.cluster_plan(binaries, folder / "cluster", [self.link_port] * count)
+        self.names: list[str] = [each.name for each in self.plan.members]
+        self.has_pool = count > 1
+        self.token = self.plan.folder / "demo.token"
+
+    def prepare(self) -> None:
+        """The simulator starts empty, so the nodes do too. Their state lasts through the restarts of one run."""
+        self.plan.make_certificates()
+        shutil.rmtree(self.folder / "state", ignore_errors=True)
+        for name in self.names:
+            (self.folder / "state" / name).mkdir(mode=0o700, parents=True)
+        # With a configured token, a page's login outlives the node that serves it.
+        with open(self.token, "w", encoding="ascii", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
+            file.write(secrets.token_hex(32))
+
+    def shim_command(self, exchange_port: int) -> list[str]:
+        return [str(self.binaries / "demo-shim"), str(exchange_port), str(self.link_port), str(self.front_port),
+                *(each.region for each in self.plan.members)]
+
+    def socket_of(self, number: int) -> pathlib.Path:
+        """Of all nodes but the first, whose socket is where cafctl looks by itself."""
+        return self.plan.folder / f"{self.names[number]}.sock"
+
+    def config_text(self, number: int, exchange_port: int) -> str:
+        pool = regions.POOL if self.has_pool else ""
+        token = "'" + str(self.token).replace("'", "''") + "'"
+        tokens = f"tokens: {{operate: {token}, trade: {token}}}"
+        if number > 0:
+            return f"{regions.CONFIG.format(port=exchange_port)}{pool}control:\n  {tokens}\n"
+        text = (ROOT / "conf/node.yaml").read_text(encoding="utf-8").replace("port: 9443", f"port: {exchange_port}")
+        return text.replace("  # tokens:", f"  {tokens}\n  # tokens:") + pool
+
+    def cluster_flags(self, number: int) -> list[str]:
+        addresses: Sequence[str] = [f"127.0.0.{each + 2}" for each in range(len(self.names))]
+        flags: list[str] = self.plan.flags_of(self.plan.members[number])
+        flags[flags.index("--seed") + 1] = ",".join(
+            f"{address}:{self.front_port}" for address in addresses if address != addresses[number])
+        return [*flags, "--cluster-address", addresses[number],
+                "--cluster-advertise", f"{addresses[number]}:{self.front_port}"]
+
+    def node_command(self, number: int, exchange_port: int, control_port: int) -> list[str]:
+        """Also writes the node's configuration."""
+        name = self.names[number]
+        config = self.plan.folder / f"{name}.yaml"
+        config.write_text(self.config_text(number, exchange_port), encoding="utf-8")
+        command = [str(self.binaries / "caf-node"), "--config", str(config), "--control-port", str(control_port),
+                   "--state", str(self.folder / "state" / name), "--allow-chaos"]
+        if number > 0:
+            command += ["--control-socket", str(self.socket_of(number))]
+        if self.has_pool:
+            return command + self.cluster_flags(number)
+        return [*command, "--name", name, "--region", self.plan.members[number].region]
