@@ -139,6 +139,17 @@ void add_pools(CLI::App& app, pools_options* options, std::function<report()>& b
   pools->callback([options, &bench] { bench = [options] { return run_pools(*options); }; });
 }
 
+void add_dashboard(CLI::App& app, dashboard_options* options, std::function<report()>& bench) {
+  auto* dashboard = app.add_subcommand("dashboard", "The page's size and delay, and what viewers cost the heartbeat");
+  dashboard->add_option("--changes", options->changes, "Of the master")
+      ->check(CLI::Range(1, 10'000))
+      ->capture_default_str();
+  dashboard->add_option("--rounds", options->rounds, "Heartbeats in each block")
+      ->check(CLI::Range(5'000, 1'000'000))
+      ->capture_default_str();
+  dashboard->callback([options, &bench] { bench = [options] { return run_dashboard(*options); }; });
+}
+
 void add_heartbeat(CLI::App& app, run_sizes& sizes, std::function<report()>& bench) {
   auto* heartbeat = app.add_subcommand("heartbeat", "test_request in to public/test out, beside bare Beast");
   heartbeat->add_option("--rounds", sizes.heartbeat_rounds, "Questions to each, in a drawn order")
@@ -207,6 +218,7 @@ int run(int argc, char** argv) {
   add_cluster(app, &sizes.cluster, bench);
   add_failover(app, &sizes.failover, bench);
   add_pools(app, &sizes.pools, bench);
+  add_dashboard(app, &sizes.dashboard, bench);
 
   try {
     app.parse(argc, argv);

@@ -23,6 +23,7 @@ run_sizes short_sizes() {
   sizes.failover.rounds = 10;
   sizes.pools.cases = {"node_killed", "placement"};
   sizes.pools.rounds = 2;
+  sizes.dashboard = {40, 18'000};
   return sizes;
 }
 

@@ -3,6 +3,7 @@
 #include "bench/cluster_bench.hpp"
 #include "bench/config_bench.hpp"
 #include "bench/connections_bench.hpp"
+#include "bench/dashboard_bench.hpp"
 #include "bench/decode_bench.hpp"
 #include "bench/failover_bench.hpp"
 #include "bench/orders_bench.hpp"
@@ -25,6 +26,7 @@ struct run_sizes {
   cluster_options cluster;
   failover_options failover;
   pools_options pools;
+  dashboard_options dashboard;
 };
 
 /// The defaults, with which each benchmark ends within a minute on two free cores.
