@@ -48,6 +48,15 @@ class Linters:
         if files := self.new(".sh"):
             yield ["shellcheck", *files]
 
+    def eslint(self) -> Iterator[Command]:
+        if files := self.new(".ts", ".tsx", ".mjs"):
+            yield ["eslint", "--config", str(PROJECT / "web/eslint.config.mjs"), *files]
+
+    def tsc(self) -> Iterator[Command]:
+        """tsconfig.json lists the sources, and leaves the tests out."""
+        if self.new(".ts", ".tsx"):
+            yield ["tsc", "--project", "web"]
+
     def clang_tidy(self) -> Iterator[Command]:
         files = self.new(".cpp", ".hpp")
         pattern = "/(" + "|".join(map(re.escape, files)) + ")$"
@@ -80,7 +89,8 @@ class Linters:
 
 
 TOOLS: dict[str, Callable[[Linters], Iterator[Command]]] = {
-    "clang-tidy": Linters.clang_tidy, "flake8": Linters.flake8, "mypy": Linters.mypy, "shellcheck": Linters.shellcheck}
+    "clang-tidy": Linters.clang_tidy, "flake8": Linters.flake8, "mypy": Linters.mypy, "shellcheck": Linters.shellcheck,
+    "eslint": Linters.eslint, "tsc": Linters.tsc}
 
 
 def passes(command: Command, root: pathlib.Path) -> bool:
@@ -97,8 +107,9 @@ def main() -> int:
     parser.add_argument("--build", type=pathlib.Path, default=PROJECT / "build/release", help="a configured build")
     options = parser.parse_args()
     tools = options.only or list(TOOLS)
+    os.environ["PATH"] = f"{PROJECT / 'web/node_modules/.bin'}{os.pathsep}{os.environ['PATH']}"
     if missing := [tool for tool in tools if shutil.which(tool) is None]:
-        sys.exit(f"lint: {', '.join(missing)} not found; scripts/setup.sh --full installs the linters")
+        sys.exit(f"lint: {', '.join(missing)} not found; scripts/setup.sh --full and the build install them")
     root = options.root.resolve()
     with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ThreadPoolExecutor(
             len(os.sched_getaffinity(0))) as workers:

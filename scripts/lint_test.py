@@ -8,6 +8,8 @@ import unittest
 
 LINT = pathlib.Path(__file__).resolve().with_name("lint.py")
 UNTYPED = "def f(a):\n    return a\n"
+SETTINGS = {"build/compile_commands.json": "[]",
+            "web/tsconfig.json": '{"compilerOptions": {"strict": true, "noEmit": true}, "files": ["b.ts"]}'}
 # tool, file, good text, bad text, what the finding says
 SAMPLES = [
     ("clang-tidy", "a/b.cpp", "int* f() { return nullptr; }\n", "int* f() { return 0; }\n", "modernize-use-nullptr"),
@@ -16,12 +18,14 @@ SAMPLES = [
     ("flake8", "tests/b.py", "A = 1\n", "import os\n", "F401"),
     ("mypy", "a/b.py", "def f(a: int) -> int:\n    return a\n", UNTYPED, "no-untyped-def"),
     ("shellcheck", "a/b.sh", '#!/bin/sh\necho "$1"\n', "#!/bin/sh\necho $1\n", "SC2086"),
+    ("eslint", "web/b.ts", "export const a = 1;\n", "document.body.innerHTML = '';\n", "no-restricted-syntax"),
+    ("tsc", "web/b.ts", "export const a = 1;\n", "export function f(a) { return a; }\n", "implicitly has an 'any'"),
 ]
 
 
 def lint(tool, files):
     with tempfile.TemporaryDirectory() as folder:
-        for name, content in {"build/compile_commands.json": "[]", **files}.items():
+        for name, content in {**SETTINGS, **files}.items():
             path = pathlib.Path(folder, name)
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(content, encoding="utf-8")

@@ -23,12 +23,13 @@ function(cafnode_later_source source old new)
   target_sources(caf-node-later PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/later/${source}")
 endfunction()
 cafnode_program(caf-node-later PRECOMPILED caf SOURCES $<TARGET_OBJECTS:caf-node> DEPS cafnode::daemon)
+target_compile_options(caf-node-later PRIVATE $<$<CONFIG:Release>:-O2>) # g++ 14 refuses the headers of -O2 at -O1
 set_target_properties(caf-node-later PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
 cafnode_later_source(runtime/cluster/members/greeting.cpp "to(one);" "to(one, std::string{\"and more\"});")
 cafnode_later_source(runtime/cluster/node_agent.cpp "process::tell(*this, one.agent(), news);"
   "for (const auto& each : {parcel{parcel_schema::agent, 999}, news}) process::tell(*this, one.agent(), each);")
 
-foreach(name IN ITEMS cluster cluster_hostile input_forms master pools quoting)
+foreach(name IN ITEMS cluster cluster_hostile dashboard input_forms master pools quoting)
   add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py"
                                 --bin $<TARGET_FILE_DIR:caf-node>)
   set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 300)
@@ -40,6 +41,19 @@ set_tests_properties(three_machines PROPERTIES LABELS "e2e;full" TIMEOUT 180 SKI
 add_test(NAME tutorial COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/tutorial.py"
                                $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(tutorial PROPERTIES LABELS e2e TIMEOUT 120 RUN_SERIAL TRUE)
+
+# The page in Chromium, on the cluster of scripts/run.sh; and its pure modules.
+if(CAFNODE_PAGE AND CAFNODE_NODE AND CAFNODE_NPM)
+  add_test(NAME page_units COMMAND ${CAFNODE_NODE} test/units.mjs WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}/web")
+  add_test(NAME page COMMAND ${CAFNODE_NODE} test/page.mjs WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}/web")
+  add_test(NAME page_at_scale COMMAND ${CAFNODE_NODE} test/scale.mjs WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}/web")
+  set_tests_properties(page_units PROPERTIES LABELS unit TIMEOUT 60)
+  set_tests_properties(page page_at_scale PROPERTIES LABELS e2e TIMEOUT 600 RUN_SERIAL TRUE SKIP_RETURN_CODE 77
+    ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin;CAFNODE_SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots")
+  set_tests_properties(page_at_scale PROPERTIES LABELS "e2e;full")
+  add_test(NAME dashboard_bench COMMAND caf-bench dashboard --changes 3 --rounds 5000)
+  set_tests_properties(dashboard_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300)
+endif()
 
 add_test(NAME run_smoke COMMAND "${PROJECT_SOURCE_DIR}/scripts/run.sh" --smoke)
 add_test(NAME cluster_bench COMMAND caf-bench cluster --asks 200 --rounds 2 --idle 1 --nodes 3

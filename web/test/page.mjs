@@ -1,0 +1,266 @@
+// The page in Chromium, on the real nodes of scripts/run.sh. The steps build on each other.
+import assert from "node:assert/strict";
+import {readFileSync, writeFileSync} from "node:fs";
+import {join} from "node:path";
+import {accessibilityFaults, eventually, launchBrowser, openTab, runSteps, screenshot} from "./browser.mjs";
+import {startDemo} from "./demo.mjs";
+
+const MARKUP = "<img src=x onerror=alert(1)><b>bold</b>";
+const VIEWER = "frankfurt-1";
+// name, route, and a text that only its live data has
+const VIEWS = [
+  ["map", "map", /is master/],
+  ["node", "map?select=node:singapore-1", /network latency/],
+  ["globe", "map?mode=globe&select=exchange:deribit", /Deribit in London/],
+  ["table", "map?mode=table&select=link:singapore-1%2Btokyo-1", /Each node measures/],
+  ["tree", "tree?node=singapore-1&select=singapore/deribit/prices/heartbeat_manager", /restart completed/],
+  ["pools", "pools", /node tokyo-1|node singapore-1/],
+  ["orders", "orders?order=demo-3", /placed again as/],
+  ["fills", "fills", /taker/],
+  ["events", "events", /connection lost/],
+  ["failovers", "failovers", /send \d orders? again/],
+  ["config", "config?node=singapore-1", /log\.level/],
+];
+
+const browser = await launchBrowser();
+const demo = await startDemo();
+const [link] = demo.addresses;
+const tab = await openTab(browser, link);
+const {page} = tab;
+
+const marker = (name) => page.locator(`[data-marker$=":${name}"]`);
+const sees = (text) => page.locator("main").getByText(text).first().waitFor();
+const click = (name) => page.getByRole("button", {name, exact: true}).click();
+const ordersOn = async (name) => Number(/(\d+) orders?/.exec(await marker(name).innerText())[1]);
+const exchangeOrders = async () => (await demo.simulator("/orders?account=sim-key-1")).length;
+
+async function confirm(command) {
+  const dialog = page.getByRole("dialog");
+  assert.equal(await dialog.locator(".command").innerText(), command);
+  await dialog.getByRole("button").last().click();
+  await dialog.waitFor({state: "detached"});
+}
+
+async function clusterIsWell() {
+  await tab.show("map");
+  await sees("All nodes are up, and all connections are live.");
+}
+
+const steps = {
+  async "run.sh prints one address, with three regions, their distances and their orders"() {
+    assert.equal(demo.addresses.length, 1);
+    await marker("tokyo-1").getByText("MASTER").waitFor();
+    await page.getByRole("link", {name: /^2\d\d ms, frankfurt-1 to tokyo-1/}).waitFor();
+    await page.getByRole("link", {name: /^2\d\d ms, tokyo-1 to deribit/}).waitFor();
+    await page.getByRole("link", {name: "Orders open 12"}).waitFor();
+    assert.equal(await page.locator(".marker").count(), 4);
+    assert.doesNotMatch(page.url(), /login/);
+  },
+
+  async "a link works once, and without it the page only looks"() {
+    const second = await openTab(browser, link);
+    await second.page.getByText("This login link has been used").waitFor();
+    await second.show("map?select=node:tokyo-1");
+    await second.page.getByText("Fitness for quotes").waitFor();
+    await second.page.getByRole("button", {name: "Read-only"}).waitFor();
+    assert.equal(await second.page.locator(".panel button").count(), 0);
+    await second.page.getByRole("button", {name: "Read-only"}).click();
+    await second.page.getByLabel("Token").fill(readFileSync(join(demo.folder, "var/cluster/demo.token"), "utf8"));
+    await second.page.keyboard.press("Enter");
+    await second.page.getByRole("button", {name: "Drain"}).waitFor();
+    await second.close();
+  },
+
+  async "the keyboard selects a node, and the selection holds in all three presentations"() {
+    await marker("singapore-1").focus();
+    await page.keyboard.press("Enter");
+    await page.locator(".plot canvas").first().waitFor();
+    await page.getByRole("link", {name: "Table", exact: true}).click();
+    await page.locator("tr.selected").getByText("singapore-1").first().waitFor();
+    await page.getByRole("link", {name: "Globe"}).click();
+    await page.locator('[data-marker="node:singapore-1"][aria-current]').waitFor();
+    const before = await marker("tokyo-1").boundingBox();
+    await page.locator(".chart").press("ArrowRight");
+    await eventually("the globe turns", async () => (await marker("tokyo-1").boundingBox()).x !== before.x);
+    await page.locator(".panel").press("Escape");
+    await sees("Latest changes");
+  },
+
+  async "a killed master moves its badge and its orders"() {
+    await clusterIsWell();
+    assert.ok((await ordersOn("tokyo-1")) >= 3);
+    await click("Kill the master");
+    await confirm("cafctl node kill tokyo-1");
+    await marker("tokyo-1")
+      .getByText(/DOWN|UNREACHABLE/)
+      .waitFor();
+    await page
+      .locator(".marker.role-master")
+      .getByText(/singapore-1|frankfurt-1/)
+      .waitFor();
+    await page.locator(".move").first().waitFor();
+    await screenshot(page, "killed");
+    await eventually(
+      "its orders live elsewhere",
+      async () =>
+        (await ordersOn("tokyo-1")) === 0 &&
+        (await ordersOn("singapore-1")) + (await ordersOn(VIEWER)) === 12 &&
+        (await exchangeOrders()) === 12,
+    );
+    await tab.show("tree?node=tokyo-1");
+    await sees("tokyo-1 does not answer");
+    await tab.show("failovers");
+    for (const text of ["tokyo-1 was lost", "win the vote", "log in", "send 3 orders again"]) await sees(text);
+  },
+
+  async "another node's actor is killed and restarted"() {
+    const path = "singapore/deribit/prices/heartbeat_manager";
+    await tab.show(`tree?node=singapore-1&select=${path}`);
+    await click("Kill");
+    await confirm(`cafctl --node singapore-1 sup kill ${path}`);
+    await page.locator("tr.selected").getByText(/kill/).waitFor();
+    await click("Restart");
+    await confirm(`cafctl --node singapore-1 sup restart ${path}`);
+  },
+
+  async "markup in the exchange's words, in a configuration and in the address stays text"() {
+    const file = join(demo.folder, "changed.yaml");
+    const text = readFileSync(join(demo.folder, "var/cluster/singapore-1.yaml"), "utf8");
+    writeFileSync(file, `# ${MARKUP}\n${text}log: {level: warn}\nnode: {location: [13.76, 100.5]}\n`);
+    demo.cafctl("singapore-1", "config", "apply", file, "--why", MARKUP);
+    await tab.show("config?node=singapore-1");
+    await sees(MARKUP);
+    await eventually(
+      "the new location counts at once",
+      async () => (await (await fetch(new URL("/api/v1/dashboard", link))).json()).nodes[1].location.latitude === 13.76,
+    );
+    demo.cafctl("singapore-1", "config", "rollback", "1");
+    await clusterIsWell();
+    await demo.simulator("/kill", {target: "sim-key", how: "code", code: 1008, reason: MARKUP});
+    const name = encodeURIComponent(MARKUP);
+    for (const route of ["pools", "events", `orders?order=${name}`, `tree?select=${name}`]) {
+      await tab.show(route);
+      await sees(MARKUP);
+      assert.equal(await page.locator("main img").count(), 0);
+    }
+  },
+
+  async "every view shows its data in both themes and on a phone, and is accessible"() {
+    await clusterIsWell();
+    for (const [look, colorScheme, width] of [
+      ["dark", "dark", 1440],
+      ["light", "light", 1440],
+      ["narrow", "dark", 390],
+    ]) {
+      await page.emulateMedia({colorScheme});
+      await page.setViewportSize({width, height: width < 500 ? 1400 : 900});
+      for (const [name, route, text] of VIEWS) {
+        await tab.show(route);
+        await sees(text);
+        await page.getByText("Loading…").first().waitFor({state: "detached"});
+        await page.locator(`html[data-theme=${colorScheme}]`).waitFor();
+        await screenshot(page, `${name}-${look}`);
+        assert.deepEqual(await accessibilityFaults(page), [], `${name}, ${look}`);
+        assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), `${name} is too wide`);
+      }
+    }
+    await page.setViewportSize({width: 1440, height: 900});
+  },
+
+  async "an order in doubt stands first"() {
+    await tab.show("orders");
+    const faults = [
+      await demo.simulator("/faults", {type: "drop_acks", target: "sim-key"}),
+      await demo.simulator("/faults", {type: "mute", target: "sim-key"}),
+    ];
+    assert.ok(faults.every(({id}) => id));
+    assert.throws(() =>
+      demo.cafctl(
+        "tokyo-1",
+        "order",
+        "place",
+        "--id",
+        "doubted",
+        "delta",
+        "buy",
+        "10",
+        "BTC-PERPETUAL",
+        "--price",
+        "100",
+      ),
+    );
+    await page
+      .locator("tbody tr")
+      .first()
+      .filter({hasText: /doubted.*in doubt/})
+      .waitFor();
+    for (const {id} of faults) await demo.simulator(`/faults/${id}`, undefined, "DELETE");
+  },
+
+  async "a connection moves, the master is transferred, and a node is drained"() {
+    await clusterIsWell();
+    await tab.show("pools");
+    const row = page
+      .getByRole("table", {name: "Connections of quotes"})
+      .locator("tr", {hasText: /quotes-\d/})
+      .first();
+    await row.getByRole("button", {name: "Move"}).click();
+    await screenshot(page, "dialog");
+    assert.deepEqual(await accessibilityFaults(page), []);
+    const [target] = await page.getByRole("dialog").getByRole("combobox").selectOption({index: 2});
+    await confirm(`cafctl conn move quotes-1 ${target}`);
+    await row.getByText(target, {exact: true}).waitFor();
+    await tab.show("map?select=node:singapore-1");
+    await click("Make master");
+    await confirm("cafctl master transfer singapore-1");
+    await marker("singapore-1").getByText("MASTER").waitFor();
+    await click("Drain");
+    await confirm("cafctl node drain singapore-1");
+    await marker("singapore-1").getByText("0 orders", {exact: true}).waitFor();
+    await click("Undrain");
+    await confirm("cafctl node undrain singapore-1");
+  },
+
+  async "there was no console error, and no request left the node"() {
+    assert.deepEqual(tab.faults, []);
+  },
+
+  async "a frozen node gets a banner after 3 s, and the page outlives its node's restart"() {
+    const {pid} = (await (await fetch(new URL("/api/v1/status", link))).json()).node;
+    const banner = page.getByText(`No news from ${VIEWER}`);
+    process.kill(pid, "SIGSTOP");
+    const frozen = Date.now();
+    await eventually("the banner", () => banner.isVisible());
+    const after = Date.now() - frozen;
+    await screenshot(page, "stale");
+    process.kill(pid, "SIGKILL");
+    assert.ok(after > 2000 && after < 4000, `the banner came after ${after} ms`);
+    assert.ok(await page.getByRole("button", {name: "Kill node"}).isDisabled());
+    await banner.waitFor({state: "detached"});
+    await page.getByRole("button", {name: "May operate and trade"}).waitFor();
+    assert.deepEqual(
+      tab.faults.filter((text) => !/ERR_CONNECTION_|ERR_EMPTY_RESPONSE|WebSocket connection/.test(text)),
+      [],
+    );
+  },
+
+  async "cancel all empties the exchange's book"() {
+    await clusterIsWell();
+    await tab.show("orders");
+    await click("Cancel all");
+    await confirm("cafctl order cancel --all");
+    await sees("No order matches.");
+    assert.equal(await exchangeOrders(), 0);
+  },
+};
+
+try {
+  await runSteps(steps);
+} catch (error) {
+  await screenshot(page, "failed");
+  console.error(await page.locator("body").innerText(), tab.faults);
+  throw error;
+} finally {
+  await browser.close();
+  await demo.stop();
+}

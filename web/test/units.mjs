@@ -1,0 +1,93 @@
+// The page's pure modules, without a browser.
+import assert from "node:assert/strict";
+import {execFileSync} from "node:child_process";
+import {test} from "node:test";
+import {build} from "esbuild";
+
+async function load(module) {
+  const {
+    outputFiles: [bundle],
+  } = await build({entryPoints: [`src/${module}.ts`], bundle: true, write: false, format: "esm"});
+  return import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString("base64")}`);
+}
+
+const {commandLine, killActor} = await load("actions/catalogue");
+const {Subscription} = await load("api/subscription");
+const {overlaps, placeCards, placePins, Room} = await load("map/layout");
+const {flatLens, globeLens} = await load("map/projection");
+const {failoversOf} = await load("pages/failover_steps");
+
+test("a name stays one word of a command", () => {
+  const path = "a/it's $(echo x) `y`; z";
+  const line = commandLine(killActor("n", path), {});
+  assert.equal(execFileSync("sh", ["-c", `cafctl() { printf %s "$5"; }; ${line}`], {encoding: "utf8"}), path);
+});
+
+test("a snapshot drops what it lacks, and a view that is no longer read shows no rows", () => {
+  const view = new Subscription("v", {view: "tree", node: "far"});
+  view.apply({type: "snapshot", rows: {"#": {}, a: 1, b: 2}}, 0);
+  view.apply({type: "delta", rows: {c: 3}, removed: ["a"]}, 0);
+  assert.deepEqual(view.table(0).rows, [2, 3]);
+  view.apply({type: "snapshot", rows: {"#": {}, d: 4}}, 0);
+  assert.deepEqual(view.table(5000).rows, [4]);
+  assert.deepEqual([view.table(5001).rows, view.table(5001).error.code], [[], "stale"]);
+});
+
+test("fifteen nodes of one place, or of none, fan out without covering each other", () => {
+  for (const screen of [
+    [1000, 700],
+    [374, 448],
+  ])
+    for (const makeLens of [flatLens, globeLens])
+      for (const place of [{latitude: 35.7, longitude: 139.7}, null]) {
+        const markers = Array.from({length: 15}, (_, key) => ({key, place}));
+        const lens = makeLens(place ? [place] : [], screen, {zoom: 1, x: 0, y: 0});
+        const room = new Room(screen);
+        const pins = [...placePins(markers, lens, room, screen).values()];
+        placeCards(pins, [104, 40], room, []);
+        const cards = pins.flatMap(({card}) => card ?? []);
+        assert.ok(cards.length >= (screen[0] > 500 ? 15 : 8), `${cards.length} have room`);
+        assert.ok(
+          cards.every((one, at) => cards.slice(0, at).every((other) => !overlaps(one, other))),
+          `${screen}`,
+        );
+      }
+});
+
+test("a failover is put together from the events of two nodes; the first election and replayed events are none", () => {
+  const events = [
+    [0, "c", "role_changed", "c", {master: "a", epoch: 1}],
+    [500, "c", "connection_lost", "q-1", {node: "x", orders: 1, replayed: true}],
+    [10_030, "c", "node_changed", "a", {from: "up", to: "down"}],
+    [
+      10_050,
+      "b",
+      "role_changed",
+      "b",
+      {
+        master: "b",
+        epoch: 2,
+        suspected_ms: 20,
+        asked_ms: 20,
+        voted_ms: 25,
+        committed_ms: 30,
+        barrier_ms: 50,
+        acting_ms: 50,
+      },
+    ],
+    [10_300, "c", "connection_lost", "q-1", {node: "a", orders: 1}],
+    [10_340, "b", "phase_changed", "pools/q-1", {from: "dialing", to: "reconciling"}],
+    [10_400, "b", "phase_changed", "pools/q-1", {from: "reconciling", to: "live"}],
+    [10_410, "b", "order_again", "pools/q-1", {}],
+    [10_420, "c", "replaced", "q-1", {from: "a", to: "b"}],
+  ].map(([ms, source, kind, subject, fields], seq) => ({ms, source, kind, subject, fields, seq}));
+  const [failover, ...others] = failoversOf(events, "c");
+  assert.deepEqual([failover.title, failover.end - failover.start, others], ["a was lost", 410, []]);
+  assert.deepEqual(
+    failover.lanes.map(({steps}) => steps.map(({from, to}) => to - from)),
+    [
+      [20, 5, 5, 20],
+      [300, 40, 60, 10],
+    ],
+  );
+});
