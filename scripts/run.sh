@@ -34,6 +34,8 @@ if [[ -z "${CAFNODE_BIN:-}" ]]; then
       exit 1
     }
   fi
+  # First, so that trouble with npm shows at once and not after minutes of compiling.
+  cmake --build --preset release --target page >&2
   NINJA_STATUS="[%f/%t, %es] " cmake --build --preset release --target "${programs[@]}" >&2
   CAFNODE_BIN=build/release/bin
 fi

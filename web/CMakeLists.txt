@@ -17,6 +17,7 @@ if(CAFNODE_PAGE AND CAFNODE_NODE AND CAFNODE_NPM)
     COMMAND "${CAFNODE_NODE}" build.mjs "${source}"
     DEPENDS build.mjs tsconfig.json "${packages}" ${page_sources} WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
     COMMENT "Bundling the page")
+  add_custom_target(page DEPENDS "${source}")
 else()
   if(CAFNODE_PAGE STREQUAL "AUTO")
     message(WARNING "Node.js with npm was not found: caf-node is built without its dashboard page")
@@ -24,10 +25,12 @@ else()
     message(FATAL_ERROR "CAFNODE_PAGE needs Node.js 18 or later with npm; scripts/setup.sh installs them")
   endif()
   set(source no_page.cpp)
+  add_custom_target(page)
 endif()
 
 # Not a cafnode_module: a generated source cannot be sorted into batches before it exists.
 add_library(cafnode_page STATIC "${source}")
+add_dependencies(cafnode_page page)
 add_library(cafnode::page ALIAS cafnode_page)
 target_link_libraries(cafnode_page PUBLIC cafnode::control)
 set_target_properties(cafnode_page PROPERTIES UNITY_BUILD OFF)

@@ -101,7 +101,7 @@ export function placeCards(pins: Iterable<Placed>, size: Point, room: Room, curv
   const avoids = curves.flat().filter((point): point is Point => point !== undefined);
   for (const each of pins)
     each.card =
-      room.takeNear(each.pin, size, each.angle, 8, {reach: size[0] * 0.6, avoids}) ??
+      room.takeNear(each.pin, size, each.angle, 8, {reach: size[0], avoids}) ??
       room.takeNear(each.pin, size, each.angle, 8);
 }
 
