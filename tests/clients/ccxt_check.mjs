@@ -1,10 +1,11 @@
 // Trades on exchange-sim with ccxt as it comes, only the addresses changed.
 // Arguments: the HTTP root and the WebSocket address. Prints one line a step; the exit status is 0 when all went well.
-import { createRequire } from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
 
-const require = createRequire(process.env.CAFNODE_CLIENTS_DIR + '/package.json');
-const ccxt = require('ccxt');
+// As a module: Node.js 18 cannot require() what ccxt depends on.
+const entry = pathToFileURL(process.env.CAFNODE_CLIENTS_DIR + '/node_modules/ccxt/js/ccxt.js');
+const { default: ccxt } = await import(entry);
 const [http, ws] = process.argv.slice(2);
 
 function point(exchange) {
