@@ -62,13 +62,15 @@ private:
     std::vector<std::string> names{inputs_.node};
     const auto view = inputs_.nodes ? inputs_.nodes->latest() : std::make_shared<const cluster::cluster_view>();
     for (const auto& row : view->rows) {
-      if (row.is_self || row.state == cluster::member_state::left)
+      if (row.is_self)
         continue;
       if (cluster::is_heard(row.state)) {
         names.push_back(row.about.node);
         continue;
       }
-      tally_.missed(row.about.node, "cannot be reached");
+      tally_.missed(row.about.node, row.state == cluster::member_state::left
+                                        ? "has stopped (`cafctl node forget` it if that is for good)"
+                                        : "cannot be reached");
       nodes_[row.about.node].has_answered = true;
     }
     return names;
