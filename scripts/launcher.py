@@ -10,6 +10,7 @@ import json
 import os
 import pathlib
 import re
+import shlex
 import signal
 import socket
 import subprocess
@@ -28,6 +29,7 @@ STOP_SECONDS = 20
 CONNECT_SECONDS = 15
 REVIVE_SECONDS = 10
 LOG_TAIL_LINES = 15
+UNREACHABLE = 3  # cafctl's exit code
 PR_SET_PDEATHSIG = 1
 
 
@@ -146,16 +148,18 @@ class launch:
         self.arguments = arguments
         self.bin = pathlib.Path(arguments.bin).resolve()
         self.parts = []
+        self.audit = STATE / "sim" / "audit.jsonl"
+        for folder in ("log", "sim"):
+            (STATE / folder).mkdir(parents=True, exist_ok=True)
+
+    def choose_ports(self):
         self.port = choose_port(9443, "exchange simulator")
         self.sim_control = choose_port(9444, "the simulator's control API")
         self.control = choose_port(7601, "caf-node's control API")
         # The last node serves the page, so that it goes on when the first, the master, is killed.
-        self.page = choose_port(7602, "the page") if arguments.nodes > 1 else self.control
+        self.page = choose_port(7602, "the page") if self.arguments.nodes > 1 else self.control
         ports = tuple(choose_port(usual, "the nodes' links", "127.0.0.2") for usual in (7700, 7701))
-        self.cluster = demo_cluster.DemoCluster(self.bin, STATE, arguments.nodes, ports)
-        for folder in ("log", "sim"):
-            (STATE / folder).mkdir(parents=True, exist_ok=True)
-        self.audit = STATE / "sim" / "audit.jsonl"
+        self.cluster = demo_cluster.DemoCluster(self.bin, STATE, self.arguments.nodes, ports)
 
     def check_programs(self):
         for name in ("caf-node", "cafctl", "exchange-sim", "demo-shim"):
@@ -242,7 +246,7 @@ class launch:
 
     def announce(self):
         cafctl = f"{self.relative(self.bin)}/cafctl"
-        page_node = f"--addr {self.relative(self.sockets[-1])} " if self.arguments.nodes > 1 else ""
+        page_node = f"--addr {shlex.quote(str(self.sockets[-1]))} " if self.arguments.nodes > 1 else ""
         address = "" if self.control == 7601 else f"CAF_ADDR={self.socket} "
         say(f"\nOpen the map:  {self.link}\n")
         say(f"log in again   {cafctl} {page_node}ui   (a link logs in once)")
@@ -294,6 +298,7 @@ class launch:
     def run(self):
         self.check_programs()
         self.claim_folder()
+        self.choose_ports()
         self.start_simulator()
         self.cluster.prepare()
         self.start_nodes(self.start_shim())
@@ -309,6 +314,8 @@ class launch:
             for each in list(self.parts):
                 if each.process.poll() == -signal.SIGKILL and each.name in self.nodes:
                     self.revive(each)
+                elif each is self.view and each.process.poll() == UNREACHABLE:
+                    pass  # its node was killed too; it returns with the first node
                 elif each.ended() and each in self.parts:
                     each.tell_end()
                     return 1
