@@ -48,7 +48,7 @@ constexpr std::array known_places{
     known_place{"melbourne", -37810, 144960, "ap-southeast-4 australia-southeast2"},
     known_place{"miami", 25760, -80190, ""},
     known_place{"milan", 45460, 9190, "eu-south-1 europe-west8 italynorth"},
-    known_place{"montreal", 45500, -73570, "ca-central-1 northamerica-northeast1"},
+    known_place{"montreal", 45500, -73570, "montr\u00e9al ca-central-1 northamerica-northeast1"},
     known_place{"mumbai", 19080, 72880, "ap-south-1 asia-south1 westindia"},
     known_place{"new-york", 40710, -74010, "newyork nyc ny4 ny5 secaucus"},
     known_place{"ohio", 39960, -83000, "us-east-2 us-east5"},
@@ -56,10 +56,11 @@ constexpr std::array known_places{
     known_place{"osaka", 34690, 135500, "ap-northeast-3 asia-northeast2 japanwest"},
     known_place{"oslo", 59910, 10750, "norwayeast"},
     known_place{"paris", 48860, 2350, "eu-west-3 europe-west9 francecentral"},
+    known_place{"phoenix", 33450, -112070, "westus3"},
     known_place{"san-francisco", 37770, -122420, "us-west-1 westus"},
     known_place{"santiago", -33450, -70670, "southamerica-west1"},
-    known_place{"sao-paulo", -23550, -46630, "sa-east-1 southamerica-east1 brazilsouth"},
-    known_place{"seattle", 47610, -122330, ""},
+    known_place{"sao-paulo", -23550, -46630, "s\u00e3o-paulo sa-east-1 southamerica-east1 brazilsouth"},
+    known_place{"seattle", 47610, -122330, "westus2"},
     known_place{"seoul", 37570, 126980, "ap-northeast-2 asia-northeast3 koreacentral"},
     known_place{"shanghai", 31230, 121470, ""},
     known_place{"singapore", 1350, 103820, "ap-southeast-1 asia-southeast1 southeastasia sg1"},
@@ -72,7 +73,7 @@ constexpr std::array known_places{
     known_place{"tokyo", 35680, 139690, "ap-northeast-1 asia-northeast1 japaneast ty3"},
     known_place{"toronto", 43650, -79380, "northamerica-northeast2 canadacentral"},
     known_place{"warsaw", 52230, 21010, "europe-central2 polandcentral"},
-    known_place{"zurich", 47380, 8540, "eu-central-2 europe-west6 switzerlandnorth"},
+    known_place{"zurich", 47380, 8540, "z\u00fcrich eu-central-2 europe-west6 switzerlandnorth"},
 };
 
 /// In the order of `venue`. Deribit's engine is in Equinix LD4.

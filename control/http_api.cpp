@@ -50,7 +50,7 @@ constexpr std::array routes{
     route{"GET", "/api/v1/events", "", false, scope::read, " limit since kind follow ", get_events},
     route{"GET", "/api/v1/events/kinds", "", false, scope::read, " ", get_event_kinds},
     route{"GET", "/api/v1/orders", "", false, scope::read,
-          " connection state instrument side attempts all own limit after ", get_orders},
+          " connection state instrument side attempts all own latest limit after ", get_orders},
     route{"GET", "/api/v1/orders/", "", true, scope::read, " connection ", get_order},
     route{"GET", "/api/v1/fills", "", false, scope::read, " limit after own ", get_fills},
     route{"GET", "/api/v1/positions", "", false, scope::read, " ", get_positions},
@@ -281,6 +281,11 @@ void http_api::handle(net::http_request request, std::shared_ptr<net::http_reply
 }
 
 void http_api::know(std::vector<access_token> tokens) {
+  const auto is_same = [](const access_token& one, const access_token& other) {
+    return one.good_for == other.good_for && one.text.reveal() == other.text.reveal();
+  };
+  if (!std::ranges::equal(tokens, state_->rules.tokens, is_same))
+    state_->dashboard->close_streams();
   state_->rules.tokens = std::move(tokens);
 }
 

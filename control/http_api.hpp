@@ -30,8 +30,8 @@ public:
 
   void handle(net::http_request request, std::shared_ptr<net::http_reply> reply) const;
 
-  /// These tokens count from now on, instead of those that the rules had. What began under one of them goes on. On the
-  /// control thread.
+  /// These tokens count from now on, instead of those that the rules had. What began under one of them goes on, but
+  /// if they differ the dashboard's streams are closed. On the control thread.
   void know(std::vector<access_token> tokens);
 
 private:

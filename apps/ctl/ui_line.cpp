@@ -17,7 +17,9 @@ void add_ui(CLI::App& app, line& said) {
   ui->add_option_function<std::string>(
         "--valid-for", [wanted](const std::string& span) { wanted->valid_for = *parse_span(span); },
         "How long the link waits to be used: 2m unless said, at most 24h")
-      ->check(check_span);
+      ->check([](const std::string& span) {
+        return parse_span(span) ? "" : "not a time of at most 24h, such as 90s or 8h";
+      });
 }
 
 } // namespace cafnode::ctl

@@ -60,7 +60,11 @@ void forward_to_node(const api_call& call, const std::string& node) {
   if (call.views.cluster && call.views.cluster->latest()->find(node) == nullptr)
     return call.fail({404, "not_found", "no node has the name " + shown(node), "`cafctl node ls` shows all"});
   call.actions.ask_node(node, question_text(call.request), relay_patience,
-                        [reply = call.reply, node](const base::result<std::string, action_failure>& outcome) {
+                        [reply = call.reply, node, is_write = is_relayed_write(call.request)](
+                            const base::result<std::string, action_failure>& outcome) {
+                          if (!outcome && is_write)
+                            return reply->send(to_response({504, "timed_out", outcome.fault().text,
+                                                            "it may still have happened: look before asking again"}));
                           if (!outcome)
                             return reply->send(to_response(to_fault(outcome.fault())));
                           auto answer = read_answer(outcome.value());

@@ -82,9 +82,11 @@ boost::json::object node_orders(const dashboard_parts& parts, const boost::json:
         open += json_access::number(connection, "open");
         in_doubt += json_access::number(connection, "in_doubt");
       }
-  auto orders = pick(own, {"sent", "fills"});
-  orders["open"] = open;
-  orders["in_doubt"] = in_doubt;
+  auto orders = pick(own, {"sent", "fills", "deserted"});
+  orders["open"] = own.is_object() ? boost::json::value(open) : nullptr;
+  orders["in_doubt"] = own.is_object() ? boost::json::value(in_doubt) : nullptr;
+  orders["known_open"] = open;
+  orders["known_in_doubt"] = in_doubt;
   return orders;
 }
 
@@ -97,6 +99,7 @@ boost::json::object node_entry(const dashboard_parts& parts, const boost::json::
   entry["answers"] = summary.is_object();
   entry["status"] = json_access::member(summary, "state");
   entry["why"] = json_access::list(summary, "why");
+  entry["alarm"] = json_access::member(summary, "alarm");
   entry["started"] = json_access::member(summary, "started");
   entry["chaos_allowed"] = json_access::member(summary, "chaos_allowed") == true;
   entry["clock_ahead_us"] = json_access::member(json_access::member(node, "link"), "clock_ahead_us");
@@ -135,6 +138,11 @@ boost::json::object pool_entry(const boost::json::value& pool) {
   auto& connections = entry["connections"].emplace_array();
   for (const auto& each : json_access::list(pool, "connections"))
     connections.push_back(pick(each, {"name", "state", "node", "open", "in_doubt", "to_place_again"}));
+  if (entry["state"] == "unknown") { // this node is cut off from the log, so its copy may be old
+    entry["healthy_connections"] = nullptr;
+    for (auto& each : connections)
+      each.get_object()["state"] = "unknown";
+  }
   return entry;
 }
 

@@ -3,6 +3,7 @@
 #include "actors/orders/order_records.hpp"
 #include "actors/pool/pool_inputs.hpp"
 #include "control/dashboard/dashboard_model.hpp"
+#include "control/orders/order_holders.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/view_json.hpp"
 #include "runtime/cluster/cluster_board.hpp"
@@ -15,6 +16,7 @@ namespace cafnode::control {
 namespace {
 
 constexpr std::size_t fills_per_count = 10'000;
+constexpr std::size_t events_per_count = 10'000;
 
 cluster::health own_health(const node_views& views, const dashboard_inputs& inputs) {
   if (!views.cluster)
@@ -90,7 +92,23 @@ void node_meter::count_fills() {
   });
 }
 
+/// The events that need a person, and that no state shows afterwards.
+void node_meter::collect_alarms() {
+  if (last_alarm_ && views_.clock->now().steady - last_alarm_->at.steady >= alarm_shown_for) {
+    last_alarm_ = nullptr;
+    alarms_ = 0;
+  }
+  for (const auto& each : views_.events->since(last_event_, events_per_count).events) {
+    last_event_ = each->seq;
+    if (each->kind == "order_alarm" || each->kind == "position_differs") {
+      last_alarm_ = each;
+      ++alarms_;
+    }
+  }
+}
+
 void node_meter::take_sample() {
+  collect_alarms();
   count_connections();
   count_fills();
   const auto health = own_health(views_, inputs_);
@@ -106,6 +124,7 @@ void node_meter::take_sample() {
 }
 
 std::string node_meter::summary_json() {
+  collect_alarms();
   count_connections();
   count_fills();
   const auto sites = inputs_.sites.current();
@@ -116,7 +135,13 @@ std::string node_meter::summary_json() {
   out.field("chaos_allowed", views_.chaos != nullptr);
   out.field("cpu_permille", latest.cpu_permille).field("memory_permille", latest.memory_permille);
   write_verdict(out, views_);
-  out.key("orders").open_object().field("sent", orders_sent_).field("fills", fills_);
+  if (last_alarm_)
+    out.key("alarm").open_object().field("count", alarms_).key("last").raw(to_json(*last_alarm_)).close_object();
+  out.key("orders")
+      .open_object()
+      .field("sent", orders_sent_)
+      .field("fills", fills_)
+      .field("deserted", deserted_orders(views_));
   out.field("own_open", own_open_).field("own_in_doubt", own_in_doubt_).close_object();
   out.key("exchanges").open_array();
   for (const auto& site : sites.exchanges) {

@@ -22,7 +22,9 @@ namespace cafnode::control {
 namespace {
 
 /// What is not a state of the exchange's, but of our knowledge.
-constexpr std::string_view in_doubt_word = "in_doubt", live_word = "live";
+constexpr std::string_view in_doubt_word = "in_doubt", live_word = "live", lost_word = "lost";
+
+constexpr std::uint64_t ended_rows_max = 1000; // of a connection, unless all are asked for
 
 struct order_filter {
   std::string connection, instrument;
@@ -32,6 +34,7 @@ struct order_filter {
   bool whole = false; // with attempts and fills
   bool all = false;   // all that are remembered, not just the latest of those that are over
   std::uint64_t limit = page_rows_default;
+  std::uint64_t latest = ended_rows_max; // of those that are over, for each connection
 
   [[nodiscard]] bool wants(const orders::intent& each) const {
     return (instrument.empty() || each.asked.instrument == instrument) && (!side || each.asked.side == *side) &&
@@ -41,13 +44,15 @@ struct order_filter {
 
   [[nodiscard]] bool wants_over() const {
     return states.empty() || std::any_of(states.begin(), states.end(), [](const std::string& state) {
-             return state != in_doubt_word && state != live_word;
+             return state != in_doubt_word && state != live_word && state != lost_word;
            });
   }
 
   static bool is_in(const orders::intent& each, std::string_view state) {
     if (state == in_doubt_word)
       return orders::is_in_doubt(each);
+    if (state == lost_word)
+      return orders::wants_again(each);
     if (state == live_word)
       return !orders::is_settled(each);
     return !orders::is_in_doubt(each) && state == word_of(state_of(each));
@@ -83,13 +88,15 @@ std::optional<api_fault> read_names(const api_call& call, order_filter& filter) 
 }
 
 reading<order_filter> read_filter(const api_call& call) {
-  constexpr std::array<std::string_view, 9> states{"open",      "filled",  "rejected", "cancelled",  "untriggered",
-                                                   "triggered", "unknown", live_word,  in_doubt_word};
+  constexpr std::array<std::string_view, 10> states{"open",      "filled",  "rejected", "cancelled",   "untriggered",
+                                                    "triggered", "unknown", live_word,  in_doubt_word, lost_word};
   order_filter filter;
   const auto limit = read_count(call.request, "limit", page_rows_default, 1, page_rows_max);
-  if (!limit)
-    return base::failure{limit.fault()};
+  const auto latest = read_count(call.request, "latest", ended_rows_max, 1, ended_rows_max);
+  if (!limit || !latest)
+    return base::failure{limit ? latest.fault() : limit.fault()};
   filter.limit = limit.value();
+  filter.latest = latest.value();
   if (auto fault = read_names(call, filter))
     return base::failure{std::move(*fault)};
   filter.states = split(base::to_lower(call.request.query_value("state")));
@@ -165,8 +172,7 @@ private:
 
   // A few are copied at a time: a connection never waits for a list.
   static constexpr std::size_t at_once = 50;
-  static constexpr std::size_t ended_rows_max = 1000; // of a connection, unless all are asked for
-  static constexpr std::size_t weight_max = 50'000;   // orders that are looked at, attempts and fills, on one page
+  static constexpr std::size_t weight_max = 50'000; // orders that are looked at, attempts and fills, on one page
 
   [[nodiscard]] bool is_ahead(bool is_over, const order_holder& holder) const {
     if ((is_over && !filter_.wants_over()) || (!filter_.connection.empty() && !holder.is_called(filter_.connection)))
@@ -185,7 +191,7 @@ private:
     here_.is_over = is_over;
     here_.connection = holder.place;
     here_.place = goes_on                   ? filter_.after->place
-                  : is_over && !filter_.all ? kept->place_before_latest(ended_rows_max)
+                  : is_over && !filter_.all ? kept->place_before_latest(filter_.latest)
                                             : 0;
     while (rows_.size() < filter_.limit && weight_ < weight_max) {
       const auto room = std::min<std::size_t>(at_once, filter_.limit - rows_.size());

@@ -59,6 +59,13 @@ def the_whole_cluster(binaries, market):
         stream.until("a new master", lambda _: stream.tables["dashboard"]["cluster"]["master"] not in (TOKYO, None))
         stream.until("the dead node's view is emptied", lambda _: set(stream.tables["tree"]) == {"#", "#at"})
         stream.until("its figures are unknown", lambda _: not stream.tables["dashboard"][f"nodes/{TOKYO}"]["health"])
+        one.start(TOKYO)
+        one.wait(ALL, {name: "up" for name in ALL})
+        one.signal(FRANKFURT, signal.SIGTERM)
+        one.wait([SINGAPORE], {FRANKFURT: "left"})
+        code, said = one.ask(SINGAPORE, "order", "cancel", "--all")
+        expect(code == 7 and f"{FRANKFURT} has stopped" in said, f"a stopped node's orders count as cancelled: {said}")
+        one.processes[FRANKFURT].wait(20)
 
 
 def places_an_order(one):
@@ -94,6 +101,13 @@ def a_thousand_sockets(one, address):
     wait_for("there is room again", lambda: StreamSocket(address).status == 101)
 
 
+def lists_the_latest_finished(one):
+    places_an_order(one)
+    expect(one.ask("DELETE", "/api/v1/orders?all=true")[0] == 200, "the orders were not cancelled")
+    for query, count in (("latest=1", 1), ("latest=5", 2), ("state=lost", 0)):
+        wait_for(f"{query} gives {count}", lambda: len(one.ask("GET", f"/api/v1/orders?{query}")[1]["orders"]) == count)
+
+
 def bad_input(binaries, market):
     with node(binaries, market.port) as one:
         address = address_in(one.log())
@@ -106,6 +120,7 @@ def bad_input(binaries, market):
         a_thousand_sockets(one, address)
         counts = ask(address, "GET", "/api/v1/dashboard")[1]["nodes"][0]["orders"]
         expect((counts["sent"], counts["open"]) == (1, 1), f"a single node's orders: {counts}")
+        lists_the_latest_finished(one)
         held = StreamSocket(address)
         expect(held.status == 101 and one.stop() == 0, "an open stream kept the node from stopping")
 
@@ -133,6 +148,10 @@ def over_tls(binaries, _):
                 expect(stream.receive()["scopes"] == ["read", "trade"], "the token's scopes")
                 rows = stream.until("a snapshot", lambda message: "rows" in message)["rows"]
                 expect(rows[f"nodes/{rows['cluster']['node']}"]["location"]["latitude"] == -33.87, f"its place: {rows}")
+                (folder / "token").write_text("another-token-of-trade")
+                process.send_signal(signal.SIGHUP)
+                closed = stream.until("its token is replaced", lambda message: "closed" in message)
+                expect(closed == {"closed": 1008}, f"it ended with {closed}")
             finally:
                 process.terminate()
 

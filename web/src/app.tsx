@@ -4,8 +4,8 @@ import {stream} from "./api/stream";
 import type {Dashboard} from "./api/types";
 import {currentDashboard} from "./api/views";
 import {age, time} from "./format";
-import {clusterVerdict} from "./map/overview";
 import {MapPage} from "./map/page";
+import {problemsOf} from "./map/problems";
 import {ConfigPage} from "./pages/config";
 import {EventsPage} from "./pages/events";
 import {FailoversPage} from "./pages/failovers";
@@ -37,7 +37,9 @@ function Header({dashboard}: {dashboard?: Dashboard}): VNode {
         <img src="/ui/icon.svg" alt="" width="26" height="26" />
         caf-node
       </a>
-      {dashboard && <State of={stream.isLive ? clusterVerdict(dashboard) : "unknown"} />}
+      {dashboard && (
+        <State of={!stream.isLive ? "unknown" : problemsOf(dashboard).length > 0 ? "degraded" : "healthy"} />
+      )}
       <nav aria-label="Views">
         {PAGES.map(({name, label}) => (
           <a key={name} href={linkTo(name)} aria-current={name === page() ? "page" : undefined}>

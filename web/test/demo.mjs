@@ -1,5 +1,5 @@
 // The cluster of scripts/run.sh, in a folder of its own, from the programs in CAFNODE_BIN.
-import {execFileSync, spawn} from "node:child_process";
+import {execFileSync, spawn, spawnSync} from "node:child_process";
 import {once} from "node:events";
 import {cpSync, mkdtempSync, rmSync} from "node:fs";
 import {tmpdir} from "node:os";
@@ -27,6 +27,9 @@ export async function startDemo() {
   return {
     folder,
     cafctl,
+    pidOf: (node) =>
+      JSON.parse(spawnSync(join(BIN, "cafctl"), ["--addr", socketOf(node), "status", "-o", "json"], {env}).stdout).node
+        .pid,
     addresses: printed.match(/http:\S+/g),
     simulator: (path, body, method = body ? "POST" : "GET") =>
       fetch(`http://127.0.0.1:${simulatorPort}${path}`, {method, body: JSON.stringify(body)}).then((answer) =>

@@ -18,7 +18,7 @@ const VIEWS = [
   ["orders", "orders?order=demo-3", /placed again as/],
   ["fills", "fills", /taker/],
   ["events", "events", /connection lost/],
-  ["failovers", "failovers", /send \d orders? again/],
+  ["failovers", "failovers", /restore \d orders?/],
   ["config", "config?node=singapore-1", /log\.level/],
 ];
 
@@ -31,7 +31,7 @@ const {page} = tab;
 const marker = (name) => page.locator(`[data-marker$=":${name}"]`);
 const sees = (text) => page.locator("main").getByText(text).first().waitFor();
 const click = (name) => page.getByRole("button", {name, exact: true}).click();
-const ordersOn = async (name) => Number(/(\d+) orders?/.exec(await marker(name).innerText())[1]);
+const ordersOn = async (name) => Number(/(\d+) (pool )?orders?/.exec(await marker(name).innerText())[1]);
 const exchangeOrders = async () => (await demo.simulator("/orders?account=sim-key-1")).length;
 
 async function confirm(command) {
@@ -110,7 +110,7 @@ const steps = {
     await tab.show("tree?node=tokyo-1");
     await sees("tokyo-1 does not answer");
     await tab.show("failovers");
-    for (const text of ["tokyo-1 was lost", "win the vote", "log in", "send 3 orders again"]) await sees(text);
+    for (const text of ["tokyo-1 was lost", "win the vote", "log in", "restore 3 orders"]) await sees(text);
   },
 
   async "another node's actor is killed and restarted"() {
@@ -226,7 +226,7 @@ const steps = {
   },
 
   async "a frozen node gets a banner after 3 s, and the page outlives its node's restart"() {
-    const {pid} = (await (await fetch(new URL("/api/v1/status", link))).json()).node;
+    const pid = demo.pidOf(VIEWER);
     const banner = page.getByText(`No news from ${VIEWER}`);
     process.kill(pid, "SIGSTOP");
     const frozen = Date.now();
@@ -242,6 +242,20 @@ const steps = {
       tab.faults.filter((text) => !/ERR_CONNECTION_|ERR_EMPTY_RESPONSE|WebSocket connection/.test(text)),
       [],
     );
+  },
+
+  async "without a majority the orders are shown as last known, and the demo goes on"() {
+    await clusterIsWell();
+    const pids = ["tokyo-1", "singapore-1"].map((node) => demo.pidOf(node));
+    pids.forEach((pid) => process.kill(pid, "SIGKILL"));
+    await page.getByRole("link", {name: /Orders open .* when last known/}).waitFor();
+    await tab.show("orders");
+    await sees("open when last known");
+    assert.equal(await page.locator("tbody .state.good").count(), 0);
+    await screenshot(page, "no-majority");
+    await tab.show("failovers");
+    await sees("singapore-1 was lost");
+    await screenshot(page, "failovers-many");
   },
 
   async "cancel all empties the exchange's book"() {

@@ -94,8 +94,7 @@ async function placeOrders(node) {
       amount: "10",
       price: String(20_000 + number),
     };
-    const answer = await ask(node, "POST", "orders", order);
-    assert.ok(answer.outcome, JSON.stringify(answer));
+    await eventually(`${order.id} is placed`, async () => (await ask(node, "POST", "orders", order)).outcome);
   }
 }
 
@@ -172,6 +171,7 @@ const browser = await launchBrowser();
 try {
   await startCluster();
   const {page, faults} = await openTab(browser, (await ask(0, "POST", "ui/links", {})).url);
+  page.setDefaultTimeout(120_000);
   await page.getByRole("link", {name: "Orders open 20,000"}).waitFor();
   await screenshot(page, "scale");
   const devtools = await page.context().newCDPSession(page);

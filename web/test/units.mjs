@@ -33,6 +33,12 @@ test("a snapshot drops what it lacks, and a view that is no longer read shows no
   assert.deepEqual([view.table(5001).rows, view.table(5001).error.code], [[], "stale"]);
 });
 
+test("places on both sides of the Pacific are drawn next to each other", () => {
+  const [tokyo, hawaii] = [139.7, -157.8].map((longitude) => ({latitude: 30, longitude}));
+  const lens = flatLens([tokyo, hawaii], [1000, 700], {zoom: 1, x: 0, y: 0});
+  assert.ok(lens.locate(tokyo)[0] < lens.locate(hawaii)[0]);
+});
+
 test("fifteen nodes of one place, or of none, fan out without covering each other", () => {
   for (const screen of [
     [1000, 700],
@@ -80,8 +86,10 @@ test("a failover is put together from the events of two nodes; the first electio
     [10_400, "b", "phase_changed", "pools/q-1", {from: "reconciling", to: "live"}],
     [10_410, "b", "order_again", "pools/q-1", {}],
     [10_420, "c", "replaced", "q-1", {from: "a", to: "b"}],
+    [14_000, "d", "connection_lost", "q-1", {node: "a", orders: 1}], // a late copy
+    [90_000, "b", "phase_changed", "pools/q-1", {from: "idle", to: "dialing"}], // another story
   ].map(([ms, source, kind, subject, fields], seq) => ({ms, source, kind, subject, fields, seq}));
-  const [failover, ...others] = failoversOf(events, "c");
+  const [failover, ...others] = failoversOf(events);
   assert.deepEqual([failover.title, failover.end - failover.start, others], ["a was lost", 410, []]);
   assert.deepEqual(
     failover.lanes.map(({steps}) => steps.map(({from, to}) => to - from)),

@@ -126,7 +126,8 @@ TEST_CASE("the dashboard shows nothing old of a dead node but its place, and rea
         {"name":"dead","region":"x","state":"down","health":{"cpu_permille":5},"sees":[{"node":"old"}]},
         {"name":"old","region":"tokyo","state":"up","health":{"exchanges":[{"name":"e","round_trip_us":7}]}}]})"),
       boost::json::parse(R"({"master":"old"})"),
-      boost::json::parse(R"({"pools":[{"name":"p","connections":[{"node":"dead","open":3}]}]})"),
+      boost::json::parse(R"({"pools":[{"name":"p","state":"unknown",
+        "connections":[{"node":"dead","state":"live","open":3}]}]})"),
       {{"dead",
         {boost::json::parse(R"({"location":{"latitude":1},"orders":{"sent":9,"own_open":4},
                                 "exchanges":[{"name":"e","venue":"deribit","round_trip_us":5}]})"),
@@ -136,7 +137,9 @@ TEST_CASE("the dashboard shows nothing old of a dead node but its place, and rea
   CHECK(dashboard.at_pointer("/nodes/0/health").is_null());
   CHECK(dashboard.at_pointer("/nodes/0/links").as_array().empty());
   CHECK(dashboard.at_pointer("/nodes/0/orders/sent").is_null());
-  CHECK(dashboard.at_pointer("/nodes/0/orders/open") == 3);
+  CHECK(dashboard.at_pointer("/nodes/0/orders/open").is_null());
+  CHECK(dashboard.at_pointer("/nodes/0/orders/known_open") == 3);
+  CHECK(dashboard.at_pointer("/pools/0/connections/0/state") == "unknown");
   CHECK(dashboard.at_pointer("/exchanges/0/links/0/round_trip_us").is_null());
   CHECK(dashboard.at_pointer("/nodes/1/location/name") == "tokyo");
   CHECK(dashboard.at_pointer("/exchanges/0/links/1/round_trip_us") == 7);
@@ -152,6 +155,15 @@ TEST_CASE("orders sent stay counted when their connection has moved away") {
   const auto dashboard = rig.ask("GET", "/api/v1/dashboard");
   CHECK(dashboard->at("/nodes/0/orders/sent") == "3");
   CHECK(dashboard->at("/cluster/master") == "tokyo-1");
+}
+
+TEST_CASE("an alarm about an order stays on the dashboard for a while") {
+  test::api_rig rig;
+  for (const auto* kind : {"order_alarm", "order_alarm", "phase_changed"})
+    rig.happened(kind);
+  CHECK(rig.ask("GET", "/api/v1/dashboard")->at("/nodes/0/alarm/count") == "2");
+  rig.clock->pass(15min);
+  CHECK(rig.ask("GET", "/api/v1/dashboard")->at("/nodes/0/alarm") == "null");
 }
 
 TEST_CASE("a build without the page says so") {

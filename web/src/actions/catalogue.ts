@@ -82,7 +82,8 @@ export function drainNode(name: string): Action {
     title: `Drain ${name}`,
     scope: "operate",
     forceLabel: FORCE_LABEL,
-    effect: "The node hands over its pool connections and the master role, and gets none until it is undrained.",
+    effect:
+      "The node hands over its pool connections and the master role, if another can take them, until it is undrained.",
     command: ({force}) => ["node", "drain", name, force && "--force"],
     request: ({force}) => ({method: "POST", path: api(["nodes", name, "drain"], {force})}),
   };

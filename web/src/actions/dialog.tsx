@@ -2,7 +2,7 @@ import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {type Answer, call} from "../api/login";
 import {stream} from "../api/stream";
-import {counted} from "../format";
+import {counted, time} from "../format";
 import {Modal} from "../parts/modal";
 import {type Action, commandLine} from "./catalogue";
 
@@ -45,7 +45,8 @@ function shortfall({body, error}: Answer): string | undefined {
   if (error) return [error.message, error.hint].filter(Boolean).join(": ");
   if (body.complete !== false) return undefined;
   const warnings = (body.warnings as {message: string}[]).map(({message}) => message);
-  return [`Not complete: ${counted(Number(body.left), "order")} known to be left`, ...warnings].join("; ");
+  const left = `${counted(Number(body.left), "order")} left at ${time(stream.now, stream.now, "s")}`;
+  return [`Not complete: ${left}. Cancelling goes on, and the list shows how far`, ...warnings].join("; ");
 }
 
 function outcome(action: Action, {body}: Answer): string {

@@ -48,7 +48,8 @@ export async function redeemLink(): Promise<string | undefined> {
   history.replaceState(null, "", "#/map");
   try {
     const answer = await call({method: "POST", path: "/api/v1/ui/session", body: {code}});
-    if (answer.error) return token() ? undefined : "This login link has been used or has expired.";
+    if (answer.error)
+      return `This login link has been used or has expired.${token() ? " The earlier login still holds." : ""}`;
     keepToken(String(answer.body.token));
     return undefined;
   } catch {

@@ -54,7 +54,14 @@ export interface ClusterNode {
     connections: number;
     live: number;
   } | null;
-  orders: {sent: number | null; fills: number | null; open: number; in_doubt: number};
+  orders: {
+    sent: number | null;
+    fills: number | null;
+    deserted: number | null;
+    known_open: number;
+    known_in_doubt: number;
+  };
+  alarm: {count: number; last: NodeEvent} | null;
 }
 
 export interface ExchangeLink {
@@ -197,6 +204,8 @@ export interface Order {
   placed_ms: number;
   after_loss: string;
   note: string;
+  refusal: string;
+  deserted: boolean;
 }
 
 export interface Attempt {

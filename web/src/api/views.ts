@@ -39,9 +39,9 @@ export function isHeard(node: ClusterNode): boolean {
   return node.state === "up" || node.state === "draining";
 }
 
-/** The nodes that are expected to answer. */
+/** Also those that have stopped, so that each list says what it lacks. */
 export function memberNames({nodes}: Dashboard): string[] {
-  return nodes.filter(({state}) => state !== "left").map(({name}) => name);
+  return nodes.map(({name}) => name);
 }
 
 export function isPooled({pools}: Dashboard, name: string): boolean {

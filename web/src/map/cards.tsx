@@ -27,8 +27,8 @@ function NodeFigures({node, dashboard}: {node: ClusterNode; dashboard: Dashboard
         ))}
         {owned.length > CHIPS_MAX && `+${owned.length - CHIPS_MAX}`}
       </span>
-      <span class="orders">{counted(node.orders.open, "order")}</span>
-      {node.orders.in_doubt > 0 && <b class="bad">{count(node.orders.in_doubt)} in doubt</b>}
+      <span class="orders">{counted(node.orders.known_open, node.answers ? "order" : "pool order")}</span>
+      {node.orders.known_in_doubt > 0 && <b class="bad">{count(node.orders.known_in_doubt)} in doubt</b>}
     </span>
   );
 }
@@ -67,7 +67,10 @@ export function Card({marker, box, dashboard, isCompact, isSelected, roundTrip}:
       aria-current={isSelected || undefined}
       href={linkHere({select: isSelected ? "" : marker.key})}
     >
-      <b class="name">{node?.name ?? exchange?.name}</b>
+      <b class="name">
+        {node?.name ?? exchange?.name}
+        {!marker.place && <small class="muted"> no location</small>}
+      </b>
       <span class="standing">
         <RoleBadge role={role} />
         {isUnwell &&

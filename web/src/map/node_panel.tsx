@@ -10,7 +10,7 @@ import {Facts, Panel} from "../parts/controls";
 import {Problem, Problems} from "../parts/data_table";
 import {Plot} from "../parts/plot";
 import {linkTo} from "../route";
-import {liveOf} from "./tables";
+import {liveOf, ordersOf} from "./tables";
 
 interface Props {
   node: ClusterNode;
@@ -129,8 +129,8 @@ export function NodePanel({node, dashboard}: Props): VNode {
           ["CPU, of a core", percent(health?.cpu_permille)],
           ["Host memory", percent(health?.memory_permille)],
           ["Connections live", liveOf(health)],
-          ["Orders open", count(orders.open)],
-          ["In doubt", count(orders.in_doubt)],
+          ["Orders open", ordersOf(node, "open")],
+          ["In doubt", ordersOf(node, "in_doubt")],
           ["Up for", node.started ? age(stream.now - Date.parse(node.started)) : UNKNOWN],
           ["Orders sent", count(orders.sent)],
           ["Fills", count(orders.fills)],

@@ -9,6 +9,7 @@ import {describeEvent} from "../pages/event_text";
 import type {Tone} from "../parts/badges";
 import {Problem} from "../parts/data_table";
 import {linkTo} from "../route";
+import {orderTotals, problemsOf} from "./problems";
 
 const NEWS_KINDS =
   "role_changed,node_changed,cluster_alarm,connection_lost,replaced,connection_moved," +
@@ -17,29 +18,6 @@ const NEWS_KINDS =
 /** A node that starts is unreachable for a moment, which is no news. */
 function isLinkingUp({from, to}: NodeEvent["fields"]): boolean {
   return to === "unreachable" && ["unknown", "down", "left"].includes(String(from));
-}
-
-function problemsOf({cluster, nodes, pools}: Dashboard): string[] {
-  return [
-    ...new Set([
-      ...(cluster.master ? [] : [`No master is known: ${cluster.why_not ?? ""}`]),
-      ...nodes.filter((node) => !isHeard(node) && node.state !== "left").map(({name, state}) => `${name} is ${state}`),
-      ...pools.filter(({state}) => state !== "healthy").map(({name, state}) => `Pool ${name} is ${state}`),
-      ...nodes.flatMap(({name, why}) =>
-        why
-          .filter((text) => !text.startsWith("the pool "))
-          .map((text) =>
-            nodes.filter((other) => other.why.includes(text)).length > 1 && !/^\d/.test(text)
-              ? text
-              : `${name}: ${text}`,
-          ),
-      ),
-    ]),
-  ];
-}
-
-export function clusterVerdict(dashboard: Dashboard): string {
-  return problemsOf(dashboard).length > 0 ? "degraded" : "healthy";
 }
 
 interface FigureProps {
@@ -63,16 +41,15 @@ function Figure({label, href, tone, note, children}: FigureProps): VNode {
 }
 
 /** The figures that can be read from across a room. */
-export function Figures({dashboard: {cluster, nodes, pools}}: {dashboard: Dashboard}): VNode {
+export function Figures({dashboard}: {dashboard: Dashboard}): VNode {
+  const {cluster, nodes, pools} = dashboard;
   const members = nodes.filter(({state}) => state !== "left");
   const up = members.filter(isHeard).length;
   const [live, all] = [sum(nodes.map(({health}) => health?.live)), sum(nodes.map(({health}) => health?.connections))];
-  const unowned = pools.flatMap(({connections}) => connections).filter(({node}) => node === "");
-  const open = sum([...nodes.map(({orders}) => orders.open), ...unowned.map((each) => each.open)]);
-  const inDoubt = sum([...nodes.map(({orders}) => orders.in_doubt), ...unowned.map((each) => each.in_doubt)]);
-  const restoring = sum(pools.flatMap(({connections}) => connections.map((each) => each.to_place_again)));
+  const {open, inDoubt, restoring} = orderTotals(dashboard);
+  const isCutOff = pools.some(({state}) => state === "unknown");
   // A silent node may have orders outside the pools.
-  const partial = members.some(({answers}) => !answers) ? "known" : undefined;
+  const partial = nodes.some(({answers}) => !answers) ? "known" : undefined;
   return (
     <div class="figures-row">
       <Figure label="Master" href={linkTo("failovers")} tone={!cluster.master && "bad"}>
@@ -97,14 +74,20 @@ export function Figures({dashboard: {cluster, nodes, pools}}: {dashboard: Dashbo
       <Figure
         label="Orders open"
         href={linkTo("orders")}
-        note={restoring > 0 ? `+${count(restoring)} to restore` : partial}
+        tone={(restoring > 0 || isCutOff) && "warn"}
+        note={isCutOff ? "when last known" : restoring > 0 ? `+${count(restoring)} to restore` : partial}
       >
         {count(open)}
       </Figure>
-      <Figure label="In doubt" href={linkTo("orders")} tone={inDoubt > 0 && "bad"} note={partial}>
-        {count(inDoubt)}
+      <Figure
+        label="In doubt"
+        href={linkTo("orders")}
+        tone={(inDoubt > 0 || isCutOff) && "bad"}
+        note={isCutOff ? undefined : partial}
+      >
+        {isCutOff ? "unknown" : count(inDoubt)}
       </Figure>
-      <Figure label="Fills" href={linkTo("fills")} note={partial ?? "since start"}>
+      <Figure label="Fills" href={linkTo("fills")} note="by running nodes">
         {count(sum(nodes.map(({orders}) => orders.fills)))}
       </Figure>
     </div>

@@ -36,11 +36,17 @@ function centreOf(places: Place[]): Point {
   return centre.some(Number.isNaN) ? [20, 20] : centre;
 }
 
+/** The map is cut in the widest stretch without a place. */
+function middleLongitude(places: Place[]): number {
+  const sorted = places.map(({longitude}) => longitude).sort((a, b) => a - b);
+  const gaps = sorted.map((west, at) => ({west, width: (sorted[at + 1] ?? (sorted[0] ?? 0) + 360) - west}));
+  const [widest] = gaps.sort((a, b) => b.width - a.width);
+  return widest ? widest.west + widest.width / 2 - 180 : 10;
+}
+
 export function flatLens(places: Place[], [width, height]: Point, camera: Camera): Lens {
-  const longitudes = places.map(({longitude}) => longitude);
-  const isOnePiece = Math.max(...longitudes) - Math.min(...longitudes) < 180;
   const projection = geoNaturalEarth1()
-    .rotate([isOnePiece ? -centreOf(places)[0] : -10, 0])
+    .rotate([-middleLongitude(places), 0])
     .scale(1)
     .translate([0, 0]);
   const locate = (place: Place): Point => projection(degreesOf(place)) ?? [0, 0];

@@ -10,6 +10,11 @@ export function liveOf(of: {live: number | null; connections: number | null} | n
   return of?.live == null ? UNKNOWN : `${count(of.live)} of ${count(of.connections)}`;
 }
 
+/** A node that does not answer may have more, outside the pools. */
+export function ordersOf(node: ClusterNode, which: "open" | "in_doubt"): string {
+  return count(node.orders[`known_${which}`]) + (node.answers ? "" : " known");
+}
+
 export function linkCell(from: ClusterNode, to: string): VNode | string {
   const link = from.links.find(({node}) => node === to);
   if (!link) return from.name === to ? "·" : UNKNOWN;
@@ -54,8 +59,8 @@ export function Tables({dashboard: {nodes, exchanges}, selected}: {dashboard: Da
           {name: "CPU", kind: "number", cell: (node) => percent(node.health?.cpu_permille)},
           {name: "Memory", kind: "number", cell: (node) => percent(node.health?.memory_permille)},
           {name: "Live", kind: "number", cell: (node) => liveOf(node.health)},
-          {name: "Open", kind: "number", cell: (node) => count(node.orders.open)},
-          {name: "In doubt", kind: "number", cell: (node) => count(node.orders.in_doubt)},
+          {name: "Open", kind: "number", cell: (node) => ordersOf(node, "open")},
+          {name: "In doubt", kind: "number", cell: (node) => ordersOf(node, "in_doubt")},
           {name: "Sent", kind: "number", cell: (node) => count(node.orders.sent)},
           {name: "Fills", kind: "number", cell: (node) => count(node.orders.fills)},
         ]}

@@ -19,7 +19,7 @@ function Running({dashboard, chosen}: {dashboard: Dashboard; chosen: string}): V
   const rows = sources.flatMap(({node, head}) => (head ? [{...head, node}] : []));
   const remarks = (row: Status): string =>
     [
-      row.drift && "its file differs",
+      row.drift && "its file differs, or has errors",
       row.trouble,
       row.after_restart.length > 0 && `${counted(row.after_restart.length, "change")} after a restart`,
     ]
@@ -133,7 +133,7 @@ export function ConfigPage({dashboard}: {dashboard: Dashboard}): VNode {
               },
               {name: "State", cell: ({state}) => <State of={state} />},
               {name: "Time, UTC", kind: "code", cell: ({at}) => time(at, stream.now, "s")},
-              {name: "By", cell: ({who, source}) => who || source},
+              {name: "By", kind: "text", cell: ({who, source}) => who || source},
               {name: "Reason", kind: "text", cell: ({why}) => why},
             ]}
           />

@@ -3,7 +3,7 @@ import {useState} from "preact/hooks";
 import {stream} from "../api/stream";
 import type {Dashboard, NodeEvent} from "../api/types";
 import {memberNames, queryOf, useView, useViews} from "../api/views";
-import {time} from "../format";
+import {time, words} from "../format";
 import {State} from "../parts/badges";
 import {named, Search, Select} from "../parts/controls";
 import {DataTable, merged} from "../parts/data_table";
@@ -34,7 +34,11 @@ function useEvents(dashboard: Dashboard, kinds: string[]): {rows: Row[]; sources
   );
   const rows = merged(sources)
     .filter((row) => node || row.source === dashboard.cluster.node || !TOLD_BY_ALL.test(row.kind))
-    .filter((row) => !text || `${row.kind} ${row.subject} ${row.cause} ${fieldsText(row)}`.toLowerCase().includes(text))
+    .filter(
+      (row) =>
+        !text ||
+        `${row.kind} ${words(row.kind)} ${row.subject} ${row.cause} ${fieldsText(row)}`.toLowerCase().includes(text),
+    )
     .sort((a, b) => (a.at < b.at ? 1 : a.at > b.at ? -1 : b.seq - a.seq));
   return {rows, sources};
 }

@@ -17,6 +17,7 @@ export interface Lane {
   title: string;
   steps: Step[];
   isOpen?: boolean;
+  connection?: string;
 }
 export interface Failover {
   title: string;
@@ -25,10 +26,15 @@ export interface Failover {
   lanes: Lane[];
 }
 
-export const CLUSTER_KINDS = "role_changed,node_changed,connection_lost,connection_assigned,replaced";
-export const SESSION_KINDS = "phase_changed,order_again";
+/** Each entry is one view, so that frequent kinds do not crowd out the others. */
+export const FAILOVER_KINDS = [
+  "role_changed,node_changed,connection_lost,connection_assigned,replaced",
+  "phase_changed",
+  "order_again",
+];
 
 const SAME_FAILOVER_MS = 4000;
+const RETURN_SLACK_MS = 10_000; // without a majority, a node's connections are declared lost only once it is back
 const CLOCK_SLACK_MS = 1000; // the new owner may read the log before the node that serves the page
 const RESTORE_MS = 600_000;
 const ELECTION_STEPS = [
@@ -49,44 +55,80 @@ const PHASES: Record<string, string> = {
 
 interface Group {
   start: number;
-  last: number;
   lostNode?: string;
+  backAt?: number;
   takeover?: TimedEvent;
   losses: TimedEvent[];
 }
 
 const isTakeover = (event: TimedEvent): boolean => event.kind === "role_changed" && "acting_ms" in event.fields;
 const startOf = (event: TimedEvent): number => event.ms - Number(event.fields.acting_ms ?? 0);
+const isHeardState = (state: unknown): boolean => state === "up" || state === "draining";
 
-function lostNodeOf({kind, subject, fields}: TimedEvent): string | undefined {
-  if (kind === "connection_lost") return String(fields.node);
-  const isLoss =
-    kind === "node_changed" &&
-    ["suspect", "unreachable", "down"].includes(String(fields.to)) &&
-    ["up", "draining"].includes(String(fields.from));
-  return isLoss ? subject : undefined;
+function laterOf(loss: TimedEvent, events: TimedEvent[]): TimedEvent[] {
+  return events.filter(
+    ({source, subject, ms, seq}) =>
+      source === loss.source && subject === loss.subject && seq > loss.seq && ms >= loss.ms,
+  );
 }
 
-function groupsOf(events: TimedEvent[], viewer: string): Group[] {
-  const groups: Group[] = [];
-  const firstMaster = events.find(({kind, fields}) => kind === "role_changed" && fields.master !== "none");
-  for (const event of events) {
-    const lostNode = event.source === viewer ? lostNodeOf(event) : undefined;
-    if (!lostNode && (!isTakeover(event) || event.fields.epoch === firstMaster?.fields.epoch)) continue;
-    const joined = groups.find(
-      (group) =>
-        startOf(event) - group.last < SAME_FAILOVER_MS &&
-        (lostNode ? (group.lostNode ?? lostNode) === lostNode : !group.takeover),
-    );
-    const group = joined ?? {start: startOf(event), last: event.ms, losses: []};
-    if (!joined) groups.push(group);
-    group.start = Math.min(group.start, startOf(event));
-    group.last = event.ms;
-    group.lostNode ??= lostNode;
-    if (isTakeover(event)) group.takeover = event;
-    if (event.kind === "connection_lost") group.losses.push(event);
+/** Every node publishes each loss, a frozen one late. The earliest counts; the next epoch tells which are copies. */
+function distinctLosses(events: TimedEvent[]): TimedEvent[] {
+  const first = new Map<string, TimedEvent>();
+  for (const loss of events.filter(({kind, source, fields}) => kind === "connection_lost" && source !== fields.node)) {
+    const epoch = laterOf(loss, events).find(({kind}) => kind === "connection_assigned")?.fields.epoch;
+    const key = `${loss.subject} ${loss.fields.node} ${epoch}`;
+    if (!first.has(key)) first.set(key, loss);
   }
-  return groups.filter(({takeover, losses}) => takeover || losses.length > 0);
+  return [...first.values()];
+}
+
+/** The times for which a node was not heard by some other. */
+function outagesOf(events: TimedEvent[]): Group[] {
+  const outages: Group[] = [];
+  for (const {subject, fields, ms} of events.filter(({kind}) => kind === "node_changed")) {
+    const last = outages.filter(({lostNode}) => lostNode === subject).at(-1);
+    if (isHeardState(fields.to)) {
+      if (last) last.backAt ??= ms;
+    } else if (isHeardState(fields.from) && fields.to !== "left" && (!last || last.backAt !== undefined)) {
+      outages.push({start: ms, lostNode: subject, losses: []});
+    }
+  }
+  return outages;
+}
+
+function groupsOf(events: TimedEvent[]): Group[] {
+  const groups = outagesOf(events);
+  const join = (found: Group | undefined, start: number, lostNode?: string): Group =>
+    found ?? (groups[groups.push({start, lostNode, losses: []}) - 1] as Group);
+  for (const loss of distinctLosses(events)) {
+    const node = String(loss.fields.node);
+    const during = groups.filter(({lostNode, start}) => lostNode === node && start <= loss.ms + CLOCK_SLACK_MS).at(-1);
+    const group = join(
+      during && loss.ms < (during.backAt ?? Infinity) + RETURN_SLACK_MS ? during : undefined,
+      loss.ms,
+      node,
+    );
+    if (group !== during) group.backAt = loss.ms; // nobody remembers the outage itself
+    group.losses.push(loss);
+  }
+  const masters = events.filter(({kind, fields}) => kind === "role_changed" && fields.master !== "none");
+  for (const takeover of events.filter(isTakeover)) {
+    const before = masters.filter(({fields}) => Number(fields.epoch) < Number(takeover.fields.epoch)).at(-1);
+    if (!before) continue; // the first election
+    const group = join(
+      groups
+        .filter(
+          ({lostNode, start, takeover: other}) =>
+            !other && lostNode === before.fields.master && Math.abs(start - startOf(takeover)) < SAME_FAILOVER_MS,
+        )
+        .at(-1),
+      startOf(takeover),
+    );
+    group.start = Math.min(group.start, startOf(takeover));
+    group.takeover = takeover;
+  }
+  return groups.filter(({takeover, losses}) => takeover || losses.length > 0).sort((a, b) => a.start - b.start);
 }
 
 /** Each step begins where the one before it has ended. */
@@ -108,12 +150,12 @@ function electionLane(takeover: TimedEvent): Lane {
 }
 
 function connectionLane(loss: TimedEvent, start: number, events: TimedEvent[]): Lane {
-  const later = events.filter(
-    ({source, subject, seq}) => source === loss.source && subject === loss.subject && seq > loss.seq,
-  );
-  const until = later.find(({kind}) => kind === "connection_lost")?.ms ?? loss.ms + RESTORE_MS;
-  const replaced = later.find(({kind, ms}) => kind === "replaced" && ms <= until);
-  const assigned = later.find(({kind, ms}) => kind === "connection_assigned" && ms <= until);
+  const later = laterOf(loss, events);
+  const again = later.find(({kind}) => kind === "connection_lost")?.ms ?? Infinity;
+  const replaced = later.find(({kind, ms}) => kind === "replaced" && ms <= again);
+  const [assigned, ...reassigned] = later.filter(({kind, ms}) => kind === "connection_assigned" && ms <= again);
+  const movedOn = replaced && reassigned.find(({seq}) => seq > replaced.seq)?.ms;
+  const until = Math.min(again, (movedOn ?? Infinity) - CLOCK_SLACK_MS, loss.ms + RESTORE_MS);
   const owner = replaced?.fields.to ?? assigned?.fields.node;
   const there = events.filter(
     ({source, subject, ms}) =>
@@ -123,7 +165,9 @@ function connectionLane(loss: TimedEvent, start: number, events: TimedEvent[]): 
       ms < until,
   );
   const live = there.findIndex(({fields}) => fields.to === "live");
-  const phases = there.slice(0, live < 0 ? undefined : live + 1).filter(({kind}) => kind === "phase_changed");
+  const phases = there
+    .slice(0, live < 0 ? undefined : live + 1)
+    .filter(({kind, ms}) => kind === "phase_changed" && ms < (replaced?.ms ?? Infinity) + CLOCK_SLACK_MS);
   const restored = there.filter(({kind}) => kind === "order_again").slice(0, Number(loss.fields.orders));
   const ends: [string, number][] = [
     ["declare it lost, choose a node", Math.min(loss.ms, phases[0]?.ms ?? Infinity)],
@@ -131,18 +175,19 @@ function connectionLane(loss: TimedEvent, start: number, events: TimedEvent[]): 
   ];
   if (live < 0 && replaced) ends.push(["take it over", replaced.ms]);
   const last = restored.at(-1);
-  if (last) ends.push([`send ${counted(restored.length, "order")} again`, last.ms]);
+  if (last) ends.push([`restore ${counted(restored.length, "order")}`, last.ms]);
   return {
     title: `${loss.subject} → ${owner ?? "no node yet"}, with ${counted(Number(loss.fields.orders), "order")}`,
     steps: chain(start, ends),
-    isOpen: !replaced,
+    isOpen: !replaced && again === Infinity,
+    connection: loss.subject,
   };
 }
 
-/** The newest first. `viewer` is the node whose account of the pools' events is used. */
-export function failoversOf(all: TimedEvent[], viewer: string): Failover[] {
+/** The newest first. */
+export function failoversOf(all: TimedEvent[]): Failover[] {
   const events = all.filter(({fields}) => !fields.replayed).sort((a, b) => a.ms - b.ms || a.seq - b.seq);
-  return groupsOf(events, viewer)
+  return groupsOf(events)
     .map(({start, lostNode, takeover, losses}) => {
       const lanes = [
         ...(takeover ? [electionLane(takeover)] : []),

@@ -6,14 +6,14 @@ import type {Dashboard, NodeEvent} from "../api/types";
 import {memberNames, useViews} from "../api/views";
 import {span, time} from "../format";
 import {Problems} from "../parts/data_table";
-import {CLUSTER_KINDS, type Failover, failoversOf, SESSION_KINDS, type TimedEvent} from "./failover_steps";
+import {type Failover, type Lane, FAILOVER_KINDS, failoversOf, type TimedEvent} from "./failover_steps";
 
-const EVENTS_KEPT = 12_000;
+const EVENTS_KEPT = 16_000;
 const FAILOVERS_SHOWN = 10;
 const LANES_SHOWN = 6;
 
 /** Keeps what a node has told after that node has died: its steps belong to earlier failovers. */
-function useFailovers(tables: Table<NodeEvent>[], {cluster, nodes}: Dashboard): Failover[] {
+function useFailovers(tables: Table<NodeEvent>[], {nodes}: Dashboard): Failover[] {
   const kept = useRef({events: new Map<string, TimedEvent>(), failovers: [] as Failover[]}).current;
   let hasNews = false;
   for (const {node, rows} of tables) {
@@ -27,17 +27,24 @@ function useFailovers(tables: Table<NodeEvent>[], {cluster, nodes}: Dashboard): 
   }
   if (!hasNews) return kept.failovers;
   for (const key of [...kept.events.keys()].slice(0, -EVENTS_KEPT)) kept.events.delete(key);
-  return (kept.failovers = failoversOf([...kept.events.values()], cluster.node));
+  return (kept.failovers = failoversOf([...kept.events.values()]));
 }
 
-function Waterfall({failover: {title, start, end, lanes}}: {failover: Failover}): VNode {
+function Waterfall({
+  failover: {title, start, end, lanes},
+  restoring,
+}: {
+  failover: Failover;
+  restoring: string[];
+}): VNode {
+  const isRunning = ({isOpen, connection = ""}: Lane): boolean => Boolean(isOpen) || restoring.includes(connection);
   const share = (ms: number): string => `${(100 * ms) / (end - start || 1)}%`;
   return (
     <section class="card waterfall">
       <header>
         <h2>{title}</h2>
         <span class="muted">{time(start, stream.now)} UTC</span>
-        {lanes.some(({isOpen}) => isOpen) ? <b class="warn">not complete</b> : <b>{span(end - start)}</b>}
+        {lanes.some(isRunning) ? <b class="warn">not complete</b> : <b>{span(end - start)}</b>}
       </header>
       {lanes.slice(0, LANES_SHOWN).map((lane) => {
         const longest = Math.max(...lane.steps.map(({from, to}) => to - from));
@@ -45,7 +52,9 @@ function Waterfall({failover: {title, start, end, lanes}}: {failover: Failover})
           <div key={lane.title}>
             <h3>
               {lane.title}
-              <span class="muted">done after {span((lane.steps.at(-1)?.to ?? start) - start)}</span>
+              <span class="muted">
+                {isRunning(lane) ? "so far" : "done after"} {span((lane.steps.at(-1)?.to ?? start) - start)}
+              </span>
             </h3>
             <ol>
               {lane.steps.map(({label, from, to}, at) => (
@@ -72,10 +81,14 @@ function Waterfall({failover: {title, start, end, lanes}}: {failover: Failover})
 export function FailoversPage({dashboard}: {dashboard: Dashboard}): VNode {
   const tables = useViews<NodeEvent>(
     memberNames(dashboard).flatMap((node) =>
-      [CLUSTER_KINDS, SESSION_KINDS].map((kind) => ({view: "events", node, query: {kind, limit: "300"}})),
+      FAILOVER_KINDS.map((kind) => ({view: "events", node, query: {kind, limit: "300"}})),
     ),
   );
   const failovers = useFailovers(tables, dashboard).slice(0, FAILOVERS_SHOWN);
+  const restoring = dashboard.pools
+    .flatMap(({connections}) => connections)
+    .filter((each) => each.to_place_again > 0)
+    .map(({name}) => name);
   return (
     <>
       <Problems sources={tables} />
@@ -87,7 +100,11 @@ export function FailoversPage({dashboard}: {dashboard: Dashboard}): VNode {
         </p>
       )}
       {failovers.map((each) => (
-        <Waterfall key={each.start} failover={each} />
+        <Waterfall
+          key={each.start}
+          failover={each}
+          restoring={each === failovers.find(({lanes}) => lanes.some(({connection}) => connection)) ? restoring : []}
+        />
       ))}
     </>
   );

@@ -2,7 +2,7 @@ import type {VNode} from "preact";
 import {stream} from "../api/stream";
 import type {Dashboard, Fill, Position} from "../api/types";
 import {memberNames, useViews} from "../api/views";
-import {time, UNKNOWN} from "../format";
+import {age, time, UNKNOWN} from "../format";
 import {State} from "../parts/badges";
 import {DataTable, merged} from "../parts/data_table";
 import {linkTo} from "../route";
@@ -12,12 +12,26 @@ const FILLS_SHOWN = 100;
 function Positions({dashboard}: {dashboard: Dashboard}): VNode {
   const sources = useViews<Position>(memberNames(dashboard).map((node) => ({view: "positions", node})));
   const isPooled = (account: string): boolean => dashboard.pools.some((pool) => pool.account === account);
-  const rows = merged(sources).filter(({account, source}) => !isPooled(account) || source === dashboard.cluster.node);
+  // Any node has a pool's fills, but only one that runs its connections compares them: the latest comparison counts.
+  const all = merged(sources).sort((a, b) => (b.compared_ms ?? 0) - (a.compared_ms ?? 0));
+  const rows = all
+    .filter(({account, source}) => !isPooled(account) || source === dashboard.cluster.node)
+    .map((row) =>
+      isPooled(row.account)
+        ? {
+            ...row,
+            ...all.find(({account, instrument}) => account === row.account && instrument === row.instrument),
+            ours: row.ours,
+            source: row.source,
+          }
+        : row,
+    )
+    .sort((a, b) => `${a.account} ${a.instrument}`.localeCompare(`${b.account} ${b.instrument}`));
   return (
     <section class="card">
       <header>
         <h2>Positions</h2>
-        <span class="muted">our fills beside the exchange's word</span>
+        <span class="muted">compared with the exchange whenever an instrument rests for a few seconds</span>
       </header>
       <DataTable
         label="Positions"
@@ -28,11 +42,14 @@ function Positions({dashboard}: {dashboard: Dashboard}): VNode {
         columns={[
           {name: "Account", cell: ({account, source}) => (isPooled(account) ? account : `${account} on ${source}`)},
           {name: "Instrument", cell: (row) => row.instrument},
-          {name: "By our fills", kind: "number", cell: (row) => row.ours},
+          {name: "By our fills, now", kind: "number", cell: (row) => row.ours},
           {name: "By others", kind: "number", cell: (row) => row.beside ?? UNKNOWN},
-          {name: "At the exchange", kind: "number", cell: (row) => row.exchange ?? UNKNOWN},
-          {name: "Check", cell: ({agree}) => <State of={agree === null ? "unchecked" : agree ? "agree" : "differ"} />},
-          {name: "Compared, UTC", kind: "code", cell: (row) => time(row.compared_ms, stream.now, "s")},
+          {name: "Last compared", cell: ({compared_ms: at}) => (at ? `${age(stream.now - at)} ago` : UNKNOWN)},
+          {name: "Exchange, then", kind: "number", cell: (row) => row.exchange ?? UNKNOWN},
+          {
+            name: "Result, then",
+            cell: ({agree}) => <State of={agree === null ? "unchecked" : agree ? "agreed" : "differed"} />,
+          },
         ]}
       />
     </section>

@@ -33,7 +33,11 @@ function attemptLines(attempt: Attempt, number: number, order: OrderDetail): His
   ];
   if (attempt.order_id) lines.push({at: taken, text: `the exchange took it as ${attempt.order_id}`, tone: "good"});
   if (attempt.standing === "in_doubt")
-    lines.push({at: last, text: "in doubt: the exchange is being asked", tone: "bad"});
+    lines.push({
+      at: Infinity,
+      text: order.deserted ? "in doubt, and nobody asks the exchange" : "in doubt until the exchange tells",
+      tone: "bad",
+    });
   if (attempt.standing === "over")
     lines.push({at: last, text: ending(attempt), tone: attempt.state === "filled" ? "good" : "warn"});
   return lines;

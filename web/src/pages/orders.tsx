@@ -2,127 +2,92 @@ import type {VNode} from "preact";
 import {cancelAll} from "../actions/catalogue";
 import {ActionButton} from "../actions/dialog";
 import {stream} from "../api/stream";
-import type {Table, ViewRequest} from "../api/subscription";
 import type {Dashboard, Order, OrderDetail} from "../api/types";
 import {isPooled, memberNames, queryOf, useViews} from "../api/views";
-import {time, UNKNOWN, words} from "../format";
+import {count, time, UNKNOWN, words} from "../format";
+import {orderTotals} from "../map/problems";
 import {State} from "../parts/badges";
 import {Facts, named, Pager, Panel, Search, Select, Tabs} from "../parts/controls";
-import {DataTable, merged, Problems} from "../parts/data_table";
+import {DataTable, Problem, Problems} from "../parts/data_table";
 import {linkHere, parameter} from "../route";
 import {historyOf} from "./order_history";
+import {type ConnectionPhase, type ListedOrder, stateOf, useOrders} from "./order_list";
 
-const PAGE_ROWS = 150;
-const FINISHED = "filled,cancelled,rejected";
+type FoundOrder = OrderDetail & {connection_now: ConnectionPhase};
 
 const nameOf = (order: Order): string => order.id || order.label;
-const stateOf = (order: Order): string => (order.in_doubt ? "in_doubt" : order.lost ? "being_restored" : order.state);
 
-/** A pool's orders are in the log, so any node has them. A node's own orders are only there. */
-function requestsFor(dashboard: Dashboard, state: string, after: string): ViewRequest[] {
-  const [node, connection] = [parameter("node"), parameter("connection").toLowerCase()];
-  const isInPool = isPooled(dashboard, connection);
-  const pools = isInPool ? [connection] : node || connection ? [] : dashboard.pools.map(({name}) => name);
-  const nodes = (isInPool ? [] : node ? [node] : memberNames(dashboard)).filter(
-    (name) => state !== "in_doubt" || dashboard.nodes.some((each) => each.name === name && each.orders.in_doubt > 0),
+function OrderDetails({order, where}: {order: FoundOrder; where: string}): VNode {
+  return (
+    <>
+      <p class="standing">
+        <State of={stateOf(order, order.connection_now.phase)} />
+        <span>
+          {order.side} {order.amount} {order.instrument} {order.type === "market" ? "at market" : `at ${order.price}`}
+        </span>
+      </p>
+      {order.deserted && <Problem text="Its connection was removed, so nobody looks after it. Look at the exchange." />}
+      {order.waits_for && !order.deserted && <Problem text={`It waits for: ${words(order.waits_for)}`} />}
+      {order.refusal && <Problem text={`It was lost, and the exchange refused to take it again: ${order.refusal}`} />}
+      {order.note && <p class="muted">{order.note}</p>}
+      <Facts
+        of={[
+          ["Connection", where],
+          ["Filled", `${order.filled} of ${order.amount}`],
+          ["After a loss", order.after_loss],
+        ]}
+      />
+      <h3>History, UTC</h3>
+      <ol class="timeline">
+        {historyOf(order)
+          .slice(-100)
+          .map(({at, text, tone}, place) => (
+            <li key={place} class={`tone-${tone}`}>
+              <time>{at === Infinity ? "now" : time(at, stream.now)}</time>
+              {text}
+            </li>
+          ))}
+      </ol>
+    </>
   );
-  const sources = pools.length + nodes.length;
-  const limit = String(state === "in_doubt" ? PAGE_ROWS : Math.ceil(PAGE_ROWS / Math.max(1, sources)));
-  const query = {
-    state,
-    instrument: parameter("instrument"),
-    side: parameter("side"),
-    limit,
-    after: sources === 1 ? after : "",
-  };
-  return [
-    ...pools
-      .filter(() => state !== "in_doubt" || dashboard.pools.some((pool) => pool.in_doubt > 0))
-      .map((name) => ({view: "orders", node: dashboard.cluster.node, query: queryOf({...query, connection: name})})),
-    ...nodes.map((name) => ({view: "orders", node: name, query: queryOf({...query, connection, own: "1"})})),
-  ];
 }
 
-function useOrders(dashboard: Dashboard): {rows: (Order & {source: string})[]; sources: Table<Order>[]} {
-  const isFinished = parameter("show") === "finished";
-  const doubtful = useViews<Order>(isFinished ? [] : requestsFor(dashboard, "in_doubt", ""));
-  const sources = useViews<Order>(requestsFor(dashboard, isFinished ? FINISHED : "live", parameter("after")));
-  const all = merged([...doubtful, ...sources]).map((order) =>
-    isPooled(dashboard, order.connection) ? {...order, source: dashboard.cluster.node} : order,
-  );
-  const rows = [
-    ...new Map(all.map((order) => [`${order.source}/${order.connection}/${order.number}`, order])).values(),
-  ];
-  rows.sort(
-    (a, b) =>
-      Number(b.in_doubt) - Number(a.in_doubt) ||
-      Number(b.lost) - Number(a.lost) ||
-      (isFinished ? b.placed_ms - a.placed_ms : 0),
-  );
-  const having = sources.filter(({error}) => error?.code !== "not_found"); // a connection is on some nodes only
-  return {rows, sources: having.length > 0 ? having : sources.slice(0, 1)};
-}
-
-/** An order that is looked up by its ID alone may be on any node. */
+/** An order that is looked up by its ID alone may be on any node, and on several. */
 function OrderPanel({name, dashboard}: {name: string; dashboard: Dashboard}): VNode {
   const nodes = parameter("at") ? [parameter("at")] : memberNames(dashboard);
-  const answers = useViews<never, OrderDetail>(
-    nodes.map((node) => ({
-      view: "order",
-      node,
-      query: queryOf({name, connection: parameter("at") && parameter("of")}),
-    })),
+  const query = queryOf({name, connection: parameter("at") && parameter("of")});
+  const answers = useViews<never, FoundOrder>(nodes.map((node) => ({view: "order", node, query})));
+  const found = new Map(
+    answers.flatMap(({node, head}) =>
+      head
+        ? [[isPooled(dashboard, head.connection) ? head.connection : `${head.connection} on ${node}`, head] as const]
+        : [],
+    ),
   );
-  const order = answers.find(({head}) => head)?.head;
   const failed = answers.filter(({error}) => error && error.code !== "not_found");
   return (
     <Panel title={name} closes={{order: "", at: "", of: ""}}>
-      {!order && <Problems sources={failed} />}
-      {answers.every(({error}) => error) && failed.length < answers.length && (
-        <p class="empty">No such order is known.</p>
-      )}
-      {order && (
-        <>
-          <p class="standing">
-            <State of={stateOf(order)} />
-            <span>
-              {order.side} {order.amount} {order.instrument}{" "}
-              {order.type === "market" ? "at market" : `at ${order.price}`}
-            </span>
-          </p>
-          {order.waits_for && <p class="problem">It waits for: {words(order.waits_for)}</p>}
-          {order.note && <p class="muted">{order.note}</p>}
-          <Facts
-            of={[
-              ["Connection", order.connection],
-              ["Filled", `${order.filled} of ${order.amount}`],
-              ["After a loss", order.after_loss],
-            ]}
-          />
-          <h3>History, UTC</h3>
-          <ol class="timeline">
-            {historyOf(order)
-              .slice(-100)
-              .map(({at, text, tone}, place) => (
-                <li key={place} class={`tone-${tone}`}>
-                  <time>{time(at, stream.now)}</time>
-                  {text}
-                </li>
-              ))}
-          </ol>
-        </>
-      )}
+      <Problems sources={failed} />
+      {found.size > 1 && <Problem text={`${found.size} orders have this ID.`} />}
+      {failed.length === 0 && answers.every(({error}) => error) && <p class="empty">No such order is known.</p>}
+      {[...found].map(([where, order]) => (
+        <OrderDetails key={where} order={order} where={where} />
+      ))}
     </Panel>
   );
 }
 
-function ownerOf({connection, source}: Order & {source: string}, {pools}: Dashboard): string {
+/** Who runs its connection now, which says nothing about a finished order of a pool. */
+function ownerOf({connection, source}: ListedOrder, {pools}: Dashboard): string {
   const pooled = pools.flatMap(({connections}) => connections).find(({name}) => name === connection);
-  return pooled ? pooled.node || UNKNOWN : source;
+  return pooled ? (parameter("show") !== "finished" && pooled.node) || UNKNOWN : source;
 }
 
 export function OrdersPage({dashboard}: {dashboard: Dashboard}): VNode {
-  const {rows, sources} = useOrders(dashboard);
+  const isFinished = parameter("show") === "finished";
+  const {rows, sources} = useOrders(dashboard, isFinished);
+  const {open, inDoubt, restoring} = orderTotals(dashboard);
+  const isPart = sources.some(({head}) => head?.next) || parameter("after") !== "";
   const selected = parameter("order");
   return (
     <div class="split">
@@ -137,7 +102,7 @@ export function OrdersPage({dashboard}: {dashboard: Dashboard}): VNode {
             ]}
           />
           <Search name="connection" label="Pool or connection" />
-          <Search name="instrument" label="Instrument" />
+          <Search name="instrument" label="Instrument" hint="BTC-PERPETUAL" />
           <Select name="side" label="Side" choices={[["", "both"], ...named(["buy", "sell"])]} />
           <Select
             name="node"
@@ -150,13 +115,27 @@ export function OrdersPage({dashboard}: {dashboard: Dashboard}): VNode {
           <Search name="order" label="Find an ID" resets={{at: "", of: ""}} />
           <ActionButton label="Cancel all" action={cancelAll(dashboard.pools.map(({name}) => name))} />
         </div>
+        {isFinished && (
+          <p class="muted">The latest of each connection. Name one to see more of it, or find an order by its ID.</p>
+        )}
+        {!isFinished && isPart && (
+          <Problem
+            text={`Only some of ${count(open + inDoubt + restoring)} live orders are shown, those in trouble first.`}
+          />
+        )}
         <DataTable
           label="Orders"
           rows={rows}
           sources={sources}
           empty="No order matches."
           rowKey={(order) => `${order.source}/${order.connection}/${order.number}`}
-          rowClass={(order) => (nameOf(order) === selected ? "selected" : order.in_doubt ? "alarming" : undefined)}
+          rowClass={(order) =>
+            nameOf(order) === selected && parameter("of", order.connection) === order.connection
+              ? "selected"
+              : order.in_doubt
+                ? "alarming"
+                : undefined
+          }
           columns={[
             {
               name: "Order",
@@ -164,7 +143,7 @@ export function OrdersPage({dashboard}: {dashboard: Dashboard}): VNode {
                 <a href={linkHere({order: nameOf(order), at: order.source, of: order.connection})}>{nameOf(order)}</a>
               ),
             },
-            {name: "State", cell: (order) => <State of={stateOf(order)} />},
+            {name: "State", cell: (order) => <State of={stateOf(order, order.phase)} />},
             {name: "Instrument", cell: (order) => order.instrument},
             {name: "Side", cell: ({side}) => <span class={side}>{side}</span>},
             {name: "Amount", kind: "number", cell: (order) => order.amount},

@@ -39,6 +39,7 @@ function Losses({pool}: {pool: Pool}): VNode {
 }
 
 function PoolCard({pool}: {pool: Pool}): VNode {
+  const isCutOff = pool.state === "unknown";
   const move: Column<Pool["connections"][number]> = {
     name: "Action",
     cell: ({name, node}) => (
@@ -60,28 +61,28 @@ function PoolCard({pool}: {pool: Pool}): VNode {
           {pool.account} · {words(pool.strategy)} · durability {pool.durability} · after a loss: {pool.after_loss}
         </span>
       </header>
+      {isCutOff && <Problem text="This node reaches no master: owners and orders are shown as they were last known." />}
       {pool.troubles.map((text) => (
         <Problem key={text} text={text} />
       ))}
+      {pool.connections
+        .filter(({trouble}) => trouble)
+        .slice(0, 8)
+        .map(({name, node, trouble}) => (
+          <Problem key={name} text={`${name}${node && ` on ${node}`}: ${trouble}`} />
+        ))}
       <div class="columns">
         <div>
           <DataTable
             label={`Connections of ${pool.name}`}
-            rows={pool.connections}
+            rows={pool.connections.map((each) => (isCutOff ? {...each, state: "unknown", order_latency_us: 0} : each))}
             rowKey={({name}) => name}
             empty="The pool has no connections."
             columns={[
               {name: "Connection", cell: ({name}) => <a href={linkTo("orders", {connection: name})}>{name}</a>},
               {name: "Node", cell: ({node, to}) => `${node || UNKNOWN}${to && ` → ${to}`}`},
-              {
-                name: "State",
-                cell: ({state, trouble}) => (
-                  <>
-                    <State of={state} /> {trouble}
-                  </>
-                ),
-              },
-              {name: "For", kind: "number", cell: (each) => age(each.for_ms)},
+              {name: "State", cell: ({state}) => <State of={state} />},
+              {name: "For", kind: "number", cell: (each) => (isCutOff ? UNKNOWN : age(each.for_ms))},
               {name: "Open", kind: "number", cell: (each) => count(each.open)},
               {name: "In doubt", kind: "number", cell: (each) => count(each.in_doubt)},
               {name: "To restore", kind: "number", cell: (each) => count(each.to_place_again)},

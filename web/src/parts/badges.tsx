@@ -6,8 +6,21 @@ import {words} from "../format";
 export type Tone = "good" | "warn" | "bad" | "quiet";
 
 const TONES: Record<Exclude<Tone, "warn">, string[]> = {
-  good: ["up", "ok", "live", "healthy", "running", "open", "alive", "active", "stable", "agree"],
-  bad: ["down", "unreachable", "failed", "closed", "in_doubt", "gave_up", "cut_off", "rejected", "undone", "differ"],
+  good: ["up", "ok", "live", "healthy", "running", "open", "alive", "active", "stable", "agreed"],
+  bad: [
+    "down",
+    "unreachable",
+    "failed",
+    "closed",
+    "in_doubt",
+    "gave_up",
+    "cut_off",
+    "rejected",
+    "undone",
+    "differed",
+    "deserted",
+    "lost,_not_restored",
+  ],
   quiet: ["left", "stopped", "gone", "filled", "cancelled", "committed", "removed", "unchecked"],
 };
 
