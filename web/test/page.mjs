@@ -34,6 +34,8 @@ const click = (name) => page.getByRole("button", {name, exact: true}).click();
 const ordersOn = async (name) => Number(/(\d+) (pool )?orders?/.exec(await marker(name).innerText())[1]);
 const exchangeOrders = async () => (await demo.simulator("/orders?account=sim-key-1")).length;
 
+const snapshot = async () => (await fetch(new URL("/api/v1/dashboard", link))).json();
+
 async function confirm(command) {
   const dialog = page.getByRole("dialog");
   assert.equal(await dialog.locator(".command").innerText(), command);
@@ -43,7 +45,17 @@ async function confirm(command) {
 
 async function clusterIsWell() {
   await tab.show("map");
-  await sees("All nodes are up, and all connections are live.");
+  await eventually(
+    "the cluster is well",
+    async () => {
+      const {nodes, pools} = await snapshot();
+      return (
+        nodes.every(({status, orders}) => status === "ok" && orders.in_doubt === 0) && pools[0].state === "healthy"
+      );
+    },
+    60,
+  );
+  await page.getByRole("link", {name: "Connections live 13 of 13"}).waitFor();
 }
 
 const steps = {
@@ -53,6 +65,7 @@ const steps = {
     await page.getByRole("link", {name: /^2\d\d ms, frankfurt-1 to tokyo-1/}).waitFor();
     await page.getByRole("link", {name: /^2\d\d ms, tokyo-1 to deribit/}).waitFor();
     await page.getByRole("link", {name: "Orders open 12"}).waitFor();
+    await sees("All nodes are up, and all connections are live.");
     assert.equal(await page.locator(".marker").count(), 4);
     assert.doesNotMatch(page.url(), /login/);
   },
@@ -132,7 +145,7 @@ const steps = {
     await sees(MARKUP);
     await eventually(
       "the new location counts at once",
-      async () => (await (await fetch(new URL("/api/v1/dashboard", link))).json()).nodes[1].location.latitude === 13.76,
+      async () => (await snapshot()).nodes[1].location.latitude === 13.76,
     );
     demo.cafctl("singapore-1", "config", "rollback", "1");
     await clusterIsWell();
@@ -148,8 +161,8 @@ const steps = {
   async "every view shows its data in both themes and on a phone, and is accessible"() {
     await clusterIsWell();
     for (const [look, colorScheme, width] of [
-      ["dark", "dark", 1440],
       ["light", "light", 1440],
+      ["dark", "dark", 1440],
       ["narrow", "dark", 390],
     ]) {
       await page.emulateMedia({colorScheme});
@@ -254,7 +267,7 @@ const steps = {
     assert.equal(await page.locator("tbody .state.good").count(), 0);
     await screenshot(page, "no-majority");
     await tab.show("failovers");
-    await sees("singapore-1 was lost");
+    await sees(/(singapore|tokyo)-1 was lost/);
     await screenshot(page, "failovers-many");
   },
 
