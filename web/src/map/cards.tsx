@@ -61,7 +61,7 @@ export function Card({marker, box, dashboard, isCompact, isSelected, roundTrip}:
   const isUnwell = node && isHeard(node) && nodeState(node) !== "up";
   return (
     <a
-      class={`marker ${roleClass(role)}${isCompact ? " compact" : ""}${isUnwell ? " unwell" : ""}`}
+      class={`marker ${roleClass(role)}${isCompact ? " compact" : ""}`}
       style={boxStyle(box)}
       data-marker={marker.key}
       aria-current={isSelected || undefined}
