@@ -4,8 +4,15 @@ import type {ClusterNode, Scope} from "../api/types";
 
 export interface Options {
   target: string;
+  reason: string;
   force: boolean;
+  reduceOnly: boolean;
+  keepOrders: boolean;
 }
+
+export const NO_OPTIONS: Options = {target: "", reason: "", force: false, reduceOnly: false, keepOrders: false};
+
+type Check = [option: "force" | "reduceOnly" | "keepOrders", label: string];
 
 export interface Action {
   title: string; // also the words on the button that confirms it
@@ -14,12 +21,15 @@ export interface Action {
   isDestructive?: boolean;
   typeToConfirm?: string;
   targets?: {label: string; any: string; names: string[]};
-  forceLabel?: string;
+  reasonLabel?: string;
+  checks?: Check[];
+  consequence?: (options: Options) => string; // the part of the effect that the options change
+  withoutMaster?: string; // what else to do if the cluster cannot take it
   command: (options: Options) => (string | false)[];
   request: (options: Options) => Call;
 }
 
-const FORCE_LABEL = "Even if that cancels orders that end with their session";
+const FORCE: Check = ["force", "Even if that cancels orders that end with their session"];
 
 /** One line for a POSIX shell. Names stay one word each, whatever is in them. */
 export function commandLine(action: Action, options: Options): string {
@@ -31,8 +41,8 @@ export function commandLine(action: Action, options: Options): string {
     .join(" ");
 }
 
-function api(path: string[], query: Record<string, string | boolean> = {}): string {
-  const given = Object.entries({...query, timeout_ms: "20000"}).filter(([, value]) => value);
+export function api(path: string[], query: Record<string, string | boolean> = {}): string {
+  const given = Object.entries({timeout_ms: "20000", ...query}).filter(([, value]) => value);
   const parameters = new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
   return `/api/v1/${path.map(encodeURIComponent).join("/")}?${parameters}`;
 }
@@ -69,7 +79,7 @@ export function moveConnection(name: string, nodes: string[]): Action {
   return {
     title: `Move ${name}`,
     scope: "operate",
-    forceLabel: FORCE_LABEL,
+    checks: [FORCE],
     effect: "Another node takes the connection over. Its orders stay on the book and keep their place in the queue.",
     targets: {label: "To", any: "the fittest node", names: nodes},
     command: ({target, force}) => ["conn", "move", name, target, force && "--force"],
@@ -81,7 +91,7 @@ export function drainNode(name: string): Action {
   return {
     title: `Drain ${name}`,
     scope: "operate",
-    forceLabel: FORCE_LABEL,
+    checks: [FORCE],
     effect:
       "The node hands over its pool connections and the master role, if another can take them, until it is undrained.",
     command: ({force}) => ["node", "drain", name, force && "--force"],

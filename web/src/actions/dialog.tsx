@@ -4,10 +4,11 @@ import {type Answer, call} from "../api/login";
 import {stream} from "../api/stream";
 import {counted, time} from "../format";
 import {Modal} from "../parts/modal";
-import {type Action, commandLine} from "./catalogue";
+import {type Action, commandLine, NO_OPTIONS} from "./catalogue";
 
 const ACTION_TIMEOUT_MS = 25_000;
 const DONE_SHOWN_MS = 6000;
+const REASON_MAX = 200;
 
 // One dialog for the page: it must outlive the row or panel that opened it.
 let asked: Action | undefined;
@@ -40,8 +41,10 @@ export function ActionButton({action, label}: {action: Action; label: string}): 
   );
 }
 
-/** What a cancel of all has left undone; undefined if the action is complete. */
-function shortfall({body, error}: Answer): string | undefined {
+/** Why it failed, or what a cancel of all has left undone; undefined if the action is complete. */
+function shortfall({withoutMaster}: Action, {body, error}: Answer): string | undefined {
+  if (withoutMaster && (error?.code === "timed_out" || error?.code === "unavailable"))
+    return `${error.message}. ${withoutMaster}`;
   if (error) return [error.message, error.hint].filter(Boolean).join(": ");
   if (body.complete !== false) return undefined;
   const warnings = (body.warnings as {message: string}[]).map(({message}) => message);
@@ -55,14 +58,14 @@ function outcome(action: Action, {body}: Answer): string {
 }
 
 function Confirmation({action}: {action: Action}): VNode {
-  const [options, setOptions] = useState({target: "", force: false});
+  const [options, setOptions] = useState(NO_OPTIONS);
   const [typed, setTyped] = useState("");
   const [isBusy, setBusy] = useState(false);
   const [failure, setFailure] = useState<string>();
   const perform = async (): Promise<void> => {
     setBusy(true);
     const answer = await call(action.request(options), ACTION_TIMEOUT_MS).catch(() => undefined);
-    const why = answer ? shortfall(answer) : "The node did not answer. It may still have happened: look first.";
+    const why = answer ? shortfall(action, answer) : "The node did not answer. It may still have happened: look first.";
     if (answer?.status === 401) stream.reconnect();
     setBusy(false);
     setFailure(why);
@@ -87,11 +90,29 @@ function Confirmation({action}: {action: Action}): VNode {
           </select>
         </label>
       )}
-      {action.forceLabel && (
-        <label class="check">
-          <input type="checkbox" onChange={(event) => setOptions({...options, force: event.currentTarget.checked})} />
-          {action.forceLabel}
+      {action.reasonLabel && (
+        <label class="field">
+          {action.reasonLabel}
+          <input
+            type="text"
+            maxLength={REASON_MAX}
+            onInput={(event) => setOptions({...options, reason: event.currentTarget.value})}
+          />
         </label>
+      )}
+      {action.checks?.map(([option, label]) => (
+        <label key={option} class="check">
+          <input
+            type="checkbox"
+            onChange={(event) => setOptions({...options, [option]: event.currentTarget.checked})}
+          />
+          {label}
+        </label>
+      ))}
+      {action.consequence && (
+        <p aria-live="polite">
+          <b>{action.consequence(options)}</b>
+        </p>
       )}
       <p class="muted">The same from a terminal:</p>
       <pre class="command">{commandLine(action, options)}</pre>
