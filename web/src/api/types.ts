@@ -206,6 +206,8 @@ export interface Order {
   note: string;
   refusal: string;
   deserted: boolean;
+  key?: string;
+  strategy_label?: string;
 }
 
 export interface Attempt {
@@ -275,4 +277,60 @@ export interface History {
   live: number[];
   round_trip_us: number[];
   orders_sent: number[];
+}
+
+export interface Halt {
+  scope: string; // "all", "pool:NAME" or "key:NAME"
+  mode: "halted" | "reduce_only";
+  keep_orders: boolean;
+  reason: string;
+  at_ms: number;
+}
+
+export interface Limits {
+  instrument: string | null;
+  max_amount: string | null;
+  max_value: string | null;
+  collar_percent: string | null;
+  max_position: string | null;
+}
+
+export interface Usage {
+  instrument: string;
+  position: string;
+  buying: string;
+  selling: string;
+  at_worst: string;
+  max_position: string | null;
+  used_percent: number | null;
+}
+
+/** A key or a pool. */
+export interface Limited {
+  name: string;
+  max_rate: number | null;
+  limits: Limits[];
+  usage: Usage[];
+}
+
+export interface StrategySession {
+  name: string;
+  lease: number;
+  node_lost: boolean;
+  nodes: string[];
+}
+
+export interface StrategyKey extends Limited {
+  may_trade: boolean;
+  revoked: boolean;
+  pools: string[];
+  lease_ms: number;
+  sessions: StrategySession[];
+  open_orders: number;
+}
+
+export interface Strategies {
+  keys: StrategyKey[];
+  pools: Limited[];
+  halts: Halt[];
 }
