@@ -1,0 +1,60 @@
+// The halt button, and what every view says while a halt is in force.
+import type {VNode} from "preact";
+import {ActionButton} from "../actions/dialog";
+import {halt, resume} from "../actions/trading";
+import {stream} from "../api/stream";
+import type {Table} from "../api/subscription";
+import type {Halt, Strategies} from "../api/types";
+import {useView} from "../api/views";
+import {counted, time} from "../format";
+import {linkTo} from "../route";
+import {ALL, haltSentence, widestFirst} from "./rules";
+
+export type StrategiesView = Table<never, Strategies> & {halts: Halt[]};
+
+export function useStrategies(): StrategiesView {
+  const view = useView<never, Strategies>({view: "strategies"});
+  return {...view, halts: widestFirst(view.head?.halts ?? [])};
+}
+
+interface ButtonProps {
+  scope: string;
+  halts: Halt[];
+  label?: string;
+}
+
+export function HaltButton({scope, halts, label}: ButtonProps): VNode {
+  const isHalted = halts.some((each) => each.scope === scope);
+  return <ActionButton label={label ?? (isHalted ? "Change halt" : "Halt")} action={halt(scope, isHalted)} />;
+}
+
+/** Absent unless the scope has a halt of its own. */
+export function ResumeButton({scope, halts, label = "Resume"}: ButtonProps): VNode | null {
+  const scopes = halts.map((each) => each.scope);
+  return scopes.includes(scope) ? <ActionButton label={label} action={resume(scope, scopes)} /> : null;
+}
+
+/** One line however many halts there are, because it stays on the screen. */
+export function HaltBanner({view: {halts, error}}: {view: StrategiesView}): VNode | null {
+  const [widest, ...others] = halts;
+  if (error && stream.isLive)
+    return (
+      <p class="banner">
+        <b class="warn">Whether trading is halted is not known.</b> {error.message}
+      </p>
+    );
+  if (!widest) return null;
+  return (
+    <p class="banner halt-banner">
+      <b role="alert">{haltSentence(widest)}</b>
+      <span>since {time(widest.at_ms, stream.now, "s")} UTC</span>
+      {widest.reason && (
+        <q class="reason" title={widest.reason}>
+          {widest.reason}
+        </q>
+      )}
+      <ResumeButton scope={widest.scope} halts={halts} label={widest.scope === ALL ? "Resume all" : "Resume"} />
+      {others.length > 0 && <a href={linkTo("strategies")}>{counted(others.length, "more halt")}</a>}
+    </p>
+  );
+}
