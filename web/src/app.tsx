@@ -16,12 +16,16 @@ import {TreePage} from "./pages/tree";
 import {Access, LoginForm} from "./parts/access";
 import {State} from "./parts/badges";
 import {linkTo, page} from "./route";
+import {HaltBanner, HaltButton, type StrategiesView, useStrategies} from "./strategies/halts";
+import {StrategiesPage} from "./strategies/page";
+import {ALL, haltSentence, haltWord} from "./strategies/rules";
 import {chooseTheme, theme} from "./theme";
 
 const PAGES: {name: string; label: string; View: (props: {dashboard: Dashboard}) => VNode}[] = [
   {name: "map", label: "Map", View: MapPage},
   {name: "tree", label: "Supervision", View: TreePage},
   {name: "pools", label: "Connections", View: PoolsPage},
+  {name: "strategies", label: "Strategies", View: StrategiesPage},
   {name: "orders", label: "Orders", View: OrdersPage},
   {name: "fills", label: "Fills", View: FillsPage},
   {name: "events", label: "Events", View: EventsPage},
@@ -29,17 +33,29 @@ const PAGES: {name: string; label: string; View: (props: {dashboard: Dashboard})
   {name: "config", label: "Configuration", View: ConfigPage},
 ];
 
-function Header({dashboard}: {dashboard?: Dashboard}): VNode {
+interface FrameProps {
+  dashboard?: Dashboard;
+  strategies: StrategiesView;
+}
+
+/** Not healthy unless it is known that nothing is halted. */
+function Verdict({dashboard, strategies: {head, halts}}: Required<FrameProps>): VNode {
+  const [widest] = halts;
+  if (!stream.isLive) return <State of="unknown" />;
+  if (widest?.scope === ALL) return <State of={haltWord(widest)} tone="bad" />;
+  if (problemsOf(dashboard).length > 0) return <State of="degraded" />;
+  return <State of={widest ? "partly halted" : head ? "healthy" : "unknown"} />;
+}
+
+function Header({dashboard, strategies}: FrameProps): VNode {
   const other = theme() === "dark" ? "light" : "dark";
   return (
     <header class="top">
       <a class="brand" href={linkTo("map")}>
         <img src="/ui/icon.svg" alt="" width="26" height="26" />
-        caf-node
+        <span>caf-node</span>
       </a>
-      {dashboard && (
-        <State of={!stream.isLive ? "unknown" : problemsOf(dashboard).length > 0 ? "degraded" : "healthy"} />
-      )}
+      {dashboard && <Verdict dashboard={dashboard} strategies={strategies} />}
       <nav aria-label="Views">
         {PAGES.map(({name, label}) => (
           <a key={name} href={linkTo(name)} aria-current={name === page() ? "page" : undefined}>
@@ -50,9 +66,12 @@ function Header({dashboard}: {dashboard?: Dashboard}): VNode {
       <div class="tools">
         {dashboard && (
           <span class="clock">
-            via {dashboard.cluster.node} · {time(stream.now, stream.now, "s")} UTC
+            via {dashboard.cluster.node}
+            <br />
+            {time(stream.now, stream.now, "s")} UTC
           </span>
         )}
+        {dashboard && <HaltButton scope={ALL} halts={strategies.halts} label="Halt all" />}
         {dashboard && <Access />}
         <button
           class="button"
@@ -73,7 +92,7 @@ function Header({dashboard}: {dashboard?: Dashboard}): VNode {
   );
 }
 
-function Banners({dashboard}: {dashboard?: Dashboard}): VNode {
+function Banners({dashboard, strategies}: FrameProps): VNode {
   const silence = performance.now() - stream.newsAt;
   const isStale = !stream.isLive && !stream.needsToken && silence > (dashboard ? 1000 : 3000);
   return (
@@ -84,6 +103,7 @@ function Banners({dashboard}: {dashboard?: Dashboard}): VNode {
           {dashboard && ` What you see is ${age(silence)} old.`} Reconnecting…
         </p>
       )}
+      {dashboard && <HaltBanner view={strategies} />}
       {stream.notice && (
         <p class="banner">
           <span role="alert">{stream.notice}</span>
@@ -105,11 +125,14 @@ function Banners({dashboard}: {dashboard?: Dashboard}): VNode {
 export function App(): VNode {
   const dashboard = stream.needsToken ? undefined : currentDashboard();
   const shown = PAGES.find(({name}) => name === page());
-  document.title = `${stream.isLive || !dashboard ? "" : "(no news) "}${shown?.label ?? "Not found"} · caf-node`;
+  const strategies = useStrategies();
+  const [halt] = strategies.halts;
+  const warning = !dashboard ? "" : !stream.isLive ? "(no news) " : halt ? `(${haltSentence(halt)}) ` : "";
+  document.title = `${warning}${shown?.label ?? "Not found"} · caf-node`;
   return (
     <>
-      <Header dashboard={dashboard} />
-      <Banners dashboard={dashboard} />
+      <Header dashboard={dashboard} strategies={strategies} />
+      <Banners dashboard={dashboard} strategies={strategies} />
       <main class={`${shown?.name ?? "no"}-page${dashboard && !stream.isLive ? " stale" : ""}`}>
         <h1 class="hidden">{shown?.label ?? "Not found"}</h1>
         {stream.needsToken ? (
