@@ -9,11 +9,13 @@ import {describeEvent} from "../pages/event_text";
 import type {Tone} from "../parts/badges";
 import {Problem} from "../parts/data_table";
 import {linkTo} from "../route";
+import {useStrategies} from "../strategies/halts";
+import {haltSentence} from "../strategies/rules";
 import {orderTotals, problemsOf} from "./problems";
 
 const NEWS_KINDS =
   "role_changed,node_changed,cluster_alarm,connection_lost,replaced,connection_moved," +
-  "replacement_failed,pool_degraded,pool_recovered,orders_given_up,cover_failed";
+  "replacement_failed,pool_degraded,pool_recovered,orders_given_up,cover_failed,halted,resumed,key_revoked";
 
 /** A node that starts is unreachable for a moment, which is no news. */
 function isLinkingUp({from, to}: NodeEvent["fields"]): boolean {
@@ -127,7 +129,7 @@ export function Overview({dashboard}: {dashboard: Dashboard}): VNode {
             .at(-1)?.fields.master,
     )
     .reverse();
-  const problems = problemsOf(dashboard);
+  const problems = [...problemsOf(dashboard), ...useStrategies().halts.map(haltSentence)];
   return (
     <section class="card panel" aria-label="Cluster" tabIndex={0}>
       <header>

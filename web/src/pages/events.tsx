@@ -8,7 +8,7 @@ import {State} from "../parts/badges";
 import {named, Search, Select} from "../parts/controls";
 import {DataTable, merged} from "../parts/data_table";
 import {parameter} from "../route";
-import {toneOfEvent} from "./event_text";
+import {causeOf, isAboutRules, subjectOf, toneOfEvent} from "./event_text";
 
 const ROUTINE =
   /^(order_changed|fill_seen|phase_changed|reconciled|child_(add|start[ei]|ready|stop|delet)|supervisor_st)/;
@@ -17,9 +17,11 @@ const SUPERVISOR_FIELDS = ["supervisor", "strategy", "children", "window_ms", "r
 
 type Row = NodeEvent & {source: string};
 
-function fieldsText({fields}: NodeEvent): string {
+function fieldsText(event: NodeEvent): string {
+  const {fields} = event;
   return Object.entries(fields)
     .filter(([name]) => !("supervisor" in fields && SUPERVISOR_FIELDS.includes(name)))
+    .filter(([name]) => !(isAboutRules(event) && name === "orders_cancelled"))
     .map(([name, value]) => `${name}=${value}`)
     .join(" ");
 }
@@ -33,11 +35,15 @@ function useEvents(dashboard: Dashboard, kinds: string[]): {rows: Row[]; sources
     names.map((each) => ({view: "events", node: each, query: queryOf({kind: wanted, limit})})),
   );
   const rows = merged(sources)
-    .filter((row) => node || row.source === dashboard.cluster.node || !TOLD_BY_ALL.test(row.kind))
+    .filter(
+      (row) => node || row.source === dashboard.cluster.node || !(TOLD_BY_ALL.test(row.kind) || isAboutRules(row)),
+    )
     .filter(
       (row) =>
         !text ||
-        `${row.kind} ${words(row.kind)} ${row.subject} ${row.cause} ${fieldsText(row)}`.toLowerCase().includes(text),
+        `${row.kind} ${words(row.kind)} ${subjectOf(row)} ${causeOf(row)} ${fieldsText(row)}`
+          .toLowerCase()
+          .includes(text),
     )
     .sort((a, b) => (a.at < b.at ? 1 : a.at > b.at ? -1 : b.seq - a.seq));
   return {rows, sources};
@@ -59,7 +65,7 @@ export function EventsPage({dashboard}: {dashboard: Dashboard}): VNode {
           class="button"
           onClick={() => setHeld(paused ? undefined : {rows, at: stream.now, address: location.hash})}
         >
-          {paused ? "Resume" : "Pause"}
+          {paused ? "Continue" : "Pause"}
         </button>
       </div>
       {paused && <p class="problem">Paused at {time(paused.at, stream.now, "s")}: later events are not shown.</p>}
@@ -73,13 +79,13 @@ export function EventsPage({dashboard}: {dashboard: Dashboard}): VNode {
           {name: "Time, UTC", kind: "code", cell: (row) => time(row.at, stream.now)},
           {name: "Node", cell: (row) => row.source},
           {name: "Kind", cell: (row) => <State of={row.kind} tone={toneOfEvent(row)} />},
-          {name: "Subject", cell: (row) => row.subject},
+          {name: "Subject", cell: subjectOf},
           {
             name: "Details",
             kind: "text",
             cell: (row) => (
               <>
-                {row.cause} <code class="muted">{fieldsText(row)}</code>
+                {causeOf(row)} <code class="muted">{fieldsText(row)}</code>
               </>
             ),
           },

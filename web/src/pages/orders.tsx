@@ -8,14 +8,17 @@ import {count, time, UNKNOWN, words} from "../format";
 import {orderTotals} from "../map/problems";
 import {State} from "../parts/badges";
 import {Facts, named, Pager, Panel, Search, Select, Tabs} from "../parts/controls";
-import {DataTable, Problem, Problems} from "../parts/data_table";
-import {linkHere, parameter} from "../route";
+import {type Column, DataTable, Problem, Problems} from "../parts/data_table";
+import {linkHere, linkTo, parameter} from "../route";
 import {historyOf} from "./order_history";
 import {type ConnectionPhase, type ListedOrder, stateOf, useOrders} from "./order_list";
 
 type FoundOrder = OrderDetail & {connection_now: ConnectionPhase};
 
 const nameOf = (order: Order): string => order.id || order.label;
+
+const keyLink = ({key}: Order): VNode | undefined =>
+  key ? <a href={linkTo("strategies", {key})}>{key}</a> : undefined;
 
 function OrderDetails({order, where}: {order: FoundOrder; where: string}): VNode {
   return (
@@ -37,6 +40,14 @@ function OrderDetails({order, where}: {order: FoundOrder; where: string}): VNode
           ["After a loss", order.after_loss],
         ]}
       />
+      {order.key && (
+        <Facts
+          of={[
+            ["Key", keyLink(order)],
+            ["Strategy's label", order.strategy_label || UNKNOWN],
+          ]}
+        />
+      )}
       <h3>History, UTC</h3>
       <ol class="timeline">
         {historyOf(order)
@@ -89,6 +100,7 @@ export function OrdersPage({dashboard}: {dashboard: Dashboard}): VNode {
   const {open, inDoubt, restoring} = orderTotals(dashboard);
   const isPart = sources.some(({head}) => head?.next) || parameter("after") !== "";
   const selected = parameter("order");
+  const keyColumn: Column<ListedOrder>[] = rows.some(({key}) => key) ? [{name: "Key", cell: keyLink}] : [];
   return (
     <div class="split">
       <section class="card" aria-label="Orders">
@@ -143,6 +155,7 @@ export function OrdersPage({dashboard}: {dashboard: Dashboard}): VNode {
                 <a href={linkHere({order: nameOf(order), at: order.source, of: order.connection})}>{nameOf(order)}</a>
               ),
             },
+            ...keyColumn,
             {name: "State", cell: (order) => <State of={stateOf(order, order.phase)} />},
             {name: "Instrument", cell: (order) => order.instrument},
             {name: "Side", cell: ({side}) => <span class={side}>{side}</span>},
