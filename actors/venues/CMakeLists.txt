@@ -10,7 +10,7 @@ cafnode_module(venues
   SOURCES
     fault_meter.cpp names.cpp registry.cpp request_ledger.cpp
     deribit/auth.cpp deribit/decode_account.cpp deribit/decode_envelope.cpp deribit/decode_instruments.cpp
-    deribit/decode_market.cpp deribit/decode_positions.cpp
+    deribit/decode_market.cpp deribit/decode_positions.cpp deribit/decode_balances.cpp
     deribit/decode_session.cpp deribit/encode.cpp deribit/errors.cpp deribit/machine.cpp
     deribit/machine_channels.cpp deribit/machine_handshake.cpp deribit/machine_news.cpp deribit/machine_requests.cpp
     deribit/rules.cpp deribit/subscription_table.cpp

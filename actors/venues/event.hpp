@@ -112,6 +112,17 @@ struct positions_listed {
   std::size_t unreadable = 0;   // likewise
 };
 
+struct balances_listed {
+  request_id request = 0;
+  std::vector<balance_report> balances;
+};
+
+/// The answer to `machine::read`.
+struct read_answered {
+  request_id request = 0;
+  std::string_view result; // JSON, as the exchange wrote it
+};
+
 /// One part of the list of all instruments.
 struct instruments_listed {
   request_id request = 0;
@@ -216,7 +227,7 @@ using event = std::variant<stage_reached, test_requested, heartbeat_seen, heartb
                            order_accepted, request_failed, cancel_counted, orders_listed, fills_listed,
                            positions_listed, order_updated, filled, position_changed, ticker, book_changed, book_gap,
                            public_trade, raw_notification, platform_changed, protocol_fault, upkeep_failed,
-                           order_acknowledged, instruments_listed, all_cancelled>;
+                           order_acknowledged, instruments_listed, all_cancelled, balances_listed, read_answered>;
 
 [[nodiscard]] std::string_view to_string(stage value) noexcept;
 [[nodiscard]] std::string_view to_string(fault_kind value) noexcept;

@@ -93,6 +93,7 @@ struct machine_config {
   std::size_t pending_max = 256;                   // requests without an answer
   std::uint64_t nonce_seed = 0;                    // for signatures; chance is an argument
   venue_settings own = {};                         // of the venue alone
+  bool follows_orders = true;                      // false: with a login too, it subscribes to nothing but `channels`
 };
 
 /// What can change while a machine runs.
@@ -175,6 +176,13 @@ public:
   /// Asks for a part of the list of instruments, answered by `instruments_listed`: the first, when `part` is empty,
   /// then those that the answers name. Also without a login. 0 where an exchange has no such list.
   virtual request_id list_instruments(std::string_view, base::moment, outbox&) { return 0; }
+
+  /// Answered by `balances_listed`. 0 where an exchange has no such list.
+  virtual request_id list_balances(base::moment, outbox&) { return 0; }
+
+  /// Calls a method of the exchange's own API that changes nothing; `params` is a JSON object. Answered by
+  /// `read_answered`. The caller vouches for the method. Also without a login.
+  virtual request_id read(std::string_view /*method*/, std::string_view /*params*/, base::moment, outbox&) { return 0; }
 
   /// Whether a close frame with this code says that the exchange misses the answer to a test request.
   [[nodiscard]] virtual bool ends_for_heartbeat(std::uint16_t) const noexcept { return false; }

@@ -75,6 +75,13 @@ struct order_report {
   bool is_leg = false;     // the exchange made it to execute a combination, whose label it carries; not stored
 };
 
+/// The market at the time of a trade. Zero where the exchange does not say.
+struct trade_context {
+  decimal index_price;
+  decimal mark_price;
+  std::int64_t tick_direction = 0;
+};
+
 /// One fill of ours.
 struct fill_report {
   std::string trade_id;
@@ -92,12 +99,21 @@ struct fill_report {
   std::uint16_t lacks = 0; // report_field: of price, amount and side
   bool is_leg = false;     // of a combination's trade: it has that order's label and an order id of its own; not stored
   std::string combination_trade_id{}; // of a leg; may be empty; not stored
+  trade_context market{};             // stored only for the orders of strategies
 };
 
 struct position_report {
   std::string instrument;
   decimal size; // signed: negative is short
   decimal average_price;
+};
+
+/// What an account holds of one currency, rounded to eight places.
+struct balance_report {
+  std::string currency;
+  decimal balance;
+  decimal equity;
+  decimal available;
 };
 
 } // namespace cafnode::venues

@@ -36,6 +36,14 @@ enum class refusal_reason : std::uint8_t {
   not_permitted,      // the key may not do that
   exchange_refused,   // see the exchange's code
   bad_request,        // the request itself is malformed or ambiguous
+  halted,             // trading is halted, or reduce-only
+  lease_ended,        // the strategy's lease
+  limit_amount,       // the size of one order
+  limit_value,        // the value of one order
+  limit_collar,       // the distance from the mark price
+  limit_position,     // the position, with all open orders
+  limit_rate,         // orders and edits per second
+  stale_mark,         // a limit needs a mark price, and there is no fresh one
 };
 
 /// The word that the API uses. A reason that a later version has added is "other".
@@ -67,8 +75,16 @@ enum class refusal_reason : std::uint8_t {
                                                           "not_reducing",
                                                           "not_permitted",
                                                           "exchange_refused",
-                                                          "bad_request"});
-  static_assert(words.size() == static_cast<std::size_t>(refusal_reason::bad_request) + 1);
+                                                          "bad_request",
+                                                          "halted",
+                                                          "lease_ended",
+                                                          "limit_amount",
+                                                          "limit_value",
+                                                          "limit_collar",
+                                                          "limit_position",
+                                                          "limit_rate",
+                                                          "stale_mark"});
+  static_assert(words.size() == static_cast<std::size_t>(refusal_reason::stale_mark) + 1);
   const auto at = static_cast<std::size_t>(reason);
   return at < words.size() ? words[at] : words[1];
 }

@@ -10,6 +10,11 @@ namespace cafnode::venues {
 
 namespace {
 
+std::string deribit_channel(market_feed feed, std::string_view instrument, bool is_raw) {
+  std::string name = feed == market_feed::ticker ? "ticker." : feed == market_feed::book ? "book." : "trades.";
+  return name.append(instrument).append(is_raw ? ".raw" : ".100ms");
+}
+
 constexpr std::array venues_known{
     venue{"deribit",
           &deribit::make_machine,
@@ -17,7 +22,8 @@ constexpr std::array venues_known{
           deribit::query_credits,
           keep_alive::answers,
           {deribit::label_bytes_max, "._-"},
-          deribit::day_ends_at},
+          deribit::day_ends_at,
+          &deribit_channel},
 };
 
 } // namespace

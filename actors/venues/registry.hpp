@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <memory>
 #include <span>
+#include <string>
 #include <string_view>
 
 namespace cafnode::venues {
@@ -17,6 +18,8 @@ enum class keep_alive : std::uint8_t {
   asks,    // the machine does, from `tick`, once a heartbeat interval; the exchange asks nothing
 };
 
+enum class market_feed : std::uint8_t { ticker, book, trades };
+
 /// What others must know of a venue, so that none of them names one.
 struct venue {
   std::string_view name; // as configurations write it
@@ -26,6 +29,8 @@ struct venue {
   venues::keep_alive keep_alive;
   label_rules labels;
   std::chrono::minutes day_ends_at{0}; // after midnight UTC: good-til-day orders expire
+  /// The name of a channel for `machine_config::channels`. `is_raw`: every update at once, which may need a login.
+  std::string (*channel_of)(market_feed feed, std::string_view instrument, bool is_raw) = nullptr;
 };
 
 /// All that this program speaks, each name once.

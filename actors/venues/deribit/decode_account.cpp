@@ -37,11 +37,11 @@ enum order_key : std::size_t {
   combo_order_id,
 };
 
-constexpr json::key_set<14> fill_keys{"trade",
+constexpr json::key_set<17> fill_keys{"trade",
                                       8,
                                       {"trade_id", "order_id", "instrument_name", "direction", "price", "amount",
                                        "trade_seq", "timestamp", "label", "fee", "fee_currency", "liquidity",
-                                       "combo_id", "combo_trade_id"}};
+                                       "combo_id", "combo_trade_id", "index_price", "mark_price", "tick_direction"}};
 constexpr json::key_set<2> placed_keys{"result", 1, {"order", "trades"}};
 constexpr json::key_set<2> page_keys{"result", 1, {"trades", "has_more"}};
 constexpr json::key_set<3> change_keys{"data", 0, {"orders", "trades", "positions"}};
@@ -248,14 +248,20 @@ bool read_fill_field(reader& in, std::size_t key, std::string_view name, venues:
   case 12:
     to.is_leg = has_value(in);
     return true;
-  default:
+  case 13:
     return in.is_null() || in.name(name, to.combination_trade_id);
+  case 14:
+    return in.rounded_or_null(name, to.market.index_price);
+  case 15:
+    return in.rounded_or_null(name, to.market.mark_price);
+  default:
+    return in.is_null() || in.whole(name, to.market.tick_direction);
   }
 }
 
 /// A fill without its id cannot be told from one that was counted before.
 bool read_fill(reader& in, venues::fill_report& to) {
-  constexpr std::array<std::uint16_t, 14> bits{
+  constexpr std::array<std::uint16_t, 17> bits{
       0, venues::field_id, venues::field_instrument, venues::field_side, venues::field_price, venues::field_amount};
   return in.walk_bearing(
              fill_keys, [&](std::size_t key, std::string_view name) { return read_fill_field(in, key, name, to); },
@@ -268,6 +274,10 @@ bool read_fill_array(reader& in, std::vector<venues::fill_report>& to) {
 }
 
 } // namespace
+
+decode_fault frame_decoder::read_balances(std::vector<venues::balance_report>& to) {
+  return state_->content([&] { return read_summaries(state_->in, to); });
+}
 
 decode_fault frame_decoder::read_placed(venues::order_report& order, std::vector<venues::fill_report>& fills) {
   auto& in = state_->in;

@@ -69,6 +69,7 @@ bool read_instrument(reader& in, venues::instrument_rules& to) {
   to.amount_step = to.amount_min > zero && to.contract > zero ? std::min(to.amount_min, to.contract)
                                                               : std::max(to.amount_min, to.contract);
   to.is_spread = to.kind.ends_with("_combo");
+  to.is_inverse = to.kind.starts_with("future") && !is_linear(to.name);
   if (to.currency.empty()) // spot pairs settle in nothing
     to.currency = currency_of(to.name);
   return true;

@@ -66,4 +66,7 @@ struct frame_decoder::state {
   bool finish();
 };
 
+/// The result of private/get_account_summaries.
+bool read_summaries(json::reader& in, std::vector<venues::balance_report>& to);
+
 } // namespace cafnode::deribit

@@ -50,7 +50,7 @@ protocol_machine::protocol_machine(venues::machine_config config)
     : config_{std::move(config)},
       chance_{config_.nonce_seed},
       pending_{{config_.answer_deadline, config_.query_deadline}, config_.pending_max},
-      subscriptions_{channels_of(config_.auth, config_.channels)},
+      subscriptions_{wanted_channels(config_.channels)},
       login_{config_.query_deadline},
       subscribe_pauses_{subscribe_pauses} {}
 

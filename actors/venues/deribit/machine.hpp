@@ -80,6 +80,9 @@ public:
                                              venues::outbox& out) override;
   venues::request_id list_positions(base::moment now, venues::outbox& out) override;
   venues::request_id list_instruments(std::string_view part, base::moment now, venues::outbox& out) override;
+  venues::request_id list_balances(base::moment now, venues::outbox& out) override;
+  venues::request_id read(std::string_view method, std::string_view params, base::moment now,
+                          venues::outbox& out) override;
 
   [[nodiscard]] bool ends_for_heartbeat(std::uint16_t code) const noexcept override {
     return code == heartbeat_close_code;
@@ -173,6 +176,10 @@ private:
   [[nodiscard]] bool is_over() const noexcept { return progress_ == progress::over; }
 
   [[nodiscard]] bool has_login() const noexcept { return config_.auth != venues::auth_method::none; }
+
+  [[nodiscard]] std::vector<std::string> wanted_channels(std::span<const std::string> configured) const {
+    return channels_of(config_.follows_orders ? config_.auth : venues::auth_method::none, configured);
+  }
 
   venues::machine_config config_;
   base::rng chance_;

@@ -41,7 +41,7 @@ void protocol_machine::change(const venues::live_settings& to, base::moment now,
     return;
   pending_.set_deadlines({to.answer_deadline, to.query_deadline});
   login_.set_patience(to.query_deadline);
-  const auto channels = channels_of(config_.auth, to.channels);
+  const auto channels = wanted_channels(to.channels);
   if (count_names(channels) > channels_max)
     return out.emit(venues::upkeep_failed{too_many_channels() + "; it keeps those that it has", {}});
   for (const auto instrument : subscriptions_.wish(channels))

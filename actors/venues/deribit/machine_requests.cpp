@@ -146,6 +146,20 @@ request_id protocol_machine::list_instruments(std::string_view part, base::momen
   return id;
 }
 
+request_id protocol_machine::list_balances(base::moment now, venues::outbox& out) {
+  return ask(request_kind::balances, {}, {}, now, out);
+}
+
+request_id protocol_machine::read(std::string_view method, std::string_view params, base::moment now,
+                                  venues::outbox& out) {
+  if (progress_ != progress::live || !pending_.has_room_for_owner())
+    return 0;
+  const auto id = pending_.add(request_kind::any_read, now.steady);
+  auto frame = R"({"jsonrpc":"2.0","id":)" + std::to_string(id);
+  out.send(frame.append(R"(,"method":")").append(method).append(R"(","params":)").append(params).append("}"));
+  return id;
+}
+
 decode_fault protocol_machine::read_answer(const pending_request& request, venues::event& to) {
   auto& decoder = memory_of_thread().decoder;
   switch (request.kind) {
@@ -194,6 +208,10 @@ decode_fault protocol_machine::read_answer(const pending_request& request, venue
     listed.request = request.id;
     return decoder.read_instruments(listed.instruments);
   }
+  case request_kind::balances:
+    return decoder.read_balances(to.emplace<venues::balances_listed>(venues::balances_listed{request.id, {}}).balances);
+  case request_kind::any_read:
+    return decoder.read_raw(to.emplace<venues::read_answered>(venues::read_answered{request.id, {}}).result);
   default: {
     auto& listed = to.emplace<venues::orders_listed>();
     listed.request = request.id;

@@ -46,6 +46,8 @@ constexpr std::array<rule, request_kind_count> rules{{
     {request_kind::positions, "private/get_positions", cost_class::other, 500, false},
     {request_kind::instruments, "public/get_instruments", cost_class::other, 0, false},
     {request_kind::log_out, "private/logout", cost_class::other, 500, false},
+    {request_kind::balances, "private/get_account_summaries", cost_class::other, 500, false},
+    {request_kind::any_read, "public/ or private/ read", cost_class::other, 500, false},
 }};
 
 constexpr bool rows_stand_in_order() {

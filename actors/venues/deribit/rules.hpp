@@ -77,9 +77,11 @@ enum class request_kind : std::uint8_t {
   positions,
   instruments,
   log_out,
+  balances,
+  any_read,
 };
 
-inline constexpr std::size_t request_kind_count = static_cast<std::size_t>(request_kind::log_out) + 1;
+inline constexpr std::size_t request_kind_count = static_cast<std::size_t>(request_kind::any_read) + 1;
 
 /// The method's name on the wire, for example "private/buy".
 [[nodiscard]] std::string_view method_of(request_kind kind) noexcept;
@@ -93,7 +95,7 @@ inline constexpr std::size_t request_kind_count = static_cast<std::size_t>(reque
 
 /// Whether the owner of a machine asks for this; the machine asks for the others by itself.
 [[nodiscard]] constexpr bool is_owners(request_kind kind) noexcept {
-  return kind >= request_kind::buy && kind <= request_kind::instruments;
+  return kind >= request_kind::buy && kind != request_kind::log_out;
 }
 
 /// Whether losing the answer leaves open what happened to an order.
