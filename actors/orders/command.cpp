@@ -9,13 +9,22 @@ namespace cafnode::orders {
 namespace command {
 
 template<class Archive>
+void fields(Archive& all, risk_evidence& of) {
+  all(of.at_ms, of.mark, of.is_inverse);
+}
+
+template<class Archive>
 void fields(Archive& all, place& of) {
   all(of.id, of.terms, of.at_ms, of.valid_until_ms);
+  if (has_tail(all, !of.origin.key.empty() || of.evidence.has_value()))
+    all(of.origin, of.evidence);
 }
 
 template<class Archive>
 void fields(Archive& all, place_again& of) {
   all(of.intent, of.at_ms, of.valid_until_ms);
+  if (has_tail(all, of.evidence.has_value()))
+    all(of.evidence);
 }
 
 template<class Archive>
@@ -41,6 +50,8 @@ void fields(Archive& all, reported& of) {
 template<class Archive>
 void fields(Archive& all, traded& of) {
   all(of.fill);
+  if (has_tail(all, of.keeps_context))
+    all(of.fill.market, of.keeps_context);
 }
 
 template<class Archive>
@@ -54,6 +65,8 @@ void fields(Archive& all, doubted& of) {
 template<class Archive>
 void fields(Archive& all, edit& of) {
   all(of.label, of.to);
+  if (has_tail(all, of.evidence.has_value()))
+    all(of.evidence);
 }
 
 template<class Archive>

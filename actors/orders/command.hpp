@@ -10,12 +10,22 @@
 /// All that can happen to a ledger. The same commands in the same order make the same ledger, on any machine.
 namespace cafnode::orders::command {
 
+/// What the gate knew when it checked a request against the risk limits, so that every node comes to the same result.
+/// A command that has it, an origin or a trade's context is of format 3.
+struct risk_evidence {
+  std::int64_t at_ms = 0;        // by the exchange's clock
+  std::optional<decimal> mark{}; // none: no limit needed it, or there was no fresh one
+  bool is_inverse = false;       // the amount is in the quote currency
+};
+
 /// A user wants an order. Its number is the ledger's next.
 struct place {
   std::string id; // the user's own; empty: none
   order_terms terms;
   std::int64_t at_ms = 0; // by our clock
   std::int64_t valid_until_ms = 0;
+  order_origin origin{};
+  std::optional<risk_evidence> evidence{};
 };
 
 /// The remainder of an intent is placed again.
@@ -23,6 +33,7 @@ struct place_again {
   std::uint64_t intent = 0;
   std::int64_t at_ms = 0;
   std::int64_t valid_until_ms = 0;
+  std::optional<risk_evidence> evidence{};
 };
 
 /// The request for an order never left.
@@ -52,6 +63,7 @@ struct reported {
 /// The exchange says what an order has traded.
 struct traded {
   venues::fill_report fill;
+  bool keeps_context = false; // `fill.market` is written too
 };
 
 /// The connection is gone or new: whatever lives may be anything.
@@ -66,6 +78,7 @@ struct doubted {
 struct edit {
   std::string label;
   pending_edit to;
+  std::optional<risk_evidence> evidence{};
 };
 
 /// What that change did is known: it is in the reports, or it was refused.

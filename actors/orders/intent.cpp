@@ -36,6 +36,27 @@ const attempt& intent::latest() const noexcept {
   return found == attempts.rend() ? attempts.back() : *found;
 }
 
+std::optional<base::decimal> average_price_of(const orders::intent& whole) {
+  __extension__ using wide = __int128;
+  wide value = 0;
+  wide amount = 0;
+  for (const auto& each : whole.fills) {
+    value += wide{each.price.raw()} * each.amount.raw();
+    amount += each.amount.raw();
+  }
+  if (amount <= 0)
+    return std::nullopt;
+  return base::decimal::from_raw(static_cast<std::int64_t>((value + (value < 0 ? -amount : amount) / 2) / amount));
+}
+
+decimal open_amount(const intent& one) {
+  if (one.attempts.empty() || is_settled(one))
+    return {};
+  const auto& latest = one.latest();
+  const auto edited = latest.edit ? latest.edit->amount - latest.traded : decimal{};
+  return std::max({one.remainder(), edited, decimal{}});
+}
+
 bool is_over(venues::order_state state) noexcept {
   return state == venues::order_state::filled || state == venues::order_state::cancelled ||
          state == venues::order_state::rejected;

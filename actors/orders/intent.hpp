@@ -99,6 +99,13 @@ struct fill {
   bool maker = false;
 };
 
+/// The strategy that placed an order.
+struct order_origin {
+  std::string key{};       // empty: none did
+  std::uint64_t lease = 0; // the order is cancelled when this ends; 0: it has none
+  std::string label{};     // the strategy's own text; it never reaches the exchange
+};
+
 /// An order as its user sees it, however often it had to be placed.
 struct intent {
   std::uint64_t number = 0; // within its ledger
@@ -112,12 +119,30 @@ struct intent {
   std::vector<attempt> attempts; // oldest first; never empty
   std::vector<fill> fills;       // as they became known
   std::string note;              // why it is not placed again, or what somebody should look at; empty: nothing
+  order_origin origin{};
 
   /// The last one that was meant to be.
   [[nodiscard]] const attempt& latest() const noexcept;
 
   [[nodiscard]] decimal remainder() const { return amount - filled; }
 };
+
+/// A ledger knows the order `bid-1` of the key `maker` as `bid-1@maker`, so each key has IDs of its own.
+inline constexpr char key_sign = '@';
+
+[[nodiscard]] inline std::string keyed_id(std::string_view id, std::string_view key) {
+  return std::string{id}.append(1, key_sign).append(key);
+}
+
+[[nodiscard]] constexpr bool is_keyed_id(std::string_view id) noexcept {
+  return id.find(key_sign) != std::string_view::npos;
+}
+
+/// Of the fills that are known, weighted by their amounts and rounded to the nearest unit; none: there are none.
+[[nodiscard]] std::optional<decimal> average_price_of(const intent& whole);
+
+/// How much of it can still trade, counting a pending edit that raises its amount.
+[[nodiscard]] decimal open_amount(const intent& one);
 
 /// Whether an order in this state is over.
 [[nodiscard]] bool is_over(venues::order_state state) noexcept;

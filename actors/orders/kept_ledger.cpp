@@ -1,5 +1,7 @@
 #include "actors/orders/kept_ledger.hpp"
 
+#include "actors/orders/order_stream.hpp"
+
 #include <utility>
 
 namespace cafnode::orders {
@@ -30,6 +32,11 @@ bool is_of_another(const command::any& what, const kept_ledger& here, order_reco
 kept_ledger::kept_ledger(std::string name, ledger book, order_records& records, std::vector<told_fill> untold)
     : name_{std::move(name)}, records_{&records}, book_{std::move(book)}, untold_{std::move(untold)} {}
 
+std::string_view kept_ledger::connection() const noexcept {
+  const auto path = std::string_view{name_}.substr(0, name_.find('#'));
+  return path.substr(path.rfind('/') + 1);
+}
+
 void kept_ledger::told(std::uint64_t number) {
   if (std::exchange(told_, number) != number)
     records_->write_told(name_, number);
@@ -43,6 +50,8 @@ applied kept_ledger::apply(const command::any& what) {
   if (!done.changed)
     return done;
   latest_record_ = done.fill ? records_->write_fill(name_, what, *done.fill) : records_->write(name_, what);
+  if (const auto& stream = records_->stream())
+    stream->follow(book_, connection(), what, done);
   return done;
 }
 
@@ -58,13 +67,14 @@ std::string kept_ledger::place(const command::place& what, applied& done, bool l
   return {};
 }
 
-std::optional<intent> kept_ledger::cancel_later(std::string_view name, std::function<void()> kept) const {
+std::optional<intent> kept_ledger::cancel_later(std::string_view name, std::function<void()> kept,
+                                                const std::string& note) const {
   std::unique_lock writing{writing_};
   auto one = book_.find(book_.number_of(name));
   if (!one || (is_settled(*one) && one->latest().report.state == venues::order_state::filled))
     return std::nullopt;
-  const auto record = records_->write(name_, command::unwanted{one->number, {}});
-  wishes_.push_back(one->number);
+  const auto record = records_->write(name_, command::unwanted{one->number, note});
+  wishes_.push_back({one->number, note});
   writing.unlock();
   records_->when_synced(record, std::move(kept));
   return one;
@@ -74,8 +84,8 @@ void kept_ledger::take_wishes() {
   std::unique_lock writing{writing_};
   const auto wishes = std::exchange(wishes_, {});
   writing.unlock();
-  for (const auto number : wishes)
-    apply(command::unwanted{number, {}});
+  for (const auto& each : wishes)
+    apply(each);
 }
 
 bool kept_ledger::has_id(std::string_view id) const {

@@ -26,6 +26,9 @@ public:
 
   [[nodiscard]] const std::string& name() const noexcept { return name_; }
 
+  /// "alpha" of the name "deribit/alpha#1f".
+  [[nodiscard]] std::string_view connection() const noexcept;
+
   // -- its own thread -------------------------------------------------------------------------------------------------
 
   applied apply(const command::any& what);
@@ -72,7 +75,8 @@ public:
   /// Its user wants this order gone, and nobody is there who could send that: it is written down, and done first by
   /// whoever goes on with the ledger. Calls `kept` once a crash does not undo it. None: no order has that name,
   /// or it is filled.
-  std::optional<intent> cancel_later(std::string_view name, std::function<void()> kept) const;
+  std::optional<intent> cancel_later(std::string_view name, std::function<void()> kept,
+                                     const std::string& note = {}) const;
 
   [[nodiscard]] bool has_id(std::string_view id) const;
 
@@ -92,7 +96,7 @@ private:
   mutable std::mutex writing_; // held by whatever changes the ledger, and by who copies
   ledger book_;
   std::uint64_t latest_record_ = 0;
-  mutable std::vector<std::uint64_t> wishes_; // intents to cancel; under the lock above
+  mutable std::vector<command::unwanted> wishes_; // intents to cancel; under the lock above
   std::vector<told_fill> untold_;
   std::uint64_t told_ = 0;
 };

@@ -100,6 +100,20 @@ std::uint32_t label_shape::mark_of(std::string_view id) const {
   return static_cast<std::uint32_t>(1 + hash_of(id, system_) % marks);
 }
 
+std::string label_shape::order_name(std::string_view label) const {
+  if (sign_.empty())
+    return std::string{label.substr(0, head_.size() + packed.parts[0] + packed.parts[1])};
+  return std::string{label.substr(0, label.find(sign_, head_.size() + packed.parts[0] + sign_.size()))};
+}
+
+std::string label_shape::first_label(std::string_view order_name) const {
+  const auto part = [this](std::uint64_t number, std::size_t width) {
+    return base32(number, sign_.empty() ? width : 1) + sign_;
+  };
+  const auto label = std::string{order_name} + sign_ + part(0, packed.parts[2]) + part(1, packed.parts[3]);
+  return label + check_of(label);
+}
+
 std::string label_shape::write(const label_parts& parts) const {
   const std::array<std::uint64_t, 4> numbers{static_cast<std::uint64_t>(parts.birth_ms), parts.intent, parts.epoch,
                                              parts.attempt};

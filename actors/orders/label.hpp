@@ -40,6 +40,12 @@ public:
   /// check, so another node's connection of this name may have written it. None: it has another shape or connection.
   [[nodiscard]] std::optional<label_parts> read_legacy(std::string_view label) const;
 
+  /// The start of a label, which all attempts of one intent share: connection, birth and number.
+  [[nodiscard]] std::string order_name(std::string_view label) const;
+
+  /// The label of the first attempt of the intent that has this name, if it did not leave ahead of its record.
+  [[nodiscard]] std::string first_label(std::string_view order_name) const;
+
   /// A sum of a user's id that fits into a label; never 0.
   [[nodiscard]] std::uint32_t mark_of(std::string_view id) const;
 

@@ -82,6 +82,7 @@ applied ledger::take_in(const command::place& what, std::uint32_t mark) {
   one.id = what.id;
   one.placed_ms = what.at_ms;
   one.asked = what.terms;
+  one.origin = what.origin;
   one.amount = what.terms.amount;
   one.price = what.terms.price;
   plan(one, what.at_ms, what.valid_until_ms, mark);
@@ -270,6 +271,13 @@ applied ledger::apply(const command::any& what) {
 std::optional<intent> ledger::find(std::uint64_t number) const {
   const auto found = live_.find(number);
   return found != live_.end() ? std::optional{found->second} : ended_.find(number);
+}
+
+exposure ledger::exposure_of(std::string_view key, std::string_view instrument) const {
+  auto found = exposures_.of(key, instrument);
+  if (const auto held = key.empty() ? positions_.find(instrument) : positions_.end(); held != positions_.end())
+    found.position = held->second.raw();
+  return found;
 }
 
 std::uint64_t ledger::number_of_id(std::string_view id) const {

@@ -3,6 +3,7 @@
 #include "actors/orders/command.hpp"
 #include "actors/orders/edit_history.hpp"
 #include "actors/orders/ended_shelf.hpp"
+#include "actors/orders/exposure_book.hpp"
 #include "actors/orders/fill_feed.hpp"
 #include "actors/orders/intent.hpp"
 #include "actors/orders/label.hpp"
@@ -120,6 +121,11 @@ public:
   /// What the fills add up to, by instrument; short is negative.
   [[nodiscard]] const std::map<std::string, decimal, std::less<>>& positions() const noexcept { return positions_; }
 
+  /// Of one strategy key; of all orders, if `key` is empty.
+  [[nodiscard]] exposure exposure_of(std::string_view key, std::string_view instrument) const;
+
+  [[nodiscard]] const exposure_book& exposures() const noexcept { return exposures_; }
+
   /// What combinations have traded in their legs. `positions` counts the combinations themselves.
   [[nodiscard]] const leg_book& legs() const noexcept { return legs_; }
 
@@ -172,6 +178,7 @@ private:
   ended_shelf ended_;
   edit_history edits_;
   leg_book legs_;
+  exposure_book exposures_;
   std::map<std::string, std::uint64_t, std::less<>> ids_;  // of users, of the unsettled
   std::map<std::string, place_of, std::less<>> order_ids_; // of the exchange, of the unsettled
   std::map<std::string, decimal, std::less<>> positions_;  // bounded by what an exchange lists

@@ -277,6 +277,7 @@ std::optional<told_fill> ledger::add_fill(intent& one, attempt& which, const ven
   which.traded = which.traded + what.amount;
   // So much is filled at the least, whatever its reports have come to.
   which.report.filled = std::max(which.report.filled, which.traded);
+  exposures_.add_fill(one, what.amount);
   auto& position = positions_[one.asked.instrument];
   position = position + (one.asked.side == venues::side::buy ? what.amount : -what.amount);
   return told_fill{
@@ -324,6 +325,7 @@ applied ledger::apply(const command::leg_traded& what) {
 }
 
 applied ledger::apply(const command::expired& what) {
+  exposures_.expire(what.instrument);
   const bool had_legs = legs_.expire(what.instrument);
   return {positions_.erase(what.instrument) > 0 || had_legs, 0, {}};
 }

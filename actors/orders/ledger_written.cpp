@@ -8,6 +8,7 @@
 namespace cafnode::orders {
 
 void ledger::count(const intent& one, bool adds) {
+  exposures_.count(one, adds);
   for (const auto& each : one.attempts) {
     if (each.is_over())
       continue;
@@ -37,7 +38,7 @@ void ledger::shelve(std::uint64_t number) {
 
 namespace {
 
-enum class item_kind : std::uint8_t { head, live, ended, legs }; // legs: format 2
+enum class item_kind : std::uint8_t { head, live, ended, legs, key_positions }; // legs: format 2; the last: 3
 
 struct position {
   std::string instrument;
@@ -80,6 +81,10 @@ void ledger::write(const std::function<void(std::string_view)>& item) const {
     legs_.append_to(text);
     item(text);
   }
+  if (const auto positions_of_keys = exposures_.written(); !positions_of_keys.empty()) {
+    begin(item_kind::key_positions);
+    item(text.append(positions_of_keys));
+  }
 }
 
 bool ledger::recall(std::string_view item) {
@@ -91,6 +96,8 @@ bool ledger::recall(std::string_view item) {
     return ended_.put_packed(rest);
   if (kind == item_kind::legs)
     return legs_.read_from(rest);
+  if (kind == item_kind::key_positions)
+    return exposures_.read_from(rest);
   record_reader from{rest};
   if (kind == item_kind::live) {
     intent one;

@@ -2,6 +2,7 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/order_stream.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/base/points.hpp"
 
@@ -41,6 +42,8 @@ std::shared_ptr<kept_ledger> order_records::open(const std::string& name, const 
   open_.emplace(name, made);
   guard.unlock();
   if (!is_new) {
+    if (stream_)
+      stream_->adopt(made->book(), made->connection());
     made->apply(command::started{traits.birth_ms});
     made->apply(command::lost{});
   }

@@ -16,6 +16,7 @@ namespace cafnode::orders {
 
 class account_positions;
 class kept_ledger;
+class order_stream;
 
 /// All ledgers of a node, by name, and the journal in which they are written down. Any thread.
 class order_records : public std::enable_shared_from_this<order_records> {
@@ -36,6 +37,12 @@ public:
 
   /// All ledgers that are open, by name; only to be copied from.
   [[nodiscard]] std::vector<std::shared_ptr<const kept_ledger>> opened() const;
+
+  /// From now on the orders of strategies are published there. Before any ledger is opened.
+  void publish_to(std::shared_ptr<order_stream> stream) { stream_ = std::move(stream); }
+
+  /// Null: they are not published.
+  [[nodiscard]] const std::shared_ptr<order_stream>& stream() const noexcept { return stream_; }
 
   /// Whether anything outlives the process.
   [[nodiscard]] bool is_durable() const noexcept { return journal_ != nullptr; }
@@ -101,6 +108,7 @@ public:
 
 private:
   ledger_limits limits_;
+  std::shared_ptr<order_stream> stream_;
   std::shared_ptr<store::journal> journal_; // may be null
   std::mutex claims_;                       // locked before any ledger is
   mutable std::mutex mutex_;

@@ -19,6 +19,11 @@ void fields(Archive& all, fill_report& of) {
       of.trade_seq, of.at_ms, of.maker, of.lacks);
 }
 
+template<class Archive>
+void fields(Archive& all, trade_context& of) {
+  all(of.index_price, of.mark_price, of.tick_direction);
+}
+
 } // namespace cafnode::venues
 
 /// What of orders is written down, and in which order: see record_codec.hpp.
@@ -48,10 +53,28 @@ void fields(Archive& all, fill& of) {
   all(of.trade_id, of.order_id, of.attempt, of.price, of.amount, of.fee, of.fee_currency, of.at_ms, of.maker);
 }
 
+/// Whether optional fields follow at the end of a record. A writer leaves them out unless they are needed, so that the
+/// record keeps its older format.
+template<class Archive>
+bool has_tail(const Archive& all, bool is_needed) {
+  if constexpr (std::is_same_v<Archive, record_reader>)
+    return !all.rest().empty();
+  else
+    return is_needed;
+}
+
+template<class Archive>
+void fields(Archive& all, order_origin& of) {
+  all(of.key, of.lease, of.label);
+}
+
+/// Must be the last value of its record.
 template<class Archive>
 void fields(Archive& all, intent& of) {
   all(of.number, of.id, of.placed_ms, of.asked, of.amount, of.price, of.is_wanted, of.filled, of.attempts, of.fills,
       of.note);
+  if (has_tail(all, !of.origin.key.empty()))
+    all(of.origin);
 }
 
 template<class Archive>

@@ -30,6 +30,7 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
   archive->fills() = orders::fill_feed{1}; // the log tells them
   tenure_->records = std::make_shared<orders::order_records>(std::move(archive), journal_);
   tenure_->ledger = name;
+  tenure_->pool = pool_.name;
   tenure_->client_id = offer.client_id;
   tenure_->positions = at_.picture.state.positions(pool_.account);
   tenure_->budget = std::move(budget);
@@ -69,6 +70,8 @@ std::uint64_t berth::witnessed() const {
 
 void berth::kept(const kept_record& what, std::uint64_t entry) {
   kept_[entry] = what.number;
+  if (what.over_limit)
+    tenure_->refuse(what.number, *what.over_limit);
   if (what.refused.empty())
     return;
   tenure_->refuse(what.refused);

@@ -1,5 +1,6 @@
 #include "actors/pool/order_desk.hpp"
 
+#include "actors/session/asked_again.hpp"
 #include "actors/session/cancel_while_down.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/ask.hpp"
@@ -10,6 +11,17 @@ namespace {
 
 constexpr std::chrono::seconds desk_patience{20}; // longer than a gate waits for budget, log and exchange
 constexpr std::uint64_t listed_order_bytes = 640; // in a list of the exchange's, with room to spare
+
+/// The log has the last word, but its refusal would use up the order's ID.
+std::optional<pool_answer> over_position(const pool_state& state, const risk::checked_request& request) {
+  const auto& rules = state.tables().rules;
+  const auto exposure = [&](std::string_view key, std::string_view instrument) {
+    return state.exposure_of(request.pool, key, instrument);
+  };
+  const auto why = risk::check_rules(rules, request) ? std::nullopt : risk::check_position(rules, request, exposure);
+  return why ? std::optional{answer_of(request_end::answered, why->reason, why->text + ": nothing was sent")}
+             : std::nullopt;
+}
 
 } // namespace
 
@@ -102,8 +114,12 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
   if (auto why = claim == nullptr && takes_room ? why_full(here) : ""; !why.empty())
     return answer(one, answer_of(request_end::answered, session::refusal_reason::too_many_orders,
                                  why + ": nothing was sent; cancel some first"));
-  if (goes_ahead(pool, order.id) && home_of(pool, order.id) == one.wanted.connection &&
-      std::ranges::none_of(open_, &open_wish::bars))
+  const auto request = risk::placing(pool.name, {order.id, session::terms_of(order), 0, 0, order.origin});
+  if (const auto why = claim == nullptr ? over_position(at_.picture.state, request) : std::nullopt)
+    return answer(one, *why);
+  const auto& rules = at_.tables().rules; // the log has to check what has limits before it leaves
+  if (!rules.limits().contains(risk::pool_scope(pool.name)) && goes_ahead(pool, order.id) &&
+      home_of(pool, order.id) == one.wanted.connection && std::ranges::none_of(open_, &open_wish::bars))
     order.ahead_until_ms = here.ahead_until_ms(order.instrument);
   ask_gate(one, here, order);
 }

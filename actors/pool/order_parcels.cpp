@@ -57,6 +57,9 @@ void fields(Archive& all, routed_wish& of) {
   all(of.connection, of.epoch, of.stamp_ms, of.wish);
   if (has_more(all))
     all(of.edit.origin, of.edit.sequence, of.edit.age_ms, of.edit.ticket);
+  if (auto* order = std::get_if<session::place_order>(&of.wish);
+      order != nullptr && orders::has_tail(all, !order->origin.key.empty()))
+    all(order->origin);
 }
 
 template<class Archive>

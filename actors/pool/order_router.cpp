@@ -47,7 +47,8 @@ order_router::~order_router() {
 
 void order_router::ask(pool_request wanted, on_answer done) {
   const auto* order = std::get_if<session::place_order>(&wanted.wish);
-  if (order != nullptr && (order->id.size() > id_bytes_max || order->id.find(own_id_sign) != std::string::npos))
+  const bool is_too_long = order != nullptr && order->id.size() > id_bytes_max && order->origin.key.empty();
+  if (is_too_long || (order != nullptr && order->id.find(own_id_sign) != std::string::npos))
     return done(answer_of(request_end::answered, refusal_reason::bad_request,
                           fmt::format("in a pool an id has {} characters at most, and no '{}': nothing was sent",
                                       id_bytes_max, own_id_sign)));

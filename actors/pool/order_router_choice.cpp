@@ -97,7 +97,8 @@ void order_router::place_anew(job& one, const pool_spec& pool, session::place_or
   while (order.id.empty() || (goes_ahead(pool, order.id) && home_of(pool, order.id) != chosen))
     order.id = fmt::format("o-{:016x}", ids_.next());
   if (is_named || pool.rules.strategy != conf::pool_strategy::distribute ||
-      order.id.find(own_id_sign) != std::string::npos || order.tif == venues::time_in_force::fill_or_kill)
+      order.id.find(own_id_sign) != std::string::npos || order.tif == venues::time_in_force::fill_or_kill ||
+      !order.origin.key.empty())
     return send(one, chosen);
   // What cannot be right stays whole, and is refused by a gate.
   const auto table = sessions_.instruments(pool.exchange);

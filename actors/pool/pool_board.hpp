@@ -5,6 +5,10 @@
 
 #include <mutex>
 
+namespace cafnode::orders {
+class instrument_book;
+} // namespace cafnode::orders
+
 namespace cafnode::pool {
 
 /// The pools as one node knows them.
@@ -15,7 +19,9 @@ struct pool_picture {
   bool has_caught_up = false;               // the log has taken a batch of this run: all before that is known
   base::time_point lease_until{};           // by the steady clock: after that the picture may be old
   by_name<observe::event> calls_for_help{}; // of each pool the latest that needs a person
-  by_name<std::chrono::milliseconds> restore_within{}; // of the pools that this node offers
+  by_name<std::chrono::milliseconds> restore_within{};                   // of the pools that this node offers
+  by_name<std::shared_ptr<const orders::instrument_book>> instruments{}; // by exchange
+  by_name<std::shared_ptr<session::rate_budget>> budgets{};              // this node's quotas, by account
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return state.tables(); }
 

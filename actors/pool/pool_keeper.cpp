@@ -6,6 +6,7 @@
 #include "actors/pool/move_desk.hpp"
 #include "actors/pool/pool_log.hpp"
 #include "actors/pool/pool_master.hpp"
+#include "actors/pool/rule_writer.hpp"
 #include "actors/pool/self_report.hpp"
 #include "runtime/cluster/master/master_board.hpp"
 #include "runtime/process/services.hpp"
@@ -27,6 +28,11 @@ constexpr std::chrono::milliseconds report_every{500};
 constexpr std::chrono::seconds hand_over_max{4};
 constexpr std::chrono::seconds first_master_max{30};
 constexpr std::uint64_t backlog_max = 200'000; // of what the exchange says while the log is away
+
+bool stops_trading(const observe::event& one) {
+  return one.kind == risk::happened::halted ||
+         (one.kind == risk::happened::lease_ended && one.fields.front() != observe::kv("orders_cancelled", 0U));
+}
 
 } // namespace
 
@@ -51,6 +57,7 @@ struct pool_keeper::parts {
   move_desk moves{at};
   key_watch keys{at.inputs.node, at.inputs.offers};
   bulk_canceller cancels{at, router};
+  rule_writer rules{at};
 };
 
 pool_keeper::pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run,
@@ -86,6 +93,7 @@ caf::behavior pool_keeper::behave() {
       [this, asked](const pool_request& wanted) { return asked(parts_->router, wanted); },
       [this, asked](const move_request& wanted) { return asked(parts_->moves, wanted); },
       [this, asked](const bulk_cancel_request& wanted) { return asked(parts_->cancels, wanted); },
+      [this, asked](const rule_request& wanted) { return asked(parts_->rules, wanted); },
       [this](const cluster::parcel& what) {
         auto promise = make_response_promise();
         if (auto wanted = wish_in(what))
@@ -107,6 +115,7 @@ void pool_keeper::settle() {
   parts_->router.settle();
   parts_->moves.settle();
   parts_->cancels.settle();
+  parts_->rules.settle();
   if (std::exchange(looks_now_, false))
     look();
   parts_->log.send();
@@ -114,10 +123,11 @@ void pool_keeper::settle() {
 
 void pool_keeper::tick() {
   auto& at = parts_->at;
-  const bool has_pools = !inputs_->offers.empty() || !at.tables().nodes.empty();
+  const bool has_pools = !inputs_->offers.empty() || !at.tables().nodes.empty() || parts_->rules.has_work();
   timer_ = after(has_pools ? pool_tick : 10 * pool_tick, [this] { tick(); });
   parts_->log.tick();
   parts_->desk.tick();
+  parts_->rules.tick();
   if (const auto pool = stopping_ ? "" : parts_->keys.pool_to_renew(at.picture.state, at.now()); !pool.empty())
     begin_to_leave(
         process::make_reason(process::reason_code::peer_unavailable,
@@ -180,6 +190,7 @@ void pool_keeper::report() {
 void pool_keeper::on_applied(const batch& entry, pool_news news) {
   auto& at = parts_->at;
   const bool is_own = entry.node == inputs_->node;
+  parts_->rules.on_applied(entry, news);
   parts_->master.saw(entry);
   looks_now_ |= entry.number == 0 && is_own;
   for (const auto& each : news.kept)
@@ -195,7 +206,7 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
                                      std::string{sessions_path} + "/" + each.ledger, now(), "filled"});
   for (auto& each : news.events) {
     const bool is_alert = is_own && (each.kind == happened::degraded || each.kind == happened::recovered ||
-                                     happened::needs_person(each.kind));
+                                     happened::needs_person(each.kind) || stops_trading(each));
     each.at = now();
     if (!parts_->picture->has_caught_up) // it happened before this run, at a time that the log does not keep
       each.fields.push_back(observe::kv("replayed", true));

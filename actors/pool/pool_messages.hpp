@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/risk/rule_command.hpp"
 #include "actors/session/order_messages.hpp"
 #include "runtime/base/time.hpp"
 
@@ -40,6 +41,12 @@ struct bulk_cancel_request {
   base::time_point until{};
 };
 
+/// Likewise: changes keys, limits, halts or leases. It is `answered` once the log has it: as done, or as refused.
+struct rule_request {
+  risk::command::any what;
+  base::time_point until{};
+};
+
 enum class request_end : std::uint8_t {
   answered,
   not_found,
@@ -73,4 +80,5 @@ using on_answer = std::function<void(pool_answer)>;
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::pool_request)
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::move_request)
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::bulk_cancel_request)
+CAFNODE_LOCAL_MESSAGE(cafnode::pool::rule_request)
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::pool_answer)

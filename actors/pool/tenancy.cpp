@@ -68,6 +68,9 @@ tenancy::tenancy(keeper_context& context, std::function<void()> changed)
     probes_.push_back({start(spec.name + "-probe", {{}, {}, each.node, each.exchange, entry}), {spec.exchange}});
   }
   hold_shares();
+  for (auto& [exchange, book] : depot_->instruments()) // before the picture is shown
+    at_.picture.instruments.emplace(exchange, std::move(book));
+  at_.picture.budgets = budgets_;
 }
 
 /// After a crash of the keeper, or a stop that was too short for all, the orders stay for whoever gets their

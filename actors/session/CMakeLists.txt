@@ -2,7 +2,7 @@ cafnode_module(session PRECOMPILED caf
   HEADERS
     gate/admission_queue.hpp gate/block_sweeper.hpp gate/cancel_queue.hpp gate/commit_barrier.hpp gate/edit_echoes.hpp
     gate/edit_table.hpp gate/gate_core.hpp gate/in_flight_table.hpp gate/ledger_writer.hpp gate/outcomes.hpp
-    gate/position_monitor.hpp gate/reconciler.hpp gate/request_check.hpp cancel_while_down.hpp
+    gate/position_monitor.hpp gate/reconciler.hpp gate/request_check.hpp gate/risk_check.hpp cancel_while_down.hpp
     asked_again.hpp board.hpp connection_place.hpp connection_seat.hpp connection_supervisor.hpp counting.hpp
     credit_pool.hpp depot.hpp dial_pace.hpp exchange_client.hpp fault_sampler.hpp from_config.hpp gap_model.hpp
     gate_policy.hpp heartbeat_manager.hpp heartbeat_watch.hpp http_calls.hpp instrument_check.hpp io_seats.hpp
@@ -17,12 +17,12 @@ cafnode_module(session PRECOMPILED caf
     phase.cpp round_trips.cpp
     instrument_reader.cpp session_context.cpp spender.cpp spent_note.cpp wanted.cpp
     gate/commit_barrier.cpp gate/edit_echoes.cpp gate/ledger_writer.cpp gate/outcomes.cpp gate/position_monitor.cpp
-    gate/request_check.cpp cancel_while_down.cpp order_gate.cpp
+    gate/request_check.cpp gate/risk_check.cpp cancel_while_down.cpp order_gate.cpp
   POINTS
     credit_pool.cpp depot.cpp dial_pace.cpp exchange_client.cpp exchange_client_orders.cpp exchange_client_setup.cpp
     gate_policy.cpp heartbeat_manager.cpp login_hold.cpp rate_budget.cpp setup_queue.cpp
     gate/admission_queue.cpp gate/block_sweeper.cpp gate/cancel_queue.cpp gate/edit_table.cpp gate/gate_core.cpp
     gate/in_flight_table.cpp gate/reconciler.cpp
   DEPS cafnode::base cafnode::conf cafnode::venues cafnode::orders cafnode::process cafnode::supervision cafnode::net
-       cafnode::host cafnode::observe
+       cafnode::host cafnode::observe cafnode::risk
   PRIVATE_DEPS fmt::fmt)

@@ -21,29 +21,11 @@ orders::order_terms terms_of(const place_order& wanted) {
           wanted.after_loss.value_or(rests ? orders::after_loss::restore : orders::after_loss::leave)};
 }
 
-namespace {
-
-/// Of the fills that are known, rounded to the nearest unit; none: there are none.
-std::optional<base::decimal> average_price_of(const orders::intent& whole) {
-  __extension__ using wide = __int128;
-  wide value = 0;
-  wide amount = 0;
-  for (const auto& each : whole.fills) {
-    value += wide{each.price.raw()} * each.amount.raw();
-    amount += each.amount.raw();
-  }
-  if (amount <= 0)
-    return std::nullopt;
-  return base::decimal::from_raw(static_cast<std::int64_t>((value + (value < 0 ? -amount : amount) / 2) / amount));
-}
-
-} // namespace
-
 void tell_whole_history(venues::order_report& order, const orders::intent& whole) {
   const auto& latest = whole.latest();
   // The exchange's own figure stands while one attempt has all the fills.
   if (whole.filled != latest.traded || order.average_price.is_zero())
-    order.average_price = average_price_of(whole).value_or(order.average_price);
+    order.average_price = orders::average_price_of(whole).value_or(order.average_price);
   for (const auto& each : whole.attempts)
     if (each.report.created_ms != 0 && (order.created_ms == 0 || each.report.created_ms < order.created_ms))
       order.created_ms = each.report.created_ms;

@@ -191,6 +191,12 @@ std::shared_ptr<const wanted_connection> depot::find(std::string_view connection
   return found == current_.end() ? nullptr : places_.at(found->second)->wanted->get();
 }
 
+std::shared_ptr<rate_budget> depot::budget_of(std::string_view connection) const {
+  const std::lock_guard guard{mutex_};
+  const auto found = current_.find(connection);
+  return found == current_.end() ? nullptr : places_.at(found->second)->context->outside.budget;
+}
+
 // -- places -----------------------------------------------------------------------------------------------------------
 
 depot::shared_place depot::place_for(const std::shared_ptr<const wanted_connection>& wanted, bool holds_new) {
@@ -254,6 +260,7 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   };
   outside.notices = inputs_.notices;
   outside.tenure = wanted.tenure;
+  outside.risk = inputs_.risk;
   outside.records = wanted.tenure ? wanted.tenure->records : inputs_.records;
   outside.master = wanted.tenure ? wanted.tenure->master : inputs_.master;
   outside.dials = shared_by(dials_, {exchange.name, address},

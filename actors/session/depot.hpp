@@ -30,6 +30,7 @@ struct depot_inputs {
   std::uint64_t seed = 0;                              // of back-off jitter and nonces
   std::shared_ptr<orders::order_records> records = {}; // null: orders are kept in memory
   mastery master = {};
+  std::shared_ptr<risk::risk_board> risk = {}; // null: there are no limits
 };
 
 /// Makes what outlives the processes of connections, once for each name, and keeps it over changes of the
@@ -78,6 +79,9 @@ public:
 
   /// The wanted connection of that name; null: there is none.
   [[nodiscard]] std::shared_ptr<const wanted_connection> find(std::string_view connection) const;
+
+  /// The budget of that connection's account; null: it has none.
+  [[nodiscard]] std::shared_ptr<rate_budget> budget_of(std::string_view connection) const;
 
 private:
   /// Path and identity. A connection under another identity is another one: what is known of its orders does not hold.

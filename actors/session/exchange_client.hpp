@@ -69,6 +69,10 @@ private:
 
   void handle(const venues::instruments_listed&) {}
 
+  void handle(const venues::balances_listed&) {}
+
+  void handle(const venues::read_answered&) {}
+
   void handle(const venues::cancel_counted&) {}
 
   void handle(const venues::heartbeat_seen&) {}

@@ -42,6 +42,7 @@ struct place_order {
   std::int64_t asked_ms = 0;                                 // Unix time at which its user asked; 0: now
   /// The end of a committed label_block that covers it: it need not wait for its own record. 0: there is none.
   std::int64_t ahead_until_ms = 0;
+  orders::order_origin origin = {}; // with a key, `id` is an orders::keyed_id
 };
 
 /// Changes an open order. What is not given stays as it is when the edit leaves, whatever others changed meanwhile.

@@ -28,6 +28,10 @@ class instrument_book;
 
 } // namespace cafnode::orders
 
+namespace cafnode::risk {
+class risk_board;
+} // namespace cafnode::risk
+
 namespace cafnode::session {
 
 /// What one connection is made from: values of its configuration.
@@ -88,6 +92,7 @@ struct session_outside {
 
   mastery master = {};
   std::shared_ptr<session::tenure> tenure = {}; // null: it is of no pool
+  std::shared_ptr<risk::risk_board> risk = {};  // null: there are no limits
 };
 
 /// What the three processes of one connection share, and what outlives them: its orders, and what was learned of its

@@ -1,10 +1,12 @@
 #pragma once
 
+#include "actors/risk/order_check.hpp"
 #include "actors/session/label_block.hpp"
 #include "actors/session/mastery.hpp"
 #include "runtime/base/decimal.hpp"
 
 #include <atomic>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -32,6 +34,7 @@ struct tenure {
   std::shared_ptr<orders::order_records> records; // whose journal is the cluster's log
   std::string ledger;                             // its name in them
   std::string client_id;                          // of the pool's orders: no other one logs in
+  std::string pool;
   std::shared_ptr<orders::account_positions> positions;
   std::shared_ptr<rate_budget> budget; // this node's share
   mastery master;
@@ -60,9 +63,24 @@ struct tenure {
     return refused_.erase(label) != 0;
   }
 
+  /// The log has found that this record breaks a risk rule. Said before it counts as synced.
+  void refuse(std::uint64_t record, risk::risk_refusal why) {
+    const std::lock_guard guard{mutex_};
+    over_limits_.emplace(record, std::move(why));
+  }
+
+  /// Records are asked for in their order, so earlier ones are dropped.
+  [[nodiscard]] risk::verdict take_verdict(std::uint64_t record) {
+    const std::lock_guard guard{mutex_};
+    over_limits_.erase(over_limits_.begin(), over_limits_.lower_bound(record));
+    auto found = over_limits_.extract(record);
+    return found ? risk::verdict{std::move(found.mapped())} : std::nullopt;
+  }
+
 private:
   std::mutex mutex_;
-  std::set<std::string> refused_; // bounded by what is in flight
+  std::set<std::string> refused_;                           // bounded by what is in flight
+  std::map<std::uint64_t, risk::risk_refusal> over_limits_; // likewise
 };
 
 } // namespace cafnode::session

@@ -15,7 +15,7 @@ namespace cafnode::pool {
 inline constexpr std::chrono::milliseconds node_lease{3000};
 
 /// The newest format of the pools' entries and checkpoints that this build reads. See pool_tables::format.
-inline constexpr std::uint32_t newest_format = 2;
+inline constexpr std::uint32_t newest_format = 3;
 
 /// How a node's probe finds an exchange.
 struct reach {
@@ -200,8 +200,17 @@ struct takeover_edit {
   std::optional<base::decimal> price{};
 };
 
-using any = std::variant<enrol, node_report, sign, split, unwanted, cover_ended, connection_report, record, bar,
-                         release, define, assign, grant, lapse, grade, checkpoint, cancel_matching, takeover_edit>;
+// -- format 3, of any node --------------------------------------------------------------------------------------------
+
+/// A change of keys, limits, halts or leases: a risk::command, as risk::written gives it.
+struct rule {
+  std::uint64_t ticket = 0; // by which its sender finds the result
+  std::string bytes;
+};
+
+using any =
+    std::variant<enrol, node_report, sign, split, unwanted, cover_ended, connection_report, record, bar, release,
+                 define, assign, grant, lapse, grade, checkpoint, cancel_matching, takeover_edit, rule>;
 
 } // namespace command
 

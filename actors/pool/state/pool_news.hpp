@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/orders/fill_feed.hpp"
+#include "actors/risk/order_check.hpp"
 #include "runtime/observe/event.hpp"
 
 #include <array>
@@ -29,7 +30,8 @@ struct kept_record {
   std::string connection;
   std::uint64_t epoch = 0;
   std::uint64_t number = 0;
-  std::string refused; // the label of an attempt that must not leave; empty: none
+  std::string refused;        // the label of an attempt that must not leave; empty: none
+  risk::verdict over_limit{}; // why a risk rule forbids that attempt, or this edit
 };
 
 /// Orders that a cancel in the log has marked unwanted. The owner of their connection has to send the cancels.
@@ -45,7 +47,8 @@ struct pool_news {
   std::vector<kept_record> kept;
   std::vector<cancelled_orders> cancelled;
   std::vector<orders::told_fill> fills;
-  std::vector<observe::event> events; // without their times
+  std::vector<observe::event> events;                       // without their times
+  std::vector<std::pair<std::uint64_t, std::string>> ruled; // by ticket: why a rule was not changed; empty: it was
 };
 
 } // namespace cafnode::pool

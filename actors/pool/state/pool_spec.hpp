@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/orders/intent.hpp"
 #include "actors/session/rate_budget.hpp"
 #include "conf/node_config.hpp"
 
@@ -43,7 +44,8 @@ struct pool_spec {
 inline constexpr std::string_view own_id_sign = "::";
 
 [[nodiscard]] inline bool goes_ahead(const pool_spec& pool, std::string_view id) noexcept {
-  return pool.rules.durability == conf::pool_durability::local && id.find(own_id_sign) == std::string_view::npos;
+  return pool.rules.durability == conf::pool_durability::local && id.find(own_id_sign) == std::string_view::npos &&
+         !orders::is_keyed_id(id);
 }
 
 } // namespace cafnode::pool

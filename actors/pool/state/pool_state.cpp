@@ -2,6 +2,7 @@
 #include "actors/pool/state/pool_state.hpp"
 
 #include "actors/orders/account_positions.hpp"
+#include "actors/orders/order_stream.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
 
@@ -29,6 +30,7 @@ void widen(session::label_block& block, const session::label_block& by) {
 
 pool_state::pool_state() : shelf_{std::make_shared<shelf>()} {
   shelf_->records = std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>());
+  shelf_->records->publish_to(std::make_shared<orders::order_stream>());
 }
 
 pool_news pool_state::apply(const batch& what) {
@@ -81,6 +83,7 @@ void pool_state::take(const command::enrol& what) {
   auto& node = is_.nodes[sender_];
   node.is = what;
   node.said = {};
+  enforce(is_.rules.lose_node(sender_, sender_));
   for (auto& [name, row] : is_.connections)
     if (row.node == sender_)
       take(command::assign{name, row.epoch, {}, move_cause::lost, sender_ + " has begun anew"});
@@ -104,6 +107,8 @@ void pool_state::take(const command::lapse& what) {
   auto* node = row_of(is_.nodes, what.node);
   if (node == nullptr || node->heard_at != what.heard_at)
     return;
+  if (!CAFNODE_MUTANT(lost_lease_kept))
+    enforce(is_.rules.lose_node(what.node, sender_));
   if (what.is_forgotten)
     is_.nodes.erase(what.node);
   else if (!std::exchange(node->has_lapsed, true))
@@ -246,6 +251,19 @@ std::shared_ptr<const orders::order_records> pool_state::records() const {
 
 std::shared_ptr<orders::account_positions> pool_state::positions(const std::string& account) const {
   return {shelf_, &shelf_->records->account(account)};
+}
+
+std::shared_ptr<orders::order_stream> pool_state::stream() const {
+  return shelf_->records->stream();
+}
+
+orders::exposure pool_state::exposure_of(std::string_view pool, std::string_view key,
+                                         std::string_view instrument) const {
+  orders::exposure sum;
+  for (const auto& [name, row] : is_.connections)
+    if (!key.empty() || row.pool == pool)
+      sum += shelf_->ledgers.at(name).book().exposure_of(key, instrument);
+  return sum;
 }
 
 std::optional<orders::intent> pool_state::order(const std::string& pool, const std::string& id) const {

@@ -37,6 +37,13 @@ public:
   /// For the fills and the positions of all.
   [[nodiscard]] std::shared_ptr<const orders::order_records> records() const;
   [[nodiscard]] std::shared_ptr<orders::account_positions> positions(const std::string& account) const;
+  /// The changes of the orders of strategies.
+  [[nodiscard]] std::shared_ptr<orders::order_stream> stream() const;
+
+  /// Of a key, over all pools; of that pool, if `key` is empty.
+  [[nodiscard]] orders::exposure exposure_of(std::string_view pool, std::string_view key,
+                                             std::string_view instrument) const;
+
   /// The order that has this user's id; none: there is none, or it is forgotten.
   [[nodiscard]] std::optional<orders::intent> order(const std::string& pool, const std::string& id) const;
   /// What was filled of a part that is over and that its ledger has forgotten; none: it is no such part.
@@ -83,6 +90,10 @@ private:
   void take(const command::cancel_matching& what);
   void take(const command::takeover_edit& what);
   void take(const command::cover_ended& what);
+  void take(const command::rule& what);
+  [[nodiscard]] risk::verdict check_risk(const connection_row& row, const std::string& connection,
+                                         const orders::command::any& what);
+  void enforce(const risk::rule_result& changed);
   orders::applied change(const std::string& connection, const orders::command::any& what);
   void give_up_orders();
   void note_inherited(const std::string& name, connection_row& row) const;

@@ -1,6 +1,8 @@
 // Ledgers, the ids of users, and cover.
+#include "actors/orders/order_stream.hpp"
 #include "actors/pool/state/claim_editor.hpp"
 #include "actors/pool/state/pool_state.hpp"
+#include "actors/risk/rule_codec.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -58,6 +60,11 @@ void pool_state::take(const command::record& what) {
   const bool is_taken = id != nullptr && !claim(row->pool, *id, {what.connection}) && !CAFNODE_MUTANT(id_unclaimed);
   if (is_taken && !std::holds_alternative<orders::command::place_ahead>(wanted))
     id->clear();
+  const auto over_limit = is_taken ? std::nullopt : check_risk(*row, what.connection, wanted);
+  if (over_limit && std::holds_alternative<orders::command::edit>(wanted)) {
+    news_.kept.push_back({what.connection, what.epoch, what.number, {}, over_limit});
+    return;
+  }
   auto done = change(what.connection, wanted);
   if (id != nullptr && !std::holds_alternative<orders::command::named>(wanted))
     row->planned = done.intent;
@@ -69,11 +76,61 @@ void pool_state::take(const command::record& what) {
     kept.refused = second->latest().report.label;
     change(what.connection, orders::command::unwanted{done.intent, "its id was another order's, or was cancelled"});
   }
+  if (over_limit && done.changed) {
+    kept.refused = done.label;
+    kept.over_limit = over_limit;
+    change(what.connection, orders::command::unwanted{done.intent, over_limit->note()});
+    if (!std::holds_alternative<orders::command::place_ahead>(wanted)) // it never leaves, so it takes no room
+      change(what.connection, orders::command::unsent{done.label});
+  }
   if (const auto* again = std::get_if<orders::command::place_again>(&wanted); again != nullptr && !done.changed)
     if (const auto one = book.find(again->intent))
       kept.refused = book.labels().write({row->traits.birth_ms, one->number, 0, one->latest().number + 1});
   if (done.fill)
     count_fill(*row, std::move(*done.fill));
+}
+
+risk::verdict pool_state::check_risk(const connection_row& row, const std::string& connection,
+                                     const orders::command::any& what) {
+  const auto request =
+      is_.rules.version() == 0 ? std::nullopt : risk::request_in(row.pool, shelf_->ledgers.at(connection).book(), what);
+  const auto exposure = [&](std::string_view key, std::string_view instrument) {
+    return exposure_of(row.pool, key, instrument);
+  };
+  return request ? risk::check_all(is_.rules, *request, exposure, is_.rates) : std::nullopt;
+}
+
+void pool_state::take(const command::rule& what) {
+  const auto wanted = risk::read_command(what.bytes);
+  if (!wanted)
+    throw std::runtime_error{"the log has a risk rule that a later version wrote: run that version here"};
+  if (is_.rules.version() == 0)
+    stream()->use_id(is_.revision + 1);
+  const auto result = is_.rules.apply(*wanted, sender_);
+  news_.ruled.emplace_back(what.ticket, result.refusal);
+  if (std::holds_alternative<risk::command::create_key>(*wanted))
+    stream()->keep_keys([this](const std::string& key) { return is_.rules.keys().contains(key); });
+  enforce(result);
+}
+
+/// Cancels the orders that the rules no longer allow, in the entry that has changed them.
+void pool_state::enforce(const risk::rule_result& changed) {
+  if (changed.news.empty() ||
+      (changed.news.front().kind == risk::happened::lease_ended && CAFNODE_MUTANT(lease_end_ignored)))
+    return;
+  std::size_t count = 0;
+  for (const auto& [name, row] : is_.connections) {
+    cancelled_orders cancelled{name, row.epoch, {}};
+    for (auto& each : risk::forbidden_orders(is_.rules, row.pool, shelf_->ledgers.at(name).book())) {
+      cancelled.intents.push_back(each.intent);
+      change(name, std::move(each));
+    }
+    count += cancelled.intents.size();
+    if (!cancelled.intents.empty())
+      news_.cancelled.push_back(std::move(cancelled));
+  }
+  for (const auto& each : changed.news)
+    tell(each.kind, each.subject, each.cause, {observe::kv("orders_cancelled", count)});
 }
 
 void pool_state::take(const command::unwanted& what) {
@@ -116,6 +173,8 @@ void pool_state::give_up_orders() {
            {observe::kv("orders", live_orders(name))});
   is_.covers.clear();
   is_.extension.edits = {};
+  if (is_.rules.version() != 0)
+    stream()->use_id(is_.revision + 1);
   for (auto& [name, row] : is_.connections) {
     row.said.is_live = row.is_starting = false; // all at once, so that no loss is covered
     row.heir.clear();

@@ -4,6 +4,8 @@
 #include "actors/pool/state/claim_ages.hpp"
 #include "actors/pool/state/pool_command.hpp"
 #include "actors/pool/state/takeover_edits.hpp"
+#include "actors/risk/rate_meters.hpp"
+#include "actors/risk/rule_book.hpp"
 
 #include <map>
 
@@ -121,6 +123,8 @@ struct pool_tables {
   std::map<std::uint64_t, cover_row> covers;
   std::uint64_t last_cover = 0;
   pool_extension extension;
+  risk::rule_book rules;
+  risk::rate_meters rates;
 
   /// The newest format that every node reads, also those that are down. Nothing newer may be written to the log.
   [[nodiscard]] std::uint32_t format() const noexcept;

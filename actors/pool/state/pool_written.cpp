@@ -1,6 +1,8 @@
 // How batches and checkpoints are written down: see record_codec.hpp.
+#include "actors/orders/order_stream.hpp"
 #include "actors/orders/written.hpp"
 #include "actors/pool/state/pool_state.hpp"
+#include "actors/risk/rule_codec.hpp"
 #include "runtime/consensus/log/bytes.hpp"
 
 namespace cafnode::pool {
@@ -85,6 +87,11 @@ void fields(Archive& all, cancel_matching& of) {
 template<class Archive>
 void fields(Archive& all, takeover_edit& of) {
   all(of.connection, of.epoch, of.seen, of.intent, of.amount, of.price);
+}
+
+template<class Archive>
+void fields(Archive& all, rule& of) {
+  all(of.ticket, of.bytes);
 }
 
 template<class Archive>
@@ -244,6 +251,22 @@ void fields(Archive& all, pool_extension& of) {
   all(of.edits);
 }
 
+namespace {
+
+bool read_risk(base::record_reader& from, pool_tables& tables, orders::order_stream& stream) {
+  std::string rule_bytes, rate_bytes, stream_bytes;
+  from(rule_bytes, rate_bytes, stream_bytes);
+  auto rules = risk::read_rules(rule_bytes);
+  auto rates = risk::read_rates(rate_bytes);
+  if (!rules || !rates)
+    return false;
+  tables.rules = std::move(*rules);
+  tables.rates = std::move(*rates);
+  return stream.read_from(stream_bytes);
+}
+
+} // namespace
+
 std::string pool_state::checkpoint() const {
   std::string bytes;
   base::record_writer to{bytes};
@@ -254,8 +277,11 @@ std::string pool_state::checkpoint() const {
     kept.book().write([&items](std::string_view item) { items.emplace_back(item); });
     to(items);
   }
-  if (!is_.extension.is_empty())
+  const bool has_rules = is_.rules.version() != 0; // format 3
+  if (has_rules || !is_.extension.is_empty())
     to(is_.extension);
+  if (has_rules)
+    to(risk::written(is_.rules), risk::written(is_.rates), stream()->written());
   return bytes;
 }
 
@@ -275,6 +301,7 @@ std::optional<pool_state> pool_state::recall(std::string_view checkpoint) {
     archive->fills().recall(std::move(each));
   archive->fills().recall_last(last_fill);
   made.shelf_->records = std::make_shared<orders::order_records>(std::move(archive));
+  made.shelf_->records->publish_to(std::make_shared<orders::order_stream>());
   for (const auto& [name, row] : made.is_.connections) {
     std::vector<std::string> items;
     from(items);
@@ -288,6 +315,8 @@ std::optional<pool_state> pool_state::recall(std::string_view checkpoint) {
   }
   if (!from.at_end())
     from(made.is_.extension);
+  if (!from.rest().empty() && !read_risk(from, made.is_, *made.stream()))
+    return std::nullopt;
   return from.at_end() ? std::optional{std::move(made)} : std::nullopt;
 }
 

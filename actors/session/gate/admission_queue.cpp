@@ -110,6 +110,7 @@ void admission_queue::ask(const cancel_orders& wanted, caf::response_promise pro
   const auto count = cancels_.cancel_matching(wanted) + take_back([&wanted](const place_order& each) {
                        orders::intent as;
                        as.asked = terms_of(each);
+                       as.origin = each.origin;
                        return wanted.filter.matches(as);
                      });
   const auto record = core_.context.orders->latest_record();
@@ -202,6 +203,7 @@ void admission_queue::serve() {
   const auto at = core_.now().steady;
   if (expires_ < at)
     expire(at - base::duration{1});
+  std::vector<turn> passed_over; // they wait for a mark price, and keep their places
   while (!line_.empty()) {
     const auto* intent = std::get_if<std::uint64_t>(&line_.front());
     const bool is_due = intent == nullptr || (edits_.find(*intent) != nullptr && is_editable(*intent));
@@ -210,7 +212,14 @@ void admission_queue::serve() {
         std::holds_alternative<new_order>(each) ? turn_away(each, gate_verdict::not_live) : line_.push_back(each);
       break;
     }
-    const auto verdict = is_due ? admit(line_.front(), at) : gate_verdict::pass;
+    const auto risk = is_due && core_.is_live ? look_at_risk(line_.front()) : risk_check::preview{};
+    if (risk.may_wait) {
+      passed_over.push_back(std::move(line_.front()));
+      line_.pop_front();
+      wake_by(at + risk_check::retry_after);
+      continue;
+    }
+    const auto verdict = is_due && !risk.refusal ? admit(line_.front(), at) : gate_verdict::pass;
     if (verdict == gate_verdict::over_rate) {
       wake_by(at + core_.policy.order_wait(at));
       break;
@@ -219,11 +228,14 @@ void admission_queue::serve() {
     if (intent != nullptr)
       edits_in_line_.erase(std::get<std::uint64_t>(next));
     line_.pop_front();
-    if (verdict != gate_verdict::pass)
+    if (risk.refusal)
+      turn_away(next, refusal_for(*risk.refusal));
+    else if (verdict != gate_verdict::pass)
       turn_away(next, verdict);
     else if (is_due)
       std::visit([this](const auto& one) { send(one); }, next);
   }
+  line_.insert(line_.begin(), passed_over.begin(), passed_over.end());
   if (line_.empty() && edits_.size() == 0)
     expires_ = base::time_point::max();
   else if (expires_ <= at)
@@ -280,13 +292,27 @@ void admission_queue::wake_by(base::time_point at) {
   });
 }
 
+risk_check::preview admission_queue::look_at_risk(const turn& next) const {
+  if (const auto* order = std::get_if<new_order>(&next))
+    return risk_.look(risk_.placing(order->wanted));
+  const auto* one = core_.find_live(std::get<std::uint64_t>(next));
+  const auto* edit = edits_.find(std::get<std::uint64_t>(next));
+  return one != nullptr && edit != nullptr ? risk_.look(risk_.editing(*one, edit->amount, edit->price))
+                                           : risk_check::preview{};
+}
+
 void admission_queue::turn_away(const turn& next, gate_verdict why) {
+  const auto risk = why == gate_verdict::over_rate ? look_at_risk(next).refusal : std::nullopt;
+  turn_away(next, risk ? refusal_for(*risk) : refusal_for(why));
+}
+
+void admission_queue::turn_away(const turn& next, const order_outcome& why) {
   const auto* order = std::get_if<new_order>(&next);
   if (order == nullptr)
-    return edits_.refuse(std::get<std::uint64_t>(next), refusal_for(why));
+    return edits_.refuse(std::get<std::uint64_t>(next), why);
   // One that came twice may have been sent while this one waited.
   if (auto promise = order->promise; !answer_if_known(order->wanted, promise))
-    promise.deliver(refusal_for(why));
+    promise.deliver(why);
 }
 
 // -- on their way -----------------------------------------------------------------------------------------------------
@@ -296,7 +322,7 @@ void admission_queue::send(const new_order& order) {
   auto& context = core_.context;
   auto promise = order.promise;
   orders::command::place what{wanted.id, terms_of(wanted), base::to_unix_ms(order.asked.wall),
-                              core_.valid_until_ms(order.asked)};
+                              core_.valid_until_ms(order.asked), wanted.origin};
   const bool leaves_ahead = wanted.ahead_until_ms != 0 &&
                             wanted.ahead_until_ms >= context.exchange.ms(core_.now() + context.outside.master.way);
   if (leaves_ahead)
@@ -311,11 +337,16 @@ void admission_queue::send(const new_order& order) {
     return refuse(refusal_reason::not_durable, "orders cannot be written down: " + trouble + ": nothing was sent");
   if (CAFNODE_MAYBE("gate.table_full"))
     return refuse(refusal_reason::too_many_orders, "this connection carries as many orders as it may");
+  auto cleared = risk_.clear(risk_.placing(wanted));
+  if (cleared.refusal)
+    return refuse(cleared.refusal->reason, refusal_for(*cleared.refusal).text);
+  what.evidence = cleared.evidence;
   orders::applied taken;
   if (auto why = context.orders->place(what, taken, leaves_ahead); !why.empty()) {
     const bool is_full = !core_.book().why_not({{}, what.terms}).empty();
     return refuse(is_full ? refusal_reason::too_many_orders : refusal_reason::id_taken, std::move(why));
   }
+  cleared = {};
   const auto& one = *core_.find_live(taken.intent);
   auto request = orders::request_of(one, one.latest());
   if (CAFNODE_MUTANT(no_valid_until))
@@ -334,7 +365,11 @@ void admission_queue::send(std::uint64_t intent) {
   auto edit = *edits_.take(intent);
   const auto& one = *core_.find_live(intent);
   const auto& which = one.latest();
-  if (auto wrong = why_too_small(one, edit.amount)) { // it has traded while the edit waited
+  auto wrong = why_too_small(one, edit.amount); // it has traded while the edit waited
+  auto cleared = wrong ? risk_check::clearance{} : risk_.clear(risk_.editing(one, edit.amount, edit.price));
+  if (cleared.refusal)
+    wrong = refusal_for(*cleared.refusal);
+  if (wrong) {
     core_.policy.unsent(core_.now().steady);
     return edit.answer(*wrong);
   }
@@ -347,7 +382,8 @@ void admission_queue::send(std::uint64_t intent) {
   change.reduce_only = one.asked.reduce_only;
   change.valid_until_ms = core_.valid_until_ms(core_.now());
   const auto label = which.report.label;
-  core_.apply(orders::command::edit{label, {change.amount, change.price, change.valid_until_ms}});
+  core_.apply(orders::command::edit{label, {change.amount, change.price, change.valid_until_ms}, cleared.evidence});
+  cleared = {};
   const auto done = [this, intent, edit = std::move(edit)](const order_outcome& answer) mutable {
     edit.answer(answer);
     review(intent); // the next edit may have waited for this one

@@ -3,6 +3,7 @@
 #include "actors/session/gate/block_sweeper.hpp"
 #include "actors/session/gate/cancel_queue.hpp"
 #include "actors/session/gate/edit_table.hpp"
+#include "actors/session/gate/risk_check.hpp"
 
 namespace cafnode::session::gate {
 
@@ -49,7 +50,9 @@ private:
   void expire(base::time_point at);
   void expire_edit(std::uint64_t intent);
   void wake_by(base::time_point at);
+  [[nodiscard]] risk_check::preview look_at_risk(const turn& next) const;
   void turn_away(const turn& next, gate_verdict why);
+  void turn_away(const turn& next, const order_outcome& why);
   void send(const new_order& order);
   void send(std::uint64_t intent);
 
@@ -59,6 +62,7 @@ private:
   edit_table& edits_;
   cancel_queue& cancels_;
   block_sweeper& sweeper_;
+  risk_check risk_{core_};
   std::deque<turn> line_;
   std::set<std::uint64_t> edits_in_line_;
   base::time_point expires_ = base::time_point::max(); // no request waits for less

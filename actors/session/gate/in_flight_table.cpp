@@ -59,7 +59,7 @@ void in_flight_table::send(request what, order_command command) {
   const bool waits = what.waits_for_commit;
   by_order_.emplace(what.kind, what.intent);
   cancels_ += what.kind == kind::cancel ? 1 : 0;
-  open_.emplace(command.token, entry{std::move(what)});
+  open_.emplace(command.token, entry{std::move(what)}).first->second.record = core_.context.orders->latest_record();
   if (!waits)
     return leave(std::move(command), nullptr);
   barrier_.after(
@@ -73,13 +73,17 @@ void in_flight_table::leave(order_command command, const char* failure) {
     return;
   const auto& what = at->second.what;
   const auto& tenure = core_.context.outside.tenure;
+  const bool was_checked = failure == nullptr && what.kind != kind::cancel && what.waits_for_commit && tenure;
+  const auto over_limit = was_checked ? tenure->take_verdict(at->second.record) : std::nullopt;
+  if (over_limit && what.kind == kind::edit)
+    failure = over_limit->text.c_str();
   if (failure == nullptr && what.kind == kind::place && tenure && tenure->take_refusal(what.label)) {
     core_.apply(orders::command::unwanted{what.intent, {}});
-    failure = "the cluster's log has refused this order";
+    failure = over_limit ? over_limit->text.c_str() : "the cluster's log has refused this order";
   }
   if (failure != nullptr) {
     core_.context.spending.handed_on({1, 0, 0}, false, core_.now().steady);
-    return settle_unsent(remove(at), refusal_reason::not_durable, failure);
+    return settle_unsent(remove(at), over_limit ? over_limit->reason : refusal_reason::not_durable, failure);
   }
   at->second.left = core_.now().steady;
   if (tenure && tenure->unanswered_since.load() == base::time_point{})

@@ -53,6 +53,7 @@ private:
     bool awaits_report = false;                      // it is answered, but not what became of the order
     std::optional<venues::request_failed> refusal{}; // of an edit that may have cancelled the order
     process::timer report_timer{};
+    std::uint64_t record = 0; // that plans it
   };
 
   using table = std::map<std::uint64_t, entry>;

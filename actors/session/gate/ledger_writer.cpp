@@ -86,7 +86,9 @@ void ledger_writer::learn(const venues::fill_report& fill) {
   }
   if (is_bygone(fill.label))
     return;
-  orders::command::traded traded{fill};
+  const auto& book = core_.book();
+  const auto order = book.exposures().by_key().size() > 1 ? book.find(book.number_of(fill.label)) : std::nullopt;
+  orders::command::traded traded{fill, order && !order->origin.key.empty()};
   core_.book().legs().add_fees(traded.fill);
   const auto taken = core_.apply(std::move(traded));
   if (!taken.fill)

@@ -157,7 +157,7 @@ bool reconciler::is_lost_for_long(const orders::intent& one) const {
   });
   const auto age_ms = had == one.attempts.rend() ? base::to_unix_ms(core_.now().wall) - one.attempts.front().planned_ms
                                                  : core_.context.exchange.ms(core_.now()) - had->report.updated_ms;
-  return age_ms > core_.context.config.gate.restore_within.count();
+  return age_ms > risk_.restore_within(one).count();
 }
 
 void reconciler::place_lost() {
@@ -175,6 +175,20 @@ void reconciler::place_lost() {
     }
     if (!core_.may_decide())
       return core_.care.put_back(*task, at.steady + std::chrono::milliseconds{100});
+    const auto* edit = edits_.find(task->intent);
+    auto request = lost != nullptr ? std::optional{risk_.restoring(*lost)} : std::nullopt;
+    if (request && edit != nullptr)
+      request->terms = risk_.editing(*lost, edit->amount, edit->price).terms;
+    const auto risk = request ? risk_.look(std::move(*request)) : risk_check::preview{};
+    // Without a mark price it waits, for as long as it may be restored at all.
+    if (risk.may_wait || (risk.refusal && risk.refusal->reason == refusal_reason::stale_mark)) {
+      core_.care.put_back(*task, at.steady + 2 * risk_check::retry_after);
+      continue;
+    }
+    if (risk.refusal) {
+      refuse_restore(*task, *risk.refusal, edits_.take(task->intent).value_or(waiting_edit{}));
+      continue;
+    }
     const bool held = context.outside.record->orders_held() || !context.orders->records().trouble().empty();
     if (held || core_.policy.admit_order(true, at.steady) != gate_verdict::pass)
       return core_.care.put_back(*task, at.steady + core_.policy.order_wait(at.steady));
@@ -196,11 +210,24 @@ std::optional<waiting_edit> reconciler::amend(std::uint64_t intent) {
   return edit;
 }
 
+void reconciler::refuse_restore(const orders::errand& task, const risk::risk_refusal& why, waiting_edit edit) {
+  writer_.give_up(task.intent, why.note() + "; a loss took this order, and it is not placed again");
+  core_.care.answered(task, {}, core_.book(), core_.now());
+  edit.answer(refusal_of(refusal_reason::cancelled, "a loss took this order, and it is not placed again: " + why.text));
+}
+
 void reconciler::place_again(orders::errand task, const base::moment& at) {
   const auto intent = task.intent;
   auto edit = amend(intent).value_or(waiting_edit{});
-  const auto taken =
-      core_.apply(orders::command::place_again{intent, base::to_unix_ms(at.wall), core_.valid_until_ms(at)});
+  const auto* lost = core_.find_live(intent);
+  auto cleared = lost != nullptr ? risk_.clear(risk_.restoring(*lost)) : risk_check::clearance{};
+  if (cleared.refusal) {
+    core_.policy.unsent(at.steady);
+    return refuse_restore(task, *cleared.refusal, std::move(edit));
+  }
+  const auto taken = core_.apply(
+      orders::command::place_again{intent, base::to_unix_ms(at.wall), core_.valid_until_ms(at), cleared.evidence});
+  cleared = {};
   const auto* one = core_.find_live(intent);
   if (!taken.changed || one == nullptr) {
     core_.policy.unsent(at.steady);

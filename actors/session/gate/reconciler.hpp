@@ -2,6 +2,7 @@
 
 #include "actors/session/gate/cancel_queue.hpp"
 #include "actors/session/gate/edit_table.hpp"
+#include "actors/session/gate/risk_check.hpp"
 #include "actors/session/stream_watch.hpp"
 
 namespace cafnode::session::gate {
@@ -37,6 +38,7 @@ private:
   void ask_questions();
   void cancel_unwanted();
   void place_lost();
+  void refuse_restore(const orders::errand& task, const risk::risk_refusal& why, waiting_edit edit);
   void place_again(orders::errand task, const base::moment& at);
   [[nodiscard]] std::optional<waiting_edit> amend(std::uint64_t intent);
   [[nodiscard]] bool is_lost_for_long(const orders::intent& one) const;
@@ -46,6 +48,7 @@ private:
   void doubt_unlisted(const venues::orders_listed& orders);
 
   gate_core& core_;
+  risk_check risk_{core_};
   ledger_writer& writer_;
   in_flight_table& in_flight_;
   edit_table& edits_;

@@ -1,0 +1,78 @@
+#include "actors/orders/exposure_book.hpp"
+
+#include "runtime/base/points.hpp"
+#include "runtime/base/record_codec.hpp"
+
+#include <algorithm>
+#include <limits>
+
+namespace cafnode::orders {
+
+exposure& exposure::operator+=(const exposure& other) noexcept {
+  position += other.position;
+  buying += other.buying;
+  selling += other.selling;
+  return *this;
+}
+
+decimal to_decimal(exposure::units raw) noexcept {
+  constexpr exposure::units most = std::numeric_limits<std::int64_t>::max();
+  return decimal::from_raw(static_cast<std::int64_t>(std::clamp(raw, -most, most)));
+}
+
+void exposure_book::count(const intent& one, bool adds) {
+  const exposure::units open = open_amount(one).raw();
+  const auto add_to = [&](exposures& rows) {
+    const auto row = rows.try_emplace(one.asked.instrument).first;
+    (one.asked.side == venues::side::buy ? row->second.buying : row->second.selling) += adds ? open : -open;
+    if (adds && row->second.is_empty()) // not before the change: the row would be made again at once
+      rows.erase(row);
+  };
+  add_to(rows_[{}]);
+  if (!one.origin.key.empty())
+    add_to(rows_[one.origin.key]);
+}
+
+void exposure_book::add_fill(const intent& one, decimal amount) {
+  if (!one.origin.key.empty())
+    rows_[one.origin.key][one.asked.instrument].position +=
+        one.asked.side == venues::side::buy ? amount.raw() : -amount.raw();
+}
+
+void exposure_book::expire(std::string_view instrument) {
+  for (auto& [key, rows] : rows_)
+    if (const auto row = rows.find(instrument); row != rows.end())
+      row->second.position = 0;
+}
+
+exposure exposure_book::of(std::string_view key, std::string_view instrument) const {
+  const auto rows = rows_.find(key);
+  if (rows == rows_.end())
+    return {};
+  const auto row = rows->second.find(instrument);
+  return row == rows->second.end() ? exposure{} : row->second;
+}
+
+std::string exposure_book::written() const {
+  std::string bytes;
+  base::record_writer to{bytes};
+  for (const auto& [key, rows] : rows_)
+    for (const auto& [instrument, row] : rows)
+      if (row.position != 0 && !CAFNODE_MUTANT(key_position_unsaved))
+        to(key, instrument, to_decimal(row.position));
+  return bytes;
+}
+
+bool exposure_book::read_from(std::string_view bytes) {
+  base::record_reader from{bytes};
+  while (!from.rest().empty()) {
+    std::string key;
+    std::string instrument;
+    decimal position;
+    from(key, instrument, position);
+    rows_[key][instrument].position = position.raw();
+  }
+  return from.at_end();
+}
+
+} // namespace cafnode::orders

@@ -1,0 +1,56 @@
+#pragma once
+
+#include "actors/orders/intent.hpp"
+
+#include <map>
+#include <string>
+#include <string_view>
+
+namespace cafnode::orders {
+
+/// What is held of one instrument, and what open orders could add. In the raw units of a decimal, but wider: the sum
+/// of orders that users ask for need not fit into one.
+struct exposure {
+  __extension__ using units = __int128;
+
+  units position = 0; // short is negative
+  units buying = 0;
+  units selling = 0;
+
+  exposure& operator+=(const exposure& other) noexcept;
+
+  /// The size of the position if every order on that side trades, counted in that side's direction.
+  [[nodiscard]] units at_worst(venues::side side) const noexcept {
+    return side == venues::side::buy ? position + buying : selling - position;
+  }
+
+  [[nodiscard]] bool is_empty() const noexcept { return position == 0 && buying == 0 && selling == 0; }
+};
+
+/// The nearest decimal.
+[[nodiscard]] decimal to_decimal(exposure::units raw) noexcept;
+
+using exposures = std::map<std::string, exposure, std::less<>>; // by instrument
+
+/// The exposure of each strategy key in one ledger. The empty key has the open amounts of all orders, and no positions:
+/// the ledger keeps those. Pure.
+class exposure_book {
+public:
+  /// Adds what is open of the order, or takes it out before the order changes.
+  void count(const intent& one, bool adds);
+  void add_fill(const intent& one, decimal amount);
+  void expire(std::string_view instrument);
+
+  [[nodiscard]] exposure of(std::string_view key, std::string_view instrument) const;
+
+  [[nodiscard]] const std::map<std::string, exposures, std::less<>>& by_key() const noexcept { return rows_; }
+
+  /// The positions, for a snapshot; empty: there are none. Open amounts are counted anew from the orders.
+  [[nodiscard]] std::string written() const;
+  [[nodiscard]] bool read_from(std::string_view bytes);
+
+private:
+  std::map<std::string, exposures, std::less<>> rows_;
+};
+
+} // namespace cafnode::orders

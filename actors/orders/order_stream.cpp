@@ -1,0 +1,239 @@
+#include "actors/orders/order_stream.hpp"
+
+#include "actors/orders/ledger.hpp"
+#include "actors/orders/written.hpp"
+#include "runtime/base/points.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+namespace cafnode::orders {
+
+template<class Archive>
+void fields(Archive& all, order_view& of) {
+  all(of.order_id, of.id, of.key, of.label, of.connection, of.terms, of.filled, of.average_price, of.status,
+      of.is_in_doubt, of.is_cancelling, of.is_edited, of.reason, of.text, of.created_ms, of.updated_ms);
+}
+
+template<class Archive>
+void fields(Archive& all, streamed_fill& of) {
+  all(of.what, of.trade_seq, of.market, of.position);
+}
+
+template<class Archive>
+void fields(Archive& all, order_event& of) {
+  all(of.number, of.number_of_all, of.order, of.fill, of.changes_only_flags);
+}
+
+namespace {
+
+auto substance_of(const order_view& view) {
+  return std::tuple{view.status, view.terms.amount, view.terms.price, view.filled};
+}
+
+void append_event(std::deque<shared_event>& to, const shared_event& event, std::size_t most) {
+  to.push_back(event);
+  if (to.size() > most)
+    to.pop_front();
+}
+
+void write_events(record_writer& to, const std::deque<shared_event>& events, std::size_t most) {
+  const auto count = std::min(most, events.size());
+  to(count);
+  for (auto at = events.size() - count; at < events.size(); ++at)
+    to(*events[at]);
+}
+
+void read_events(record_reader& from, std::deque<shared_event>& events) {
+  std::size_t left = 0;
+  for (from(left); left > 0 && from.is_good(); --left) {
+    auto event = std::make_shared<order_event>();
+    from(*event);
+    events.push_back(std::move(event));
+  }
+}
+
+} // namespace
+
+void order_stream::adopt(const ledger& book, std::string_view connection) {
+  const std::lock_guard guard{mutex_};
+  for (const auto& [key, rows] : book.exposures().by_key())
+    for (const auto& [instrument, row] : rows)
+      if (row.position != 0)
+        positions_[{key, instrument}] = to_decimal(positions_[{key, instrument}].raw() + row.position);
+  for (const auto& [number, one] : book.live())
+    if (!one.origin.key.empty())
+      static_cast<void>(publish(one, view_of(one, book.labels(), connection), std::nullopt));
+}
+
+void order_stream::follow(const ledger& book, std::string_view connection, const command::any& what,
+                          const applied& done) {
+  const auto* expired = std::get_if<command::expired>(&what);
+  // Only the row of all orders: this is no strategy's. A ledger that was read from a checkpoint may lack that row.
+  if (expired == nullptr && book.exposures().by_key().size() < 2)
+    return;
+  const std::lock_guard guard{mutex_};
+  bool has_news = false;
+  const auto look_at = [&](const intent& one) {
+    if (one.origin.key.empty())
+      return;
+    std::optional<streamed_fill> fill;
+    if (const auto* traded = done.fill ? std::get_if<command::traded>(&what) : nullptr)
+      fill = {done.fill->what, traded->fill.trade_seq, traded->fill.market, {}};
+    has_news |= publish(one, view_of(one, book.labels(), connection), std::move(fill));
+  };
+  if (expired != nullptr) {
+    std::erase_if(positions_, [expired](const auto& each) { return each.first.second == expired->instrument; });
+  } else if (std::holds_alternative<command::lost>(what)) {
+    for (const auto& [number, one] : book.live())
+      look_at(one);
+  } else if (const auto live = book.live().find(done.intent); live != book.live().end()) {
+    look_at(live->second);
+  } else if (const auto ended = book.find(done.intent)) {
+    look_at(*ended);
+  }
+  if (has_news && wake_)
+    wake_();
+}
+
+bool order_stream::publish(const intent& one, order_view view, std::optional<streamed_fill> fill) {
+  const auto known = live_.find(view.order_id);
+  const bool is_new = known == live_.end();
+  const bool awaits_fills = !view.is_over() && !may_live(one) && !wants_again(one);
+  if (CAFNODE_MUTANT(loss_shown_cancelled) && wants_again(one))
+    view.status = order_status::cancelled;
+  const bool is_same = !is_new && substance_of(known->second) == substance_of(view);
+  const bool has_same_flags =
+      is_same && known->second.is_in_doubt == view.is_in_doubt && known->second.is_cancelling == view.is_cancelling;
+  if (!fill && (is_new ? view.is_over() : awaits_fills || has_same_flags))
+    return false;
+  if (fill) {
+    const std::pair which{view.key, view.terms.instrument};
+    const exposure::units amount = fill->what.amount.raw();
+    fill->position = positions_[which] =
+        to_decimal(positions_[which].raw() + (view.terms.side == venues::side::buy ? amount : -amount));
+    if (fill->position.is_zero())
+      positions_.erase(which);
+  }
+  if (!view.is_over())
+    live_.insert_or_assign(view.order_id, view);
+  else if (!is_new)
+    live_.erase(known);
+  auto& own = histories_[view.key];
+  auto& all = histories_[{}];
+  const auto event =
+      std::make_shared<const order_event>(order_event{++own.last, ++all.last, std::move(view), fill, is_same && !fill});
+  for (auto* each : {&own, &all}) {
+    append_event(each->events, event, events_kept);
+    if (fill)
+      append_event(each->fills, event, fills_kept);
+  }
+  return true;
+}
+
+void order_stream::use_id(std::uint64_t id) {
+  const std::lock_guard guard{mutex_};
+  id_ = id;
+}
+
+void order_stream::keep_keys(const std::function<bool(const std::string&)>& is_kept) {
+  const std::lock_guard guard{mutex_};
+  std::erase_if(histories_, [&is_kept](const auto& each) { return !each.first.empty() && !is_kept(each.first); });
+}
+
+void order_stream::on_change(std::function<void()> wake) {
+  const std::lock_guard guard{mutex_};
+  wake_ = std::move(wake);
+}
+
+std::uint64_t order_stream::id() const {
+  const std::lock_guard guard{mutex_};
+  return id_;
+}
+
+const order_stream::history& order_stream::history_of(std::string_view key) const {
+  static const history none;
+  const auto found = histories_.find(key);
+  return found == histories_.end() ? none : found->second;
+}
+
+stream_snapshot order_stream::snapshot(std::string_view key) const {
+  const std::lock_guard guard{mutex_};
+  stream_snapshot made{id_, history_of(key).last, {}, {}};
+  for (const auto& [order_id, view] : live_)
+    if (key.empty() || view.key == key)
+      made.orders.push_back(view);
+  for (const auto& [which, size] : positions_)
+    if (key.empty() || which.first == key)
+      made.positions.push_back({which.first, which.second, size});
+  return made;
+}
+
+std::optional<std::vector<shared_event>> order_stream::after(std::string_view key, std::uint64_t number,
+                                                             std::size_t limit) const {
+  const std::lock_guard guard{mutex_};
+  const auto& kept = history_of(key);
+  if (number > kept.last || kept.last - number > kept.events.size())
+    return std::nullopt;
+  const auto first = kept.events.end() - static_cast<std::ptrdiff_t>(kept.last - number);
+  return std::vector<shared_event>{
+      first, first + static_cast<std::ptrdiff_t>(std::min<std::uint64_t>(limit, kept.last - number))};
+}
+
+std::uint64_t order_stream::last(std::string_view key) const {
+  const std::lock_guard guard{mutex_};
+  return history_of(key).last;
+}
+
+std::vector<shared_event> order_stream::fills(std::string_view key) const {
+  const std::lock_guard guard{mutex_};
+  const auto& kept = history_of(key).fills;
+  return {kept.begin(), kept.end()};
+}
+
+std::string order_stream::written() const {
+  const std::lock_guard guard{mutex_};
+  std::string bytes;
+  record_writer to{bytes};
+  to(id_, live_.size(), positions_.size(), histories_.size());
+  for (const auto& [order_id, view] : live_)
+    to(view);
+  for (const auto& [which, size] : positions_)
+    to(which.first, which.second, CAFNODE_MUTANT(stream_position_unsaved) ? decimal{} : size);
+  const auto share = events_written / 2 / std::max<std::size_t>(histories_.size(), 1);
+  for (const auto& [key, kept] : histories_) {
+    to(key, CAFNODE_MUTANT(stream_numbers_unsaved) ? 0 : kept.last);
+    write_events(to, kept.events, share);
+    write_events(to, kept.fills, share);
+  }
+  return bytes;
+}
+
+bool order_stream::read_from(std::string_view bytes) {
+  const std::lock_guard guard{mutex_};
+  record_reader from{bytes};
+  std::size_t orders = 0;
+  std::size_t positions = 0;
+  std::size_t keys = 0;
+  for (from(id_, orders, positions, keys); orders > 0 && from.is_good(); --orders) {
+    order_view view;
+    from(view);
+    live_.emplace(view.order_id, view);
+  }
+  for (; positions > 0 && from.is_good(); --positions) {
+    std::pair<std::string, std::string> which;
+    from(which.first, which.second);
+    from(positions_[which]);
+  }
+  for (; keys > 0 && from.is_good(); --keys) {
+    std::string key;
+    from(key);
+    auto& kept = histories_[key];
+    from(kept.last);
+    read_events(from, kept.events);
+    read_events(from, kept.fills);
+  }
+  return from.at_end();
+}
+
+} // namespace cafnode::orders

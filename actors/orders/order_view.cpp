@@ -1,0 +1,95 @@
+#include "actors/orders/order_view.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace cafnode::orders {
+
+namespace {
+
+order_status status_of(const intent& one) {
+  const auto& latest = one.latest();
+  const auto was_there = [](const attempt& each) {
+    return each.is_known() && each.report.state != venues::order_state::rejected;
+  };
+  const bool is_known = std::ranges::any_of(one.attempts, was_there);
+  // The last fill may come before the report of it.
+  if (!one.filled.is_zero() && one.filled >= one.amount && (!latest.edit || latest.edit->amount <= latest.traded))
+    return order_status::filled;
+  if (!is_settled(one))
+    return is_known ? order_status::open : order_status::pending;
+  if (latest.report.state == venues::order_state::filled)
+    return order_status::filled;
+  const bool is_withdrawn = !one.is_wanted && latest.ending == ending::absent;
+  return is_known || is_withdrawn ? order_status::cancelled : order_status::rejected;
+}
+
+/// A risk rule's note begins with its word: "halted: ...".
+std::string word_of_note(const std::string& note) {
+  const auto end = note.find_first_not_of("abcdefghijklmnopqrstuvwxyz_");
+  return end != std::string::npos && note[end] == ':' ? note.substr(0, end) : std::string{};
+}
+
+void explain_end(order_view& view, const intent& one) {
+  const auto& latest = one.latest();
+  const bool is_cancelled = view.status == order_status::cancelled;
+  const bool was_lost = latest.report.cancel_reason == "cancel_on_disconnect" || !latest.is_known();
+  view.text = one.note.empty() ? latest.refusal : one.note;
+  if (auto word = word_of_note(one.note); !word.empty()) {
+    view.text.erase(0, word.size() + 2);
+    view.reason = std::move(word);
+  } else if (!is_cancelled) {
+    view.reason = latest.refusal.empty() ? "not_sent" : "exchange_refused";
+  } else if (!one.is_wanted && one.note.empty() && (!was_lost || one.asked.after_loss == after_loss::restore)) {
+    view.reason = "user_request";
+  } else {
+    view.reason = was_lost ? "cancel_on_disconnect" : latest.report.cancel_reason;
+  }
+}
+
+} // namespace
+
+order_view view_of(const intent& one, const label_shape& labels, std::string_view connection) {
+  const auto& latest = one.latest();
+  order_view view;
+  view.order_id = labels.order_name(latest.report.label);
+  view.id = one.id.substr(0, one.id.rfind(key_sign));
+  view.key = one.origin.key;
+  view.label = one.origin.label;
+  view.connection = connection;
+  view.terms = one.asked;
+  view.terms.amount = one.amount;
+  view.terms.price = one.price;
+  view.filled = one.filled;
+  // An inverse contract's average is not the weighted one, so the exchange's figure stands where it covers all fills.
+  const bool has_average =
+      latest.report.filled == one.filled && latest.traded == one.filled && !latest.report.average_price.is_zero();
+  view.average_price = has_average ? latest.report.average_price : average_price_of(one).value_or(decimal{});
+  view.status = status_of(one);
+  view.is_in_doubt =
+      !view.is_over() && (is_in_doubt(one) || wants_again(one) || (one.attempts.size() > 1 && !latest.is_known()));
+  view.is_cancelling = !view.is_over() && !one.is_wanted;
+  view.is_edited =
+      one.amount != one.asked.amount || (one.asked.kind == venues::order_kind::limit && one.price != one.asked.price);
+  for (const auto& each : one.attempts) {
+    view.created_ms = view.created_ms != 0 ? view.created_ms : each.report.created_ms;
+    view.updated_ms = std::max(view.updated_ms, each.report.updated_ms);
+    view.is_edited = view.is_edited || each.report.replaced;
+  }
+  for (const auto& each : one.fills)
+    view.updated_ms = std::max(view.updated_ms, each.at_ms);
+  if (view.created_ms == 0) // the exchange has not spoken of it
+    view.created_ms = one.placed_ms;
+  if (view.updated_ms == 0)
+    view.updated_ms = view.created_ms;
+  if (view.status > order_status::filled)
+    explain_end(view, one);
+  return view;
+}
+
+std::string_view to_string(order_status status) noexcept {
+  constexpr std::array<std::string_view, 5> words{"pending", "open", "filled", "cancelled", "rejected"};
+  return words.at(std::min(static_cast<std::size_t>(status), words.size() - 1));
+}
+
+} // namespace cafnode::orders

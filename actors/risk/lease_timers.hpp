@@ -1,0 +1,40 @@
+#pragma once
+
+#include "actors/risk/rule_book.hpp"
+#include "runtime/base/time.hpp"
+
+#include <map>
+#include <mutex>
+#include <string>
+#include <vector>
+
+namespace cafnode::risk {
+
+/// The countdowns of the leases that this node holds. A renewal only moves a deadline here; the log hears of a lease's
+/// start and end. Any thread; time is an argument.
+class lease_timers {
+public:
+  /// Starts the countdown, also after it has run out.
+  void start(const std::string& key, const std::string& session, std::chrono::milliseconds timeout,
+             base::time_point now);
+  /// False: it has run out, or was never started here.
+  bool renew(const std::string& key, const std::string& session, base::time_point now);
+  /// Lets it run out now.
+  void stop(const std::string& key, const std::string& session);
+
+  /// What `node` has to tell the log so that the book and the countdowns agree. Gives the same until the book changes.
+  [[nodiscard]] std::vector<command::any> due(const rule_book& rules, const std::string& node, base::time_point now);
+
+private:
+  struct countdown {
+    std::chrono::milliseconds timeout{};
+    base::time_point until{};
+    bool is_inherited = false; // from a lost node
+  };
+
+  std::mutex mutex_;
+  bool has_looked_ = false; // what it holds at its first look, it held before a restart
+  std::map<std::pair<std::string, std::string>, countdown> countdowns_; // by key and session
+};
+
+} // namespace cafnode::risk

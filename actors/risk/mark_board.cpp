@@ -1,0 +1,47 @@
+#include "actors/risk/mark_board.hpp"
+
+#include <algorithm>
+
+namespace cafnode::risk {
+
+mark_board::reading mark_board::ask(const instrument& which, base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  auto found = rows_.find(which);
+  if (found == rows_.end()) {
+    if (rows_.size() >= marks_max)
+      rows_.erase(std::ranges::min_element(rows_, {}, [](const auto& each) { return each.second.last_asked; }));
+    found = rows_.emplace(which, row{now}).first;
+    if (wake_)
+      wake_();
+  }
+  auto& known = found->second;
+  known.last_asked = now;
+  if (known.mark && now - known.set_at <= fresh_for)
+    return {known.mark};
+  return {std::nullopt, now - known.first_asked < first_within};
+}
+
+void mark_board::set(const instrument& which, base::decimal mark, base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  if (const auto found = rows_.find(which); found != rows_.end()) {
+    found->second.mark = mark;
+    found->second.set_at = now;
+  }
+}
+
+std::vector<mark_board::instrument> mark_board::wanted(base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  std::erase_if(rows_, [now](const auto& each) { return now - each.second.last_asked > wanted_for; });
+  std::vector<instrument> all;
+  all.reserve(rows_.size());
+  for (const auto& [which, known] : rows_)
+    all.push_back(which);
+  return all;
+}
+
+void mark_board::on_demand(std::function<void()> wake) {
+  const std::lock_guard guard{mutex_};
+  wake_ = std::move(wake);
+}
+
+} // namespace cafnode::risk

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "runtime/base/decimal.hpp"
+#include "runtime/base/time.hpp"
+
+#include <functional>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace cafnode::risk {
+
+/// The mark prices that price limits need: gates ask for them, and market data supplies what was asked for. Any thread.
+class mark_board {
+public:
+  static constexpr std::chrono::seconds fresh_for{5};
+  static constexpr std::chrono::seconds first_within{2}; // an order waits so long for a new subscription
+  static constexpr std::chrono::minutes wanted_for{10};
+  static constexpr std::size_t marks_max = 2'000;
+
+  using instrument = std::pair<std::string, std::string>; // exchange and name
+
+  struct reading {
+    std::optional<base::decimal> mark; // none: there is no fresh one
+    bool is_coming = false;            // it was first asked for a moment ago
+  };
+
+  /// Also keeps the instrument wanted.
+  reading ask(const instrument& which, base::time_point now);
+  void set(const instrument& which, base::decimal mark, base::time_point now);
+  /// Forgets those that nobody has asked for lately.
+  [[nodiscard]] std::vector<instrument> wanted(base::time_point now);
+  /// `wake` is called when another instrument is wanted. It must return at once.
+  void on_demand(std::function<void()> wake);
+
+private:
+  struct row {
+    base::time_point first_asked{};
+    base::time_point last_asked{};
+    std::optional<base::decimal> mark{};
+    base::time_point set_at{};
+  };
+
+  std::mutex mutex_;
+  std::map<instrument, row> rows_;
+  std::function<void()> wake_;
+};
+
+} // namespace cafnode::risk

@@ -1,0 +1,278 @@
+#include "actors/risk/order_check.hpp"
+
+#include "actors/orders/ledger.hpp"
+#include "runtime/base/points.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+namespace cafnode::risk {
+
+namespace {
+
+using base::decimal;
+using venues::refusal_reason;
+using units = orders::exposure::units;
+
+/// "key maker" of "key:maker".
+std::string scope_words(std::string scope) {
+  std::ranges::replace(scope, ':', ' ');
+  return scope == all_scope ? "all trading" : scope;
+}
+
+std::array<std::string, 2> scopes_of(std::string_view pool, const orders::order_origin& origin) {
+  return {origin.key.empty() ? std::string{} : key_scope(origin.key), pool_scope(pool)};
+}
+
+bool is_unchecked(const checked_request& request) {
+  return (request.kind == request_kind::edit && CAFNODE_MUTANT(edit_unchecked)) ||
+         (request.kind == request_kind::restore && CAFNODE_MUTANT(restore_unchecked));
+}
+
+/// The first refusal that `check(scope, limits)` gives.
+template<class Check>
+verdict for_limits(const rule_book& rules, const checked_request& request, Check check) {
+  if (rules.limits().empty() || request.is_hedge || is_unchecked(request))
+    return std::nullopt;
+  for (const auto& scope : scopes_of(request.pool, request.origin))
+    if (const auto found = rules.limits().find(scope); found != rules.limits().end())
+      if (auto refused = check(scope, found->second))
+        return refused;
+  return std::nullopt;
+}
+
+verdict check_origin(const rule_book& rules, std::string_view pool, const orders::order_origin& origin) {
+  if (origin.key.empty())
+    return std::nullopt;
+  const auto* key = rules.find_key(origin.key);
+  if (key == nullptr)
+    return risk_refusal{refusal_reason::not_permitted, fmt::format("the key {} is revoked", origin.key)};
+  if (!key->may_trade || (!key->pools.empty() && std::ranges::count(key->pools, pool) == 0))
+    return risk_refusal{refusal_reason::not_permitted, fmt::format("the key {} may not trade in {}", origin.key, pool)};
+  if (origin.lease == 0 ? key->lease_ms != 0 : !rules.leases().contains(origin.lease))
+    return risk_refusal{refusal_reason::lease_ended, "the strategy's lease has ended"};
+  return std::nullopt;
+}
+
+verdict check_halts(const rule_book& rules, std::string_view pool, const orders::order_origin& origin,
+                    bool is_reduce_only, bool is_resting) {
+  if (rules.halts().empty() || (!is_resting && CAFNODE_MUTANT(halt_ignored)))
+    return std::nullopt;
+  const auto own = scopes_of(pool, origin);
+  for (const std::string_view scope : {all_scope, std::string_view{own[1]}, std::string_view{own[0]}}) {
+    const auto found = rules.halts().find(scope);
+    if (found == rules.halts().end() || (is_resting && found->second.keeps_orders))
+      continue;
+    const auto& halt = found->second;
+    if (halt.mode == halt_mode::halted || !is_reduce_only)
+      return risk_refusal{refusal_reason::halted, fmt::format("{} is {}{}", scope_words(found->first),
+                                                              halt.mode == halt_mode::halted ? "halted" : "reduce-only",
+                                                              halt.reason.empty() ? "" : " (" + halt.reason + ")")};
+  }
+  return std::nullopt;
+}
+
+bool is_market(const checked_request& request) {
+  return request.terms.kind == venues::order_kind::market;
+}
+
+/// A sell may trade above its limit, and a market order has none.
+bool values_at_mark(const checked_request& request) {
+  return !(request.evidence && request.evidence->is_inverse) &&
+         (is_market(request) || request.terms.side == venues::side::sell);
+}
+
+bool wants_mark(const instrument_limits& limits, const checked_request& request) {
+  return (limits.collar && !is_market(request)) || (limits.value && values_at_mark(request));
+}
+
+units magnitude(units value) {
+  return value < 0 ? -value : value;
+}
+
+verdict check_value(const std::string& scope, decimal limit, const checked_request& request, decimal mark) {
+  const auto& terms = request.terms;
+  const auto price = std::max(magnitude(is_market(request) ? 0 : terms.price.raw()),
+                              values_at_mark(request) ? magnitude(mark.raw()) : 0);
+  const auto value = request.evidence && request.evidence->is_inverse
+                         ? terms.amount.raw()
+                         : (price * terms.amount.raw() + decimal::one - 1) / decimal::one;
+  if (value <= limit.raw())
+    return std::nullopt;
+  return risk_refusal{refusal_reason::limit_value,
+                      fmt::format("the order is worth {}, and {} allows {}", orders::to_decimal(value).to_string(),
+                                  scope_words(scope), limit.to_string())};
+}
+
+verdict check_collar(const std::string& scope, decimal percent, const checked_request& request, decimal mark) {
+  const auto& terms = request.terms;
+  if (is_market(request) && !terms.reduce_only)
+    return risk_refusal{
+        refusal_reason::limit_collar,
+        fmt::format("{} has a price collar, and a market order has no price: send an immediate-or-cancel limit order",
+                    scope_words(scope))};
+  const auto width = magnitude(mark.raw()) * percent.raw() / (units{100} * decimal::one);
+  if (is_market(request) || magnitude(units{terms.price.raw()} - mark.raw()) <= width)
+    return std::nullopt;
+  return risk_refusal{refusal_reason::limit_collar,
+                      fmt::format("the price {} is more than {} % from the mark price {}, the collar of {}",
+                                  terms.price.to_string(), percent.to_string(), mark.to_string(), scope_words(scope))};
+}
+
+checked_request changing(request_kind kind, std::string pool, const orders::intent& one) {
+  checked_request request{kind, std::move(pool), one.origin, one.asked, {}, one.id.starts_with("cover::")};
+  request.terms.amount = one.amount;
+  request.terms.price = one.price;
+  return request;
+}
+
+} // namespace
+
+checked_request placing(std::string pool, const orders::command::place& what) {
+  return {request_kind::place, std::move(pool),   what.origin,
+          what.terms,          what.terms.amount, what.id.starts_with("cover::"),
+          what.evidence};
+}
+
+checked_request editing(std::string pool, const orders::intent& one, decimal amount, decimal price) {
+  auto request = changing(request_kind::edit, std::move(pool), one);
+  request.terms.amount = amount;
+  request.terms.price = price;
+  request.growth =
+      orders::to_decimal(std::max<units>(0, units{amount.raw()} - one.filled.raw() - orders::open_amount(one).raw()));
+  return request;
+}
+
+checked_request restoring(std::string pool, const orders::intent& one) {
+  return changing(request_kind::restore, std::move(pool), one);
+}
+
+std::optional<checked_request> request_in(const std::string& pool, const orders::ledger& book,
+                                          const orders::command::any& what) {
+  if (const auto* placed = std::get_if<orders::command::place>(&what))
+    return placing(pool, *placed);
+  if (const auto* ahead = std::get_if<orders::command::place_ahead>(&what))
+    return placing(pool, ahead->what);
+  const auto* edit = std::get_if<orders::command::edit>(&what);
+  const auto* again = std::get_if<orders::command::place_again>(&what);
+  if (edit == nullptr && again == nullptr)
+    return std::nullopt;
+  const auto found = book.live().find(edit != nullptr ? book.number_of(edit->label) : again->intent);
+  if (found == book.live().end())
+    return std::nullopt;
+  const auto& one = found->second;
+  // An edit's amount is that of the latest attempt.
+  auto request =
+      edit != nullptr
+          ? editing(pool, one,
+                    orders::to_decimal(units{edit->to.amount.raw()} + one.filled.raw() - one.latest().traded.raw()),
+                    edit->to.price)
+          : restoring(pool, one);
+  request.evidence = edit != nullptr ? edit->evidence : again->evidence;
+  return request;
+}
+
+verdict check_rules(const rule_book& rules, const checked_request& request) {
+  if (auto refused = check_origin(rules, request.pool, request.origin))
+    return refused;
+  if (auto refused = check_halts(rules, request.pool, request.origin, request.terms.reduce_only, false))
+    return refused;
+  return for_limits(rules, request, [&request](const std::string& scope, const scope_limits& all) -> verdict {
+    const auto limit = all.of(request.terms.instrument).amount;
+    if (!limit || request.terms.amount <= *limit)
+      return std::nullopt;
+    return risk_refusal{refusal_reason::limit_amount,
+                        fmt::format("the amount is {}, and {} allows {}", request.terms.amount.to_string(),
+                                    scope_words(scope), limit->to_string())};
+  });
+}
+
+bool needs_mark(const rule_book& rules, const checked_request& request) {
+  return for_limits(rules, request,
+                    [&request](const std::string&, const scope_limits& all) {
+                      return wants_mark(all.of(request.terms.instrument), request) ? verdict{risk_refusal{}}
+                                                                                   : std::nullopt;
+                    })
+      .has_value();
+}
+
+verdict check_prices(const rule_book& rules, const checked_request& request) {
+  const auto mark = request.evidence ? request.evidence->mark : std::nullopt;
+  return for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) -> verdict {
+    const auto limits = all.of(request.terms.instrument);
+    if (!mark && wants_mark(limits, request))
+      return risk_refusal{refusal_reason::stale_mark,
+                          fmt::format("the limits of {} need a fresh mark price of {}, and there is none",
+                                      scope_words(scope), request.terms.instrument)};
+    if (auto refused =
+            limits.value ? check_value(scope, *limits.value, request, mark.value_or(decimal{})) : std::nullopt)
+      return refused;
+    return limits.collar ? check_collar(scope, *limits.collar, request, mark.value_or(decimal{})) : std::nullopt;
+  });
+}
+
+verdict check_position(const rule_book& rules, const checked_request& request, const exposure_source& exposure) {
+  if (request.kind == request_kind::edit && request.growth.is_zero())
+    return std::nullopt;
+  return for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) -> verdict {
+    const auto& terms = request.terms;
+    const auto limit = all.of(terms.instrument).position;
+    if (!limit)
+      return std::nullopt;
+    const auto key = scope.starts_with(key_prefix) ? std::string_view{request.origin.key} : std::string_view{};
+    const auto worst = exposure(key, terms.instrument).at_worst(terms.side) + request.growth.raw();
+    if (worst <= limit->raw())
+      return std::nullopt;
+    return risk_refusal{refusal_reason::limit_position,
+                        fmt::format("with this and the open orders the position could be {} {}, and {} allows {}",
+                                    orders::to_decimal(worst).to_string(),
+                                    terms.side == venues::side::buy ? "long" : "short", scope_words(scope),
+                                    limit->to_string())};
+  });
+}
+
+verdict check_rate(const rule_book& rules, const checked_request& request, rate_meters& rates) {
+  if (request.kind == request_kind::restore || !request.evidence)
+    return std::nullopt;
+  const auto at_ms = request.evidence->at_ms;
+  auto refused = for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) -> verdict {
+    if (all.rate == 0 || rates.left(scope, all.rate, at_ms) > 0)
+      return std::nullopt;
+    return risk_refusal{refusal_reason::limit_rate,
+                        fmt::format("{} allows {} orders and edits a second", scope_words(scope), all.rate)};
+  });
+  if (refused)
+    return refused;
+  return for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) {
+    if (all.rate != 0)
+      rates.count(scope, all.rate, at_ms);
+    return verdict{};
+  });
+}
+
+verdict check_all(const rule_book& rules, const checked_request& request, const exposure_source& exposure,
+                  rate_meters& rates) {
+  auto refused = check_rules(rules, request);
+  if (!refused)
+    refused = check_prices(rules, request);
+  if (!refused && !CAFNODE_MUTANT(position_unchecked))
+    refused = check_position(rules, request, exposure);
+  return refused || CAFNODE_MUTANT(rate_unchecked) ? refused : check_rate(rules, request, rates);
+}
+
+std::vector<orders::command::unwanted> forbidden_orders(const rule_book& rules, std::string_view pool,
+                                                        const orders::ledger& book) {
+  std::vector<orders::command::unwanted> cancels;
+  for (const auto& [number, one] : book.live()) {
+    auto why = one.is_wanted ? check_origin(rules, pool, one.origin) : std::nullopt;
+    if (one.is_wanted && !why && !CAFNODE_MUTANT(halt_cancels_nothing))
+      why = check_halts(rules, pool, one.origin, one.asked.reduce_only, true);
+    if (why)
+      cancels.push_back({number, why->note()});
+  }
+  return cancels;
+}
+
+} // namespace cafnode::risk

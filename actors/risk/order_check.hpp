@@ -1,0 +1,74 @@
+#pragma once
+
+#include "actors/orders/command.hpp"
+#include "actors/orders/exposure_book.hpp"
+#include "actors/risk/rate_meters.hpp"
+#include "actors/risk/rule_book.hpp"
+#include "actors/venues/refusal_reason.hpp"
+
+#include <functional>
+#include <optional>
+#include <string>
+
+namespace cafnode::orders {
+class ledger;
+} // namespace cafnode::orders
+
+namespace cafnode::risk {
+
+enum class request_kind : std::uint8_t { place, edit, restore };
+
+/// A request that would put an order, or new terms, on the exchange.
+struct checked_request {
+  request_kind kind = request_kind::place;
+  std::string pool; // or the node's own connection
+  orders::order_origin origin;
+  orders::order_terms terms; // as they would be; the amount includes fills
+  base::decimal growth;      // of its open amount, beyond what the ledger counts
+  bool is_hedge = false;     // the cluster's own order: halts apply to it, limits do not
+  std::optional<orders::command::risk_evidence> evidence{};
+};
+
+[[nodiscard]] checked_request placing(std::string pool, const orders::command::place& what);
+[[nodiscard]] checked_request editing(std::string pool, const orders::intent& one, base::decimal amount,
+                                      base::decimal price);
+[[nodiscard]] checked_request restoring(std::string pool, const orders::intent& one);
+
+/// The request in a command that has not been applied to `book` yet; none: it is of another kind, or changes nothing.
+[[nodiscard]] std::optional<checked_request> request_in(const std::string& pool, const orders::ledger& book,
+                                                        const orders::command::any& what);
+
+struct risk_refusal {
+  venues::refusal_reason reason = venues::refusal_reason::other;
+  std::string text;
+
+  /// For the order's note in its ledger, from which its strategy gets both parts.
+  [[nodiscard]] std::string note() const { return std::string{to_string(reason)} + ": " + text; }
+};
+
+using verdict = std::optional<risk_refusal>; // none: it passes
+
+/// The exposure of a key over all pools; of the request's pool, if `key` is empty.
+using exposure_source = std::function<orders::exposure(std::string_view key, std::string_view instrument)>;
+
+// The checks, by what each needs to know. All are pure.
+
+/// The key, its lease, halts, and the size of the order.
+[[nodiscard]] verdict check_rules(const rule_book& rules, const checked_request& request);
+/// Whether `check_prices` needs a mark price in the request's evidence.
+[[nodiscard]] bool needs_mark(const rule_book& rules, const checked_request& request);
+/// Value and collar.
+[[nodiscard]] verdict check_prices(const rule_book& rules, const checked_request& request);
+[[nodiscard]] verdict check_position(const rule_book& rules, const checked_request& request,
+                                     const exposure_source& exposure);
+/// Counts the request if it passes.
+[[nodiscard]] verdict check_rate(const rule_book& rules, const checked_request& request, rate_meters& rates);
+/// All of them, for whoever applies the request to a ledger in the same step.
+[[nodiscard]] verdict check_all(const rule_book& rules, const checked_request& request, const exposure_source& exposure,
+                                rate_meters& rates);
+
+/// The cancels of the wanted orders whose key or lease is gone, or that a halt ends.
+[[nodiscard]] std::vector<orders::command::unwanted> forbidden_orders(const rule_book& rules, std::string_view pool,
+                                                                      const orders::ledger& book);
+
+} // namespace cafnode::risk

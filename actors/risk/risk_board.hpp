@@ -1,0 +1,60 @@
+#pragma once
+
+#include "actors/risk/lease_timers.hpp"
+#include "actors/risk/mark_board.hpp"
+#include "actors/risk/rate_meters.hpp"
+#include "actors/risk/rule_book.hpp"
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <mutex>
+
+namespace cafnode::orders {
+class order_stream;
+} // namespace cafnode::orders
+
+namespace cafnode::risk {
+
+/// What one node knows of strategies and risk. The rules come from the cluster's log, or from the node's own journal;
+/// gates, the gateway and the control API read them here. Any thread.
+class risk_board {
+public:
+  /// Never null.
+  [[nodiscard]] std::shared_ptr<const rule_book> rules() const;
+  /// Null: a cluster's node has not caught up with the log yet.
+  [[nodiscard]] std::shared_ptr<orders::order_stream> stream() const;
+
+  /// When it returns, no order of the node's own connections passes by older rules any more.
+  void publish(rule_book rules);
+  void publish(std::shared_ptr<orders::order_stream> stream);
+
+  /// `wake` is called after each `publish`, and must return at once. An empty one ends that.
+  void on_change(const std::string& listener, std::function<void()> wake);
+
+  /// Held from the check of an own connection's request until its ledger has it, so that two connections cannot both
+  /// use the last room. Before any ledger's lock.
+  [[nodiscard]] std::unique_lock<std::mutex> admit() { return std::unique_lock{admission_}; }
+
+  /// Of the node's own connections, under that lock.
+  [[nodiscard]] rate_meters& own_rates() noexcept { return own_rates_; }
+
+  [[nodiscard]] mark_board& marks() noexcept { return marks_; }
+
+  [[nodiscard]] lease_timers& leases() noexcept { return leases_; }
+
+private:
+  void wake_listeners();
+
+  std::mutex admission_;
+  rate_meters own_rates_;
+  mark_board marks_;
+  lease_timers leases_;
+
+  mutable std::mutex mutex_;
+  std::shared_ptr<const rule_book> rules_ = std::make_shared<const rule_book>();
+  std::shared_ptr<orders::order_stream> stream_;
+  std::map<std::string, std::function<void()>> listeners_;
+};
+
+} // namespace cafnode::risk

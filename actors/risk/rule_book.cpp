@@ -1,0 +1,221 @@
+#include "actors/risk/rule_book.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::risk {
+
+namespace {
+
+constexpr std::array limit_fields{&instrument_limits::amount, &instrument_limits::value, &instrument_limits::collar,
+                                  &instrument_limits::position};
+
+void override_with(instrument_limits& limits, const instrument_limits& newer) {
+  for (const auto field : limit_fields)
+    if (newer.*field)
+      limits.*field = newer.*field;
+}
+
+void drop_zeros(instrument_limits& limits) {
+  for (const auto field : limit_fields)
+    if (limits.*field && (limits.*field)->is_zero())
+      (limits.*field).reset();
+}
+
+bool has_none(const instrument_limits& limits) {
+  return std::ranges::none_of(limit_fields, [&limits](auto field) { return (limits.*field).has_value(); });
+}
+
+} // namespace
+
+instrument_limits scope_limits::of(std::string_view instrument) const {
+  instrument_limits found;
+  for (const auto name : {std::string_view{}, instrument})
+    if (const auto row = instruments.find(name); row != instruments.end())
+      override_with(found, row->second);
+  drop_zeros(found);
+  return found;
+}
+
+rule_result rule_book::apply(const command::any& what, const std::string& sender) {
+  auto result = std::visit([&](const auto& one) { return take(one, sender); }, what);
+  version_ += result.refusal.empty() ? 1 : 0;
+  return result;
+}
+
+std::string rule_book::why_unknown(const std::string& scope) const {
+  const bool is_unknown =
+      scope.starts_with(key_prefix) && !keys_.contains(std::string_view{scope}.substr(key_prefix.size()));
+  return is_unknown ? "no key has the name " + scope.substr(key_prefix.size()) : std::string{};
+}
+
+rule_result rule_book::take(const command::set_limits& what, const std::string& /*sender*/) {
+  if (auto why = why_unknown(what.scope); !why.empty())
+    return {std::move(why)};
+  const auto known = limits_.find(what.scope);
+  auto next = known == limits_.end() || (what.clears && what.instrument.empty()) ? scope_limits{} : known->second;
+  auto& row = next.instruments[what.instrument];
+  if (what.clears)
+    row = {};
+  override_with(row, what.limits);
+  if (what.instrument.empty())
+    drop_zeros(row);
+  if (has_none(row))
+    next.instruments.erase(what.instrument);
+  next.rate = what.rate.value_or(next.rate);
+
+  auto rows = next.instruments.size();
+  for (const auto& [scope, each] : limits_)
+    rows += scope == what.scope ? 0 : each.instruments.size();
+  if (next.instruments.empty() && next.rate == 0)
+    limits_.erase(what.scope);
+  else if (rows > limit_rows_max || (known == limits_.end() && limits_.size() >= scopes_max))
+    return {"there are as many limits as there may be: clear some first"};
+  else
+    limits_[what.scope] = std::move(next);
+  return {{},
+          {{happened::limits_changed, what.scope,
+            what.instrument.empty() ? "for any instrument" : "for " + what.instrument}}};
+}
+
+/// Forgets the oldest revoked key if it has to.
+bool rule_book::make_room_for_key() {
+  if (keys_.size() < keys_max)
+    return true;
+  const auto oldest = std::ranges::min_element(keys_, {}, [](const auto& each) {
+    return std::pair{!each.second.is_revoked, each.second.created_ms};
+  });
+  if (!oldest->second.is_revoked)
+    return false;
+  limits_.erase(key_scope(oldest->first));
+  halts_.erase(key_scope(oldest->first));
+  keys_.erase(oldest);
+  return true;
+}
+
+rule_result rule_book::take(const command::create_key& what, const std::string& sender) {
+  const auto& name = what.key.name;
+  if (find_key(name) != nullptr)
+    return {fmt::format("there is a key {} already: revoke it first to get a new secret", name)};
+  if (!keys_.contains(name) && !make_room_for_key())
+    return {fmt::format("there are {} keys already: revoke one first", keys_max)};
+  auto& key = keys_[name] = what.key;
+  auto limits = what.limits;
+  limits.scope = key_scope(name);
+  auto limited = take(limits, sender);
+  key.is_revoked = !limited.refusal.empty(); // never a key without the limits that were asked for
+  return key.is_revoked
+             ? limited
+             : rule_result{
+                   {}, {{happened::key_created, limits.scope, key.may_trade ? "it may trade" : "it may only look"}}};
+}
+
+rule_result rule_book::take(const command::revoke_key& what, const std::string& /*sender*/) {
+  const auto key = keys_.find(what.name);
+  if (key == keys_.end())
+    return {why_unknown(key_scope(what.name))};
+  if (std::exchange(key->second.is_revoked, true))
+    return {};
+  key->second.secret = {};
+  std::erase_if(leases_, [&what](const auto& each) { return each.second.key == what.name; });
+  return {{}, {{happened::key_revoked, key_scope(what.name), "its orders are cancelled"}}};
+}
+
+rule_result rule_book::take(const command::halt& what, const std::string& /*sender*/) {
+  if (auto why = why_unknown(what.scope); !why.empty())
+    return {std::move(why)};
+  if (halts_.size() >= scopes_max && !halts_.contains(what.scope) && what.scope != all_scope)
+    return {"there are as many halts as there may be: halt all instead"};
+  halts_[what.scope] = what.rule;
+  return {
+      {},
+      {{happened::halted, what.scope,
+        fmt::format("{}{}{}", what.rule.mode == halt_mode::halted ? "no order passes" : "only reduce-only orders pass",
+                    what.rule.reason.empty() ? "" : ": ", what.rule.reason)}}};
+}
+
+rule_result rule_book::take(const command::resume& what, const std::string& /*sender*/) {
+  if (halts_.erase(what.scope) == 0)
+    return {why_unknown(what.scope)};
+  return {{}, {{happened::resumed, what.scope, "its halt is lifted"}}};
+}
+
+rule_result rule_book::take(const command::hold_lease& what, const std::string& sender) {
+  if (find_key(what.key) == nullptr)
+    return {fmt::format("the key {} is revoked", what.key)};
+  const auto* known = find_lease(what.key, what.session);
+  if (known == nullptr && !what.may_create)
+    return {"the lease has ended"};
+  const auto is_of_key = [&what](const auto& each) { return each.second.key == what.key; };
+  if (known == nullptr && static_cast<std::size_t>(std::ranges::count_if(leases_, is_of_key)) >= leases_max)
+    return {fmt::format("the key {} has {} sessions already", what.key, leases_max)};
+  const auto number = known != nullptr ? known->number : ++last_lease_;
+  auto& lease = leases_.try_emplace(number, strategy_lease{number, what.key, what.session, 0, {}}).first->second;
+  lease.timeout_ms = what.timeout_ms;
+  if (std::exchange(lease.is_orphan, false))
+    lease.holders.clear();
+  if (std::ranges::count(lease.holders, sender) == 0)
+    lease.holders.push_back(sender);
+  return {};
+}
+
+rule_result rule_book::take(const command::release_lease& what, const std::string& sender) {
+  const auto lease = leases_.find(what.number);
+  if (lease == leases_.end() || std::erase(lease->second.holders, sender) == 0 || !lease->second.holders.empty())
+    return {};
+  return {{},
+          {end_lease(what.number, lease->second.is_orphan ? "its node was lost, and it has not come back"
+                                                          : "it has left, or has not renewed in time")}};
+}
+
+rule_news rule_book::end_lease(std::uint64_t number, const std::string& why) {
+  const auto lease = std::move(leases_.extract(number).mapped());
+  return {happened::lease_ended, key_scope(lease.key), fmt::format("session {}: {}", lease.session, why)};
+}
+
+rule_result rule_book::lose_node(const std::string& node, const std::string& successor) {
+  rule_result result;
+  for (auto next = leases_.begin(); next != leases_.end();) {
+    auto& lease = (next++)->second;
+    if (std::erase(lease.holders, node) == 0)
+      continue;
+    ++version_;
+    if (!lease.holders.empty())
+      continue;
+    if (lease.is_orphan || (node != successor && lease.timeout_ms <= node_loss_grace.count())) {
+      result.news.push_back(end_lease(lease.number, fmt::format("{} was lost, and it has not come back", node)));
+      continue;
+    }
+    lease.is_orphan = true;
+    lease.holders.push_back(successor);
+  }
+  return result;
+}
+
+void rule_book::restart() {
+  constexpr std::uint64_t leases_of_one_run = std::uint64_t{1} << 32U;
+  leases_.clear();
+  last_lease_ = (last_lease_ / leases_of_one_run + 1) * leases_of_one_run;
+}
+
+const strategy_key* rule_book::find_key(std::string_view name) const {
+  const auto found = keys_.find(name);
+  return found == keys_.end() || found->second.is_revoked ? nullptr : &found->second;
+}
+
+const strategy_lease* rule_book::find_lease(std::string_view key, std::string_view session) const {
+  for (const auto& [number, lease] : leases_)
+    if (lease.key == key && lease.session == session)
+      return &lease;
+  return nullptr;
+}
+
+rule_book rule_book::only_halts() const {
+  rule_book made;
+  made.halts_ = halts_;
+  made.version_ = halts_.empty() ? 0 : 1;
+  return made;
+}
+
+} // namespace cafnode::risk

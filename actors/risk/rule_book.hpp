@@ -1,0 +1,120 @@
+#pragma once
+
+#include "actors/risk/rule_command.hpp"
+
+#include <array>
+#include <chrono>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace cafnode::risk {
+
+/// A node that has written nothing to the log for this long is lost.
+inline constexpr std::chrono::milliseconds node_loss_grace{3000};
+
+/// The kinds of events.
+namespace happened {
+inline constexpr std::string_view key_created = "key_created";
+inline constexpr std::string_view key_revoked = "key_revoked";
+inline constexpr std::string_view limits_changed = "limits_changed";
+inline constexpr std::string_view halted = "halted";
+inline constexpr std::string_view resumed = "resumed";
+inline constexpr std::string_view lease_ended = "lease_ended";
+inline constexpr std::array kinds{key_created, key_revoked, limits_changed, halted, resumed, lease_ended};
+} // namespace happened
+
+struct scope_limits {
+  std::map<std::string, instrument_limits, std::less<>> instruments; // the empty name: any
+  std::uint32_t rate = 0;
+
+  /// Those that hold for one instrument; none is zero.
+  [[nodiscard]] instrument_limits of(std::string_view instrument) const;
+};
+
+/// While it lasts, the orders that were placed under it may rest and be restored.
+struct strategy_lease {
+  std::uint64_t number = 0;
+  std::string key;
+  std::string session;
+  std::int64_t timeout_ms = 0;
+  std::vector<std::string> holders; // nodes; never empty
+  bool is_orphan = false;           // its holder took it over from a lost node, and has not heard from the strategy
+};
+
+struct rule_news {
+  std::string_view kind;
+  std::string subject; // a scope
+  std::string cause;
+};
+
+struct rule_result {
+  std::string refusal{}; // empty: it is done
+  std::vector<rule_news> news{};
+};
+
+/// Keys, limits, halts and leases. The same commands make the same book on every node. Pure.
+class rule_book {
+public:
+  static constexpr std::size_t keys_max = 256;
+  static constexpr std::size_t scopes_max = 512;       // with limits, and with halts
+  static constexpr std::size_t limit_rows_max = 4'096; // of all scopes
+  static constexpr std::size_t leases_max = 32;        // of one key
+
+  template<class Row>
+  using by_name = std::map<std::string, Row, std::less<>>;
+
+  rule_result apply(const command::any& what, const std::string& sender);
+
+  /// `node` no longer times its leases: it is lost, or has restarted. A lease that only it held goes to `successor` for
+  /// the rest of its timeout, once.
+  rule_result lose_node(const std::string& node, const std::string& successor);
+
+  /// A process goes on from a stored book: no strategy is connected, and no lease number is used again.
+  void restart();
+
+  /// Rises with each change; 0: there never was a rule.
+  [[nodiscard]] std::uint64_t version() const noexcept { return version_; }
+
+  [[nodiscard]] const by_name<strategy_key>& keys() const noexcept { return keys_; }
+
+  [[nodiscard]] const by_name<scope_limits>& limits() const noexcept { return limits_; }
+
+  [[nodiscard]] const by_name<halt_rule>& halts() const noexcept { return halts_; }
+
+  [[nodiscard]] const std::map<std::uint64_t, strategy_lease>& leases() const noexcept { return leases_; }
+
+  [[nodiscard]] std::uint64_t last_lease() const noexcept { return last_lease_; }
+
+  /// Null: there is none, or it is revoked.
+  [[nodiscard]] const strategy_key* find_key(std::string_view name) const;
+  /// Null: there is none.
+  [[nodiscard]] const strategy_lease* find_lease(std::string_view key, std::string_view session) const;
+
+  /// Only the halts, which a cluster's node keeps on its own disk too.
+  [[nodiscard]] rule_book only_halts() const;
+
+  template<class Archive>
+  friend void fields(Archive& all, rule_book& of);
+
+private:
+  rule_result take(const command::set_limits& what, const std::string& sender);
+  rule_result take(const command::create_key& what, const std::string& sender);
+  rule_result take(const command::revoke_key& what, const std::string& sender);
+  rule_result take(const command::halt& what, const std::string& sender);
+  rule_result take(const command::resume& what, const std::string& sender);
+  rule_result take(const command::hold_lease& what, const std::string& sender);
+  rule_result take(const command::release_lease& what, const std::string& sender);
+  [[nodiscard]] std::string why_unknown(const std::string& scope) const;
+  [[nodiscard]] bool make_room_for_key();
+  rule_news end_lease(std::uint64_t number, const std::string& why);
+
+  std::uint64_t version_ = 0;
+  by_name<strategy_key> keys_;
+  by_name<scope_limits> limits_; // by scope
+  by_name<halt_rule> halts_;     // likewise
+  std::map<std::uint64_t, strategy_lease> leases_;
+  std::uint64_t last_lease_ = 0;
+};
+
+} // namespace cafnode::risk

@@ -1,0 +1,107 @@
+#pragma once
+
+#include "runtime/base/decimal.hpp"
+#include "runtime/base/secret.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+namespace cafnode::risk {
+
+/// A scope says whose orders a limit or a halt is for: "all", "pool:NAME" or "key:NAME". A node's own connection counts
+/// as a pool.
+inline constexpr std::string_view all_scope = "all";
+inline constexpr std::string_view pool_prefix = "pool:";
+inline constexpr std::string_view key_prefix = "key:";
+
+[[nodiscard]] inline std::string pool_scope(std::string_view pool) {
+  return std::string{pool_prefix}.append(pool);
+}
+
+[[nodiscard]] inline std::string key_scope(std::string_view key) {
+  return std::string{key_prefix}.append(key);
+}
+
+/// The login of one strategy.
+struct strategy_key {
+  std::string name;
+  base::secret secret{};
+  std::vector<std::string> pools{};        // empty: all
+  bool may_trade = true;                   // false: it only looks, at the orders of all keys
+  std::int64_t lease_ms = 30'000;          // the longest lease; 0: its orders need none
+  std::int64_t restore_within_ms = 30'000; // after a loss; later an order stays cancelled
+  bool label_is_id = false;
+  std::int64_t created_ms = 0;
+  bool is_revoked = false;
+};
+
+/// None: not set. An instrument's own limits override those for any instrument, field by field, and zero is no limit.
+struct instrument_limits {
+  std::optional<base::decimal> amount{};   // of one order
+  std::optional<base::decimal> value{};    // of one order, in the quote currency
+  std::optional<base::decimal> collar{};   // percent from the mark price
+  std::optional<base::decimal> position{}; // long or short, if all open orders of one side trade
+};
+
+enum class halt_mode : std::uint8_t { halted, reduce_only };
+
+struct halt_rule {
+  halt_mode mode = halt_mode::halted;
+  bool keeps_orders = false; // else those that it would refuse are cancelled
+  std::string reason{};
+  std::int64_t at_ms = 0;
+};
+
+/// All that can change the rules. Alternatives are appended, never moved.
+namespace command {
+
+/// Changes the limits that it gives.
+struct set_limits {
+  std::string scope;
+  std::string instrument{}; // empty: any
+  instrument_limits limits{};
+  std::optional<std::uint32_t> rate{}; // orders and edits per second, over all instruments; 0: no limit
+  bool clears = false;                 // first drops the instrument's limits; without an instrument, all of the scope
+};
+
+/// A revoked key's name can be used again. Its limits, halt and positions stay.
+struct create_key {
+  strategy_key key;
+  set_limits limits{};
+};
+
+struct revoke_key {
+  std::string name;
+};
+
+struct halt {
+  std::string scope;
+  halt_rule rule{};
+};
+
+struct resume {
+  std::string scope;
+};
+
+/// The sending node times the lease of this session from now on, beside any other node that does.
+struct hold_lease {
+  std::string key;
+  std::string session;
+  std::int64_t timeout_ms = 0;
+  bool may_create = true;
+};
+
+/// The sending node has not heard from the strategy in time. The lease ends with its last holder.
+struct release_lease {
+  std::uint64_t number = 0;
+};
+
+using any = std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease>;
+
+} // namespace command
+
+} // namespace cafnode::risk

@@ -1,0 +1,101 @@
+#include "actors/session/gate/risk_check.hpp"
+
+#include "actors/orders/instrument_book.hpp"
+#include "actors/orders/kept_ledger.hpp"
+#include "actors/risk/risk_board.hpp"
+#include "actors/session/asked_again.hpp"
+#include "actors/session/tenure.hpp"
+
+namespace cafnode::session::gate {
+
+const std::string& risk_check::pool() const {
+  const auto& context = core_.context;
+  return context.outside.tenure ? context.outside.tenure->pool : context.config.name;
+}
+
+risk::checked_request risk_check::placing(const place_order& wanted) const {
+  return risk::placing(pool(), {wanted.id, terms_of(wanted), 0, 0, wanted.origin});
+}
+
+risk::checked_request risk_check::editing(const orders::intent& one, std::optional<base::decimal> amount,
+                                          std::optional<base::decimal> price) const {
+  return risk::editing(pool(), one, amount.value_or(one.amount), price.value_or(one.price));
+}
+
+risk::checked_request risk_check::restoring(const orders::intent& one) const {
+  return risk::restoring(pool(), one);
+}
+
+bool risk_check::add_evidence(const risk::rule_book& rules, risk::checked_request& request) const {
+  if (rules.limits().empty())
+    return false;
+  const auto& context = core_.context;
+  const auto now = core_.now();
+  const auto table = context.outside.instruments ? context.outside.instruments->table() : nullptr;
+  const auto* listed = table ? table->find(request.terms.instrument) : nullptr;
+  auto& evidence = request.evidence.emplace(
+      orders::command::risk_evidence{context.exchange.ms(now), {}, listed != nullptr && listed->is_inverse});
+  if (!risk::needs_mark(rules, request))
+    return false;
+  const auto read = context.outside.risk->marks().ask({context.config.exchange, request.terms.instrument}, now.steady);
+  evidence.mark = read.mark;
+  return read.is_coming;
+}
+
+risk_check::preview risk_check::look(risk::checked_request request) const {
+  const auto& outside = core_.context.outside;
+  if (!outside.risk)
+    return {};
+  const auto rules = outside.risk->rules();
+  if (auto refused = risk::check_rules(*rules, request)) {
+    const auto& origin = request.origin;
+    // Another node has seen the lease or the key in the log, and this one has not read that far.
+    const bool is_behind = outside.tenure && !origin.key.empty() &&
+                           (origin.lease > rules->last_lease() || !rules->keys().contains(origin.key));
+    return {std::move(refused), is_behind};
+  }
+  const bool is_coming = add_evidence(*rules, request);
+  const bool lacks_instruments = outside.instruments && !outside.instruments->table();
+  auto refused = risk::check_prices(*rules, request);
+  const bool may_wait = refused && (refused->reason == refusal_reason::stale_mark
+                                        ? is_coming
+                                        : refused->reason == refusal_reason::limit_value && lacks_instruments);
+  return {std::move(refused), may_wait};
+}
+
+risk_check::clearance risk_check::clear(risk::checked_request request) const {
+  const auto& context = core_.context;
+  const auto& board = context.outside.risk;
+  if (!board)
+    return {};
+  if (context.outside.tenure) {
+    add_evidence(*board->rules(), request);
+    return {{}, request.evidence};
+  }
+  auto lock = board->admit();
+  const auto rules = board->rules();
+  add_evidence(*rules, request);
+  const auto exposure = [&context](std::string_view key, std::string_view instrument) {
+    if (key.empty())
+      return context.orders->book().exposure_of(key, instrument);
+    orders::exposure sum;
+    for (const auto& each : context.orders->records().opened())
+      sum += each->read([&](const orders::ledger& book) { return book.exposure_of(key, instrument); });
+    return sum;
+  };
+  return {risk::check_all(*rules, request, exposure, board->own_rates()), {}, std::move(lock)};
+}
+
+std::chrono::milliseconds risk_check::restore_within(const orders::intent& one) const {
+  const auto& context = core_.context;
+  const auto rules = context.outside.risk && !one.origin.key.empty() ? context.outside.risk->rules() : nullptr;
+  const auto* key = rules ? rules->find_key(one.origin.key) : nullptr;
+  const auto usual = context.config.gate.restore_within;
+  return key != nullptr ? std::min(usual, std::chrono::milliseconds{key->restore_within_ms}) : usual;
+}
+
+order_outcome refusal_for(const risk::risk_refusal& why) {
+  return refusal_of(why.reason, why.text + ": nothing was sent");
+}
+
+} // namespace cafnode::session::gate

@@ -1,0 +1,54 @@
+#pragma once
+
+#include "actors/risk/order_check.hpp"
+#include "actors/session/gate/gate_core.hpp"
+
+#include <mutex>
+
+namespace cafnode::session::gate {
+
+/// Holds a gate's orders, edits and restores to the risk rules. For a node's own connection its word is final. In a
+/// pool it spares the log most refusals, and gives it the evidence for its own check.
+class risk_check {
+public:
+  /// How soon to look again at a request that waits.
+  static constexpr std::chrono::milliseconds retry_after{10};
+
+  struct preview {
+    risk::verdict refusal{};
+    bool may_wait = false; // a mark price or the strategy's lease is on its way to this node
+  };
+
+  struct clearance {
+    risk::verdict refusal{};
+    std::optional<orders::command::risk_evidence> evidence{}; // for the ledger's command
+    std::unique_lock<std::mutex> lock{};                      // to be held until the ledger has that command
+  };
+
+  explicit risk_check(const gate_core& core) : core_{core} {}
+
+  [[nodiscard]] risk::checked_request placing(const place_order& wanted) const;
+  /// What is not given stays as it is.
+  [[nodiscard]] risk::checked_request editing(const orders::intent& one, std::optional<base::decimal> amount,
+                                              std::optional<base::decimal> price) const;
+  [[nodiscard]] risk::checked_request restoring(const orders::intent& one) const;
+
+  /// Before any budget is taken. Counts nothing.
+  [[nodiscard]] preview look(risk::checked_request request) const;
+  /// Right before the request is written down.
+  [[nodiscard]] clearance clear(risk::checked_request request) const;
+
+  /// How long after a loss this order may be placed again.
+  [[nodiscard]] std::chrono::milliseconds restore_within(const orders::intent& one) const;
+
+private:
+  [[nodiscard]] const std::string& pool() const;
+  /// True: a mark price is missing and will soon be there.
+  bool add_evidence(const risk::rule_book& rules, risk::checked_request& request) const;
+
+  const gate_core& core_;
+};
+
+[[nodiscard]] order_outcome refusal_for(const risk::risk_refusal& why);
+
+} // namespace cafnode::session::gate
