@@ -26,7 +26,7 @@ public:
   checker(const positions& where, fault_sink& sink) : where_{&where}, sink_{&sink} {}
 
   void check(const node_config& config) {
-    for (auto faults : {check_control(config.control), check_pools(config)})
+    for (auto faults : {check_control(config.control), check_gateway(config.gateway), check_pools(config)})
       for (auto& fault : faults)
         add(fault.code, fault.path, std::move(fault.message), std::move(fault.hint));
     for (std::size_t i = 0; i < config.exchanges.size(); ++i)

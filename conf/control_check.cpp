@@ -33,4 +33,29 @@ std::vector<control_fault> check_control(const control_config& config) {
   return found;
 }
 
+std::vector<control_fault> check_gateway(const gateway_config& config) {
+  std::vector<control_fault> found;
+  if (config.address != "localhost" && (!is_address(config.address) || is_odd_address(config.address)))
+    found.push_back({fault_code::bad_value, "gateway.address",
+                     fmt::format("gateway.address {} is no IP address", config.address),
+                     "write one, as in 127.0.0.1; a name belongs in gateway.advertise"});
+  else if (config.address != "localhost" && !is_loopback_address(config.address) && config.tls_certificate.empty())
+    found.push_back(
+        {fault_code::insecure, "gateway.address",
+         fmt::format("gateway.address {} can be reached from other machines, which takes TLS", config.address),
+         "set gateway.tls.certificate and gateway.tls.key; or use 127.0.0.1 and a tunnel"});
+  if (config.tls_certificate.empty() != config.tls_key.empty())
+    found.push_back({fault_code::contradiction, config.tls_key.empty() ? "gateway.tls.certificate" : "gateway.tls.key",
+                     "gateway.tls needs a certificate and its key", "set both, or none"});
+  const auto colon = config.advertise.rfind(':');
+  const auto port = colon == std::string::npos ? std::string{} : config.advertise.substr(colon + 1);
+  const bool is_port = !port.empty() && port.size() <= 5 && port.find_first_not_of("0123456789") == std::string::npos &&
+                       std::stoi(port) <= 65535;
+  if (!config.advertise.empty() &&
+      (colon == 0 || !is_port || config.advertise.find_first_of("/ ") != std::string::npos))
+    found.push_back({fault_code::bad_value, "gateway.advertise", "gateway.advertise is no HOST:PORT",
+                     "write it without a scheme, as in tokyo-1.example.com:7610"});
+  return found;
+}
+
 } // namespace cafnode::conf

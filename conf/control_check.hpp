@@ -19,6 +19,9 @@ struct control_fault {
 /// Beyond loopback control needs TLS and a token. A name is judged when the node starts, by what it leads to.
 [[nodiscard]] std::vector<control_fault> check_control(const control_config& config);
 
+/// Beyond loopback the gateway needs TLS.
+[[nodiscard]] std::vector<control_fault> check_gateway(const gateway_config& config);
+
 /// Whether control may listen on an address beyond loopback.
 [[nodiscard]] bool is_guarded(const control_config& config) noexcept;
 

@@ -186,6 +186,21 @@ struct control_config {
   std::string trade_token;
 };
 
+/// Where strategies and existing bots connect.
+struct gateway_config {
+  static constexpr std::uint16_t usual_port = 7610;
+
+  bool enabled = true;
+  std::string address = "127.0.0.1";
+  std::uint16_t port = 0;  // 0: the usual port if it is free, else any
+  std::string advertise{}; // HOST:PORT for clients and other nodes; empty: address and port
+  std::string tls_certificate{};
+  std::string tls_key{};
+  std::string tls_ca_file{}; // for the gateways of other nodes; empty: the system's trust store
+  std::uint32_t sockets_max = 128;
+  bool raw_market_data = false;
+};
+
 /// How the node reaches the others of its cluster, and who it is there.
 struct cluster_config {
   std::string address = "127.0.0.1"; // to listen on, TCP and UDP
@@ -225,6 +240,7 @@ struct node_config {
   std::chrono::milliseconds drain_timeout{10'000};
   std::vector<exchange_config> exchanges;
   std::string location{}; // on the map; empty: by the region's name
+  gateway_config gateway{};
 };
 
 /// What a node runs on without a file: four connections to a simulator on this machine, credentials from the

@@ -16,6 +16,7 @@ cafnode_module(control PRECOMPILED caf
           dashboard/dashboard_source.hpp dashboard/node_meter.hpp dashboard/page_logins.hpp dashboard/route_reader.hpp
           dashboard/stream_client.hpp dashboard/view_poller.hpp dashboard/watched_view.hpp stream/state_table.hpp
           stream/subscription_hub.hpp dashboard/dashboard_inputs.hpp dashboard/json_access.hpp
+          strategies/rule_requests.hpp strategies/strategy_json.hpp
   SOURCES access.cpp api_fault.cpp body_fields.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp cluster/node_routes.cpp
           cluster/cluster_metrics.cpp cluster/member_event.cpp cluster/relay.cpp connection_routes.cpp
           cluster/log_routes.cpp cluster/master_routes.cpp cluster/placement_price.cpp cluster/role_event.cpp
@@ -38,6 +39,7 @@ cafnode_module(control PRECOMPILED caf
           dashboard/dashboard_source.cpp dashboard/node_meter.cpp dashboard/page_logins.cpp dashboard/route_reader.cpp
           dashboard/stream_client.cpp dashboard/view_poller.cpp dashboard/watched_view.cpp stream/state_table.cpp
           stream/subscription_hub.cpp dashboard/page_routes.cpp
+          strategies/rule_requests.cpp strategies/strategy_json.cpp strategies/strategy_routes.cpp
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json

@@ -64,6 +64,21 @@ std::string body_fields::text(std::string_view name, text_kind kind) {
   return wrong ? std::string{} : normalized(kind, text);
 }
 
+std::vector<std::string> body_fields::texts(std::string_view name, text_kind kind, std::size_t most) {
+  std::vector<std::string> out;
+  const boost::json::value* given = take(name);
+  if (given != nullptr && (!given->is_array() || given->get_array().size() > most))
+    fail(name, fmt::format("is not a list of at most {} strings", most));
+  else if (given != nullptr)
+    for (const auto& each : given->get_array()) {
+      const auto text = each.is_string() ? std::string_view{each.get_string()} : std::string_view{};
+      if (const auto wrong = text.empty() ? "is not a string with something in it" : why_not(kind, text))
+        fail(name, "has an entry that " + *wrong);
+      out.push_back(normalized(kind, text));
+    }
+  return out;
+}
+
 std::string body_fields::any_text(std::string_view name) {
   const boost::json::value* given = take(name);
   if (given != nullptr && given->is_string())

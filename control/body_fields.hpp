@@ -26,6 +26,9 @@ public:
   /// A string that must be there, not be empty, and be able to name such a thing.
   [[nodiscard]] std::string text(std::string_view name, text_kind kind);
 
+  /// A list of at most `most` such strings; empty when it is absent.
+  [[nodiscard]] std::vector<std::string> texts(std::string_view name, text_kind kind, std::size_t most);
+
   /// A string that must be there, whatever is in it.
   [[nodiscard]] std::string any_text(std::string_view name);
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/risk/rule_command.hpp"
 #include "actors/session/order_messages.hpp"
 #include "control/push/config_messages.hpp"
 #include "control/service/cancel_all.hpp"
@@ -7,6 +8,7 @@
 #include "runtime/cluster/master/log_watch.hpp"
 #include "runtime/cluster/members/member.hpp"
 #include "runtime/consensus/group/wish.hpp"
+#include "runtime/net/http_server.hpp"
 #include "supervisors/management.hpp"
 
 #include <chrono>
@@ -109,6 +111,11 @@ struct control_actions {
 
   /// Ends this process as a crash would, once the caller has had time to read its answer.
   std::function<void()> kill_node;
+
+  /// Changes keys, limits or halts.
+  std::function<void(risk::command::any, milliseconds deadline, completion<done>)> change_rules;
+  /// Has the gateway answer a request about itself or about market data; empty: the node has none.
+  net::http_handler ask_gateway;
 };
 
 } // namespace cafnode::control

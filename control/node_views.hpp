@@ -23,6 +23,10 @@ namespace cafnode::pool {
 class pool_board;
 }
 
+namespace cafnode::risk {
+class risk_board;
+} // namespace cafnode::risk
+
 namespace cafnode::faults {
 
 class fault_desk;
@@ -80,7 +84,9 @@ struct node_views {
   std::shared_ptr<const cluster::master_board> master = {};   // likewise
   std::shared_ptr<const pool::pool_board> pools = {};         // likewise
 
-  std::shared_ptr<dashboard_inputs> dashboard = {}; // null: no page, no places and no timers
+  std::shared_ptr<dashboard_inputs> dashboard = {};  // null: no page, no places and no timers
+  std::shared_ptr<const risk::risk_board> risk = {}; // null: there are no keys, limits or halts
+  std::string gateway_url = {};                      // "ws://127.0.0.1:7610"; empty: there is none
 };
 
 } // namespace cafnode::control

@@ -25,6 +25,8 @@ std::optional<std::uint64_t> parse_count(std::string_view written) {
 
 /// Why a new order cannot have this ID; empty: it can. Orders are found by their labels too, which have five dots.
 std::string_view why_no_id(std::string_view id) noexcept {
+  if (orders::is_keyed_id(id))
+    return "has an '@', which marks the orders of strategies: leave it out";
   if (std::count(id.begin(), id.end(), '.') == 5)
     return "has five dots, as the labels of orders have: use fewer or more";
   return !id.empty() && id.find_first_not_of("._-:") == std::string_view::npos ? "needs a letter or a digit" : "";

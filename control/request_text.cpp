@@ -50,6 +50,10 @@ bool is_line_of_text(std::string_view text) {
 } // namespace
 
 std::optional<std::string> why_not(text_kind kind, std::string_view text) {
+  // A strategy's order is ID@KEY.
+  if (const auto sign = text.find('@'); kind == text_kind::order_id && sign != std::string_view::npos &&
+                                        !why_not(text_kind::connection, text.substr(sign + 1)))
+    text = text.substr(0, sign);
   const rule& holds = rules[static_cast<std::size_t>(kind)];
   const auto is_allowed = [&holds](char letter) {
     return is_alphanumeric(letter) || holds.marks.find(letter) != std::string_view::npos;

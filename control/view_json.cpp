@@ -3,6 +3,7 @@
 #include "actors/orders/order_records.hpp"
 #include "control/orders/order_holders.hpp"
 #include "control/pools/pool_summary.hpp"
+#include "control/strategies/strategy_json.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
 #include "runtime/faults/fault_desk.hpp"
@@ -236,6 +237,7 @@ std::string status_json(const node_views& views) {
   write_totals(out, sum, deserted_orders(views));
   write_tree_counts(out, tree);
   write_dead_letters(out, views.dead_letters ? views.dead_letters() : process::dead_letter_report{});
+  write_halts(out, views);
   out.key("chaos").open_object().field("allowed", views.chaos != nullptr);
   out.field("faults", views.chaos ? views.chaos->count() : 0).close_object();
   if (views.cluster)

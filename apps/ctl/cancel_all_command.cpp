@@ -20,8 +20,9 @@ constexpr std::chrono::milliseconds round_max{2'000};
 
 std::string cancel_query(const cancel_filter& filter) {
   std::string query;
-  for (const auto& [name, word] : {std::pair{"pool", &filter.pool}, std::pair{"connection", &filter.connection},
-                                   std::pair{"instrument", &filter.instrument}, std::pair{"side", &filter.side}})
+  for (const auto& [name, word] :
+       {std::pair{"pool", &filter.pool}, std::pair{"connection", &filter.connection},
+        std::pair{"instrument", &filter.instrument}, std::pair{"side", &filter.side}, std::pair{"key", &filter.key}})
     if (!word->empty())
       query += fmt::format("&{}={}", name, percent_encoded(*word));
   return query;

@@ -38,6 +38,7 @@ struct line {
   tls_wish tls;
   value_wish of_log;
   std::string other_version;
+  std::string key;
   node_wish wish;
   std::function<exit_code(const line&)> command;
 };
@@ -66,6 +67,9 @@ void add_chaos(CLI::App& app, line& said);
 void add_orders(CLI::App& app, line& said);
 void add_fills(CLI::App& app, line& said);
 void add_positions(CLI::App& app, line& said);
+
+/// The commands about strategies, risk and market data.
+void add_strategies(CLI::App& app, line& said);
 
 /// The commands about the cluster.
 void add_nodes(CLI::App& app, line& said);

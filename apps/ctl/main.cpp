@@ -237,6 +237,7 @@ int run(int count, char** words) {
   add_orders(app, said);
   add_fills(app, said);
   add_positions(app, said);
+  add_strategies(app, said);
   add_nodes(app, said);
   add_pools(app, said);
   add_master(app, said);

@@ -29,6 +29,7 @@ struct order_filter {
 /// Which orders `cancel --all` means; an empty word filters nothing.
 struct cancel_filter {
   std::string pool, connection, instrument, side;
+  std::string key{};
 };
 
 struct fill_filter {

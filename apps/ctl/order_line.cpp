@@ -58,7 +58,8 @@ void add_label(CLI::App& command, line& said) {
 void add_cancel(CLI::App& orders, line& said) {
   const auto run = [](const line& with) {
     const auto& which = with.orders;
-    return which.all ? cancel_all_orders(with.chosen, {with.name, with.which.connection, which.instrument, which.side})
+    return which.all ? cancel_all_orders(with.chosen,
+                                         {with.name, with.which.connection, which.instrument, which.side, with.key})
                      : cancel_order(with.chosen, with.which);
   };
   CLI::App* cancel =
@@ -79,6 +80,7 @@ void add_cancel(CLI::App& orders, line& said) {
   cancel->add_option("--side", said.orders.side, "With --all: buy or sell")
       ->check(CLI::IsMember({"buy", "sell"}))
       ->needs(all);
+  cancel->add_option("--key", said.key, "With --all: of the strategy with this key")->check(check_text)->needs(all);
   cancel->parse_complete_callback([name, all] {
     if (name->count() == 0 && all->count() == 0)
       throw CLI::RequiredError{"ORDER or --all"};

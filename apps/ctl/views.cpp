@@ -1,5 +1,6 @@
 #include "apps/ctl/views.hpp"
 
+#include "apps/ctl/strategy_views.hpp"
 #include "runtime/terminal/table.hpp"
 
 #include <boost/json/array.hpp>
@@ -203,7 +204,7 @@ std::string status_text(const value& status, const value& connections, const loo
   if (const auto cluster = cluster_text(status); !cluster.empty())
     out += "cluster      " +
            tinted(cluster, alarm_if(count_at(status, "/cluster/up") < count_at(status, "/cluster/nodes")), how) + "\n";
-  out += dead_letters_text(status) + chaos_text(status, how);
+  out += halt_lines(status, how) + dead_letters_text(status) + chaos_text(status, how);
   return connections.is_null() ? out : out + "\n" + connection_rows(connections, how);
 }
 

@@ -42,6 +42,8 @@ constexpr std::array view_kinds{
     view_kind{"config_history", "/api/v1/config/history", "versions", {"version"}},
     view_kind{"config_version", "/api/v1/config/version"},
     view_kind{"config_diff", "/api/v1/config/diff"},
+    view_kind{"strategies", "/api/v1/strategies"},
+    view_kind{"gateway", "/api/v1/gateway"},
 };
 
 api_fault no_such_view(std::string_view name) {

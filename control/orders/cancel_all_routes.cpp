@@ -1,5 +1,6 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/name_distance.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "control/api_call.hpp"
 #include "control/json_writer.hpp"
 #include "control/orders/order_refusal.hpp"
@@ -18,10 +19,14 @@ reading<cancel_all_request> read_cancel_all(const api_call& call) {
   const auto pool = read_text(call.request, "pool", text_kind::connection);
   const auto connection = read_text(call.request, "connection", text_kind::connection);
   const auto instrument = read_text(call.request, "instrument", text_kind::instrument);
-  for (const auto* each : {&pool, &connection, &instrument})
+  const auto key = read_text(call.request, "key", text_kind::connection);
+  for (const auto* each : {&pool, &connection, &instrument, &key})
     if (!*each)
       return base::failure{each->fault()};
-  cancel_all_request wanted{pool.value(), connection.value(), {instrument.value()}};
+  cancel_all_request wanted{pool.value(), connection.value(), {instrument.value(), {}, key.value()}};
+  if (!key.value().empty() && !(call.views.risk && call.views.risk->rules()->keys().contains(key.value())))
+    return base::failure{api_fault{404, "not_found", "no key has the name " + key.value(),
+                                   "nothing was cancelled; cafctl key ls shows the names"}};
   const auto side = base::to_lower(call.request.query_value("side"));
   if (side == "buy" || side == "sell")
     wanted.filter.side = side == "buy" ? venues::side::buy : venues::side::sell;

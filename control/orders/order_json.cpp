@@ -169,6 +169,8 @@ void write_intent(json_writer& out, std::string_view connection, const intent& o
   const bool rest_is_refused = seen.state != latest.report.state && seen.state == venues::order_state::cancelled;
   out.field("waits_for", waits_for(one)).field("refusal", rest_is_refused ? latest.refusal : std::string{});
   out.field("note", one.note).field("placed_ms", one.placed_ms);
+  if (!one.origin.key.empty())
+    out.field("key", one.origin.key).field("strategy_label", one.origin.label);
   if (!whole)
     return;
   out.key("asked").open_object().field("amount", one.asked.amount.to_string());

@@ -143,7 +143,8 @@ void count_left(held_connection& row, const orders::ledger& book, const orders::
 void cancel_held_orders(process::process_base& self, const session::board& board, const cancel_all_request& wanted,
                         std::function<void(const held_orders&)> done) {
   const auto round = std::make_shared<gate_round>(wanted, std::move(done));
-  const bool is_account_wide = wanted.pool.empty() && wanted.connection.empty() && !wanted.filter.side;
+  const bool is_account_wide =
+      wanted.pool.empty() && wanted.connection.empty() && !wanted.filter.side && wanted.filter.key.empty();
   for (const auto& connection : board.all()) {
     if (!is_meant(*connection, wanted))
       continue;

@@ -10,10 +10,22 @@ namespace cafnode::control {
 assembled_node::assembled_node(caf::actor_system& system, node_parts parts) : system_{system} {
   const auto board = parts.sessions.board;
   const auto& config = parts.start.read.config;
+  if (!parts.sessions.risk)
+    parts.sessions.risk = std::make_shared<risk::risk_board>();
+  const auto risk = parts.sessions.risk;
+  const auto& clock = *parts.sessions.clock;
+  const auto own = std::make_shared<own_rules>(own_rules_inputs{
+      config.name, &clock, board, risk, parts.sessions.records, parts.pools != nullptr, std::move(parts.tell)});
+  if (parts.pools)
+    risk->on_change("own connections", [known = std::weak_ptr{own}] {
+      if (const auto rules = known.lock())
+        rules->follow();
+    });
   sessions_ = std::make_shared<session::depot>(std::move(parts.sessions));
   sessions_->want(session::wanted_of(config), 1);
-  orders_ = std::make_shared<order_service>(
-      system, service_inputs{config.name, board, std::move(parts.pools), std::move(parts.nodes)});
+  orders_ =
+      std::make_shared<order_service>(system, service_inputs{config.name, board, parts.pools, std::move(parts.nodes)});
+  strategies_ = std::make_shared<strategy_service>(own, orders_, risk, std::move(parts.pools), clock);
   parts.config.depot = sessions_;
   parts.config.board = board;
   config_ =

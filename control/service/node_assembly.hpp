@@ -3,6 +3,7 @@
 #include "actors/session/depot.hpp"
 #include "control/push/config_keeper.hpp"
 #include "control/service/order_service.hpp"
+#include "control/service/strategy_service.hpp"
 
 /// What every node is made of, on a real machine and in the simulation alike.
 namespace cafnode::control {
@@ -15,6 +16,7 @@ struct node_parts {
   process::home* config_home = nullptr;                  // where the configuration's process may wait for a disk
   std::shared_ptr<const pool::pool_board> pools{};       // null: the node is in no cluster
   std::shared_ptr<const cluster::cluster_board> nodes{}; // likewise
+  std::function<void(observe::event)> tell{};            // of keys, halts and leases outside a cluster; may be empty
 };
 
 /// The sessions of a node, the process that keeps its configuration, and its order service.
@@ -35,11 +37,14 @@ public:
 
   [[nodiscard]] const std::shared_ptr<order_service>& orders() const noexcept { return orders_; }
 
+  [[nodiscard]] const std::shared_ptr<strategy_service>& strategies() const noexcept { return strategies_; }
+
 private:
   caf::actor_system& system_;
   std::shared_ptr<session::depot> sessions_;
   caf::actor config_;
   std::shared_ptr<order_service> orders_;
+  std::shared_ptr<strategy_service> strategies_;
 };
 
 } // namespace cafnode::control

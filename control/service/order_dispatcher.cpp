@@ -232,6 +232,30 @@ void order_dispatcher::cancel_all(const cancel_all_request& wanted, base::time_p
                      base::result<cancel_all_report, action_failure> made) { answer->give(std::move(made)); });
 }
 
+void order_dispatcher::change_rules(const risk::command::any& what, base::time_point until,
+                                    const std::shared_ptr<answer_once<control::done>>& answer) {
+  const auto keeper = process::services_of(system()).names().whereis(pool::keeper_name);
+  if (!keeper)
+    return answer->fail(action_fault::unavailable, refusal_reason::not_live,
+                        "this node's part of the log does not run now; nothing was changed");
+  const auto left = std::max<base::duration>(until - now().steady, std::chrono::milliseconds{1});
+  const auto on_answer = [answer, open = hold_open()](const pool::pool_answer& said) {
+    if (said.what.outcome == session::outcome::done)
+      return answer->give(control::done{});
+    const auto fault = said.end == pool::request_end::answered  ? action_fault::refused
+                       : said.end == pool::request_end::unknown ? action_fault::timed_out
+                                                                : action_fault::unavailable;
+    answer->fail(fault, said.what.reason, said.what.text);
+  };
+  answer->begin();
+  process::ask(*this, keeper->holder, left,
+               pool::rule_request{what, until - std::min<base::duration>(left / 4, 2 * pool::pool_tick)}, on_answer,
+               [answer](const caf::error&) {
+                 answer->fail(action_fault::timed_out, refusal_reason::no_answer,
+                              "this node's part of the log did not answer");
+               });
+}
+
 std::shared_ptr<void> order_dispatcher::hold_open() {
   return open_;
 }

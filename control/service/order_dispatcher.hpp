@@ -44,6 +44,9 @@ public:
   void cancel_all(const cancel_all_request& wanted, base::time_point until,
                   std::shared_ptr<answer_once<cancel_all_report>> answer);
 
+  void change_rules(const risk::command::any& what, base::time_point until,
+                    const std::shared_ptr<answer_once<control::done>>& answer);
+
 protected:
   caf::behavior behave() override;
   void on_stop(const caf::error& reason) override;

@@ -19,7 +19,7 @@ order_service::order_service(caf::actor_system& system, service_inputs inputs)
     : system_{system},
       inputs_{std::make_shared<const service_inputs>(std::move(inputs))},
       running_{std::make_shared<running>()} {
-  if (inputs_->nodes) // other nodes look for it by its name
+  if (inputs_->nodes && inputs_->home == nullptr) // other nodes look for it by its name
     post([](order_dispatcher&) {});
 }
 
@@ -45,7 +45,7 @@ void order_service::post(std::function<void(order_dispatcher&)> work) {
         shared->dispatcher = nullptr;
     };
     guard.unlock();
-    auto made = process::try_spawn_process<order_dispatcher>(system_, nullptr, inputs_, is_closed, on_end);
+    auto made = process::try_spawn_process<order_dispatcher>(system_, inputs_->home, inputs_, is_closed, on_end);
     if (!made)
       return; // the request answers for itself
     dispatcher = std::move(made).value();
@@ -91,6 +91,12 @@ void order_service::cancel_all(cancel_all_request wanted, milliseconds deadline,
         answer = std::make_shared<answer_once<cancel_all_report>>(std::move(finish))](order_dispatcher& dispatcher) {
     dispatcher.cancel_all(wanted, until, answer);
   });
+}
+
+void order_service::change_rules(risk::command::any what, milliseconds deadline, completion<done> finish) {
+  const auto until = process::services_of(system_).timers().now().steady + deadline;
+  post([what = std::move(what), until, answer = std::make_shared<answer_once<done>>(std::move(finish))](
+           order_dispatcher& dispatcher) { dispatcher.change_rules(what, until, answer); });
 }
 
 void serve_orders(control_actions& actions, const std::shared_ptr<order_service>& service) {

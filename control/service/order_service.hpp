@@ -12,6 +12,10 @@ namespace cafnode::cluster {
 class cluster_board;
 } // namespace cafnode::cluster
 
+namespace cafnode::process {
+class home;
+} // namespace cafnode::process
+
 namespace cafnode::pool {
 class pool_board;
 } // namespace cafnode::pool
@@ -26,6 +30,7 @@ struct service_inputs {
   std::shared_ptr<const session::board> board;
   std::shared_ptr<const pool::pool_board> pools{};       // null: the node is in no cluster
   std::shared_ptr<const cluster::cluster_board> nodes{}; // likewise
+  process::home* home = nullptr;                         // where requests are routed; null: on CAF's threads
 };
 
 /// The one way in for orders of a node, for the control API and the simulation alike. It takes each request to the gate
@@ -50,6 +55,9 @@ public:
   void cancel(const std::string& target, session::cancel_order order, milliseconds deadline, on_outcome finish);
   /// Completes when no matching order is left, or shortly before the deadline with those that are.
   void cancel_all(cancel_all_request wanted, milliseconds deadline, completion<cancel_all_report> finish);
+
+  /// Changes keys, limits, halts or leases in the cluster's log. Completes when this node's risk board shows that.
+  void change_rules(risk::command::any what, milliseconds deadline, completion<done> finish);
 
   /// The node ends. Requests are still served, but no process stays behind to wait for them.
   void close();

@@ -18,7 +18,7 @@ bool subscription_hub::subscribe(client_id client, const std::string& name, std:
   if (found == clients_.end())
     return false;
   auto& feeds = found->second.feeds;
-  if (feeds.size() >= subscriptions_max && !feeds.contains(name))
+  if (feeds.size() >= subscriptions_max_ && !feeds.contains(name))
     return false;
   feeds[name] = std::move(from);
   wake();
@@ -42,6 +42,10 @@ std::function<void()> subscription_hub::waker() {
 
 void subscription_hub::pump() {
   is_woken_->store(false);
+  flush();
+}
+
+void subscription_hub::flush() {
   bool has_sent = false;
   for (auto& [id, client] : clients_)
     has_sent = serve(client) || has_sent;

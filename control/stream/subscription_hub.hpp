@@ -42,7 +42,9 @@ public:
   static constexpr std::size_t subscriptions_max = 96; // of one client
 
   /// `post` runs a function later on the control thread.
-  explicit subscription_hub(std::function<void(std::function<void()>)> post) : post_{std::move(post)} {}
+  explicit subscription_hub(std::function<void(std::function<void()>)> post,
+                            std::size_t subscriptions = subscriptions_max)
+      : post_{std::move(post)}, subscriptions_max_{subscriptions} {}
 
   /// The client stays until it is removed or its outlet has closed.
   [[nodiscard]] client_id add(std::shared_ptr<outlet> to);
@@ -54,6 +56,9 @@ public:
 
   /// Some feed may have news, or some outlet room.
   void wake() { waker()(); }
+
+  /// Serves every client at once, for a publisher on the hub's own thread. Not from inside a feed or an outlet.
+  void flush();
 
   /// The same as a function for any thread. It returns at once, and may outlive the hub.
   [[nodiscard]] std::function<void()> waker();
@@ -69,6 +74,7 @@ private:
   static bool serve(subscriber& client);
 
   std::function<void(std::function<void()>)> post_;
+  std::size_t subscriptions_max_;
   std::shared_ptr<std::atomic<bool>> is_woken_ = std::make_shared<std::atomic<bool>>(false);
   std::map<client_id, subscriber> clients_;
   client_id last_client_ = 0;

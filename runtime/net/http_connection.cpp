@@ -282,6 +282,7 @@ void http_connection::hand_over(const request_parser::value_type& request) {
   http_request passed;
   passed.method = std::string{view(request.method_string())};
   passed.path = std::move(target->path);
+  passed.target = std::string{view(request.target())};
   passed.query = std::move(target->query);
   for (const auto& field : request)
     if (field.name() == http::field::authorization)

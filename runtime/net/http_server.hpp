@@ -39,6 +39,7 @@ struct http_request {
   std::vector<base::secret> authorization; // each Authorization field; none of them is among the headers
   std::string body;
   http_origin origin = http_origin::tcp;
+  std::string target{}; // path and query as they came, for signatures
 
   [[nodiscard]] std::string_view query_value(std::string_view name) const noexcept; // empty when absent
   [[nodiscard]] std::string_view header(std::string_view name) const noexcept;      // empty when absent

@@ -136,10 +136,18 @@ private:
   }
 
   void start_write_deadline() {
-    write_deadline_.expires_after(upgrade_.write_timeout);
+    write_due_ = std::chrono::steady_clock::now() + upgrade_.write_timeout;
+    if (!std::exchange(is_watching_writes_, true))
+      watch_writes();
+  }
+
+  /// One timer serves many writes: setting one for each costs as much as the write.
+  void watch_writes() {
+    write_deadline_.expires_at(write_due_);
     write_deadline_.async_wait([self = shared_from_this()](const error_code& cancelled) {
-      if (!cancelled && self->write_deadline_.expiry() <= std::chrono::steady_clock::now())
-        self->drop();
+      self->is_watching_writes_ = !cancelled && !self->is_dropped_ && (self->closing_ || !self->queue_.empty());
+      if (self->is_watching_writes_)
+        self->write_due_ <= std::chrono::steady_clock::now() ? self->drop() : self->watch_writes();
     });
   }
 
@@ -152,7 +160,7 @@ private:
   void on_written(const error_code& error) {
     if (error || is_dropped_)
       return drop();
-    write_deadline_.expires_at(steady_timer::time_point::max());
+
     queued_bytes_ -= queue_.front().size();
     queue_.pop_front();
     if (!queue_.empty())
@@ -172,6 +180,8 @@ private:
   ws_upgrade upgrade_;
   std::function<void(ws_session*)> on_dropped_;
   steady_timer write_deadline_;
+  std::chrono::steady_clock::time_point write_due_{};
+  bool is_watching_writes_ = false;
   boost::beast::flat_buffer received_;
   std::deque<std::string> queue_; // the front is being written
   std::size_t queued_bytes_ = 0;

@@ -1,0 +1,181 @@
+#include "apps/ctl/strategy_commands.hpp"
+
+#include "apps/ctl/output.hpp"
+#include "apps/ctl/show.hpp"
+#include "apps/ctl/strategy_views.hpp"
+#include "runtime/base/spelling.hpp"
+#include "runtime/base/standard_output.hpp"
+
+#include <boost/json/serialize.hpp>
+#include <fmt/format.h>
+
+#include <cerrno>
+#include <cstring>
+#include <fcntl.h>
+#include <unistd.h>
+
+namespace cafnode::ctl {
+
+namespace {
+
+using boost::json::object;
+
+object scope_fields(const rule_scope& scope) {
+  if (scope.is_all)
+    return {{"all", true}};
+  return scope.key.empty() ? object{{"pool", scope.pool}} : object{{"key", scope.key}};
+}
+
+std::string scope_name(const rule_scope& scope) {
+  return scope.is_all        ? "all trading"
+         : scope.key.empty() ? "pool " + base::to_lower(scope.pool)
+                             : "key " + base::to_lower(scope.key);
+}
+
+void add_limit_fields(object& body, const limit_options& limits) {
+  const auto collar = std::string{
+      base::trim_blanks(limits.collar.substr(0, limits.collar.size() - (limits.collar.ends_with('%') ? 1 : 0)))};
+  for (const auto& [name, text] : {std::pair{"max_amount", limits.amount}, std::pair{"max_value", limits.value},
+                                   std::pair{"collar_percent", collar}, std::pair{"max_position", limits.position}})
+    if (!text.empty())
+      body[name] = base::equal_ignoring_case(text, "off") ? std::string{"0"} : text;
+  if (!limits.instrument.empty())
+    body["instrument"] = limits.instrument;
+  if (!limits.rate.empty())
+    body["max_rate"] = std::strtoll(limits.rate.c_str(), nullptr, 10);
+}
+
+exit_code tell_change(const options& chosen, const answer& said, const std::string& text) {
+  if (!said)
+    return fail(chosen, said.fault());
+  put(chosen.as_json ? json_line(said.value()) : text);
+  if (!chosen.as_json && !is_so(said.value(), "/durable"))
+    base::write_error("cafctl: this node has no state folder (--state), so a restart forgets this\n");
+  return exit_code::ok;
+}
+
+answer post_rule(const options& chosen, const std::string& target, const object& body) {
+  return client{chosen.where, chosen.timeout}.change("POST", target, boost::json::serialize(body));
+}
+
+object key_fields(const key_options& wanted) {
+  object body{{"name", wanted.name}, {"read_only", wanted.is_read_only}, {"label_is_id", wanted.label_is_id}};
+  body["pools"] = boost::json::array(wanted.pools.begin(), wanted.pools.end());
+  if (const auto lease = parse_span_or_off(wanted.lease))
+    body["lease_ms"] = lease->count();
+  if (const auto within = parse_span_or_off(wanted.restore_within))
+    body["restore_within_ms"] = within->count();
+  add_limit_fields(body, wanted.limits);
+  return body;
+}
+
+std::string market_query(const market_options& wanted) {
+  return "instrument=" + percent_encoded(wanted.instrument) +
+         (wanted.exchange.empty() ? "" : "&exchange=" + percent_encoded(wanted.exchange));
+}
+
+exit_code show_route(const options& chosen, const std::string& target, std::string (*text)(const value&, const look&)) {
+  return show_document(
+      chosen, [&target](const client& node) { return node.get(target); }, text);
+}
+
+} // namespace
+
+std::optional<std::chrono::milliseconds> parse_span_or_off(const std::string& text) {
+  return base::equal_ignoring_case(text, "off") || is_zero_span(text) ? std::chrono::milliseconds{0} : parse_span(text);
+}
+
+exit_code create_key(const options& chosen, const key_options& wanted) {
+  const auto& path = wanted.secret_file;
+  const int file = path.empty() ? -1 : ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
+  if (!path.empty() && file < 0)
+    return fail(chosen,
+                {exit_code::failed, "bad_file", fmt::format("{} cannot be made: {}", path, std::strerror(errno)),
+                 "no key was made; name a file that is not there yet"});
+  auto made = post_rule(chosen, "/api/v1/keys", key_fields(wanted));
+  const auto secret = made ? text_at(made.value(), "/secret") + "\n" : std::string{};
+  const bool is_saved =
+      made && file >= 0 && ::write(file, secret.data(), secret.size()) == std::ssize(secret) && ::fsync(file) == 0;
+  if (file >= 0)
+    ::close(file);
+  if (file >= 0 && !is_saved)
+    ::unlink(path.c_str());
+  if (made && file >= 0 && !is_saved)
+    return fail(chosen,
+                {exit_code::failed, "bad_file", "the key was made, but its secret could not be written to " + path,
+                 "revoke the key, and create it again"});
+  if (is_saved) {
+    made.value().as_object().erase("secret");
+    made.value().as_object()["secret_file"] = path;
+  }
+  return tell_change(chosen, made, made ? new_key_text(made.value()) : std::string{});
+}
+
+exit_code list_keys(const options& chosen) {
+  return show_route(chosen, "/api/v1/strategies", keys_text);
+}
+
+exit_code revoke_key(const options& chosen, const std::string& name) {
+  const auto said = client{chosen.where, chosen.timeout}.change("DELETE", "/api/v1/keys/" + percent_encoded(name));
+  return tell_change(chosen, said,
+                     fmt::format("key {} is revoked, and its orders are being cancelled\n", base::to_lower(name)));
+}
+
+exit_code change_limits(const options& chosen, const rule_scope& scope, const limit_options& limits, bool clears) {
+  auto body = scope_fields(scope);
+  body["clear"] = clears;
+  add_limit_fields(body, limits);
+  return tell_change(chosen, post_rule(chosen, "/api/v1/limits", body),
+                     fmt::format("the limits of {} are {}; `cafctl limit ls` shows them\n", scope_name(scope),
+                                 clears ? "cleared" : "set"));
+}
+
+exit_code list_limits(const options& chosen) {
+  return show_route(chosen, "/api/v1/strategies", limits_text);
+}
+
+exit_code halt_trading(const options& chosen, const halt_options& wanted) {
+  auto body = scope_fields(wanted.scope);
+  body["reduce_only"] = wanted.is_reduce_only;
+  body["keep_orders"] = wanted.keeps_orders;
+  if (!wanted.reason.empty())
+    body["reason"] = wanted.reason;
+  auto said = post_rule(chosen, "/api/v1/halt", body);
+  if (!said && (said.fault().code == exit_code::timed_out || said.fault().code == exit_code::conflict)) {
+    auto fault = said.fault();
+    fault.hint = "`cafctl order cancel --all` needs no master";
+    return fail(chosen, fault);
+  }
+  const auto* orders = wanted.keeps_orders     ? "resting orders stay"
+                       : wanted.is_reduce_only ? "its other orders are being cancelled"
+                                               : "its orders are being cancelled";
+  return tell_change(chosen, said,
+                     fmt::format("{} is {}; {}\n", scope_name(wanted.scope),
+                                 wanted.is_reduce_only ? "reduce-only" : "halted", orders));
+}
+
+exit_code resume_trading(const options& chosen, const rule_scope& scope) {
+  const auto said = post_rule(chosen, "/api/v1/resume", scope_fields(scope));
+  if (!said)
+    return fail(chosen, said.fault());
+  const auto others = halt_lines(said.value(), chosen.how);
+  return tell_change(chosen, said,
+                     fmt::format("{} {}\n{}{}", scope_name(scope),
+                                 is_so(said.value(), "/was_halted") ? "is resumed" : "had no halt of its own",
+                                 others.empty() ? "" : "still in force:\n", others));
+}
+
+exit_code show_ticker(const options& chosen, const market_options& wanted) {
+  return show_route(chosen, "/api/v1/market/ticker?" + market_query(wanted), ticker_text);
+}
+
+exit_code show_book(const options& chosen, const market_options& wanted) {
+  return show_route(chosen, fmt::format("/api/v1/market/book?depth={}&{}", wanted.depth, market_query(wanted)),
+                    book_text);
+}
+
+exit_code show_gateway(const options& chosen) {
+  return show_route(chosen, "/api/v1/gateway", gateway_text);
+}
+
+} // namespace cafnode::ctl

@@ -1,0 +1,66 @@
+#pragma once
+
+#include "apps/ctl/commands.hpp"
+
+#include <string>
+#include <vector>
+
+namespace cafnode::ctl {
+
+/// Whose orders are meant; exactly one is set.
+struct rule_scope {
+  std::string key;
+  std::string pool;
+  bool is_all = false;
+};
+
+/// As they were typed; empty: not given.
+struct limit_options {
+  std::string instrument;
+  std::string amount;
+  std::string value;
+  std::string collar;
+  std::string position;
+  std::string rate;
+};
+
+struct key_options {
+  std::string name;
+  std::vector<std::string> pools;
+  bool is_read_only = false;
+  bool label_is_id = false;
+  std::string lease;
+  std::string restore_within;
+  std::string secret_file;
+  limit_options limits;
+};
+
+struct halt_options {
+  rule_scope scope;
+  bool is_reduce_only = false;
+  bool keeps_orders = false;
+  std::string reason;
+};
+
+struct market_options {
+  std::string instrument;
+  std::string exchange;
+  std::uint32_t depth = 10;
+};
+
+/// "off", "0", or a time as parse_span reads it; none: it is neither.
+[[nodiscard]] std::optional<std::chrono::milliseconds> parse_span_or_off(const std::string& text);
+
+[[nodiscard]] exit_code create_key(const options& chosen, const key_options& wanted);
+[[nodiscard]] exit_code list_keys(const options& chosen);
+[[nodiscard]] exit_code revoke_key(const options& chosen, const std::string& name);
+[[nodiscard]] exit_code change_limits(const options& chosen, const rule_scope& scope, const limit_options& limits,
+                                      bool clears);
+[[nodiscard]] exit_code list_limits(const options& chosen);
+[[nodiscard]] exit_code halt_trading(const options& chosen, const halt_options& wanted);
+[[nodiscard]] exit_code resume_trading(const options& chosen, const rule_scope& scope);
+[[nodiscard]] exit_code show_ticker(const options& chosen, const market_options& wanted);
+[[nodiscard]] exit_code show_book(const options& chosen, const market_options& wanted);
+[[nodiscard]] exit_code show_gateway(const options& chosen);
+
+} // namespace cafnode::ctl

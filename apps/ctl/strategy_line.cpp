@@ -1,0 +1,148 @@
+#include "apps/ctl/line.hpp"
+#include "apps/ctl/strategy_commands.hpp"
+#include "runtime/base/spelling.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <memory>
+
+namespace cafnode::ctl {
+
+namespace {
+
+std::string check_span_or_off(const std::string& text) {
+  return parse_span_or_off(text) ? "" : "not a time such as 500ms, 5s or 2m, and not `off`";
+}
+
+std::string check_rate(const std::string& text) {
+  return base::equal_ignoring_case(text, "off") || check_sequence(text).empty() ? ""
+                                                                                : "not a whole number, and not `off`";
+}
+
+void add_limit_options(CLI::App& command, limit_options& limits) {
+  command
+      .add_option("--instrument", limits.instrument,
+                  "The limits are for this instrument; without it, for each one that has none of its own")
+      ->check(check_text);
+  command.add_option("--max-amount", limits.amount, "Of one order, in the instrument's unit")->check(check_text);
+  command.add_option("--max-value", limits.value, "Of one order, in the quote currency")->check(check_text);
+  command.add_option("--collar", limits.collar, "How many percent a price may be from the mark price")
+      ->check(check_text);
+  command.add_option("--max-position", limits.position, "Long or short, if all open orders of one side trade")
+      ->check(check_text);
+  command.add_option("--max-rate", limits.rate, "Orders and edits per second, over all instruments")->check(check_rate);
+}
+
+void add_scope_options(CLI::App& command, rule_scope& scope, bool allows_all) {
+  auto* whose = command.add_option_group("whose orders", "Exactly one of");
+  whose->add_option("--key", scope.key, "Those of a strategy")->check(check_text);
+  whose->add_option("--pool", scope.pool, "All of a pool, or of a node's own connection")->check(check_text);
+  if (allows_all)
+    whose->add_flag("--all", scope.is_all, "All orders on all nodes");
+  whose->require_option(1);
+}
+
+void add_keys(CLI::App& app, line& said) {
+  const auto wanted = std::make_shared<key_options>();
+  auto* keys = add_group(app, "key", "The keys with which strategies log in, good on all nodes");
+  auto* create = add(
+      *keys, "create", "Make a key, and show its secret once",
+      [wanted](const line& with) { return create_key(with.chosen, *wanted); }, said);
+  create->add_option("KEY", wanted->name, "Its name: letters, digits and '-'")->required()->check(check_text);
+  create
+      ->add_option(
+          "--pool", wanted->pools,
+          "A pool that it may trade in, or a single node's connection; all unless given; the first is its default")
+      ->delimiter(',')
+      ->allow_extra_args(false);
+  create->add_flag("--read-only", wanted->is_read_only, "It may not trade, and sees the orders of all keys");
+  create
+      ->add_option("--lease", wanted->lease,
+                   "The longest silence before its orders are cancelled: 30s unless given, or `off`")
+      ->check(check_span_or_off);
+  create
+      ->add_option("--restore-within", wanted->restore_within,
+                   "A lost order is placed again only within this time: 30s unless given")
+      ->check(check_span_or_off);
+  create->add_flag("--label-is-id", wanted->label_is_id, "In Deribit's API, equal labels are the same order");
+  create
+      ->add_option("--secret-file", wanted->secret_file,
+                   "Write the secret to this new private file, and do not show it")
+      ->check(check_text);
+  add_limit_options(*create, wanted->limits);
+
+  add_watch(*add(
+                *keys, "ls", "All keys, and where their strategies are",
+                [](const line& with) { return list_keys(with.chosen); }, said),
+            said);
+  auto* revoke = add(
+      *keys, "revoke", "End a key: its sockets are closed, and its orders cancelled",
+      [](const line& with) { return revoke_key(with.chosen, with.key); }, said);
+  revoke->add_option("KEY", said.key, "Its name")->required()->check(check_text);
+}
+
+void add_limits(CLI::App& app, line& said) {
+  const auto wanted = std::make_shared<std::pair<rule_scope, limit_options>>();
+  auto* limits = add_group(app, "limit", "What the orders of a key or a pool are held to");
+  add_watch(*add(
+                *limits, "ls", "All limits, and how much of them is used",
+                [](const line& with) { return list_limits(with.chosen); }, said),
+            said);
+  auto* set = add(
+      *limits, "set", "Change the limits that are given; `off` lifts one",
+      [wanted](const line& with) { return change_limits(with.chosen, wanted->first, wanted->second, false); }, said);
+  add_scope_options(*set, wanted->first, false);
+  add_limit_options(*set, wanted->second);
+  auto* clear = add(
+      *limits, "clear", "Drop all limits of a key or a pool",
+      [wanted](const line& with) { return change_limits(with.chosen, wanted->first, wanted->second, true); }, said);
+  add_scope_options(*clear, wanted->first, false);
+  clear->add_option("--instrument", wanted->second.instrument, "Only those of this instrument")->check(check_text);
+}
+
+void add_halts(CLI::App& app, line& said) {
+  const auto wanted = std::make_shared<halt_options>();
+  auto* halt = add(
+      app, "halt", "Stop new orders and edits, and cancel what rests, until `resume`",
+      [wanted](const line& with) { return halt_trading(with.chosen, *wanted); }, said);
+  add_scope_options(*halt, wanted->scope, true);
+  halt->add_flag("--reduce-only", wanted->is_reduce_only, "Reduce-only orders still pass");
+  halt->add_flag("--keep-orders", wanted->keeps_orders, "Cancel nothing");
+  halt->add_option("--reason", wanted->reason, "Shown to whoever is refused")->check(check_text);
+  auto* resume = add(
+      app, "resume", "Lift a halt", [wanted](const line& with) { return resume_trading(with.chosen, wanted->scope); },
+      said);
+  add_scope_options(*resume, wanted->scope, true);
+}
+
+void add_market(CLI::App& app, line& said) {
+  const auto wanted = std::make_shared<market_options>();
+  auto* market = add_group(app, "market", "Market data, as strategies get it from this node");
+  auto* ticker = add(
+      *market, "ticker", "Best prices, last, mark and index",
+      [wanted](const line& with) { return show_ticker(with.chosen, *wanted); }, said);
+  auto* book = add(
+      *market, "book", "The best levels of the order book",
+      [wanted](const line& with) { return show_book(with.chosen, *wanted); }, said);
+  book->add_option("--depth", wanted->depth, "Levels on each side")->check(CLI::Range(1, 1'000))->capture_default_str();
+  for (auto* each : {ticker, book}) {
+    each->add_option("INSTRUMENT", wanted->instrument, "For example BTC-PERPETUAL")->required()->check(check_text);
+    each->add_option("--exchange", wanted->exchange, "Needed if the node has several")->check(check_text);
+    add_watch(*each, said);
+  }
+  add_watch(*add(
+                app, "gateway", "Where strategies connect to this node, and its market data",
+                [](const line& with) { return show_gateway(with.chosen); }, said),
+            said);
+}
+
+} // namespace
+
+void add_strategies(CLI::App& app, line& said) {
+  add_keys(app, said);
+  add_limits(app, said);
+  add_halts(app, said);
+  add_market(app, said);
+}
+
+} // namespace cafnode::ctl

@@ -1,0 +1,154 @@
+#include "control/service/own_rules.hpp"
+
+#include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/order_stream.hpp"
+#include "actors/risk/order_check.hpp"
+#include "actors/risk/rule_codec.hpp"
+#include "actors/session/messages.hpp"
+#include "control/service/held_orders.hpp"
+#include "runtime/process/tell.hpp"
+
+#include <stdexcept>
+
+namespace cafnode::control {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr auto lease_tick = 50ms;
+constexpr auto idle_tick = 400ms; // less than the shortest lease
+constexpr auto sweep_every = 1s;  // for connections that were added with old orders
+
+std::string note_name(bool is_clustered) {
+  return is_clustered ? "risk halts" : "risk rules";
+}
+
+bool is_about_leases(const risk::command::any& what) {
+  return std::holds_alternative<risk::command::hold_lease>(what) ||
+         std::holds_alternative<risk::command::release_lease>(what);
+}
+
+} // namespace
+
+own_rules::own_rules(own_rules_inputs inputs) : inputs_{std::move(inputs)} {
+  const auto& records = inputs_.records;
+  stored_ = records ? records->note(note_name(inputs_.is_clustered)) : std::string{};
+  if (!stored_.empty()) {
+    auto read = risk::read_rules(stored_);
+    if (!read)
+      throw std::runtime_error{"the state folder has risk rules that a later version wrote: run that version here"};
+    rules_ = std::move(*read);
+  }
+  if (!inputs_.is_clustered && records) {
+    const auto stream = std::make_shared<orders::order_stream>();
+    stream->use_id(static_cast<std::uint64_t>(base::to_unix_ms(inputs_.clock->now().wall)));
+    records->publish_to(stream);
+    inputs_.risk->publish(stream);
+  }
+  if (!inputs_.is_clustered && rules_.version() != 0) {
+    rules_.restart();
+    store(risk::written(rules_));
+  }
+  inputs_.risk->publish(rules_);
+}
+
+void own_rules::store(std::string bytes) {
+  if (bytes == stored_ || !inputs_.records)
+    return;
+  stored_ = bytes;
+  inputs_.records->write_note(note_name(inputs_.is_clustered), std::move(bytes));
+}
+
+risk::rule_result own_rules::apply(const risk::command::any& what) {
+  auto result = rules_.apply(what, inputs_.node);
+  if (!result.refusal.empty())
+    return result;
+  if (!is_about_leases(what)) // none outlives the process
+    store(risk::written(rules_));
+  if (const auto stream = inputs_.risk->stream(); stream && std::holds_alternative<risk::command::create_key>(what))
+    stream->keep_keys([this](const std::string& key) { return rules_.keys().contains(key); });
+  inputs_.risk->publish(rules_);
+  const auto count = result.news.empty() ? 0 : cancel_forbidden();
+  for (const auto& each : result.news)
+    if (inputs_.tell)
+      inputs_.tell({0,
+                    inputs_.clock->now(),
+                    std::string{each.kind},
+                    each.subject,
+                    each.cause,
+                    {},
+                    {observe::kv("orders_cancelled", count)}});
+  return result;
+}
+
+void own_rules::change(const risk::command::any& what, const completion<done>& finish) {
+  std::unique_lock guard{mutex_};
+  auto result = apply(what);
+  guard.unlock();
+  const auto& records = inputs_.records;
+  if (!result.refusal.empty())
+    return finish(base::failure{action_failure{action_fault::refused, std::move(result.refusal)}});
+  if (!records || is_about_leases(what))
+    return finish(done{});
+  if (const auto trouble = records->trouble(); !trouble.empty())
+    return finish(base::failure{action_failure{action_fault::timed_out,
+                                               "the change holds now, but a restart may undo it: " + trouble,
+                                               {},
+                                               session::refusal_reason::not_durable}});
+  records->when_synced(records->sync_notes(), [finish] { finish(done{}); });
+}
+
+void own_rules::follow() {
+  const std::lock_guard guard{mutex_};
+  const auto halts = inputs_.risk->rules()->only_halts();
+  if (auto bytes = risk::written(halts); bytes != stored_ && (halts.version() != 0 || !stored_.empty())) {
+    store(std::move(bytes));
+    stored_ = risk::written(halts);
+    cancel_forbidden();
+    if (inputs_.records)
+      static_cast<void>(inputs_.records->sync_notes());
+  }
+}
+
+base::duration own_rules::tick() {
+  const std::lock_guard guard{mutex_};
+  const auto now = inputs_.clock->now().steady;
+  if (!inputs_.is_clustered)
+    for (const auto& each : inputs_.risk->leases().due(rules_, inputs_.node, now))
+      static_cast<void>(apply(each));
+  if (now >= sweep_due_) {
+    sweep_due_ = now + sweep_every;
+    cancel_forbidden();
+  }
+  return rules_.leases().empty() ? idle_tick : lease_tick;
+}
+
+std::size_t own_rules::cancel_forbidden() {
+  const auto rules = inputs_.risk->rules();
+  if (rules->halts().empty() && (inputs_.is_clustered || rules->keys().empty()))
+    return 0;
+  std::size_t count = 0;
+  for (const auto& connection : inputs_.board->all()) {
+    const auto ledger = is_of_pool(*connection) ? nullptr : connection->orders();
+    if (!ledger)
+      continue;
+    std::vector<std::pair<std::string, std::string>> cancels; // labels and notes
+    ledger->read([&](const orders::ledger& book) {
+      for (auto& each : risk::forbidden_orders(*inputs_.risk->rules(), connection->name(), book))
+        cancels.emplace_back(book.live().at(each.intent).latest().report.label, std::move(each.note));
+    });
+    const auto gate = connection->gate();
+    // Without a gate nobody takes them in, and each sweep would write them again. The next gate restores none of them.
+    if (cancels.empty() || !gate)
+      continue;
+    for (const auto& [label, note] : cancels)
+      ledger->cancel_later(
+          label, [] {}, note);
+    process::tell_anonymous(gate, session::cancels_written{});
+    count += cancels.size();
+  }
+  return count;
+}
+
+} // namespace cafnode::control

@@ -1,0 +1,66 @@
+#include "control/service/strategy_service.hpp"
+
+#include "actors/pool/pool_board.hpp"
+
+namespace cafnode::control {
+
+namespace {
+
+/// Time for a strategy to reach another node before the master gives this one up.
+constexpr std::chrono::milliseconds failover_margin{500};
+
+} // namespace
+
+strategy_service::strategy_service(std::shared_ptr<own_rules> own, std::shared_ptr<order_service> orders,
+                                   std::shared_ptr<risk::risk_board> risk,
+                                   std::shared_ptr<const pool::pool_board> pools, const base::clock_source& clock)
+    : own_{std::move(own)},
+      orders_{std::move(orders)},
+      risk_{std::move(risk)},
+      pools_{std::move(pools)},
+      clock_{clock} {}
+
+void strategy_service::change(risk::command::any what, milliseconds deadline, completion<done> finish) {
+  if (pools_)
+    orders_->change_rules(std::move(what), deadline, std::move(finish));
+  else
+    own_->change(what, finish);
+}
+
+void strategy_service::hold(const std::string& key, const std::string& session, milliseconds timeout,
+                            milliseconds deadline, completion<std::uint64_t> finish) {
+  risk_->leases().start(key, session, timeout, clock_.now().steady);
+  const auto on_held = [risk = risk_, clock = &clock_, key, session, timeout,
+                        finish = std::move(finish)](const base::result<done, action_failure>& held) {
+    if (!held)
+      return finish(base::failure{held.fault()});
+    const auto rules = risk->rules();
+    const auto* lease = rules->find_lease(key, session);
+    if (lease == nullptr)
+      return finish(base::failure{action_failure{
+          action_fault::unavailable, "the lease has ended already", {}, session::refusal_reason::lease_ended}});
+    risk->leases().start(key, session, timeout, clock->now().steady);
+    finish(lease->number);
+  };
+  change(risk::command::hold_lease{key, session, timeout.count()}, deadline, on_held);
+}
+
+std::uint64_t strategy_service::renew(const std::string& key, const std::string& session) {
+  const auto rules = risk_->rules();
+  const auto* lease = rules->find_lease(key, session);
+  return lease != nullptr && risk_->leases().renew(key, session, clock_.now().steady) ? lease->number : 0;
+}
+
+void strategy_service::release(const std::string& key, const std::string& session) {
+  risk_->leases().stop(key, session);
+  if (!pools_)
+    own_->tick();
+}
+
+bool strategy_service::is_current() const {
+  return !pools_ || pools_->read([this](const pool::pool_picture& picture) {
+    return picture.has_caught_up && clock_.now().steady + failover_margin < picture.lease_until;
+  });
+}
+
+} // namespace cafnode::control

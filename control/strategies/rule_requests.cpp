@@ -1,0 +1,113 @@
+#include "control/strategies/rule_requests.hpp"
+
+#include "control/body_fields.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::control {
+
+namespace {
+
+constexpr std::size_t key_name_max = 24;
+constexpr std::size_t key_pools_max = 32;
+constexpr std::size_t halt_reason_max = 200;
+constexpr std::uint64_t rate_max = 1'000'000;
+
+template<class Value>
+reading<Value> checked_value(body_fields& fields, Value value) {
+  if (auto fault = fields.finish())
+    return base::failure{std::move(*fault)};
+  return value;
+}
+
+std::string read_scope(body_fields& fields, bool allows_all) {
+  std::vector<std::string> scopes;
+  if (fields.may_have("key"))
+    scopes.push_back(risk::key_scope(fields.text("key", text_kind::connection)));
+  if (fields.may_have("pool"))
+    scopes.push_back(risk::pool_scope(fields.text("pool", text_kind::connection)));
+  if (allows_all && fields.flag("all"))
+    scopes.emplace_back(risk::all_scope);
+  return scopes.size() == 1 ? scopes.front() : std::string{};
+}
+
+std::optional<base::decimal> read_limit(body_fields& fields, std::string_view name) {
+  if (!fields.may_have(name))
+    return std::nullopt;
+  const auto limit = fields.price(name);
+  if (limit < base::decimal{})
+    fields.forbid(name, "is below zero: a limit holds for both sides, and 0 lifts it");
+  return limit;
+}
+
+/// Gives whether any limit is there.
+bool read_limit_fields(body_fields& fields, risk::command::set_limits& to) {
+  if (fields.may_have("instrument"))
+    to.instrument = fields.text("instrument", text_kind::instrument);
+  to.limits = {read_limit(fields, "max_amount"), read_limit(fields, "max_value"), read_limit(fields, "collar_percent"),
+               read_limit(fields, "max_position")};
+  if (fields.may_have("max_rate"))
+    to.rate = static_cast<std::uint32_t>(fields.count("max_rate", 0, rate_max));
+  return to.limits.amount || to.limits.value || to.limits.collar || to.limits.position || to.rate;
+}
+
+template<class Command>
+reading<Command> with_scope(body_fields& fields, Command command, std::string_view choices) {
+  auto read = checked_value(fields, std::move(command));
+  if (read && read.value().scope.empty())
+    return base::failure{bad_request(fmt::format("give exactly one of {}", choices))};
+  return read;
+}
+
+} // namespace
+
+reading<risk::command::create_key> read_new_key(std::string_view body) {
+  body_fields fields{body};
+  risk::command::create_key wanted;
+  auto& key = wanted.key;
+  key.name = fields.text("name", text_kind::connection);
+  if (key.name.size() > key_name_max || (!key.name.empty() && key.name.front() < 'a'))
+    fields.forbid("name", fmt::format("has to begin with a letter, and has at most {} characters", key_name_max));
+  key.pools = fields.texts("pools", text_kind::connection, key_pools_max);
+  key.may_trade = !fields.flag("read_only");
+  key.label_is_id = fields.flag("label_is_id");
+  key.lease_ms =
+      static_cast<std::int64_t>(fields.count("lease_ms", static_cast<std::uint64_t>(key.lease_ms), lease_max_ms));
+  if (key.lease_ms != 0 && key.lease_ms < lease_min_ms)
+    fields.forbid("lease_ms", fmt::format("is less than {}; 0 turns the lease off", lease_min_ms));
+  key.restore_within_ms = static_cast<std::int64_t>(
+      fields.count("restore_within_ms", static_cast<std::uint64_t>(key.restore_within_ms), lease_max_ms));
+  read_limit_fields(fields, wanted.limits);
+  return checked_value(fields, std::move(wanted));
+}
+
+reading<risk::command::set_limits> read_limits(std::string_view body) {
+  body_fields fields{body};
+  risk::command::set_limits wanted{read_scope(fields, false)};
+  wanted.clears = fields.flag("clear");
+  const bool changes = read_limit_fields(fields, wanted) || wanted.clears;
+  auto read = with_scope(fields, std::move(wanted), "key and pool");
+  if (read && !changes)
+    return base::failure{
+        bad_request("no limit is given", "there are max_amount, max_value, collar_percent, max_position and max_rate")};
+  return read;
+}
+
+reading<risk::command::halt> read_halt(std::string_view body) {
+  body_fields fields{body};
+  risk::command::halt wanted{read_scope(fields, true)};
+  wanted.rule.mode = fields.flag("reduce_only") ? risk::halt_mode::reduce_only : risk::halt_mode::halted;
+  wanted.rule.keeps_orders = fields.flag("keep_orders");
+  if (fields.may_have("reason"))
+    wanted.rule.reason = fields.text("reason", text_kind::path);
+  if (wanted.rule.reason.size() > halt_reason_max) // a long reason must not stand in the way of a halt
+    wanted.rule.reason = shown(wanted.rule.reason);
+  return with_scope(fields, std::move(wanted), "key, pool and all");
+}
+
+reading<risk::command::resume> read_resume(std::string_view body) {
+  body_fields fields{body};
+  return with_scope(fields, risk::command::resume{read_scope(fields, true)}, "key, pool and all");
+}
+
+} // namespace cafnode::control

@@ -1,0 +1,22 @@
+#pragma once
+
+#include "actors/risk/rule_command.hpp"
+#include "control/request_reader.hpp"
+
+#include <string_view>
+
+namespace cafnode::control {
+
+// The bodies of requests that change keys, limits and halts. Pure.
+
+inline constexpr std::int64_t lease_min_ms = 500;
+inline constexpr std::int64_t lease_max_ms = 86'400'000;
+
+/// Without its secret and its time.
+[[nodiscard]] reading<risk::command::create_key> read_new_key(std::string_view body);
+[[nodiscard]] reading<risk::command::set_limits> read_limits(std::string_view body);
+/// Without its time.
+[[nodiscard]] reading<risk::command::halt> read_halt(std::string_view body);
+[[nodiscard]] reading<risk::command::resume> read_resume(std::string_view body);
+
+} // namespace cafnode::control

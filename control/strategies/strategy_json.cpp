@@ -1,0 +1,138 @@
+#include "control/strategies/strategy_json.hpp"
+
+#include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/order_records.hpp"
+#include "actors/orders/order_stream.hpp"
+#include "actors/risk/risk_board.hpp"
+#include "control/orders/order_holders.hpp"
+
+#include <map>
+
+namespace cafnode::control {
+
+namespace {
+
+using usage_by_scope = std::map<std::string, orders::exposures, std::less<>>;
+
+usage_by_scope usage_of(const node_views& views, const risk::rule_book& rules) {
+  usage_by_scope usage;
+  for (const auto& holder : order_holders(views)) {
+    if (!holder.orders)
+      continue;
+    const auto scope = risk::pool_scope(holder.pool.empty() ? holder.connection : holder.pool);
+    const bool is_shown = !holder.pool.empty() || rules.limits().contains(scope) || rules.halts().contains(scope);
+    if (is_shown)
+      usage[scope];
+    holder.orders->read([&](const orders::ledger& book) {
+      for (const auto& [key, rows] : book.exposures().by_key())
+        for (const auto& [instrument, row] : rows)
+          if (!row.is_empty() && (is_shown || !key.empty()))
+            usage[key.empty() ? scope : risk::key_scope(key)][instrument] += row;
+      for (const auto& [instrument, size] : book.positions())
+        if (is_shown && !size.is_zero())
+          usage[scope][instrument].position += size.raw();
+    });
+  }
+  for (const auto& [scope, limits] : rules.limits())
+    usage[scope];
+  return usage;
+}
+
+std::optional<std::string> limit_text(const std::optional<base::decimal>& limit) {
+  return limit ? std::optional{limit->to_string()} : std::nullopt;
+}
+
+void write_halt(json_writer& out, const std::string& scope, const risk::halt_rule& halt) {
+  out.open_object()
+      .field("scope", scope)
+      .field("mode", halt.mode == risk::halt_mode::halted ? "halted" : "reduce_only");
+  out.field("keep_orders", halt.keeps_orders).field("reason", halt.reason).field("at_ms", halt.at_ms).close_object();
+}
+
+void write_scope(json_writer& out, const std::string& scope, const risk::rule_book& rules,
+                 const orders::exposures& usage) {
+  const auto found = rules.limits().find(scope);
+  const auto limits = found == rules.limits().end() ? risk::scope_limits{} : found->second;
+  out.field("max_rate", limits.rate == 0 ? std::nullopt : std::optional{limits.rate}).key("limits").open_array();
+  for (const auto& [instrument, row] : limits.instruments) {
+    out.open_object().field("instrument", instrument.empty() ? std::nullopt : std::optional{instrument});
+    out.field("max_amount", limit_text(row.amount)).field("max_value", limit_text(row.value));
+    out.field("collar_percent", limit_text(row.collar)).field("max_position", limit_text(row.position)).close_object();
+  }
+  out.close_array().key("usage").open_array();
+  for (const auto& [instrument, row] : usage) {
+    const auto text = [](orders::exposure::units raw) { return orders::to_decimal(raw).to_string(); };
+    const auto worst = std::max(row.at_worst(venues::side::buy), row.at_worst(venues::side::sell));
+    const auto limit = limits.of(instrument).position;
+    out.open_object().field("instrument", instrument).field("position", text(row.position));
+    out.field("buying", text(row.buying)).field("selling", text(row.selling)).field("at_worst", text(worst));
+    out.field("max_position", limit_text(limit));
+    out.field("used_percent",
+              limit ? std::optional{orders::to_decimal(worst * 100 / limit->raw()).raw()} : std::nullopt)
+        .close_object();
+  }
+  out.close_array().key("halt");
+  if (const auto halt = rules.halts().find(scope); halt != rules.halts().end())
+    write_halt(out, scope, halt->second);
+  else
+    out.null();
+}
+
+void write_names(json_writer& out, std::string_view name, const std::vector<std::string>& names) {
+  out.key(name).open_array();
+  for (const auto& each : names)
+    out.value(each);
+  out.close_array();
+}
+
+void write_key(json_writer& out, const risk::strategy_key& key, const risk::rule_book& rules) {
+  out.field("name", key.name).field("may_trade", key.may_trade).field("revoked", key.is_revoked);
+  write_names(out, "pools", key.pools);
+  out.field("lease_ms", key.lease_ms).field("restore_within_ms", key.restore_within_ms);
+  out.field("label_is_id", key.label_is_id).field("created_ms", key.created_ms).key("sessions").open_array();
+  for (const auto& [number, lease] : rules.leases())
+    if (lease.key == key.name) {
+      out.open_object().field("name", lease.session).field("lease", number).field("timeout_ms", lease.timeout_ms);
+      write_names(out.field("node_lost", lease.is_orphan), "nodes", lease.holders);
+      out.close_object();
+    }
+  out.close_array();
+}
+
+} // namespace
+
+void write_halts(json_writer& out, const node_views& views) {
+  out.key("halts").open_array();
+  if (const auto rules = views.risk ? views.risk->rules() : nullptr)
+    for (const auto& [scope, halt] : rules->halts())
+      write_halt(out, scope, halt);
+  out.close_array();
+}
+
+std::string strategies_json(const node_views& views) {
+  const auto rules = views.risk->rules();
+  auto usage = usage_of(views, *rules);
+  std::map<std::string, std::size_t> open_orders;
+  if (const auto stream = views.risk->stream())
+    for (const auto& each : stream->snapshot({}).orders)
+      ++open_orders[each.key];
+
+  json_writer out;
+  out.open_object().key("keys").open_array();
+  for (const auto& [name, key] : rules->keys()) {
+    write_key(out.open_object(), key, *rules);
+    write_scope(out.field("open_orders", open_orders[name]), risk::key_scope(name), *rules,
+                usage[risk::key_scope(name)]);
+    out.close_object();
+  }
+  out.close_array().key("pools").open_array();
+  for (const auto& [scope, rows] : usage)
+    if (scope.starts_with(risk::pool_prefix)) {
+      write_scope(out.open_object().field("name", scope.substr(risk::pool_prefix.size())), scope, *rules, rows);
+      out.close_object();
+    }
+  write_halts(out.close_array(), views);
+  return std::move(out.close_object()).take();
+}
+
+} // namespace cafnode::control

@@ -1,0 +1,171 @@
+#include "actors/orders/instrument_book.hpp"
+#include "actors/orders/order_records.hpp"
+#include "actors/risk/risk_board.hpp"
+#include "control/api_call.hpp"
+#include "control/orders/order_holders.hpp"
+#include "control/pools/pool_orders.hpp"
+#include "control/strategies/rule_requests.hpp"
+#include "control/strategies/strategy_json.hpp"
+#include "runtime/net/signing.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::control {
+
+namespace {
+
+constexpr std::size_t secret_bytes = 24;
+
+api_fault no_rules_here() {
+  return {501, "not_implemented", "this node has no keys, limits or halts", {}};
+}
+
+std::optional<api_fault> why_no_pool(const node_views& views, const std::string& name, bool is_for_key) {
+  for (const auto& each : order_holders(views)) {
+    if (each.pool == name)
+      return std::nullopt;
+    if (each.connection != name)
+      continue;
+    if (!each.pool.empty())
+      return bad_request(fmt::format("{} is a connection of the pool {}", name, each.pool), "name the pool");
+    if (is_for_key && views.pools)
+      return bad_request(
+          fmt::format("{} is a connection of this node's own, and in a cluster strategies trade through pools", name),
+          "`cafctl pool ls` shows them");
+    return std::nullopt;
+  }
+  if (auto behind = not_read_yet(views, name))
+    return behind;
+  return api_fault{404, "not_found", "no pool, and no connection of this node's own, has the name " + name,
+                   "`cafctl pool ls` and `conn ls` show the names"};
+}
+
+std::optional<api_fault> why_no_scope(const node_views& views, const std::string& scope) {
+  const auto rules = views.risk->rules();
+  if (rules->limits().contains(scope) || rules->halts().contains(scope) || scope == risk::all_scope)
+    return std::nullopt;
+  const auto name = scope.substr(scope.find(':') + 1);
+  if (scope.starts_with(risk::pool_prefix))
+    return why_no_pool(views, name, false);
+  if (rules->keys().contains(name))
+    return std::nullopt;
+  return not_read_yet(views, {}).value_or(
+      api_fault{404, "not_found", "no key has the name " + name, "`cafctl key ls` shows them"});
+}
+
+/// A limit on a mistyped instrument would protect nothing.
+std::optional<api_fault> why_not_listed(const node_views& views, const risk::command::set_limits& limits) {
+  if (limits.instrument.empty() || limits.clears || !views.instruments)
+    return std::nullopt;
+  std::optional<api_fault> fault;
+  for (const auto& [exchange, book] : views.instruments()) {
+    const auto table = book->table();
+    if (!table || !table->complete() || table->find(limits.instrument) != nullptr)
+      return std::nullopt;
+    const auto near = table->near(limits.instrument);
+    fault = {404, "not_found", "no exchange lists " + limits.instrument,
+             near.empty() ? "`cafctl instrument ls` shows the names" : fmt::format("did you mean {}?", near.front())};
+  }
+  return fault;
+}
+
+/// `fields` are the first members of the response; the halts follow them.
+void change_rules(const api_call& call, risk::command::any what, json_writer fields = json_writer{}.open_object()) {
+  const auto deadline = read_deadline(call.request);
+  if (!deadline)
+    return call.fail(deadline.fault());
+  const auto& views = call.views;
+  fields.field("durable", views.pools || (views.records && views.records->is_durable()));
+  node_views shown_views;
+  shown_views.risk = views.risk;
+  call.actions.change_rules(
+      std::move(what), deadline.value(),
+      [reply = call.reply, fields, shown_views](const base::result<done, action_failure>& outcome) mutable {
+        if (!outcome && outcome.fault().fault == action_fault::refused)
+          return reply->send(to_response({409, "conflict", outcome.fault().text, {}}));
+        if (!outcome)
+          return reply->send(to_response(to_fault(outcome.fault())));
+        write_halts(fields, shown_views);
+        reply->send({200, "application/json", std::move(fields.close_object()).take()});
+      });
+}
+
+/// Gives the command unless the call has been answered with a fault.
+template<class Command>
+std::optional<Command> scoped(const api_call& call, reading<Command> read) {
+  const auto fault = !call.actions.change_rules ? no_rules_here()
+                     : !read                    ? read.fault()
+                                                : why_no_scope(call.views, read.value().scope);
+  if (fault)
+    call.fail(*fault);
+  return fault ? std::nullopt : std::optional{std::move(read).value()};
+}
+
+} // namespace
+
+void get_strategies(api_call& call) {
+  if (const auto fault = call.views.risk ? not_read_yet(call.views, {}) : no_rules_here())
+    return call.fail(*fault);
+  call.answer(strategies_json(call.views));
+}
+
+void post_key(api_call& call) {
+  auto read = read_new_key(call.request.body);
+  if (!read || !call.actions.change_rules)
+    return call.fail(read ? no_rules_here() : read.fault());
+  auto& key = read.value().key;
+  for (const auto& each : key.pools)
+    if (const auto fault = why_no_pool(call.views, each, true))
+      return call.fail(*fault);
+  if (const auto fault = why_not_listed(call.views, read.value().limits))
+    return call.fail(*fault);
+  key.secret = base::secret{net::random_hex(secret_bytes)};
+  key.created_ms = base::to_unix_ms(call.views.clock->now().wall);
+  const auto& url = call.views.gateway_url;
+  json_writer fields;
+  fields.open_object()
+      .field("key", key.name)
+      .field("secret", key.secret.reveal())
+      .field("url", url.empty() ? std::nullopt : std::optional{url});
+  change_rules(call, std::move(read).value(), std::move(fields));
+}
+
+void delete_key(api_call& call) {
+  if (const auto fault =
+          call.actions.change_rules ? why_no_scope(call.views, risk::key_scope(shown(call.name))) : no_rules_here())
+    return call.fail(*fault);
+  change_rules(call, risk::command::revoke_key{call.name});
+}
+
+void post_limits(api_call& call) {
+  auto wanted = scoped(call, read_limits(call.request.body));
+  if (const auto fault = wanted ? why_not_listed(call.views, *wanted) : std::nullopt)
+    return call.fail(*fault);
+  if (wanted)
+    change_rules(call, std::move(*wanted));
+}
+
+void post_halt(api_call& call) {
+  auto wanted = scoped(call, read_halt(call.request.body));
+  if (!wanted)
+    return;
+  wanted->rule.at_ms = base::to_unix_ms(call.views.clock->now().wall);
+  change_rules(call, std::move(*wanted));
+}
+
+void post_resume(api_call& call) {
+  auto wanted = scoped(call, read_resume(call.request.body));
+  if (!wanted)
+    return;
+  json_writer fields;
+  fields.open_object().field("was_halted", call.views.risk->rules()->halts().contains(wanted->scope));
+  change_rules(call, std::move(*wanted), std::move(fields));
+}
+
+void get_from_gateway(api_call& call) {
+  if (!call.actions.ask_gateway)
+    return call.fail({501, "not_implemented", "this node's gateway is turned off", "see gateway.enabled"});
+  call.actions.ask_gateway(std::move(call.request), std::move(call.reply));
+}
+
+} // namespace cafnode::control
