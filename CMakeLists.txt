@@ -16,15 +16,15 @@ include(cmake/checks.cmake)
 # Floors, lowest first: a folder may use those above it in this list, never those below.
 set(cafnode_folders
   runtime/base
-  runtime/terminal runtime/observe runtime/store conf control/config actors/venues actors/orders runtime/process
-  runtime/virtual supervisors
+  runtime/terminal runtime/observe runtime/store conf control/config actors/venues actors/orders actors/risk
+  runtime/process runtime/virtual supervisors
   runtime/faults
   runtime/identity
   runtime/net
   runtime/host
   runtime/consensus runtime/cluster
   actors/session actors/pool
-  control web
+  control gateway web
   apps sim chaos bench
   tests)
 if(CAFNODE_LIBRARY_ONLY)

@@ -11,9 +11,9 @@ cafnode_module(daemon PRECOMPILED caf
   HEADERS app.hpp options.hpp
   SOURCES app.cpp cluster_news.cpp cluster_part.cpp cluster_settings.cpp config_desk.cpp end_limit.cpp machine_watch.cpp
           master_part.cpp options.cpp order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
-          alert_sink.cpp pool_part.cpp
+          alert_sink.cpp pool_part.cpp gateway_part.cpp
   DEPS cafnode::node cafnode::cluster cafnode::control cafnode::conf cafnode::observe cafnode::host cafnode::net
-       cafnode::orders cafnode::session cafnode::pool cafnode::page fmt::fmt)
+       cafnode::orders cafnode::session cafnode::pool cafnode::page cafnode::gateway fmt::fmt)
 target_compile_definitions(cafnode_daemon PRIVATE CAFNODE_VERSION="${PROJECT_VERSION}")
 
 cafnode_program(caf-node INSTALL node SOURCES main.cpp DEPS cafnode::daemon)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/session/board.hpp"
+#include "actors/session/depot.hpp"
 #include "control/control_actions.hpp"
 #include "control/node_views.hpp"
 #include "control/service/order_service.hpp"
@@ -38,5 +39,9 @@ void add_config(control::control_actions& actions, caf::actor_system& system, ca
 /// `told` hears of each. Before the first process is spawned.
 [[nodiscard]] std::shared_ptr<faults::fault_desk> open_to_faults(caf::actor_system& system, const std::string& root,
                                                                  std::shared_ptr<control::telemetry> told);
+
+/// For node_views::instruments: the lists of the node's own connections, and of its pools. `pools` may be null.
+[[nodiscard]] decltype(control::node_views::instruments) instruments_of(const std::shared_ptr<session::depot>& sessions,
+                                                                        std::shared_ptr<const pool::pool_board> pools);
 
 } // namespace cafnode::node

@@ -6,6 +6,7 @@
 #include "apps/node/config_desk.hpp"
 #include "apps/node/end_limit.hpp"
 #include "apps/node/ending_bell.hpp"
+#include "apps/node/gateway_part.hpp"
 #include "apps/node/order_archive.hpp"
 #include "apps/node/own_machine.hpp"
 #include "control/service/node_assembly.hpp"
@@ -30,6 +31,11 @@ const observe::channel log{"node"};
 constexpr std::chrono::milliseconds kill_grace{1500};
 constexpr std::chrono::milliseconds end_grace{1900};
 
+void tell_rule_news(control::telemetry& told, observe::event happened) {
+  log.info(happened.kind, {observe::kv("subject", happened.subject), observe::kv("cause", happened.cause)});
+  told.publish_beside_log(std::move(happened));
+}
+
 /// What a node is made of. The order of its end is end()'s; docs/architecture.md says why.
 class running_node {
 public:
@@ -52,6 +58,7 @@ private:
   std::optional<exit_code> join();
   bool start_tree();
   std::optional<exit_code> listen_for_control();
+  std::optional<exit_code> listen_for_strategies(control::control_actions& actions);
   exit_code serve();
   exit_code end(news why);
   void hurry();
@@ -76,6 +83,7 @@ private:
   std::unique_ptr<cluster_part> cluster_; // likewise
   std::shared_ptr<orders::order_records> records_;
   std::optional<control::assembled_node> core_; // goes before the host: its seats are of the engine
+  std::unique_ptr<gateway_part> gateway_;       // null: it is turned off
   caf::actor root_;
 };
 
@@ -147,15 +155,16 @@ bool running_node::assemble() {
   auto start = opened_.chosen.start;
   start.read.config.name = config_.name; // the host's, where none is configured
   const auto set_drain = [this](std::chrono::milliseconds drain) { drain_ = drain; };
-  core_.emplace(
-      host_->system(),
-      control::node_parts{{session::seats_on(host_->engine()), &host_->clock(), sight_->board, sight_->told,
-                           sight_->told, seed_of(config_, clock_), records_, std::move(master)},
-                          config_outside_of({host_.get(), sight_.get(), &opened_, &options_, config_.name, set_drain}),
-                          std::move(start),
-                          &host_->aside(),
-                          sight_->pools,
-                          nodes_});
+  core_.emplace(host_->system(),
+                control::node_parts{
+                    {session::seats_on(host_->engine()), &host_->clock(), sight_->board, sight_->told, sight_->told,
+                     seed_of(config_, clock_), records_, std::move(master), sight_->risk},
+                    config_outside_of({host_.get(), sight_.get(), &opened_, &options_, config_.name, set_drain}),
+                    std::move(start),
+                    &host_->aside(),
+                    sight_->pools,
+                    nodes_,
+                    [told = sight_->told](observe::event happened) { tell_rule_news(*told, std::move(happened)); }});
   tell_left_behind(*records_, base::to_unix_ms(clock_.now().wall));
   return true;
 }
@@ -185,6 +194,21 @@ std::optional<exit_code> running_node::join() {
   return std::nullopt;
 }
 
+std::optional<exit_code> running_node::listen_for_strategies(control::control_actions& actions) {
+  actions.change_rules = std::bind_front(&control::strategy_service::change, core_->strategies());
+  if (!config_.gateway.enabled)
+    return std::nullopt;
+  auto opened = open_gateway({host_.get(), &config_, sight_.get(), &*core_, actions.ask_node});
+  if (!opened) {
+    std::fprintf(stderr, "caf-node: %s\n", opened.fault().text.c_str());
+    return opened.fault().code;
+  }
+  gateway_ = std::move(opened).value();
+  actions.ask_gateway = gateway_->operator_handler();
+  sight_->views.gateway_url = gateway_->url();
+  return std::nullopt;
+}
+
 std::optional<exit_code> running_node::listen_for_control() {
   auto actions = make_actions(host_->system(), host_->services(), sight_->board, sight_->tree, core_->orders());
   add_config(actions, host_->system(), core_->config());
@@ -193,18 +217,18 @@ std::optional<exit_code> running_node::listen_for_control() {
     add_pools(actions, host_->system(), sight_->views);
   }
   actions = control::count_orders(std::move(actions), sight_->metrics, sight_->board);
+  if (const auto refused = listen_for_strategies(actions))
+    return refused;
   auto views = sight_->views;
   views.records = records_;
-  views.instruments = [known = std::weak_ptr{core_->sessions()}] {
-    const auto depot = known.lock();
-    return depot ? depot->instruments() : std::map<std::string, std::shared_ptr<const orders::instrument_book>>{};
-  };
+  views.instruments = instruments_of(core_->sessions(), sight_->pools);
   auto control = open_control(config_, control_connections_, std::move(views), std::move(actions));
   if (!control) {
     std::fprintf(stderr, "caf-node: %s\n", control.fault().text.c_str());
     return control.fault().code;
   }
   control_ = std::move(control).value();
+  control_->repeat([strategies = core_->strategies()] { return strategies->tick(); });
   return std::nullopt;
 }
 
@@ -267,6 +291,8 @@ void running_node::read_again() {
   else if (mended.value())
     log.warn("the control API's unix socket was removed: there is a new one",
              {observe::kv("socket", control_->socket())});
+  if (const auto read = gateway_ ? gateway_->read_certificate_again() : true; !read)
+    log.error("the gateway goes on with the certificate that it has", {observe::kv("err", read.fault())});
   reread(core_->config());
 }
 
@@ -287,8 +313,11 @@ exit_code running_node::serve() {
   if (!start_tree())
     return exit_code::bad_config;
   control_->serve();
+  if (gateway_)
+    gateway_->serve();
   sight_->stage->store(control::node_stage::serving);
   log.info("the node is up", {observe::kv("control", control_->address()), observe::kv("socket", control_->socket()),
+                              observe::kv("gateway", sight_->views.gateway_url),
                               observe::kv("version", CAFNODE_VERSION), observe::kv("pid", own_pid())});
   auto what = bell_.wait();
   for (; what == news::reload; what = bell_.wait())
@@ -306,6 +335,8 @@ exit_code running_node::end(news why) {
     log.error("the supervisor tree gave up: the node ends");
   if (chaos_)
     chaos_->close(); // what is frozen could not end
+  if (gateway_)
+    gateway_->drain();
   if (cluster_)
     cluster_->leave();
   core_->stop();
@@ -316,6 +347,7 @@ exit_code running_node::end(news why) {
     log.error("is stuck in a handler", {observe::kv("actor", label)});
   // It asks processes and reads what the host counts: it ends before the host, and answers until then.
   control_.reset();
+  gateway_.reset();
   cluster_.reset();
   if (report.stuck.empty())
     host_->shutdown({}, std::chrono::milliseconds{0});

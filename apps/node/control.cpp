@@ -116,6 +116,10 @@ public:
     gate_->post([this, request = std::move(*request), reply = std::move(reply)] { api_.handle(request, reply); });
   }
 
+  void repeat(std::function<base::duration()> work) override {
+    gate_->post([this, work = std::move(work)] { run_after(work(), [this, work] { repeat(work); }); });
+  }
+
   [[nodiscard]] std::string address() const override { return address_; }
 
   [[nodiscard]] const std::string& socket() const override { return path_; }

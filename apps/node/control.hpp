@@ -31,6 +31,9 @@ public:
   /// Answers the question of another node (control/cluster/relay.hpp), later and once. Any thread.
   virtual void answer(const std::string& question, std::function<void(std::string)> answered) = 0;
 
+  /// Calls `work` on the control thread, and again after each time that it gives.
+  virtual void repeat(std::function<base::duration()> work) = 0;
+
   /// Where it listens: "127.0.0.1:7601".
   [[nodiscard]] virtual std::string address() const = 0;
 

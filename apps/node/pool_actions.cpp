@@ -1,4 +1,5 @@
 // What the control API wants of pools goes to their keeper, whichever node has the connection.
+#include "actors/pool/pool_board.hpp"
 #include "actors/pool/pool_messages.hpp"
 #include "apps/node/actions.hpp"
 #include "apps/node/asker.hpp"
@@ -55,6 +56,20 @@ void add_pools(control::control_actions& actions, caf::actor_system& system, con
                                       auto finish) {
     ask_keeper(system, pool::move_request{name, std::move(node), by_force}, deadline, std::move(finish),
                [](const auto& what) { return what.text; });
+  };
+}
+
+decltype(control::node_views::instruments) instruments_of(const std::shared_ptr<session::depot>& sessions,
+                                                          std::shared_ptr<const pool::pool_board> pools) {
+  return [known = std::weak_ptr{sessions}, pools = std::move(pools)] {
+    std::map<std::string, std::shared_ptr<const orders::instrument_book>> all;
+    if (const auto depot = known.lock())
+      all = depot->instruments();
+    if (pools)
+      pools->read([&all](const pool::pool_picture& picture) {
+        all.insert(picture.instruments.begin(), picture.instruments.end());
+      });
+    return all;
   };
 }
 

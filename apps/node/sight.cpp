@@ -2,6 +2,7 @@
 
 #include "actors/orders/order_records.hpp"
 #include "actors/pool/pool_board.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "apps/node/machine_watch.hpp"
 #include "control/cluster/cluster_metrics.hpp"
 #include "control/pools/pool_metrics.hpp"
@@ -51,6 +52,7 @@ node_sight::node_sight(const conf::node_config& config, const base::clock_source
   views.clock = std::shared_ptr<const base::clock_source>{std::shared_ptr<void>{}, &clock};
   views.board = board;
   views.tree = tree;
+  views.risk = risk = std::make_shared<risk::risk_board>();
   views.events = std::make_shared<observe::event_log>(observe::event_log_config{});
   views.metrics_text = [this] { return metrics.render(); };
   views.dashboard = std::make_shared<control::dashboard_inputs>();

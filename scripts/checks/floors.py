@@ -17,6 +17,7 @@ CONF = "conf"
 CONFIG_STORE = "control/config"
 VENUES = "actors/venues"
 ORDERS = "actors/orders"
+RISK = "actors/risk"
 STORE = "runtime/store"
 PROCESS = "runtime/process"
 VIRTUAL = "runtime/virtual"
@@ -31,6 +32,7 @@ SESSION = "actors/session"
 POOL = "actors/pool"
 CONTROL = "control"
 WEB = "web"
+GATEWAY = "gateway"
 LINE = "sim/line"
 MARKET = "sim/market"
 DERIBIT = "sim/deribit"
@@ -50,6 +52,7 @@ EDGES = {
     STORE: {BASE},
     VENUES: {BASE},
     ORDERS: {BASE, STORE, VENUES},
+    RISK: {BASE, VENUES, ORDERS},
     PROCESS: {BASE},
     VIRTUAL: {BASE, PROCESS},
     SUPERVISORS: {BASE, PROCESS},
@@ -59,13 +62,14 @@ EDGES = {
     CLUSTER: {BASE, STORE, CONSENSUS, OBSERVE, PROCESS, SUPERVISORS, IDENTITY, NET, HOST},
     NET: {BASE, OBSERVE},
     HOST: {BASE, OBSERVE, CONF, PROCESS, SUPERVISORS, NET},
-    SESSION: {BASE, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, NET, HOST},
-    POOL: {BASE, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, CONSENSUS, CLUSTER, SESSION},
+    SESSION: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, STORE, PROCESS, SUPERVISORS, NET, HOST},
+    POOL: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, STORE, PROCESS, SUPERVISORS, CONSENSUS, CLUSTER, SESSION},
     CONTROL: {BASE, OBSERVE, CONF, VENUES, ORDERS, PROCESS, SUPERVISORS, FAULTS, NET, HOST, SESSION, CONFIG_STORE,
-              CONSENSUS, CLUSTER, POOL},
+              CONSENSUS, CLUSTER, POOL, RISK},
+    GATEWAY: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, NET, SESSION, POOL, CLUSTER, CONTROL},
     WEB: {CONTROL},
     "apps": {BASE, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS, IDENTITY, NET,
-             CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB},
+             CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB, RISK, GATEWAY},
     # What a user of the installed library has.
     EXAMPLES: {BASE, PROCESS, VIRTUAL, SUPERVISORS},
     # The simulator writes its own encoders: it would prove nothing if it shared the node's. What Deribit does and what
@@ -79,12 +83,12 @@ EDGES = {
     # A node and an exchange in one virtual time: what is real in each, and nothing of the programs around them.
     "chaos": {BASE, TERMINAL, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
               NET, IDENTITY, CONSENSUS, CLUSTER, SESSION, CONTROL, LINE, MARKET, DERIBIT, VIRTUAL_SIM, SHIM, WAYS,
-              POOL},
+              POOL, RISK},
     # What a network does to what it carries, and the same for real sockets.
     WAYS: {BASE},
     SHIM: {BASE, CLUSTER, WAYS},
     "bench": {BASE, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, NET, CLUSTER, HOST,
-              IDENTITY, CONSENSUS, SESSION, POOL, CONTROL, "apps", "sim", "chaos", WAYS},
+              IDENTITY, CONSENSUS, SESSION, POOL, CONTROL, "apps", "sim", "chaos", WAYS, RISK, GATEWAY},
 }
 ANYTHING = "tests"
 ALONE = {EXAMPLES}  # projects of their own: they include their own headers as they lie beside each other
@@ -93,9 +97,10 @@ ALONE = {EXAMPLES}  # projects of their own: they include their own headers as t
 WALLS = {
     "Beast": (r"boost/beast", {NET, WIRE, "bench"}),
     "Asio": (r"boost/asio", {NET, CLUSTER, HOST, CONTROL, SESSION, "apps", WIRE, "sim", SHIM, "bench"}),
-    "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", MARKET, DERIBIT, VIRTUAL_SIM, "sim", "chaos", "bench"}),
+    "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", MARKET, DERIBIT, VIRTUAL_SIM, "sim", "chaos", "bench",
+                                   GATEWAY}),
     "CAF": (r"caf/", {PROCESS, VIRTUAL, SUPERVISORS, FAULTS, CLUSTER, HOST, SESSION, CONTROL, EXAMPLES, "apps", "chaos",
-                      POOL, "bench"}),
+                      POOL, "bench", GATEWAY}),
     "yaml-cpp": (r"yaml-cpp/", {CONF}),
     "spdlog": (r"spdlog/", {OBSERVE}),
     "prometheus-cpp": (r"prometheus/", {OBSERVE}),

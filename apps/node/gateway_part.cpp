@@ -1,0 +1,194 @@
+#include "apps/node/gateway_part.hpp"
+
+#include "apps/node/cluster_settings.hpp"
+#include "control/telemetry/order_counts.hpp"
+#include "gateway/gateway.hpp"
+#include "gateway/rpc/request.hpp"
+#include "runtime/cluster/cluster_board.hpp"
+#include "runtime/host/actor_host.hpp"
+#include "runtime/host/io_unit.hpp"
+#include "runtime/net/post_gate.hpp"
+#include "runtime/net/tls_context.hpp"
+#include "runtime/observe/log.hpp"
+
+#include <boost/asio/steady_timer.hpp>
+
+#include <future>
+#include <thread>
+
+namespace cafnode::node {
+
+namespace {
+
+const observe::channel gateway_log{"gateway"};
+
+using tls_result = base::result<std::shared_ptr<const net::tls_context>, std::string>;
+
+tls_result tls_of(const conf::gateway_config& config) {
+  return config.tls_certificate.empty() ? tls_result{nullptr}
+                                        : net::make_tls_server(config.tls_certificate, config.tls_key);
+}
+
+std::string host_in(const std::string& host_and_port) {
+  return host_and_port.substr(0, host_and_port.rfind(':'));
+}
+
+/// A gateway on every address is reached where the cluster's other nodes reach this one.
+std::string url_of(const conf::node_config& config, std::uint16_t port) {
+  const auto& own = config.gateway;
+  const std::string scheme = own.tls_certificate.empty() ? "ws://" : "wss://";
+  if (!own.advertise.empty())
+    return scheme + own.advertise;
+  const bool is_everywhere = own.address == "0.0.0.0" || own.address == "::";
+  const auto host = is_everywhere                                ? host_in(describe(config, {}, 0).address)
+                    : own.address.find(':') == std::string::npos ? own.address
+                                                                 : "[" + own.address + "]";
+  return scheme + host + ":" + std::to_string(port);
+}
+
+class gateway_thread final : public gateway_part {
+public:
+  explicit gateway_thread(const gateway_part_inputs& inputs)
+      : config_{*inputs.config},
+        unit_{inputs.host->system(), inputs.host->clock(), "gateway"},
+        orders_{std::make_shared<control::order_service>(
+            inputs.host->system(), control::service_inputs{config_.name, inputs.sight->board, inputs.sight->pools,
+                                                           inputs.sight->views.cluster, &unit_})},
+        gateway_{std::make_unique<gateway::gateway>(inputs_of(inputs))} {
+    unit_.use_escape_hook([](std::string_view text) {
+      gateway_log.error("an exception left a callback of the gateway", {observe::kv("err", text)});
+    });
+  }
+
+  gateway_thread(const gateway_thread&) = delete;
+  gateway_thread& operator=(const gateway_thread&) = delete;
+
+  ~gateway_thread() override {
+    gate_->shut();
+    unit_.stop();
+    server_.reset();
+    gateway_.reset();
+  }
+
+  base::result<bool, control_failure> listen() {
+    const auto& wanted = config_.gateway;
+    auto tls = tls_of(wanted);
+    if (!tls)
+      return base::failure{control_failure{exit_code::bad_config, "gateway.tls: " + tls.fault()}};
+    net::http_server_options options;
+    options.address = wanted.address == "localhost" ? "127.0.0.1" : wanted.address;
+    options.port = wanted.port != 0 ? wanted.port : conf::gateway_config::usual_port;
+    options.names = {host_in(wanted.advertise.empty() ? describe(config_, {}, 0).address : wanted.advertise)};
+    options.tls = std::move(tls).value();
+    options.body_bytes_max = gateway::request_bytes_max;
+    options.websockets_max = wanted.sockets_max;
+    options.connections_max = 2 * std::size_t{wanted.sockets_max};
+    const auto serve = [this](const net::http_request& request, std::shared_ptr<net::http_reply> reply) {
+      gateway_->serve(request, std::move(reply));
+    };
+    auto made = net::make_http_server(unit_.context(), options, serve);
+    if (!made && wanted.port == 0) {
+      options.port = 0;
+      made = net::make_http_server(unit_.context(), options, serve);
+    }
+    if (!made)
+      return base::failure{control_failure{exit_code::temporary, "gateway: " + made.fault()}};
+    server_ = std::move(made).value();
+    url_ = url_of(config_, server_->port());
+    gate_->post([this] { gateway_->start(url_); });
+    return true;
+  }
+
+  void serve() override { unit_.start(); }
+
+  void drain() override {
+    const auto drained = std::make_shared<std::promise<void>>();
+    gate_->post([this, drained] {
+      gateway_->drain();
+      drained->set_value();
+    });
+    drained->get_future().wait_for(std::chrono::seconds{1}); // so that no request comes after the service has closed
+    orders_->close();
+  }
+
+  base::result<bool, std::string> read_certificate_again() override {
+    auto tls = tls_of(config_.gateway);
+    if (!tls)
+      return base::failure{tls.fault()};
+    return gate_->post([this, context = std::move(tls).value()] { server_->use_tls(context); });
+  }
+
+  net::http_handler operator_handler() override {
+    return [this, gate = gate_](net::http_request request, std::shared_ptr<net::http_reply> reply) {
+      gate->post([this, request = std::move(request), reply = std::move(reply)] { gateway_->answer(request, reply); });
+    };
+  }
+
+  [[nodiscard]] const std::string& url() const override { return url_; }
+
+private:
+  gateway::event_loop event_loop_of(const base::clock_source& clock) {
+    gateway::event_loop loop{&clock, {}, {}, {}, {}};
+    loop.post = [gate = gate_](std::function<void()> work) { gate->post(std::move(work)); };
+    loop.dispatch = [gate = gate_, thread = thread_](std::function<void()> work) {
+      if (thread->load() == std::this_thread::get_id())
+        work();
+      else
+        gate->post(std::move(work));
+    };
+    gate_->post([thread = thread_] { thread->store(std::this_thread::get_id()); });
+    loop.post_after = [this](base::duration delay, std::function<void()> work) {
+      const auto timer = std::make_shared<boost::asio::steady_timer>(unit_.context(), delay);
+      timer->async_wait([timer, work = std::move(work)](const boost::system::error_code&) { work(); });
+    };
+    loop.make_link = [this](net::dial_options options, net::link_limits limits, net::ws_link_handler& handler) {
+      return net::make_ws_link(unit_.context(), std::move(options), limits, handler);
+    };
+    return loop;
+  }
+
+  gateway::gateway_inputs inputs_of(const gateway_part_inputs& inputs) {
+    auto& sight = *inputs.sight;
+    control::control_actions actions;
+    control::serve_orders(actions, orders_);
+    actions.ask_node = inputs.ask_node;
+    gateway::gateway_inputs made{
+        config_.name,
+        CAFNODE_VERSION,
+        config_.gateway,
+        event_loop_of(inputs.host->clock()),
+        {&inputs.host->clock(), inputs.core->sessions(), sight.board, sight.pools, config_.exchanges},
+        control::count_orders(std::move(actions), sight.metrics, sight.board),
+        inputs.core->strategies()};
+    if (const auto nodes = sight.views.cluster)
+      made.other_nodes = [nodes] {
+        std::vector<std::string> heard;
+        const auto view = nodes->latest();
+        for (const auto& each : view->rows)
+          if (!each.is_self && cluster::is_heard(each.state))
+            heard.push_back(each.about.node);
+        return heard;
+      };
+    return made;
+  }
+
+  const conf::node_config& config_;
+  host::io_unit unit_;
+  std::shared_ptr<net::post_gate> gate_ = std::make_shared<net::post_gate>(unit_.context());
+  std::shared_ptr<std::atomic<std::thread::id>> thread_ = std::make_shared<std::atomic<std::thread::id>>();
+  std::shared_ptr<control::order_service> orders_; // routes on this thread, which spares each order a change of threads
+  std::unique_ptr<gateway::gateway> gateway_;
+  std::unique_ptr<net::http_server> server_;
+  std::string url_;
+};
+
+} // namespace
+
+base::result<std::unique_ptr<gateway_part>, control_failure> open_gateway(const gateway_part_inputs& inputs) {
+  auto part = std::make_unique<gateway_thread>(inputs);
+  if (const auto listening = part->listen(); !listening)
+    return base::failure{listening.fault()};
+  return std::unique_ptr<gateway_part>{std::move(part)};
+}
+
+} // namespace cafnode::node

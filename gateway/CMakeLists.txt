@@ -1,0 +1,26 @@
+# The front door for strategies: the native API, Deribit's API, and market data.
+set(description "${CMAKE_CURRENT_SOURCE_DIR}/native/openrpc.json")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${description}")
+file(READ "${description}" openrpc_text)
+configure_file(native/openrpc_document.cpp.in openrpc_document.cpp @ONLY)
+
+cafnode_module(gateway PRECOMPILED caf
+  HEADERS
+    client_socket.hpp directory.hpp event_loop.hpp gateway.hpp gateway_context.hpp market/exchange_market.hpp
+    market/exchange_read.hpp market/exchange_source.hpp market/market_json.hpp market/market_service.hpp
+    market/order_book.hpp market/read_cache.hpp market/relay_source.hpp market/topic.hpp market/topic_table.hpp
+    native/native_call.hpp native/native_json.hpp native/native_socket.hpp operator_routes.hpp order_entry.hpp
+    rpc/credentials.hpp rpc/json.hpp rpc/params.hpp rpc/request.hpp shadow/http_input.hpp shadow/shadow_api.hpp
+    shadow/shadow_call.hpp shadow/shadow_json.hpp
+  SOURCES
+    client_socket.cpp directory.cpp gateway.cpp gateway_context.cpp market/exchange_market.cpp
+    market/exchange_source.cpp market/market_json.cpp market/market_service.cpp market/order_book.cpp
+    market/read_cache.cpp market/relay_source.cpp market/topic.cpp market/topic_table.cpp native/data_methods.cpp
+    native/native_call.cpp native/native_json.cpp native/native_socket.cpp native/order_methods.cpp
+    native/session_methods.cpp operator_routes.cpp order_entry.cpp rpc/credentials.cpp rpc/json.cpp rpc/params.cpp
+    rpc/request.cpp shadow/http_input.cpp shadow/passed_reads.cpp shadow/shadow_api.cpp shadow/shadow_call.cpp
+    shadow/shadow_channels.cpp shadow/shadow_json.cpp shadow/shadow_order_methods.cpp shadow/shadow_query_methods.cpp
+    shadow/shadow_session_methods.cpp
+    "${CMAKE_CURRENT_BINARY_DIR}/openrpc_document.cpp"
+  DEPS cafnode::control cafnode::net cafnode::risk cafnode::service cafnode::session Boost::json
+  PRIVATE_DEPS fmt::fmt)

@@ -1,0 +1,186 @@
+#include "gateway/client_socket.hpp"
+
+#include <fmt/format.h>
+
+#include <vector>
+
+namespace cafnode::gateway {
+
+namespace {
+
+constexpr std::size_t backlog_max = std::size_t{16} << 10U; // beyond it, changes wait in their feeds
+constexpr std::size_t events_at_once = 64;
+
+class client_outlet final : public control::outlet {
+public:
+  explicit client_outlet(std::weak_ptr<net::ws_session> session) : session_{std::move(session)} {}
+
+  [[nodiscard]] bool is_open() const override {
+    const auto session = session_.lock();
+    return session && session->is_open();
+  }
+
+  [[nodiscard]] bool has_room() const override {
+    const auto session = session_.lock();
+    return session && session->queued_bytes() < backlog_max;
+  }
+
+  void send(std::string message) override {
+    if (const auto session = session_.lock())
+      session->send(std::move(message));
+  }
+
+private:
+  std::weak_ptr<net::ws_session> session_;
+};
+
+class function_feed final : public control::feed {
+public:
+  explicit function_feed(std::function<std::optional<std::string>()> next) : next_{std::move(next)} {}
+
+  [[nodiscard]] std::optional<std::string> next() override { return next_(); }
+
+private:
+  std::function<std::optional<std::string>()> next_;
+};
+
+/// One socket's place in the stream of orders.
+class order_cursor {
+public:
+  order_cursor(std::string key, std::uint64_t stream, std::uint64_t after)
+      : key_{std::move(key)}, stream_{stream}, after_{after} {}
+
+  /// Null: there is none now. None: there is a gap.
+  std::optional<orders::shared_event> next(const gateway_context& context) {
+    if (const auto stream = fetched_.empty() ? context.stream() : nullptr) {
+      const auto more = stream->id() == stream_ ? stream->after(key_, after_, events_at_once) : std::nullopt;
+      if (!more)
+        return std::nullopt;
+      fetched_.assign(more->rbegin(), more->rend());
+      after_ += more->size();
+    }
+    if (fetched_.empty())
+      return nullptr;
+    auto event = std::move(fetched_.back());
+    fetched_.pop_back();
+    return event;
+  }
+
+private:
+  std::string key_;
+  std::uint64_t stream_;
+  std::uint64_t after_;
+  std::vector<orders::shared_event> fetched_; // the next one last
+};
+
+} // namespace
+
+client_socket::client_socket(std::shared_ptr<gateway_context> context)
+    : context_{std::move(context)},
+      opened_{context_->loop.now()},
+      requests_{anonymous_rate, opened_},
+      faults_{fault_rate, opened_} {}
+
+void client_socket::on_open(const std::shared_ptr<net::ws_session>& session) {
+  session_ = session;
+  client_ = context_->hub->add(std::make_shared<client_outlet>(session));
+  context_->sockets.push_back(weak_from_this());
+}
+
+void client_socket::on_drained() {
+  if (!subscriptions_.empty())
+    context_->hub->wake();
+}
+
+void client_socket::on_closed() {
+  context_->hub->remove(client_);
+}
+
+void client_socket::tick() {
+  const auto rules = key_ ? context_->rules() : nullptr;
+  const auto* current = rules ? rules->find_key(key_->name) : nullptr;
+  if (key_ && (current == nullptr || current->secret.reveal() != key_->secret.reveal()))
+    close(close_code::revoked, fmt::format("the key {} is revoked", key_->name));
+}
+
+void client_socket::send(std::string text) {
+  if (const auto session = session_.lock())
+    session->send(std::move(text));
+}
+
+void client_socket::close(close_code code, std::string reason) {
+  if (is_open())
+    was_sent_away_ = code == close_code::restart || code == close_code::elsewhere;
+  if (const auto session = session_.lock())
+    session->close(static_cast<std::uint16_t>(code), std::move(reason));
+}
+
+void client_socket::drop() {
+  if (const auto session = session_.lock())
+    session->drop();
+}
+
+bool client_socket::is_open() const {
+  const auto session = session_.lock();
+  return session && session->is_open();
+}
+
+bool client_socket::spend(std::int64_t cost) {
+  if (requests_.take(cost, context_->loop.now()))
+    return true;
+  close(close_code::policy, "too many requests");
+  return false;
+}
+
+void client_socket::count_fault() {
+  if (!faults_.take(1, context_->loop.now()))
+    close(close_code::policy, "too many malformed requests or failed logins");
+}
+
+std::shared_ptr<void> client_socket::open_request() {
+  return static_cast<std::size_t>(open_requests_.use_count()) > open_requests_max ? nullptr : open_requests_;
+}
+
+void client_socket::log_in(const risk::strategy_key& key) {
+  if (!key_)
+    requests_ = {logged_in_rate, context_->loop.now()};
+  key_ = key;
+}
+
+void client_socket::trust() {
+  is_trusted_ = true;
+  requests_ = {logged_in_rate, context_->loop.now()};
+}
+
+bool client_socket::subscribe(const std::string& name, std::function<std::optional<std::string>()> next) {
+  if (!is_trusted_ && subscriptions_.size() >= subscriptions_max && !subscriptions_.contains(name))
+    return false;
+  if (!context_->hub->subscribe(client_, name, std::make_unique<function_feed>(std::move(next))))
+    return false;
+  subscriptions_.insert(name);
+  return true;
+}
+
+bool client_socket::follow_orders(const std::string& name, std::uint64_t stream, std::uint64_t after,
+                                  std::function<std::string(const orders::order_event&)> render) {
+  order_cursor cursor{std::string{stream_key(*key_)}, stream, after};
+  return subscribe(name,
+                   [self = weak_from_this(), context = context_.get(), cursor,
+                    render = std::move(render)]() mutable -> std::optional<std::string> {
+                     auto event = cursor.next(*context);
+                     for (; event && *event; event = cursor.next(*context))
+                       if (auto text = render(**event); !text.empty())
+                         return text;
+                     if (const auto socket = event ? nullptr : self.lock())
+                       socket->close(close_code::elsewhere,
+                                     "events of your orders are no longer kept: connect again for a snapshot");
+                     return std::nullopt;
+                   });
+}
+
+bool client_socket::unsubscribe(const std::string& name) {
+  context_->hub->unsubscribe(client_, name);
+  return subscriptions_.erase(name) != 0;
+}
+
+} // namespace cafnode::gateway

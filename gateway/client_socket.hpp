@@ -1,0 +1,96 @@
+#pragma once
+
+#include "actors/orders/order_stream.hpp"
+#include "gateway/gateway_context.hpp"
+#include "runtime/base/token_bucket.hpp"
+#include "runtime/net/ws_session.hpp"
+
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+
+namespace cafnode::gateway {
+
+/// The codes with which the gateway closes a socket.
+enum class close_code : std::uint16_t {
+  normal = 1000,
+  policy = 1008,    // it floods, keeps sending what is no request, or does not log in
+  restart = 1012,   // the node is stopping
+  elsewhere = 1013, // this node cannot serve it now
+  heartbeat = 4000,
+  revoked = 4001,
+};
+
+/// What every client's WebSocket has, whichever API it speaks: a login, subscriptions, and the limits that keep it from
+/// costing others anything.
+class client_socket : public net::ws_session_handler, public std::enable_shared_from_this<client_socket> {
+public:
+  static constexpr std::size_t subscriptions_max = 500;
+  static constexpr std::size_t open_requests_max = 1'024;                    // cancels do not count
+  static constexpr base::token_bucket_config logged_in_rate{20'000, 20'000}; // of requests, by their costs
+  static constexpr base::token_bucket_config anonymous_rate{2'000, 200};
+  static constexpr base::token_bucket_config fault_rate{100, 10}; // of malformed requests and failed logins
+
+  explicit client_socket(std::shared_ptr<gateway_context> context);
+
+  void on_open(const std::shared_ptr<net::ws_session>& session) override;
+  void on_drained() override;
+  void on_closed() override;
+  /// Every few milliseconds, and when the rules have changed.
+  virtual void tick();
+
+  void send(std::string text);
+  void close(close_code code, std::string reason);
+  /// Frees its place at once.
+  void drop();
+  [[nodiscard]] bool is_open() const;
+
+  /// Whether this node has closed it so that its client goes to another. That is no disconnect of the strategy.
+  [[nodiscard]] bool was_sent_away() const noexcept { return was_sent_away_; }
+
+  /// False: it floods, and is closed.
+  bool spend(std::int64_t cost);
+  /// After the response to a malformed request or a failed login.
+  void count_fault();
+  /// Null: too many are open. The request is open while this is held.
+  [[nodiscard]] std::shared_ptr<void> open_request();
+
+  void log_in(const risk::strategy_key& key);
+  /// Another node, which is logged in without a key.
+  void trust();
+
+  [[nodiscard]] const std::optional<risk::strategy_key>& key() const noexcept { return key_; }
+
+  [[nodiscard]] bool is_anonymous() const noexcept { return !key_ && !is_trusted_; }
+
+  [[nodiscard]] gateway_context& context() const noexcept { return *context_; }
+
+  [[nodiscard]] base::duration age() const { return context_->loop.now() - opened_; }
+
+  /// Replaces the subscription of that name. `next` gives a message whenever there is room for one. False: too many.
+  bool subscribe(const std::string& name, std::function<std::optional<std::string>()> next);
+  /// The same for the events of the key's orders after that number of that stream. `render` may give an empty text. If
+  /// events are lost before they are sent, the socket is closed.
+  bool follow_orders(const std::string& name, std::uint64_t stream, std::uint64_t after,
+                     std::function<std::string(const orders::order_event&)> render);
+  /// False: there is none.
+  bool unsubscribe(const std::string& name);
+
+  [[nodiscard]] const std::set<std::string>& subscriptions() const noexcept { return subscriptions_; }
+
+private:
+  std::shared_ptr<gateway_context> context_;
+  std::weak_ptr<net::ws_session> session_;
+  control::subscription_hub::client_id client_ = 0;
+  base::time_point opened_;
+  base::token_bucket requests_;
+  base::token_bucket faults_;
+  std::optional<risk::strategy_key> key_;
+  bool is_trusted_ = false;
+  bool was_sent_away_ = false;
+  std::shared_ptr<void> open_requests_ = std::make_shared<int>(); // one more owner for each
+  std::set<std::string> subscriptions_;
+};
+
+} // namespace cafnode::gateway

@@ -1,0 +1,191 @@
+#include "gateway/directory.hpp"
+
+#include "actors/orders/instrument_book.hpp"
+#include "actors/orders/kept_ledger.hpp"
+#include "actors/pool/pool_board.hpp"
+#include "actors/session/depot.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::gateway {
+
+namespace {
+
+constexpr std::chrono::seconds directory_good_for{1}; // a node's own connections can change while it runs
+constexpr std::size_t ended_read_max = 1'000;         // of one connection
+
+std::optional<orders::order_view> view_in(const orders::kept_ledger& ledger, std::string_view name) {
+  return ledger.read([&](const orders::ledger& book) -> std::optional<orders::order_view> {
+    const auto number = book.number_of(name);
+    if (const auto live = book.live().find(number); live != book.live().end())
+      return orders::view_of(live->second, book.labels(), ledger.connection());
+    const auto ended = book.find(number);
+    return ended ? std::optional{orders::view_of(*ended, book.labels(), ledger.connection())} : std::nullopt;
+  });
+}
+
+} // namespace
+
+directory::directory(directory_inputs inputs) : inputs_{std::move(inputs)} {
+  for (auto& each : std::exchange(inputs_.exchanges, {})) {
+    const auto entries = std::exchange(each.connections, {});
+    const auto exchange = std::make_shared<const conf::exchange_config>(std::move(each));
+    for (const auto& entry : entries)
+      if (entry.is_pool)
+        cluster_pools_.push_back({entry.name, exchange, std::make_shared<const conf::connection_config>(entry)});
+  }
+}
+
+void directory::refresh() {
+  const auto now = inputs_.clock->now().steady;
+  const auto depot = now >= fresh_until_ ? inputs_.sessions.lock() : nullptr;
+  if (!depot)
+    return;
+  fresh_until_ = now + directory_good_for;
+  own_connections_.clear();
+  exchanges_.clear();
+  for (const auto& exchange : depot->wanted().exchanges) {
+    exchanges_.push_back(exchange.config);
+    for (const auto& each : exchange.connections)
+      if (each.entry->auth.method != conf::auth_method::none)
+        own_connections_.push_back({each.name, each.exchange, each.entry});
+  }
+  for (const auto& each : cluster_pools_)
+    if (std::ranges::none_of(exchanges_, [&each](const auto& known) { return known->name == each.exchange->name; }))
+      exchanges_.push_back(each.exchange);
+}
+
+std::vector<trading_pool> directory::pools_of(const risk::strategy_key& key) {
+  refresh();
+  const auto& all = inputs_.pools ? cluster_pools_ : own_connections_;
+  if (key.pools.empty())
+    return all;
+  std::vector<trading_pool> named;
+  for (const auto& name : key.pools)
+    if (const auto found = std::ranges::find(all, name, &trading_pool::name); found != all.end())
+      named.push_back(*found);
+  return named;
+}
+
+base::result<trading_pool, std::string> directory::find_pool(const risk::strategy_key& key, std::string_view name) {
+  refresh();
+  const auto& all = inputs_.pools ? cluster_pools_ : own_connections_;
+  if (name.empty() && !key.pools.empty())
+    name = key.pools.front();
+  if (!key.pools.empty() && std::ranges::count(key.pools, name) == 0)
+    return base::failure{fmt::format("the key {} may use {}, and not {}", key.name, fmt::join(key.pools, ", "), name)};
+  const auto found = name.empty() ? all.begin() : std::ranges::find(all, name, &trading_pool::name);
+  if (found != all.end())
+    return *found;
+  if (!name.empty())
+    return base::failure{
+        fmt::format("this node's configuration has no {} {}", inputs_.pools ? "pool" : "connection", name)};
+  return base::failure{
+      std::string{inputs_.pools ? "in a cluster strategies trade through pools, and this node's configuration has none"
+                                : "this node has no connection that logs in"}};
+}
+
+const std::vector<std::shared_ptr<const conf::exchange_config>>& directory::exchanges() {
+  refresh();
+  return exchanges_;
+}
+
+base::result<std::shared_ptr<const conf::exchange_config>, std::string>
+directory::find_exchange(std::string_view name) {
+  std::vector<std::string_view> names;
+  for (const auto& each : exchanges()) {
+    if (each->name == name || (name.empty() && exchanges_.size() == 1))
+      return each;
+    names.emplace_back(each->name);
+  }
+  return base::failure{fmt::format("{}; this node has {}",
+                                   name.empty() ? "name the exchange" : fmt::format("there is no exchange {}", name),
+                                   names.empty() ? "none" : fmt::to_string(fmt::join(names, ", ")))};
+}
+
+std::optional<trading_pool> directory::any_login(std::string_view exchange) {
+  refresh();
+  for (const auto* some : {&cluster_pools_, &own_connections_})
+    for (const auto& each : *some)
+      if (each.exchange->name == exchange)
+        return each;
+  return std::nullopt;
+}
+
+std::shared_ptr<const orders::instrument_table> directory::instruments(const std::string& exchange) const {
+  const auto table_in = [&exchange](const auto& books) {
+    const auto found = books.find(exchange);
+    return found == books.end() ? nullptr : found->second->table();
+  };
+  auto table =
+      inputs_.pools
+          ? inputs_.pools->read([&](const pool::pool_picture& picture) { return table_in(picture.instruments); })
+          : nullptr;
+  const auto depot = table ? nullptr : inputs_.sessions.lock();
+  return depot ? table_in(depot->instruments()) : table;
+}
+
+std::shared_ptr<session::rate_budget> directory::budget_of(const trading_pool& pool) const {
+  if (!pool.entry->is_pool) {
+    const auto depot = inputs_.sessions.lock();
+    return depot ? depot->budget_of(pool.name) : nullptr;
+  }
+  return inputs_.pools->read([&pool](const pool::pool_picture& picture) {
+    const auto* found = pool::row_of(picture.budgets, pool.exchange->name + "/" + pool.entry->account);
+    return found != nullptr ? *found : nullptr;
+  });
+}
+
+std::shared_ptr<const orders::kept_ledger> directory::ledger_of(const std::string& connection) const {
+  if (inputs_.pools)
+    return inputs_.pools->read([&connection](const pool::pool_picture& picture) {
+      return picture.tables().connections.contains(connection) ? picture.state.ledger(connection) : nullptr;
+    });
+  const auto record = inputs_.board->find(connection);
+  return record ? record->orders() : nullptr;
+}
+
+std::optional<orders::order_view> directory::find_order(const std::string& pool, const std::string& keyed_id) const {
+  const auto claimed_by = [&](const pool::pool_picture& picture) {
+    const auto* claim = picture.tables().claim_of(pool, keyed_id);
+    return claim != nullptr ? claim->connection : std::string{};
+  };
+  const auto ledger = ledger_of(inputs_.pools ? inputs_.pools->read(claimed_by) : pool);
+  return ledger ? view_in(*ledger, keyed_id) : std::nullopt;
+}
+
+std::optional<orders::order_view> directory::find_by_order_id(std::string_view order_id) const {
+  const auto ledger = ledger_of(std::string{order_id.substr(0, order_id.find('.'))});
+  if (!ledger)
+    return std::nullopt;
+  return view_in(*ledger,
+                 ledger->read([order_id](const orders::ledger& book) { return book.labels().first_label(order_id); }));
+}
+
+std::vector<orders::order_view> directory::ended_orders(const std::string& pool, std::string_view key) const {
+  std::vector<std::string> connections{pool};
+  if (inputs_.pools)
+    inputs_.pools->read([&](const pool::pool_picture& picture) {
+      for (const auto& [name, row] : picture.tables().connections)
+        if (row.pool == pool)
+          connections.push_back(name);
+    });
+  std::vector<orders::order_view> found;
+  for (const auto& name : connections)
+    if (const auto ledger = ledger_of(name)) {
+      const auto labels = ledger->read([](const orders::ledger& book) { return book.labels(); });
+      for (const auto& one : ledger->latest_ended(ended_read_max))
+        if (!one.origin.key.empty() && (key.empty() || one.origin.key == key))
+          found.push_back(orders::view_of(one, labels, name));
+    }
+  std::ranges::stable_sort(found, std::greater{}, &orders::order_view::updated_ms);
+  return found;
+}
+
+std::string directory::pool_of(const std::string& connection) const {
+  return inputs_.pools ? connection.substr(0, connection.rfind('-')) : connection;
+}
+
+} // namespace cafnode::gateway

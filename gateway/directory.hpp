@@ -1,0 +1,87 @@
+#pragma once
+
+#include "actors/orders/order_view.hpp"
+#include "actors/risk/rule_command.hpp"
+#include "conf/node_config.hpp"
+#include "runtime/base/result.hpp"
+#include "runtime/base/time.hpp"
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace cafnode::orders {
+class instrument_table;
+class kept_ledger;
+} // namespace cafnode::orders
+
+namespace cafnode::pool {
+class pool_board;
+} // namespace cafnode::pool
+
+namespace cafnode::session {
+class board;
+class depot;
+class rate_budget;
+} // namespace cafnode::session
+
+namespace cafnode::gateway {
+
+/// Where a strategy can trade: a pool; on a node without a cluster, one of its connections.
+struct trading_pool {
+  std::string name;
+  std::shared_ptr<const conf::exchange_config> exchange;
+  std::shared_ptr<const conf::connection_config> entry;
+};
+
+struct directory_inputs {
+  const base::clock_source* clock = nullptr;
+  std::weak_ptr<const session::depot> sessions;
+  std::shared_ptr<const session::board> board;
+  std::shared_ptr<const pool::pool_board> pools{}; // null: the node is in no cluster
+  std::vector<conf::exchange_config> exchanges{};  // of the configuration, for its pools
+};
+
+/// What the node's configuration and ledgers have for strategies.
+class directory {
+public:
+  explicit directory(directory_inputs inputs);
+
+  /// Those that a key may use, its default first.
+  [[nodiscard]] std::vector<trading_pool> pools_of(const risk::strategy_key& key);
+  /// The key's default, if `name` is empty. The fault is a sentence.
+  [[nodiscard]] base::result<trading_pool, std::string> find_pool(const risk::strategy_key& key, std::string_view name);
+  /// The only one, if `name` is empty. The fault is a sentence.
+  [[nodiscard]] base::result<std::shared_ptr<const conf::exchange_config>, std::string>
+  find_exchange(std::string_view name);
+  [[nodiscard]] const std::vector<std::shared_ptr<const conf::exchange_config>>& exchanges();
+  /// Any pool or connection with a login at that exchange.
+  [[nodiscard]] std::optional<trading_pool> any_login(std::string_view exchange);
+
+  /// Null: it has not been read yet.
+  [[nodiscard]] std::shared_ptr<const orders::instrument_table> instruments(const std::string& exchange) const;
+  /// This node's budget of the pool's account; null: it has none now.
+  [[nodiscard]] std::shared_ptr<session::rate_budget> budget_of(const trading_pool& pool) const;
+
+  [[nodiscard]] std::optional<orders::order_view> find_order(const std::string& pool,
+                                                             const std::string& keyed_id) const;
+  [[nodiscard]] std::optional<orders::order_view> find_by_order_id(std::string_view order_id) const;
+  /// The key's orders among the latest that are over, the newest first. Of all keys, if `key` is empty.
+  [[nodiscard]] std::vector<orders::order_view> ended_orders(const std::string& pool, std::string_view key) const;
+  /// The pool of a connection.
+  [[nodiscard]] std::string pool_of(const std::string& connection) const;
+
+private:
+  void refresh();
+  [[nodiscard]] std::shared_ptr<const orders::kept_ledger> ledger_of(const std::string& connection) const;
+
+  directory_inputs inputs_;
+  std::vector<trading_pool> cluster_pools_;
+  std::vector<trading_pool> own_connections_; // that log in
+  std::vector<std::shared_ptr<const conf::exchange_config>> exchanges_;
+  base::time_point fresh_until_{};
+};
+
+} // namespace cafnode::gateway

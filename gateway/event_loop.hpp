@@ -1,0 +1,24 @@
+#pragma once
+
+#include "runtime/base/time.hpp"
+#include "runtime/net/ws_link.hpp"
+
+#include <functional>
+#include <memory>
+
+namespace cafnode::gateway {
+
+/// The thread on which all of a gateway runs. Once the gateway has stopped, nothing that was posted runs any more.
+struct event_loop {
+  const base::clock_source* clock = nullptr;
+  std::function<void(std::function<void()>)> post;     // from any thread; never runs it at once
+  std::function<void(std::function<void()>)> dispatch; // the same, but at once if this is the thread
+  std::function<void(base::duration, std::function<void()>)> post_after;
+  std::function<std::unique_ptr<net::ws_link>(net::dial_options, net::link_limits, net::ws_link_handler&)> make_link;
+
+  [[nodiscard]] base::time_point now() const { return clock->now().steady; }
+
+  [[nodiscard]] std::int64_t unix_ms() const { return base::to_unix_ms(clock->now().wall); }
+};
+
+} // namespace cafnode::gateway

@@ -1,0 +1,160 @@
+#include "gateway/gateway.hpp"
+
+#include "control/service/strategy_service.hpp"
+#include "gateway/native/native_call.hpp"
+#include "gateway/native/native_socket.hpp"
+#include "gateway/operator_routes.hpp"
+#include "gateway/shadow/shadow_api.hpp"
+#include "runtime/net/http_error.hpp"
+#include "runtime/net/ws_request.hpp"
+
+#include <atomic>
+
+namespace cafnode::gateway {
+
+namespace {
+
+constexpr std::chrono::milliseconds busy_tick{20};
+constexpr std::chrono::milliseconds quiet_tick{1000};
+constexpr std::size_t socket_queue_max = std::size_t{16} << 20U; // a list of instruments is a few MB
+
+std::string_view without_slash(std::string_view path) {
+  return path.size() > 1 && path.ends_with('/') ? path.substr(0, path.size() - 1) : path;
+}
+
+} // namespace
+
+gateway::gateway(gateway_inputs inputs) {
+  auto find_relay = make_relay_finder(inputs);
+  context_ = std::make_shared<gateway_context>(std::move(inputs), std::move(find_relay));
+  http_ = std::make_unique<shadow_http>(*context_);
+  wake_ = [this, post = context_->loop.post, is_woken = std::make_shared<std::atomic<bool>>(false)] {
+    if (!is_woken->exchange(true))
+      post([this, is_woken] {
+        is_woken->store(false);
+        take_news();
+      });
+  };
+}
+
+gateway::~gateway() {
+  context_->risk->on_change("gateway", {});
+  context_->risk->marks().on_demand({});
+  if (stream_)
+    stream_->on_change({});
+  context_->orders.stop();
+  context_->market.stop();
+}
+
+void gateway::start(std::string url) {
+  url_ = std::move(url);
+  context_->risk->on_change("gateway", wake_);
+  context_->risk->marks().on_demand([this, post = context_->loop.post] { post([this] { hurry(); }); });
+  take_news();
+  tick();
+}
+
+void gateway::serve(const net::http_request& request, std::shared_ptr<net::http_reply> reply) {
+  const auto path = without_slash(request.path);
+  hurry();
+  if (!net::is_same_origin(request))
+    return reply->send(net::http_error(403, "wrong_origin", "this request comes from a page of another site"));
+  if (is_draining_ || (path == "/readyz" && !context_->inputs.strategies->is_current()))
+    return reply->send(net::http_error(
+        503, "unavailable", is_draining_ ? "this node is stopping" : "this node is not in touch with the cluster's log",
+        "go to another node"));
+  if (path == "/v1" || path == "/ws/api/v2")
+    return upgrade(request, *reply, path == "/v1");
+  if (path == "/api/v2" || path.starts_with("/api/v2/"))
+    return http_->serve(request, std::move(reply));
+  if (path == "/v1/openrpc.json")
+    return reply->send({200, "application/json", std::string{openrpc_document()}});
+  if (path == "/readyz")
+    return reply->send({200, "text/plain", "ok\n"});
+  reply->send(net::http_error(404, "not_found", "there is nothing at " + control::shown(path),
+                              "the native API is a WebSocket at /v1; Deribit's is at /ws/api/v2 and /api/v2"));
+}
+
+void gateway::upgrade(const net::http_request& request, net::http_reply& reply, bool is_native) {
+  if (auto refusal = net::why_no_websocket(request))
+    return reply.send(std::move(*refusal));
+  make_room();
+  net::ws_upgrade how;
+  how.handler = is_native ? make_native_socket(context_) : make_shadow_socket(context_);
+  how.key = request.header("sec-websocket-key");
+  how.message_bytes_max = request_bytes_max;
+  how.queue_bytes_max = socket_queue_max;
+  reply.upgrade(std::move(how));
+}
+
+/// Sockets without a login never take the last places.
+void gateway::make_room() {
+  constexpr std::size_t spare = 4;
+  const auto& sockets = context_->sockets;
+  if (sockets.size() + spare < context_->inputs.config.sockets_max)
+    return;
+  for (const auto& each : sockets)
+    if (const auto socket = each.lock();
+        socket && socket->is_anonymous() && socket->is_open() && socket->age() > busy_tick)
+      return socket->drop();
+}
+
+void gateway::answer(const net::http_request& request, const std::shared_ptr<net::http_reply>& reply) {
+  answer_operator(*context_, url_, request, reply);
+  hurry();
+}
+
+void gateway::drain() {
+  is_draining_ = true;
+  close_all(close_code::restart, "this node is stopping: go to another", false);
+}
+
+void gateway::close_all(close_code code, const std::string& reason, bool only_logged_in) {
+  for (const auto& each : context_->sockets)
+    if (const auto socket = each.lock(); socket && (socket->key() || !only_logged_in))
+      socket->close(code, reason);
+}
+
+/// The rules or the orders have changed.
+void gateway::take_news() {
+  if (auto stream = context_->stream(); stream != stream_) {
+    stream_ = std::move(stream);
+    stream_->on_change(wake_);
+  }
+  context_->orders.check_waiters();
+  context_->hub->flush();
+  if (const auto version = context_->rules()->version(); std::exchange(rules_version_, version) != version)
+    tick_sockets();
+}
+
+void gateway::tick_sockets() {
+  auto& sockets = context_->sockets;
+  std::erase_if(sockets, [](const auto& each) { return each.expired(); });
+  for (const auto& each : sockets)
+    if (const auto socket = each.lock(); socket && socket->is_open())
+      socket->tick();
+}
+
+void gateway::hurry() {
+  if (!std::exchange(is_busy_, true))
+    context_->loop.post([this] { tick(); });
+}
+
+void gateway::tick() {
+  auto& context = *context_;
+  if (const bool is_current = context.inputs.strategies->is_current();
+      std::exchange(was_current_, is_current) && !is_current)
+    close_all(close_code::elsewhere, "this node has lost touch with the cluster: go to another", true);
+  context.market.tick();
+  context.orders.check_waiters();
+  tick_sockets();
+  const bool is_idle = context.sockets.empty() && context.market.is_idle() && context.orders.is_idle();
+  // One more quick turn: what was asked for a moment ago may not have begun yet.
+  const bool was_busy = std::exchange(is_busy_, !is_idle);
+  context.loop.post_after(is_idle && !was_busy ? quiet_tick : busy_tick, [this, turn = ++tick_turn_] {
+    if (turn == tick_turn_)
+      tick();
+  });
+}
+
+} // namespace cafnode::gateway

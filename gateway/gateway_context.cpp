@@ -1,0 +1,25 @@
+#include "gateway/gateway_context.hpp"
+
+#include "control/service/strategy_service.hpp"
+#include "runtime/net/signing.hpp"
+
+namespace cafnode::gateway {
+
+namespace {
+
+constexpr std::size_t relay_token_bytes = 24;
+
+} // namespace
+
+gateway_context::gateway_context(gateway_inputs given, relay_finder find_relay)
+    : inputs{std::move(given)},
+      loop{inputs.loop},
+      risk{inputs.strategies->board()},
+      hub{std::make_shared<control::subscription_hub>(loop.post, topic_table::topics_max)},
+      relay_token{net::random_hex(relay_token_bytes)},
+      names{inputs.names},
+      market{
+          loop, names, risk->marks(), inputs.config.raw_market_data, std::move(find_relay), [this] { hub->flush(); }},
+      orders{loop, inputs.actions, inputs.strategies} {}
+
+} // namespace cafnode::gateway

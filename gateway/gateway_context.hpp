@@ -1,0 +1,56 @@
+#pragma once
+
+#include "actors/risk/risk_board.hpp"
+#include "control/stream/subscription_hub.hpp"
+#include "gateway/directory.hpp"
+#include "gateway/market/market_service.hpp"
+#include "gateway/order_entry.hpp"
+
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace cafnode::gateway {
+
+class client_socket;
+
+/// What a gateway works with.
+struct gateway_inputs {
+  std::string node;
+  std::string version;
+  conf::gateway_config config;
+  event_loop loop;
+  directory_inputs names;
+  control::control_actions actions; // those on orders, and in a cluster `ask_node`
+  std::shared_ptr<control::strategy_service> strategies;
+  std::function<std::vector<std::string>()> other_nodes{}; // that this one hears; empty: it is in no cluster
+};
+
+/// What the sockets and the requests of one gateway share. Of its thread.
+struct gateway_context {
+  gateway_context(gateway_inputs given, relay_finder find_relay);
+
+  [[nodiscard]] std::shared_ptr<const risk::rule_book> rules() const { return risk->rules(); }
+
+  /// Null: this node has not caught up with the log.
+  [[nodiscard]] std::shared_ptr<orders::order_stream> stream() const { return risk->stream(); }
+
+  const gateway_inputs inputs;
+  const event_loop& loop;
+  const std::shared_ptr<risk::risk_board> risk;
+  const std::shared_ptr<control::subscription_hub> hub;
+  const std::string relay_token; // with which other nodes ask for market data
+  directory names;
+  market_service market;
+  order_entry orders;
+  std::vector<std::weak_ptr<client_socket>> sockets; // the oldest first
+  /// Sessions whose sockets have logged out, by key: they last as long as the key is used.
+  std::multimap<std::string, std::string> kept_sessions;
+};
+
+/// Whose orders a key sees: its own, or those of all keys if it may only look.
+[[nodiscard]] inline std::string_view stream_key(const risk::strategy_key& key) noexcept {
+  return key.may_trade ? std::string_view{key.name} : std::string_view{};
+}
+
+} // namespace cafnode::gateway

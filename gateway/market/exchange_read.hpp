@@ -1,0 +1,32 @@
+#pragma once
+
+#include "actors/venues/order.hpp"
+#include "actors/venues/refusal_reason.hpp"
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace cafnode::gateway {
+
+/// A question to an exchange that changes nothing.
+struct exchange_read {
+  enum class kind : std::uint8_t { any, positions, balances };
+
+  kind what = kind::any;
+  std::string method{}; // of `any`, in the exchange's own API
+  std::string params{}; // a JSON object
+};
+
+struct read_result {
+  venues::refusal_reason reason = venues::refusal_reason::none; // none: it is answered
+  std::string text{};                                           // why not
+  std::string result{}; // JSON; with `exchange_refused`, the exchange's whole frame
+  std::vector<venues::position_report> positions{};
+  std::vector<venues::balance_report> balances{};
+};
+
+using on_read = std::function<void(const read_result&)>;
+
+} // namespace cafnode::gateway

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "gateway/market/topic.hpp"
+#include "gateway/rpc/json.hpp"
+
+#include <optional>
+#include <string>
+
+namespace cafnode::gateway {
+
+// Market data in the native API's words, which nodes also use to relay it. Pure.
+
+[[nodiscard]] std::string_view to_string(topic_kind kind) noexcept;
+
+/// The members of a ticker, a book or a list of trades.
+void write_update(json_writer& out, const topic& of, const market_update& update);
+
+/// The notification for these news. `with_frame`: for another node, which needs the exchange's own frame too.
+[[nodiscard]] std::string market_notification(const topic& of, const market_news& news, bool with_frame);
+
+/// What `write_update` has written.
+[[nodiscard]] market_update read_update(const json& fields);
+
+} // namespace cafnode::gateway

@@ -1,0 +1,177 @@
+#include "gateway/market/market_service.hpp"
+
+#include "actors/orders/instrument_table.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::gateway {
+
+namespace {
+
+using venues::refusal_reason;
+
+constexpr std::chrono::seconds account_probe_after{10}; // a probe costs the account's credits
+
+std::optional<market_fault> why_unlisted(const orders::instrument_table* table, const topic_name& name,
+                                         base::time_point now) {
+  if (name.kind == topic_kind::other || table == nullptr || !table->complete() || table->find(name.name) != nullptr)
+    return std::nullopt;
+  // A name of a series may have been listed since the table was read; then the exchange decides.
+  const auto wrong = table->why_not({name.name, decimal::from_raw(decimal::one)}, {now, {}});
+  return wrong ? std::optional{market_fault{refusal_reason::unknown_instrument,
+                                            wrong->substr(0, wrong->find(": nothing was sent"))}}
+               : std::nullopt;
+}
+
+topic_result topic_or_fault(std::shared_ptr<topic> wanted) {
+  if (wanted)
+    return wanted;
+  return base::failure{
+      market_fault{refusal_reason::too_many_requests,
+                   fmt::format("this node reads {} channels of the exchange already", topic_table::topics_max)}};
+}
+
+} // namespace
+
+market_service::account_session::account_session(const event_loop& loop, source_spec spec,
+                                                 std::function<void(const topic*)> on_news)
+    : topics{spec.exchange->name}, source{loop, std::move(spec), topics, std::move(on_news)} {}
+
+market_service::market_service(const event_loop& loop, directory& names, risk::mark_board& marks, bool is_raw,
+                               relay_finder find_relay, std::function<void()> on_news)
+    : loop_{loop},
+      names_{names},
+      marks_{marks},
+      is_raw_{is_raw},
+      find_relay_{std::move(find_relay)},
+      on_news_{std::move(on_news)} {}
+
+base::result<exchange_market*, market_fault> market_service::market_of(std::string_view exchange) {
+  const auto config = names_.find_exchange(exchange);
+  if (!config)
+    return base::failure{market_fault{refusal_reason::not_found, config.fault()}};
+  auto& market = markets_[config.value()->name];
+  if (!market) {
+    source_spec spec{config.value()};
+    if (const auto login = is_raw_ ? names_.any_login(config.value()->name) : std::nullopt)
+      spec = {config.value(), login->entry->auth, names_.budget_of(*login), true};
+    market = std::make_shared<exchange_market>(loop_, spec, find_relay_,
+                                               [this](const topic* changed) { take_news(changed); });
+  }
+  return market.get();
+}
+
+market_service::account_session* market_service::session_of(const trading_pool& pool) {
+  auto budget = names_.budget_of(pool);
+  if (!budget)
+    return nullptr;
+  auto& session = accounts_[pool.exchange->name + "/" + pool.entry->account];
+  if (!session)
+    session = std::make_unique<account_session>(
+        loop_, source_spec{pool.exchange, pool.entry->auth, std::move(budget), false, account_probe_after},
+        [this](const topic* changed) { take_news(changed); });
+  return session.get();
+}
+
+topic_result market_service::subscribe(std::string_view exchange, const topic_name& name) {
+  const auto market = market_of(exchange);
+  if (!market)
+    return base::failure{market.fault()};
+  auto& topics = market.value()->topics();
+  if (auto fault = topics.find(name) == nullptr
+                       ? why_unlisted(names_.instruments(topics.exchange()).get(), name, loop_.now())
+                       : std::nullopt)
+    return base::failure{std::move(*fault)};
+  tick_soon();
+  return topic_or_fault(topics.want(name, loop_.now()));
+}
+
+topic_result market_service::subscribe(const trading_pool& pool, const std::string& channel) {
+  auto* session = session_of(pool);
+  if (session == nullptr)
+    return base::failure{market_fault{refusal_reason::not_live, "this node's pools do not run now"}};
+  tick_soon();
+  return topic_or_fault(session->topics.want({topic_kind::other, channel}, loop_.now()));
+}
+
+void market_service::read_public(const std::string& exchange, exchange_read wanted, read_cache::question asked,
+                                 on_read done) {
+  const auto market = market_of(exchange);
+  if (!market)
+    return done({market.fault().reason, market.fault().text});
+  asked.name = fmt::format("{} {} {}", exchange, wanted.method, wanted.params);
+  if (reads_.ask(asked, std::move(done), loop_.now()))
+    market.value()->ask(std::move(wanted),
+                        [this, asked](const read_result& result) { reads_.answer(asked, result, loop_.now()); });
+  tick_soon();
+}
+
+void market_service::read_private(const trading_pool& pool, exchange_read wanted, read_cache::question asked,
+                                  on_read done) {
+  auto* session = session_of(pool);
+  if (session == nullptr)
+    return done({refusal_reason::not_live, "this node's pools do not run now"});
+  asked.name = fmt::format("{}/{} {} {} {}", pool.exchange->name, pool.entry->account, static_cast<int>(wanted.what),
+                           wanted.method, wanted.params);
+  if (reads_.ask(asked, std::move(done), loop_.now()))
+    session->source.read(std::move(wanted),
+                         [this, asked](const read_result& result) { reads_.answer(asked, result, loop_.now()); });
+  tick_soon();
+}
+
+void market_service::take_news(const topic* changed) {
+  on_news_();
+  if (changed != nullptr && changed->name().kind == topic_kind::ticker && changed->is_live() &&
+      !changed->latest()->ticker.mark.is_zero())
+    marks_.set({changed->exchange(), changed->name().name}, changed->latest()->ticker.mark, loop_.now());
+}
+
+void market_service::tick_soon() {
+  if (!std::exchange(is_tick_posted_, true))
+    loop_.post([this] { tick(); });
+}
+
+void market_service::tick() {
+  is_tick_posted_ = false;
+  const auto now = loop_.now();
+  for (const auto& [exchange, instrument] : marks_.wanted(now))
+    if (const auto market = market_of(exchange))
+      static_cast<void>(market.value()->topics().want({topic_kind::ticker, instrument}, now, true));
+  for (const auto& [exchange, market] : markets_)
+    market->tick();
+  for (const auto& [account, session] : accounts_) {
+    session->topics.tend(loop_.clock->now());
+    session->source.tick();
+  }
+  // What is made anew has the configuration and the budget of then.
+  std::erase_if(markets_, [](const auto& each) { return each.second->is_idle(); });
+  std::erase_if(accounts_, [](const auto& each) { return each.second->source.is_idle(); });
+  reads_.forget_old(now);
+  on_news_();
+}
+
+void market_service::stop() {
+  markets_.clear();
+  accounts_.clear();
+  reads_ = {};
+}
+
+bool market_service::is_idle() const {
+  return markets_.empty() && accounts_.empty();
+}
+
+const exchange_market* market_service::find(std::string_view exchange) const {
+  const auto found = markets_.find(exchange);
+  return found == markets_.end() ? nullptr : found->second.get();
+}
+
+void market_service::describe(json_writer& out) const {
+  out.open_array();
+  for (const auto& [exchange, market] : markets_)
+    market->describe(out);
+  out.close_array();
+}
+
+} // namespace cafnode::gateway

@@ -1,0 +1,71 @@
+#pragma once
+
+#include "actors/risk/mark_board.hpp"
+#include "gateway/directory.hpp"
+#include "gateway/market/exchange_market.hpp"
+#include "gateway/market/read_cache.hpp"
+
+#include <map>
+#include <memory>
+
+namespace cafnode::gateway {
+
+struct market_fault {
+  venues::refusal_reason reason = venues::refusal_reason::other;
+  std::string text;
+};
+
+using topic_result = base::result<std::shared_ptr<topic>, market_fault>;
+
+/// All that a node takes from exchanges for its strategies and its price limits: each channel once, and only while
+/// somebody wants it.
+class market_service {
+public:
+  /// `on_news` is called after topics have changed.
+  market_service(const event_loop& loop, directory& names, risk::mark_board& marks, bool is_raw,
+                 relay_finder find_relay, std::function<void()> on_news);
+
+  /// `exchange` may be empty if the node has only one.
+  [[nodiscard]] topic_result subscribe(std::string_view exchange, const topic_name& name);
+  /// A channel of the pool's account, by the exchange's own name.
+  [[nodiscard]] topic_result subscribe(const trading_pool& pool, const std::string& channel);
+
+  /// `done` is called once, perhaps at once. The question's name is filled in.
+  void read_public(const std::string& exchange, exchange_read wanted, read_cache::question asked, on_read done);
+  void read_private(const trading_pool& pool, exchange_read wanted, read_cache::question asked, on_read done);
+
+  void tick();
+  /// Drops every connection.
+  void stop();
+
+  [[nodiscard]] bool is_idle() const;
+  /// Null: nothing of that exchange is wanted.
+  [[nodiscard]] const exchange_market* find(std::string_view exchange) const;
+  void describe(json_writer& out) const;
+
+private:
+  struct account_session {
+    account_session(const event_loop& loop, source_spec spec, std::function<void(const topic*)> on_news);
+
+    topic_table topics;
+    exchange_source source;
+  };
+
+  [[nodiscard]] base::result<exchange_market*, market_fault> market_of(std::string_view exchange);
+  [[nodiscard]] account_session* session_of(const trading_pool& pool);
+  void take_news(const topic* changed);
+  void tick_soon();
+
+  const event_loop& loop_;
+  directory& names_;
+  risk::mark_board& marks_;
+  bool is_raw_;
+  relay_finder find_relay_;
+  std::function<void()> on_news_;
+  std::map<std::string, std::shared_ptr<exchange_market>, std::less<>> markets_; // by exchange
+  std::map<std::string, std::unique_ptr<account_session>> accounts_;             // by exchange and account
+  read_cache reads_;
+  bool is_tick_posted_ = false;
+};
+
+} // namespace cafnode::gateway

@@ -1,0 +1,92 @@
+#include "gateway/market/order_book.hpp"
+
+#include <set>
+#include <utility>
+
+namespace cafnode::gateway {
+
+namespace {
+
+template<class Side>
+std::vector<price_level> apply_to(Side& side, const std::vector<price_level>& change) {
+  std::vector<price_level> done;
+  done.reserve(change.size());
+  for (const auto& each : change) {
+    const auto at = side.lower_bound(each.price);
+    const bool existed = at != side.end() && at->first == each.price;
+    const auto amount = std::max(each.amount, decimal{});
+    if (amount == (existed ? at->second : decimal{}))
+      continue;
+    done.push_back({each.price, amount, existed});
+    if (amount.is_zero())
+      side.erase(at);
+    else
+      side.insert_or_assign(at, each.price, amount);
+  }
+  while (side.size() > order_book::levels_max)
+    done.push_back({side.extract(std::prev(side.end())).key(), {}, true});
+  return done;
+}
+
+template<class Side>
+std::vector<price_level> with_removals(const Side& side, std::vector<price_level> whole) {
+  std::set<decimal> kept;
+  for (const auto& each : whole)
+    kept.insert(each.price);
+  for (const auto& [price, amount] : side)
+    if (!kept.contains(price))
+      whole.push_back({price, {}});
+  return whole;
+}
+
+template<class Side>
+std::vector<price_level> best_of(const Side& side, std::size_t depth) {
+  std::vector<price_level> best;
+  for (auto at = side.begin(); at != side.end() && (depth == 0 || best.size() < depth); ++at)
+    best.push_back({at->first, at->second});
+  return best;
+}
+
+template<class Side>
+void merge_into(Side& side, const std::vector<price_level>& change) {
+  for (const auto& each : change) {
+    const auto at = side.try_emplace(each.price, each).first;
+    at->second.amount = each.amount;
+    if (!at->second.existed && each.amount.is_zero())
+      side.erase(at);
+  }
+}
+
+template<class Side>
+std::vector<price_level> take_all(Side& side) {
+  std::vector<price_level> all;
+  all.reserve(side.size());
+  for (const auto& [price, level] : std::exchange(side, {}))
+    all.push_back(level);
+  return all;
+}
+
+} // namespace
+
+book_levels order_book::apply(const book_levels& change) {
+  return {apply_to(bids_, change.bids), apply_to(asks_, change.asks)};
+}
+
+book_levels order_book::replace(const book_levels& whole) {
+  return apply({with_removals(bids_, whole.bids), with_removals(asks_, whole.asks)});
+}
+
+book_levels order_book::top(std::size_t depth) const {
+  return {best_of(bids_, depth), best_of(asks_, depth)};
+}
+
+void merged_changes::add(const book_levels& change) {
+  merge_into(bids_, change.bids);
+  merge_into(asks_, change.asks);
+}
+
+book_levels merged_changes::take() {
+  return {take_all(bids_), take_all(asks_)};
+}
+
+} // namespace cafnode::gateway

@@ -1,0 +1,60 @@
+#pragma once
+
+#include "runtime/base/decimal.hpp"
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+namespace cafnode::gateway {
+
+using base::decimal;
+
+struct price_level {
+  decimal price;
+  decimal amount;       // zero: the level is gone
+  bool existed = false; // before this change
+
+  friend bool operator==(const price_level&, const price_level&) = default;
+};
+
+/// A whole book, or a change of one.
+struct book_levels {
+  std::vector<price_level> bids;
+  std::vector<price_level> asks;
+
+  [[nodiscard]] bool empty() const noexcept { return bids.empty() && asks.empty(); }
+
+  friend bool operator==(const book_levels&, const book_levels&) = default;
+};
+
+/// The levels of one instrument. Pure.
+class order_book {
+public:
+  /// Levels beyond this many on a side are dropped, the worst first.
+  static constexpr std::size_t levels_max = 50'000;
+
+  /// Applies a change. Gives what it has really changed, with `existed` filled in.
+  [[nodiscard]] book_levels apply(const book_levels& change);
+  /// Becomes `whole`, and gives the change that leads there.
+  [[nodiscard]] book_levels replace(const book_levels& whole);
+  /// The best first; all, if `depth` is 0.
+  [[nodiscard]] book_levels top(std::size_t depth) const;
+
+private:
+  std::map<decimal, decimal, std::greater<>> bids_;
+  std::map<decimal, decimal, std::less<>> asks_;
+};
+
+/// Several changes of a book as one. It never holds more than the levels before them and after them. Pure.
+class merged_changes {
+public:
+  void add(const book_levels& change);
+  [[nodiscard]] book_levels take();
+
+private:
+  std::map<decimal, price_level, std::greater<>> bids_;
+  std::map<decimal, price_level, std::less<>> asks_;
+};
+
+} // namespace cafnode::gateway

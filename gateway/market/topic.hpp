@@ -1,0 +1,182 @@
+#pragma once
+
+#include "actors/venues/order.hpp"
+#include "gateway/market/order_book.hpp"
+#include "runtime/base/time.hpp"
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace cafnode::gateway {
+
+enum class topic_kind : std::uint8_t {
+  ticker,
+  book,
+  trades,
+  other, // a channel by the exchange's own name, passed on as it comes
+};
+
+struct topic_name {
+  topic_kind kind = topic_kind::ticker;
+  std::string name; // the instrument; of `other`, the channel
+
+  friend auto operator<=>(const topic_name&, const topic_name&) = default;
+};
+
+struct ticker_values {
+  decimal bid;
+  decimal bid_amount;
+  decimal ask;
+  decimal ask_amount;
+  decimal last;
+  decimal mark;
+  decimal index;
+};
+
+struct market_trade {
+  venues::side taker = venues::side::buy;
+  decimal price;
+  decimal amount;
+  std::uint64_t number = 0;
+  std::int64_t at_ms = 0;
+};
+
+/// One message of a topic, shared by its readers. Only the members of its kind are set.
+struct market_update {
+  ticker_values ticker{};
+  book_levels levels{};
+  bool is_snapshot = false;
+  std::uint64_t change_id = 0;
+  std::uint64_t previous_id = 0; // of the message that its reader got before
+  std::vector<market_trade> trades{};
+  std::int64_t at_ms = 0;
+  std::string frame{}; // as the exchange sent it; empty for books
+
+  /// The text that `render` gives, made once for all readers of one `style`.
+  template<class Render>
+  [[nodiscard]] const std::string& text(const std::string& style, Render render) const {
+    for (const auto& [known, made] : texts)
+      if (known == style)
+        return made;
+    return texts.emplace_back(style, render()).second;
+  }
+
+  mutable std::vector<std::pair<std::string, std::string>> texts{};
+};
+
+using shared_update = std::shared_ptr<const market_update>;
+
+class topic_reader;
+
+/// One channel of one exchange: what the node knows of it, and who reads it. Pure.
+class topic {
+public:
+  topic(std::string exchange, topic_name name) : exchange_{std::move(exchange)}, name_{std::move(name)} {}
+
+  /// For a book, a snapshot after the first becomes the change that leads to it.
+  void publish(market_update update);
+  /// Its source is gone, or has left a gap. The next update ends that; for a book, the next snapshot.
+  void set_stale(std::string_view why, base::time_point now);
+  /// The exchange does not have this channel.
+  void set_unknown(base::time_point now);
+  /// Empties a book that has been stale for too long.
+  void clear_book(std::int64_t at_ms);
+
+  [[nodiscard]] const std::string& exchange() const noexcept { return exchange_; }
+
+  [[nodiscard]] const topic_name& name() const noexcept { return name_; }
+
+  [[nodiscard]] bool is_live() const noexcept { return latest_ && !stale_since_; }
+
+  [[nodiscard]] bool is_unknown() const noexcept { return is_unknown_; }
+
+  [[nodiscard]] bool is_cleared() const noexcept { return is_cleared_; }
+
+  [[nodiscard]] const std::optional<base::time_point>& stale_since() const noexcept { return stale_since_; }
+
+  [[nodiscard]] const std::string& why_stale() const noexcept { return why_stale_; }
+
+  [[nodiscard]] bool has_readers() const noexcept { return !readers_.empty(); }
+
+  /// Null: nothing has come yet.
+  [[nodiscard]] const shared_update& latest() const noexcept { return latest_; }
+
+  /// Of a book that has had an update.
+  [[nodiscard]] market_update snapshot(std::size_t depth) const;
+
+private:
+  friend class topic_reader;
+
+  void hand_out(market_update update);
+
+  std::string exchange_;
+  topic_name name_;
+  order_book book_;
+  shared_update latest_;
+  std::optional<base::time_point> stale_since_;
+  std::string why_stale_;
+  bool is_unknown_ = false;
+  bool is_cleared_ = false;
+  std::vector<topic_reader*> readers_;
+};
+
+struct reading_rules {
+  std::size_t depth = 0;           // of a book: each message is then a snapshot of so many levels; 0: all, as changes
+  base::duration interval{};       // between two messages, at least
+  bool hears_stale = true;         // and then gets a snapshot; else only the change that repairs its book
+  bool starts_with_latest = false; // as the reader of a ticker always does
+};
+
+struct market_news {
+  shared_update update;     // null: the topic is stale
+  std::uint64_t missed = 0; // trades before these that the reader was too slow for
+};
+
+/// One subscriber's place in a topic. A slow one gets the latest ticker, merged changes of a book, and a count of the
+/// trades that it has missed. Pure.
+class topic_reader {
+public:
+  static constexpr std::size_t changes_max = 32;
+  static constexpr std::size_t messages_max = 256;
+
+  topic_reader(std::shared_ptr<topic> of, reading_rules rules);
+  topic_reader(const topic_reader&) = delete;
+  topic_reader& operator=(const topic_reader&) = delete;
+  ~topic_reader();
+
+  /// Quick; if it is false, `next` gives none.
+  [[nodiscard]] bool has_news() const noexcept {
+    return owes_stale_ || (needs_snapshot_ ? topic_->is_live() : is_merging_ || !queue_.empty());
+  }
+
+  [[nodiscard]] std::optional<market_news> next(base::time_point now);
+
+  [[nodiscard]] const topic& of() const noexcept { return *topic_; }
+
+  /// Whether it has been told to delete all of a book that it had.
+  [[nodiscard]] bool is_emptied() const noexcept { return topic_->is_cleared() && last_id_ != 0 && !has_news(); }
+
+private:
+  friend class topic;
+
+  void take(const shared_update& update);
+  void take_stale();
+  [[nodiscard]] shared_update next_of_book();
+
+  std::shared_ptr<topic> topic_;
+  reading_rules rules_;
+  std::deque<shared_update> queue_;
+  merged_changes merged_; // they follow the queue
+  bool is_merging_ = false;
+  bool needs_snapshot_ = false;
+  bool owes_stale_ = false;
+  std::uint64_t missed_ = 0;
+  std::uint64_t last_id_ = 0;
+  std::optional<book_levels> last_top_;
+  base::time_point not_before_{};
+};
+
+} // namespace cafnode::gateway

@@ -1,0 +1,224 @@
+#include "actors/orders/instrument_table.hpp"
+#include "gateway/market/market_json.hpp"
+#include "gateway/native/native_call.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+
+namespace cafnode::gateway {
+
+// Market data, instruments and the account; and the same market data for other nodes.
+
+namespace {
+
+constexpr std::int64_t depth_max = 1'000;
+constexpr std::int64_t interval_max_ms = 60'000;
+constexpr std::size_t relayed_bytes_max = 16'384;
+
+topic_name read_topic(params& in) {
+  in.require({"channel", "instrument"});
+  const auto kind = in.word<topic_kind>(
+      "channel", {{"ticker", topic_kind::ticker}, {"book", topic_kind::book}, {"trades", topic_kind::trades}});
+  return {kind.value_or(topic_kind::ticker), in.text("instrument", text_kind::instrument).value_or("")};
+}
+
+/// That of the key's default pool, unless one is named.
+std::string exchange_for(const native_call& call, const std::optional<std::string>& named) {
+  const auto pool = call.context().names.find_pool(call.key(), {});
+  if (pool && !named)
+    return pool.value().exchange->name;
+  const auto found = call.context().names.find_exchange(named.value_or(""));
+  return found ? found.value()->name : named.value_or("");
+}
+
+std::string subscription_name(std::string_view exchange, const topic_name& name) {
+  return fmt::format("{} {} {}", exchange, to_string(name.kind), name.name);
+}
+
+bool read_topic_into(client_socket& socket, const std::shared_ptr<topic>& source, reading_rules rules,
+                     bool with_frames) {
+  const auto reader = std::make_shared<topic_reader>(source, rules);
+  return socket.subscribe(subscription_name(source->exchange(), source->name()),
+                          [reader, &loop = socket.context().loop, with_frames]() -> std::optional<std::string> {
+                            const auto news = reader->has_news() ? reader->next(loop.now()) : std::nullopt;
+                            return news ? std::optional{market_notification(reader->of(), *news, with_frames)}
+                                        : std::nullopt;
+                          });
+}
+
+void subscribe(native_call& call) {
+  const auto name = read_topic(call.in);
+  const auto named = call.in.text("exchange", text_kind::connection);
+  const auto depth = call.in.whole("depth", 1, depth_max);
+  const auto interval = call.in.whole("interval_ms", 0, interval_max_ms);
+  if (depth && name.kind != topic_kind::book)
+    call.in.fail("depth", "is only for a book");
+  if (interval && name.kind == topic_kind::trades)
+    call.in.fail("interval_ms", "is not for trades, which cannot be merged");
+  if (call.is_faulty())
+    return;
+  const auto exchange = exchange_for(call, named);
+  const auto& known = call.socket->subscriptions();
+  if (known.size() >= client_socket::subscriptions_max && !known.contains(subscription_name(exchange, name)))
+    return call.refuse(refusal_reason::too_many_requests,
+                       fmt::format("a socket has at most {} subscriptions", client_socket::subscriptions_max));
+  const auto source = call.context().market.subscribe(exchange, name);
+  if (!source)
+    return call.refuse(source.fault().reason, source.fault().text);
+  json_writer out;
+  call.respond(finished(out.open_object().field("exchange", exchange).field("instrument", name.name)));
+  read_topic_into(*call.socket, source.value(),
+                  {static_cast<std::size_t>(depth.value_or(0)), std::chrono::milliseconds{interval.value_or(0)}},
+                  false);
+}
+
+void unsubscribe(native_call& call) {
+  const auto name = read_topic(call.in);
+  const auto named = call.in.text("exchange", text_kind::connection);
+  if (call.is_faulty())
+    return;
+  json_writer out;
+  call.respond(finished(out.open_object().field(
+      "was_subscribed", call.socket->unsubscribe(subscription_name(exchange_for(call, named), name)))));
+}
+
+void list_instruments(native_call& call) {
+  const auto named = call.in.text("exchange", text_kind::connection);
+  const auto name = call.in.text("name", text_kind::instrument);
+  const auto kind = call.in.text("kind", text_kind::word);
+  if (call.is_faulty() || !call.socket->spend(name ? 0 : 1'000))
+    return;
+  auto& context = call.context();
+  const auto exchange = context.names.find_exchange(exchange_for(call, named));
+  if (!exchange)
+    return call.refuse(refusal_reason::not_found, exchange.fault());
+  const auto table = [&context, exchange = exchange.value()->name] { return context.names.instruments(exchange); };
+  constexpr std::chrono::seconds list_patience{4}; // the node may just have started
+  context.orders.wait_until(
+      [table] { return table() != nullptr; }, context.loop.now() + list_patience,
+      [table, name, kind, respond = call.respond](bool is_read) {
+        const auto listed = is_read ? table() : nullptr;
+        if (!listed)
+          return respond(base::failure{
+              native_refusal(refusal_reason::not_live, "this node has not read the exchange's instruments")});
+        if (name && listed->find(*name) == nullptr)
+          return respond(
+              base::failure{native_refusal(refusal_reason::unknown_instrument, "the exchange does not list " + *name)});
+        json_writer out;
+        out.open_object().key("instruments").open_array();
+        for (const auto& each : name ? std::span{listed->find(*name), 1} : std::span{listed->all()})
+          if (!kind || each.kind == *kind)
+            write_instrument(out, each);
+        respond(finished(out.close_array()));
+      });
+}
+
+void read_account(native_call& call, exchange_read::kind what) {
+  const auto named = call.in.text("pool", text_kind::connection);
+  const auto pool = call.is_faulty() ? std::nullopt : call.pool(named);
+  if (!pool)
+    return;
+  call.context().market.read_private(
+      *pool, {what}, {{}, call.key().name}, [respond = call.respond, what](const read_result& read) {
+        if (read.reason != refusal_reason::none)
+          return respond(base::failure{native_refusal(read.reason, read.text)});
+        json_writer out;
+        out.open_object().key(what == exchange_read::kind::positions ? "positions" : "balances").open_array();
+        for (const auto& each : read.positions)
+          if (!each.size.is_zero())
+            out.open_object()
+                .field("instrument", each.instrument)
+                .field("size", each.size.to_string())
+                .field("average_price", each.average_price.to_string())
+                .close_object();
+        for (const auto& each : read.balances) {
+          out.open_object().field("currency", each.currency).field("balance", each.balance.to_string());
+          out.field("equity", each.equity.to_string()).field("available", each.available.to_string()).close_object();
+        }
+        respond(finished(out.close_array()));
+      });
+}
+
+// -- for other nodes --------------------------------------------------------------------------------------------------
+
+std::string relayed_text(params& in, std::string_view name) {
+  return in.any_text(name, relayed_bytes_max).value_or("");
+}
+
+void relay_login(native_call& call) {
+  auto& context = call.context();
+  const auto exchange = context.names.find_exchange(relayed_text(call.in, "exchange"));
+  if (!base::equal_in_constant_time(relayed_text(call.in, "token"), context.relay_token) ||
+      !call.socket->is_anonymous()) {
+    call.respond(base::failure{native_error(native_code::not_logged_in, "wrong_credentials", "the token is wrong")});
+    return call.socket->count_fault();
+  }
+  const auto* market = exchange ? context.market.find(exchange.value()->name) : nullptr;
+  if (!exchange || (market != nullptr && market->is_cut_off()))
+    return call.refuse(refusal_reason::not_live, exchange ? "it does not reach the exchange either" : exchange.fault());
+  call.socket->trust();
+  call.state->relayed_exchange = exchange.value()->name;
+  call.respond(std::string{"{}"});
+}
+
+topic_name relayed_topic(params& in) {
+  const auto kind = in.word<topic_kind>("channel", {{"ticker", topic_kind::ticker},
+                                                    {"book", topic_kind::book},
+                                                    {"trades", topic_kind::trades},
+                                                    {"other", topic_kind::other}});
+  return {kind.value_or(topic_kind::other), relayed_text(in, "instrument")};
+}
+
+void relay_subscribe(native_call& call) {
+  const auto name = relayed_topic(call.in);
+  const auto& exchange = call.state->relayed_exchange;
+  call.respond(std::string{"{}"});
+  const auto source = call.context().market.subscribe(exchange, name);
+  if (source && read_topic_into(*call.socket, source.value(), {}, true))
+    return;
+  topic refused{exchange, name};
+  refused.set_unknown({});
+  call.socket->send(market_notification(refused, {}, true));
+}
+
+void relay_unsubscribe(native_call& call) {
+  call.socket->unsubscribe(subscription_name(call.state->relayed_exchange, relayed_topic(call.in)));
+  call.respond(std::string{"{}"});
+}
+
+void relay_read(native_call& call) {
+  const exchange_read wanted{exchange_read::kind::any, relayed_text(call.in, "method"),
+                             relayed_text(call.in, "params")};
+  call.context().market.read_public(
+      call.state->relayed_exchange, wanted, {{}, "#relay"}, [respond = call.respond](const read_result& read) {
+        const bool is_refused = read.reason == refusal_reason::exchange_refused;
+        if (read.reason != refusal_reason::none && !is_refused)
+          return respond(base::failure{native_refusal(read.reason, read.text)});
+        json_writer out;
+        respond(finished(out.open_object().field("refused", is_refused).field("text", read.result)));
+      });
+}
+
+constexpr std::array methods_of_data{
+    native_method{"market.subscribe", native_access::key, subscribe},
+    native_method{"market.unsubscribe", native_access::key, unsubscribe},
+    native_method{"instruments", native_access::key, list_instruments},
+    native_method{"account.positions", native_access::key,
+                  [](native_call& call) { read_account(call, exchange_read::kind::positions); }},
+    native_method{"account.balances", native_access::key,
+                  [](native_call& call) { read_account(call, exchange_read::kind::balances); }},
+    native_method{"relay.login", native_access::anybody, relay_login, 100},
+    native_method{"relay.subscribe", native_access::node, relay_subscribe},
+    native_method{"relay.unsubscribe", native_access::node, relay_unsubscribe},
+    native_method{"relay.read", native_access::node, relay_read},
+    native_method{"relay.ping", native_access::node, [](native_call& call) { call.respond(std::string{"{}"}); }},
+};
+
+} // namespace
+
+std::span<const native_method> data_methods() {
+  return methods_of_data;
+}
+
+} // namespace cafnode::gateway

@@ -1,0 +1,21 @@
+#include "gateway/native/native_call.hpp"
+
+namespace cafnode::gateway {
+
+bool native_call::is_faulty() const {
+  const auto fault = in.finish();
+  if (fault)
+    respond(base::failure{native_error(rpc_code::invalid_params, "bad_request", fault->param + " " + fault->reason)});
+  return fault.has_value();
+}
+
+std::optional<trading_pool> native_call::pool(const std::optional<std::string>& name) const {
+  auto found = context().names.find_pool(key(), name.value_or(""));
+  if (found)
+    return std::move(found).value();
+  const bool is_others = name && !key().pools.empty() && std::ranges::count(key().pools, *name) == 0;
+  refuse(is_others ? refusal_reason::not_permitted : refusal_reason::not_found, found.fault());
+  return std::nullopt;
+}
+
+} // namespace cafnode::gateway

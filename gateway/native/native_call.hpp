@@ -1,0 +1,69 @@
+#pragma once
+
+#include "gateway/client_socket.hpp"
+#include "gateway/native/native_json.hpp"
+#include "gateway/rpc/params.hpp"
+
+#include <functional>
+#include <memory>
+#include <span>
+#include <string>
+
+namespace cafnode::gateway {
+
+using rpc_responder = std::function<void(const rpc_reply&)>;
+
+/// What a socket of the native API has beside a login.
+struct native_state {
+  std::string session;
+  std::chrono::milliseconds lease_timeout{}; // zero: its orders need no lease
+  std::uint64_t lease = 0;                   // 0: it has none now
+  bool ends_with_socket = false;
+  std::string relayed_exchange; // of another node's socket
+};
+
+/// One request on its way through a method.
+struct native_call {
+  std::shared_ptr<client_socket> socket;
+  std::shared_ptr<native_state> state;
+  params& in;
+  rpc_responder respond; // once, now or later
+
+  [[nodiscard]] gateway_context& context() const noexcept { return socket->context(); }
+
+  [[nodiscard]] const risk::strategy_key& key() const { return *socket->key(); }
+
+  /// After all parameters are read. True: one is wrong, and the call is answered.
+  [[nodiscard]] bool is_faulty() const;
+
+  void refuse(refusal_reason reason, std::string text) const {
+    respond(base::failure{native_refusal(reason, std::move(text))});
+  }
+
+  /// The pool that the parameter names, or the key's default; none: the call is answered.
+  [[nodiscard]] std::optional<trading_pool> pool(const std::optional<std::string>& name) const;
+};
+
+enum class native_access : std::uint8_t { anybody, key, trade, node };
+
+struct native_method {
+  std::string_view name;
+  native_access access;
+  void (*run)(native_call&);
+  std::int64_t cost = 1;  // of the socket's rate
+  bool is_cancel = false; // never refused for load
+};
+
+[[nodiscard]] std::span<const native_method> session_methods();
+[[nodiscard]] std::span<const native_method> order_methods();
+[[nodiscard]] std::span<const native_method> data_methods();
+
+/// The API's description.
+[[nodiscard]] std::string_view openrpc_document() noexcept;
+
+/// Closes the writer's object, and gives it as a result.
+[[nodiscard]] inline rpc_reply finished(json_writer& out) {
+  return std::move(out.close_object()).take();
+}
+
+} // namespace cafnode::gateway

@@ -1,0 +1,148 @@
+#include "gateway/native/native_json.hpp"
+
+#include <array>
+
+namespace cafnode::gateway {
+
+namespace {
+
+constexpr std::array<std::string_view, 4> time_in_force_words{"good_til_cancelled", "good_til_day", "fill_or_kill",
+                                                              "immediate_or_cancel"};
+constexpr std::array<std::string_view, 3> sent_words{"no", "maybe", "yes"};
+
+std::string_view side_word(venues::side side) {
+  return side == venues::side::buy ? "buy" : "sell";
+}
+
+std::optional<std::string> unless_empty(std::string text) {
+  return text.empty() ? std::nullopt : std::optional{std::move(text)};
+}
+
+std::optional<std::string> unless_zero(base::decimal value) {
+  return value.is_zero() ? std::nullopt : std::optional{value.to_string()};
+}
+
+std::string error_data(std::string_view reason, session::was_sent sent, int exchange_code) {
+  json_writer out;
+  out.open_object().field("reason", reason).field("sent", sent_words.at(static_cast<std::size_t>(sent)));
+  if (exchange_code != 0)
+    out.field("exchange_code", exchange_code);
+  return std::move(out.close_object()).take();
+}
+
+} // namespace
+
+rpc_error native_error(int code, std::string_view reason, std::string message) {
+  return {code, std::move(message), error_data(reason, session::was_sent::no, 0)};
+}
+
+rpc_error native_refusal(venues::refusal_reason reason, std::string message) {
+  return native_error(native_code::refused, to_string(reason), std::move(message));
+}
+
+rpc_error native_error(const session::order_outcome& outcome) {
+  const bool is_unknown = outcome.outcome == session::outcome::in_doubt;
+  const auto reason = outcome.reason != venues::refusal_reason::none ? outcome.reason
+                      : outcome.code != 0                            ? venues::refusal_reason::exchange_refused
+                                                                     : venues::refusal_reason::other;
+  return {is_unknown ? native_code::unknown : native_code::refused,
+          outcome.text.empty() ? std::string{to_string(reason)} : outcome.text,
+          error_data(to_string(reason),
+                     is_unknown && outcome.sent == session::was_sent::no ? session::was_sent::maybe : outcome.sent,
+                     outcome.code)};
+}
+
+void write_order(json_writer& out, const orders::order_view& order, std::string_view pool) {
+  const auto& terms = order.terms;
+  const bool is_limit = terms.kind == venues::order_kind::limit;
+  out.open_object().field("id", order.id).field("order_id", order.order_id).field("key", order.key).field("pool", pool);
+  out.field("instrument", terms.instrument)
+      .field("side", side_word(terms.side))
+      .field("type", is_limit ? "limit" : "market");
+  out.field("tif", time_in_force_words.at(static_cast<std::size_t>(terms.tif))).field("post_only", terms.post_only);
+  out.field("reduce_only", terms.reduce_only)
+      .field("label", unless_empty(order.label))
+      .field("amount", terms.amount.to_string());
+  out.field("price", is_limit ? std::optional{terms.price.to_string()} : std::nullopt)
+      .field("filled", order.filled.to_string());
+  out.field("average_price", order.filled.is_zero() ? std::nullopt : std::optional{order.average_price.to_string()});
+  out.field("status", to_string(order.status))
+      .field("in_doubt", order.is_in_doubt)
+      .field("cancelling", order.is_cancelling);
+  out.field("reason", unless_empty(order.reason)).field("text", unless_empty(order.text));
+  out.field("created_ms", order.created_ms).field("updated_ms", order.updated_ms).close_object();
+}
+
+void write_fill(json_writer& out, const orders::order_event& event) {
+  const auto& fill = event.fill->what;
+  const auto& order = event.order;
+  out.open_object()
+      .field("trade_id", fill.trade_id)
+      .field("id", order.id)
+      .field("order_id", order.order_id)
+      .field("key", order.key);
+  out.field("instrument", order.terms.instrument)
+      .field("side", side_word(order.terms.side))
+      .field("price", fill.price.to_string());
+  out.field("amount", fill.amount.to_string())
+      .field("fee", fill.fee.to_string())
+      .field("fee_currency", fill.fee_currency);
+  out.field("maker", fill.maker)
+      .field("position", event.fill->position.to_string())
+      .field("at_ms", fill.at_ms)
+      .close_object();
+}
+
+void write_positions(json_writer& out, const std::vector<orders::key_position>& positions) {
+  out.key("positions").open_array();
+  for (const auto& each : positions)
+    out.open_object()
+        .field("key", each.key)
+        .field("instrument", each.instrument)
+        .field("size", each.size.to_string())
+        .close_object();
+  out.close_array();
+}
+
+void write_instrument(json_writer& out, const venues::instrument_rules& rules) {
+  constexpr std::array<std::string_view, 3> states{"open", "paused", "over"};
+  out.open_object().field("name", rules.name).field("kind", rules.kind).field("currency", rules.currency);
+  out.field("state", states.at(static_cast<std::size_t>(rules.state)))
+      .field("inverse", rules.is_inverse)
+      .field("tick", unless_zero(rules.tick));
+  out.key("tick_steps").open_array();
+  for (const auto& each : rules.steps)
+    out.open_object().field("above", each.above.to_string()).field("tick", each.tick.to_string()).close_object();
+  out.close_array()
+      .field("amount_min", unless_zero(rules.amount_min))
+      .field("amount_step", unless_zero(rules.amount_step));
+  out.field("expires_ms", rules.expires_ms == 0 ? std::nullopt : std::optional{rules.expires_ms}).close_object();
+}
+
+void overlay(orders::order_view& order, const venues::order_report& report) {
+  using venues::order_state;
+  const bool is_pending = order.status == orders::order_status::pending;
+  const bool is_known = report.state == order_state::open || report.state == order_state::filled ||
+                        report.state == order_state::cancelled;
+  // A cancel by a loss is not the order's end.
+  if (order.is_over() || !is_known || (!is_pending && report.updated_ms < order.updated_ms) ||
+      (report.cancel_reason == "cancel_on_disconnect" && !order.is_cancelling))
+    return;
+  order.status = report.state == order_state::open     ? orders::order_status::open
+                 : report.state == order_state::filled ? orders::order_status::filled
+                                                       : orders::order_status::cancelled;
+  order.terms.amount = report.amount;
+  order.terms.price = report.price;
+  if (report.filled > order.filled) {
+    order.filled = report.filled;
+    order.average_price = report.average_price;
+  }
+  if (order.status == orders::order_status::cancelled)
+    order.reason = report.cancel_reason;
+  order.is_in_doubt = false;
+  order.is_cancelling = order.is_cancelling && !order.is_over();
+  order.created_ms = is_pending ? report.created_ms : order.created_ms;
+  order.updated_ms = report.updated_ms;
+}
+
+} // namespace cafnode::gateway

@@ -1,0 +1,141 @@
+#include "gateway/native/native_socket.hpp"
+
+#include "control/service/strategy_service.hpp"
+#include "gateway/native/native_call.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::gateway {
+
+namespace {
+
+constexpr std::size_t batch_max = 100;
+constexpr std::chrono::seconds login_within{10};
+
+const native_method* find_method(std::string_view name) {
+  for (const auto some : {order_methods(), session_methods(), data_methods()})
+    if (const auto found = std::ranges::find(some, name, &native_method::name); found != some.end())
+      return &*found;
+  return nullptr;
+}
+
+/// Collects the responses to a batch, and sends them as one array in the order of the requests.
+class batch_responses {
+public:
+  batch_responses(std::weak_ptr<client_socket> socket, std::size_t size)
+      : socket_{std::move(socket)}, texts_(size), missing_{size} {}
+
+  /// `text` is empty for a notification.
+  void take(std::size_t place, std::string text) {
+    texts_[place] = std::move(text);
+    if (--missing_ != 0)
+      return;
+    std::erase(texts_, std::string{});
+    if (const auto socket = texts_.empty() ? nullptr : socket_.lock())
+      socket->send(fmt::format("[{}]", fmt::join(texts_, ",")));
+  }
+
+private:
+  std::weak_ptr<client_socket> socket_;
+  std::vector<std::string> texts_;
+  std::size_t missing_;
+};
+
+class native_socket final : public client_socket {
+public:
+  using client_socket::client_socket;
+
+  void on_message(std::string_view text) override {
+    auto parsed = parse_json(text, request_depth_max);
+    if (!parsed)
+      return refuse_frame(rpc_code::parse_error, "the message cannot be read: " + parsed.fault());
+    auto& message = parsed.value();
+    if (!message.is(json::kind::array))
+      return serve(read_request(std::move(message)), [self = weak_from_this()](std::string response) {
+        if (const auto socket = response.empty() ? nullptr : self.lock())
+          socket->send(std::move(response));
+      });
+    if (message.items.empty() || message.items.size() > batch_max)
+      return refuse_frame(rpc_code::invalid_request,
+                          fmt::format("a batch has 1 to {} requests: nothing was done", batch_max));
+    const auto batch = std::make_shared<batch_responses>(weak_from_this(), message.items.size());
+    for (std::size_t place = 0; place < message.items.size() && is_open(); ++place)
+      serve(read_request(std::move(message.items[place])),
+            [batch, place](std::string response) { batch->take(place, std::move(response)); });
+  }
+
+  void tick() override {
+    client_socket::tick();
+    if (is_anonymous() && age() > login_within)
+      close(close_code::policy, "no login within 10 s");
+    if (const auto* market =
+            state_->relayed_exchange.empty() ? nullptr : context().market.find(state_->relayed_exchange);
+        market != nullptr && market->is_cut_off())
+      close(close_code::elsewhere, "it does not reach the exchange either");
+    if (state_->lease == 0 || context().rules()->leases().contains(state_->lease))
+      return;
+    auto out = begin_notification("lease_ended");
+    out.open_object().field("lease", std::exchange(state_->lease, 0)).close_object();
+    send(std::move(out.close_object()).take());
+  }
+
+  void on_closed() override {
+    client_socket::on_closed();
+    if (state_->ends_with_socket && key() && !was_sent_away())
+      context().inputs.strategies->release(key()->name, state_->session);
+  }
+
+private:
+  void refuse_frame(int code, std::string text) {
+    send(response_text("null", base::failure{native_error(code, "bad_request", std::move(text))}));
+    count_fault();
+  }
+
+  [[nodiscard]] std::optional<rpc_error> why_denied(const native_method& method) const {
+    if (method.access == native_access::anybody)
+      return std::nullopt;
+    if (method.access == native_access::node ? state_->relayed_exchange.empty() : !key())
+      return native_error(native_code::not_logged_in, "not_logged_in", "call login first, and wait for its response");
+    if (method.access == native_access::trade && !key()->may_trade)
+      return native_refusal(refusal_reason::not_permitted, fmt::format("the key {} may only look", key()->name));
+    return std::nullopt;
+  }
+
+  void serve(const rpc_request& request, std::function<void(std::string)> deliver) {
+    const auto* method = request.fault.empty() ? find_method(request.method) : nullptr;
+    if (method == nullptr) {
+      const auto error = request.fault.empty()
+                             ? native_error(rpc_code::unknown_method, "bad_request",
+                                            fmt::format("there is no method {}; rpc.discover lists them",
+                                                        control::shown(request.method)))
+                             : native_error(rpc_code::invalid_request, "bad_request", request.fault);
+      deliver(response_text(request.id.empty() ? "null" : request.id, base::failure{error}));
+      return count_fault();
+    }
+    if (!spend(method->cost))
+      return;
+    const auto open = method->is_cancel ? nullptr : open_request();
+    const rpc_responder respond = [id = request.id, deliver = std::move(deliver), open](const rpc_reply& reply) {
+      deliver(id.empty() ? std::string{} : response_text(id, reply));
+    };
+    if (const auto denied = why_denied(*method))
+      return respond(base::failure{*denied});
+    if (!open && !method->is_cancel)
+      return respond(base::failure{
+          native_refusal(refusal_reason::too_many_requests,
+                         fmt::format("{} requests of this socket have no response yet", open_requests_max))});
+    params in{request.params};
+    native_call call{shared_from_this(), state_, in, respond};
+    method->run(call);
+  }
+
+  std::shared_ptr<native_state> state_ = std::make_shared<native_state>();
+};
+
+} // namespace
+
+std::shared_ptr<client_socket> make_native_socket(std::shared_ptr<gateway_context> context) {
+  return std::make_shared<native_socket>(std::move(context));
+}
+
+} // namespace cafnode::gateway

@@ -1,0 +1,287 @@
+#include "control/service/strategy_service.hpp"
+#include "gateway/native/native_call.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+
+namespace cafnode::gateway {
+
+// Orders, and the stream of what becomes of them.
+
+namespace {
+
+using std::chrono::milliseconds;
+
+constexpr std::int64_t timeout_usual_ms = 5'000;
+constexpr std::int64_t timeout_max_ms = 60'000;
+constexpr std::size_t strategy_label_max = 64;
+constexpr std::chrono::seconds resume_patience{2}; // for this node to read the log as far as the last one had
+
+milliseconds read_timeout(params& in) {
+  return milliseconds{in.whole("timeout_ms", 1, timeout_max_ms).value_or(timeout_usual_ms)};
+}
+
+std::optional<venues::side> read_side(params& in) {
+  return in.word<venues::side>("side", {{"buy", venues::side::buy}, {"sell", venues::side::sell}});
+}
+
+std::string read_id(params& in) {
+  auto id = in.text("id", text_kind::order_id).value_or("");
+  if (const auto wrong = why_no_order_id(id); !wrong.empty())
+    in.fail("id", std::string{wrong});
+  return id;
+}
+
+session::place_order read_order(params& in) {
+  using venues::order_kind;
+  using venues::time_in_force;
+  session::place_order order;
+  in.require({"instrument", "side", "amount"});
+  order.id = read_id(in);
+  order.instrument = in.text("instrument", text_kind::instrument).value_or("");
+  order.side = read_side(in).value_or(order.side);
+  order.kind =
+      in.word<order_kind>("type", {{"limit", order_kind::limit}, {"market", order_kind::market}}).value_or(order.kind);
+  order.amount = in.amount("amount").value_or(decimal{});
+  order.tif = in.word<time_in_force>("tif", {{"good_til_cancelled", time_in_force::good_til_cancelled},
+                                             {"good_til_day", time_in_force::good_til_day},
+                                             {"fill_or_kill", time_in_force::fill_or_kill},
+                                             {"immediate_or_cancel", time_in_force::immediate_or_cancel},
+                                             {"gtc", time_in_force::good_til_cancelled},
+                                             {"day", time_in_force::good_til_day},
+                                             {"fok", time_in_force::fill_or_kill},
+                                             {"ioc", time_in_force::immediate_or_cancel}})
+                  .value_or(order.tif);
+  order.post_only = in.flag("post_only").value_or(false);
+  order.reduce_only = in.flag("reduce_only").value_or(false);
+  order.after_loss = in.word<orders::after_loss>("after_loss", {{"restore", orders::after_loss::restore},
+                                                                {"leave", orders::after_loss::leave},
+                                                                {"cancel", orders::after_loss::cancel}});
+  order.origin.label = in.any_text("label", strategy_label_max).value_or("");
+  const auto price = in.number("price");
+  order.price = price.value_or(decimal{});
+  if (price.has_value() != (order.kind == order_kind::limit))
+    in.fail("price",
+            price ? "is given, and a market order has none" : "is missing; a market order has the type market");
+  if (order.post_only && order.kind == order_kind::market)
+    in.fail("post_only", "is set, and a market order trades at once");
+  return order;
+}
+
+/// Answers with the order as it is after the request.
+on_outcome answering(const native_call& call, std::string pool, std::string keyed_id, bool is_cancel = false) {
+  return [&context = call.context(), respond = call.respond, pool = std::move(pool), id = std::move(keyed_id),
+          is_cancel](const session::order_outcome& outcome) {
+    auto order = outcome.outcome == session::outcome::refused ? std::nullopt : context.names.find_order(pool, id);
+    const bool is_taken = is_cancel && order && (order->is_cancelling || order->status > orders::order_status::filled);
+    if (outcome.outcome != session::outcome::done && !is_taken)
+      return respond(base::failure{native_error(outcome)});
+    json_writer out;
+    out.open_object().key("order");
+    if (order) {
+      overlay(*order, outcome.order);
+      write_order(out, *order, pool);
+    } else {
+      out.null();
+    }
+    respond(finished(out));
+  };
+}
+
+/// Whatever a strategy asks for shows that its loop runs. False: its lease has ended, and the call is answered.
+bool renews_lease(const native_call& call) {
+  const auto& state = *call.state;
+  if (state.lease_timeout == milliseconds{0} ||
+      (state.lease != 0 && call.context().inputs.strategies->renew(call.key().name, state.session) == state.lease))
+    return true;
+  call.refuse(refusal_reason::lease_ended,
+              "the lease has ended, and its orders are cancelled: nothing was sent; lease.renew starts another");
+  return false;
+}
+
+/// The pool that has the key's order of this ID, unless one is named.
+std::optional<trading_pool> pool_with(const native_call& call, const std::optional<std::string>& named,
+                                      const std::string& keyed_id) {
+  auto usual = call.pool(named);
+  auto& names = call.context().names;
+  if (!usual || named || call.key().pools.size() == 1 || names.find_order(usual->name, keyed_id))
+    return usual;
+  for (auto& each : names.pools_of(call.key()))
+    if (names.find_order(each.name, keyed_id))
+      return std::move(each);
+  return usual;
+}
+
+void place(native_call& call) {
+  auto order = read_order(call.in);
+  const auto named = call.in.text("pool", text_kind::connection);
+  const auto timeout = read_timeout(call.in);
+  const auto pool = call.is_faulty() ? std::nullopt : call.pool(named);
+  if (!pool || !renews_lease(call))
+    return;
+  auto& entry = call.context().orders;
+  order.id = orders::keyed_id(order.id.empty() ? entry.new_id() : order.id, call.key().name);
+  order.origin.key = call.key().name;
+  order.origin.lease = call.state->lease;
+  auto done = answering(call, pool->name, order.id);
+  entry.place(pool->name, std::move(order), timeout, std::move(done));
+}
+
+void edit(native_call& call) {
+  call.in.require({"id"});
+  session::edit_order change{orders::keyed_id(read_id(call.in), call.key().name), call.in.amount("amount"),
+                             call.in.number("price")};
+  if (!change.amount && !change.price)
+    call.in.fail("price", "or amount has to be given");
+  const auto named = call.in.text("pool", text_kind::connection);
+  const auto timeout = read_timeout(call.in);
+  const auto pool = call.is_faulty() ? std::nullopt : pool_with(call, named, change.name);
+  if (pool && renews_lease(call))
+    call.context().orders.edit(pool->name, change, timeout, answering(call, pool->name, change.name));
+}
+
+void cancel(native_call& call) {
+  call.in.require({"id"});
+  const auto id = orders::keyed_id(read_id(call.in), call.key().name);
+  const auto named = call.in.text("pool", text_kind::connection);
+  const auto timeout = read_timeout(call.in);
+  if (const auto pool = call.is_faulty() ? std::nullopt : pool_with(call, named, id))
+    call.context().orders.cancel(pool->name, id, timeout, answering(call, pool->name, id, true));
+}
+
+void cancel_all(native_call& call) {
+  control::cancel_all_request wanted;
+  wanted.filter = {call.in.text("instrument", text_kind::instrument).value_or(""), read_side(call.in), call.key().name};
+  const auto named = call.in.text("pool", text_kind::connection);
+  const auto timeout = read_timeout(call.in);
+  if (call.is_faulty() || (named && !call.pool(named)))
+    return;
+  wanted.connection = named.value_or(""); // the name of a pool stands for its connections
+  call.context().orders.cancel_all(std::move(wanted), timeout, [respond = call.respond](const auto& report) {
+    if (!report)
+      return respond(base::failure{native_error(report.fault())});
+    json_writer out;
+    out.open_object().field("matched", report.value().matched).field("left", report.value().left);
+    respond(finished(out.field("durable", report.value().is_durable)));
+  });
+}
+
+void get_order(native_call& call) {
+  call.in.require({"id"});
+  const auto id = read_id(call.in);
+  const auto named = call.in.text("pool", text_kind::connection);
+  const auto keyed = orders::keyed_id(id, call.key().name);
+  const auto pool = call.is_faulty() ? std::nullopt : pool_with(call, named, keyed);
+  if (!pool)
+    return;
+  const auto order = call.context().names.find_order(pool->name, keyed);
+  if (!order)
+    return call.refuse(refusal_reason::not_found, fmt::format("the key {} has no order {}", call.key().name, id));
+  json_writer out;
+  write_order(out.open_object().key("order"), *order, pool->name);
+  call.respond(finished(out));
+}
+
+/// Null: the call is answered.
+std::shared_ptr<orders::order_stream> stream_for(const native_call& call) {
+  auto stream = call.is_faulty() ? nullptr : call.context().stream();
+  if (!stream && !call.in.finish())
+    call.refuse(refusal_reason::not_master, "this node has not caught up with the cluster's log");
+  return stream;
+}
+
+void follow(client_socket& socket, std::uint64_t stream, std::uint64_t after) {
+  socket.follow_orders(
+      "#orders", stream, after,
+      [&names = socket.context().names, sees_all = !socket.key()->may_trade](const orders::order_event& event) {
+        auto out = begin_notification(event.fill ? "fill" : "order");
+        out.open_object().field("seq", sees_all ? event.number_of_all : event.number);
+        write_order(out.key("order"), event.order, names.pool_of(event.order.connection));
+        if (event.fill)
+          write_fill(out.key("fill"), event);
+        return std::move(out.close_object().close_object()).take();
+      });
+}
+
+/// `after` is none for a snapshot.
+void begin_stream(client_socket& socket, std::optional<std::uint64_t> after, const rpc_responder& respond) {
+  auto& context = socket.context();
+  const auto stream = context.stream();
+  const auto key = stream_key(*socket.key());
+  const bool resumes = after && stream->after(key, *after, 0);
+  const auto snapshot = resumes ? orders::stream_snapshot{stream->id(), *after, {}, {}} : stream->snapshot(key);
+  json_writer out;
+  out.open_object()
+      .field("stream", std::to_string(snapshot.stream))
+      .field("seq", snapshot.number)
+      .field("resumed", resumes);
+  if (!resumes) {
+    out.key("orders").open_array();
+    for (const auto& each : snapshot.orders)
+      write_order(out, each, context.names.pool_of(each.connection));
+    write_positions(out.close_array(), snapshot.positions);
+  }
+  respond(finished(out));
+  follow(socket, snapshot.stream, snapshot.number);
+}
+
+void subscribe_orders(native_call& call) {
+  constexpr std::size_t digits_max = 20;
+  const auto name = call.in.any_text("stream", digits_max);
+  const auto after = call.in.whole("after", 0, INT64_MAX);
+  if (name.has_value() != after.has_value())
+    call.in.fail(name ? "after" : "stream", "is missing: a stream is resumed by its name and a number");
+  const auto stream = stream_for(call);
+  if (!stream)
+    return;
+  if (!after || *name != std::to_string(stream->id()))
+    return begin_stream(*call.socket, std::nullopt, call.respond);
+  auto& context = call.context();
+  const auto number = static_cast<std::uint64_t>(*after);
+  const auto has_read = [&context, key = std::string{stream_key(call.key())}, number] {
+    return context.stream()->last(key) >= number;
+  };
+  context.orders.wait_until(
+      has_read, context.loop.now() + resume_patience,
+      [socket = call.socket, number, respond = call.respond](bool) { begin_stream(*socket, number, respond); });
+}
+
+void list_fills(native_call& call) {
+  const auto stream = stream_for(call);
+  if (!stream)
+    return;
+  json_writer out;
+  out.open_object().key("fills").open_array();
+  for (const auto& each : stream->fills(stream_key(call.key())))
+    write_fill(out, *each);
+  call.respond(finished(out.close_array()));
+}
+
+void list_positions(native_call& call) {
+  const auto stream = stream_for(call);
+  if (!stream)
+    return;
+  json_writer out;
+  write_positions(out.open_object(), stream->snapshot(stream_key(call.key())).positions);
+  call.respond(finished(out));
+}
+
+constexpr std::array methods_of_orders{
+    native_method{"order.place", native_access::trade, place},
+    native_method{"order.edit", native_access::trade, edit},
+    native_method{"order.cancel", native_access::trade, cancel, 1, true},
+    native_method{"order.cancel_all", native_access::trade, cancel_all, 20, true},
+    native_method{"order.get", native_access::trade, get_order},
+    native_method{"orders.subscribe", native_access::key, subscribe_orders, 200},
+    native_method{"fills", native_access::key, list_fills, 200},
+    native_method{"positions", native_access::key, list_positions, 20},
+};
+
+} // namespace
+
+std::span<const native_method> order_methods() {
+  return methods_of_orders;
+}
+
+} // namespace cafnode::gateway

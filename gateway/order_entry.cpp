@@ -1,0 +1,126 @@
+#include "gateway/order_entry.hpp"
+
+#include "control/service/strategy_service.hpp"
+#include "runtime/net/signing.hpp"
+
+namespace cafnode::gateway {
+
+namespace {
+
+constexpr std::chrono::milliseconds hold_patience{2000};
+constexpr std::size_t id_prefix_bytes = 6;
+
+session::order_outcome outcome_of(const control::action_failure& failed) {
+  const bool is_unknown = failed.fault == control::action_fault::timed_out;
+  auto outcome = session::refusal_of(failed.reason, failed.text);
+  if (failed.reason == refusal_reason::none)
+    outcome.reason = is_unknown ? refusal_reason::no_answer : refusal_reason::not_permitted;
+  if (is_unknown) {
+    outcome.outcome = session::outcome::in_doubt;
+    outcome.sent = session::was_sent::maybe;
+  }
+  return outcome;
+}
+
+} // namespace
+
+order_entry::order_entry(const event_loop& loop, control::control_actions orders,
+                         std::shared_ptr<control::strategy_service> strategies)
+    : loop_{loop},
+      orders_{std::move(orders)},
+      strategies_{std::move(strategies)},
+      id_prefix_{"g" + net::random_hex(id_prefix_bytes) + "-"} {}
+
+control::completion<session::order_outcome> order_entry::on_loop(on_outcome done) const {
+  return [dispatch = loop_.dispatch,
+          done = std::move(done)](base::result<session::order_outcome, control::action_failure> answer) mutable {
+    dispatch([done = std::move(done), outcome = answer ? std::move(answer).value() : outcome_of(answer.fault())] {
+      done(outcome);
+    });
+  };
+}
+
+void order_entry::place(const std::string& pool, session::place_order order, milliseconds timeout,
+                        on_outcome done) const {
+  orders_.place_order(pool, std::move(order), timeout, on_loop(std::move(done)));
+}
+
+void order_entry::edit(const std::string& pool, session::edit_order order, milliseconds timeout,
+                       on_outcome done) const {
+  order.waits_at_most = session::order_wait_max;
+  orders_.edit_order(pool, std::move(order), timeout, on_loop(std::move(done)));
+}
+
+void order_entry::cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done) const {
+  orders_.cancel_order(pool, {std::move(name), session::order_wait_max}, timeout, on_loop(std::move(done)));
+}
+
+void order_entry::cancel_all(control::cancel_all_request wanted, milliseconds timeout, on_cancelled done) const {
+  orders_.cancel_all(std::move(wanted), timeout,
+                     [dispatch = loop_.dispatch, done = std::move(done)](
+                         base::result<control::cancel_all_report, control::action_failure> answer) {
+                       dispatch([done, answer = std::move(answer)] {
+                         answer ? done(answer.value()) : done(base::failure{outcome_of(answer.fault())});
+                       });
+                     });
+}
+
+void order_entry::with_lease(const std::string& key, const std::string& session, milliseconds timeout, on_lease done) {
+  const std::pair which{key, session};
+  if (const auto lease = holding_.contains(which) ? 0 : strategies_->renew(key, session); lease != 0)
+    return done(lease);
+  auto& waiting = holding_[which];
+  waiting.push_back(std::move(done));
+  if (waiting.size() > 1)
+    return;
+  const auto finish = [this, which](const base::result<std::uint64_t, control::action_failure>& held) {
+    auto callers = holding_.extract(which);
+    for (const auto& each : callers ? std::move(callers.mapped()) : std::vector<on_lease>{})
+      if (held)
+        each(held.value());
+      else // whatever becomes of the lease, no order was sent
+        each(base::failure{
+            session::refusal_of(outcome_of(held.fault()).reason, "there is no lease: " + held.fault().text)});
+  };
+  strategies_->hold(key, session, timeout, hold_patience,
+                    [dispatch = loop_.dispatch, finish](base::result<std::uint64_t, control::action_failure> held) {
+                      dispatch([finish, held = std::move(held)] { finish(held); });
+                    });
+}
+
+void order_entry::wait_until(std::function<bool()> holds, base::time_point until, std::function<void(bool)> then) {
+  if (holds())
+    return then(true);
+  waiters_.push_back({std::move(holds), until, std::move(then)});
+}
+
+void order_entry::check_waiters() {
+  const auto now = loop_.now();
+  auto looked_at = std::exchange(waiters_, {});
+  while (!looked_at.empty()) {
+    const bool holds = looked_at.front().holds();
+    if (!holds && now < looked_at.front().until) {
+      waiters_.splice(waiters_.end(), looked_at, looked_at.begin());
+      continue;
+    }
+    looked_at.front().then(holds);
+    looked_at.pop_front();
+  }
+}
+
+void order_entry::stop() {
+  waiters_.clear();
+  holding_.clear();
+}
+
+std::string order_entry::new_id() {
+  return id_prefix_ + std::to_string(++last_id_);
+}
+
+std::string_view why_no_order_id(std::string_view id) noexcept {
+  return orders::is_keyed_id(id) || id.find("::") != std::string_view::npos
+             ? "has '@' or '::' in it, which the node uses itself"
+             : "";
+}
+
+} // namespace cafnode::gateway

@@ -1,0 +1,79 @@
+#pragma once
+
+#include "control/control_actions.hpp"
+#include "gateway/event_loop.hpp"
+
+#include <functional>
+#include <list>
+#include <map>
+#include <memory>
+#include <string>
+
+namespace cafnode::control {
+class strategy_service;
+} // namespace cafnode::control
+
+namespace cafnode::gateway {
+
+using session::refusal_reason;
+using on_outcome = std::function<void(const session::order_outcome&)>;
+
+/// The gateway's way to the order service and to leases. Every failure becomes an outcome, and every completion runs on
+/// the gateway's thread.
+class order_entry {
+public:
+  using milliseconds = std::chrono::milliseconds;
+  using on_lease = std::function<void(const base::result<std::uint64_t, session::order_outcome>&)>;
+  using on_cancelled = std::function<void(const base::result<control::cancel_all_report, session::order_outcome>&)>;
+
+  /// Of `orders` it needs the four actions on orders.
+  order_entry(const event_loop& loop, control::control_actions orders,
+              std::shared_ptr<control::strategy_service> strategies);
+
+  void place(const std::string& pool, session::place_order order, milliseconds timeout, on_outcome done) const;
+  void edit(const std::string& pool, session::edit_order order, milliseconds timeout, on_outcome done) const;
+  void cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done) const;
+  void cancel_all(control::cancel_all_request wanted, milliseconds timeout, on_cancelled done) const;
+
+  /// Renews the session's lease, and takes it up or starts one if this node does not hold it. Callers are answered in
+  /// their order.
+  void with_lease(const std::string& key, const std::string& session, milliseconds timeout, on_lease done);
+
+  [[nodiscard]] bool is_asking_for(const std::string& key, const std::string& session) const {
+    return holding_.contains({key, session});
+  }
+
+  /// Calls `then(true)` once `holds` does, perhaps at once; `then(false)` at `until`. Each caller bounds its waits.
+  void wait_until(std::function<bool()> holds, base::time_point until, std::function<void(bool)> then);
+  /// Orders or rules have changed, or time has passed.
+  void check_waiters();
+
+  [[nodiscard]] bool is_idle() const noexcept { return waiters_.empty(); }
+
+  void stop();
+
+  /// An order ID that no node has given before.
+  [[nodiscard]] std::string new_id();
+
+private:
+  struct waiter {
+    std::function<bool()> holds;
+    base::time_point until;
+    std::function<void(bool)> then;
+  };
+
+  [[nodiscard]] control::completion<session::order_outcome> on_loop(on_outcome done) const;
+
+  const event_loop& loop_;
+  control::control_actions orders_;
+  std::shared_ptr<control::strategy_service> strategies_;
+  std::map<std::pair<std::string, std::string>, std::vector<on_lease>> holding_; // by key and session
+  std::list<waiter> waiters_;
+  std::string id_prefix_;
+  std::uint64_t last_id_ = 0;
+};
+
+/// Why a strategy may not give an order this ID; empty: it may.
+[[nodiscard]] std::string_view why_no_order_id(std::string_view id) noexcept;
+
+} // namespace cafnode::gateway

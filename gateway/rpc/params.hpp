@@ -1,0 +1,77 @@
+#pragma once
+
+#include "control/request_text.hpp"
+#include "gateway/rpc/json.hpp"
+#include "runtime/base/decimal.hpp"
+#include "runtime/base/spelling.hpp"
+
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace cafnode::gateway {
+
+using control::text_kind;
+
+struct param_fault {
+  std::string param;
+  std::string reason;          // the rest of a sentence that begins with its name
+  bool is_unsupported = false; // unknown, or refused
+};
+
+/// Takes the parameters of a request apart, and keeps the first fault. Numbers and truths may be strings, as they are
+/// in a query. A null counts as absent. Each reader gives none for what is absent or faulty.
+class params {
+public:
+  /// `object` outlives it.
+  explicit params(const json& object);
+
+  [[nodiscard]] std::optional<std::string> text(std::string_view name, text_kind kind);
+  /// Any string, or a number's digits, of at most so many bytes.
+  [[nodiscard]] std::optional<std::string> any_text(std::string_view name, std::size_t bytes_max);
+  [[nodiscard]] std::optional<base::decimal> number(std::string_view name);
+  /// A number above zero.
+  [[nodiscard]] std::optional<base::decimal> amount(std::string_view name);
+  [[nodiscard]] std::optional<std::int64_t> whole(std::string_view name, std::int64_t low, std::int64_t high);
+  [[nodiscard]] std::optional<bool> flag(std::string_view name);
+  /// A list of strings.
+  [[nodiscard]] std::vector<std::string> texts(std::string_view name);
+
+  template<class Value>
+  [[nodiscard]] std::optional<Value> word(std::string_view name,
+                                          std::initializer_list<std::pair<std::string_view, Value>> words) {
+    const auto* given = take(name);
+    if (given == nullptr)
+      return std::nullopt;
+    std::string known;
+    for (const auto& [spelling, value] : words) {
+      if (base::equal_ignoring_case(given->text, spelling))
+        return value;
+      known += (known.empty() ? "" : ", ") + std::string{spelling};
+    }
+    fail(name, "is not one of " + known);
+    return std::nullopt;
+  }
+
+  /// A fault for each of these that is absent.
+  void require(std::initializer_list<std::string_view> names);
+  /// Marks it as read; null: it is absent.
+  const json* take(std::string_view name);
+  void fail(std::string_view name, std::string reason);
+  /// It is well-formed, and asks for what cannot be done here.
+  void refuse(std::string_view name, std::string reason);
+
+  /// The first fault so far.
+  [[nodiscard]] const std::optional<param_fault>& fault() const noexcept { return fault_; }
+
+  /// The same, but a parameter that nobody has read comes first: it may be the misspelling of one that is missing.
+  [[nodiscard]] std::optional<param_fault> finish() const;
+
+private:
+  const json& object_;
+  std::uint64_t taken_ = 0; // a bit for each member
+  std::optional<param_fault> fault_;
+};
+
+} // namespace cafnode::gateway

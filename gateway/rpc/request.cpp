@@ -1,0 +1,55 @@
+#include "gateway/rpc/request.hpp"
+
+#include <algorithm>
+
+namespace cafnode::gateway {
+
+rpc_request read_request(json message) {
+  constexpr std::size_t id_bytes_max = 256;
+  rpc_request request;
+  if (!message.is(json::kind::object)) {
+    request.fault = "a request is a JSON object";
+    return request;
+  }
+  const auto& id = message["id"];
+  const bool has_id = id.is(json::kind::number) || id.is(json::kind::string);
+  if (has_id && id.text.size() <= id_bytes_max)
+    request.id = id.written();
+  else if (!id.is(json::kind::null))
+    request.fault = "id is not a number or a short string";
+  if (!message["method"].is(json::kind::string))
+    request.fault = "method is missing, or is not a string";
+  request.method = message["method"].text;
+  if (const auto params = std::ranges::find(message.items, "params", &json::name); params != message.items.end())
+    request.params = std::move(*params);
+  const bool has_none =
+      request.params.is(json::kind::null) || (request.params.is(json::kind::array) && request.params.items.empty());
+  if (has_none)
+    request.params = {json::kind::object};
+  else if (!request.params.is(json::kind::object))
+    request.fault = "params is not an object: parameters go by name";
+  return request;
+}
+
+std::string response_text(std::string_view id, const rpc_reply& reply, std::string_view more) {
+  std::string text = R"({"jsonrpc":"2.0",)";
+  if (!id.empty())
+    text.append(R"("id":)").append(id).append(",");
+  if (reply)
+    return std::move(text.append(R"("result":)").append(reply.value()).append(more).append("}"));
+  json_writer error;
+  error.open_object().field("code", reply.fault().code).field("message", reply.fault().message);
+  if (!reply.fault().data.empty())
+    error.key("data").raw(reply.fault().data);
+  return std::move(text.append(R"("error":)").append(std::move(error.close_object()).take()).append(more).append("}"));
+}
+
+json_writer begin_notification(std::string_view method) {
+  constexpr std::size_t usual_bytes = 512;
+  json_writer out;
+  out.reserve(usual_bytes);
+  out.open_object().field("jsonrpc", "2.0").field("method", method).key("params");
+  return out;
+}
+
+} // namespace cafnode::gateway

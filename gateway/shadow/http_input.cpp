@@ -1,0 +1,72 @@
+#include "gateway/shadow/http_input.hpp"
+
+#include "runtime/base/spelling.hpp"
+#include "runtime/net/ws_request.hpp"
+
+namespace cafnode::gateway {
+
+namespace {
+
+json typed_value(const std::string& name, const std::string& text) {
+  const auto lower = base::to_lower(text);
+  if (name != "label" && name != "clientOrderId" && (lower == "true" || lower == "false"))
+    return {json::kind::boolean, lower, name};
+  const auto parsed = name == "resolution" || text.find_first_not_of("-+.eE0123456789") != std::string::npos
+                          ? json{}
+                          : parse_json(text, 1);
+  return {parsed && parsed.value().is(json::kind::number) ? json::kind::number : json::kind::string, text, name};
+}
+
+/// Up to the first sign that is not of its alphabet.
+std::string from_base64(std::string_view text) {
+  constexpr std::string_view alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+  std::string bytes;
+  unsigned bits = 0;
+  unsigned count = 0;
+  for (const char each : text.substr(0, text.find_first_not_of(alphabet))) {
+    bits = bits << 6U | static_cast<unsigned>(alphabet.find(each));
+    count += 6;
+    if (count >= 8)
+      bytes += static_cast<char>(bits >> (count -= 8));
+  }
+  return bytes;
+}
+
+signed_text signature_in(std::string_view fields, const net::http_request& request) {
+  signed_text given;
+  given.data = request.method + "\n" + request.target + "\n" + request.body + "\n";
+  for (const auto field : net::header_entries(fields))
+    for (const auto& [name, value] : {std::pair{"id=", &given.key}, std::pair{"ts=", &given.timestamp},
+                                      std::pair{"nonce=", &given.nonce}, std::pair{"sig=", &given.signature}})
+      if (field.starts_with(name))
+        *value = field.substr(field.find('=') + 1);
+  return given;
+}
+
+} // namespace
+
+json params_of_query(const std::vector<std::pair<std::string, std::string>>& query) {
+  json object{json::kind::object};
+  for (const auto& [name, text] : query)
+    object.items.push_back(typed_value(name, text));
+  return object;
+}
+
+login_result check_authorization(const risk::rule_book& rules, const net::http_request& request, std::int64_t now_ms) {
+  if (request.authorization.empty())
+    return static_cast<const risk::strategy_key*>(nullptr);
+  const auto header = request.authorization.front().reveal();
+  const auto scheme = base::to_lower(header.substr(0, header.find(' ')));
+  const auto rest = base::trim_blanks(header.substr(scheme.size()));
+  if (scheme == "deri-hmac-sha256")
+    return check_signature(rules, signature_in(rest, request), now_ms);
+  if (scheme == "bearer")
+    return check_token(rules, rest, "access", now_ms);
+  if (scheme != "basic")
+    return base::failure{std::string{"the Authorization header is none of deri-hmac-sha256, Bearer, Basic"}};
+  const base::secret pair{from_base64(rest)};
+  const auto key = pair.reveal().substr(0, pair.reveal().find(':'));
+  return check_secret(rules, key, pair.reveal().substr(std::min(pair.reveal().size(), key.size() + 1)));
+}
+
+} // namespace cafnode::gateway

@@ -1,0 +1,126 @@
+#include "gateway/shadow/shadow_call.hpp"
+
+#include "actors/venues/deribit/rules.hpp"
+#include "control/service/strategy_service.hpp"
+
+#include <algorithm>
+
+namespace cafnode::gateway {
+
+namespace {
+
+constexpr const char* key_session = "deribit/key";
+constexpr std::size_t deribit_label_max = 64;
+
+bool is_at_deribit(const conf::exchange_config& exchange) {
+  return exchange.venue == conf::venue::deribit;
+}
+
+/// By Deribit's names: BTC_USDC, BTC-PERPETUAL, BTC-25DEC26-60000-C, BTC-FS-25DEC26_PERP, BTC-CS-25DEC26-60000_70000.
+std::string_view kind_of_name(std::string_view instrument) {
+  const auto dash = instrument.find('-');
+  if (dash == std::string_view::npos)
+    return "spot";
+  const auto rest = instrument.substr(dash + 1);
+  if (rest.find('-') == std::string_view::npos)
+    return "future";
+  if (rest.front() >= '0' && rest.front() <= '9')
+    return "option";
+  return rest.starts_with("FS-") ? "future_combo" : "option_combo";
+}
+
+void keep_lease(gateway_context& context, const std::string& key, const std::string& session,
+                std::chrono::milliseconds timeout, order_entry::on_lease done) {
+  if (done)
+    context.orders.with_lease(key, session, timeout, std::move(done));
+  else if (context.inputs.strategies->renew(key, session) == 0 && !context.orders.is_asking_for(key, session) &&
+           context.inputs.strategies->is_current())
+    context.orders.with_lease(key, session, timeout, [](const auto&) {});
+}
+
+} // namespace
+
+bool shadow_call::is_faulty(bool changes_orders) const {
+  const auto fault = changes_orders ? in.finish() : in.fault();
+  if (fault)
+    respond(base::failure{deribit_error(*fault)});
+  return fault.has_value();
+}
+
+std::optional<trading_pool> shadow_call::pool() const {
+  const auto usual = context.names.find_pool(*key, {});
+  if (usual && is_at_deribit(*usual.value().exchange))
+    return usual.value();
+  for (auto& each : context.names.pools_of(*key))
+    if (is_at_deribit(*each.exchange))
+      return std::move(each);
+  fail(deribit_code::forbidden, usual ? "the key has no pool at Deribit" : usual.fault());
+  return std::nullopt;
+}
+
+std::string shadow_call::exchange() const {
+  if (key)
+    if (const auto usual = context.names.find_pool(*key, {}); usual && is_at_deribit(*usual.value().exchange))
+      return usual.value().exchange->name;
+  for (const auto& each : context.names.exchanges())
+    if (is_at_deribit(*each))
+      return each->name;
+  return {};
+}
+
+void touch_key(gateway_context& context, const risk::strategy_key& key, order_entry::on_lease done) {
+  for (auto [at, end] = context.kept_sessions.equal_range(key.name); at != end;)
+    at = context.inputs.strategies->renew(key.name, at->second) == 0 ? context.kept_sessions.erase(at) : std::next(at);
+  if (key.may_trade && key.lease_ms != 0)
+    keep_lease(context, key.name, key_session, std::chrono::milliseconds{key.lease_ms}, std::move(done));
+  else if (done)
+    done(std::uint64_t{0});
+}
+
+void touch_socket(gateway_context& context, const risk::strategy_key& key, const shadow_state& state,
+                  order_entry::on_lease done) {
+  keep_lease(context, key.name, state.socket_session(), risk::node_loss_grace, std::move(done));
+}
+
+bool order_selection::matches(const orders::order_view& order) const {
+  const auto& name = order.terms.instrument;
+  const auto own_kind = kind_of_name(name);
+  const bool is_of_kind = kind.empty() || own_kind == kind || (kind == "combo" && own_kind.ends_with("_combo"));
+  const bool is_of_currency = currency.empty() || deribit::currency_of(name) == currency ||
+                              (own_kind == "spot" && name.starts_with(currency + "_"));
+  return is_of_kind && is_of_currency && (instrument.empty() || name == instrument) &&
+         (!label || order.label == *label);
+}
+
+order_selection read_selection(const shadow_call& call) {
+  const auto has = [&call](std::string_view part) { return call.method.find(part) != std::string_view::npos; };
+  auto& in = call.in;
+  order_selection chosen;
+  if (has("by_instrument")) {
+    in.require({"instrument_name"});
+    chosen.instrument = in.text("instrument_name", text_kind::instrument).value_or("");
+  }
+  if (has("by_currency"))
+    in.require({"currency"});
+  if (has("by_label")) {
+    in.require({"label"});
+    chosen.label = in.any_text("label", deribit_label_max).value_or("");
+  }
+  chosen.currency = in.text("currency", text_kind::instrument).value_or("ANY");
+  chosen.kind = in.word<std::string>("kind", {{"any", ""},
+                                              {"future", "future"},
+                                              {"option", "option"},
+                                              {"spot", "spot"},
+                                              {"future_combo", "future_combo"},
+                                              {"option_combo", "option_combo"},
+                                              {"combo", "combo"}})
+                    .value_or("");
+  if (chosen.currency == "ANY")
+    chosen.currency.clear();
+  // No order here has a trigger.
+  if (const auto type = in.text("type", text_kind::word).value_or("all"); type != "all" && type != "limit")
+    chosen.kind = "none";
+  return chosen;
+}
+
+} // namespace cafnode::gateway

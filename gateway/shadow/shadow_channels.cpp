@@ -1,0 +1,204 @@
+#include "gateway/shadow/shadow_call.hpp"
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+namespace cafnode::gateway {
+
+// Subscriptions. A channel that is not served is left out of the response, as Deribit does, and nothing is sent
+// unasked.
+
+namespace {
+
+using channel_parts = std::vector<std::string>;
+
+constexpr std::size_t channel_bytes_max = 128;
+constexpr std::size_t doubted_max = 4'096;
+
+channel_parts parts_of(std::string_view channel) {
+  channel_parts parts;
+  for (std::size_t from = 0; from <= channel.size();) {
+    const auto dot = std::min(channel.find('.', from), channel.size());
+    parts.emplace_back(channel.substr(from, dot - from));
+    from = dot + 1;
+  }
+  return parts;
+}
+
+bool is_interval(std::string_view word) {
+  return word == "raw" || word == "100ms" || word == "agg2";
+}
+
+/// What a public channel reads; none: it is not served.
+std::optional<std::pair<topic_name, reading_rules>> public_topic(const std::string& channel, const channel_parts& parts,
+                                                                 bool has_raw_data) {
+  const auto& family = parts.front();
+  const bool has_interval = is_interval(parts.back());
+  reading_rules rules{.hears_stale = false};
+  if (has_raw_data && parts.back() != "raw" && family != "trades")
+    rules.interval = std::chrono::milliseconds{100};
+  if (parts.size() == 3 && has_interval && (family == "ticker" || family == "book" || family == "trades"))
+    return std::pair{topic_name{family == "ticker" ? topic_kind::ticker
+                                : family == "book" ? topic_kind::book
+                                                   : topic_kind::trades,
+                                parts[1]},
+                     rules};
+  const bool is_top = family == "book" && parts.size() == 5 && has_interval &&
+                      (parts[3] == "1" || parts[3] == "10" || parts[3] == "20");
+  if (is_top && parts[2] == "none") {
+    rules.depth = std::stoul(parts[3]);
+    return std::pair{topic_name{topic_kind::book, parts[1]}, rules};
+  }
+  const bool is_state =
+      is_top || (parts.size() == 2 && (family == "quote" || family == "deribit_price_index" ||
+                                       family == "deribit_volatility_index" || family == "estimated_expiration_price"));
+  const bool is_flow = (family == "perpetual" && parts.size() == 3 && has_interval) ||
+                       (family == "trades" && parts.size() == 4 && has_interval) ||
+                       (channel.starts_with("instrument.state.") && parts.size() == 4) ||
+                       (channel.starts_with("chart.trades.") && parts.size() == 4) ||
+                       (channel.starts_with("markprice.options.") && parts.size() == 3);
+  if (!is_state && !is_flow)
+    return std::nullopt;
+  const auto name =
+      parts.back() == "raw" ? channel.substr(0, channel.rfind('.')) + ".100ms" : channel; // raw takes a login
+  return std::pair{topic_name{topic_kind::other, name},
+                   reading_rules{.hears_stale = false, .starts_with_latest = is_state}};
+}
+
+bool read_market(const shadow_call& call, const std::string& channel, const topic_result& source, reading_rules rules) {
+  if (!source || source.value()->is_unknown())
+    return false;
+  const auto reader = std::make_shared<topic_reader>(source.value(), rules);
+  const bool is_book = source.value()->name().kind == topic_kind::book;
+  if (is_book)
+    call.state->books.push_back(reader);
+  return call.socket->subscribe(
+      channel,
+      [reader, channel, is_book, is_top = rules.depth != 0, &loop = call.context.loop]() -> std::optional<std::string> {
+        while (const auto news = reader->has_news() ? reader->next(loop.now()) : std::nullopt) {
+          const auto& update = *news->update;
+          const auto& text = update.text(channel, [&] {
+            return is_book ? book_message(channel, reader->of(), update, is_top) : passed_message(channel, update);
+          });
+          if (!text.empty())
+            return text;
+        }
+        return std::nullopt;
+      });
+}
+
+/// Turns events into what a bot is told of its orders. An attempt that is placed again never shows.
+class order_teller {
+public:
+  order_teller(std::string channel, order_selection chosen, bool tells_trades, bool is_raw)
+      : channel_{std::move(channel)}, chosen_{std::move(chosen)}, tells_trades_{tells_trades}, is_raw_{is_raw} {}
+
+  std::string operator()(const orders::order_event& event) {
+    if (!chosen_.matches(event.order) || (tells_trades_ ? !event.fill : !is_news(event)))
+      return {};
+    auto out = begin_subscription(channel_);
+    const bool is_list = tells_trades_ || !is_raw_;
+    if (is_list)
+      out.open_array();
+    tells_trades_ ? write_deribit_trade(out, event) : write_deribit_order(out, event.order);
+    return end_subscription(is_list ? out.close_array() : out);
+  }
+
+private:
+  /// A rejection is in the response, unless the order was in doubt for so long that the response said "open".
+  bool is_news(const orders::order_event& event) {
+    const auto& order = event.order;
+    if (order.status == orders::order_status::pending) {
+      if (order.is_in_doubt && doubted_.size() < doubted_max)
+        doubted_.insert(order.order_id);
+      return false;
+    }
+    const bool was_doubted = doubted_.erase(order.order_id) != 0;
+    return order.status == orders::order_status::rejected ? was_doubted : !event.changes_only_flags;
+  }
+
+  std::string channel_;
+  order_selection chosen_;
+  bool tells_trades_;
+  bool is_raw_;
+  std::set<std::string> doubted_;
+};
+
+bool read_own(const shadow_call& call, const std::string& channel, const channel_parts& parts) {
+  if (!call.socket->key() || parts.size() < 3)
+    return false;
+  if (parts[1] == "portfolio" && parts.size() == 3) {
+    const auto pool = call.context.names.find_pool(*call.key, {});
+    return pool && read_market(call, channel, call.context.market.subscribe(pool.value(), channel),
+                               {.hears_stale = false, .starts_with_latest = true});
+  }
+  const auto stream = call.context.stream();
+  if ((parts[1] != "orders" && parts[1] != "trades") || parts.size() < 4 || parts.size() > 5 ||
+      !is_interval(parts.back()) || !stream)
+    return false;
+  const auto unless_any = [](const std::string& word) { return word == "any" ? std::string{} : word; };
+  const auto chosen =
+      parts.size() == 4
+          ? order_selection{parts[2]}
+          : order_selection{{}, control::normalized(text_kind::instrument, unless_any(parts[3])), unless_any(parts[2])};
+  return call.socket->follow_orders(channel, stream->id(), stream->last(stream_key(*call.key)),
+                                    order_teller{channel, chosen, parts[1] == "trades", parts.back() == "raw"});
+}
+
+bool subscribe_to(const shadow_call& call, const std::string& channel) {
+  const auto& known = call.socket->subscriptions();
+  if (known.contains(channel)) // a second snapshot would be merged into the first
+    return true;
+  const auto parts = parts_of(channel);
+  const auto is_word = [](const std::string& part) {
+    return !part.empty() && !control::why_not(text_kind::word, part);
+  };
+  if (known.size() >= client_socket::subscriptions_max || channel.size() > channel_bytes_max ||
+      !std::ranges::all_of(parts, is_word))
+    return false;
+  if (parts.front() == "user")
+    return read_own(call, channel, parts);
+  const auto wanted = public_topic(channel, parts, call.context.inputs.config.raw_market_data);
+  return wanted &&
+         read_market(call, channel, call.context.market.subscribe(call.exchange(), wanted->first), wanted->second);
+}
+
+void change_channels(shadow_call& call) {
+  call.in.require({"channels"});
+  const auto channels = call.in.texts("channels");
+  if (call.is_faulty() ||
+      !call.socket->spend(std::min<std::int64_t>(std::ssize(channels), client_socket::subscriptions_max)))
+    return;
+  std::erase_if(call.state->books, [](const auto& each) { return each.expired(); });
+  json_writer out;
+  out.open_array();
+  for (const auto& each : channels)
+    if (call.method.ends_with("/subscribe") ? subscribe_to(call, each) : call.socket->unsubscribe(each))
+      out.value(each);
+  call.respond(std::move(out.close_array()).take());
+}
+
+void unsubscribe_all(shadow_call& call) {
+  for (const auto& each : std::set{call.socket->subscriptions()})
+    if (call.method.starts_with("private/") || !each.starts_with("user."))
+      call.socket->unsubscribe(each);
+  call.respond(std::string{R"("ok")"});
+}
+
+constexpr std::array shadow_channels{
+    shadow_method{"public/subscribe", shadow_access::anybody, change_channels, 1, true},
+    shadow_method{"public/unsubscribe", shadow_access::anybody, change_channels, 1, true},
+    shadow_method{"public/unsubscribe_all", shadow_access::anybody, unsubscribe_all, 1, true},
+    shadow_method{"private/subscribe", shadow_access::key, change_channels, 1, true},
+    shadow_method{"private/unsubscribe", shadow_access::key, change_channels, 1, true},
+    shadow_method{"private/unsubscribe_all", shadow_access::key, unsubscribe_all, 1, true},
+};
+
+} // namespace
+
+std::span<const shadow_method> shadow_channel_methods() {
+  return shadow_channels;
+}
+
+} // namespace cafnode::gateway

@@ -1,0 +1,397 @@
+#include "actors/orders/exposure_book.hpp"
+#include "actors/orders/instrument_table.hpp"
+#include "actors/session/asked_again.hpp"
+#include "gateway/shadow/shadow_call.hpp"
+#include "runtime/net/signing.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <set>
+
+namespace cafnode::gateway {
+
+// Orders. Deribit has no state "in doubt", and a bot takes an error for final, so a response waits until the ledger
+// knows what has happened.
+
+namespace {
+
+using namespace std::chrono_literals;
+using orders::order_status;
+using orders::order_view;
+using shadow_responder = std::function<void(const rpc_reply&)>;
+
+constexpr auto answer_patience = 8s; // ccxt waits for 10 s
+constexpr auto socket_patience = 60s;
+constexpr std::size_t order_label_max = 64;
+constexpr std::size_t order_id_max = 96;
+
+/// A request for one order, from its outcome to its response.
+struct order_response {
+  gateway_context* context = nullptr;
+  shadow_responder respond;
+  std::string pool;
+  std::string key;
+  std::string keyed_id;
+  bool is_on_socket = false;
+  base::time_point asked{};
+  std::uint64_t fills_after = 0; // the number of the key's last event before the request
+  bool is_bare = false;          // the order alone, as for a cancel
+
+  [[nodiscard]] std::optional<order_view> order() const { return context->names.find_order(pool, keyed_id); }
+
+  void succeed(const order_view& view) const {
+    json_writer out;
+    if (is_bare) {
+      write_deribit_order(out, view);
+      return respond(std::move(out).take());
+    }
+    write_deribit_order(out.open_object().key("order"), view);
+    out.key("trades").open_array();
+    if (const auto stream = view.filled.is_zero() ? nullptr : context->stream())
+      for (const auto& each : stream->fills(key))
+        if (each->number > fills_after && each->order.order_id == view.order_id)
+          write_deribit_trade(out, *each);
+    respond(std::move(out.close_array().close_object()).take());
+  }
+
+  /// Calls `then` with the order once it is as `holds` wants it, or with what is known when the time is up.
+  void await(std::function<bool(const order_view&)> holds, base::duration patience,
+             std::function<void(const order_response&, const std::optional<order_view>&)> then) const {
+    context->orders.wait_until(
+        [self = *this, holds = std::move(holds)] {
+          const auto view = self.order();
+          return view && holds(*view);
+        },
+        asked + patience, [self = *this, then = std::move(then)](bool) { then(self, self.order()); });
+  }
+
+  [[nodiscard]] base::duration patience() const { return is_on_socket ? socket_patience : answer_patience; }
+
+  void fail_unknown(const std::string& why) const {
+    respond(base::failure{deribit_error(deribit_code::temporarily_unavailable,
+                                        "it is not known yet what has become of this request: " + why)});
+  }
+};
+
+order_response response_to(const shadow_call& call, std::string pool, std::string keyed_id) {
+  return {&call.context,       call.respond,           std::move(pool),        call.key->name,
+          std::move(keyed_id), call.socket != nullptr, call.context.loop.now()};
+}
+
+/// Whether the ledger has all that the exchange's response has said.
+bool has_caught_up(const order_view& view, const session::order_outcome& outcome) {
+  const auto& report = outcome.order;
+  const bool is_ended = orders::is_over(report.state) && report.cancel_reason != "cancel_on_disconnect";
+  return view.is_over() || (view.status == order_status::open &&
+                            (outcome.outcome != session::outcome::done || (!is_ended && view.filled >= report.filled)));
+}
+
+// -- buy and sell -----------------------------------------------------------------------------------------------------
+
+/// Refuses a parameter unless it says what happens anyway.
+void allow_only(params& in, std::string_view name, bool usual) {
+  if (in.flag(name).value_or(usual) != usual)
+    in.refuse(name, "caf-node does not carry out this parameter");
+}
+
+std::optional<decimal> read_amount(shadow_call& call, const std::string& instrument) {
+  const auto amount = call.in.amount("amount");
+  const auto contracts = call.in.amount("contracts");
+  if (!contracts)
+    return amount;
+  const auto table = call.context.names.instruments(call.exchange());
+  const auto* rules = table ? table->find(instrument) : nullptr;
+  const auto raw = rules == nullptr ? 0 : orders::exposure::units{contracts->raw()} * rules->contract.raw();
+  const auto counted = orders::to_decimal(raw / decimal::one);
+  if (raw == 0 || raw % decimal::one != 0 || (amount && *amount != counted))
+    call.in.fail("contracts", raw == 0 ? "cannot be counted, as this node does not know the instrument: give the amount"
+                                       : "does not fit the amount");
+  return counted;
+}
+
+/// The ID that a bot has given its order, in the node's alphabet; empty: none.
+std::string read_client_id(shadow_call& call, const std::string& label) {
+  auto id = call.in.any_text("clientOrderId", order_label_max).value_or(call.key->label_is_id ? label : "");
+  const bool is_plain = !control::why_not(text_kind::order_id, id) && why_no_order_id(id).empty();
+  constexpr std::size_t hash_digits = 40;
+  return is_plain ? id : "x" + net::hmac_hex("order id", id).substr(0, hash_digits);
+}
+
+session::place_order read_new_order(shadow_call& call) {
+  using venues::order_kind;
+  using venues::time_in_force;
+  auto& in = call.in;
+  session::place_order order;
+  in.require({"instrument_name"});
+  order.instrument = in.text("instrument_name", text_kind::instrument).value_or("");
+  order.side = call.method == "private/buy" ? venues::side::buy : venues::side::sell;
+  const auto type = in.text("type", text_kind::word).value_or("limit");
+  if (type != "limit" && type != "market")
+    in.refuse("type", "caf-node places limit and market orders only");
+  order.kind = type == "market" ? order_kind::market : order_kind::limit;
+  order.amount = read_amount(call, order.instrument).value_or(decimal{});
+  if (order.amount.is_zero())
+    in.fail("amount", "is missing");
+  if (order.kind == order_kind::limit)
+    in.require({"price"});
+  const auto price = in.number("price"); // Deribit ignores that of a market order
+  order.price = order.kind == order_kind::limit ? price.value_or(decimal{}) : decimal{};
+  order.tif = in.word<time_in_force>("time_in_force", {{"good_til_cancelled", time_in_force::good_til_cancelled},
+                                                       {"good_til_day", time_in_force::good_til_day},
+                                                       {"fill_or_kill", time_in_force::fill_or_kill},
+                                                       {"immediate_or_cancel", time_in_force::immediate_or_cancel}})
+                  .value_or(order.tif);
+  order.post_only = in.flag("post_only").value_or(false);
+  if (!in.flag("reject_post_only").value_or(false) && order.post_only)
+    in.refuse(
+        "post_only",
+        "caf-node rejects a post-only order that would cross, and never moves its price: send reject_post_only too");
+  order.reduce_only = in.flag("reduce_only").value_or(false);
+  allow_only(in, "mmp", false);
+  order.origin = {call.key->name, 0, in.any_text("label", order_label_max).value_or("")};
+  order.id = read_client_id(call, order.origin.label);
+  return order;
+}
+
+void answer_placed(const order_response& response, const session::order_outcome& outcome, bool may_rest) {
+  if (outcome.outcome == session::outcome::refused)
+    return response.respond(base::failure{deribit_error(outcome)});
+  const auto is_known = [outcome](const order_view& view) { return has_caught_up(view, outcome); };
+  const auto finish = [outcome](const order_response& to, const std::optional<order_view>& view) {
+    if (!view || view->status == order_status::pending)
+      return to.fail_unknown(outcome.text);
+    if (view->status != order_status::rejected)
+      return to.succeed(*view);
+    to.respond(base::failure{deribit_error(session::refusal_of(
+        refusal_reason::not_live, view->text.empty() ? "the order never reached the exchange" : view->text))});
+  };
+  response.await(is_known, answer_patience,
+                 [is_known, finish, may_rest](const order_response& to, const std::optional<order_view>& view) {
+                   // The log has it, so it will rest, or the stream will say that it is cancelled.
+                   if (view && view->status == order_status::pending && view->is_in_doubt && may_rest)
+                     return to.succeed(*view);
+                   to.await(is_known, to.patience(), finish);
+                 });
+}
+
+void place_order(shadow_call& call) {
+  auto order = read_new_order(call);
+  const auto pool = call.is_faulty(true) ? std::nullopt : call.pool();
+  if (!pool)
+    return;
+  auto& context = call.context;
+  order.id = orders::keyed_id(order.id.empty() ? context.orders.new_id() : order.id, call.key->name);
+  const auto send = [order, response = response_to(call, pool->name, order.id)](
+                        const base::result<std::uint64_t, session::order_outcome>& lease) mutable {
+    if (!lease)
+      return response.respond(base::failure{deribit_error(lease.fault())});
+    order.origin.lease = lease.value();
+    const bool may_rest = session::terms_of(order).after_loss == orders::after_loss::restore;
+    const auto left =
+        std::chrono::ceil<std::chrono::milliseconds>(response.asked + answer_patience - response.context->loop.now());
+    response.context->orders.place(
+        response.pool, order, left,
+        [response, may_rest](const session::order_outcome& outcome) { answer_placed(response, outcome, may_rest); });
+  };
+  if (call.state && call.state->cancels_on_disconnect)
+    touch_socket(context, *call.key, *call.state, send);
+  else
+    touch_key(context, *call.key, send);
+}
+
+// -- edit and cancel --------------------------------------------------------------------------------------------------
+
+std::vector<order_view> live_orders(const shadow_call& call, const order_selection& chosen) {
+  const auto stream = call.context.stream();
+  auto found = stream ? stream->snapshot(call.key->name).orders : std::vector<order_view>{};
+  std::erase_if(found, [&chosen](const order_view& each) { return !chosen.matches(each); });
+  return found;
+}
+
+/// The key's order that the call names; none: there is no such order, or it is another key's.
+std::optional<order_view> named_order(shadow_call& call) {
+  if (call.method.ends_with("_by_label")) {
+    auto chosen = read_selection(call);
+    call.in.require({"instrument_name"});
+    chosen.instrument = call.in.text("instrument_name", text_kind::instrument).value_or("");
+    auto found = live_orders(call, chosen);
+    if (found.size() > 1)
+      call.in.fail("label", "is that of several open orders");
+    return found.empty() ? std::nullopt : std::optional{std::move(found.front())};
+  }
+  call.in.require({"order_id"});
+  const auto order = call.context.names.find_by_order_id(call.in.any_text("order_id", order_id_max).value_or(""));
+  return order && order->key == call.key->name ? order : std::nullopt;
+}
+
+/// None: the call is answered.
+std::optional<order_response> response_for(const shadow_call& call, const std::optional<order_view>& order) {
+  if (call.is_faulty(true))
+    return std::nullopt;
+  if (!order || order->is_over()) {
+    call.fail(order ? deribit_code::not_open_order : deribit_code::order_not_found);
+    return std::nullopt;
+  }
+  return response_to(call, call.context.names.pool_of(order->connection), orders::keyed_id(order->id, order->key));
+}
+
+void edit_order(shadow_call& call) {
+  const auto order = named_order(call);
+  const auto terms = order ? order->terms : orders::order_terms{};
+  session::edit_order change{{}, read_amount(call, terms.instrument), call.in.number("price")};
+  if (!change.amount)
+    call.in.fail("amount", "is missing");
+  const auto post_only = call.in.flag("post_only");
+  const auto rejects = call.in.flag("reject_post_only");
+  const auto reduce_only = call.in.flag("reduce_only");
+  allow_only(call.in, "mmp", false);
+  if (order && (post_only.value_or(terms.post_only) != terms.post_only ||
+                reduce_only.value_or(terms.reduce_only) != terms.reduce_only || (terms.post_only && rejects == false)))
+    call.in.refuse(reduce_only.value_or(terms.reduce_only) != terms.reduce_only ? "reduce_only" : "post_only",
+                   "an edit keeps the flags of its order");
+  auto response = response_for(call, order);
+  if (!response)
+    return;
+  change.name = response->keyed_id;
+  const auto stream = call.context.stream();
+  response->fills_after = stream ? stream->last(response->key) : 0;
+  const auto has_terms = [change](const order_view& view) {
+    return view.terms.amount == *change.amount && view.terms.price == change.price.value_or(view.terms.price);
+  };
+  call.context.orders.edit(
+      response->pool, change, answer_patience,
+      [response = *response, has_terms](const session::order_outcome& outcome) {
+        if (outcome.outcome == session::outcome::refused)
+          return response.respond(base::failure{deribit_error(outcome)});
+        const bool is_done = outcome.outcome == session::outcome::done;
+        // A later edit may have overtaken this one.
+        const auto is_through = [outcome, has_terms, is_done](const order_view& view) {
+          return has_caught_up(view, outcome) &&
+                 (view.is_over() || has_terms(view) || (is_done && view.updated_ms > outcome.order.updated_ms));
+        };
+        response.await(
+            is_through, is_done ? answer_patience : response.patience(),
+            [has_terms, is_done, why = outcome.text](const order_response& to, const std::optional<order_view>& view) {
+              if (view && (is_done || has_terms(*view)))
+                return to.succeed(*view);
+              view && view->is_over() ? to.respond(base::failure{deribit_error(deribit_code::not_open_order)})
+                                      : to.fail_unknown(why);
+            });
+      });
+}
+
+void cancel_order(shadow_call& call) {
+  auto response = response_for(call, named_order(call));
+  if (!response)
+    return;
+  response->is_bare = true;
+  call.context.orders.cancel(
+      response->pool, response->keyed_id, answer_patience,
+      [response = *response](const session::order_outcome& outcome) {
+        if (outcome.outcome == session::outcome::refused)
+          return response.respond(base::failure{deribit_error(outcome)});
+        response.await(&order_view::is_over, response.patience(),
+                       [why = outcome.text](const order_response& to, const std::optional<order_view>& view) {
+                         if (!view || !view->is_over())
+                           return to.fail_unknown(why);
+                         view->status == order_status::filled
+                             ? to.respond(base::failure{deribit_error(deribit_code::not_open_order)})
+                             : to.succeed(*view);
+                       });
+      });
+}
+
+// -- many cancels -----------------------------------------------------------------------------------------------------
+
+/// Adds up the parts of one request, and responds once the ledger shows its orders as over.
+class cancel_count {
+public:
+  cancel_count(const shadow_call& call, std::vector<order_view> known)
+      : response_{response_to(call, {}, {})}, known_{std::move(known)} {}
+
+  void expect() { ++open_; }
+
+  void take(std::size_t cancelled, bool is_complete) {
+    count_ += cancelled;
+    is_complete_ = is_complete_ && is_complete;
+    if (--open_ != 0)
+      return;
+    auto& context = *response_.context;
+    const auto are_over = [&context, known = known_]() mutable {
+      while (!known.empty()) {
+        const auto found = context.names.find_by_order_id(known.back().order_id);
+        if (found && !found->is_over())
+          break;
+        known.pop_back();
+      }
+      return known.empty();
+    };
+    context.orders.wait_until(
+        are_over, response_.asked + response_.patience(),
+        [response = response_, count = count_, is_complete = is_complete_ || !known_.empty()](bool is_over) {
+          (is_over && is_complete) ? response.respond(std::to_string(count))
+                                   : response.fail_unknown("the cancels are sent as soon as they can be");
+        });
+  }
+
+private:
+  order_response response_;
+  std::vector<order_view> known_;
+  std::size_t open_ = 1;
+  std::size_t count_ = 0;
+  bool is_complete_ = true;
+};
+
+void cancel_many(shadow_call& call) {
+  const auto chosen = read_selection(call);
+  allow_only(call.in, "detailed", false);
+  allow_only(call.in, "freeze_quotes", false);
+  allow_only(call.in, "include_combos", false);
+  if (call.is_faulty(true))
+    return;
+  const auto known = live_orders(call, chosen);
+  const auto count = std::make_shared<cancel_count>(call, known);
+  std::set<std::string> instruments;
+  if (!chosen.label && chosen.currency.empty() && chosen.kind.empty()) // also what has not reached the ledger yet
+    instruments.insert(chosen.instrument);
+  for (const auto& each : known) {
+    if (!chosen.label) {
+      if (!instruments.contains(chosen.instrument))
+        instruments.insert(each.terms.instrument);
+      continue;
+    }
+    count->expect();
+    call.context.orders.cancel(call.context.names.pool_of(each.connection), orders::keyed_id(each.id, each.key),
+                               answer_patience, [count](const session::order_outcome& outcome) {
+                                 count->take(outcome.outcome == session::outcome::refused ? 0 : 1, true);
+                               });
+  }
+  for (const auto& each : instruments) {
+    count->expect();
+    call.context.orders.cancel_all({{}, {}, {each, {}, call.key->name}}, answer_patience, [count](const auto& report) {
+      count->take(report ? report.value().matched : 0, report && report.value().left == 0 && report.value().is_durable);
+    });
+  }
+  count->take(0, true);
+}
+
+constexpr std::array shadow_orders{
+    shadow_method{"private/buy", shadow_access::trade, place_order},
+    shadow_method{"private/sell", shadow_access::trade, place_order},
+    shadow_method{"private/edit", shadow_access::trade, edit_order},
+    shadow_method{"private/edit_by_label", shadow_access::trade, edit_order, 10},
+    shadow_method{"private/cancel", shadow_access::trade, cancel_order},
+    shadow_method{"private/cancel_by_label", shadow_access::trade, cancel_many, 10},
+    shadow_method{"private/cancel_all", shadow_access::trade, cancel_many, 20},
+    shadow_method{"private/cancel_all_by_instrument", shadow_access::trade, cancel_many, 20},
+    shadow_method{"private/cancel_all_by_currency", shadow_access::trade, cancel_many, 20},
+};
+
+} // namespace
+
+std::span<const shadow_method> shadow_order_methods() {
+  return shadow_orders;
+}
+
+} // namespace cafnode::gateway
