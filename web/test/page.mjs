@@ -4,8 +4,8 @@ import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {accessibilityFaults, eventually, launchBrowser, openTab, runSteps, screenshot} from "./browser.mjs";
 import {startDemo} from "./demo.mjs";
+import {haltSteps, KEY, MARKUP} from "./halt_steps.mjs";
 
-const MARKUP = "<img src=x onerror=alert(1)><b>bold</b>";
 const VIEWER = "frankfurt-1";
 // name, route, and a text that only its live data has
 const VIEWS = [
@@ -15,10 +15,11 @@ const VIEWS = [
   ["table", "map?mode=table&select=link:singapore-1%2Btokyo-1", /Each node measures/],
   ["tree", "tree?node=singapore-1&select=singapore/deribit/prices/heartbeat_manager", /restart completed/],
   ["pools", "pools", /node tokyo-1|node singapore-1/],
+  ["strategies", "strategies", /At most 25 orders/],
   ["orders", "orders?order=demo-3", /placed again as/],
   ["fills", "fills", /taker/],
   ["events", "events", /connection lost/],
-  ["failovers", "failovers", /restore \d orders?/],
+  ["failovers", "failovers", /restore \d+ orders?/],
   ["config", "config?node=singapore-1", /log\.level/],
 ];
 
@@ -31,10 +32,45 @@ const {page} = tab;
 const marker = (name) => page.locator(`[data-marker$=":${name}"]`);
 const sees = (text) => page.locator("main").getByText(text).first().waitFor();
 const click = (name) => page.getByRole("button", {name, exact: true}).click();
-const ordersOn = async (name) => Number(/(\d+) (pool )?orders?/.exec(await marker(name).innerText())[1]);
-const exchangeOrders = async () => (await demo.simulator("/orders?account=sim-key-1")).length;
+const card = (name) => page.getByRole("region", {name, exact: true});
 
-const snapshot = async () => (await fetch(new URL("/api/v1/dashboard", link))).json();
+const read = async (route) => (await fetch(new URL(`/api/v1/${route}`, link))).json();
+const snapshot = () => read("dashboard");
+
+// The orders of strategies come and go, so the counts leave them out.
+const keyedOrders = async () => (await read("orders?state=live")).orders.filter(({key}) => key);
+
+async function ordersOn(name) {
+  const {connections} = (await snapshot()).pools[0];
+  const isThere = ({connection}) => connections.some((each) => each.name === connection && each.node === name);
+  const keyed = (await keyedOrders()).filter(isThere);
+  return Number(/(\d+) (pool )?orders?/.exec(await marker(name).innerText())[1]) - keyed.length;
+}
+
+async function exchangeOrders() {
+  const keyed = (await keyedOrders()).map(({label}) => label);
+  return (await demo.simulator("/orders?account=sim-key-1")).filter(({label}) => !keyed.includes(label)).length;
+}
+
+/** In both themes and on a phone. */
+async function inEachLook(visit) {
+  for (const [look, colorScheme, width] of [
+    ["light", "light", 1440],
+    ["dark", "dark", 1440],
+    ["narrow", "dark", 390],
+  ]) {
+    await page.emulateMedia({colorScheme});
+    await page.setViewportSize({width, height: width < 500 ? 1400 : 900});
+    await visit(async (name) => {
+      await page.getByText("Loading…").first().waitFor({state: "detached"});
+      await page.locator(`html[data-theme=${colorScheme}]`).waitFor();
+      await screenshot(page, `${name}-${look}`);
+      assert.deepEqual(await accessibilityFaults(page), [], `${name}, ${look}`);
+      assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), `${name} is too wide`);
+    });
+  }
+  await page.setViewportSize({width: 1440, height: 900});
+}
 
 async function confirm(command) {
   const dialog = page.getByRole("dialog");
@@ -64,7 +100,9 @@ const steps = {
     await marker("tokyo-1").getByText("MASTER").waitFor();
     await page.getByRole("link", {name: /^2\d\d ms, frankfurt-1 to tokyo-1/}).waitFor();
     await page.getByRole("link", {name: /^2\d\d ms, tokyo-1 to deribit/}).waitFor();
-    await page.getByRole("link", {name: "Orders open 12"}).waitFor();
+    await eventually("12 orders are open", async () =>
+      page.getByRole("link", {name: `Orders open ${12 + (await keyedOrders()).length}`}).isVisible(),
+    );
     await sees("All nodes are up, and all connections are live.");
     assert.equal(await page.locator(".marker").count(), 4);
     assert.doesNotMatch(page.url(), /login/);
@@ -101,7 +139,7 @@ const steps = {
 
   async "a killed master moves its badge and its orders"() {
     await clusterIsWell();
-    assert.ok((await ordersOn("tokyo-1")) >= 3);
+    await eventually("it has orders", async () => (await ordersOn("tokyo-1")) >= 3);
     await click("Kill the master");
     await confirm("cafctl node kill tokyo-1");
     await marker("tokyo-1")
@@ -123,7 +161,7 @@ const steps = {
     await tab.show("tree?node=tokyo-1");
     await sees("tokyo-1 does not answer");
     await tab.show("failovers");
-    for (const text of ["tokyo-1 was lost", "win the vote", "log in", "restore 3 orders"]) await sees(text);
+    for (const text of ["tokyo-1 was lost", "win the vote", "log in", /restore ([3-9]|\d\d) orders/]) await sees(text);
   },
 
   async "another node's actor is killed and restarted"() {
@@ -158,26 +196,28 @@ const steps = {
     }
   },
 
+  async "a new key appears with its limits"() {
+    await clusterIsWell();
+    await tab.show("strategies");
+    await card("Pool quotes").waitFor();
+    const hasKeys = (await read("strategies")).keys.length > 0;
+    assert.equal(await page.getByText("No strategy has a key").isVisible(), !hasKeys);
+    await screenshot(page, "strategies-at-first");
+    const options = "--pool quotes --lease 5m --max-position 500 --max-amount 300 --max-rate 25".split(" ");
+    demo.cafctl(VIEWER, "key", "create", KEY, "--secret-file", join(demo.folder, `${KEY}.secret`), ...options);
+    for (const text of ["idle", "quotes", "500", "300"])
+      await card(`Key ${KEY}`).getByText(text, {exact: true}).waitFor();
+  },
+
   async "every view shows its data in both themes and on a phone, and is accessible"() {
     await clusterIsWell();
-    for (const [look, colorScheme, width] of [
-      ["light", "light", 1440],
-      ["dark", "dark", 1440],
-      ["narrow", "dark", 390],
-    ]) {
-      await page.emulateMedia({colorScheme});
-      await page.setViewportSize({width, height: width < 500 ? 1400 : 900});
+    await inEachLook(async (check) => {
       for (const [name, route, text] of VIEWS) {
         await tab.show(route);
         await sees(text);
-        await page.getByText("Loading…").first().waitFor({state: "detached"});
-        await page.locator(`html[data-theme=${colorScheme}]`).waitFor();
-        await screenshot(page, `${name}-${look}`);
-        assert.deepEqual(await accessibilityFaults(page), [], `${name}, ${look}`);
-        assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), `${name} is too wide`);
+        await check(name);
       }
-    }
-    await page.setViewportSize({width: 1440, height: 900});
+    });
   },
 
   async "an order in doubt stands first"() {
@@ -276,9 +316,14 @@ const steps = {
     await tab.show("orders");
     await click("Cancel all");
     await confirm("cafctl order cancel --all");
-    await sees("No order matches.");
-    assert.equal(await exchangeOrders(), 0);
+    await page
+      .locator("tbody tr", {hasText: /demo-\d/})
+      .first()
+      .waitFor({state: "detached"});
+    await eventually("the book is empty", async () => (await exchangeOrders()) === 0, 10);
   },
+
+  ...haltSteps({browser, demo, tab, click, sees, card, confirm, read, inEachLook, views: VIEWS}),
 };
 
 try {

@@ -11,10 +11,13 @@ async function load(module) {
   return import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString("base64")}`);
 }
 
-const {commandLine, killActor} = await load("actions/catalogue");
+const {commandLine, killActor, NO_OPTIONS} = await load("actions/catalogue");
+const {halt, resume} = await load("actions/trading");
 const {Subscription} = await load("api/subscription");
 const {overlaps, placeCards, placePins, Room} = await load("map/layout");
 const {flatLens, globeLens} = await load("map/projection");
+const {causeOf, subjectOf, toneOfEvent} = await load("pages/event_text");
+const {haltsAround, keyState, toneOfUse, widestFirst} = await load("strategies/rules");
 const {failoversOf} = await load("pages/failover_steps");
 
 test("a name stays one word of a command", () => {
@@ -98,4 +101,70 @@ test("a failover is put together from the events of two nodes; the first electio
       [300, 40, 60, 10],
     ],
   );
+});
+
+test("a halt's command and its request say the same, and its reason is one line", () => {
+  const options = {...NO_OPTIONS, reduceOnly: true, reason: " it's\ttoo fast "};
+  const action = halt("key:maker", false);
+  assert.equal(commandLine(action, options), `cafctl halt --key maker --reduce-only --reason 'it'\\''s too fast'`);
+  assert.deepEqual(action.request(options).body, {
+    key: "maker",
+    reduce_only: true,
+    keep_orders: false,
+    reason: "it's too fast",
+  });
+  const blank = {...NO_OPTIONS, keepOrders: true, reason: " "};
+  assert.equal(commandLine(halt("all", false), blank), "cafctl halt --all --keep-orders");
+  assert.equal(
+    JSON.stringify(halt("all", false).request(blank).body),
+    '{"all":true,"reduce_only":false,"keep_orders":true}',
+  );
+});
+
+test("a resume names the halts that it leaves in force", () => {
+  const action = resume("pool:all", ["all", "pool:all", "key:maker"]);
+  assert.deepEqual(action.request(NO_OPTIONS).body, {pool: "all"});
+  assert.match(action.effect, /stay in force: all trading, key maker\.$/);
+  assert.doesNotMatch(resume("all", ["all"]).effect, /in force/);
+});
+
+test("a key's state is that of its strictest halt, and else of its sessions", () => {
+  const key = {name: "k", may_trade: true, pools: ["a"], sessions: [], open_orders: 0, lease_ms: 30_000};
+  const [here, lost] = [{node_lost: false}, {node_lost: true}];
+  const halted = (scope, mode = "halted") => ({scope, mode});
+  for (const [state, changes, ...halts] of [
+    ["idle", {}, halted("key:other"), halted("pool:b")],
+    ["active", {sessions: [lost, here]}],
+    ["node lost", {sessions: [lost]}],
+    ["cancelling", {open_orders: 1}],
+    ["active", {open_orders: 1, lease_ms: 0}],
+    ["halted", {}, halted("pool:a")],
+    ["idle", {pools: ["a", "b"]}, halted("pool:a")],
+    ["reduce-only", {}, halted("all", "reduce_only")],
+    ["halted", {}, halted("all", "reduce_only"), halted("key:k")],
+    ["read-only", {may_trade: false}, halted("all")],
+    ["revoked", {revoked: true}, halted("all")],
+  ])
+    assert.equal(keyState({...key, ...changes}, halts).of, state, JSON.stringify([changes, halts]));
+});
+
+test("the widest halt comes first, and a key is told of the halts of its pools", () => {
+  const halts = ["key:k", "pool:a", "pool:b", "all"].map((scope) => ({scope}));
+  const scopes = (list) => list.map(({scope}) => scope).join();
+  assert.equal(scopes(widestFirst(halts)), "all,pool:a,pool:b,key:k");
+  assert.equal(scopes(haltsAround({pools: ["b"]}, halts)), "all,pool:b");
+  assert.equal(scopes(haltsAround({pools: []}, halts)), "all,pool:a,pool:b");
+});
+
+test("a limit is nearly full from 80 %", () => {
+  assert.deepEqual([79, 80, 99, 100, 250].map(toneOfUse), [undefined, "warn", "warn", "bad", "bad"]);
+});
+
+test("the end of a lease is a warning only if it cancels orders", () => {
+  const read = (orders) => {
+    const event = {kind: "lease_ended", subject: "key:k", cause: "it has left", fields: {orders_cancelled: orders}};
+    return [subjectOf(event), causeOf(event), toneOfEvent(event)];
+  };
+  assert.deepEqual(read(0), ["key k", "it has left", "quiet"]);
+  assert.deepEqual(read(2), ["key k", "it has left · 2 orders cancelled", "warn"]);
 });
