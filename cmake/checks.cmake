@@ -4,6 +4,12 @@ if(NOT CAFNODE_TESTS)
 endif()
 enable_testing()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
+# The tests of the gateway need modules that Debian installs for its own Python, which may not be the first on the path.
+set(CAFNODE_CLIENT_PYTHON "${Python3_EXECUTABLE}")
+execute_process(COMMAND ${Python3_EXECUTABLE} -c "import jsonschema, websockets" RESULT_VARIABLE lacks ERROR_QUIET)
+if(lacks AND EXISTS /usr/bin/python3)
+  set(CAFNODE_CLIENT_PYTHON /usr/bin/python3)
+endif()
 
 function(cafnode_check name)
   add_test(NAME ${name} COMMAND ${ARGN} WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
