@@ -12,7 +12,7 @@ export const BIN = resolve(process.env.CAFNODE_BIN ?? join(ROOT, "build/release/
 
 export async function startDemo() {
   const folder = mkdtempSync(join(tmpdir(), "page-"));
-  for (const part of ["scripts", "conf"]) cpSync(join(ROOT, part), join(folder, part), {recursive: true});
+  for (const part of ["scripts", "conf", "clients"]) cpSync(join(ROOT, part), join(folder, part), {recursive: true});
   const env = {PATH: process.env.PATH, CAFNODE_BIN: BIN, XDG_RUNTIME_DIR: folder};
   const launcher = spawn("bash", ["scripts/run.sh"], {cwd: folder, env, stdio: ["ignore", "pipe", "inherit"]});
   const ended = once(launcher, "exit");
