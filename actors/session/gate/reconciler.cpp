@@ -17,6 +17,9 @@ namespace cafnode::session::gate {
 
 namespace {
 
+/// Longer than the 20 ms by which a reduce-only order is due early, or it would be due again at once, for ever.
+constexpr std::chrono::milliseconds mark_retry_after{50};
+
 /// Whether a refused question is answered all the same: there is no such order, or the exchange has no such instrument.
 /// Any other refusal speaks of the question, and what was never looked for is not proven absent.
 bool tells_that_none_is_there(const orders::question& asked, const venues::request_failed& failed,
@@ -182,7 +185,7 @@ void reconciler::place_lost() {
     const auto risk = request ? risk_.look(std::move(*request)) : risk_check::preview{};
     // Without a mark price it waits, for as long as it may be restored at all.
     if (risk.may_wait || (risk.refusal && risk.refusal->reason == refusal_reason::stale_mark)) {
-      core_.care.put_back(*task, at.steady + 2 * risk_check::retry_after);
+      core_.care.put_back(*task, at.steady + mark_retry_after);
       continue;
     }
     if (risk.refusal) {
