@@ -38,6 +38,21 @@ bool is_cancelled_by_edit(const venues::order_report& order) {
          order.cancel_reason != "user_request";
 }
 
+/// The log's verdict on the request `at`. Taking it drops those of earlier records, so they are put back for edits that
+/// still wait: a request overtakes them if its record is committed before it has begun to wait.
+template<class Place>
+risk::verdict take_verdict(tenure& owner, Place first, Place at) {
+  std::vector<std::pair<std::uint64_t, risk::risk_refusal>> overtaken;
+  for (; first != at; ++first)
+    if (const auto& each = first->second; each.what.kind == in_flight_table::kind::edit && !each.left)
+      if (auto why = owner.take_verdict(each.record))
+        overtaken.emplace_back(each.record, std::move(*why));
+  auto own = owner.take_verdict(at->second.record);
+  for (auto& [record, why] : overtaken)
+    owner.refuse(record, std::move(why));
+  return own;
+}
+
 /// The refusal of an edit whose order is over.
 void tell_order_gone(order_outcome& answer) {
   const auto& why = answer.order.cancel_reason;
@@ -74,7 +89,7 @@ void in_flight_table::leave(order_command command, const char* failure) {
   const auto& what = at->second.what;
   const auto& tenure = core_.context.outside.tenure;
   const bool was_checked = failure == nullptr && what.kind != kind::cancel && what.waits_for_commit && tenure;
-  const auto over_limit = was_checked ? tenure->take_verdict(at->second.record) : std::nullopt;
+  const auto over_limit = was_checked ? take_verdict(*tenure, open_.begin(), at) : std::nullopt;
   if (over_limit && what.kind == kind::edit)
     failure = over_limit->text.c_str();
   if (failure == nullptr && what.kind == kind::place && tenure && tenure->take_refusal(what.label)) {
