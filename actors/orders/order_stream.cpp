@@ -75,7 +75,7 @@ void order_stream::follow(const ledger& book, std::string_view connection, const
   const std::lock_guard guard{mutex_};
   bool has_news = false;
   const auto look_at = [&](const intent& one) {
-    if (one.origin.key.empty())
+    if (one.origin.key.empty() || one.id.empty()) // no ID: another connection got it first, and this one never leaves
       return;
     std::optional<streamed_fill> fill;
     if (const auto* traded = done.fill ? std::get_if<command::traded>(&what) : nullptr)
