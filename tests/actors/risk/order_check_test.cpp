@@ -1,0 +1,192 @@
+#include "actors/orders/ledger_archive.hpp"
+#include "actors/risk/order_check.hpp"
+#include "tests/actors/risk/risk_samples.hpp"
+
+namespace cafnode::risk {
+
+namespace {
+
+struct check_fixture {
+  rule_book rules = book_with_lease();
+  rate_meters rates;
+  orders::exposure of_key, of_pool;
+  orders::ledger book = orders::make_ledger({"q-1", "pool", 64, ".-", 1}, {});
+
+  static orders::command::place order(std::string_view amount, std::string_view price = "100") {
+    orders::command::place made{"bid@maker", {}, 0, 0, {"maker", 1}, {{1'000, dec("100")}}};
+    made.terms.instrument = "BTC";
+    made.terms.amount = dec(amount);
+    made.terms.price = dec(price);
+    return made;
+  }
+
+  static checked_request buy(std::string_view amount, std::string_view price = "100") {
+    return placing("q", order(amount, price));
+  }
+
+  static checked_request sell(std::string_view amount, std::string_view price = "100") {
+    auto made = buy(amount, price);
+    made.terms.side = venues::side::sell;
+    return made;
+  }
+
+  void limit(instrument_limits limits, std::string scope = "key:maker") {
+    accept(rules, command::set_limits{std::move(scope), {}, limits});
+  }
+
+  /// The word of the refusal, or "passes".
+  std::string check(const checked_request& request) {
+    const auto refused = check_all(
+        rules, request, [this](auto key, auto) { return key.empty() ? of_pool : of_key; }, rates);
+    return refused ? std::string{to_string(refused->reason)} : "passes";
+  }
+};
+
+} // namespace
+
+TEST_CASE_FIXTURE(check_fixture, "an order needs a key that may trade in its pool, and a lease that lasts") {
+  auto request = buy("1");
+  CHECK(check(request) == "passes");
+  request.origin.lease = 0;
+  CHECK(check(request) == "lease_ended");
+  request.origin.lease = 2;
+  CHECK(check(request) == "lease_ended");
+  accept(rules, command::create_key{{.name = "free", .pools = {"q"}, .lease_ms = 0}});
+  accept(rules, command::create_key{{.name = "viewer", .may_trade = false, .lease_ms = 0}});
+  request.origin = {"viewer"};
+  CHECK(check(request) == "not_permitted");
+  request.origin = {"free"};
+  CHECK(check(request) == "passes");
+  request.pool = "other";
+  CHECK(check(request) == "not_permitted");
+  accept(rules, command::revoke_key{"maker"});
+  CHECK(check(buy("1")) == "not_permitted");
+}
+
+TEST_CASE_FIXTURE(check_fixture, "a halt stops its scope, and a reduce-only halt lets reduce-only orders pass") {
+  auto reducing = buy("1");
+  reducing.terms.reduce_only = true;
+  accept(rules, command::halt{"pool:other"});
+  for (const auto* scope : {"all", "pool:q", "key:maker"}) {
+    CHECK(check(buy("1")) == "passes");
+    accept(rules, command::halt{scope, {halt_mode::reduce_only}});
+    CHECK(check(buy("1")) == "halted");
+    CHECK(check(reducing) == "passes");
+    accept(rules, command::halt{scope, {halt_mode::halted, true}});
+    CHECK(check(reducing) == "halted");
+    accept(rules, command::resume{scope});
+  }
+}
+
+TEST_CASE_FIXTURE(check_fixture, "the key's and the pool's amount both hold, up to the limit itself") {
+  limit({dec("10")});
+  CHECK(check(buy("10")) == "passes");
+  CHECK(check(buy("10.00000001")) == "limit_amount");
+  limit({dec("5")}, "pool:q");
+  CHECK(check(buy("6")) == "limit_amount");
+}
+
+TEST_CASE_FIXTURE(check_fixture, "a hedge order is held to halts and not to limits") {
+  auto hedge = order("10");
+  hedge.id = "cover::1.1";
+  hedge.origin = {};
+  limit({dec("5")}, "pool:q");
+  CHECK(check(placing("q", hedge)) == "passes");
+  accept(rules, command::halt{"all"});
+  CHECK(check(placing("q", hedge)) == "halted");
+}
+
+TEST_CASE_FIXTURE(check_fixture, "an order is valued at the worst price that it may get") {
+  limit({.value = dec("1000")});
+  CHECK(check(buy("20", "50")) == "passes");
+  CHECK(check(buy("20", "50.00000001")) == "limit_value");
+  CHECK(check(sell("20", "1")) == "limit_value"); // it trades near the mark price
+  CHECK(check(buy("90000000000", "90000000000")) == "limit_value");
+  auto market = buy("11", "0");
+  market.terms.kind = venues::order_kind::market;
+  CHECK(check(market) == "limit_value");
+  auto inverse = sell("1000", "60000");
+  inverse.evidence = {1'000, {}, true};
+  CHECK(check(inverse) == "passes");
+  CHECK_FALSE(needs_mark(rules, inverse));
+  CHECK_FALSE(needs_mark(rules, buy("1")));
+  CHECK(needs_mark(rules, sell("1")));
+}
+
+TEST_CASE_FIXTURE(check_fixture,
+                  "a collar holds on both sides, needs a mark price, and lets a market order only reduce") {
+  limit({.collar = dec("2.5")});
+  CHECK(check(buy("1", "102.5")) == "passes");
+  CHECK(check(buy("1", "102.50000001")) == "limit_collar");
+  CHECK(check(buy("1", "97.49999999")) == "limit_collar");
+  auto request = buy("1");
+  request.evidence.reset();
+  CHECK(check(request) == "stale_mark");
+  request.terms.kind = venues::order_kind::market;
+  CHECK(check(request) == "limit_collar");
+  request.terms.reduce_only = true;
+  CHECK(check(request) == "passes");
+}
+
+TEST_CASE_FIXTURE(check_fixture, "a position counts the open orders of the same side only") {
+  limit({.position = dec("10")});
+  of_key = {dec("4").raw(), dec("3").raw(), dec("5").raw()};
+  CHECK(check(buy("3")) == "passes");
+  CHECK(check(buy("4")) == "limit_position");
+  CHECK(check(sell("9")) == "passes");
+  CHECK(check(sell("10")) == "limit_position");
+  limit({.position = dec("20")}, "pool:q");
+  of_pool.position = dec("19").raw();
+  CHECK(check(buy("2")) == "limit_position");
+}
+
+TEST_CASE_FIXTURE(check_fixture, "an edit counts by what it adds, and may shrink an order above the position") {
+  const auto label = book.apply(order("8")).label;
+  of_key = book.exposure_of("maker", "BTC");
+  const auto edit = [&](std::string_view amount) {
+    return check(request_in("q", book, orders::command::edit{label, {dec(amount), dec("100")}}).value());
+  };
+  limit({.position = dec("10")});
+  CHECK(edit("10") == "passes");
+  CHECK(edit("11") == "limit_position");
+  limit({.position = dec("5")});
+  CHECK(edit("7") == "passes");
+  CHECK(check(request_in("q", book, orders::command::place_again{1}).value()) == "limit_position");
+  CHECK_FALSE(request_in("q", book, orders::command::place_again{2}));
+  CHECK_FALSE(request_in("q", book, orders::command::unwanted{1, {}}));
+}
+
+TEST_CASE_FIXTURE(check_fixture, "the rate counts what passes, and no restores") {
+  accept(rules, command::set_limits{"key:maker", {}, {dec("5")}, 2});
+  accept(rules, command::set_limits{"pool:q", {}, {}, 1});
+  auto restore = buy("1");
+  restore.kind = request_kind::restore;
+  CHECK(check(buy("6")) == "limit_amount");
+  CHECK(check(restore) == "passes");
+  CHECK(check(buy("1")) == "passes");
+  CHECK(check(buy("1")) == "limit_rate");
+  CHECK(check(restore) == "passes");
+  CHECK(rates.left("key:maker", 2, 1'000) == 1);
+}
+
+TEST_CASE_FIXTURE(check_fixture,
+                  "resting orders are forbidden by a halt that does not keep them, or their lease's end") {
+  auto users = order("1");
+  users.id = "plain";
+  users.origin = {};
+  book.apply(order("1"));
+  book.apply(users);
+  limit({dec("0.5")});
+  accept(rules, command::halt{"all", {halt_mode::halted, true}});
+  CHECK(forbidden_orders(rules, "q", book).empty());
+  accept(rules, command::release_lease{1});
+  const auto cancels = forbidden_orders(rules, "q", book);
+  REQUIRE(cancels.size() == 1);
+  CHECK(cancels[0].note.starts_with("lease_ended: "));
+  book.apply(cancels[0]);
+  accept(rules, command::halt{"pool:q"});
+  REQUIRE(forbidden_orders(rules, "q", book).size() == 1);
+  CHECK(forbidden_orders(rules, "q", book)[0].intent == 2);
+}
+
+} // namespace cafnode::risk

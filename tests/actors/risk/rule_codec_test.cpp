@@ -1,0 +1,61 @@
+#include "actors/risk/rule_codec.hpp"
+#include "tests/actors/risk/risk_samples.hpp"
+
+namespace cafnode::risk {
+
+namespace {
+
+std::vector<command::any> every_command() {
+  const command::set_limits limits{"key:maker", "BTC", {dec("1"), dec("2"), dec("3"), dec("4")}, 5, true};
+  return {command::create_key{{"maker", base::secret{"hush"}, {"q"}, false, 1, 2, true, 3}, limits},
+          limits,
+          command::halt{"all", {halt_mode::reduce_only, true, "why", 6}},
+          command::resume{"pool:q"},
+          command::hold_lease{"maker", "s", 7'000},
+          command::release_lease{8},
+          command::revoke_key{"other"}};
+}
+
+template<class Read>
+void check_only_whole(const std::string& bytes, Read read) {
+  CHECK(written(read(bytes).value()) == bytes);
+  CHECK_FALSE(read(bytes + "x"));
+  for (std::size_t size = 0; size < bytes.size(); ++size)
+    CHECK_FALSE(read(bytes.substr(0, size)));
+}
+
+} // namespace
+
+TEST_CASE("each rule command is read as it was written, whole or not at all") {
+  REQUIRE(every_command().size() == std::variant_size_v<command::any>);
+  for (const auto& each : every_command())
+    check_only_whole(written(each), read_command);
+  CHECK_FALSE(read_command("\x07"));
+}
+
+TEST_CASE("a rule book is read as it was written, whole or not at all") {
+  rule_book rules;
+  for (const auto& each : every_command())
+    static_cast<void>(rules.apply(read_command(written(each)).value(), "a"));
+  static_cast<void>(rules.lose_node("a", "b"));
+  check_only_whole(written(rules), read_rules);
+  const auto read = read_rules(written(rules)).value();
+  const auto& key = read.keys().at("maker");
+  CHECK(key.secret.reveal() == "hush");
+  CHECK((key.pools.size() == 1 && !key.may_trade && key.label_is_id));
+  CHECK((key.lease_ms == 1 && key.restore_within_ms == 2 && key.created_ms == 3));
+  CHECK(read.limits().at("key:maker").of("BTC").position == dec("4"));
+  CHECK(read.limits().at("key:maker").rate == 5);
+  CHECK((read.halts().at("all").mode == halt_mode::reduce_only && read.halts().at("all").keeps_orders));
+  CHECK((read.leases().at(1).is_orphan && read.leases().at(1).timeout_ms == 7'000));
+  CHECK((read.version() == rules.version() && read.last_lease() == 1));
+}
+
+TEST_CASE("rate meters are read as they were written, whole or not at all") {
+  rate_meters rates;
+  rates.count("key:maker", 2, 1'000);
+  check_only_whole(written(rates), read_rates);
+  CHECK(read_rates(written(rates)).value().left("key:maker", 2, 1'000) == 1);
+}
+
+} // namespace cafnode::risk
