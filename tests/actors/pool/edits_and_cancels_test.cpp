@@ -38,11 +38,11 @@ struct current_rig : pool_rig {
 
 } // namespace
 
-SCENARIO("format 2 is written only while every node reads it") {
+SCENARIO("the newest format is written only while every node reads it") {
   current_rig rig;
-  CHECK(rig.state.tables().format() == 2);
+  CHECK(rig.state.tables().format() == newest_format);
   CHECK(rig.state.tables().nodes.at("a1").said.reaches.size() == 1);
-  CHECK(pool_state::recall(rig.state.checkpoint())->tables().format() == 2);
+  CHECK(pool_state::recall(rig.state.checkpoint())->tables().format() == newest_format);
   rig.join({"d1"});
   CHECK(rig.state.tables().format() == 1);
 }
