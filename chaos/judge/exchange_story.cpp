@@ -78,6 +78,8 @@ logged_order& order_of(exchange_story& story, const json::object& line) {
   order.order_id = id;
   order.account = text_of(line, "account");
   order.label = text_of(line, "label");
+  order.instrument = text_of(line, "instrument");
+  order.buys = text_of(line, "side") == "buy";
   order.connection = number_in(line, "connection").value_or(0);
   order.placed_us = time_of(line);
   if (!order.label.empty())

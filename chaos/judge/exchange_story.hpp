@@ -34,6 +34,8 @@ struct logged_order {
   std::string order_id;
   std::string account;
   std::string label;
+  std::string instrument{};
+  bool buys = true;
   std::uint64_t connection = 0; // that placed it; 0: over HTTP
   std::int64_t placed_us = 0;
   std::int64_t changed_us = 0; // for the last time

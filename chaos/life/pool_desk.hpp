@@ -15,6 +15,8 @@ public:
 
   [[nodiscard]] bool is_idle() const noexcept { return open_ == 0; }
 
+  [[nodiscard]] const std::vector<pool_order>& orders() const noexcept { return users_.orders(); }
+
   [[nodiscard]] pool_testimony told() const;
 
 private:

@@ -44,7 +44,8 @@ public:
       by_price[each.price] = by_price[each.edited_price] = &each;
     for (const auto& [id, order] : exchange.orders) {
       const auto found = order.steps.front().reduce_only ? by_price.end() : by_price.find(order.steps.front().price);
-      logged_[owners_[order.label] = found != by_price.end() ? found->second : nullptr].push_back(&order);
+      const auto* user = found != by_price.end() ? found->second : nullptr;
+      logged_[owners_[order.label] = told.of_strategies.contains(order.label) ? &strategies_ : user].push_back(&order);
     }
   }
 
@@ -128,7 +129,12 @@ private:
                                                            told_.rules.strategy != conf::pool_strategy::distribute);
     const bool has_ended = std::ranges::any_of(
         orders, [&](const auto* each) { return each->end == "cancelled" && (!was_lost(*each) || !is_restored(wish)); });
-    if (is_owed && !has_ended && (wish.cancel == last_word::never_asked || wish.cancel == last_word::refused) &&
+    const bool may_stay_lost =
+        told_.rules_end_orders &&
+        (wish.place != last_word::done || orders.empty() || told_.rules.strategy == conf::pool_strategy::distribute ||
+         std::ranges::any_of(orders, [](const auto* each) { return was_lost(*each); }));
+    if (is_owed && !has_ended && !may_stay_lost &&
+        (wish.cancel == last_word::never_asked || wish.cancel == last_word::refused) &&
         std::ranges::count(amounts_of(wish), at_stake(orders, INT64_MAX)) == 0)
       blame("I3_lost", &wish, told_.rest_us,
             fmt::format("{} of {} are open or filled at rest", at_stake(orders, INT64_MAX).to_string(),
@@ -197,6 +203,7 @@ private:
 
   const exchange_story& exchange_;
   const pool_testimony& told_;
+  const pool_order strategies_{};                     // stands for all their orders
   std::map<const pool_order*, logged_orders> logged_; // null: nobody's
   std::map<std::string, const pool_order*> owners_;   // by label
   std::set<std::pair<std::string, const pool_order*>> blamed_;

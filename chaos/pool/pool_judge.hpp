@@ -4,6 +4,8 @@
 #include "chaos/pool/pool_users.hpp"
 #include "conf/node_config.hpp"
 
+#include <set>
+
 namespace cafnode::chaos {
 
 struct shown_fill {
@@ -28,6 +30,9 @@ struct pool_testimony {
   std::vector<pool_lists> lists{};
   std::int64_t rest_us = 0;  // what the exchange logged later need not be known yet
   bool cover_failed = false; // a person was told
+
+  std::set<std::string> of_strategies{}; // labels of orders that are neither users' nor hedge orders
+  bool rules_end_orders = false;         // a halt or a limit of the pool may refuse to restore a user's order
 };
 
 /// Holds what users were told, and what each node shows, against the exchange's log. docs/testing.md has the rules.
