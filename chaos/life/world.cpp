@@ -57,6 +57,7 @@ world::world(const world_plan& plan)
     auto traits = traits_of(node);
     if (cluster)
       traits.cluster = {network_.get(), computers_.size(), cluster->is_punctual, cluster->writes_letters};
+    traits.cluster.log_scale = plan_.pool ? plan_.pool->log_scale : 1;
     computers_.push_back(std::make_unique<computer>(node_config_of(plan_, node), traits, exchange_, time_.agenda()));
     time_.add(*computers_.back());
     computers_.back()->start();

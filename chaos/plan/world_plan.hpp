@@ -57,6 +57,8 @@ struct pool_plan {
   std::uint32_t count = 4;
   conf::pool_config rules{};
   std::chrono::milliseconds master_lease = conf::cluster_config{}.lease; // a longer one costs a life fewer heartbeats
+
+  std::size_t log_scale = 1; // of the pieces of checkpoints and of the log that is kept, which are tiny
 };
 
 /// What the exchange does when an account would trade with itself.

@@ -67,8 +67,8 @@ struct virtual_member::parts {
       return nullptr;
     inputs.journal = std::move(journal).value();
     inputs.who = control::participant_of(config, "chaos", seed);
-    inputs.who.limits.kept_bytes = has_pool ? 8'192 : 100; // likewise
-    inputs.who.founding_wait = {};                         // a life is short, and loses no disk
+    inputs.who.limits.kept_bytes = has_pool ? 8'192 * where.log_scale : 100; // likewise
+    inputs.who.founding_wait = {};                                           // a life is short, and loses no disk
     inputs.is_preferred = settings.preferred;
     inputs.nodes = board;
     inputs.board = master;
@@ -85,8 +85,8 @@ struct virtual_member::parts {
   }
 
   supervision::child_spec pools_of(const conf::node_config& config, session::depot_inputs depot) {
-    constexpr std::uint64_t checkpoint_entries = 100; // so that nodes begin from checkpoints
-    constexpr std::size_t piece_bytes = 300;          // and masters end in the middle of one
+    constexpr std::uint64_t checkpoint_entries = 100;      // so that nodes begin from checkpoints
+    const std::size_t piece_bytes = 300 * where.log_scale; // and masters end in the middle of one
     depot.records = nullptr;
     depot.master = {nullptr, settings.order_way};
     const auto tell = [this](observe::event happened, bool) {

@@ -32,6 +32,8 @@ struct cluster_place {
   std::vector<std::string> remembered{}; // addresses, as a state folder has them
   virtual_disk log_disk{};
   const skewed_clock* clock = nullptr;
+
+  std::size_t log_scale = 1; // see pool_plan
 };
 
 /// The cluster's part of one virtual node: the real agent, log and CAF's real broker, over the virtual network. It

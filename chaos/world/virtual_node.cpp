@@ -96,6 +96,7 @@ virtual_node::virtual_node(kept_config config, std::shared_ptr<orders::order_rec
   inputs.events = mouth_;
   inputs.seed = birth.seed;
   inputs.records = std::move(orders);
+  inputs.risk = std::make_shared<risk::risk_board>();
   if (around_.cluster.network != nullptr) {
     join(birth, inputs);
     inputs.master = member_->mastery();

@@ -49,6 +49,8 @@ public:
 
   [[nodiscard]] control::order_service& orders() noexcept { return *core_->orders(); }
 
+  [[nodiscard]] control::strategy_service& strategies() noexcept { return *core_->strategies(); }
+
   /// The link that the connection opened last; null: there is none now.
   [[nodiscard]] memory_link* link_of(const std::string& connection);
 
