@@ -14,6 +14,7 @@ add_subdirectory(life)
 add_subdirectory(search)
 add_subdirectory(script)
 add_subdirectory(pool)
+add_subdirectory(strategies)
 add_subdirectory(pool_life)
 
 cafnode_program(caf-chaos POINTS PRECOMPILED caf

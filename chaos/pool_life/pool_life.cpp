@@ -6,14 +6,20 @@
 #include "chaos/life/pool_desk.hpp"
 #include "chaos/life/world_faults.hpp"
 #include "chaos/plan/catalogue.hpp"
+#include "chaos/strategies/strategy_checker.hpp"
+#include "chaos/strategies/strategy_load.hpp"
 
 #include <fmt/format.h>
+
+#include <span>
 
 namespace cafnode::chaos {
 
 using namespace std::chrono_literals;
 
 namespace {
+
+constexpr auto move_max = 3s; // for all connections of a node
 
 class pool_life {
 public:
@@ -27,10 +33,12 @@ public:
   pool_verdict run(bool tells) {
     if (!pass_until(60s, [this] { return is_at_rest(); }))
       blame("never_healthy", "the pool does not come up");
+    if (!plan_.trading.strategies.empty())
+      start_strategies();
     const auto begins = world_.time().now();
     auto ends = begins + plan_.span + 1ms;
     for (const auto& each : plan_.operations)
-      world_.time().agenda().at(begins + each.at, [this, &each] { desk_.ask(each); });
+      world_.time().agenda().at(begins + each.at, [this, &each] { ask(each); });
     for (const auto& [at, what] : plan_.faults) {
       world_.time().agenda().at(begins + at, [this, &what = what] { strike(what); });
       ends = std::max(ends, begins + at + (what.lasts < 1min ? what.lasts : 0ms));
@@ -38,6 +46,8 @@ public:
     pass_until(1min, [&] { return world_.time().now() >= ends; });
     if (bound_)
       hold_to_bound();
+    pass_until(
+        1min, [&] { return !strategies_ || world_.time().now() >= begins + strategy_plan::span + (bound_ ? 5s : 0s); });
     faults_.heal_all();
     points_.silence();
     judge_at_rest();
@@ -51,6 +61,22 @@ private:
   void blame(const std::string& rule, std::string why) {
     if (std::ranges::count(verdict_.violations, rule, &violation::rule) == 0)
       verdict_.violations.push_back({rule, {}, world_.age_us(), std::move(why), {}});
+  }
+
+  void start_strategies() {
+    strategies_.emplace(world_, plan_.trading).set_up();
+    if (!pass_until(60s, [this] { return strategies_->is_ready(); }))
+      blame("never_healthy", "the strategies cannot log in");
+    world_.time().pass(500ms); // every node reads the limits
+    strategies_->begin();
+  }
+
+  void ask(const user_operation& wanted) {
+    desk_.ask(wanted);
+    for (const auto& each : strategies_ ? std::span{desk_.orders()} : std::span<const pool_order>{}) {
+      strategies_->note_user(each.price);
+      strategies_->note_user(each.edited_price);
+    }
   }
 
   bool pass_until(base::duration most, const std::function<bool()>& holds) {
@@ -89,6 +115,8 @@ private:
         if (const auto& live = picture->state.ledger(name)->book().live(); std::ranges::count(lost_, row.node) != 0)
           owed_[name] = live.empty() ? 0 : live.rbegin()->first;
     }
+    if (const auto now_us = world_.age_us(); what.type != "others_fill") // it matters where there is only one
+      outages_.emplace_back(now_us, now_us + (bound_ ? bound_->at_worst.live_again : base::duration{move_max}) / 1us);
     what.lasts = find_fault_kind(what.type)->course == course_of::once ? 0ms : what.lasts;
     const auto struck = faults_.strike(what);
     lines_.emplace(world_.age_us(), fmt::format("FAULT {} {} {} ms: {}{}", what.type, what.target, what.lasts.count(),
@@ -112,7 +140,8 @@ private:
   }
 
   [[nodiscard]] bool is_at_rest() {
-    return desk_.is_idle() && std::ranges::all_of(world_.computers(), [this](const auto& node) {
+    return desk_.is_idle() && (!strategies_ || strategies_->is_idle()) &&
+           std::ranges::all_of(world_.computers(), [this](const auto& node) {
              const auto* picture = picture_at(world_, *node);
              return picture != nullptr && !picture->tables().connections.empty() && picture->tables().covers.empty() &&
                     std::ranges::all_of(picture->tables().connections, [picture](const auto& each) {
@@ -133,7 +162,13 @@ private:
       auto told = desk_.told();
       told.rest_us = world_.age_us();
       story_ = read_audit(world_.exchange().audit());
+      auto of_strategies = check_trading();
+      told.of_strategies = std::move(of_strategies.labels);
+      told.rules_end_orders = plan_.trading.restricts_users;
       broken = judge_pool(story_, told);
+      broken.insert(broken.end(), of_strategies.violations.begin(), of_strategies.violations.end());
+      for (const auto& [name, count] : of_strategies.teeth)
+        verdict_.teeth[name] = count;
       if (broken.empty() ? is_at_rest() : !plan_.mutant.empty() && pause > 8s)
         break;
     }
@@ -153,6 +188,17 @@ private:
           return next.from_us < one.to_us || next.epoch < one.epoch;
         }) != leases.end())
       blame("I6_two_masters", "the leases of two masters overlap");
+  }
+
+  strategy_findings check_trading() {
+    if (!strategies_)
+      return {};
+    const auto& world = plan_.world;
+    const std::int64_t commit_us = world.cluster && world.cluster->apart == distances::continents ? 600'000 : 50'000;
+    const bool sends_ahead = world.pool && world.pool->rules.durability == conf::pool_durability::local;
+    return check_strategies(
+        story_, strategies_->at_rest(),
+        {plan_.mood != pool_mood::storm, sends_ahead, commit_us, commit_us + 100'000, 3 * log_second, outages_});
   }
 
   void count_teeth() {
@@ -184,6 +230,9 @@ private:
   }
 
   void tell() {
+    if (strategies_)
+      for (const auto& each : strategies_->at_rest().lines)
+        lines_.insert(each);
     for (const auto& node : world_.computers()) {
       auto events = node->told().of_cluster;
       for (const auto& each : node->told().notices)
@@ -205,6 +254,8 @@ private:
   world world_;
   pool_desk desk_;
   world_faults faults_;
+  std::optional<strategy_load> strategies_;
+  std::vector<std::pair<std::int64_t, std::int64_t>> outages_;
   std::vector<std::string> lost_;
   std::optional<pool::loss_bounds> bound_;
   std::map<std::string, std::uint64_t> owed_; // of each lost connection, its last order

@@ -146,6 +146,24 @@ void hold_up_edits(base::rng& chance, pool_life_plan& plan) {
     plan.operations.push_back({1ms * chance.between(2'000, plan.span.count()), user_act::edit, 0, each, true, 0, {}});
 }
 
+/// Storms get losses after the rules have changed, and a restart that finds fills in its checkpoint. The bound of a
+/// lease assumes credits for the cancels, so the other moods have enough.
+void add_strategies(pool_life_plan& plan) {
+  auto chance = stream(plan.seed, "strategy faults");
+  auto& world = plan.world;
+  const bool is_storm = plan.mood == pool_mood::storm;
+  plan.trading =
+      draw_strategies(plan.seed, {world.nodes.size(), is_storm, world.pool->rules.cover == conf::pool_cover::on_loss});
+  world.pool->log_scale = 5; // or a checkpoint with the stream has so many pieces that the next is due at once
+  if (!is_storm || chance.chance(1, 2))
+    world.orders_per_second = world.orders_burst = 200;
+  if (is_storm && chance.chance(1, 2))
+    plan.faults.emplace_back(1ms * chance.between(3'000, 7'000), fault_order{"cut_link", ""});
+  if (is_storm && chance.chance(1, 2))
+    plan.faults.emplace_back(1ms * chance.between(2'500, 5'000),
+                             fault_order{"kill_node", any_of(chance, node_names(world)), {}, 200ms});
+}
+
 } // namespace
 
 pool_life_plan draw_pool_life(std::uint64_t seed) {
@@ -186,6 +204,8 @@ pool_life_plan draw_pool_life(std::uint64_t seed) {
     plan.world.pool->rules.after_loss = any_of(chance, std::array{conf::pool_loss::leave, conf::pool_loss::cancel});
   if (plan.users_vary && plan.mood == pool_mood::storm && seed % 28 == 2)
     hold_up_edits(chance, plan);
+  if (seed % 8 >= 6 || seed >= strategy_seeds_from)
+    add_strategies(plan);
   return plan;
 }
 

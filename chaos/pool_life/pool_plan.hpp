@@ -3,6 +3,7 @@
 #include "chaos/plan/fault_order.hpp"
 #include "chaos/plan/user_operation.hpp"
 #include "chaos/plan/world_plan.hpp"
+#include "chaos/strategies/strategy_plan.hpp"
 
 namespace cafnode::chaos {
 
@@ -23,7 +24,11 @@ struct pool_life_plan {
   std::vector<std::pair<std::chrono::microseconds, fault_order>> faults{};
   bool users_vary = false; // in what a loss means, in how long orders rest, and in what they edit
   std::string mutant{};
+  strategy_plan trading{};
 };
+
+/// Strategies trade in every run from this seed on, and in one in four below it.
+inline constexpr std::uint64_t strategy_seeds_from = 10'000'000;
 
 /// Three or five nodes in two or three regions.
 [[nodiscard]] pool_life_plan draw_pool_life(std::uint64_t seed);

@@ -2,6 +2,7 @@
 
 #include "chaos/pool_life/pool_life.hpp"
 #include "chaos/pool_life/pool_mutants.hpp"
+#include "chaos/strategies/strategy_checker.hpp"
 
 #include <fmt/format.h>
 
@@ -12,6 +13,14 @@ namespace {
 constexpr std::uint64_t runs_for_every_danger = 1'000;
 constexpr std::size_t fault_list = 0;
 constexpr std::size_t request_list = 1;
+constexpr std::size_t strategy_list = 2;
+constexpr std::size_t change_list = 3;
+
+std::vector<std::string_view> all_teeth() {
+  std::vector<std::string_view> all{pool_teeth.begin(), pool_teeth.end()};
+  all.insert(all.end(), strategy_teeth.begin(), strategy_teeth.end());
+  return all;
+}
 
 std::string replay_text(const pool_life_plan& plan, const pool_verdict& found) {
   std::string text;
@@ -43,6 +52,8 @@ driver::run_result pool_simulation::run(const driver::trial& wanted) {
   plan.mutant = wanted.mutant;
   wanted.omitted.apply(fault_list, plan.faults);
   wanted.omitted.apply(request_list, plan.operations);
+  wanted.omitted.apply(strategy_list, plan.trading.steps);
+  wanted.omitted.apply(change_list, plan.trading.changes);
   const bool is_replay = wanted.made_for == driver::purpose::replay;
   const auto found = live_pool(plan, is_replay);
   driver::run_result result{.fingerprint = found.fingerprint, .mutant_reached = found.mutant_reached};
@@ -57,19 +68,20 @@ driver::run_result pool_simulation::run(const driver::trial& wanted) {
 
 driver::step_lists pool_simulation::steps(const driver::trial& wanted) const {
   const auto plan = draw_pool_life(wanted.seed);
-  return {driver::all_steps(plan.faults.size()), driver::all_steps(plan.operations.size())};
+  return {driver::all_steps(plan.faults.size()), driver::all_steps(plan.operations.size()),
+          driver::all_steps(plan.trading.steps.size()), driver::all_steps(plan.trading.changes.size())};
 }
 
 std::string pool_simulation::summary(const driver::sweep_totals& totals) const {
   auto text = fmt::format("{} lives of a pool:", totals.runs);
-  for (const auto each : pool_teeth)
+  for (const auto each : all_teeth())
     text += fmt::format(" {} {}", each, totals.count(each));
   return text + "\n";
 }
 
 std::vector<std::string> pool_simulation::problems(const driver::sweep_totals& totals) const {
   std::vector<std::string> found;
-  for (const auto each : pool_teeth)
+  for (const auto each : all_teeth())
     if (totals.runs >= runs_for_every_danger && totals.count(each) == 0)
       found.push_back(fmt::format("{} never happened: that proves too little", each));
   return found;

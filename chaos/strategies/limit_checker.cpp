@@ -1,0 +1,162 @@
+// Limits and halts. Where a rule was being changed, an order may have passed under either version.
+#include "chaos/plan/world_plan.hpp"
+#include "chaos/strategies/run_evidence.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::chaos {
+
+namespace {
+
+using base::decimal;
+
+constexpr std::int64_t mark_fresh_us = 5'010'000; // clocks drift
+constexpr std::int64_t clock_error_us = 150'000;  // between two gates' estimates of the exchange's clock
+
+std::vector<std::string> limited_scopes(const traced_order& order) {
+  std::vector<std::string> all{"pool:" + std::string{pool_name}};
+  if (order.owner != nullptr)
+    all.push_back("key:" + order.owner->key);
+  return all;
+}
+
+/// The highest that the limit may have been; zero: there may have been none.
+template<class Value>
+Value loosest(const run_evidence& run, const std::string& scope, Value limit_set::*limit, std::int64_t from_us,
+              std::int64_t to_us) {
+  Value most{};
+  for (const auto* each : run.in_force(scope, {change_kind::set_limits}, from_us, to_us)) {
+    if (each == nullptr || each->limits.*limit == Value{})
+      return {};
+    most = std::max(most, each->limits.*limit);
+  }
+  return most;
+}
+
+/// The scope's position in that direction, if every order that is open on that side trades.
+decimal worst_position(const run_evidence& run, const std::string& scope, bool buys, std::int64_t at_us) {
+  decimal sum;
+  for (const auto& [name, order] : run.orders)
+    for (const auto* attempt : order.attempts) {
+      decimal amount, filled;
+      for (const auto& step : attempt->steps) {
+        filled = step.at_us <= at_us ? step.filled : filled;
+        amount = step.at_us <= at_us && step.what != order_step::filled ? step.amount : amount;
+      }
+      if (order.is_in(scope))
+        sum = attempt->buys != buys ? sum - filled : sum + (attempt->lived_at(at_us) ? amount : filled);
+    }
+  return sum;
+}
+
+void check_collar(run_evidence& run, const arrival& one, decimal percent) {
+  const auto price = one.step->price;
+  bool has_mark = false;
+  for (const auto& [at_us, mark] : run.history.marks) {
+    if (at_us < one.from_us - mark_fresh_us || at_us > one.step->at_us)
+      continue;
+    has_mark = true;
+    if (std::max(price - mark, mark - price).raw() <= mark.raw() / decimal::one * percent.raw() / 100)
+      return;
+  }
+  run.blame(has_mark ? "risk_collar" : "risk_stale_mark", one.order, one.step->at_us,
+            fmt::format("{} is within {} % of no fresh mark price", price.to_string(), percent.to_string()));
+}
+
+void check_terms(run_evidence& run, const arrival& one, const std::string& scope) {
+  const auto at_us = one.step->at_us;
+  const auto limit_of = [&](decimal limit_set::*limit) { return loosest(run, scope, limit, one.from_us, at_us); };
+  const auto hold = [&](const std::string& rule, decimal is, decimal limit) {
+    if (!limit.is_zero() && is > limit)
+      run.blame(rule, one.order, at_us,
+                fmt::format("it is {}, and {} allows {}", is.to_string(), scope, limit.to_string()));
+  };
+  hold("risk_amount", one.amount, limit_of(&limit_set::amount));
+  hold("risk_value", one.amount, limit_of(&limit_set::value));
+  if (const auto limit = limit_of(&limit_set::position); one.grows && !limit.is_zero()) {
+    const auto worst = worst_position(run, scope, one.order->attempts.front()->buys, at_us);
+    hold("risk_position", worst, limit);
+    run.found.teeth["position_at_limit"] += worst == limit ? 1 : 0;
+  }
+  if (const auto percent = limit_of(&limit_set::collar); !percent.is_zero())
+    check_collar(run, one, percent);
+}
+
+/// Of the requests that were made from the time of `first` on, no more arrive than the bucket and its refill allow.
+void check_rate(run_evidence& run, const arrival& first, const std::string& scope) {
+  std::int64_t count = 0;
+  for (const auto& each : run.arrivals) {
+    if (each.is_restore || each.from_us < first.from_us || !each.order->is_in(scope))
+      continue;
+    const auto span_us = each.step->at_us - first.from_us;
+    const std::int64_t rate = loosest(run, scope, &limit_set::rate, first.from_us, each.step->at_us);
+    if (rate == 0)
+      return;
+    if (++count * log_second > rate * (log_second + span_us + clock_error_us))
+      return run.blame(
+          "risk_rate", each.order, each.step->at_us,
+          fmt::format("{} orders and edits in {} ms, and {} allows {} a second", count, span_us / 1000, scope, rate));
+  }
+}
+
+void check_permission(run_evidence& run, const arrival& one) {
+  const auto at_us = one.step->at_us;
+  auto scopes = limited_scopes(*one.order);
+  scopes.emplace_back("all");
+  for (const auto& scope : scopes) {
+    const auto halts = run.in_force(scope, {change_kind::halt, change_kind::resume}, one.from_us, at_us);
+    const auto is_halt = [](const rule_change* each) { return each != nullptr && each->kind == change_kind::halt; };
+    if (!std::ranges::all_of(halts, is_halt))
+      continue;
+    if (one.step->reduce_only && std::ranges::any_of(halts, &rule_change::is_reduce_only))
+      ++run.found.teeth["reduced_under_halt"];
+    else
+      run.blame("halt_passed", one.order, at_us, scope + " was halted before this was asked for, or lost");
+  }
+  if (one.order->owner == nullptr)
+    return;
+  const auto keys = run.in_force("key:" + one.order->owner->key, {change_kind::create_key, change_kind::revoke_key},
+                                 one.from_us, at_us);
+  if (std::ranges::none_of(keys,
+                           [](const auto* each) { return each != nullptr && each->kind == change_kind::create_key; }))
+    run.blame("revoke_passed", one.order, at_us, "its key was revoked before this was asked for, or lost");
+}
+
+bool ends_order(const rule_change& change, const traced_order& order) {
+  const bool is_spared =
+      change.keeps_orders || (change.is_reduce_only && order.attempts.front()->steps.front().reduce_only);
+  return order.is_in(change.scope) &&
+         (change.kind == change_kind::revoke_key || (change.kind == change_kind::halt && !is_spared));
+}
+
+} // namespace
+
+void check_limits(run_evidence& run) {
+  for (const auto& one : run.arrivals) {
+    for (const auto& scope : limited_scopes(*one.order)) {
+      check_terms(run, one, scope);
+      check_rate(run, one, scope);
+    }
+    const auto request = run.history.requests.find(one.step->price);
+    if (one.order->owner != nullptr && request != run.history.requests.end() && request->second.is_refused)
+      run.blame("risk_refused_and_sent", one.order, one.step->at_us, "its strategy was told that nothing was sent");
+  }
+}
+
+void check_halts(run_evidence& run) {
+  for (const auto& one : run.arrivals)
+    check_permission(run, one);
+  for (const auto& change : run.history.changes)
+    for (const auto& [name, order] : run.orders) {
+      const bool is_logged = order.owner != nullptr || !run.bounds.sends_ahead; // by the time of the change
+      if (change.done_us != never_us && ends_order(change.what, order) && order.lives() && is_logged &&
+          order.attempts.front()->placed_us < change.asked_us)
+        run.blame(
+            "halt_outlived", &order, run.history.rest_us,
+            fmt::format("it rests, and {} was halted or revoked at {} ms", change.what.scope, change.done_us / 1000));
+    }
+}
+
+} // namespace cafnode::chaos

@@ -1,0 +1,75 @@
+#include "chaos/strategies/rule_operator.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::chaos {
+
+namespace {
+
+constexpr std::chrono::seconds operator_patience{2};
+
+risk::command::any command_of(const rule_change& what) {
+  const auto key = what.scope.substr(what.scope.find(':') + 1);
+  const auto& limits = what.limits;
+  switch (what.kind) {
+  case change_kind::create_key:
+    return risk::command::create_key{{.name = key, .lease_ms = what.needs_lease ? 30'000 : 0}};
+  case change_kind::revoke_key:
+    return risk::command::revoke_key{key};
+  case change_kind::set_limits:
+    return risk::command::set_limits{what.scope,
+                                     std::string{traded_instrument},
+                                     {limits.amount, limits.value, limits.collar, limits.position},
+                                     limits.rate};
+  case change_kind::halt:
+    return risk::command::halt{
+        what.scope, {what.is_reduce_only ? risk::halt_mode::reduce_only : risk::halt_mode::halted, what.keeps_orders}};
+  case change_kind::resume:
+    break;
+  }
+  return risk::command::resume{what.scope};
+}
+
+std::string change_text(const rule_change& what) {
+  constexpr std::array kinds{"create", "revoke", "limit", "halt", "resume"};
+  const auto& limits = what.limits;
+  auto text = fmt::format("{} {}{}{}", kinds.at(static_cast<std::size_t>(what.kind)), what.scope,
+                          what.is_reduce_only ? " reduce-only" : "", what.keeps_orders ? " keeping orders" : "");
+  if (what.kind == change_kind::set_limits)
+    text += fmt::format(" to amount {}, value {}, collar {}, position {}, rate {}", limits.amount.to_string(),
+                        limits.value.to_string(), limits.collar.to_string(), limits.position.to_string(), limits.rate);
+  return text;
+}
+
+} // namespace
+
+void rule_operator::tick() {
+  const auto now = world_.time().now();
+  if (queue_.empty() || now < waits_until_)
+    return;
+  auto& at = *world_.computers()[via_++ % world_.computers().size()];
+  if (at.node() == nullptr)
+    return;
+  waits_until_ = now + operator_patience + std::chrono::milliseconds{200};
+  history_.changes.push_back({queue_.front(), world_.age_us()});
+  const auto on_answer = [this, &at, place = history_.changes.size() - 1, which = ++tries_](const auto& answer) {
+    if (at.weather().sealed) // a process that is killed says nothing
+      return;
+    auto& asked = history_.changes[place];
+    history_.lines.emplace(world_.age_us(), fmt::format("operator via {}: {}: {}", at.name(), change_text(asked.what),
+                                                        answer ? "done" : answer.fault().text));
+    const auto fault = answer ? control::action_fault::refused : answer.fault().fault;
+    if (answer)
+      asked.done_us = world_.age_us();
+    else if (fault != control::action_fault::timed_out)
+      asked.asked_us = never_us; // nothing was changed
+    if (which != tries_)
+      return;
+    waits_until_ = {};
+    if (fault == control::action_fault::refused)
+      queue_.pop_front();
+  };
+  at.node()->strategies().change(command_of(queue_.front()), operator_patience, on_answer);
+}
+
+} // namespace cafnode::chaos

@@ -1,0 +1,134 @@
+#include "chaos/strategies/run_evidence.hpp"
+
+#include "chaos/plan/world_plan.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::chaos {
+
+namespace {
+
+/// A node that has not read a halt yet may send ahead for as long as its own lease lasts.
+constexpr std::int64_t ahead_us = 3 * log_second;
+
+/// "quotes-2.BIRTH.INTENT"
+std::string order_name_in(const std::string& label) {
+  return label.substr(0, label.find('.', label.find('.', label.find('.') + 1) + 1));
+}
+
+/// A hedge order is at the price of a fill, and is reduce-only on the other side.
+const strategy_order* owner_of(const logged_order& order, const strategy_history& history) {
+  const auto& first = order.steps.front();
+  const auto found = history.requests.find(first.price);
+  const auto* owner = found != history.requests.end() ? &history.orders[found->second.order] : nullptr;
+  return owner != nullptr && owner->buys == order.buys && owner->is_reduce_only == first.reduce_only ? owner : nullptr;
+}
+
+std::int64_t asked_us_of(const run_evidence& run, const traced_order& order, base::decimal price) {
+  const auto& history = run.history;
+  if (order.owner != nullptr)
+    return history.requests.contains(price) ? history.requests.at(price).asked_us : 0;
+  return history.users.contains(price) ? history.users.at(price) - (run.bounds.sends_ahead ? ahead_us : 0) : 0;
+}
+
+void add_arrivals(run_evidence& run, const traced_order& order) {
+  base::decimal filled;
+  const logged_order* lost = nullptr;
+  for (const auto* attempt : order.attempts) {
+    const logged_step* before = nullptr;
+    for (const auto& step : attempt->steps) {
+      const bool is_edit = step.what == order_step::edited && before != nullptr && step.price != before->price;
+      if (is_edit || step.what == order_step::placed)
+        run.arrivals.push_back(
+            {&order, &step, std::max(asked_us_of(run, order, step.price), lost != nullptr ? lost->over_us : 0),
+             step.amount + filled, !is_edit && lost != nullptr, !is_edit || step.amount > before->amount});
+      before = step.what == order_step::placed || step.what == order_step::edited ? &step : before;
+    }
+    filled = filled + attempt->filled;
+    lost = attempt;
+  }
+}
+
+} // namespace
+
+bool traced_order::is_in(const std::string& scope) const {
+  return !scope.starts_with("key:") || (owner != nullptr && scope == "key:" + owner->key);
+}
+
+bool traced_order::lives() const {
+  return std::ranges::any_of(attempts, &logged_order::lives);
+}
+
+base::decimal traced_order::filled() const {
+  base::decimal sum;
+  for (const auto* each : attempts)
+    sum = sum + each->filled;
+  return sum;
+}
+
+run_evidence::run_evidence(const exchange_story& exchange, const strategy_history& told, const strategy_bounds& allowed)
+    : history{told}, bounds{allowed} {
+  found.teeth = told.teeth;
+  for (const auto& [id, each] : exchange.orders) {
+    const auto* owner = owner_of(each, told);
+    if (each.instrument != traded_instrument || (owner == nullptr && each.steps.front().reduce_only))
+      continue;
+    const auto name = order_name_in(each.label);
+    orders.try_emplace(name, traced_order{name, owner}).first->second.attempts.push_back(&each);
+    if (owner != nullptr)
+      found.labels.insert(each.label);
+  }
+  for (auto& [name, order] : orders) {
+    std::ranges::stable_sort(order.attempts, {}, &logged_order::placed_us);
+    add_arrivals(*this, order);
+    found.teeth["strategy_orders"] += order.owner != nullptr ? 1 : 0;
+    found.teeth["strategy_restored"] += order.owner != nullptr ? order.attempts.size() - 1 : 0;
+  }
+  std::ranges::stable_sort(arrivals, {}, [](const arrival& each) { return each.step->at_us; });
+}
+
+std::vector<const rule_change*> run_evidence::in_force(const std::string& scope, std::set<change_kind> kinds,
+                                                       std::int64_t from_us, std::int64_t to_us) const {
+  const auto is_meant = [&](const asked_change& each) {
+    return each.what.scope == scope && kinds.contains(each.what.kind);
+  };
+  std::int64_t replaced_us = -1; // what was done before this has been replaced for sure
+  for (const auto& each : history.changes)
+    if (is_meant(each) && each.done_us <= from_us)
+      replaced_us = std::max(replaced_us, each.asked_us);
+  std::vector<const rule_change*> all;
+  if (replaced_us < 0)
+    all.push_back(nullptr);
+  for (const auto& each : history.changes)
+    if (is_meant(each) && each.asked_us <= to_us && (each.done_us > replaced_us || each.asked_us == replaced_us))
+      all.push_back(&each.what);
+  return all;
+}
+
+void run_evidence::blame(const std::string& rule, const traced_order* order, std::int64_t at_us, std::string why) {
+  if (std::ranges::count(found.violations, rule, &violation::rule) != 0)
+    return;
+  constexpr std::array steps{"placed", "edited", "triggered", "filled", "cancelled"};
+  std::string story;
+  for (const auto* attempt : order != nullptr ? order->attempts : std::vector<const logged_order*>{})
+    for (const auto& step : attempt->steps)
+      story += fmt::format("{:10.3f} ms  exchange: {} {} {} at {} {}\n", static_cast<double>(step.at_us) / 1000,
+                           attempt->label, steps.at(static_cast<std::size_t>(step.what)), step.amount.to_string(),
+                           step.price.to_string(), step.reason);
+  const auto name = order == nullptr ? std::string{} : order->owner != nullptr ? order->owner->id : order->name;
+  found.violations.push_back({rule, name, at_us, std::move(why), std::move(story)});
+}
+
+strategy_findings check_strategies(const exchange_story& exchange, const strategy_history& history,
+                                   const strategy_bounds& bounds) {
+  run_evidence run{exchange, history, bounds};
+  check_limits(run);
+  check_halts(run);
+  check_leases(run);
+  check_streams(run);
+  return std::move(run.found);
+}
+
+} // namespace cafnode::chaos

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "chaos/judge/judge.hpp"
+#include "chaos/strategies/strategy_history.hpp"
+
+#include <array>
+#include <set>
+
+namespace cafnode::chaos {
+
+/// What runs with strategies have to go through to prove anything. Words of refusals count those of strategies.
+inline constexpr auto strategy_teeth =
+    std::to_array<std::string_view>({"strategy_orders",     "strategy_restored",
+                                     "strategy_fills",      "limit_amount",
+                                     "limit_value",         "limit_collar",
+                                     "limit_position",      "limit_rate",
+                                     "stale_mark",          "halted",
+                                     "lease_ended",         "not_permitted",
+                                     "edit_refused",        "position_refused_by_log",
+                                     "restore_refused",     "position_at_limit",
+                                     "reduced_under_halt",  "cancelled_by_halt",
+                                     "cancelled_by_revoke", "cancelled_by_lease",
+                                     "lease_held_to_bound", "lease_lost_with_node",
+                                     "lease_moved",         "stream_resumed",
+                                     "stream_awaited",      "stream_reread"});
+
+/// How long things may take in a run. docs/testing.md has the rules.
+struct strategy_bounds {
+  bool is_calm = false;         // no fault but planned moves or one loss: leases are held to their bound
+  bool sends_ahead = false;     // users' orders may leave before the log has checked them
+  std::int64_t commit_us = 0;   // with the trip to the farthest node
+  std::int64_t cancel_us = 0;   // from a commit to the exchange
+  std::int64_t election_us = 0; // after the loss of a master
+
+  /// From and to: a connection may not be live.
+  std::vector<std::pair<std::int64_t, std::int64_t>> outages{};
+};
+
+struct strategy_findings {
+  std::vector<violation> violations;
+  std::set<std::string> labels; // of strategies' orders at the exchange
+  counters teeth;
+};
+
+/// Holds limits, halts, leases and the order stream against the exchange's audit log. Pure.
+[[nodiscard]] strategy_findings check_strategies(const exchange_story& exchange, const strategy_history& history,
+                                                 const strategy_bounds& bounds);
+
+} // namespace cafnode::chaos

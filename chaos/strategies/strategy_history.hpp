@@ -1,0 +1,86 @@
+#pragma once
+
+#include "actors/orders/order_stream.hpp"
+#include "chaos/strategies/strategy_plan.hpp"
+
+#include <limits>
+#include <map>
+
+/// What strategies and operators asked for and were told. Times are those of the exchange's audit log.
+namespace cafnode::chaos {
+
+inline constexpr std::int64_t never_us = std::numeric_limits<std::int64_t>::max();
+
+/// One request for an order or an edit. No other has its price, by which the checker finds it at the exchange.
+struct priced_request {
+  std::size_t order = 0;
+  std::int64_t asked_us = 0;
+  bool is_refused = false; // by a risk rule, and it was asked for only once
+};
+
+struct strategy_order {
+  std::string id;
+  std::string key;
+  std::uint64_t lease = 0;
+  bool buys = true;
+  bool is_reduce_only = false;
+};
+
+struct known_lease {
+  std::int64_t timeout_us = 0;
+  std::int64_t renewed_us = 0;                   // the last time that may count
+  std::int64_t confirmed_us = 0;                 // the last time that has to count
+  std::map<std::size_t, std::int64_t> last_at{}; // likewise `renewed_us`, by node
+  std::int64_t ended_us = never_us;              // when a strategy was first told so
+  bool is_released = false;                      // by its strategy
+  bool is_kept = false;                          // its strategy still renews it at rest
+};
+
+struct asked_change {
+  rule_change what;
+  std::int64_t asked_us = 0;
+  std::int64_t done_us = never_us; // never: it may take effect at any time
+};
+
+/// A node's process has ended.
+struct node_end {
+  std::size_t node = 0;
+  std::int64_t at_us = 0;
+  std::int64_t back_us = never_us;
+  bool was_master = false;
+};
+
+struct read_event {
+  orders::shared_event what;
+  std::int64_t at_us = 0;
+  std::string node;
+};
+
+/// All that one reader got of the order stream.
+struct stream_reading {
+  std::string reader;
+  std::string key;         // empty: all
+  std::uint64_t after = 0; // the number that it began with
+  std::vector<read_event> events{};
+  std::string trouble{};  // why it could not go on
+  bool is_current = true; // it still reads at rest
+};
+
+using counters = std::map<std::string_view, std::size_t>;
+
+struct strategy_history {
+  std::vector<strategy_order> orders;
+  std::map<base::decimal, priced_request> requests; // by price
+  std::map<base::decimal, std::int64_t> users;      // by price: when a user first asked for that order
+  std::map<std::uint64_t, known_lease> leases;      // by number
+  std::vector<asked_change> changes;
+  std::vector<std::pair<std::int64_t, base::decimal>> marks; // as market data gave them
+  std::vector<node_end> node_ends;
+  std::vector<stream_reading> readings;
+  std::map<std::string, orders::stream_snapshot> snapshots; // of all keys at rest, by node
+  std::int64_t rest_us = 0;                                 // what the exchange logged later need not be known yet
+  counters teeth;
+  std::multimap<std::int64_t, std::string> lines; // for a replay
+};
+
+} // namespace cafnode::chaos

@@ -1,0 +1,128 @@
+#include "chaos/strategies/strategy_load.hpp"
+
+#include "chaos/life/prices.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::chaos {
+
+namespace {
+
+constexpr std::chrono::milliseconds load_tick{50};
+constexpr std::int64_t mark_jump_ticks = 2'400; // 2 %: resting buys leave a collar of 4 %
+
+risk::risk_board* board_of(computer& at) {
+  return at.node() != nullptr ? at.node()->strategies().board().get() : nullptr;
+}
+
+} // namespace
+
+strategy_load::strategy_load(world& where, const strategy_plan& plan)
+    : world_{where}, plan_{plan}, nodes_(where.computers().size()) {}
+
+void strategy_load::set_up() {
+  for (const auto& each : plan_.setup)
+    operator_.ask(each);
+  tick();
+}
+
+bool strategy_load::is_ready() const {
+  return !traders_.empty() && std::ranges::all_of(traders_, &strategy_trader::may_trade);
+}
+
+void strategy_load::begin() {
+  auto& agenda = world_.time().agenda();
+  begun_ = world_.time().now();
+  for (const auto& each : plan_.changes)
+    agenda.at(*begun_ + each.at, [this, &each] { operator_.ask(each); });
+  for (const auto& each : plan_.steps)
+    if (each.strategy < traders_.size())
+      agenda.at(*begun_ + each.at, [this, &each] { traders_[each.strategy].act(each); });
+}
+
+bool strategy_load::is_idle() const {
+  return age() > strategy_plan::span && operator_.is_idle() && std::ranges::all_of(traders_, &strategy_trader::is_idle);
+}
+
+void strategy_load::tick() {
+  world_.time().agenda().at(world_.time().now() + load_tick, [this] { tick(); });
+  operator_.tick();
+  if (traders_.empty() && !operator_.is_idle())
+    return;
+  while (traders_.size() < plan_.strategies.size())
+    traders_.emplace_back(world_, history_, fmt::format("strategy{}", traders_.size()),
+                          plan_.strategies[traders_.size()]);
+  for (std::size_t node = 0; node < nodes_.size(); ++node)
+    watch(node);
+  for (auto& each : traders_)
+    each.session().tick();
+  supply_marks();
+  if (age() > strategy_plan::span && operator_.is_idle())
+    lift_halts();
+}
+
+/// Each stream that a node publishes is read from its first event.
+void strategy_load::watch(std::size_t node) {
+  auto& at = *world_.computers()[node];
+  auto& known = nodes_[node];
+  const auto start = at.node() != nullptr ? at.starts() : 0;
+  if (const auto before = std::exchange(known.start, start); before != 0 && before != start)
+    history_.node_ends.push_back({node, world_.age_us(), never_us, known.is_master});
+  if (start == 0)
+    return;
+  for (auto& each : history_.node_ends)
+    each.back_us = each.node == node ? std::min(each.back_us, world_.age_us()) : each.back_us;
+  known.is_master = at.node()->member()->role() == consensus::node_role::master;
+  const auto stream = board_of(at)->stream();
+  if (!stream || stream->id() == 0)
+    return;
+  if (known.reader && !known.reader->follows(stream.get())) {
+    history_.teeth["stream_reread"] += stream->last({}) != 0 ? 1 : 0;
+    known.reader->set_current(false);
+    known.reader.reset();
+  }
+  if (!known.reader)
+    known.reader.emplace(history_, at.name(), std::string{}, stream->id(), 0);
+  known.reader->read(stream, at.name(), world_.age_us());
+}
+
+void strategy_load::supply_marks() {
+  if (age() >= plan_.marks_stop_at && age() < strategy_plan::span)
+    return;
+  const auto mark = price_at(false, age() >= plan_.mark_jumps_at ? mark_jump_ticks : 0);
+  history_.marks.emplace_back(world_.age_us(), mark);
+  for (const auto& at : world_.computers()) {
+    if (at->node() == nullptr || at->is_frozen(world_.time().now()))
+      continue;
+    const auto now = at->node()->world().home().timers().now().steady;
+    auto& marks = board_of(*at)->marks();
+    for (const auto& each : marks.wanted(now))
+      marks.set(each, mark, now);
+  }
+}
+
+/// A halt whose answer was lost may take effect after the resume that was meant for it.
+void strategy_load::lift_halts() {
+  auto& at = *world_.computers().front();
+  if (at.node() == nullptr || !at.node()->strategies().is_current())
+    return;
+  const auto rules = board_of(at)->rules();
+  for (const auto& [scope, halt] : rules->halts())
+    operator_.ask({change_kind::resume, scope});
+}
+
+const strategy_history& strategy_load::at_rest() {
+  history_.rest_us = world_.age_us();
+  history_.snapshots.clear();
+  for (std::size_t node = 0; node < nodes_.size(); ++node) {
+    watch(node);
+    auto& at = *world_.computers()[node];
+    const auto stream = at.node() != nullptr ? board_of(at)->stream() : nullptr;
+    history_.snapshots[at.name()] = stream ? stream->snapshot({}) : orders::stream_snapshot{};
+  }
+  return history_;
+}
+
+} // namespace cafnode::chaos

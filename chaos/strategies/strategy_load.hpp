@@ -1,0 +1,53 @@
+#pragma once
+
+#include "chaos/strategies/rule_operator.hpp"
+#include "chaos/strategies/strategy_trader.hpp"
+
+namespace cafnode::chaos {
+
+/// The strategies of a virtual world, their operator, and the market data for their limits.
+class strategy_load {
+public:
+  /// `where` has a pool. Both outlive this.
+  strategy_load(world& where, const strategy_plan& plan);
+  strategy_load(const strategy_load&) = delete;
+  strategy_load& operator=(const strategy_load&) = delete;
+
+  /// Creates keys and limits, and has the strategies log in.
+  void set_up();
+  [[nodiscard]] bool is_ready() const;
+  /// The plan's times count from now.
+  void begin();
+  /// Whether the plan is over, and nobody waits for an answer.
+  [[nodiscard]] bool is_idle() const;
+
+  /// A user has asked for the order at this price, now or earlier.
+  void note_user(base::decimal price) { history_.users.emplace(price, world_.age_us()); }
+
+  /// With what each node shows now.
+  [[nodiscard]] const strategy_history& at_rest();
+
+private:
+  struct watched_node {
+    std::uint64_t start = 0; // of its process; 0: none runs
+    bool is_master = false;
+    std::optional<stream_reader> reader{};
+  };
+
+  void tick();
+  void watch(std::size_t node);
+  void supply_marks();
+  void lift_halts();
+
+  [[nodiscard]] base::duration age() const { return begun_ ? world_.time().now() - *begun_ : base::duration{}; }
+
+  world& world_;
+  const strategy_plan& plan_;
+  strategy_history history_;
+  rule_operator operator_{world_, history_};
+  std::deque<strategy_trader> traders_;
+  std::vector<watched_node> nodes_;
+  std::optional<base::time_point> begun_;
+};
+
+} // namespace cafnode::chaos

@@ -1,0 +1,141 @@
+#include "chaos/strategies/strategy_plan.hpp"
+
+#include "chaos/plan/chance.hpp"
+#include "chaos/plan/world_plan.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace cafnode::chaos {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr std::array key_names{"maker", "taker"};
+constexpr std::size_t strategy_count = 3; // so two share a key
+constexpr int trades_of_each = 18;
+
+template<class Value>
+Value one_of(base::rng& chance, std::initializer_list<Value> all) {
+  return all.begin()[chance.between(0, std::ssize(all) - 1)];
+}
+
+base::decimal units_of(base::rng& chance, std::initializer_list<int> all) {
+  return base::decimal::from_raw(one_of(chance, all) * base::decimal::one);
+}
+
+std::chrono::milliseconds time_within(base::rng& chance, std::chrono::milliseconds from, std::chrono::milliseconds to) {
+  return 1ms * chance.between(from.count(), to.count());
+}
+
+std::string scope_of_key(std::string_view key) {
+  return "key:" + std::string{key};
+}
+
+limit_set draw_key_limits(base::rng& chance) {
+  return {units_of(chance, {0, 100, 120}), units_of(chance, {0, 0, 90, 140}), units_of(chance, {0, 4}),
+          units_of(chance, {0, 200, 300, 500}), one_of(chance, {0U, 0U, 3U, 6U})};
+}
+
+limit_set draw_pool_limits(base::rng& chance, const strategy_setting& setting) {
+  const auto position = units_of(chance, {0, 800, 1'500});
+  return {units_of(chance, {150, 250, 400}), units_of(chance, {0, 0, 200}), units_of(chance, {0, 0, 4}),
+          setting.hedges_losses ? base::decimal{} : position, one_of(chance, {0U, 0U, 8U, 15U})};
+}
+
+/// Below what rests already, so that it cannot be restored.
+limit_set tightened(base::rng& chance, limit_set limits) {
+  if (chance.chance(1, 2) || limits.position.is_zero())
+    limits.amount = units_of(chance, {30, 60});
+  else
+    limits.position = units_of(chance, {50, 100});
+  return limits;
+}
+
+void draw_setup(base::rng& chance, const strategy_setting& setting, strategy_plan& plan) {
+  const bool second_needs_lease = !chance.chance(1, 5);
+  for (const auto* key : key_names) {
+    const bool needs_lease = key == key_names.front() || second_needs_lease;
+    plan.setup.push_back({.kind = change_kind::create_key, .scope = scope_of_key(key), .needs_lease = needs_lease});
+    plan.setup.push_back({change_kind::set_limits, scope_of_key(key), draw_key_limits(chance)});
+  }
+  if (chance.chance(1, 3)) {
+    plan.setup.push_back(
+        {change_kind::set_limits, "pool:" + std::string{pool_name}, draw_pool_limits(chance, setting)});
+    plan.restricts_users = true;
+  }
+  for (std::size_t each = 0; each < strategy_count; ++each) {
+    const auto timeout = one_of(chance, {500ms, 1'000ms, 2'000ms, 3'200ms, 5'000ms});
+    plan.strategies.push_back({key_names.at(each % 2), each % 2 == 0 || second_needs_lease ? timeout : 0ms,
+                               static_cast<std::size_t>(chance.between(0, 14)) % setting.nodes, chance.chance(1, 3)});
+  }
+}
+
+void draw_change(base::rng& chance, strategy_plan& plan) {
+  const auto at = time_within(chance, 1s, 6s), later = at + time_within(chance, 200ms, 2s);
+  auto first = plan.setup.at(static_cast<std::size_t>(chance.between(0, std::ssize(plan.setup) - 1)));
+  if (first.kind == change_kind::create_key && chance.chance(1, 3)) {
+    plan.changes.push_back({.kind = change_kind::revoke_key, .scope = first.scope, .at = at});
+    first.at = later;
+    plan.changes.push_back(first);
+  } else if (first.kind == change_kind::set_limits && chance.chance(2, 3)) {
+    plan.changes.push_back(
+        {.kind = first.kind, .scope = first.scope, .limits = tightened(chance, first.limits), .at = at});
+  } else {
+    const auto scope = one_of(chance, {first.scope, first.scope, "pool:" + std::string{pool_name}, std::string{"all"}});
+    plan.changes.push_back({change_kind::halt, scope, {}, chance.chance(1, 3), chance.chance(1, 3), true, at});
+    plan.changes.push_back({.kind = change_kind::resume, .scope = scope, .at = later});
+    plan.restricts_users |= !scope.starts_with("key:");
+  }
+}
+
+strategy_step draw_trade(base::rng& chance, std::size_t strategy, bool mostly_buys) {
+  using enum strategy_act;
+  using enum price_range;
+  return {1us * chance.between(0, std::chrono::microseconds{strategy_plan::span - 500ms}.count()),
+          strategy,
+          one_of(chance, {place, place, place, place, place, place, race, race, twin, burst, edit, edit, edit, edit,
+                          cancel, fill, fill, fill}),
+          static_cast<std::size_t>(chance.between(0, 59)),
+          chance.chance(3, 4) == mostly_buys,
+          units_of(chance, {10, 20, 30, 40, 50, 60, 70, 80, 90, 100, 110, 130, 200}),
+          one_of(chance, {resting, resting, resting, resting, resting, resting, beyond_collar, taking}),
+          chance.chance(1, 8)};
+}
+
+void draw_mishap(base::rng& chance, std::size_t strategy, strategy_plan& plan) {
+  using enum strategy_act;
+  auto step = draw_trade(chance, strategy, true);
+  step.act = one_of(chance, {hang, hang, die, leave, move, move, move});
+  step.lasts = time_within(chance, 300ms, plan.strategies[strategy].timeout + 1'500ms);
+  plan.steps.push_back(step);
+  if ((step.act == die || step.act == leave) && chance.chance(1, 2))
+    plan.steps.push_back(
+        {std::min<std::chrono::microseconds>(step.at + step.lasts, strategy_plan::span), strategy, start});
+}
+
+} // namespace
+
+strategy_plan draw_strategies(std::uint64_t seed, const strategy_setting& setting) {
+  auto chance = stream(seed, "strategies");
+  strategy_plan plan;
+  draw_setup(chance, setting, plan);
+  for (auto left = chance.between(0, 3); left > 0; --left)
+    draw_change(chance, plan);
+  std::ranges::stable_sort(plan.changes, {}, &rule_change::at);
+  const bool mostly_buys = chance.chance(2, 3);
+  for (std::size_t strategy = 0; strategy < strategy_count; ++strategy) {
+    for (int each = 0; each < trades_of_each; ++each)
+      plan.steps.push_back(draw_trade(chance, strategy, mostly_buys));
+    for (auto left = chance.between(0, 2); left > 0; --left)
+      draw_mishap(chance, strategy, plan);
+  }
+  if (chance.chance(1, 3))
+    plan.mark_jumps_at = time_within(chance, 1s, 4s);
+  if (setting.is_storm && chance.chance(1, 6))
+    plan.marks_stop_at = time_within(chance, 500ms, 1'500ms);
+  return plan;
+}
+
+} // namespace cafnode::chaos

@@ -1,0 +1,95 @@
+#pragma once
+
+#include "runtime/base/decimal.hpp"
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace cafnode::chaos {
+
+/// Strategies and users trade this. It is inverse, so an order's value is its amount.
+inline constexpr std::string_view traded_instrument = "BTC-PERPETUAL";
+
+/// All limits of one key or pool. Zero is no limit.
+struct limit_set {
+  base::decimal amount{};
+  base::decimal value{};
+  base::decimal collar{}; // percent
+  base::decimal position{};
+  std::uint32_t rate = 0; // per second
+};
+
+enum class change_kind : std::uint8_t { create_key, revoke_key, set_limits, halt, resume };
+
+/// What an operator asks for.
+struct rule_change {
+  change_kind kind = change_kind::halt;
+  std::string scope; // "all", "pool:NAME" or "key:NAME"
+  limit_set limits{};
+  bool is_reduce_only = false;
+  bool keeps_orders = false;
+  bool needs_lease = true;        // of a new key
+  std::chrono::milliseconds at{}; // not before; changes are made one after the other
+};
+
+enum class strategy_act : std::uint8_t {
+  place,
+  race,  // two orders at once, through two nodes and two connections
+  twin,  // one order at once through two nodes
+  burst, // many small orders at once
+  edit,
+  cancel,
+  fill,  // the market trades with any open order
+  hang,  // for `lasts`; then it trades on under the lease that it had
+  die,   // without a word
+  leave, // it releases its lease
+  start, // a new session, if it has died or left
+  move,  // to another node
+};
+
+enum class price_range : std::uint8_t { resting, beyond_collar, taking };
+
+struct strategy_step {
+  std::chrono::microseconds at{};
+  std::size_t strategy = 0;
+  strategy_act act = strategy_act::place;
+  std::size_t pick = 0; // of a node, a connection or an order
+  bool buys = true;
+  base::decimal amount{};
+  price_range range = price_range::resting;
+  bool is_reduce_only = false;
+  std::chrono::milliseconds lasts{};
+};
+
+struct strategy_traits {
+  std::string key;
+  std::chrono::milliseconds timeout{}; // of its lease; 0: its key needs none
+  std::size_t node = 0;                // that it starts at
+  bool dies_with_node = false;
+};
+
+/// What strategies, operators and market data do in one run. Times count from the start of trading.
+struct strategy_plan {
+  static constexpr std::chrono::seconds span{8};
+
+  std::vector<strategy_traits> strategies{}; // empty: this run has none
+  std::vector<rule_change> setup{};          // done before anybody trades
+  std::vector<rule_change> changes{};        // by time
+  std::vector<strategy_step> steps{};
+  std::chrono::milliseconds mark_jumps_at = span;
+  std::chrono::milliseconds marks_stop_at = span; // until the end of the span
+  bool restricts_users = false;                   // a rule of the pool may refuse to restore their orders
+};
+
+/// What the rest of a run allows.
+struct strategy_setting {
+  std::size_t nodes = 3;
+  bool is_storm = true;
+  bool hedges_losses = false; // hedge orders change the pool's position, and no limit holds for them
+};
+
+[[nodiscard]] strategy_plan draw_strategies(std::uint64_t seed, const strategy_setting& setting);
+
+} // namespace cafnode::chaos
