@@ -1,8 +1,11 @@
 """The nodes of scripts/run.sh: their addresses behind the shim, configurations, state folders and command lines."""
+import importlib.util
 import os
 import pathlib
 import secrets
 import shutil
+import subprocess
+import sys
 from typing import Sequence
 
 import regions
@@ -11,17 +14,26 @@ ROOT = pathlib.Path(__file__).resolve().parent.parent
 ENVIRONMENT = {"CAF_DERIBIT_CLIENT_ID": "sim-key", "CAF_DERIBIT_CLIENT_SECRET": "sim-secret", **regions.POOL_SECRET}
 
 
+def client_python() -> str:
+    """Debian installs websockets for its own Python, which may not be the one that runs this."""
+    system = "/usr/bin/python3"
+    return system if importlib.util.find_spec("websockets") is None and os.path.exists(system) else sys.executable
+
+
 class DemoCluster:
     """The first node has conf/node.yaml, the others watch the market, and all share a pool."""
 
-    def __init__(self, binaries: pathlib.Path, folder: pathlib.Path, count: int, ports: tuple[int, int]) -> None:
+    def __init__(self, binaries: pathlib.Path, folder: pathlib.Path, gateway_ports: list[int],
+                 ports: tuple[int, int]) -> None:
         """Each node listens at the first of `ports`, on an address of its own, and the shim at the second."""
         self.binaries, self.folder = binaries, folder
+        self.gateway_ports, count = gateway_ports, len(gateway_ports)
         self.link_port, self.front_port = ports
         self.plan = regions.cluster_plan(binaries, folder / "cluster", [self.link_port] * count)
         self.names: list[str] = [each.name for each in self.plan.members]
         self.has_pool = count > 1
         self.token = self.plan.folder / "demo.token"
+        self.maker_secret = folder / "state" / "maker.secret"
 
     def prepare(self) -> None:
         """The simulator starts empty, so the nodes do too. Their state lasts through the restarts of one run."""
@@ -43,12 +55,13 @@ class DemoCluster:
 
     def config_text(self, number: int, exchange_port: int) -> str:
         pool = regions.POOL if self.has_pool else ""
+        gateway = f"gateway: {{port: {self.gateway_ports[number]}}}\n"
         token = "'" + str(self.token).replace("'", "''") + "'"
         tokens = f"tokens: {{operate: {token}, trade: {token}}}"
         if number > 0:
-            return f"{regions.CONFIG.format(port=exchange_port)}{pool}control:\n  {tokens}\n"
+            return f"{regions.CONFIG.format(port=exchange_port)}{pool}{gateway}control:\n  {tokens}\n"
         text = (ROOT / "conf/node.yaml").read_text(encoding="utf-8").replace("port: 9443", f"port: {exchange_port}")
-        return text.replace("  # tokens:", f"  {tokens}\n  # tokens:") + pool
+        return text.replace("  # tokens:", f"  {tokens}\n  # tokens:") + pool + gateway
 
     def cluster_flags(self, number: int) -> list[str]:
         addresses: Sequence[str] = [f"127.0.0.{each + 2}" for each in range(len(self.names))]
@@ -70,3 +83,14 @@ class DemoCluster:
         if self.has_pool:
             return command + self.cluster_flags(number)
         return [*command, "--name", name, "--region", self.plan.members[number].region]
+
+    def create_maker_key(self, socket: str) -> subprocess.CompletedProcess[str]:
+        return subprocess.run(
+            [self.binaries / "cafctl", "--addr", socket, "key", "create", "maker", "--secret-file", self.maker_secret,
+             "--pool", "quotes" if self.has_pool else "alpha", "--restore-within", "5s", "--max-amount", "100",
+             "--max-position", "200", "--collar", "2", "--max-rate", "10"], capture_output=True, text=True, check=False)
+
+    def maker_environment(self) -> dict[str, str]:
+        return {"PYTHONPATH": str(ROOT / "clients/python"), "PYTHONDONTWRITEBYTECODE": "1", "CAF_KEY": "maker",
+                "CAF_SECRET_FILE": str(self.maker_secret),
+                "CAF_GATEWAY": ",".join(f"127.0.0.1:{port}" for port in self.gateway_ports)}

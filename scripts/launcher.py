@@ -31,6 +31,7 @@ REVIVE_SECONDS = 10
 LOG_TAIL_LINES = 15
 UNREACHABLE = 3  # cafctl's exit code
 PR_SET_PDEATHSIG = 1
+MAKER = "market maker"
 
 
 def say(text=""):
@@ -159,7 +160,8 @@ class launch:
         # The last node serves the page, so that it goes on when the first, the master, is killed.
         self.page = choose_port(7602, "the page") if self.arguments.nodes > 1 else self.control
         ports = tuple(choose_port(usual, "the nodes' links", "127.0.0.2") for usual in (7700, 7701))
-        self.cluster = demo_cluster.DemoCluster(self.bin, STATE, self.arguments.nodes, ports)
+        gateways = [choose_port(7610 + number, "a node's gateway") for number in range(self.arguments.nodes)]
+        self.cluster = demo_cluster.DemoCluster(self.bin, STATE, gateways, ports)
 
     def check_programs(self):
         for name in ("caf-node", "cafctl", "exchange-sim", "demo-shim"):
@@ -251,8 +253,8 @@ class launch:
         say(f"\nOpen the map:  {self.link}\n")
         say(f"log in again   {cafctl} {page_node}ui   (a link logs in once)")
         say(f"ask it         {address}{cafctl} status | sup tree | conn ls | event tail; see docs/tutorial.md")
-        say(f"ports          control API {self.control}, simulator {self.port} and {self.sim_control}; "
-            f"logs in {self.relative(STATE / 'log')}")
+        say(f"ports          control API {self.control}, gateway {self.cluster.gateway_ports[0]}, "
+            f"simulator {self.port} and {self.sim_control}; logs in {self.relative(STATE / 'log')}")
         say()
 
     @staticmethod
@@ -269,6 +271,16 @@ class launch:
         connections = [f"quotes-{number}" for number in range(1, 5)] if self.cluster.has_pool else ["alpha", "bravo"]
         self.start("order flow", [sys.executable, ROOT / "scripts/demo_orders.py", *self.sockets, "--connections",
                                   *connections], log=self.fresh_log("order-flow"))
+
+    def start_market_maker(self):
+        """It is a strategy like any other: the cluster goes on without it."""
+        deadline = time.monotonic() + START_SECONDS
+        while (done := self.cluster.create_maker_key(self.socket)).returncode != 0:
+            if time.monotonic() > deadline:
+                return complain(f"the market maker has no key: {done.stderr.strip()}")
+            self.next_signal(0.25)
+        self.start(MAKER, [demo_cluster.client_python(), ROOT / "clients/python/examples/market_maker.py"],
+                   log=self.fresh_log("market-maker"), environment=self.cluster.maker_environment())
 
     def start_view(self, socket):
         every = "1s" if sys.stdout.isatty() else "10s"
@@ -309,11 +321,15 @@ class launch:
             say("Ctrl-C stops everything.\n")
         self.start_view(self.socket)
         self.start_orders()
+        self.start_market_maker()
         while True:
             self.next_signal(0.25)
             for each in list(self.parts):
-                if each.process.poll() == -signal.SIGKILL and each.name in self.nodes:
+                if each.process.poll() == -signal.SIGKILL and each.name in (*self.nodes, MAKER):
                     self.revive(each)
+                elif each.name == MAKER and each.ended():
+                    each.tell_end()
+                    self.parts.remove(each)
                 elif each is self.view and each.process.poll() == UNREACHABLE:
                     pass  # its node was killed too; it returns with the first node
                 elif each.ended() and each in self.parts:

@@ -24,7 +24,7 @@ installed() { [[ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" ==
 available() { [[ -n "$(apt-cache policy "$1" 2>/dev/null | awk '/Candidate:/ && $2 != "(none)"')" ]]; }
 
 needed_packages() {
-  printf '%s\n' g++ cmake ninja-build ccache pkg-config python3 openssl ca-certificates \
+  printf '%s\n' g++ cmake ninja-build ccache pkg-config python3 python3-websockets openssl ca-certificates \
     libcaf-dev libc-ares-dev libssl-dev libfmt-dev libspdlog-dev libyaml-cpp-dev libsimdjson-dev prometheus-cpp-dev \
     libsqlite3-dev libcli11-dev doctest-dev
   # For the page. Wherever they come from: another archive's Node.js does not stand beside Debian's npm.
@@ -35,6 +35,7 @@ needed_packages() {
 
 # The page's tests are skipped without a browser.
 test_packages() {
+  printf '%s\n' python3-jsonschema
   command -v chromium >/dev/null || printf '%s\n' chromium fonts-dejavu-core
 }
 

@@ -17,7 +17,7 @@ from real_processes import PATIENCE_SECONDS, expect, failed, wait_for
 
 ELIDED = "..."
 DEMO_ORDERS = 12
-CHANGES_SOMETHING = re.compile(r"kill |cafctl \w+ (move|place|edit|cancel)\b")
+CHANGES_SOMETHING = re.compile(r"kill |cafctl (halt|resume) |cafctl \w+ (move|place|edit|cancel)\b")
 # What differs from run to run, and what stands for it on both sides of a comparison.
 VARYING = [
     (r"\d{4}-\d\d-\d\d [\d:.]+", "TIME"),
@@ -82,7 +82,7 @@ class terminal:
 
 def checkout_in(folder, binaries):
     """A built checkout with its own var/, and an environment in which cafctl reaches only its nodes."""
-    for part in ("scripts", "conf"):
+    for part in ("scripts", "conf", "clients"):
         shutil.copytree(ROOT / part, folder / part)
     (folder / "build/release").mkdir(parents=True)
     (folder / "build/release/bin").symlink_to(binaries)

@@ -1,0 +1,213 @@
+"""What a strategy calls."""
+import asyncio
+import contextlib
+import os
+import pathlib
+import secrets
+import ssl
+import time
+from decimal import Decimal, InvalidOperation
+from typing import Any, AsyncIterator, Callable, Literal, Mapping, Sequence
+
+from .connection import Fields
+from .errors import Error, Refused, Unknown
+from .records import Balance, Event, Fill, Instrument, Order, Side, read
+from .session import Session
+
+Number = Decimal | int | float | str
+Channel = Literal["ticker", "book", "trades"]
+RENEWALS_PER_LEASE = 5
+IDLE_RENEWAL_SECONDS = 1.0  # without a lease, a renewal still finds out that the node is cut off
+
+
+def digits_of(number: Number | None) -> str | None:
+    try:
+        return None if number is None else format(Decimal(str(number)).normalize(), "f")
+    except InvalidOperation:
+        raise ValueError(f"{number!r} is not a number") from None
+
+
+def given(**params: Any) -> Fields:
+    return {name: value for name, value in params.items() if value is not None}
+
+
+class Client:
+    """A strategy's connection to a cluster. Use it in `async with`; leaving the block cancels its orders.
+
+    `nodes` are tried in turn, and the client moves on when one fails. `lease` is how many seconds the strategy may be
+    silent before its orders are cancelled. `timeout` bounds each request with its repetitions. `ca_file` is needed
+    where the nodes' certificate is not from an authority that the system trusts.
+    """
+
+    def __init__(self, nodes: str | Sequence[str], key: str, secret: str, *, lease: float | None = None,
+                 timeout: float = 8.0, ca_file: str | None = None, session: str | None = None,
+                 cancel_on_disconnect: bool = False) -> None:
+        addresses = nodes.replace(",", " ").split() if isinstance(nodes, str) else nodes
+        if not addresses:
+            raise ValueError("give the address of at least one node")
+        if not 0 < timeout <= 60:
+            raise ValueError("timeout is in seconds, above 0 and at most 60")
+        login = given(key=key, session=session or secrets.token_hex(6), cancel_on_disconnect=cancel_on_disconnect,
+                      lease_ms=None if lease is None else round(lease * 1000))
+        tls = ssl.create_default_context(cafile=ca_file) if ca_file else None
+        self._session = Session(addresses, secret.strip(), login, tls)
+        self._timeout = timeout
+        self._renewal: asyncio.Task[None] | None = None
+        self._renewed_at = 0.0
+        self._requests: dict[object, tuple[str, Fields]] = {}  # placements and edits that may still be repeated
+
+    @classmethod
+    def from_environment(cls, **options: Any) -> "Client":
+        """From CAF_GATEWAY (addresses), CAF_KEY, CAF_SECRET_FILE or CAF_SECRET, and CAF_GATEWAY_CA if it is set."""
+        path, key = os.environ.get("CAF_SECRET_FILE"), os.environ.get("CAF_KEY")
+        secret = pathlib.Path(path).read_text(encoding="utf-8") if path else os.environ.get("CAF_SECRET")
+        if not key or not secret:
+            raise ValueError("set CAF_KEY, and CAF_SECRET_FILE or CAF_SECRET; `cafctl key create` makes a key")
+        options.setdefault("ca_file", os.environ.get("CAF_GATEWAY_CA"))
+        return cls(os.environ.get("CAF_GATEWAY", "127.0.0.1"), key, secret, **options)
+
+    async def __aenter__(self) -> "Client":
+        await self._session.start()
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        if self._renewal:
+            self._renewal.cancel()
+        await self._session.stop()
+
+    @property
+    def node(self) -> str:
+        """The name of the node that was last logged in at."""
+        return str(self._session.welcome["node"])
+
+    @property
+    def orders(self) -> Mapping[str, Order]:
+        """The key's open orders by ID, as of the last message from the node."""
+        return self._session.inbox.orders
+
+    @property
+    def positions(self) -> Mapping[str, Decimal]:
+        """What the key's fills add up to, by instrument; 0 for one that it has not traded."""
+        return self._session.inbox.positions
+
+    async def events(self) -> AsyncIterator[Event]:
+        """Own orders and fills, each once and in order, and the newest market data.
+
+        Asking for the next event renews the lease. Nothing else does in the background, so that a strategy that
+        hangs loses its orders.
+        """
+        inbox = self._session.inbox
+        while True:
+            await asyncio.sleep(0)  # lets the socket be read while events are waiting
+            if self._session.failure:
+                raise self._session.failure
+            pause = self._session.welcome["lease_ms"] / 1000 / RENEWALS_PER_LEASE or IDLE_RENEWAL_SECONDS
+            if time.monotonic() - self._renewed_at >= pause and (self._renewal is None or self._renewal.done()):
+                self._renewed_at = time.monotonic()
+                self._renewal = asyncio.create_task(self._renew_quietly(2 * pause))
+            if (event := inbox.take()) is not None:
+                yield event
+                continue
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(pause / 2):
+                    await inbox.arrived.wait()
+
+    async def renew(self) -> None:
+        """For a strategy that does not read events(): call it from its main loop, several times in a lease."""
+        await self._renew(self._timeout)
+
+    async def place(self, instrument: str, side: Side, amount: Number, price: Number | None = None, *,
+                    id: str | None = None, type: str | None = None, tif: str | None = None, post_only: bool = False,
+                    reduce_only: bool = False, label: str | None = None, after_loss: str | None = None,
+                    pool: str | None = None) -> Order:
+        """A limit order, or with type="market" and no price a market order. The same `id` again is the same order."""
+        return await self._change("order.place", given(
+            id=id or secrets.token_hex(8), instrument=instrument, side=side, amount=digits_of(amount),
+            price=digits_of(price), type=type, tif=tif, post_only=post_only, reduce_only=reduce_only, label=label,
+            after_loss=after_loss, pool=pool))
+
+    async def edit(self, id: str, *, price: Number | None = None, amount: Number | None = None) -> Order:
+        """`amount` includes what is filled."""
+        params = given(id=id, price=digits_of(price), amount=digits_of(amount))
+        self._supersede(lambda method, earlier: method == "order.edit" and earlier["id"] == id)
+        return await self._change("order.edit", params)
+
+    async def cancel(self, id: str) -> Order | None:
+        """For good. If the order says `cancelling`, the node keeps trying."""
+        self._supersede(lambda _, earlier: earlier["id"] == id)
+        order = (await self.call("order.cancel", id=id, timeout_ms=0))["order"]
+        return read(Order, order) if order else None
+
+    async def cancel_all(self, instrument: str | None = None, side: Side | None = None) -> int:
+        """The key's orders, of all its sessions. Gives how many there were."""
+        wanted = given(instrument=instrument, side=side)
+        self._supersede(lambda _, earlier: wanted.items() <= earlier.items())
+        return int((await self.call("order.cancel_all", **wanted, timeout_ms=0))["matched"])
+
+    async def order(self, id: str) -> Order:
+        return read(Order, (await self.call("order.get", id=id))["order"])
+
+    async def fills(self) -> list[Fill]:
+        """The key's last 1,000."""
+        return [read(Fill, each) for each in (await self.call("fills"))["fills"]]
+
+    async def instruments(self, kind: str | None = None, exchange: str | None = None) -> list[Instrument]:
+        listed = await self.call("instruments", kind=kind, exchange=exchange)
+        return [read(Instrument, each) for each in listed["instruments"]]
+
+    async def instrument(self, name: str, exchange: str | None = None) -> Instrument:
+        listed = (await self.call("instruments", name=name, exchange=exchange))["instruments"]
+        if not listed:
+            raise Refused("unknown_instrument", f"the exchange does not list {name}")
+        return read(Instrument, listed[0])
+
+    async def balances(self, pool: str | None = None) -> list[Balance]:
+        """Of the pool's whole account."""
+        return [read(Balance, each) for each in (await self.call("account.balances", pool=pool))["balances"]]
+
+    async def account_positions(self, pool: str | None = None) -> dict[str, Decimal]:
+        """Of the pool's whole account, as the exchange has them."""
+        listed = await self.call("account.positions", pool=pool)
+        return {each["instrument"]: Decimal(each["size"]) for each in listed["positions"]}
+
+    async def subscribe(self, channel: Channel, instrument: str, *, exchange: str | None = None,
+                        depth: int | None = None, interval_ms: int | None = None) -> None:
+        params = given(channel=channel, instrument=instrument, exchange=exchange, depth=depth, interval_ms=interval_ms)
+        result = await self.call("market.subscribe", **params)
+        self._session.markets[channel, result["exchange"], result["instrument"]] = params
+
+    async def unsubscribe(self, channel: Channel, instrument: str, *, exchange: str | None = None) -> None:
+        topics = [each for each in self._session.markets
+                  if each[0] == channel and exchange in (None, each[1]) and each[2].upper() == instrument.upper()]
+        for topic in topics:
+            del self._session.markets[topic]
+            await self.call("market.unsubscribe", channel=channel, exchange=topic[1], instrument=topic[2])
+            self._session.inbox.forget(topic)
+
+    async def call(self, method: str, **params: Any) -> Fields:
+        """Any method of the API, repeated at the next node if this one fails."""
+        return await self._session.call(method, given(**params), self._timeout)
+
+    async def _change(self, method: str, params: Fields) -> Order:
+        request = object()
+        self._requests[request] = method, params
+        try:
+            result = await self._session.call(method, params | {"timeout_ms": 0}, self._timeout,
+                                              lambda: request in self._requests)
+        finally:
+            self._requests.pop(request, None)
+        if result["order"] is None:
+            raise Unknown("other", f"the request for {params['id']} was carried out, but this node has not yet "
+                          "read the order from the log", "yes")
+        return read(Order, result["order"])
+
+    def _supersede(self, matches: Callable[[str, Fields], bool]) -> None:
+        """A repetition must not undo a later request."""
+        self._requests = {key: each for key, each in self._requests.items() if not matches(*each)}
+
+    async def _renew(self, seconds: float) -> None:
+        self._session.inbox.note_lease((await self._session.call("lease.renew", {}, seconds))["lease"])
+
+    async def _renew_quietly(self, seconds: float) -> None:
+        with contextlib.suppress(Error):  # LeaseEnded tells the strategy if it has mattered
+            await self._renew(seconds)

@@ -1,0 +1,109 @@
+"""One WebSocket to one node: requests with their responses, and notifications."""
+import asyncio
+import itertools
+import json
+import ssl
+import urllib.parse
+from typing import Any, Callable
+
+import websockets
+
+from .errors import Disconnected, error_from
+
+OPEN_SECONDS = 2.0
+PING_SECONDS = 0.5
+PONG_SECONDS = 1.0  # a frozen node is left well within the usual lease of 5 s
+CLOSE_SECONDS = 0.1
+MESSAGE_BYTES_MAX = 64 << 20  # a list of instruments has megabytes
+USUAL_PORT = 7610
+
+Fields = dict[str, Any]
+
+
+def url_of(node: str) -> str:
+    """The address of the strategy API, from HOST, HOST:PORT or a URL. Without a scheme, TLS is used off loopback."""
+    parts = urllib.parse.urlsplit(node.strip() if "://" in node else "//" + node.strip())
+    if not parts.hostname or parts.scheme not in ("", "ws", "wss", "http", "https"):
+        raise ValueError(f"{node!r} is no address of a node, such as wss://tokyo-1.example.com:7610")
+    is_local = parts.hostname in ("localhost", "::1") or parts.hostname.startswith("127.")
+    scheme = parts.scheme.replace("http", "ws") or ("ws" if is_local else "wss")
+    place = parts.netloc if parts.port or parts.scheme else f"{parts.netloc}:{USUAL_PORT}"
+    return f"{scheme}://{place}{parts.path.rstrip('/') or '/v1'}"
+
+
+class Connection:
+    def __init__(self, socket: Any, notify: Callable[[str, Fields], None]) -> None:
+        self._socket, self._notify = socket, notify
+        self._ids = itertools.count(1)
+        self._waiting: dict[int, tuple[asyncio.Future[Fields], Callable[[Fields], None] | None]] = {}
+        self._reader = asyncio.create_task(self._read())
+
+    @classmethod
+    async def open(cls, url: str, tls: ssl.SSLContext | None, notify: Callable[[str, Fields], None]) -> "Connection":
+        options: Fields = {"ssl": tls} if tls and url.startswith("wss:") else {}
+        try:
+            socket = await websockets.connect(  # type: ignore[attr-defined]
+                url, compression=None, open_timeout=OPEN_SECONDS, ping_interval=PING_SECONDS,
+                ping_timeout=PONG_SECONDS, close_timeout=CLOSE_SECONDS, max_size=MESSAGE_BYTES_MAX, **options)
+        except (OSError, EOFError, websockets.WebSocketException) as why:  # type: ignore[attr-defined]
+            raise Disconnected(str(why) or "no answer") from why
+        return cls(socket, notify)
+
+    @property
+    def is_open(self) -> bool:
+        return not self._reader.done()
+
+    @property
+    def close_reason(self) -> str:
+        return str(self._socket.close_reason or "the connection was lost")
+
+    async def call(self, method: str, params: Fields, first: Callable[[Fields], None] | None = None) -> Fields:
+        """The result. `first` gets it before any notification that follows it is handled."""
+        number, response = next(self._ids), asyncio.get_running_loop().create_future()
+        text = json.dumps({"jsonrpc": "2.0", "id": number, "method": method, "params": params})
+        if not self.is_open:
+            raise Disconnected(self.close_reason)
+        self._waiting[number] = response, first
+        try:
+            await self._socket.send(text)
+            result: Fields = await response
+            return result
+        except websockets.ConnectionClosed as why:  # type: ignore[attr-defined]
+            raise Disconnected(self.close_reason) from why
+        finally:
+            del self._waiting[number]
+            if response.done() and not response.cancelled():
+                response.exception()  # or asyncio reports that nobody has seen it
+
+    async def wait_closed(self, seconds: float | None = None) -> None:
+        if (await asyncio.wait([self._reader], timeout=seconds))[0]:
+            self._reader.result()
+
+    async def close(self) -> None:
+        await self._socket.close()
+        await self.wait_closed()
+
+    async def _read(self) -> None:
+        try:
+            async for text in self._socket:
+                self._take(json.loads(text))
+        except websockets.ConnectionClosed:  # type: ignore[attr-defined]
+            pass
+        finally:
+            for response, _ in self._waiting.values():
+                if not response.done():
+                    response.set_exception(Disconnected(self.close_reason))
+
+    def _take(self, message: Fields) -> None:
+        if "method" in message:
+            self._notify(message["method"], message["params"])
+            return
+        response, first = self._waiting.get(message["id"], (None, None))
+        if response is None or response.done():
+            return
+        if "error" in message:
+            response.set_exception(error_from(message["error"]))
+            return
+        if first:
+            first(message["result"])
+        response.set_result(message["result"])

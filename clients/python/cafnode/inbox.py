@@ -1,0 +1,143 @@
+"""Turns notifications into events, and keeps the state that they add up to."""
+import asyncio
+import collections
+from decimal import Decimal
+from typing import Any
+
+from .records import Book, Event, Fill, LeaseEnded, Order, Snapshot, Stale, Ticker, Trade, Trades, read
+
+ORDER_EVENTS_MAX = 100_000  # unread; beyond it a snapshot takes their place
+TRADES_MAX = 1_000  # unread, of one instrument
+
+Fields = dict[str, Any]
+Topic = tuple[str, str, str]  # channel, exchange, instrument
+
+
+class Levels:
+    """A book that changes are applied to. It is sorted only when the strategy takes it."""
+
+    def __init__(self) -> None:
+        self.at_ms = 0
+        self.sides: dict[str, dict[Decimal, Decimal]] = {"bids": {}, "asks": {}}
+
+    def apply(self, change: Fields) -> None:
+        self.at_ms = change["at_ms"]
+        for name, levels in self.sides.items():
+            if change["snapshot"]:
+                levels.clear()
+            for price, amount in change[name]:
+                if Decimal(amount):
+                    levels[Decimal(price)] = Decimal(amount)
+                else:
+                    levels.pop(Decimal(price), None)
+
+    def as_book(self, topic: Topic) -> Book:
+        return Book(topic[1], topic[2], self.at_ms, tuple(sorted(self.sides["bids"].items(), reverse=True)),
+                    tuple(sorted(self.sides["asks"].items())))
+
+
+class Inbox:
+    """Orders and fills come first and in order. Of market data only the newest is kept, so nothing is acted on late."""
+
+    def __init__(self) -> None:
+        self.orders: dict[str, Order] = {}
+        self.positions: dict[str, Decimal] = collections.defaultdict(Decimal)
+        self.resume: Fields = {}  # the parameters with which orders.subscribe continues
+        self.arrived = asyncio.Event()
+        self.sees_all_keys = False
+        self._lease: int | None = None
+        self._positions_by_key: dict[tuple[str, str], Decimal] = {}
+        self._own: collections.deque[Event] = collections.deque()
+        self._market: dict[Topic, Event | Levels] = {}
+        self._books: dict[Topic, Levels] = collections.defaultdict(Levels)
+
+    def take(self) -> Event | None:
+        if self._own:
+            return self._own.popleft()
+        if not self._market:
+            self.arrived.clear()
+            return None
+        topic = next(iter(self._market))
+        event = self._market.pop(topic)
+        return event.as_book(topic) if isinstance(event, Levels) else event
+
+    def begin_stream(self, result: Fields) -> None:
+        self.resume = {"stream": result["stream"], "after": result["seq"]}
+        if result["resumed"]:
+            return
+        self.orders.clear()
+        self.positions.clear()
+        self._positions_by_key.clear()
+        for each in result["orders"]:
+            self._note_order(read(Order, each))
+        for each in result["positions"]:
+            self._note_position(each["key"], each["instrument"], Decimal(each["size"]))
+        self._add(self._snapshot())
+
+    def notify(self, method: str, params: Fields) -> None:
+        if method in ("order", "fill"):
+            self._take_own(params)
+        elif method == "lease_ended":
+            self.note_lease(None if params["lease"] == self._lease else self._lease)
+        elif method == "stale":
+            self.mark_stale(read(Stale, params))
+        elif method in ("ticker", "book", "trades"):
+            self._take_market((method, params["exchange"], params["instrument"]), params)
+
+    def note_lease(self, lease: int | None) -> None:
+        """Another number than before means that the last lease has ended, also if no node could say so."""
+        if self._lease not in (None, lease):
+            self._add(LeaseEnded())
+        self._lease = lease
+
+    def mark_stale(self, stale: Stale) -> None:
+        self._market[stale.channel, stale.exchange, stale.instrument] = stale
+        self.arrived.set()
+
+    def forget(self, topic: Topic) -> None:
+        self._market.pop(topic, None)
+        self._books.pop(topic, None)
+
+    def _take_own(self, params: Fields) -> None:
+        self.resume["after"] = params["seq"]
+        order = read(Order, params["order"])
+        self._note_order(order)
+        if "fill" in params:
+            fill = read(Fill, params["fill"])
+            self._note_position(fill.key, fill.instrument, fill.position)
+            self._add(fill)
+        self._add(order)
+
+    def _take_market(self, topic: Topic, params: Fields) -> None:
+        if topic[0] == "ticker":
+            self._market[topic] = read(Ticker, params)
+        elif topic[0] == "book":
+            self._books[topic].apply(params)
+            self._market[topic] = self._books[topic]
+        else:
+            unread = self._market.get(topic)
+            trades, missed = (unread.trades, unread.missed) if isinstance(unread, Trades) else ((), 0)
+            trades += tuple(read(Trade, each) for each in params["trades"])
+            missed += params["missed"] + max(0, len(trades) - TRADES_MAX)
+            self._market[topic] = Trades(topic[1], topic[2], trades[-TRADES_MAX:], missed)
+        self.arrived.set()
+
+    def _note_order(self, order: Order) -> None:
+        name = f"{order.id}@{order.key}" if self.sees_all_keys else order.id
+        if order.is_open:
+            self.orders[name] = order
+        else:
+            self.orders.pop(name, None)
+
+    def _note_position(self, key: str, instrument: str, size: Decimal) -> None:
+        self.positions[instrument] += size - self._positions_by_key.get((key, instrument), 0)
+        self._positions_by_key[key, instrument] = size
+
+    def _snapshot(self) -> Snapshot:
+        return Snapshot(tuple(self.orders.values()), dict(self.positions))
+
+    def _add(self, event: Event) -> None:
+        self._own.append(event)
+        if len(self._own) > ORDER_EVENTS_MAX:
+            self._own = collections.deque([self._snapshot()])
+        self.arrived.set()

@@ -1,0 +1,173 @@
+"""The records that a node sends. Prices and amounts are Decimal, times are Unix milliseconds."""
+import dataclasses
+from dataclasses import dataclass
+from decimal import ROUND_CEILING, ROUND_FLOOR, Decimal
+from typing import Any, Literal, TypeVar
+
+Side = Literal["buy", "sell"]
+Level = tuple[Decimal, Decimal]  # price and amount
+Record = TypeVar("Record")
+
+
+@dataclass(frozen=True)
+class Order:
+    """One order for its whole life, however often it is placed again after a failure."""
+
+    id: str
+    order_id: str
+    key: str
+    pool: str
+    instrument: str
+    side: Side
+    type: str
+    tif: str
+    post_only: bool
+    reduce_only: bool
+    label: str | None
+    amount: Decimal
+    price: Decimal | None
+    filled: Decimal
+    average_price: Decimal | None
+    status: Literal["pending", "open", "filled", "cancelled", "rejected"]
+    in_doubt: bool
+    cancelling: bool
+    reason: str | None
+    text: str | None
+    created_ms: int
+    updated_ms: int
+
+    @property
+    def is_open(self) -> bool:
+        """Whether it can still fill."""
+        return self.status in ("pending", "open")
+
+
+@dataclass(frozen=True)
+class Fill:
+    """`position` is the key's in the instrument after this fill."""
+
+    trade_id: str
+    id: str
+    order_id: str
+    key: str
+    instrument: str
+    side: Side
+    price: Decimal
+    amount: Decimal
+    fee: Decimal
+    fee_currency: str
+    maker: bool
+    position: Decimal
+    at_ms: int
+
+
+@dataclass(frozen=True)
+class Snapshot:
+    """The open orders and the positions. The first event; a later one replaces events that are no longer kept."""
+
+    orders: tuple[Order, ...]
+    positions: dict[str, Decimal]
+
+
+@dataclass(frozen=True)
+class LeaseEnded:
+    """The strategy was silent for too long, and its orders are cancelled. The next renewal starts a new lease."""
+
+
+@dataclass(frozen=True)
+class Ticker:
+    exchange: str
+    instrument: str
+    at_ms: int
+    bid: Decimal | None
+    bid_amount: Decimal | None
+    ask: Decimal | None
+    ask_amount: Decimal | None
+    last: Decimal | None
+    mark: Decimal | None
+    index: Decimal | None
+
+
+@dataclass(frozen=True)
+class Book:
+    """The whole book, the best levels first."""
+
+    exchange: str
+    instrument: str
+    at_ms: int
+    bids: tuple[Level, ...]
+    asks: tuple[Level, ...]
+
+
+@dataclass(frozen=True)
+class Trade:
+    side: Side
+    price: Decimal
+    amount: Decimal
+    number: int
+    at_ms: int
+
+
+@dataclass(frozen=True)
+class Trades:
+    """`missed` counts the trades that were left out before these, because the reader was slow."""
+
+    exchange: str
+    instrument: str
+    trades: tuple[Trade, ...]
+    missed: int
+
+
+@dataclass(frozen=True)
+class Stale:
+    """The channel's last data no longer holds. Its next message is fresh."""
+
+    channel: str
+    exchange: str
+    instrument: str
+    reason: str
+    text: str
+
+
+@dataclass(frozen=True)
+class Balance:
+    currency: str
+    balance: Decimal
+    equity: Decimal
+    available: Decimal
+
+
+@dataclass(frozen=True)
+class Instrument:
+    name: str
+    kind: str
+    currency: str
+    state: str
+    inverse: bool
+    tick: Decimal | None
+    tick_steps: list[dict[str, str]]
+    amount_min: Decimal | None
+    amount_step: Decimal | None
+    expires_ms: int | None
+
+    def round_price(self, price: Decimal, side: Side) -> Decimal:
+        """To a valid price, away from the market: down for a buy, up for a sell."""
+        steps = [Decimal(each["tick"]) for each in self.tick_steps if price > Decimal(each["above"])]
+        tick = max(steps, default=self.tick)
+        if not tick:
+            return price
+        return (price / tick).to_integral_value(ROUND_FLOOR if side == "buy" else ROUND_CEILING) * tick
+
+
+Event = Order | Fill | Snapshot | LeaseEnded | Ticker | Book | Trades | Stale
+
+
+def read(kind: type[Record], fields: dict[str, Any]) -> Record:
+    """A record from its JSON. Fields that a later version adds are left out."""
+    values = {}
+    described: Any = kind
+    for field in dataclasses.fields(described):
+        value = fields[field.name]
+        is_decimal = value is not None and field.type in (Decimal, Decimal | None)
+        values[field.name] = Decimal(value) if is_decimal else value
+    return kind(**values)

@@ -1,0 +1,184 @@
+"""Keeps a login at one of several nodes, and repeats requests at the next one when it is lost."""
+import asyncio
+import hashlib
+import hmac
+import logging
+import secrets
+import ssl
+import time
+from typing import Callable, Sequence
+
+from .connection import Connection, Fields, url_of
+from .errors import Disconnected, Error, LoginFailed, Refused, Unknown
+from .inbox import Inbox, Topic
+from .records import Stale
+
+LOGIN_SECONDS = 3.0
+PAUSE_SECONDS = 0.25  # between two tries of a request, and two rounds over the nodes
+FALLBACK_SECONDS = 1.0  # at a node that can only cancel, before the others are tried again
+RESPONSE_GRACE_SECONDS = 0.5  # a node answers by timeout_ms; this is for the way back
+# Refusals that leave open what an earlier try of the same request has done.
+INCONCLUSIVE = frozenset({"not_master", "not_live", "lease_ended", "expired", "over_budget", "too_many_requests",
+                          "config_changing", "not_durable", "order_in_doubt"})
+
+log = logging.getLogger("cafnode")
+
+
+class Session:
+    def __init__(self, nodes: Sequence[str], secret: str, login: Fields, tls: ssl.SSLContext | None) -> None:
+        self.inbox = Inbox()
+        self.markets: dict[Topic, Fields] = {}  # subscriptions, made again at each node
+        self.welcome: Fields = {}  # the result of the last login
+        self.failure: Error | None = None
+        self._urls = [url_of(each) for each in nodes]
+        self._secret, self._login, self._tls = secret, login, tls
+        self._connection: Connection | None = None
+        self._settled = asyncio.Event()  # there is a connection, or a failure
+        self._keeper: asyncio.Task[None] | None = None
+
+    async def start(self) -> None:
+        connection, faults = await self._find_node()
+        if connection is None:
+            raise LoginFailed("not_live", "no node can be reached: " + "; ".join(faults))
+        self._use(connection)
+        self._keeper = asyncio.create_task(self._keep())
+
+    async def stop(self) -> None:
+        connection = self._connection
+        self._fail(self.failure or Refused("not_live", "the client is closed"))
+        if self._keeper:
+            self._keeper.cancel()
+            await asyncio.wait([self._keeper])
+        if connection:
+            try:
+                await asyncio.wait_for(connection.call("logout", {}), LOGIN_SECONDS)
+            except (Disconnected, Error, TimeoutError):
+                pass  # the lease ends by itself
+            await connection.close()
+
+    async def call(self, method: str, params: Fields, seconds: float,
+                   is_wanted: Callable[[], bool] = lambda: True) -> Fields:
+        """Tries until there is an outcome, the time is over, or a later request has made this one unwanted."""
+        deadline = time.monotonic() + seconds
+        may_be_done, problem = False, Error("not_live", "no node can be reached")
+        while (left := deadline - time.monotonic()) > 0 and (connection := await self._connected(left)):
+            if not is_wanted():
+                problem = Error("superseded", "a later request for this order has taken its place")
+                break
+            timeout = {"timeout_ms": max(1, int((deadline - time.monotonic()) * 1000))}
+            try:
+                async with asyncio.timeout(deadline - time.monotonic() + RESPONSE_GRACE_SECONDS):
+                    return await connection.call(method, params | timeout if "timeout_ms" in params else params)
+            except (Disconnected, TimeoutError) as why:
+                may_be_done, problem = True, Error("no_answer", str(why) or "the node has not answered")
+                await connection.wait_closed(PAUSE_SECONDS)
+                continue
+            except Unknown as why:
+                may_be_done, problem = True, why
+            except Refused as why:
+                if why.reason != "not_master" and not (may_be_done and why.reason in INCONCLUSIVE):
+                    raise
+                problem = why
+                if why.reason == "lease_ended":
+                    break
+                if why.reason == "not_master" and self.welcome["ready"] and len(self._urls) > 1:
+                    await connection.close()
+            await asyncio.sleep(PAUSE_SECONDS)
+        if may_be_done:
+            raise Unknown(problem.reason, problem.text, "maybe")
+        raise self.failure or Refused(problem.reason, problem.text)
+
+    async def _connected(self, seconds: float) -> Connection | None:
+        if self._keeper is None:
+            raise RuntimeError("the client is not connected: use it in `async with`")
+        try:
+            async with asyncio.timeout(seconds):
+                while not self.failure and not (self._connection and self._connection.is_open):
+                    self._settled.clear()
+                    await self._settled.wait()
+        except TimeoutError:
+            return None
+        return self._connection
+
+    def _use(self, connection: Connection) -> None:
+        self._connection = connection
+        self._settled.set()
+
+    def _fail(self, why: Error) -> None:
+        self.failure, self._connection = why, None
+        self._settled.set()
+        self.inbox.arrived.set()
+
+    async def _keep(self) -> None:
+        try:
+            while connection := self._connection:
+                await connection.wait_closed(None if self.welcome["ready"] else FALLBACK_SECONDS)
+                log.warning("leaving %s: %s", self.welcome["node"],
+                            "it cannot trade" if connection.is_open else connection.close_reason)
+                await connection.close()
+                for topic in self.markets:
+                    self.inbox.mark_stale(Stale(*topic, "not_live", "the client is changing nodes"))
+                self._urls.append(self._urls.pop(0))
+                while not (found := (await self._find_node())[0]):
+                    await asyncio.sleep(PAUSE_SECONDS)
+                self._use(found)
+        except Error as why:
+            self._fail(why)
+        except Exception as why:
+            log.exception("the client has failed")
+            self._fail(Error("other", repr(why)))
+
+    async def _find_node(self) -> tuple[Connection | None, list[str]]:
+        """The first node that is ready; else one that can still cancel. Its address is then the first of the list."""
+        faults: list[str] = []
+        fallbacks: list[str] = []
+        for url in [*self._urls, None]:
+            if url is None and not fallbacks:
+                break
+            address = url or fallbacks[0]
+            try:
+                connection = await self._enter(address, only_if_ready=url is not None and len(self._urls) > 1)
+            except (Disconnected, TimeoutError) as why:
+                faults.append(f"{address}: {str(why) or 'no answer'}")
+                continue
+            if connection:
+                place = self._urls.index(address)
+                self._urls = self._urls[place:] + self._urls[:place]
+                log.info("connected to %s", self.welcome["node"])
+                return connection, faults
+            fallbacks.append(address)
+        return None, faults
+
+    async def _enter(self, url: str, only_if_ready: bool) -> Connection | None:
+        connection = await Connection.open(url, self._tls, self.inbox.notify)
+        try:
+            async with asyncio.timeout(LOGIN_SECONDS):
+                welcome = await connection.call("login", self._signed_login())
+                if welcome["ready"] or not only_if_ready:
+                    await self._subscribe(connection, welcome)
+                    self.welcome = welcome
+                    return connection
+        except BaseException as why:
+            await connection.close()
+            if isinstance(why, Refused) and why.reason in INCONCLUSIVE:
+                raise Disconnected(why.text) from why
+            raise
+        await connection.close()
+        return None
+
+    async def _subscribe(self, connection: Connection, welcome: Fields) -> None:
+        self.inbox.sees_all_keys = not welcome["may_trade"]
+        if welcome["ready"]:
+            await connection.call("orders.subscribe", dict(self.inbox.resume), self.inbox.begin_stream)
+        if welcome["lease"]:
+            self.inbox.note_lease(welcome["lease"])
+        for topic, params in list(self.markets.items()):
+            try:
+                await connection.call("market.subscribe", params)
+            except Refused as why:
+                self.inbox.mark_stale(Stale(*topic, why.reason, why.text))
+
+    def _signed_login(self) -> Fields:
+        now, nonce = time.time_ns() // 1_000_000, secrets.token_hex(8)
+        signature = hmac.new(self._secret.encode(), f"{now}\n{nonce}\n".encode(), hashlib.sha256).hexdigest()
+        return {**self._login, "timestamp_ms": now, "nonce": nonce, "signature": signature}

@@ -1,0 +1,36 @@
+"""Quotes BTC-PERPETUAL on both sides of the mark, and leans against its position. An example, not a way to earn."""
+import asyncio
+from decimal import Decimal
+
+from cafnode import Client, Error, Fill, Instrument, Side, Stale, Ticker
+
+NAME, AMOUNT, SPREAD, LEAN = "BTC-PERPETUAL", 10, Decimal("0.0004"), Decimal("0.000004")
+SIDES: dict[Side, int] = {"buy": -1, "sell": 1}
+
+
+async def quote(client: Client, instrument: Instrument, side: Side, mark: Decimal) -> None:
+    price = instrument.round_price(mark * (1 + SIDES[side] * SPREAD - LEAN * client.positions[NAME]), side)
+    order = next((each for each in client.orders.values() if each.side == side and not each.cancelling), None)
+    if order is None:
+        await client.place(NAME, side, AMOUNT, price, post_only=True)
+    elif order.price != price:
+        await client.edit(order.id, price=price)
+
+
+async def main() -> None:
+    async with Client.from_environment() as client:
+        instrument = await client.instrument(NAME)
+        await client.subscribe("ticker", NAME, interval_ms=1000)
+        async for event in client.events():
+            try:
+                if isinstance(event, Ticker) and event.mark:
+                    await asyncio.gather(*(quote(client, instrument, side, event.mark) for side in SIDES))
+                elif isinstance(event, Stale):
+                    await client.cancel_all()
+                elif isinstance(event, Fill):
+                    print(f"{event.side} {event.amount} at {event.price}; position {event.position}", flush=True)
+            except Error as why:
+                print(why, flush=True)
+
+
+asyncio.run(main())
