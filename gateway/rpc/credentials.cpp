@@ -51,9 +51,13 @@ std::string make_token(const risk::strategy_key& key, std::string_view purpose, 
          net::hmac_hex(key.secret.reveal(), head + std::string{purpose}); // no line end, unlike a signature's text
 }
 
+std::string_view key_of_token(std::string_view token) noexcept {
+  return token.substr(0, token.find('.'));
+}
+
 login_result check_token(const risk::rule_book& rules, std::string_view token, std::string_view purpose,
                          std::int64_t now_ms) {
-  const auto name = token.substr(0, token.find('.'));
+  const auto name = key_of_token(token);
   const auto rest = token.substr(std::min(token.size(), name.size() + 1));
   const auto expires_ms = time_in(rest.substr(0, rest.find('.')));
   const auto* key = rules.find_key(name);

@@ -31,6 +31,8 @@ struct signed_text {
 
 /// `purpose` keeps tokens of different kinds apart.
 [[nodiscard]] std::string make_token(const risk::strategy_key& key, std::string_view purpose, std::int64_t expires_ms);
+/// The key that a token claims to be of, unchecked.
+[[nodiscard]] std::string_view key_of_token(std::string_view token) noexcept;
 [[nodiscard]] login_result check_token(const risk::rule_book& rules, std::string_view token, std::string_view purpose,
                                        std::int64_t now_ms);
 

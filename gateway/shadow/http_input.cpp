@@ -1,7 +1,8 @@
 #include "gateway/shadow/http_input.hpp"
 
 #include "runtime/base/spelling.hpp"
-#include "runtime/net/ws_request.hpp"
+
+#include <algorithm>
 
 namespace cafnode::gateway {
 
@@ -32,18 +33,23 @@ std::string from_base64(std::string_view text) {
   return bytes;
 }
 
+std::string scheme_of(std::string_view header) {
+  return base::to_lower(header.substr(0, header.find(' ')));
+}
+
 signed_text signature_in(std::string_view fields, const net::http_request& request) {
   signed_text given;
   given.data = request.method + "\n" + request.target + "\n" + request.body + "\n";
-  for (const auto field : net::header_entries(fields))
+  for (std::size_t from = 0, end = 0; from < fields.size(); from = end + 1) {
+    end = std::min(fields.find(',', from), fields.size());
+    const auto field = base::trim_blanks(fields.substr(from, end - from));
     for (const auto& [name, value] : {std::pair{"id=", &given.key}, std::pair{"ts=", &given.timestamp},
                                       std::pair{"nonce=", &given.nonce}, std::pair{"sig=", &given.signature}})
       if (field.starts_with(name))
         *value = field.substr(field.find('=') + 1);
+  }
   return given;
 }
-
-} // namespace
 
 json params_of_query(const std::vector<std::pair<std::string, std::string>>& query) {
   json object{json::kind::object};
@@ -52,11 +58,43 @@ json params_of_query(const std::vector<std::pair<std::string, std::string>>& que
   return object;
 }
 
+} // namespace
+
+rpc_request read_shadow_request(std::string_view text, std::string_view method_of_path) {
+  auto parsed = parse_json(text, request_depth_max);
+  if (!parsed)
+    return {.id = "null", .method = {}, .params = {}, .fault = "the request cannot be read: " + parsed.fault()};
+  auto& message = parsed.value();
+  if (!method_of_path.empty() && message.is(json::kind::object) && message["method"].is(json::kind::null))
+    message.items.insert(message.items.begin(), {json::kind::string, std::string{method_of_path}, "method"});
+  auto request = read_request(std::move(message));
+  if (request.method.starts_with('/'))
+    request.method.erase(0, 1);
+  return request;
+}
+
+rpc_request read_http_request(const net::http_request& request) {
+  constexpr std::string_view root = "/api/v2/";
+  const auto named = std::string_view{request.path}.substr(std::min(root.size(), request.path.size()));
+  const bool has_body = request.method == "POST" && !request.body.empty();
+  auto asked = has_body ? read_shadow_request(request.body, named)
+                        : rpc_request{{}, std::string{named}, params_of_query(request.query), {}};
+  if (has_body && !request.query.empty())
+    asked.fault = "parameters go into the body or into the query, not both";
+  if (request.method != "GET" && request.method != "POST")
+    asked.fault = "a request is a GET or a POST";
+  return asked;
+}
+
+bool has_token(const net::http_request& request) {
+  return !request.authorization.empty() && scheme_of(request.authorization.front().reveal()) == "bearer";
+}
+
 login_result check_authorization(const risk::rule_book& rules, const net::http_request& request, std::int64_t now_ms) {
   if (request.authorization.empty())
     return static_cast<const risk::strategy_key*>(nullptr);
   const auto header = request.authorization.front().reveal();
-  const auto scheme = base::to_lower(header.substr(0, header.find(' ')));
+  const auto scheme = scheme_of(header);
   const auto rest = base::trim_blanks(header.substr(scheme.size()));
   if (scheme == "deri-hmac-sha256")
     return check_signature(rules, signature_in(rest, request), now_ms);

@@ -60,28 +60,18 @@ shadow_responder responder_for(const event_loop& loop, std::string id, std::func
   };
 }
 
-rpc_request read_shadow_request(std::string_view text, std::string_view method_of_path = {}) {
-  auto parsed = parse_json(text, request_depth_max);
-  if (!parsed)
-    return {.id = "null", .method = {}, .params = {}, .fault = "the request cannot be read: " + parsed.fault()};
-  auto& message = parsed.value();
-  if (!method_of_path.empty() && message.is(json::kind::object) && message["method"].is(json::kind::null))
-    message.items.insert(message.items.begin(), {json::kind::string, std::string{method_of_path}, "method"});
-  auto request = read_request(std::move(message));
-  if (request.method.starts_with('/'))
-    request.method.erase(0, 1);
-  return request;
-}
-
 /// `call.key` is who has logged in by other means than a parameter. `spend` charges the caller; false ends the call.
 void dispatch(shadow_call call, const std::function<bool(const shadow_call&, std::int64_t)>& spend) {
   const auto* method = find_shadow_method(call.method);
-  if (const auto* token = call.in.take("access_token");
-      token != nullptr && !call.key && method != nullptr && method->access != shadow_access::anybody) {
+  const auto* token = call.in.take("access_token");
+  const bool is_private = method != nullptr && method->access != shadow_access::anybody;
+  if (token != nullptr && is_private && call.key && key_of_token(token->text) != call.key->name)
+    return call.fail(deribit_code::forbidden, "the access_token is not of the key that has logged in");
+  if (token != nullptr && is_private && !call.key) {
     const auto rules = call.context.rules();
     const auto checked = check_token(*rules, token->text, "access", call.context.loop.unix_ms());
     if (!checked)
-      return call.fail(deribit_code::unauthorized, checked.fault());
+      return call.respond(base::failure{login_error(call.context, deribit_code::unauthorized, checked.fault())});
     call.key = *checked.value();
     if (call.socket)
       call.socket->log_in(*call.key);
@@ -184,15 +174,7 @@ bool shadow_http::spend(const std::optional<risk::strategy_key>& key, std::int64
 }
 
 void shadow_http::serve(const net::http_request& request, std::shared_ptr<net::http_reply> reply) {
-  constexpr std::string_view root = "/api/v2/";
-  const auto named = std::string_view{request.path}.substr(std::min(root.size(), request.path.size()));
-  const bool has_body = request.method == "POST" && !request.body.empty();
-  auto asked = has_body ? read_shadow_request(request.body, named)
-                        : rpc_request{{}, std::string{named}, params_of_query(request.query), {}};
-  if (has_body && !request.query.empty())
-    asked.fault = "parameters go into the body or into the query, not both";
-  if (request.method != "GET" && request.method != "POST")
-    asked.fault = "a request is a GET or a POST";
+  const auto asked = read_http_request(request);
   const auto respond =
       responder_for(context_.loop, asked.id, [reply = std::move(reply)](std::string text, bool is_error) {
         reply->send({is_error ? 400 : 200, "application/json", std::move(text)});
@@ -203,8 +185,8 @@ void shadow_http::serve(const net::http_request& request, std::shared_ptr<net::h
   const auto caller = check_authorization(*rules, request, context_.loop.unix_ms());
   if (!caller)
     return respond(base::failure{
-        deribit_error(context_.stream() ? deribit_code::invalid_credentials : deribit_code::retry,
-                      context_.stream() ? caller.fault() : "this node has not caught up with the cluster's log")});
+        login_error(context_, has_token(request) ? deribit_code::unauthorized : deribit_code::invalid_credentials,
+                    caller.fault())});
   params in{asked.params};
   dispatch({context_, asked.method, asked.params, in,
             caller.value() != nullptr ? std::optional{*caller.value()} : std::nullopt, nullptr, nullptr, respond},

@@ -68,6 +68,11 @@ std::string shadow_call::exchange() const {
   return {};
 }
 
+rpc_error login_error(const gateway_context& context, deribit_code code, std::string_view reason) {
+  return context.stream() ? deribit_error(code, reason)
+                          : deribit_error(deribit_code::retry, "this node has not caught up with the cluster's log");
+}
+
 void touch_key(gateway_context& context, const risk::strategy_key& key, order_entry::on_lease done) {
   for (auto [at, end] = context.kept_sessions.equal_range(key.name); at != end;)
     at = context.inputs.strategies->renew(key.name, at->second) == 0 ? context.kept_sessions.erase(at) : std::next(at);

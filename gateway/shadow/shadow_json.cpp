@@ -190,7 +190,7 @@ void write_deribit_order(json_writer& out, const orders::order_view& order) {
   out.field("label", order.label)
       .field("order_state", state_word(order.status))
       .field("time_in_force", times_in_force.at(static_cast<std::size_t>(order.terms.tif)));
-  number_field(out, "price", order.terms.price);
+  number_field(out, "price", order.terms.kind == venues::order_kind::limit ? order.terms.price : order.average_price);
   number_field(out, "amount", order.terms.amount);
   number_field(out, "filled_amount", order.filled);
   number_field(out, "average_price", order.average_price);

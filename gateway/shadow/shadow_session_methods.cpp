@@ -49,8 +49,7 @@ void authenticate(shadow_call& call) {
   if (call.is_faulty())
     return;
   if (!checked) {
-    call.fail(call.context.stream() ? deribit_code::invalid_credentials : deribit_code::retry,
-              call.context.stream() ? checked.fault() : "this node has not caught up with the cluster's log");
+    call.respond(base::failure{login_error(call.context, deribit_code::invalid_credentials, checked.fault())});
     return call.socket ? call.socket->count_fault() : void();
   }
   const auto& key = *checked.value();
