@@ -7,3 +7,15 @@ endif()
 cafnode_fuzz(store_fuzz SOURCES store_fuzz.cpp DEPS cafnode::chaos_disk)
 cafnode_fuzz(cluster_fuzz SOURCES cluster_fuzz.cpp DEPS cafnode::beats cafnode::members)
 cafnode_fuzz(consensus_fuzz SOURCES consensus_fuzz.cpp DEPS cafnode::consensus)
+
+# The gateway's readers by their sources: its library would bring the whole node into this build.
+if(CAFNODE_FUZZ)
+  set(readers actors/risk/rule_book.cpp control/json_writer.cpp control/request_text.cpp gateway/rpc/credentials.cpp
+    gateway/rpc/json.cpp gateway/rpc/params.cpp gateway/rpc/request.cpp gateway/shadow/http_input.cpp
+    runtime/net/http_target.cpp runtime/net/signing.cpp runtime/observe/timestamp.cpp)
+  list(TRANSFORM readers PREPEND "${PROJECT_SOURCE_DIR}/")
+  add_library(gateway_readers STATIC ${readers})
+  target_link_libraries(gateway_readers PUBLIC cafnode::base PRIVATE Boost::json OpenSSL::Crypto fmt::fmt)
+endif()
+cafnode_fuzz(rpc_fuzz SOURCES rpc_fuzz.cpp DEPS gateway_readers)
+cafnode_fuzz(shadow_fuzz SOURCES shadow_fuzz.cpp DEPS gateway_readers)
