@@ -50,7 +50,7 @@ constexpr std::array routes{
     route{"GET", "/api/v1/events", "", false, scope::read, " limit since kind follow ", get_events},
     route{"GET", "/api/v1/events/kinds", "", false, scope::read, " ", get_event_kinds},
     route{"GET", "/api/v1/orders", "", false, scope::read,
-          " connection state instrument side attempts all own latest limit after ", get_orders},
+          " connection state instrument side key attempts all own latest limit after ", get_orders},
     route{"GET", "/api/v1/orders/", "", true, scope::read, " connection ", get_order},
     route{"GET", "/api/v1/fills", "", false, scope::read, " limit after own ", get_fills},
     route{"GET", "/api/v1/positions", "", false, scope::read, " ", get_positions},

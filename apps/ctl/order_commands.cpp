@@ -30,6 +30,7 @@ std::string target_of(const order_filter& filter) {
   add(target, "state", filter.state);
   add(target, "instrument", filter.instrument);
   add(target, "side", filter.side);
+  add(target, "key", filter.key);
   return target;
 }
 

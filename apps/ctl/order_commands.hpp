@@ -22,7 +22,7 @@ struct order_name {
 
 /// Which orders; an empty word filters nothing.
 struct order_filter {
-  std::string connection, state, instrument, side;
+  std::string connection, state, instrument, side, key;
   bool all = false; // those that are over, too
 };
 

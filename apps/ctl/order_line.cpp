@@ -111,6 +111,7 @@ void add_filter(CLI::App& command, line& said) {
       ->check(check_text);
   command.add_option("--instrument", said.orders.instrument, "On this instrument")->check(check_text);
   command.add_option("--side", said.orders.side, "buy or sell")->check(CLI::IsMember({"buy", "sell"}));
+  command.add_option("--key", said.orders.key, "Of this strategy key")->check(check_text);
 }
 
 } // namespace

@@ -27,12 +27,15 @@ cell key_state(const value& key, const value& strategies) {
   if (!is_so(key, "/may_trade"))
     return {"read-only"};
   const auto& pools = list_at(key, "/pools");
+  std::string strictest;
   for (const auto& halt : list_at(strategies, "/halts")) {
     const auto scope = text_at(halt, "/scope");
     if (scope == "all" || scope == "key:" + text_at(key, "/name") ||
         (pools.size() == 1 && scope == "pool:" + text_at(pools.front(), "")))
-      return {halt_word(halt), tint::bad};
+      strictest = strictest == "halted" ? strictest : halt_word(halt);
   }
+  if (!strictest.empty())
+    return {strictest, tint::bad};
   const auto& sessions = list_at(key, "/sessions");
   if (sessions.empty())
     return {count_at(key, "/open_orders") == 0 ? "idle" : count_at(key, "/lease_ms") == 0 ? "active" : "cancelling"};

@@ -27,7 +27,7 @@ constexpr std::string_view in_doubt_word = "in_doubt", live_word = "live", lost_
 constexpr std::uint64_t ended_rows_max = 1000; // of a connection, unless all are asked for
 
 struct order_filter {
-  std::string connection, instrument;
+  std::string connection, instrument, key;
   std::optional<venues::side> side;
   std::vector<std::string> states; // empty: all
   std::optional<page_place> after;
@@ -38,6 +38,7 @@ struct order_filter {
 
   [[nodiscard]] bool wants(const orders::intent& each) const {
     return (instrument.empty() || each.asked.instrument == instrument) && (!side || each.asked.side == *side) &&
+           (key.empty() || each.origin.key == key) &&
            (states.empty() || std::any_of(states.begin(), states.end(),
                                           [&each](const std::string& state) { return is_in(each, state); }));
   }
@@ -73,6 +74,10 @@ std::optional<api_fault> read_names(const api_call& call, order_filter& filter) 
   const auto instrument = read_text(call.request, "instrument", text_kind::instrument);
   if (!connection || !instrument)
     return connection ? instrument.fault() : connection.fault();
+  const auto key = read_text(call.request, "key", text_kind::connection);
+  if (!key)
+    return key.fault();
+  filter.key = key.value();
   filter.connection = connection.value();
   filter.instrument = instrument.value();
   const auto after = call.request.query_value("after");

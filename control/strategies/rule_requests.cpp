@@ -31,6 +31,15 @@ std::string read_scope(body_fields& fields, bool allows_all) {
   return scopes.size() == 1 ? scopes.front() : std::string{};
 }
 
+std::string shortened(const std::string& reason) {
+  if (reason.size() <= halt_reason_max)
+    return reason;
+  auto end = halt_reason_max;
+  while (end > 0 && (static_cast<unsigned char>(reason[end]) & 0xc0U) == 0x80U) // inside a character
+    --end;
+  return reason.substr(0, end) + "...";
+}
+
 std::optional<base::decimal> read_limit(body_fields& fields, std::string_view name) {
   if (!fields.may_have(name))
     return std::nullopt;
@@ -100,8 +109,7 @@ reading<risk::command::halt> read_halt(std::string_view body) {
   wanted.rule.keeps_orders = fields.flag("keep_orders");
   if (fields.may_have("reason"))
     wanted.rule.reason = fields.text("reason", text_kind::path);
-  if (wanted.rule.reason.size() > halt_reason_max) // a long reason must not stand in the way of a halt
-    wanted.rule.reason = shown(wanted.rule.reason);
+  wanted.rule.reason = shortened(wanted.rule.reason); // a long reason must not stand in the way of a halt
   return with_scope(fields, std::move(wanted), "key, pool and all");
 }
 
