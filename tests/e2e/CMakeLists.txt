@@ -34,6 +34,11 @@ foreach(name IN ITEMS cluster cluster_hostile dashboard input_forms master pools
                                 --bin $<TARGET_FILE_DIR:caf-node>)
   set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 300)
 endforeach()
+foreach(name IN ITEMS strategy_api strategy_failover)
+  add_test(NAME ${name} COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py"
+                                --bin $<TARGET_FILE_DIR:caf-node>)
+  set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 300)
+endforeach()
 add_test(NAME three_machines COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/three_machines.py"
                                      $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(three_machines PROPERTIES LABELS "e2e;full" TIMEOUT 180 SKIP_RETURN_CODE 77)

@@ -1,0 +1,210 @@
+#!/usr/bin/env python3
+"""Strategies on three real nodes that fail: keys, leases, limits, the stream, the Python client and its example."""
+import asyncio
+import contextlib
+import json
+import os
+import pathlib
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+from decimal import Decimal
+
+from gateway_rig import BTC, Socket, check_async, eventually, trading_nodes
+from master import says
+from real_cluster import ALL, ROOT, TOKYO
+from real_processes import PATIENCE_SECONDS, expect
+
+import cafnode
+
+BUY = {"instrument": BTC, "side": "buy", "amount": 10, "price": 50_000}
+CLIENT = ROOT / "clients/python"
+
+
+def others(*names):
+    return [each for each in ALL if each not in names]
+
+
+async def two_nodes_share_the_last_room(binaries):
+    with trading_nodes(binaries) as nodes:
+        secret = nodes.key("bot", "--max-position 40")
+        sockets = [await Socket.open(nodes.url(name), "bot", secret, session=name, lease_ms=30_000) for name in ALL]
+        for number, each in enumerate(sockets):
+            await each.place(f"first-{number}")
+        for round in range(5):
+            outcomes = await asyncio.gather(*(each.ask("order.place", BUY | {"id": f"last-{round}-{number}"})
+                                              for number, each in enumerate(sockets)))
+            placed = [each["result"]["order"]["id"] for each in outcomes if "result" in each]
+            expect(len(placed) <= 1 and len(nodes.book()) == 3 + len(placed), f"one has the room: {outcomes}")
+            for name in placed:
+                await sockets[0].call("order.cancel", id=name)
+        await sockets[1].place("last")
+        await sockets[2].refused("limit_position", "order.place", **BUY)
+
+
+async def a_stream_resumes_at_another_node(binaries):
+    with trading_nodes(binaries) as nodes:
+        secret, lost = nodes.key("bot"), nodes.master()
+        witness_at, next_at = others(lost)
+        witness = await Socket.open(nodes.url(witness_at), "bot", secret, lease_ms=30_000)
+        reader = await Socket.open(nodes.url(lost), "bot", secret, session="reader", lease_ms=30_000)
+        start = await reader.call("orders.subscribe")
+        await witness.call("orders.subscribe")
+        for number in range(4):
+            await witness.place(f"o{number}", 50_000 + number, 20)
+        while not any(each["order"]["id"] == "o3" for _, each in reader.notices):
+            await reader.receive()
+        nodes.kill(lost)
+
+        def is_mended():
+            rows = nodes.ctl("pool show quotes", next_at)["connections"]
+            return all(each["node"] != lost and each["state"] == "live" for each in rows) and len(nodes.book()) == 4
+        await eventually("all orders rest again", is_mended)
+        nodes.tell_exchange("/market", action="fill", order_id=nodes.book()[0]["order_id"], amount=10)
+        await witness.place("last")
+        later = await Socket.open(nodes.url(next_at), "bot", secret, session="reader", lease_ms=30_000)
+        resumed = await later.call("orders.subscribe", stream=start["stream"], after=reader.notices[-1][1]["seq"])
+        expect(resumed["resumed"], f"it resumes: {resumed}")
+        await witness.call("order.cancel", id="last")
+        for each in (witness, later):
+            while not each.notices or each.notices[-1][1]["order"]["status"] != "cancelled":
+                await each.receive()
+        joined = reader.notices + later.notices
+        expect(joined == witness.notices, f"two nodes tell what one tells:\n{joined}\n{witness.notices}")
+        expect([each["seq"] - start["seq"] for _, each in joined] == list(range(1, len(joined) + 1)), "no gap")
+        expect([kind for kind, _ in joined].count("fill") == 1 and joined[-1][1]["order"]["id"] == "last",
+               "the fill is there, and no cancel that was made good")
+
+
+async def a_lease_ends_with_its_node(binaries):
+    with trading_nodes(binaries) as nodes:
+        secret, lost = nodes.key("bot"), nodes.master()
+        bot = await Socket.open(nodes.url(lost), "bot", secret, lease_ms=3000)
+        for number in range(4):
+            await bot.place(f"o{number}", pool="quotes")
+        nodes.kill(lost)
+        rest = others(lost)[0]
+        await eventually("the lease ends", lambda: not nodes.ctl("key ls", rest)["keys"][0]["sessions"])
+        await eventually("its orders are over", lambda: not nodes.ctl("order ls", rest)["orders"] and not nodes.book())
+        nodes.start(lost)
+        nodes.wait_until_ready()
+        expect(not nodes.book(), "and nothing places them again")
+
+
+async def a_halt_outlives_the_cluster(binaries):
+    with trading_nodes(binaries) as nodes:
+        secret = nodes.key("bot")
+        await (await Socket.open(nodes.url(), "bot", secret)).place("a")
+        nodes.ctl("halt --pool quotes --reason testing", ALL[1])
+        await eventually("the halt cancels", lambda: not nodes.book())
+        for name in ALL:
+            nodes.kill(name)
+        for name in ALL:
+            nodes.start(name)
+        nodes.wait_until_ready()
+        for name in ALL:
+            await (await Socket.open(nodes.url(name), "bot", secret)).refused("halted", "order.place", **BUY)
+        nodes.ctl("resume --pool quotes", ALL[2])
+        says(nodes, TOKYO, "key ls", "bot")
+        await (await Socket.open(nodes.url(ALL[2]), "bot", secret)).place("b")
+
+
+async def next_event(events, kind, matches=lambda _: True):
+    async with asyncio.timeout(PATIENCE_SECONDS):
+        async for event in events:
+            if isinstance(event, kind) and matches(event):
+                return event
+
+
+async def the_client_leaves_a_frozen_node(binaries):
+    with trading_nodes(binaries) as nodes:
+        secret, urls = nodes.key("bot"), [nodes.url(name) for name in ALL]
+        async with cafnode.Client(urls, "bot", secret, lease=10, timeout=20) as client:
+            events = client.events()
+            await client.subscribe("book", BTC)
+            await (await Socket.open(nodes.url(), "bot", secret, session="early")).place("x", tif="ioc")
+            await client.place(BTC, "buy", 10, 50_000, id="before")
+            nodes.signal(TOKYO, signal.SIGSTOP)
+            during = await client.place(BTC, "buy", Decimal("2E+1"), 50_000.5, id="during")
+            expect(client.node != TOKYO and during.price == Decimal("50000.5"), f"placed at {client.node}: {during}")
+            nodes.signal(TOKYO, signal.SIGCONT)
+            book = await next_event(events, cafnode.Book)
+            expect(book.bids[1][0] < book.bids[0][0] < book.asks[0][0] < book.asks[1][0], "the book goes on")
+            await eventually("each rests once", lambda: sorted(each["amount"] for each in nodes.book()) == [10, 20])
+            expect({*client.orders} == {"before", "during"} and not nodes.market.ask("/labels_used_twice"), "once")
+        await eventually("the lease ends when the node that was left has counted down, too", lambda: not nodes.book())
+
+
+async def the_client_renews_only_for_a_live_loop(binaries):
+    with trading_nodes(binaries, is_alone=True) as nodes:
+        secret = nodes.key("bot")
+        wrong = await asyncio.gather(cafnode.Client(nodes.url(), "bot", "x").__aenter__(), return_exceptions=True)
+        expect(isinstance(wrong[0], cafnode.LoginFailed), f"a wrong secret fails at once: {wrong}")
+        async with cafnode.Client(f"localhost:{nodes.ports[TOKYO]}", "bot", secret, lease=2) as client:
+            events = client.events()
+            await client.subscribe("ticker", BTC)
+            await client.place(BTC, "buy", 10, 50_000)
+            until = time.monotonic() + 3
+            await next_event(events, cafnode.Ticker, lambda _: time.monotonic() > until)
+            expect(len(nodes.book()) == 1, "reading events keeps the lease")
+            await eventually("a loop that hangs loses it", lambda: not nodes.book())
+            await next_event(events, cafnode.LeaseEnded)
+            await client.renew()
+            await client.place(BTC, "sell", 10, type="market")
+            expect((await next_event(events, cafnode.Fill)).position == client.positions[BTC] == -10, "it trades again")
+            nodes.ctl("key revoke bot")
+            ended = await asyncio.gather(next_event(events, type(None)), return_exceptions=True)
+            expect(isinstance(ended[0], cafnode.LoginFailed), f"a revoked key ends the loop: {ended}")
+
+
+@contextlib.contextmanager
+def installed_client():
+    """The folder that pip has installed the client into; its source where there is no pip to do it offline."""
+    with tempfile.TemporaryDirectory() as folder:
+        if subprocess.run([sys.executable, "-c", "import pip, setuptools, wheel"], capture_output=True).returncode:
+            yield CLIENT
+            return
+        source, target = shutil.copytree(CLIENT, pathlib.Path(folder, "source")), pathlib.Path(folder, "installed")
+        subprocess.run([sys.executable, "-m", "pip", "install", "--quiet", "--no-index", "--no-deps",
+                        "--no-build-isolation", "--target", target, source], check=True)
+        expect((target / "cafnode/py.typed").exists(), "it is installed with its types")
+        yield target
+
+
+async def the_example_quotes_through_the_loss_of_a_region(binaries):
+    with trading_nodes(binaries) as nodes, installed_client() as path:
+        environment = {"PYTHONPATH": str(path), "CAF_KEY": "maker", "CAF_SECRET": nodes.key("maker", "--collar 2"),
+                       "CAF_GATEWAY": ",".join(nodes.url(name) for name in ALL)}
+        maker = subprocess.Popen([sys.executable, "-B", CLIENT / "examples/market_maker.py"],
+                                 env=os.environ | environment)
+
+        def quotes():
+            """The prices of its bid and ask, by the exchange's audit log."""
+            resting = {each["order_id"] for each in nodes.book()}
+            records = map(json.loads, nodes.market.audit.read_text().split("\n")[:-1])
+            prices = {each["order_id"]: each["price"] for each in records
+                      if each.get("order_id") in resting and "price" in each}
+            return len(resting) == len(prices) == 2 and {*prices.values()}
+        try:
+            await eventually("it quotes", quotes)
+            nodes.kill(TOKYO)
+            for _ in range(3):
+                last = await eventually("it quotes again", quotes)
+                await eventually("its quotes follow the market", lambda: quotes() not in (False, last))
+            expect(maker.poll() is None and not nodes.market.ask("/labels_used_twice"), "nothing was sent twice")
+        finally:
+            maker.kill()
+            maker.wait()
+        killed_at = time.monotonic()
+        await eventually("killing it clears the book", lambda: not nodes.book())
+        print(f"the book was clear {time.monotonic() - killed_at:.1f} s after the kill; the lease is 5 s")
+
+
+if __name__ == "__main__":
+    check_async("strategy_failover", [
+        two_nodes_share_the_last_room, a_stream_resumes_at_another_node, a_lease_ends_with_its_node,
+        a_halt_outlives_the_cluster, the_client_leaves_a_frozen_node, the_client_renews_only_for_a_live_loop,
+        the_example_quotes_through_the_loss_of_a_region])
