@@ -18,12 +18,20 @@ std::string order_name_in(const std::string& label) {
   return label.substr(0, label.find('.', label.find('.', label.find('.') + 1) + 1));
 }
 
-/// A hedge order is at the price of a fill, and is reduce-only on the other side.
-const strategy_order* owner_of(const logged_order& order, const strategy_history& history) {
+/// A hedge order is reduce-only at the price of a fill, so it comes after the order that has traded there.
+const strategy_order* owner_of(const logged_order& order, const exchange_story& exchange,
+                               const strategy_history& history) {
   const auto& first = order.steps.front();
+  const auto is_hedged = [&](const auto& each) {
+    return order_name_in(each.second.label) != order_name_in(order.label) &&
+           std::ranges::any_of(each.second.steps, [&first](const logged_step& step) {
+             return step.what == order_step::filled && step.price == first.price && step.at_us <= first.at_us;
+           });
+  };
   const auto found = history.requests.find(first.price);
-  const auto* owner = found != history.requests.end() ? &history.orders[found->second.order] : nullptr;
-  return owner != nullptr && owner->buys == order.buys && owner->is_reduce_only == first.reduce_only ? owner : nullptr;
+  if (found == history.requests.end() || (first.reduce_only && std::ranges::any_of(exchange.orders, is_hedged)))
+    return nullptr;
+  return &history.orders[found->second.order];
 }
 
 std::int64_t asked_us_of(const run_evidence& run, const traced_order& order, base::decimal price) {
@@ -72,7 +80,7 @@ run_evidence::run_evidence(const exchange_story& exchange, const strategy_histor
     : history{told}, bounds{allowed} {
   found.teeth = told.teeth;
   for (const auto& [id, each] : exchange.orders) {
-    const auto* owner = owner_of(each, told);
+    const auto* owner = owner_of(each, exchange, told);
     if (each.instrument != traded_instrument || (owner == nullptr && each.steps.front().reduce_only))
       continue;
     const auto name = order_name_in(each.label);

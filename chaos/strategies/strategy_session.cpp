@@ -67,7 +67,7 @@ void strategy_session::on_held(std::uint64_t number, std::size_t node, std::int6
   auto& lease = history_.leases[number];
   lease.timeout_us = std::chrono::microseconds{traits_.timeout}.count();
   lease.confirmed_us = std::max(lease.confirmed_us, asked_us);
-  if (number == lease_ && !lease.last_at.contains(node))
+  if (std::exchange(held_at_, node) != node && number == lease_)
     ++history_.teeth["lease_moved"];
   note_renewal(number, node, world_.age_us());
   if (number < lease_) // a late answer

@@ -54,7 +54,8 @@ private:
   std::uint64_t node_start_ = 0; // of the process that it is connected to; 0: none
   std::uint64_t sessions_ = 1;
   std::uint64_t lease_ = 0;
-  bool is_held_ = false; // at this node
+  std::size_t held_at_ = 0; // the node that has confirmed it last
+  bool is_held_ = false;    // at this node
   bool is_dead_ = false;
   base::time_point holds_until_{}; // it waits for an answer
   base::time_point hangs_until_{};
