@@ -125,6 +125,7 @@ public:
     if (state_->cancels_on_disconnect)
       touch_socket(context(), *key(), *state_);
     ask_for_heartbeat();
+    drop_unknown_channels();
     const auto is_emptied = [](const std::weak_ptr<const topic_reader>& each) {
       const auto reader = each.lock();
       return reader && reader->is_emptied();
@@ -147,6 +148,16 @@ public:
   }
 
 private:
+  /// The response has listed them before the exchange was asked. They must not hold places that others need.
+  void drop_unknown_channels() {
+    std::erase_if(state_->unproven, [this](const auto& each) {
+      const auto reader = each.second.lock();
+      if (!reader || reader->of().latest())
+        return true;
+      return reader->of().is_unknown() && unsubscribe(each.first);
+    });
+  }
+
   void ask_for_heartbeat() {
     const auto now = context().loop.now();
     if (state_->heartbeat == std::chrono::seconds{0} || now < state_->heartbeat_due)

@@ -18,6 +18,7 @@ struct shadow_state {
   base::time_point heartbeat_due{};
   bool awaits_test = false;
   std::vector<std::weak_ptr<const topic_reader>> books;
+  std::vector<std::pair<std::string, std::weak_ptr<const topic_reader>>> unproven; // channels without any data yet
 
   /// The session whose lease ends with the sockets that cancel on disconnect.
   [[nodiscard]] std::string socket_session() const { return "deribit/" + scope; }

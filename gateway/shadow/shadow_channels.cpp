@@ -15,6 +15,7 @@ using channel_parts = std::vector<std::string>;
 
 constexpr std::size_t channel_bytes_max = 128;
 constexpr std::size_t doubted_max = 4'096;
+constexpr std::int64_t snapshot_cost = 20; // as for a list of open orders
 
 channel_parts parts_of(std::string_view channel) {
   channel_parts parts;
@@ -73,6 +74,8 @@ bool read_market(const shadow_call& call, const std::string& channel, const topi
   const bool is_book = source.value()->name().kind == topic_kind::book;
   if (is_book)
     call.state->books.push_back(reader);
+  if (!source.value()->latest())
+    call.state->unproven.emplace_back(channel, reader);
   return call.socket->subscribe(
       channel,
       [reader, channel, is_book, is_top = rules.depth != 0, &loop = call.context.loop]() -> std::optional<std::string> {
@@ -94,6 +97,12 @@ public:
   order_teller(std::string channel, order_selection chosen, bool tells_trades, bool is_raw)
       : channel_{std::move(channel)}, chosen_{std::move(chosen)}, tells_trades_{tells_trades}, is_raw_{is_raw} {}
 
+  /// If it is in doubt, the bot may have been told that it is open, even before it subscribed.
+  void note(const orders::order_view& order) {
+    if (order.status == orders::order_status::pending && order.is_in_doubt && doubted_.size() < doubted_max)
+      doubted_.insert(order.order_id);
+  }
+
   std::string operator()(const orders::order_event& event) {
     if (!chosen_.matches(event.order) || (tells_trades_ ? !event.fill : !is_news(event)))
       return {};
@@ -110,8 +119,7 @@ private:
   bool is_news(const orders::order_event& event) {
     const auto& order = event.order;
     if (order.status == orders::order_status::pending) {
-      if (order.is_in_doubt && doubted_.size() < doubted_max)
-        doubted_.insert(order.order_id);
+      note(order);
       return false;
     }
     const bool was_doubted = doubted_.erase(order.order_id) != 0;
@@ -142,8 +150,13 @@ bool read_own(const shadow_call& call, const std::string& channel, const channel
       parts.size() == 4
           ? order_selection{parts[2]}
           : order_selection{{}, control::normalized(text_kind::instrument, unless_any(parts[3])), unless_any(parts[2])};
-  return call.socket->follow_orders(channel, stream->id(), stream->last(stream_key(*call.key)),
-                                    order_teller{channel, chosen, parts[1] == "trades", parts.back() == "raw"});
+  if (!call.socket->spend(snapshot_cost))
+    return false;
+  const auto before = stream->snapshot(stream_key(*call.key));
+  order_teller teller{channel, chosen, parts[1] == "trades", parts.back() == "raw"};
+  for (const auto& each : before.orders)
+    teller.note(each);
+  return call.socket->follow_orders(channel, before.stream, before.number, std::move(teller));
 }
 
 bool subscribe_to(const shadow_call& call, const std::string& channel) {
