@@ -39,6 +39,14 @@ def install(folder):
     stamp.write_text(CCXT)
 
 
+def provide(folder):
+    """Ends as skipped unless ccxt can run from `folder`."""
+    for tool in ("node", "npm"):
+        if shutil.which(tool) is None:
+            skip(f"there is no {tool}")
+    install(folder)
+
+
 def start(simulator, extra):
     """A simulator on free ports, and its addresses by name."""
     command = [simulator, "--port", "0", "--no-control", "--seed", "7", *extra]
@@ -73,10 +81,7 @@ def check(simulator, folder, extra):
 
 def main():
     simulator, folder = sys.argv[1], pathlib.Path(sys.argv[2]).resolve()
-    for tool in ("node", "npm"):
-        if shutil.which(tool) is None:
-            skip(f"there is no {tool}")
-    install(folder)
+    provide(folder)
     state = folder / "state"
     sys.exit(check(simulator, folder, []) or check(simulator, folder, ["--tls", "--state-dir", str(state)]))
 
