@@ -7,8 +7,8 @@ cafnode_module(pool PRECOMPILED caf
     order_router.hpp part_answers.hpp pool_board.hpp pool_inputs.hpp pool_keeper.hpp pool_log.hpp pool_master.hpp
     pool_messages.hpp pool_offer.hpp self_report.hpp tenancy.hpp tenure_journal.hpp trip_meter.hpp
     bulk_canceller.hpp edit_guard.hpp edit_retry.hpp rule_writer.hpp
-  SOURCES cover_holder.cpp key_watch.cpp move_desk.cpp order_parcels.cpp order_router.cpp order_router_choice.cpp
+  SOURCES cover_holder.cpp key_watch.cpp move_desk.cpp order_parcels.cpp order_router.cpp
     part_answers.cpp pool_keeper.cpp pool_log.cpp pool_offer.cpp pool_tree.cpp self_report.cpp tenure_journal.cpp
     bulk_canceller.cpp pool_board.cpp rule_writer.cpp
-  POINTS berth.cpp edit_guard.cpp order_desk.cpp pool_master.cpp tenancy.cpp
+  POINTS berth.cpp edit_guard.cpp order_desk.cpp order_router_choice.cpp pool_master.cpp tenancy.cpp
   DEPS cafnode::pool_plan cafnode::agent cafnode::session)

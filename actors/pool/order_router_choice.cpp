@@ -5,8 +5,10 @@
 #include "actors/pool/order_router.hpp"
 #include "actors/pool/part_answers.hpp"
 #include "actors/pool/plan/distribution.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/cancel_while_down.hpp"
+#include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
 
@@ -24,6 +26,18 @@ std::string node_that_rejects(const pool_tables& tables, const std::string& id) 
       if (node.said.format < 2)
         return name;
   return {};
+}
+
+/// Whether a risk rule refuses the order as a whole, although each of its parts might pass.
+bool is_over_limit(const keeper_context& at, const pool_spec& pool, const session::place_order& order,
+                   bool is_inverse) {
+  const auto& rules = at.tables().rules;
+  auto request = risk::placing(pool.name, {order.id, session::terms_of(order)});
+  auto& evidence = request.evidence.emplace(orders::command::risk_evidence{.is_inverse = is_inverse});
+  if (const auto& board = at.inputs.depot.risk; board && risk::needs_mark(rules, request))
+    evidence.mark = board->marks().ask({pool.exchange, order.instrument}, at.now()).mark;
+  const auto refused = risk::check_rules(rules, request);
+  return (refused || risk::check_prices(rules, request)) && !CAFNODE_MUTANT(split_unchecked);
 }
 
 } // namespace
@@ -103,8 +117,9 @@ void order_router::place_anew(job& one, const pool_spec& pool, session::place_or
   // What cannot be right stays whole, and is refused by a gate.
   const auto table = sessions_.instruments(pool.exchange);
   const auto* rules = table ? table->find(order.instrument) : nullptr;
-  const bool fits =
-      rules != nullptr && (order.kind != venues::order_kind::limit || !orders::wrong_price(*rules, order.price));
+  const bool fits = rules != nullptr &&
+                    (order.kind != venues::order_kind::limit || !orders::wrong_price(*rules, order.price)) &&
+                    !is_over_limit(at_, pool, order, rules->is_inverse);
   auto parts = fits ? parts_of(order.amount, *rules, pool.rules.part_lots, ranked) : std::vector<order_part>{};
   if (parts.empty()) {
     one.why_there += rules == nullptr ? "; whole, as this node does not know its lots" : "";

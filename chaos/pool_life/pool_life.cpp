@@ -74,8 +74,8 @@ private:
   void ask(const user_operation& wanted) {
     desk_.ask(wanted);
     for (const auto& each : strategies_ ? std::span{desk_.orders()} : std::span<const pool_order>{}) {
-      strategies_->note_user(each.price);
-      strategies_->note_user(each.edited_price);
+      strategies_->note_user(each.price, each.amount);
+      strategies_->note_user(each.edited_price, {});
     }
   }
 

@@ -35,6 +35,8 @@ inline constexpr std::array pool_mutants{
                 "risk_rate"},
     pool_mutant{"edit_unchecked", "actors/risk/order_check.cpp", "holds edits to no limit", "risk_amount"},
     pool_mutant{"restore_unchecked", "actors/risk/order_check.cpp", "holds restores to no limit", "risk_collar"},
+    pool_mutant{"split_unchecked", "actors/pool/order_router_choice.cpp",
+                "splits an order that is too large into parts that pass", "risk_amount"},
     pool_mutant{"halt_ignored", "actors/risk/order_check.cpp", "places orders under a halt", "halt_passed"},
     pool_mutant{"halt_cancels_nothing", "actors/risk/order_check.cpp", "lets orders rest that a halt ends",
                 "halt_outlived"},

@@ -73,8 +73,11 @@ void check_terms(run_evidence& run, const arrival& one, const std::string& scope
       run.blame(rule, one.order, at_us,
                 fmt::format("it is {}, and {} allows {}", is.to_string(), scope, limit.to_string()));
   };
-  hold("risk_amount", one.amount, limit_of(&limit_set::amount));
-  hold("risk_value", one.amount, limit_of(&limit_set::value));
+  const auto user = run.history.users.find(one.step->price);
+  const bool may_be_part = user != run.history.users.end() && one.step == &one.order->attempts.front()->steps.front();
+  const auto amount = may_be_part ? std::max(one.amount, user->second.amount) : one.amount;
+  hold("risk_amount", amount, limit_of(&limit_set::amount));
+  hold("risk_value", amount, limit_of(&limit_set::value));
   if (const auto limit = limit_of(&limit_set::position); one.grows && !limit.is_zero()) {
     const auto worst = worst_position(run, scope, one.order->attempts.front()->buys, at_us);
     hold("risk_position", worst, limit);

@@ -38,7 +38,7 @@ std::int64_t asked_us_of(const run_evidence& run, const traced_order& order, bas
   const auto& history = run.history;
   if (order.owner != nullptr)
     return history.requests.contains(price) ? history.requests.at(price).asked_us : 0;
-  return history.users.contains(price) ? history.users.at(price) - (run.bounds.sends_ahead ? ahead_us : 0) : 0;
+  return history.users.contains(price) ? history.users.at(price).asked_us - (run.bounds.sends_ahead ? ahead_us : 0) : 0;
 }
 
 void add_arrivals(run_evidence& run, const traced_order& order) {

@@ -18,6 +18,12 @@ struct priced_request {
   bool is_refused = false; // by a risk rule, and it was asked for only once
 };
 
+/// A user's order under one of its two prices.
+struct user_request {
+  std::int64_t asked_us = 0; // for the order
+  base::decimal amount;      // of all its parts; zero under the price of its edit
+};
+
 struct strategy_order {
   std::string id;
   std::string key;
@@ -71,7 +77,7 @@ using counters = std::map<std::string_view, std::size_t>;
 struct strategy_history {
   std::vector<strategy_order> orders;
   std::map<base::decimal, priced_request> requests; // by price
-  std::map<base::decimal, std::int64_t> users;      // by price: when a user first asked for that order
+  std::map<base::decimal, user_request> users;      // likewise
   std::map<std::uint64_t, known_lease> leases;      // by number
   std::vector<asked_change> changes;
   std::vector<std::pair<std::int64_t, base::decimal>> marks; // as market data gave them

@@ -22,7 +22,9 @@ public:
   [[nodiscard]] bool is_idle() const;
 
   /// A user has asked for the order at this price, now or earlier.
-  void note_user(base::decimal price) { history_.users.emplace(price, world_.age_us()); }
+  void note_user(base::decimal price, base::decimal amount) {
+    history_.users.emplace(price, user_request{world_.age_us(), amount});
+  }
 
   /// With what each node shows now.
   [[nodiscard]] const strategy_history& at_rest();
