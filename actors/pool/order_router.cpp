@@ -255,6 +255,9 @@ void order_router::conclude(job& one, pool_answer answer) {
   if (claim != nullptr && claim->connection != one.connection &&
       !(is_cancel && is_barred && (!is_refused || what.code != 0)))
     return; // the log has decided otherwise meanwhile
+  if (is_cancel && !is_refused && what.order.label.empty() && claim != nullptr && !is_barred)
+    if (const auto known = at_.picture.state.ledger(one.connection)->find(name); known && known->is_wanted)
+      return; // it took back a request that waited, and a retry of that got into the log before the ID was barred
   const auto is_being_cancelled = [&] {
     const auto known = at_.picture.state.ledger(one.connection)->find(name);
     return known && !orders::is_settled(*known) && (!known->is_wanted || what.code == 0) &&
