@@ -39,6 +39,8 @@ foreach(name IN ITEMS strategy_api strategy_failover)
                                 --bin $<TARGET_FILE_DIR:caf-node>)
   set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 300)
 endforeach()
+add_test(NAME python_client COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/python_client.py")
+set_tests_properties(python_client PROPERTIES LABELS unit TIMEOUT 60)
 add_test(NAME three_machines COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/three_machines.py"
                                      $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(three_machines PROPERTIES LABELS "e2e;full" TIMEOUT 180 SKIP_RETURN_CODE 77)
@@ -93,3 +95,4 @@ add_test(NAME chaos_runner COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE
 add_test(NAME chaos_worlds COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/chaos_worlds.py"
                                    --bin $<TARGET_FILE_DIR:caf-chaos>)
 set_tests_properties(chaos_runner chaos_worlds PROPERTIES LABELS "e2e;full" TIMEOUT 600)
+include(market_data.cmake)

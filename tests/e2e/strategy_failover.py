@@ -164,7 +164,7 @@ async def the_client_renews_only_for_a_live_loop(binaries):
 def installed_client():
     """The folder that pip has installed the client into; its source where there is no pip to do it offline."""
     with tempfile.TemporaryDirectory() as folder:
-        if subprocess.run([sys.executable, "-c", "import pip, setuptools, wheel"], capture_output=True).returncode:
+        if subprocess.run([sys.executable, "-c", "import setuptools, wheel, pip"], capture_output=True).returncode:
             yield CLIENT
             return
         source, target = shutil.copytree(CLIENT, pathlib.Path(folder, "source")), pathlib.Path(folder, "installed")

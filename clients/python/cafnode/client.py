@@ -192,14 +192,17 @@ class Client:
         request = object()
         self._requests[request] = method, params
         try:
-            result = await self._session.call(method, params | {"timeout_ms": 0}, self._timeout,
-                                              lambda: request in self._requests)
+            with self._session.inbox.expecting(params["id"]) as note:
+                result = await self._session.call(method, params | {"timeout_ms": 0}, self._timeout,
+                                                  lambda: request in self._requests)
+                if result["order"] is None:
+                    raise Unknown("other", f"the request for {params['id']} was carried out, but this node has not "
+                                  "yet read the order from the log", "yes")
+                order = read(Order, result["order"])
+                note(order)
+                return order
         finally:
             self._requests.pop(request, None)
-        if result["order"] is None:
-            raise Unknown("other", f"the request for {params['id']} was carried out, but this node has not yet "
-                          "read the order from the log", "yes")
-        return read(Order, result["order"])
 
     def _supersede(self, matches: Callable[[str, Fields], bool]) -> None:
         """A repetition must not undo a later request."""

@@ -7,6 +7,7 @@ import urllib.parse
 from typing import Any, Callable
 
 import websockets
+from websockets.exceptions import ConnectionClosed, WebSocketException
 
 from .errors import Disconnected, error_from
 
@@ -18,6 +19,7 @@ MESSAGE_BYTES_MAX = 64 << 20  # a list of instruments has megabytes
 USUAL_PORT = 7610
 
 Fields = dict[str, Any]
+connect: Any = getattr(websockets, "connect")  # its module differs between versions
 
 
 def url_of(node: str) -> str:
@@ -42,10 +44,10 @@ class Connection:
     async def open(cls, url: str, tls: ssl.SSLContext | None, notify: Callable[[str, Fields], None]) -> "Connection":
         options: Fields = {"ssl": tls} if tls and url.startswith("wss:") else {}
         try:
-            socket = await websockets.connect(  # type: ignore[attr-defined]
+            socket = await connect(
                 url, compression=None, open_timeout=OPEN_SECONDS, ping_interval=PING_SECONDS,
                 ping_timeout=PONG_SECONDS, close_timeout=CLOSE_SECONDS, max_size=MESSAGE_BYTES_MAX, **options)
-        except (OSError, EOFError, websockets.WebSocketException) as why:  # type: ignore[attr-defined]
+        except (OSError, EOFError, WebSocketException) as why:
             raise Disconnected(str(why) or "no answer") from why
         return cls(socket, notify)
 
@@ -68,7 +70,7 @@ class Connection:
             await self._socket.send(text)
             result: Fields = await response
             return result
-        except websockets.ConnectionClosed as why:  # type: ignore[attr-defined]
+        except ConnectionClosed as why:
             raise Disconnected(self.close_reason) from why
         finally:
             del self._waiting[number]
@@ -87,7 +89,7 @@ class Connection:
         try:
             async for text in self._socket:
                 self._take(json.loads(text))
-        except websockets.ConnectionClosed:  # type: ignore[attr-defined]
+        except ConnectionClosed:
             pass
         finally:
             for response, _ in self._waiting.values():

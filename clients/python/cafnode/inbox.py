@@ -1,8 +1,9 @@
 """Turns notifications into events, and keeps the state that they add up to."""
 import asyncio
 import collections
+import contextlib
 from decimal import Decimal
-from typing import Any
+from typing import Any, Callable, Iterator
 
 from .records import Book, Event, Fill, LeaseEnded, Order, Snapshot, Stale, Ticker, Trade, Trades, read
 
@@ -45,6 +46,7 @@ class Inbox:
         self.resume: Fields = {}  # the parameters with which orders.subscribe continues
         self.arrived = asyncio.Event()
         self.sees_all_keys = False
+        self._unheard: dict[object, str] = {}  # open requests, and the orders that no event has told of since
         self._lease: int | None = None
         self._positions_by_key: dict[tuple[str, str], Decimal] = {}
         self._own: collections.deque[Event] = collections.deque()
@@ -65,6 +67,7 @@ class Inbox:
         self.resume = {"stream": result["stream"], "after": result["seq"]}
         if result["resumed"]:
             return
+        self._unheard.clear()
         self.orders.clear()
         self.positions.clear()
         self._positions_by_key.clear()
@@ -84,6 +87,16 @@ class Inbox:
         elif method in ("ticker", "book", "trades"):
             self._take_market((method, params["exchange"], params["instrument"]), params)
 
+    @contextlib.contextmanager
+    def expecting(self, name: str) -> Iterator[Callable[[Order], None]]:
+        """Gives a function that puts the response to a request into `orders`, unless the stream has been quicker."""
+        request = object()
+        self._unheard[request] = name
+        try:
+            yield lambda order: self._note_order(order) if request in self._unheard else None
+        finally:
+            self._unheard.pop(request, None)
+
     def note_lease(self, lease: int | None) -> None:
         """Another number than before means that the last lease has ended, also if no node could say so."""
         if self._lease not in (None, lease):
@@ -101,6 +114,7 @@ class Inbox:
     def _take_own(self, params: Fields) -> None:
         self.resume["after"] = params["seq"]
         order = read(Order, params["order"])
+        self._unheard = {request: name for request, name in self._unheard.items() if name != order.id}
         self._note_order(order)
         if "fill" in params:
             fill = read(Fill, params["fill"])
