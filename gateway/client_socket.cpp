@@ -11,6 +11,8 @@ namespace {
 constexpr std::size_t backlog_max = std::size_t{16} << 10U; // beyond it, changes wait in their feeds
 constexpr std::size_t events_at_once = 64;
 
+} // namespace
+
 class client_outlet final : public control::outlet {
 public:
   explicit client_outlet(std::weak_ptr<net::ws_session> session) : session_{std::move(session)} {}
@@ -22,8 +24,13 @@ public:
 
   [[nodiscard]] bool has_room() const override {
     const auto session = session_.lock();
-    return session && session->queued_bytes() < backlog_max;
+    const bool has_room = session && session->queued_bytes() < backlog_max;
+    was_full_ = was_full_ || !has_room;
+    return has_room;
   }
+
+  /// Whether the hub has found no room since this was last asked.
+  [[nodiscard]] bool take_was_full() noexcept { return std::exchange(was_full_, false); }
 
   void send(std::string message) override {
     if (const auto session = session_.lock())
@@ -32,7 +39,10 @@ public:
 
 private:
   std::weak_ptr<net::ws_session> session_;
+  mutable bool was_full_ = false;
 };
+
+namespace {
 
 class function_feed final : public control::feed {
 public:
@@ -42,6 +52,52 @@ public:
 
 private:
   std::function<std::optional<std::string>()> next_;
+};
+
+class topic_feed final : public control::feed {
+public:
+  topic_feed(std::shared_ptr<topic_reader> reader, std::function<std::optional<std::string>()> next)
+      : reader_{std::move(reader)}, next_{std::move(next)} {}
+
+  ~topic_feed() override {
+    reader_->on_news([] {});
+  }
+
+  [[nodiscard]] std::optional<std::string> next() override { return next_(); }
+
+  [[nodiscard]] bool is_asleep() const override { return !reader_->has_news(); }
+
+  void ring_with(std::function<void()> ring) override { reader_->on_news(std::move(ring)); }
+
+private:
+  std::shared_ptr<topic_reader> reader_;
+  std::function<std::optional<std::string>()> next_;
+};
+
+/// Sleeps once it has had nothing, until the orders change.
+class order_feed final : public control::feed {
+public:
+  order_feed(gateway_context& context, std::function<std::optional<std::string>()> next)
+      : context_{context}, next_{std::move(next)} {}
+
+  [[nodiscard]] std::optional<std::string> next() override {
+    auto message = next_();
+    is_asleep_ = !message;
+    return message;
+  }
+
+  [[nodiscard]] bool is_asleep() const override { return is_asleep_; }
+
+  void ring_with(std::function<void()> ring) override {
+    ring_ = std::make_shared<std::function<void()>>(std::move(ring));
+    context_.order_followers.push_back(ring_);
+  }
+
+private:
+  gateway_context& context_;
+  std::function<std::optional<std::string>()> next_;
+  std::shared_ptr<std::function<void()>> ring_;
+  bool is_asleep_ = false;
 };
 
 /// One socket's place in the stream of orders.
@@ -83,12 +139,13 @@ client_socket::client_socket(std::shared_ptr<gateway_context> context)
 
 void client_socket::on_open(const std::shared_ptr<net::ws_session>& session) {
   session_ = session;
-  client_ = context_->hub->add(std::make_shared<client_outlet>(session));
+  outlet_ = std::make_shared<client_outlet>(session);
+  client_ = context_->hub->add(outlet_);
   context_->sockets.push_back(weak_from_this());
 }
 
 void client_socket::on_drained() {
-  if (!subscriptions_.empty())
+  if (outlet_->take_was_full())
     context_->hub->wake();
 }
 
@@ -152,10 +209,17 @@ void client_socket::trust() {
   requests_ = {logged_in_rate, context_->loop.now()};
 }
 
-bool client_socket::subscribe(const std::string& name, std::function<std::optional<std::string>()> next) {
+bool client_socket::subscribe(const std::string& name, std::function<std::optional<std::string>()> next,
+                              std::shared_ptr<topic_reader> reader) {
+  if (reader)
+    return add_feed(name, std::make_unique<topic_feed>(std::move(reader), std::move(next)));
+  return add_feed(name, std::make_unique<function_feed>(std::move(next)));
+}
+
+bool client_socket::add_feed(const std::string& name, std::unique_ptr<control::feed> from) {
   if (!is_trusted_ && subscriptions_.size() >= subscriptions_max && !subscriptions_.contains(name))
     return false;
-  if (!context_->hub->subscribe(client_, name, std::make_unique<function_feed>(std::move(next))))
+  if (!context_->hub->subscribe(client_, name, std::move(from)))
     return false;
   subscriptions_.insert(name);
   return true;
@@ -164,18 +228,17 @@ bool client_socket::subscribe(const std::string& name, std::function<std::option
 bool client_socket::follow_orders(const std::string& name, std::uint64_t stream, std::uint64_t after,
                                   std::function<std::string(const orders::order_event&)> render) {
   order_cursor cursor{std::string{stream_key(*key_)}, stream, after};
-  return subscribe(name,
-                   [self = weak_from_this(), context = context_.get(), cursor,
-                    render = std::move(render)]() mutable -> std::optional<std::string> {
-                     auto event = cursor.next(*context);
-                     for (; event && *event; event = cursor.next(*context))
-                       if (auto text = render(**event); !text.empty())
-                         return text;
-                     if (const auto socket = event ? nullptr : self.lock())
-                       socket->close(close_code::elsewhere,
-                                     "events of your orders are no longer kept: connect again for a snapshot");
-                     return std::nullopt;
-                   });
+  auto next = [self = weak_from_this(), context = context_.get(), cursor,
+               render = std::move(render)]() mutable -> std::optional<std::string> {
+    auto event = cursor.next(*context);
+    for (; event && *event; event = cursor.next(*context))
+      if (auto text = render(**event); !text.empty())
+        return text;
+    if (const auto socket = event ? nullptr : self.lock())
+      socket->close(close_code::elsewhere, "events of your orders are no longer kept: connect again for a snapshot");
+    return std::nullopt;
+  };
+  return add_feed(name, std::make_unique<order_feed>(*context_, std::move(next)));
 }
 
 bool client_socket::unsubscribe(const std::string& name) {

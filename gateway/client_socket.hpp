@@ -12,6 +12,8 @@
 
 namespace cafnode::gateway {
 
+class client_outlet;
+
 /// The codes with which the gateway closes a socket.
 enum class close_code : std::uint16_t {
   normal = 1000,
@@ -69,7 +71,9 @@ public:
   [[nodiscard]] base::duration age() const { return context_->loop.now() - opened_; }
 
   /// Replaces the subscription of that name. `next` gives a message whenever there is room for one. False: too many.
-  bool subscribe(const std::string& name, std::function<std::optional<std::string>()> next);
+  /// If it takes them from a `reader`, it is only asked while that has news.
+  bool subscribe(const std::string& name, std::function<std::optional<std::string>()> next,
+                 std::shared_ptr<topic_reader> reader = nullptr);
   /// The same for the events of the key's orders after that number of that stream. `render` may give an empty text. If
   /// events are lost before they are sent, the socket is closed.
   bool follow_orders(const std::string& name, std::uint64_t stream, std::uint64_t after,
@@ -80,7 +84,10 @@ public:
   [[nodiscard]] const std::set<std::string>& subscriptions() const noexcept { return subscriptions_; }
 
 private:
+  bool add_feed(const std::string& name, std::unique_ptr<control::feed> from);
+
   std::shared_ptr<gateway_context> context_;
+  std::shared_ptr<client_outlet> outlet_;
   std::weak_ptr<net::ws_session> session_;
   control::subscription_hub::client_id client_ = 0;
   base::time_point opened_;

@@ -15,6 +15,8 @@ struct event_loop {
   std::function<void(std::function<void()>)> dispatch; // the same, but at once if this is the thread
   std::function<void(base::duration, std::function<void()>)> post_after;
   std::function<std::unique_ptr<net::ws_link>(net::dial_options, net::link_limits, net::ws_link_handler&)> make_link;
+  /// As `post`; but a thread that runs connections first ends its turn, so that its frames go out before the wake-up.
+  std::function<void(std::function<void()>)> post_behind{};
 
   [[nodiscard]] base::time_point now() const { return clock->now().steady; }
 

@@ -28,7 +28,10 @@ gateway::gateway(gateway_inputs inputs) {
   auto find_relay = make_relay_finder(inputs);
   context_ = std::make_shared<gateway_context>(std::move(inputs), std::move(find_relay));
   http_ = std::make_unique<shadow_http>(*context_);
-  wake_ = [this, post = context_->loop.post, is_woken = std::make_shared<std::atomic<bool>>(false)] {
+}
+
+std::function<void()> gateway::waker(std::function<void(std::function<void()>)> post) {
+  return [this, post = std::move(post), is_woken = std::make_shared<std::atomic<bool>>(false)] {
     if (!is_woken->exchange(true))
       post([this, is_woken] {
         is_woken->store(false);
@@ -48,7 +51,7 @@ gateway::~gateway() {
 
 void gateway::start(std::string url) {
   url_ = std::move(url);
-  context_->risk->on_change("gateway", wake_);
+  context_->risk->on_change("gateway", waker(context_->loop.post));
   context_->risk->marks().on_demand([this, post = context_->loop.post] { post([this] { hurry(); }); });
   take_news();
   tick();
@@ -119,9 +122,10 @@ void gateway::close_all(close_code code, const std::string& reason, bool only_lo
 void gateway::take_news() {
   if (auto stream = context_->stream(); stream != stream_) {
     stream_ = std::move(stream);
-    stream_->on_change(wake_);
+    stream_->on_change(waker(context_->loop.post_behind));
   }
   context_->orders.check_waiters();
+  context_->ring_order_followers();
   context_->hub->flush();
   if (const auto version = context_->rules()->version(); std::exchange(rules_version_, version) != version)
     tick_sockets();
@@ -145,6 +149,7 @@ void gateway::tick() {
   if (const bool is_current = context.inputs.strategies->is_current();
       std::exchange(was_current_, is_current) && !is_current)
     close_all(close_code::elsewhere, "this node has lost touch with the cluster: go to another", true);
+  context.ring_order_followers();
   context.market.tick();
   context.orders.check_waiters();
   tick_sockets();

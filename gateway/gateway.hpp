@@ -32,6 +32,8 @@ public:
 private:
   void upgrade(const net::http_request& request, net::http_reply& reply, bool is_native);
   void make_room();
+  /// Has `take_news` run soon, by way of `post`. It is for any thread.
+  [[nodiscard]] std::function<void()> waker(std::function<void(std::function<void()>)> post);
   void take_news();
   void tick();
   void tick_sockets();
@@ -40,7 +42,6 @@ private:
 
   std::shared_ptr<gateway_context> context_;
   std::unique_ptr<shadow_http> http_;
-  std::function<void()> wake_; // any thread
   std::string url_;
   std::shared_ptr<orders::order_stream> stream_;
   std::uint64_t rules_version_ = 0;

@@ -22,4 +22,10 @@ gateway_context::gateway_context(gateway_inputs given, relay_finder find_relay)
           loop, names, risk->marks(), inputs.config.raw_market_data, std::move(find_relay), [this] { hub->flush(); }},
       orders{loop, inputs.actions, inputs.strategies} {}
 
+void gateway_context::ring_order_followers() {
+  std::erase_if(order_followers, [](const auto& each) { return each.expired(); });
+  for (const auto& each : order_followers)
+    (*each.lock())();
+}
+
 } // namespace cafnode::gateway

@@ -35,6 +35,9 @@ struct gateway_context {
   /// Null: this node has not caught up with the log.
   [[nodiscard]] std::shared_ptr<orders::order_stream> stream() const { return risk->stream(); }
 
+  /// The orders may have changed: the hub asks their followers at its next turn.
+  void ring_order_followers();
+
   const gateway_inputs inputs;
   const event_loop& loop;
   const std::shared_ptr<risk::risk_board> risk;
@@ -44,6 +47,7 @@ struct gateway_context {
   market_service market;
   order_entry orders;
   std::vector<std::weak_ptr<client_socket>> sockets; // the oldest first
+  std::vector<std::weak_ptr<std::function<void()>>> order_followers;
   /// Sessions whose sockets have logged out, by key: they last as long as the key is used.
   std::multimap<std::string, std::string> kept_sessions;
 };

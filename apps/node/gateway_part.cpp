@@ -6,6 +6,7 @@
 #include "gateway/rpc/request.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/host/actor_host.hpp"
+#include "runtime/host/io_engine.hpp"
 #include "runtime/host/io_unit.hpp"
 #include "runtime/net/post_gate.hpp"
 #include "runtime/net/tls_context.hpp"
@@ -127,8 +128,8 @@ public:
   [[nodiscard]] const std::string& url() const override { return url_; }
 
 private:
-  gateway::event_loop event_loop_of(const base::clock_source& clock) {
-    gateway::event_loop loop{&clock, {}, {}, {}, {}};
+  gateway::event_loop event_loop_of(host::actor_host& host) {
+    gateway::event_loop loop{&host.clock(), {}, {}, {}, {}};
     loop.post = [gate = gate_](std::function<void()> work) { gate->post(std::move(work)); };
     loop.dispatch = [gate = gate_, thread = thread_](std::function<void()> work) {
       if (thread->load() == std::this_thread::get_id())
@@ -137,6 +138,12 @@ private:
         gate->post(std::move(work));
     };
     gate_->post([thread = thread_] { thread->store(std::this_thread::get_id()); });
+    loop.post_behind = [post = loop.post, &engine = host.engine()](std::function<void()> work) {
+      for (std::size_t each = 0; each < engine.size(); ++each)
+        if (auto& unit = engine.unit(each); unit.is_here())
+          return boost::asio::post(unit.context(), [post, work = std::move(work)] { post(work); });
+      post(std::move(work));
+    };
     loop.post_after = [this](base::duration delay, std::function<void()> work) {
       const auto timer = std::make_shared<boost::asio::steady_timer>(unit_.context(), delay);
       timer->async_wait([timer, work = std::move(work)](const boost::system::error_code&) { work(); });
@@ -156,7 +163,7 @@ private:
         config_.name,
         CAFNODE_VERSION,
         config_.gateway,
-        event_loop_of(inputs.host->clock()),
+        event_loop_of(*inputs.host),
         {&inputs.host->clock(), inputs.core->sessions(), sight.board, sight.pools, config_.exchanges},
         control::count_orders(std::move(actions), sight.metrics, sight.board),
         inputs.core->strategies()};

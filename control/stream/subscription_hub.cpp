@@ -5,11 +5,13 @@
 namespace cafnode::control {
 
 subscription_hub::client_id subscription_hub::add(std::shared_ptr<outlet> to) {
-  clients_.emplace(++last_client_, subscriber{std::move(to)});
+  auto& client = clients_.emplace(++last_client_, subscriber{std::move(to)}).first->second;
+  attended_.emplace(last_client_, &client);
   return last_client_;
 }
 
 void subscription_hub::remove(client_id client) {
+  attended_.erase(client);
   clients_.erase(client);
 }
 
@@ -20,14 +22,27 @@ bool subscription_hub::subscribe(client_id client, const std::string& name, std:
   auto& feeds = found->second.feeds;
   if (feeds.size() >= subscriptions_max_ && !feeds.contains(name))
     return false;
-  feeds[name] = std::move(from);
+  auto& [kept_name, kept] = *feeds.insert_or_assign(name, std::move(from)).first;
+  const auto ring = [this, client, own = &found->second, key = std::string_view{kept_name}, rung = kept.get()] {
+    own->awake.insert_or_assign(key, rung);
+    attended_.try_emplace(client, own);
+  };
+  kept->ring_with(ring);
+  ring();
   wake();
   return true;
 }
 
 void subscription_hub::unsubscribe(client_id client, const std::string& name) {
-  if (const auto found = clients_.find(client); found != clients_.end())
+  if (const auto found = clients_.find(client); found != clients_.end()) {
+    found->second.awake.erase(name);
     found->second.feeds.erase(name);
+  }
+}
+
+void subscription_hub::wake() {
+  if (!is_woken_->load())
+    waker()();
 }
 
 std::function<void()> subscription_hub::waker() {
@@ -46,27 +61,38 @@ void subscription_hub::pump() {
 }
 
 void subscription_hub::flush() {
-  bool has_sent = false;
-  for (auto& [id, client] : clients_)
-    has_sent = serve(client) || has_sent;
-  std::erase_if(clients_, [](const auto& each) { return !each.second.to->is_open(); });
-  if (has_sent)
+  bool has_more = false;
+  for (auto at = attended_.begin(); at != attended_.end();) {
+    const auto [id, client] = *at;
+    has_more = serve(*client) || has_more;
+    const bool is_open = client->to->is_open();
+    const bool is_asleep = client->awake.empty() && !client->feeds.empty();
+    at = is_open && !is_asleep ? std::next(at) : attended_.erase(at);
+    if (!is_open)
+      clients_.erase(id);
+  }
+  if (has_more)
     wake();
 }
 
+/// True: a feed that has given a message may have another.
 bool subscription_hub::serve(subscriber& client) {
-  bool has_sent = false;
-  auto at = client.feeds.upper_bound(client.served_last);
-  for (auto left = client.feeds.size(); left > 0 && client.to->is_open() && client.to->has_room(); --left, ++at) {
-    if (at == client.feeds.end())
-      at = client.feeds.begin();
-    if (auto message = at->second->next()) {
+  bool has_more = false;
+  auto& awake = client.awake;
+  auto at = awake.upper_bound(client.served_last);
+  for (auto left = awake.size(); left > 0 && client.to->is_open() && client.to->has_room(); --left) {
+    if (at == awake.end())
+      at = awake.begin();
+    auto message = at->second->next();
+    if (message) {
       client.to->send(std::move(*message));
       client.served_last = at->first;
-      has_sent = true;
     }
+    const bool is_asleep = at->second->is_asleep();
+    has_more = has_more || (message && !is_asleep);
+    at = is_asleep ? awake.erase(at) : std::next(at);
   }
-  return has_sent;
+  return has_more;
 }
 
 } // namespace cafnode::control

@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace cafnode::control {
 
@@ -19,6 +20,13 @@ public:
 
   /// The next message; none while the subscriber is up to date.
   [[nodiscard]] virtual std::optional<std::string> next() = 0;
+
+  /// True: it has nothing, and will call `ring` when it has. It is not asked until then.
+  [[nodiscard]] virtual bool is_asleep() const { return false; }
+
+  /// Is given once. `ring` has it asked at the hub's next turn, and does not wake the hub. It is for the hub's thread,
+  /// outside of a turn, while this feed lives.
+  virtual void ring_with(std::function<void()> /*ring*/) {}
 };
 
 /// Where one client's messages go.
@@ -55,7 +63,7 @@ public:
   void unsubscribe(client_id client, const std::string& name);
 
   /// Some feed may have news, or some outlet room.
-  void wake() { waker()(); }
+  void wake();
 
   /// Serves every client at once, for a publisher on the hub's own thread. Not from inside a feed or an outlet.
   void flush();
@@ -67,7 +75,8 @@ private:
   struct subscriber {
     std::shared_ptr<outlet> to;
     std::map<std::string, std::unique_ptr<feed>> feeds{};
-    std::string served_last{}; // so that a busy feed cannot starve the others of a slow client
+    std::map<std::string_view, feed*> awake{}; // those of them that are asked
+    std::string served_last{};                 // so that a busy feed cannot starve the others of a slow client
   };
 
   void pump();
@@ -77,6 +86,7 @@ private:
   std::size_t subscriptions_max_;
   std::shared_ptr<std::atomic<bool>> is_woken_ = std::make_shared<std::atomic<bool>>(false);
   std::map<client_id, subscriber> clients_;
+  std::map<client_id, subscriber*> attended_; // all but those whose feeds are all asleep
   client_id last_client_ = 0;
 };
 

@@ -65,6 +65,7 @@ void exchange_source::tick() {
   if (!link_ && !is_needed) {
     down_since_ = {};
     trouble_.clear();
+    lacks_credits_ = false;
   }
   if (!link_ && is_needed && now >= dial_from_)
     dial();
@@ -92,8 +93,11 @@ void exchange_source::dial() {
   if (!ready)
     return fail(ready.fault(), refused_pause);
   machine_ = session::venue_of(exchange).make(std::move(ready).value());
-  if (const auto cost = machine_->setup_cost().other; cost != 0 && !spending_.can_spare(cost, loop_.now()))
+  if (const auto cost = machine_->setup_cost().other; cost != 0 && !spending_.can_spare(cost, loop_.now())) {
+    lacks_credits_ = true;
     return;
+  }
+  lacks_credits_ = false;
   auto options = session::dial_options_of(exchange, machine_->lanes().front());
   options.tls_from = trust_;
   const auto& limits = exchange.limits;
@@ -124,7 +128,7 @@ void exchange_source::hang_up() {
 
 void exchange_source::watch_silence() {
   const auto now = loop_.now();
-  if (const auto bytes = link_->bytes_received(); std::exchange(bytes_seen_, bytes) != bytes) {
+  if (const auto heard = link_->bytes_received() + frames_; std::exchange(heard_, heard) != heard) {
     heard_at_ = now;
     has_probed_ = false;
   } else if (!has_probed_ && now - heard_at_ >= spec_.probe_after) {
@@ -146,6 +150,7 @@ void exchange_source::on_link_open() {
 void exchange_source::on_link_frame() {
   if (is_broken_)
     return;
+  ++frames_;
   machine_->receive(link_->frame(), loop_.clock->now(), *this);
   if (trades_)
     publish({topic_kind::trades, trades_instrument_}, *std::exchange(trades_, std::nullopt));
@@ -199,21 +204,28 @@ void exchange_source::subscribe() {
   const auto& venue = session::venue_of(*spec_.exchange);
   venues::live_settings settings{{}, 10s, 10s};
   channels_.clear();
-  topics_.for_each([&](const topic& each) {
+  const auto left_out = std::exchange(without_snapshot_, {});
+  topics_.for_each([&](topic& each) {
     const auto& [kind, name] = each.name();
+    if (left_out.contains(each.name()))
+      return subscribed_.reset();
+    each.resume_trades(loop_.unix_ms());
     auto channel =
         kind == topic_kind::other ? name : venue.channel_of(static_cast<venues::market_feed>(kind), name, spec_.is_raw);
     channels_.emplace(channel, each.name());
     settings.channels.push_back(std::move(channel));
   });
-  if (!settings.channels.empty())
+  if (!settings.channels.empty() || !left_out.empty())
     subscribe_from_ = loop_.now() + subscribe_gap;
   machine_->change(settings, loop_.clock->now(), *this);
 }
 
 void exchange_source::publish(const topic_name& name, market_update update) {
   if (auto* found = topics_.find(name)) {
-    found->publish(std::move(update));
+    if (!found->publish(std::move(update))) {
+      without_snapshot_.insert(name);
+      subscribed_.reset();
+    }
     changed_ = found;
   }
 }
@@ -245,6 +257,7 @@ void exchange_source::take_market_data(const venues::event& happened) {
             {.ticker = {ticker->best_bid, ticker->best_bid_amount, ticker->best_ask, ticker->best_ask_amount,
                         ticker->last, ticker->mark, ticker->index},
              .at_ms = ticker->at_ms,
+             .received = loop_.now(),
              .frame = std::string{link_->frame()}});
   } else if (const auto* book = std::get_if<venues::book_changed>(&happened)) {
     publish({topic_kind::book, std::string{book->instrument}}, {.levels = levels_of(*book),

@@ -12,6 +12,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <set>
 
 namespace cafnode::gateway {
 
@@ -47,7 +48,10 @@ public:
   /// Whether it is needed, and has not been live for that long or has failed since.
   [[nodiscard]] bool is_failing(base::duration patience) const;
 
-  [[nodiscard]] const std::string& trouble() const noexcept { return trouble_; }
+  /// Why it is not live; empty: no reason is known.
+  [[nodiscard]] std::string trouble() const {
+    return lacks_credits_ ? "its login waits for the account's credits" : trouble_;
+  }
 
 private:
   struct open_read {
@@ -92,6 +96,7 @@ private:
   std::vector<std::pair<on_read, read_result>> answered_;
   std::map<std::string, topic_name> channels_;
   std::optional<std::uint64_t> subscribed_; // the version of the topics
+  std::set<topic_name> without_snapshot_;   // books that are left out once, so that they are subscribed anew
   std::optional<market_update> trades_;     // of the frame that is being read
   std::string trades_instrument_;
   const topic* changed_ = nullptr;
@@ -101,7 +106,9 @@ private:
   bool is_broken_ = false;
   bool owes_heartbeat_ = false;
   bool has_probed_ = false;
-  std::uint64_t bytes_seen_ = 0;
+  bool lacks_credits_ = false;
+  std::uint64_t frames_ = 0;
+  std::uint64_t heard_ = 0; // bytes and frames at the last look
   base::time_point heard_at_{};
   base::time_point needed_at_{};
   base::time_point down_since_{};

@@ -1,6 +1,7 @@
 #include "gateway/market/market_json.hpp"
 
 #include "gateway/rpc/request.hpp"
+#include "runtime/base/json_text.hpp"
 
 #include <array>
 #include <charconv>
@@ -15,11 +16,57 @@ constexpr std::array ticker_fields{
     std::pair{"last", &ticker_values::last},  std::pair{"mark", &ticker_values::mark},
     std::pair{"index", &ticker_values::index}};
 
-void write_levels(json_writer& out, std::string_view name, const std::vector<price_level>& levels) {
-  out.key(name).open_array();
-  for (const auto& each : levels)
-    out.open_array().value(each.price.to_string()).value(each.amount.to_string()).close_array();
-  out.close_array();
+/// Writes the text of a tick. Its names are constants and its values digits, so nothing needs to be escaped.
+class tick_text {
+public:
+  explicit tick_text(std::string& out) : out_{out} {}
+
+  tick_text& operator<<(std::string_view text) {
+    out_ += text;
+    return *this;
+  }
+
+  tick_text& operator<<(std::integral auto number) {
+    std::array<char, 24> digits{};
+    out_.append(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), number).ptr);
+    return *this;
+  }
+
+  tick_text& operator<<(decimal number) { return *this << "\"" << number.to_string() << "\""; }
+
+  tick_text& operator<<(const price_level& level) { return *this << "[" << level.price << "," << level.amount << "]"; }
+
+  tick_text& operator<<(const market_trade& trade) {
+    return *this << (trade.taker == venues::side::buy ? R"({"side":"buy","price":)" : R"({"side":"sell","price":)")
+                 << trade.price << R"(,"amount":)" << trade.amount << R"(,"number":)" << trade.number << R"(,"at_ms":)"
+                 << trade.at_ms << "}";
+  }
+
+  template<class Item>
+  tick_text& operator<<(const std::vector<Item>& items) {
+    *this << "[";
+    for (const auto& each : items)
+      *this << (&each == items.data() ? "" : ",") << each;
+    return *this << "]";
+  }
+
+private:
+  std::string& out_;
+};
+
+void write_members(tick_text& out, const topic& of, const market_update& update) {
+  out << of.json_members() << R"(,"at_ms":)" << update.at_ms;
+  if (of.name().kind == topic_kind::ticker) {
+    for (const auto& [name, field] : ticker_fields) {
+      out << ",\"" << name << "\":";
+      (update.ticker.*field).is_zero() ? out << "null" : out << update.ticker.*field;
+    }
+  } else if (of.name().kind == topic_kind::book) {
+    out << (update.is_snapshot ? R"(,"snapshot":true,"change":)" : R"(,"snapshot":false,"change":)") << update.change_id
+        << R"(,"bids":)" << update.levels.bids << R"(,"asks":)" << update.levels.asks;
+  } else if (of.name().kind == topic_kind::trades) {
+    out << R"(,"trades":)" << update.trades;
+  }
 }
 
 decimal decimal_in(const json& value) {
@@ -43,13 +90,18 @@ std::vector<price_level> levels_in(const json& list) {
 }
 
 std::string update_notification(const topic& of, const market_news& news, bool with_frame) {
-  auto out = begin_notification(to_string(of.name().kind));
-  write_update(out.open_object(), of, *news.update);
+  constexpr std::size_t usual_bytes = 512;
+  std::string text;
+  text.reserve(usual_bytes);
+  tick_text out{text};
+  out << R"({"jsonrpc":"2.0","method":")" << to_string(of.name().kind) << R"(","params":{)";
+  write_members(out, of, *news.update);
   if (of.name().kind == topic_kind::trades)
-    out.field("missed", news.missed);
+    out << R"(,"missed":)" << news.missed;
   if (with_frame)
-    out.field("frame", news.update->frame);
-  return std::move(out.close_object().close_object()).take();
+    out << R"(,"frame":)" << base::json_string(news.update->frame);
+  out << "}}";
+  return text;
 }
 
 } // namespace
@@ -62,27 +114,10 @@ std::string_view to_string(topic_kind kind) noexcept {
 }
 
 void write_update(json_writer& out, const topic& of, const market_update& update) {
-  out.field("exchange", of.exchange()).field("instrument", of.name().name).field("at_ms", update.at_ms);
-  if (of.name().kind == topic_kind::ticker) {
-    for (const auto& [name, field] : ticker_fields)
-      (update.ticker.*field).is_zero() ? out.key(name).null() : out.field(name, (update.ticker.*field).to_string());
-  } else if (of.name().kind == topic_kind::book) {
-    out.field("snapshot", update.is_snapshot).field("change", update.change_id);
-    write_levels(out, "bids", update.levels.bids);
-    write_levels(out, "asks", update.levels.asks);
-  } else if (of.name().kind == topic_kind::trades) {
-    out.key("trades").open_array();
-    for (const auto& each : update.trades) {
-      out.open_object()
-          .field("side", each.taker == venues::side::buy ? "buy" : "sell")
-          .field("price", each.price.to_string());
-      out.field("amount", each.amount.to_string())
-          .field("number", each.number)
-          .field("at_ms", each.at_ms)
-          .close_object();
-    }
-    out.close_array();
-  }
+  std::string members;
+  tick_text text{members};
+  write_members(text, of, update);
+  out.raw(members);
 }
 
 std::string market_notification(const topic& of, const market_news& news, bool with_frame) {
@@ -97,9 +132,10 @@ std::string market_notification(const topic& of, const market_news& news, bool w
   return std::move(out.field("text", of.why_stale()).close_object().close_object()).take();
 }
 
-market_update read_update(const json& fields) {
-  market_update update;
+market_update read_update(const json& fields, base::time_point received) {
+  market_update update{.received = received};
   update.at_ms = whole_in<std::int64_t>(fields["at_ms"]);
+  update.missed = whole_in<std::uint64_t>(fields["missed"]);
   update.frame = fields["frame"].text;
   for (const auto& [name, field] : ticker_fields)
     update.ticker.*field = decimal_in(fields[name]);

@@ -19,6 +19,6 @@ void write_update(json_writer& out, const topic& of, const market_update& update
 [[nodiscard]] std::string market_notification(const topic& of, const market_news& news, bool with_frame);
 
 /// What `write_update` has written.
-[[nodiscard]] market_update read_update(const json& fields);
+[[nodiscard]] market_update read_update(const json& fields, base::time_point received);
 
 } // namespace cafnode::gateway

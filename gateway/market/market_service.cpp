@@ -123,9 +123,13 @@ void market_service::read_private(const trading_pool& pool, exchange_read wanted
 
 void market_service::take_news(const topic* changed) {
   on_news_();
-  if (changed != nullptr && changed->name().kind == topic_kind::ticker && changed->is_live() &&
-      !changed->latest()->ticker.mark.is_zero())
-    marks_.set({changed->exchange(), changed->name().name}, changed->latest()->ticker.mark, loop_.now());
+  if (changed != nullptr && changed->name().kind == topic_kind::ticker)
+    take_mark(*changed);
+}
+
+void market_service::take_mark(const topic& ticker) {
+  if (ticker.is_live() && !ticker.latest()->ticker.mark.is_zero())
+    marks_.set({ticker.exchange(), ticker.name().name}, ticker.latest()->ticker.mark, ticker.latest()->received);
 }
 
 void market_service::tick_soon() {
@@ -137,8 +141,8 @@ void market_service::tick() {
   is_tick_posted_ = false;
   const auto now = loop_.now();
   for (const auto& [exchange, instrument] : marks_.wanted(now))
-    if (const auto market = market_of(exchange))
-      static_cast<void>(market.value()->topics().want({topic_kind::ticker, instrument}, now, true));
+    if (const auto market = market_of(exchange)) // its ticker may have come for a reader, before the mark was wanted
+      take_mark(*market.value()->topics().want({topic_kind::ticker, instrument}, now, true));
   for (const auto& [exchange, market] : markets_)
     market->tick();
   for (const auto& [account, session] : accounts_) {

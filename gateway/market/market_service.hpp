@@ -54,6 +54,7 @@ private:
   [[nodiscard]] base::result<exchange_market*, market_fault> market_of(std::string_view exchange);
   [[nodiscard]] account_session* session_of(const trading_pool& pool);
   void take_news(const topic* changed);
+  void take_mark(const topic& ticker);
   void tick_soon();
 
   const event_loop& loop_;

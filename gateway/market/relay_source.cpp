@@ -68,7 +68,11 @@ void relay_source::tick() {
 
 void relay_source::subscribe() {
   std::set<topic_name> wanted;
-  topics_.for_each([&wanted](const topic& each) { wanted.insert(each.name()); });
+  topics_.for_each([&](topic& each) {
+    wanted.insert(each.name());
+    if (!subscribed_.contains(each.name()))
+      each.resume_trades(loop_.unix_ms());
+  });
   const auto ask_for = [this](std::string_view method, const topic_name& name) {
     call(method,
          [&name](json_writer& out) { out.field("channel", to_string(name.kind)).field("instrument", name.name); });
@@ -123,12 +127,16 @@ const topic* relay_source::take_notification(const json& message) {
   const bool is_stale = message["method"].text == "stale";
   const auto kind = kind_named(is_stale ? fields["channel"].text : message["method"].text);
   auto* found = kind ? topics_.find({*kind, fields["instrument"].text}) : nullptr;
-  if (found != nullptr && !is_stale)
-    found->publish(read_update(fields));
-  else if (found != nullptr && fields["reason"].text == "unknown_instrument")
+  if (found == nullptr)
+    return nullptr;
+  if (is_stale && fields["reason"].text == "unknown_instrument") {
     found->set_unknown(loop_.now());
-  else if (found != nullptr)
+  } else if (is_stale) {
     found->set_stale(fmt::format("at {}: {}", peer_.node, fields["text"].text), loop_.now());
+  } else if (!found->publish(read_update(fields, heard_at_))) { // subscribing again brings a snapshot
+    subscribed_.erase(found->name());
+    version_.reset();
+  }
   return found;
 }
 

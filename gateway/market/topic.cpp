@@ -1,14 +1,22 @@
 #include "gateway/market/topic.hpp"
 
+#include "runtime/base/json_text.hpp"
+
 #include <algorithm>
 #include <utility>
 
 namespace cafnode::gateway {
 
-void topic::publish(market_update update) {
+topic::topic(std::string exchange, topic_name name)
+    : exchange_{std::move(exchange)},
+      name_{std::move(name)},
+      json_members_{R"("exchange":)" + base::json_string(exchange_) + R"(,"instrument":)" +
+                    base::json_string(name_.name)} {}
+
+bool topic::publish(market_update update) {
   if (name_.kind == topic_kind::book) {
     if (!update.is_snapshot && !is_live())
-      return;
+      return latest_ != nullptr;
     update.levels =
         std::exchange(update.is_snapshot, false) ? book_.replace(update.levels) : book_.apply(update.levels);
   }
@@ -16,6 +24,12 @@ void topic::publish(market_update update) {
   is_unknown_ = false;
   is_cleared_ = false;
   hand_out(std::move(update));
+  return true;
+}
+
+void topic::resume_trades(std::int64_t at_ms) {
+  if (name_.kind == topic_kind::trades && stale_since_ && !is_unknown_)
+    publish({.at_ms = at_ms});
 }
 
 void topic::hand_out(market_update update) {
@@ -64,14 +78,21 @@ topic_reader::~topic_reader() {
   std::erase(topic_->readers_, this);
 }
 
+void topic_reader::enqueue(shared_update update) {
+  if (queue_.size() >= (topic_->name().kind == topic_kind::ticker ? 1 : messages_max)) {
+    if (const auto& oldest = queue_.front())
+      missed_ += oldest->missed + oldest->trades.size();
+    else
+      owes_stale_ = true;
+    queue_.pop_front();
+  }
+  queue_.push_back(std::move(update));
+}
+
 void topic_reader::take(const shared_update& update) {
-  const auto kind = topic_->name().kind;
-  if (kind != topic_kind::book) {
-    if (queue_.size() >= (kind == topic_kind::ticker ? 1 : messages_max)) {
-      missed_ += queue_.front()->trades.size();
-      queue_.pop_front();
-    }
-    queue_.push_back(update);
+  ring_();
+  if (topic_->name().kind != topic_kind::book) {
+    enqueue(update);
   } else if (needs_snapshot_ || rules_.depth != 0) {
     is_merging_ = !needs_snapshot_;
   } else if (is_merging_ || queue_.size() >= changes_max || rules_.interval != base::duration{}) {
@@ -87,9 +108,10 @@ void topic_reader::take(const shared_update& update) {
 void topic_reader::take_stale() {
   if (!rules_.hears_stale)
     return;
-  owes_stale_ = true;
+  ring_();
   if (topic_->name().kind == topic_kind::trades)
-    return;
+    return enqueue(nullptr);
+  owes_stale_ = true;
   queue_.clear();
   merged_ = {};
   last_top_.reset();
@@ -121,9 +143,12 @@ std::optional<market_news> topic_reader::next(base::time_point now) {
   } else {
     update = std::move(queue_.front());
     queue_.pop_front();
+    if (!update)
+      return market_news{};
   }
   if (!update)
     return std::nullopt;
+  missed_ += update->missed;
   last_id_ = update->change_id;
   not_before_ = now + rules_.interval;
   return market_news{std::move(update), std::exchange(missed_, 0)};

@@ -5,6 +5,7 @@
 #include "runtime/base/time.hpp"
 
 #include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -52,8 +53,10 @@ struct market_update {
   std::uint64_t change_id = 0;
   std::uint64_t previous_id = 0; // of the message that its reader got before
   std::vector<market_trade> trades{};
+  std::uint64_t missed = 0; // trades before these that a relaying node has left out
   std::int64_t at_ms = 0;
-  std::string frame{}; // as the exchange sent it; empty for books
+  base::time_point received{}; // of a ticker
+  std::string frame{};         // as the exchange sent it; empty for books
 
   /// The text that `render` gives, made once for all readers of one `style`.
   template<class Render>
@@ -74,10 +77,13 @@ class topic_reader;
 /// One channel of one exchange: what the node knows of it, and who reads it. Pure.
 class topic {
 public:
-  topic(std::string exchange, topic_name name) : exchange_{std::move(exchange)}, name_{std::move(name)} {}
+  topic(std::string exchange, topic_name name);
 
-  /// For a book, a snapshot after the first becomes the change that leads to it.
-  void publish(market_update update);
+  /// For a book, a snapshot after the first becomes the change that leads to it. False: it is a change of a book
+  /// that has never had a snapshot, which its source has to bring.
+  bool publish(market_update update);
+  /// Its source subscribes again. Trades have no snapshot, so an empty list of them says that they are no longer stale.
+  void resume_trades(std::int64_t at_ms);
   /// Its source is gone, or has left a gap. The next update ends that; for a book, the next snapshot.
   void set_stale(std::string_view why, base::time_point now);
   /// The exchange does not have this channel.
@@ -88,6 +94,9 @@ public:
   [[nodiscard]] const std::string& exchange() const noexcept { return exchange_; }
 
   [[nodiscard]] const topic_name& name() const noexcept { return name_; }
+
+  /// The exchange and the name as two members of a JSON object.
+  [[nodiscard]] const std::string& json_members() const noexcept { return json_members_; }
 
   [[nodiscard]] bool is_live() const noexcept { return latest_ && !stale_since_; }
 
@@ -114,6 +123,7 @@ private:
 
   std::string exchange_;
   topic_name name_;
+  std::string json_members_;
   order_book book_;
   shared_update latest_;
   std::optional<base::time_point> stale_since_;
@@ -152,6 +162,9 @@ public:
     return owes_stale_ || (needs_snapshot_ ? topic_->is_live() : is_merging_ || !queue_.empty());
   }
 
+  /// `ring` is called whenever it may have got news. It must not change the topic's readers.
+  void on_news(std::function<void()> ring) { ring_ = std::move(ring); }
+
   [[nodiscard]] std::optional<market_news> next(base::time_point now);
 
   [[nodiscard]] const topic& of() const noexcept { return *topic_; }
@@ -164,12 +177,14 @@ private:
 
   void take(const shared_update& update);
   void take_stale();
+  void enqueue(shared_update update);
   [[nodiscard]] shared_update next_of_book();
 
   std::shared_ptr<topic> topic_;
   reading_rules rules_;
-  std::deque<shared_update> queue_;
-  merged_changes merged_; // they follow the queue
+  std::function<void()> ring_ = [] {};
+  std::deque<shared_update> queue_; // among trades, a null is where they became stale
+  merged_changes merged_;           // they follow the queue
   bool is_merging_ = false;
   bool needs_snapshot_ = false;
   bool owes_stale_ = false;

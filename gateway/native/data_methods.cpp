@@ -39,12 +39,13 @@ std::string subscription_name(std::string_view exchange, const topic_name& name)
 bool read_topic_into(client_socket& socket, const std::shared_ptr<topic>& source, reading_rules rules,
                      bool with_frames) {
   const auto reader = std::make_shared<topic_reader>(source, rules);
-  return socket.subscribe(subscription_name(source->exchange(), source->name()),
-                          [reader, &loop = socket.context().loop, with_frames]() -> std::optional<std::string> {
-                            const auto news = reader->has_news() ? reader->next(loop.now()) : std::nullopt;
-                            return news ? std::optional{market_notification(reader->of(), *news, with_frames)}
-                                        : std::nullopt;
-                          });
+  return socket.subscribe(
+      subscription_name(source->exchange(), source->name()),
+      [reader, &loop = socket.context().loop, with_frames]() -> std::optional<std::string> {
+        const auto news = reader->has_news() ? reader->next(loop.now()) : std::nullopt;
+        return news ? std::optional{market_notification(reader->of(), *news, with_frames)} : std::nullopt;
+      },
+      reader);
 }
 
 void subscribe(native_call& call) {
