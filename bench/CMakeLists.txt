@@ -7,6 +7,7 @@ cafnode_program(caf-bench PRECOMPILED caf
           cluster_bed.cpp cluster_talk.cpp detection_bench.cpp failover_bench.cpp voter_trio.cpp write_load.cpp
           bulk_bench.cpp pool_bed.cpp pools_bench.cpp contest.cpp guarded_run.cpp run_sizes.cpp
           dashboard_bench.cpp stream_viewers.cpp
+          bare_relay.cpp gateway_bench.cpp gateway_fixture.cpp strategy_wire.cpp
   DEPS cafnode::chaos_life cafnode::cluster cafnode::node cafnode::control cafnode::conf cafnode::host cafnode::session
        cafnode::chaos_group cafnode::chaos_processes
        cafnode::venues cafnode::net cafnode::orders cafnode::store Boost::json simdjson::simdjson fmt::fmt)

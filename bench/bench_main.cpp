@@ -150,6 +150,20 @@ void add_dashboard(CLI::App& app, dashboard_options* options, std::function<repo
   dashboard->callback([options, &bench] { bench = [options] { return run_dashboard(*options); }; });
 }
 
+void add_gateway(CLI::App& app, gateway_options* options, std::function<report()>& bench) {
+  auto* gateway = app.add_subcommand("gateway", "Market data and orders through the gateway, beside a bare relay");
+  gateway->add_option("--case", options->cases, "All unless said")
+      ->delimiter(',')
+      ->check(CLI::IsMember(gateway_options{}.cases));
+  gateway->add_option("--rounds", options->rounds, "Of each latency")
+      ->check(CLI::Range(1, 1'000'000))
+      ->capture_default_str();
+  gateway->add_option("--blocks", options->blocks, "Of 200 changes in fan_out; a fifth as many in never_reads")
+      ->check(CLI::Range(1, 10'000))
+      ->capture_default_str();
+  gateway->callback([options, &bench] { bench = [options] { return run_gateway(*options); }; });
+}
+
 void add_heartbeat(CLI::App& app, run_sizes& sizes, std::function<report()>& bench) {
   auto* heartbeat = app.add_subcommand("heartbeat", "test_request in to public/test out, beside bare Beast");
   heartbeat->add_option("--rounds", sizes.heartbeat_rounds, "Questions to each, in a drawn order")
@@ -219,6 +233,7 @@ int run(int argc, char** argv) {
   add_failover(app, &sizes.failover, bench);
   add_pools(app, &sizes.pools, bench);
   add_dashboard(app, &sizes.dashboard, bench);
+  add_gateway(app, &sizes.gateway, bench);
 
   try {
     app.parse(argc, argv);

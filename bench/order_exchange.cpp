@@ -43,6 +43,17 @@ std::string reply_to(std::string_view request) {
                      result_for(request), now_us(), now_us());
 }
 
+std::string ended_order(std::string_view order, std::uint64_t order_id) {
+  const auto now = now_us();
+  return fmt::format(
+      R"({{"jsonrpc":"2.0","id":{},"result":{{"order":{{"label":"{}","price":{},"amount":10.0,"direction":"buy",)"
+      R"("time_in_force":"immediate_or_cancel","instrument_name":"BTC-PERPETUAL","order_id":"{}",)"
+      R"("creation_timestamp":{},"filled_amount":0.0,"last_update_timestamp":{},"post_only":false,"reduce_only":false,)"
+      R"("average_price":0.0,"order_state":"cancelled","order_type":"limit"}},"trades":[]}},"usIn":{},"usOut":{}}})",
+      value_of("\"id\":", order), value_of("\"label\":\"", order), value_of("\"price\":", order), order_id, now / 1000,
+      now / 1000, now, now);
+}
+
 order_exchange::order_exchange() : listener_{listen_on_loopback(port_)} {}
 
 order_exchange::~order_exchange() {
@@ -72,14 +83,7 @@ std::string_view order_exchange::next_order() {
 }
 
 void order_exchange::answer_order(std::string_view order) {
-  const auto now = now_us();
-  ours_->write(fmt::format(
-      R"({{"jsonrpc":"2.0","id":{},"result":{{"order":{{"label":"{}","price":{},"amount":10.0,"direction":"buy",)"
-      R"("time_in_force":"immediate_or_cancel","instrument_name":"BTC-PERPETUAL","order_id":"{}",)"
-      R"("creation_timestamp":{},"filled_amount":0.0,"last_update_timestamp":{},"post_only":false,"reduce_only":false,)"
-      R"("average_price":0.0,"order_state":"cancelled","order_type":"limit"}},"trades":[]}},"usIn":{},"usOut":{}}})",
-      value_of("\"id\":", order), value_of("\"label\":\"", order), value_of("\"price\":", order), ++last_order_,
-      now / 1000, now / 1000, now, now));
+  ours_->write(ended_order(order, ++last_order_));
 }
 
 } // namespace cafnode::bench

@@ -17,6 +17,9 @@ namespace cafnode::bench {
 /// A plausible reply, under the request's id, to anything but an order.
 [[nodiscard]] std::string reply_to(std::string_view request);
 
+/// The reply to an order that has not traded and is over.
+[[nodiscard]] std::string ended_order(std::string_view order, std::uint64_t order_id);
+
 /// Just enough of Deribit to take orders from one connection of ours, and the same bytes from bare clients. It works
 /// in the thread that calls it. Each order is over as soon as it is answered, so that none pile up.
 class order_exchange {

@@ -35,7 +35,7 @@ figures aims_for(const bench_case& measured, const std::string& peer) {
   figures out;
   for (const auto& each : measured.aims)
     if (each.peer == peer)
-      out.emplace_back(each.name, each.at_most);
+      out.emplace_back(each.name, each.bound);
   return out;
 }
 
@@ -48,12 +48,15 @@ std::string aims_json(const bench_case& measured) {
 }
 
 /// A row of figures; those that have an aim show it and, when they miss it, by how much.
-std::string row(const std::string& who, const figures& all, const figures& aims) {
+std::string row(const std::string& who, const figures& all, const std::vector<aim>& aims = {},
+                const std::string& peer = {}) {
   std::string out = fmt::format("  {:<20}", who);
   for (const auto& [key, value] : all) {
     out += fmt::format("  {} {:.2f}", key, value);
-    if (const auto most = find_figure(aims, key))
-      out += fmt::format(" (aim {:.3g}{})", *most, value > *most ? ", missed" : "");
+    for (const auto& each : aims)
+      if (each.peer == peer && each.name == key)
+        out += fmt::format(" (aim {}{:.3g}{})", each.is_least ? "at least " : "", each.bound,
+                           (each.is_least ? value < each.bound : value > each.bound) ? ", missed" : "");
   }
   return out + "\n";
 }
@@ -135,11 +138,11 @@ std::string to_json(const report& measured) {
 std::string to_table(const report& measured) {
   std::string out;
   for (const auto& one : measured.cases) {
-    out += fmt::format("{} {}\n{}", measured.bench, one.name, row("ours", one.ours, aims_for(one, {})));
+    out += fmt::format("{} {}\n{}", measured.bench, one.name, row("ours", one.ours, one.aims));
     for (const auto& [name, peer] : one.peers) {
-      out += row(name, peer, {});
+      out += row(name, peer);
       if (const auto ratios = ratios_to(one, peer); !ratios.empty())
-        out += row("ours / " + name, ratios, aims_for(one, name));
+        out += row("ours / " + name, ratios, one.aims, name);
     }
     if (one.control)
       out += fmt::format("  {:<20}  {}\n", "control", judge_control(one, *one.control, {}).verdict);

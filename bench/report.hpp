@@ -11,11 +11,12 @@ namespace cafnode::bench {
 /// Named figures in the order in which they are shown: {"p50_us", 16.1}.
 using figures = std::vector<std::pair<std::string, double>>;
 
-/// What is aimed at: at most so much of our own figure `name` or, with a `peer`, of the ratio `name` to it.
+/// What is aimed at: so much of our own figure `name` or, with a `peer`, of the ratio `name` to it.
 struct aim {
   std::string peer; // empty: our own figure
   std::string name;
-  double at_most = 0;
+  double bound = 0;
+  bool is_least = false; // at least so much; else at most
 };
 
 /// How far from 1.0 a control may be: where contestants alternate round by round, and where each has whole runs.

@@ -24,6 +24,8 @@ run_sizes short_sizes() {
   sizes.pools.cases = {"node_killed", "placement"};
   sizes.pools.rounds = 2;
   sizes.dashboard = {40, 18'000};
+  sizes.gateway.rounds = 4000;
+  sizes.gateway.blocks = 25;
   return sizes;
 }
 

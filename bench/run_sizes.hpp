@@ -6,6 +6,7 @@
 #include "bench/dashboard_bench.hpp"
 #include "bench/decode_bench.hpp"
 #include "bench/failover_bench.hpp"
+#include "bench/gateway_bench.hpp"
 #include "bench/orders_bench.hpp"
 #include "bench/pools_bench.hpp"
 #include "bench/sim_bench.hpp"
@@ -27,6 +28,7 @@ struct run_sizes {
   failover_options failover;
   pools_options pools;
   dashboard_options dashboard;
+  gateway_options gateway;
 };
 
 /// The defaults, with which each benchmark ends within a minute on two free cores.
