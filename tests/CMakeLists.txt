@@ -17,7 +17,7 @@ foreach(folder IN ITEMS
     runtime/base runtime/terminal runtime/observe runtime/store conf actors/venues actors/orders runtime/process
     runtime/virtual supervisors runtime/faults runtime/identity runtime/cluster runtime/net runtime/host actors/session
     runtime/consensus actors/risk actors/pool control control/config control/service apps sim chaos bench e2e package
-    compat)
+    compat gateway)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
     add_subdirectory(${folder})
   endif()
