@@ -66,9 +66,13 @@ async def a_book_has_one_snapshot(nodes):
         await eventually("the node subscribes again", lambda: subscriptions() > before)
     direct = await Socket.at_exchange(nodes)
     await direct.subscribe(channel := f"book.{BTC}.100ms")
-    at_ms = (await direct.notice(channel, lambda each: each["type"] == "change"))["timestamp"]
-    await bot.notice(BOOK, lambda each: each["timestamp"] >= at_ms)
-    expect(books_of(bot.notices[BOOK])[at_ms] == books_of(direct.notices[channel])[at_ms], "it is the exchange's book")
+    for turn in range(50):  # each snapshot has a time of its own, and changes may be merged
+        await direct.receive()
+        await bot.notice(BOOK, lambda each: each["timestamp"] >= direct.notices[channel][turn]["timestamp"])
+        ours, theirs = books_of(bot.notices[BOOK]), books_of(direct.notices[channel])
+        if shared := ours.keys() & theirs.keys():
+            break
+    expect(shared and all(ours[each] == theirs[each] for each in shared), "it is the exchange's book")
     nodes.tell_exchange("/faults", type="refuse_upgrade")
     began = time.monotonic()
     nodes.tell_exchange("/kill", target="all")
