@@ -179,7 +179,10 @@ void relay_subscribe(native_call& call) {
   if (source && read_topic_into(*call.socket, source.value(), {}, true))
     return;
   topic refused{exchange, name};
-  refused.set_unknown({});
+  if (!source && source.fault().reason == refusal_reason::unknown_instrument)
+    refused.set_unknown({});
+  else
+    refused.set_stale(source ? "it relays too many channels" : source.fault().text, {});
   call.socket->send(market_notification(refused, {}, true));
 }
 
