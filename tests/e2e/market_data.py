@@ -10,22 +10,28 @@ import contextlib
 import http.client
 import itertools
 import json
+import operator
 import pathlib
 import socket
+import ssl
+import subprocess
 import sys
+import tempfile
 import time
 from decimal import Decimal
 
 import websockets
+import websockets.frames
 
-from gateway_rig import BTC, Nodes, Socket, eventually, signed, trading_nodes
-from master import ends_with, says
+from gateway_rig import BTC, DOCUMENT, Nodes, Socket, eventually, signed, trading_nodes
+from master import ends_with, says, settled
 from real_cluster import FRANKFURT, SINGAPORE, TOKYO
 from real_processes import PATIENCE_SECONDS, exchange, expect, failed, node
 
 LINGER_SECONDS = 30
 NOT_FOUND = 5  # how cafctl ends
 BOOK = f"book.{BTC}.100ms"
+has_trades = operator.itemgetter("trades")
 
 
 class Book:
@@ -85,6 +91,18 @@ async def reader_of(nodes, secret, *channels, at=TOKYO, **rules):
     return reader
 
 
+async def narrow_reader(nodes, secret, tls=None):
+    """One whose kernel takes little for it."""
+    narrow = socket.socket()
+    narrow.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 32_768)
+    narrow.connect(("127.0.0.1", nodes.ports[TOKYO]))
+    url = nodes.url().replace("ws:", "wss:" if tls else "ws:")
+    secure = {"ssl": tls, "server_hostname": "127.0.0.1"} if tls else {}
+    reader = Socket(await websockets.connect(url, sock=narrow, max_size=None, max_queue=None, **secure))
+    await reader.call("login", **signed("reader", secret))
+    return reader
+
+
 async def follow(reader, book):
     message = await reader.notice("book")
     book.apply(message, message["change"], message["snapshot"])
@@ -113,10 +131,6 @@ async def until_stale(reader, *channels):
         else:
             expect(method not in texts, f"{method} is fresh again before the others are stale")
     return " ".join(texts.values())
-
-
-def has_trades(message):
-    return message["trades"]
 
 
 def audited(nodes, kind, channel=""):
@@ -217,11 +231,7 @@ async def a_slow_reader_gets_merged_changes_and_a_count(binaries):
     with trading_nodes(binaries, is_alone=True, gateway="raw_market_data: true") as nodes:
         nodes.tell_exchange("/settings", credits=False)
         trader, secret = await Trader.open(nodes, f"book.{BTC}.raw"), nodes.key("reader", "--read-only")
-        narrow = socket.socket()
-        narrow.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 32_768)
-        narrow.connect(("127.0.0.1", nodes.ports[TOKYO]))
-        slow = Socket(await websockets.connect(nodes.url(), sock=narrow, max_queue=None, close_timeout=0.1))
-        await slow.call("login", **signed("reader", secret))
+        slow = await narrow_reader(nodes, secret)
         for channel in ("book", "trades"):
             await slow.call("market.subscribe", channel=channel, instrument=BTC)
         quick = await reader_of(nodes, secret, "trades")
@@ -249,6 +259,47 @@ async def a_slow_reader_gets_merged_changes_and_a_count(binaries):
         expect(book.sides == await trader.book_at(book.change), "its book is true")
         changes = sum(first["change"] < each <= book.change for each in trader.books)
         expect(changes - messages > 300, f"{changes} changes came merged into {messages}")
+
+
+async def fill_socket(nodes, reader, instrument):
+    """Asks for 80 documents, and reads none. The node has queued them all by the time that it subscribes."""
+    batch = json.dumps([{"jsonrpc": "2.0", "id": each, "method": "rpc.discover"} for each in range(8)])
+    reader.wire.transport.pause_reading()
+    for _ in range(10):
+        await reader.wire.send(batch)
+    await reader.wire.send(json.dumps({"jsonrpc": "2.0", "method": "market.subscribe",
+                                       "params": {"channel": "trades", "instrument": instrument}}))
+    await eventually("the node subscribes", lambda: audited(nodes, "subscribed", f"trades.{instrument}.100ms"))
+
+
+async def control_frames_pass_a_backlog(nodes, tls=None):
+    reader = await narrow_reader(nodes, nodes.key("reader", "--read-only"), tls)
+    await fill_socket(nodes, reader, BTC)
+    pong = await reader.wire.ping()
+    reader.wire.transport.resume_reading()
+    documents = []
+    while len(documents) < 80:
+        documents += [each["result"] for each in await reader.receive() or []]
+    expect(documents == [DOCUMENT] * 80, "messages that were written in parts are whole")
+    await asyncio.wait([pong], timeout=PATIENCE_SECONDS)
+    expect(pong.done() and not pong.exception(), "the ping among them is answered")
+    await fill_socket(nodes, reader, "ETH-PERPETUAL")
+    await reader.wire.write_close_frame(websockets.frames.Close(1000, ""))
+    reader.wire.transport.resume_reading()
+    expect((await reader.closed())[0] == 1000, "and so is a close frame")
+
+
+async def a_full_socket_keeps_messages_whole(binaries):
+    with trading_nodes(binaries, is_alone=True) as nodes:
+        await control_frames_pass_a_backlog(nodes)
+    with tempfile.TemporaryDirectory() as folder:
+        certificate, key = f"{folder}/gateway.crt", f"{folder}/gateway.key"
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=localhost", "-addext",
+                        "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", certificate], check=True,
+                       capture_output=True)
+        section = f"tls: {{certificate: {certificate}, key: {key}}}"
+        with trading_nodes(binaries, is_alone=True, gateway=section) as nodes:
+            await control_frames_pass_a_backlog(nodes, ssl.create_default_context(cafile=certificate))
 
 
 async def operators_see_markets_and_unknown_names_are_told(binaries):
@@ -294,8 +345,8 @@ async def a_node_that_is_cut_off_gets_data_relayed(binaries):
         nodes.start(TOKYO, exchange_port=dead_end.getsockname()[1])
         for name in (SINGAPORE, FRANKFURT):
             nodes.start(name)
-        secret = json.loads(await eventually("a key is made", lambda: key_at(nodes)))["secret"]
-        trader = await Trader.open(nodes)
+        settled(nodes)
+        trader, secret = await Trader.open(nodes), nodes.key("reader", "--read-only")
         reader = await reader_of(nodes, secret, "book")
         expect("does not reach" in await until_stale(reader, "book"), "it says what is wrong")
         for channel in ("ticker", "trades"):
@@ -308,6 +359,7 @@ async def a_node_that_is_cut_off_gets_data_relayed(binaries):
             await has_the_true_book(reader, trader)
             await reader.notice("ticker")
             await reader.notice("trades", has_trades)
+            reader.notices.clear()
             return nodes.ctl(f"market ticker {BTC}")["relayed_by"]
         first = await served_by()
         says(nodes, TOKYO, "gateway", f"relayed by {first}")
@@ -320,15 +372,11 @@ async def a_node_that_is_cut_off_gets_data_relayed(binaries):
             expect(await served_by() is None, "and needs no relay")
 
 
-def key_at(nodes):
-    code, said = nodes.ask(TOKYO, "key", "create", "reader", "--read-only", "-o", "json")
-    return code == 0 and said
-
-
 def main():
     parts = [readers_share_one_subscription_that_lingers, a_node_that_is_cut_off_gets_data_relayed,
              stale_data_is_marked_and_then_fresh, a_book_is_true_after_a_gap, depth_and_interval_thin_a_book,
-             a_slow_reader_gets_merged_changes_and_a_count, operators_see_markets_and_unknown_names_are_told]
+             a_slow_reader_gets_merged_changes_and_a_count, a_full_socket_keeps_messages_whole,
+             operators_see_markets_and_unknown_names_are_told]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--bin", required=True, type=pathlib.Path, help="the folder of the programs")
     parser.add_argument("--only", choices=[part.__name__ for part in parts], help="one part")
