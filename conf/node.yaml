@@ -17,6 +17,15 @@ control:                   # health, metrics and the control API
   # tls: {certificate: /etc/caf-node/tls/node.pem, key: /etc/caf-node/tls/node.key}   # beyond loopback
   # tokens: {read: /etc/caf-node/read.token, operate: ..., trade: ...}                # files of mode 0600
 
+gateway:                   # strategies and market data: docs/strategies.md
+  enabled: true
+  address: 127.0.0.1
+  port: 0                  # 0: 7610 if it is free, else any
+  # tls: {certificate: /etc/caf-node/tls/node.pem, key: /etc/caf-node/tls/node.key}   # beyond loopback
+  # advertise: tokyo-1.example.com:7610   # where strategies and other nodes reach it
+  sockets_max: 128
+  raw_market_data: false
+
 cluster:                   # other nodes, once this one has a certificate: docs/cluster.md
   # identity: /etc/caf-node/identity/node.pem   # as `cafctl tls cert create` makes it
   # seeds: [10.0.0.8:7700, 10.0.0.9:7700]       # some of the others; they name the rest

@@ -55,13 +55,15 @@ class DemoCluster:
 
     def config_text(self, number: int, exchange_port: int) -> str:
         pool = regions.POOL if self.has_pool else ""
-        gateway = f"gateway: {{port: {self.gateway_ports[number]}}}\n"
+        gateway_port = self.gateway_ports[number]
         token = "'" + str(self.token).replace("'", "''") + "'"
         tokens = f"tokens: {{operate: {token}, trade: {token}}}"
         if number > 0:
-            return f"{regions.CONFIG.format(port=exchange_port)}{pool}{gateway}control:\n  {tokens}\n"
+            return (f"{regions.CONFIG.format(port=exchange_port)}{pool}gateway: {{port: {gateway_port}}}\n"
+                    f"control:\n  {tokens}\n")
         text = (ROOT / "conf/node.yaml").read_text(encoding="utf-8").replace("port: 9443", f"port: {exchange_port}")
-        return text.replace("  # tokens:", f"  {tokens}\n  # tokens:") + pool + gateway
+        text = text.replace("  port: 0 ", f"  port: {gateway_port} ")
+        return text.replace("  # tokens:", f"  {tokens}\n  # tokens:") + pool
 
     def cluster_flags(self, number: int) -> list[str]:
         addresses: Sequence[str] = [f"127.0.0.{each + 2}" for each in range(len(self.names))]

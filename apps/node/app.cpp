@@ -18,7 +18,6 @@
 
 #include <atomic>
 #include <cstdio>
-#include <cstdlib>
 
 namespace cafnode::node {
 

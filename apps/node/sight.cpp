@@ -63,6 +63,10 @@ node_sight::node_sight(const conf::node_config& config, const base::clock_source
   add_metrics(metrics, board, stage, tree, clock, config);
   metrics.add_reading(observe::metric::events_lost, {},
                       [events = views.events] { return static_cast<double>(events->lost_by_subscribers()); });
+  metrics.add_reading(observe::metric::halts, {},
+                      [from = risk] { return static_cast<double>(from->rules()->halts().size()); });
+  metrics.add_reading(observe::metric::strategy_leases, {},
+                      [from = risk] { return static_cast<double>(from->rules()->leases().size()); });
 }
 
 void node_sight::look_at(std::shared_ptr<faults::fault_desk> desk) {

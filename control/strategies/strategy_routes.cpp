@@ -83,8 +83,12 @@ void change_rules(const api_call& call, risk::command::any what, json_writer fie
       [reply = call.reply, fields, shown_views](const base::result<done, action_failure>& outcome) mutable {
         if (!outcome && outcome.fault().fault == action_fault::refused)
           return reply->send(to_response({409, "conflict", outcome.fault().text, {}}));
-        if (!outcome)
-          return reply->send(to_response(to_fault(outcome.fault())));
+        if (!outcome) {
+          auto fault = to_fault(outcome.fault());
+          if (outcome.fault().fault == action_fault::unavailable)
+            fault.hint = "`cafctl node ls` shows the nodes and the master";
+          return reply->send(to_response(fault));
+        }
         write_halts(fields, shown_views);
         reply->send({200, "application/json", std::move(fields.close_object()).take()});
       });

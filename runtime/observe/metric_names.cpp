@@ -70,6 +70,8 @@ std::vector<const metric_spec*> all() {
                     &ready,
                     &chaos_allowed,
                     &chaos_active_faults,
+                    &halts,
+                    &strategy_leases,
                     &process_cpu,
                     &process_resident,
                     &process_threads,

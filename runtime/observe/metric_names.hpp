@@ -238,6 +238,13 @@ inline const metric_spec chaos_allowed{
     metric_kind::gauge, "caf_node_chaos_allowed", "1 when faults may be asked for (--allow-chaos).", {}, {}};
 inline const metric_spec chaos_active_faults{
     metric_kind::gauge, "caf_node_chaos_active_faults", "Faults that are under way.", {}, {}};
+inline const metric_spec halts{
+    metric_kind::gauge, "caf_node_halts", "Halts that are in force, reduce-only ones too.", {}, {}};
+inline const metric_spec strategy_leases{metric_kind::gauge,
+                                         "caf_node_strategy_leases",
+                                         "Sessions of strategies that hold a lease, in the whole cluster.",
+                                         {},
+                                         {}};
 inline const metric_spec process_cpu{
     metric_kind::counter, "process_cpu_seconds_total", "Processor time, user and system.", {}, {}};
 inline const metric_spec process_resident{

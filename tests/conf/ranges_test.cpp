@@ -29,6 +29,8 @@ std::optional<std::string> written(const key& of, std::int64_t number) {
 std::optional<std::string> text_of(const key& of, std::int64_t bytes) {
   if (bytes < 1 || (of.form != value_form::text && of.form != value_form::name))
     return std::nullopt;
+  if (of.path == "gateway.advertise")
+    return std::string(static_cast<std::size_t>(bytes - 2), 'a') + ":1";
   return (of.form == value_form::name ? "a" : "/") + std::string(static_cast<std::size_t>(bytes - 1), 'a');
 }
 

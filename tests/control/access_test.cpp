@@ -78,7 +78,7 @@ SCENARIO(
     CAPTURE(route.path);
     if (route.path.starts_with("/api/v1/ui/")) // logins, which grant no more than their maker has
       continue;
-    const bool looks = route.method == "GET";
+    const bool looks = route.method == "GET" && route.path != "/api/v1/gateway/relay"; // which gives a token
     CHECK(looks == (route.needed == scope::none || route.needed == scope::read));
     CHECK(control::is_health(route.path) == (route.needed == scope::none));
     if (route.path.starts_with("/api/v1/orders") && !looks)

@@ -125,6 +125,8 @@ async def a_halt_outlives_a_restart(binaries):
         bot = await Socket.open(nodes.url(), "bot", secret, lease_ms=30_000)
         expect("testing" in (await bot.refused("halted", "order.place", **BUY))["message"], "it says why")
         says(nodes, TOKYO, "status", "testing")
+        metrics = nodes.call(TOKYO, "GET", "/metrics")[1].splitlines()
+        expect({"caf_node_halts 1", "caf_node_strategy_leases 1"} <= {*metrics}, "and so do the metrics")
         nodes.ctl("halt --key bot --reduce-only")
         await bot.refused("halted", "order.place", **BUY)
         await bot.place("less", None, 10, "sell", type="market", reduce_only=True)
