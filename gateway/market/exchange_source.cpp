@@ -128,7 +128,7 @@ void exchange_source::hang_up() {
 
 void exchange_source::watch_silence() {
   const auto now = loop_.now();
-  if (const auto heard = link_->bytes_received() + frames_; std::exchange(heard_, heard) != heard) {
+  if (const auto heard = link_->bytes_received(); std::exchange(heard_, heard) != heard) {
     heard_at_ = now;
     has_probed_ = false;
   } else if (!has_probed_ && now - heard_at_ >= spec_.probe_after) {
@@ -150,7 +150,6 @@ void exchange_source::on_link_open() {
 void exchange_source::on_link_frame() {
   if (is_broken_)
     return;
-  ++frames_;
   machine_->receive(link_->frame(), loop_.clock->now(), *this);
   if (trades_)
     publish({topic_kind::trades, trades_instrument_}, *std::exchange(trades_, std::nullopt));

@@ -107,8 +107,7 @@ private:
   bool owes_heartbeat_ = false;
   bool has_probed_ = false;
   bool lacks_credits_ = false;
-  std::uint64_t frames_ = 0;
-  std::uint64_t heard_ = 0; // bytes and frames at the last look
+  std::uint64_t heard_ = 0; // bytes at the last look
   base::time_point heard_at_{};
   base::time_point needed_at_{};
   base::time_point down_since_{};

@@ -60,6 +60,9 @@ public:
   /// All that was read so far, whatever it was.
   [[nodiscard]] std::uint64_t bytes_received() const noexcept { return received_; }
 
+  /// For a read that goes to the socket directly.
+  void count_received(std::size_t bytes) noexcept { received_ += bytes; }
+
   /// Drops the connection at once.
   void close() noexcept;
 
@@ -181,6 +184,7 @@ public:
   }
 
   void operator()(error_code error, std::size_t count) {
+    stream_.count_received(count);
     stream_.passed(into_.data(), count);
     this->complete_now(error, count);
   }
