@@ -88,7 +88,8 @@ bool read_market(const shadow_call& call, const std::string& channel, const topi
             return text;
         }
         return std::nullopt;
-      });
+      },
+      reader);
 }
 
 /// Turns events into what a bot is told of its orders. An attempt that is placed again never shows.
