@@ -67,10 +67,11 @@ class Linters:
                    str(unit), "--", "-std=c++20", "-w", f"-I{self.root}", *self.compile_flags()]
 
     def tidy_batches(self, files: list[str]) -> list[list[str]]:
-        """Tests are batched by folder: their fixtures share names. A header goes with the sources of its kind."""
+        """Tests are batched by folder: their fixtures share names. Each fuzzer is alone. A header goes with its kind."""
         groups: dict[str, list[str]] = {}
         for name in files:
-            groups.setdefault(os.path.dirname(name) if name.startswith("tests/") else "", []).append(name)
+            folder = os.path.dirname(name) if name.startswith("tests/") else ""
+            groups.setdefault(name if name.endswith("_fuzz.cpp") else folder, []).append(name)
         batches = []
         for names in groups.values():
             sources = [name for name in names if name.endswith(".cpp")]

@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 namespace cafnode::gateway {
@@ -24,7 +25,11 @@ struct topic_name {
   topic_kind kind = topic_kind::ticker;
   std::string name; // the instrument; of `other`, the channel
 
-  friend auto operator<=>(const topic_name&, const topic_name&) = default;
+  friend bool operator==(const topic_name&, const topic_name&) = default;
+
+  friend bool operator<(const topic_name& left, const topic_name& right) {
+    return std::tie(left.kind, left.name) < std::tie(right.kind, right.name);
+  }
 };
 
 struct ticker_values {

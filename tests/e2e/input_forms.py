@@ -9,7 +9,7 @@ from unittest import mock
 from master import ends_with, says
 from pools import healthy
 from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO
-from real_processes import check, expect
+from real_processes import check, expect, wait_for
 
 UUID = "550E8400-E29B-41D4-A716-446655440000"
 
@@ -46,6 +46,7 @@ def orders_in_a_pool(binaries, _):
         ends_with(one, SINGAPORE, "order place quotes buy 1,000 BTC-PERPETUAL --price 50000", 1, "has a comma")
         ends_with(one, FRANKFURT, "order cancel HEDGE-7 --timeout 4.5S", 0)
         says(one, FRANKFURT, "order ls --state OPEN --side BUY", "hedge-7")
+        wait_for("the cancel has reached the log", lambda: len(one.json(TOKYO, "order ls")["orders"]) == 3)
         ends_with(one, TOKYO, "order cancel --all --instrument btc-perpetual --timeout 20s", 0, "3 orders cancelled")
 
 

@@ -5,6 +5,7 @@
 
 // A client's frame, as both of the gateway's APIs read it: it is refused with a reason, or it writes back as the same
 // JSON, and each request in it passes `check_request`.
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer calls it by this name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* bytes, std::size_t size) {
   namespace gateway = cafnode::gateway;
   const auto parsed = gateway::parse_json({reinterpret_cast<const char*>(bytes), size}, gateway::request_depth_max);

@@ -50,6 +50,7 @@ void check_signing(net::http_request request) {
 } // namespace
 
 // An HTTP request in Deribit's API: a line each for method, target and Authorization, and then the body.
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer calls it by this name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* bytes, std::size_t size) {
   std::string_view text{reinterpret_cast<const char*>(bytes), size};
   net::http_request request;
