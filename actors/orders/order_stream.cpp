@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 namespace cafnode::orders {
 
@@ -37,6 +38,35 @@ void append_event(std::deque<shared_event>& to, const shared_event& event, std::
     to.pop_front();
 }
 
+/// The fills of strategies' orders that a ledger remembers. The market's state at a fill is not kept there.
+std::vector<order_event> remembered_fills(const ledger& book, std::string_view connection) {
+  std::vector<order_event> found;
+  const auto take = [&](const intent& one) {
+    if (!one.origin.key.empty())
+      for (const auto& each : one.fills)
+        found.push_back({0, 0, view_of(one, book.labels(), connection), streamed_fill{each, 0, {}, {}}, false});
+  };
+  for (const auto& [number, one] : book.live())
+    take(one);
+  book.ended().for_latest([&take, left = order_stream::events_written](const intent& one) mutable {
+    take(one);
+    return --left != 0;
+  });
+  return found;
+}
+
+/// Sorts them by time, and works out the position after each from the `positions` after the last.
+void put_in_order(std::vector<order_event>& fills, std::map<std::pair<std::string, std::string>, decimal> positions) {
+  std::ranges::sort(fills, {},
+                    [](const order_event& each) { return std::tie(each.fill->what.at_ms, each.fill->what.trade_id); });
+  for (auto each = fills.rbegin(); each != fills.rend(); ++each) {
+    auto& position = positions[{each->order.key, each->order.terms.instrument}];
+    const exposure::units amount = each->fill->what.amount.raw();
+    each->fill->position = position;
+    position = to_decimal(position.raw() - (each->order.terms.side == venues::side::buy ? amount : -amount));
+  }
+}
+
 void write_events(record_writer& to, const std::deque<shared_event>& events, std::size_t most) {
   const auto count = std::min(most, events.size());
   to(count);
@@ -64,6 +94,19 @@ void order_stream::adopt(const ledger& book, std::string_view connection) {
   for (const auto& [number, one] : book.live())
     if (!one.origin.key.empty())
       static_cast<void>(publish(one, view_of(one, book.labels(), connection), std::nullopt));
+  auto fills = remembered_fills(book, connection);
+  if (fills.empty())
+    return;
+  for (auto& [key, kept] : histories_)
+    for (const auto& each : std::exchange(kept.fills, {}))
+      if (!key.empty())
+        fills.push_back(*each);
+  put_in_order(fills, positions_);
+  for (auto& each : fills) {
+    const auto event = std::make_shared<const order_event>(std::move(each));
+    append_event(histories_[event->order.key].fills, event, fills_kept);
+    append_event(histories_[{}].fills, event, fills_kept);
+  }
 }
 
 void order_stream::follow(const ledger& book, std::string_view connection, const command::any& what,
