@@ -117,6 +117,12 @@ base::decimal body_fields::price(std::string_view name) {
   return number(name, "", false).value_or(base::decimal{});
 }
 
+bool body_fields::is_word(std::string_view name, std::string_view word) {
+  const auto* given = fields_.if_contains(name);
+  return given != nullptr && given->is_string() && base::equal_ignoring_case(given->get_string(), word) &&
+         take(name) != nullptr;
+}
+
 void body_fields::forbid(std::string_view name, std::string_view why) {
   if (fields_.contains(name))
     fail(name, why);

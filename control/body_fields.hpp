@@ -49,6 +49,9 @@ public:
   /// Whether a field that may miss is there. The fault about an unknown field names it among the known ones.
   [[nodiscard]] bool may_have(std::string_view name);
 
+  /// Whether the field is that word, in any case. If not, it is still to be read.
+  [[nodiscard]] bool is_word(std::string_view name, std::string_view word);
+
   /// True or false; false when it is absent.
   [[nodiscard]] bool flag(std::string_view name);
 

@@ -27,6 +27,19 @@ bool has_none(const instrument_limits& limits) {
   return std::ranges::none_of(limit_fields, [&limits](auto field) { return (limits.*field).has_value(); });
 }
 
+std::string change_text(const command::set_limits& what) {
+  auto text =
+      (what.instrument.empty() ? "for any instrument" : "for " + what.instrument) + (what.clears ? ", cleared" : "");
+  const auto& to = what.limits;
+  for (const auto& [name, limit] : {std::pair{"amount", to.amount}, std::pair{"value", to.value},
+                                    std::pair{"collar", to.collar}, std::pair{"position", to.position}})
+    if (limit)
+      text += fmt::format(", {} {}", name, limit->is_zero() ? "off" : limit->to_string());
+  if (what.rate)
+    text += ", rate " + (*what.rate == 0 ? "off" : std::to_string(*what.rate));
+  return text;
+}
+
 } // namespace
 
 instrument_limits scope_limits::of(std::string_view instrument) const {
@@ -74,9 +87,7 @@ rule_result rule_book::take(const command::set_limits& what, const std::string& 
     return {"there are as many limits as there may be: clear some first"};
   else
     limits_[what.scope] = std::move(next);
-  return {{},
-          {{happened::limits_changed, what.scope,
-            what.instrument.empty() ? "for any instrument" : "for " + what.instrument}}};
+  return {{}, {{happened::limits_changed, what.scope, change_text(what)}}};
 }
 
 /// Forgets the oldest revoked key if it has to.

@@ -38,10 +38,12 @@ void add_limit_fields(object& body, const limit_options& limits) {
   for (const auto& [name, text] : {std::pair{"max_amount", limits.amount}, std::pair{"max_value", limits.value},
                                    std::pair{"collar_percent", collar}, std::pair{"max_position", limits.position}})
     if (!text.empty())
-      body[name] = base::equal_ignoring_case(text, "off") ? std::string{"0"} : text;
+      body[name] = text;
   if (!limits.instrument.empty())
     body["instrument"] = limits.instrument;
-  if (!limits.rate.empty())
+  if (base::equal_ignoring_case(limits.rate, "off"))
+    body["max_rate"] = "off";
+  else if (!limits.rate.empty())
     body["max_rate"] = std::strtoll(limits.rate.c_str(), nullptr, 10);
 }
 
@@ -125,9 +127,12 @@ exit_code change_limits(const options& chosen, const rule_scope& scope, const li
   auto body = scope_fields(scope);
   body["clear"] = clears;
   add_limit_fields(body, limits);
-  return tell_change(chosen, post_rule(chosen, "/api/v1/limits", body),
-                     fmt::format("the limits of {} are {}; `cafctl limit ls` shows them\n", scope_name(scope),
-                                 clears ? "cleared" : "set"));
+  const auto said = post_rule(chosen, "/api/v1/limits", body);
+  const auto code = tell_change(
+      chosen, said, fmt::format("the limits of {} are {}\n\n", scope_name(scope), clears ? "cleared" : "set"));
+  if (said && !chosen.as_json) // so that a slip of the unit is seen
+    static_cast<void>(list_limits(chosen));
+  return code;
 }
 
 exit_code list_limits(const options& chosen) {

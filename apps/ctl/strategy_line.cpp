@@ -14,6 +14,14 @@ std::string check_span_or_off(const std::string& text) {
   return parse_span_or_off(text) ? "" : "not a time such as 500ms, 5s or 2m, and not `off`";
 }
 
+/// A bare number is seconds elsewhere, and here is often meant as milliseconds.
+std::string check_lease(const std::string& text) {
+  if (text.find_first_not_of("0123456789.") == std::string::npos)
+    return "write its unit, as in 5s or 500ms; `off` lets the key's orders outlive its strategy";
+  return parse_span(text) || base::equal_ignoring_case(text, "off") ? ""
+                                                                    : "not a time such as 500ms or 5s, and not `off`";
+}
+
 std::string check_rate(const std::string& text) {
   return base::equal_ignoring_case(text, "off") || check_sequence(text).empty() ? ""
                                                                                 : "not a whole number, and not `off`";
@@ -24,7 +32,8 @@ void add_limit_options(CLI::App& command, limit_options& limits) {
       .add_option("--instrument", limits.instrument,
                   "The limits are for this instrument; without it, for each one that has none of its own")
       ->check(check_text);
-  command.add_option("--max-amount", limits.amount, "Of one order, in the instrument's unit")->check(check_text);
+  command.add_option("--max-amount", limits.amount, "Of one order, in the instrument's unit; `off` lifts any limit")
+      ->check(check_text);
   command.add_option("--max-value", limits.value, "Of one order, in the quote currency")->check(check_text);
   command.add_option("--collar", limits.collar, "How many percent a price may be from the mark price")
       ->check(check_text);
@@ -59,7 +68,7 @@ void add_keys(CLI::App& app, line& said) {
   create
       ->add_option("--lease", wanted->lease,
                    "The longest silence before its orders are cancelled: 30s unless given, or `off`")
-      ->check(check_span_or_off);
+      ->check(check_lease);
   create
       ->add_option("--restore-within", wanted->restore_within,
                    "A lost order is placed again only within this time: 30s unless given")

@@ -12,6 +12,7 @@ constexpr std::size_t key_name_max = 24;
 constexpr std::size_t key_pools_max = 32;
 constexpr std::size_t halt_reason_max = 200;
 constexpr std::uint64_t rate_max = 1'000'000;
+constexpr std::string_view zero_limit = "is 0: to allow nothing, halt; to lift the limit, write off";
 
 template<class Value>
 reading<Value> checked_value(body_fields& fields, Value value) {
@@ -43,9 +44,11 @@ std::string shortened(const std::string& reason) {
 std::optional<base::decimal> read_limit(body_fields& fields, std::string_view name) {
   if (!fields.may_have(name))
     return std::nullopt;
+  if (fields.is_word(name, "off"))
+    return base::decimal{};
   const auto limit = fields.price(name);
-  if (limit < base::decimal{})
-    fields.forbid(name, "is below zero: a limit holds for both sides, and 0 lifts it");
+  if (limit <= base::decimal{})
+    fields.forbid(name, limit.is_zero() ? zero_limit : "is below zero: a limit holds for both sides");
   return limit;
 }
 
@@ -55,8 +58,13 @@ bool read_limit_fields(body_fields& fields, risk::command::set_limits& to) {
     to.instrument = fields.text("instrument", text_kind::instrument);
   to.limits = {read_limit(fields, "max_amount"), read_limit(fields, "max_value"), read_limit(fields, "collar_percent"),
                read_limit(fields, "max_position")};
-  if (fields.may_have("max_rate"))
+  if (fields.is_word("max_rate", "off")) {
+    to.rate = 0;
+  } else if (fields.may_have("max_rate")) {
     to.rate = static_cast<std::uint32_t>(fields.count("max_rate", 0, rate_max));
+    if (to.rate == 0U)
+      fields.forbid("max_rate", zero_limit);
+  }
   return to.limits.amount || to.limits.value || to.limits.collar || to.limits.position || to.rate;
 }
 
