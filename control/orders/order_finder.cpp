@@ -64,6 +64,20 @@ reading<held_order> find_order(const node_views& views, const std::string& conne
   return std::move(*found);
 }
 
+std::string ledger_name(const node_views& views, const std::string& name) {
+  if (std::ranges::count(name, '.') != 2)
+    return name;
+  for (const auto& holder : order_holders(views)) {
+    if (!holder.orders || !name.starts_with(holder.connection + "."))
+      continue;
+    const auto one = holder.orders->find(
+        holder.orders->read([&name](const orders::ledger& book) { return book.labels().first_label(name); }));
+    if (one && orders::is_keyed_id(one->id))
+      return one->id;
+  }
+  return name;
+}
+
 reading<held_order> find_order_in_care(const node_views& views, const std::string& connection,
                                        const std::string& name) {
   auto found = find_order(views, connection, name);

@@ -19,7 +19,10 @@ struct held_order {
 [[nodiscard]] reading<held_order> find_order(const node_views& views, const std::string& connection,
                                              const std::string& name);
 
-/// Likewise, to change it: somebody has to be there who could do that.
+/// For the `order_id` under which a strategy knows its order, that order's ID in the ledger; any other name as it is.
+[[nodiscard]] std::string ledger_name(const node_views& views, const std::string& name);
+
+/// As `find_order`, to change it: somebody has to be there who could do that.
 [[nodiscard]] reading<held_order> find_order_in_care(const node_views& views, const std::string& connection,
                                                      const std::string& name);
 

@@ -1,3 +1,4 @@
+#include "actors/risk/risk_board.hpp"
 #include "control/api_call.hpp"
 #include "control/json_writer.hpp"
 #include "control/orders/order_finder.hpp"
@@ -77,6 +78,8 @@ std::optional<api_fault> read_names(const api_call& call, order_filter& filter) 
   const auto key = read_text(call.request, "key", text_kind::connection);
   if (!key)
     return key.fault();
+  if (!key.value().empty() && !(call.views.risk && call.views.risk->rules()->keys().contains(key.value())))
+    return api_fault{404, "not_found", "no key has the name " + key.value(), "`cafctl key ls` shows them"};
   filter.key = key.value();
   filter.connection = connection.value();
   filter.instrument = instrument.value();
@@ -252,7 +255,7 @@ void get_order(api_call& call) {
   const auto connection = read_text(call.request, "connection", text_kind::connection);
   if (!connection)
     return call.fail(connection.fault());
-  const auto found = find_order(call.views, connection.value(), call.name);
+  const auto found = find_order(call.views, connection.value(), ledger_name(call.views, call.name));
   if (!found)
     return call.fail(found.fault());
   const auto& holder = found.value().holder;

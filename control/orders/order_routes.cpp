@@ -78,6 +78,7 @@ void patch_orders(api_call& call) {
   if (!read)
     return call.fail(order_refusal(read.fault()));
   auto asked = read.value();
+  asked.name = ledger_name(call.views, asked.name);
   if (asked.connection.empty()) {
     const auto found = connection_with(call.views, asked.name);
     if (!found)
@@ -103,14 +104,15 @@ void delete_orders(api_call& call) {
   if (id.value().empty())
     return call.fail(
         order_refusal(bad_request("which order?", "DELETE /api/v1/orders?id=ID, its label or the exchange's id")));
+  const auto name = ledger_name(call.views, id.value());
   if (connection.value().empty()) {
-    const auto found = connection_with(call.views, id.value());
+    const auto found = connection_with(call.views, name);
     if (!found)
       return call.fail(order_refusal(found.fault()));
     connection = found.value();
   }
   session::cancel_order order;
-  order.name = id.value();
+  order.name = name;
   order.waits_at_most = session::order_wait_max;
   forward(call, call.actions.cancel_order, connection.value(), std::move(order));
 }
