@@ -156,6 +156,14 @@ std::optional<orders::order_view> directory::find_order(const std::string& pool,
   return ledger ? view_in(*ledger, keyed_id) : std::nullopt;
 }
 
+bool directory::is_unlisted(const risk::strategy_key& key, const std::string& instrument) {
+  const auto pools = instrument.empty() ? std::vector<trading_pool>{} : pools_of(key);
+  return !pools.empty() && std::ranges::all_of(pools, [&](const trading_pool& each) {
+    const auto table = instruments(each.exchange->name);
+    return table && table->complete() && table->find(instrument) == nullptr;
+  });
+}
+
 std::optional<orders::order_view> directory::find_by_order_id(std::string_view order_id) const {
   const auto ledger = ledger_of(std::string{order_id.substr(0, order_id.find('.'))});
   if (!ledger)

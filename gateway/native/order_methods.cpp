@@ -95,8 +95,14 @@ bool renews_lease(const native_call& call) {
   if (state.lease_timeout == milliseconds{0} ||
       (state.lease != 0 && call.context().inputs.strategies->renew(call.key().name, state.session) == state.lease))
     return true;
-  call.refuse(refusal_reason::lease_ended,
-              "the lease has ended, and its orders are cancelled: nothing was sent; lease.renew starts another");
+  if (!call.context().inputs.strategies->is_current())
+    call.refuse(
+        refusal_reason::not_master,
+        "this node is not in touch with the cluster's log: nothing was sent, and earlier orders may still rest");
+  else
+    call.refuse(
+        refusal_reason::lease_ended,
+        "the lease has ended, and its orders are being cancelled: nothing was sent; lease.renew starts another");
   return false;
 }
 
@@ -158,9 +164,14 @@ void cancel_all(native_call& call) {
   if (call.is_faulty() || (named && !call.pool(named)))
     return;
   wanted.connection = named.value_or(""); // the name of a pool stands for its connections
-  call.context().orders.cancel_all(std::move(wanted), timeout, [respond = call.respond](const auto& report) {
+  const auto unlisted =
+      call.context().names.is_unlisted(call.key(), wanted.filter.instrument) ? wanted.filter.instrument : "";
+  call.context().orders.cancel_all(std::move(wanted), timeout, [respond = call.respond, unlisted](const auto& report) {
     if (!report)
       return respond(base::failure{native_error(report.fault())});
+    if (report.value().matched == 0 && !unlisted.empty())
+      return respond(base::failure{native_refusal(refusal_reason::unknown_instrument,
+                                                  "nothing was cancelled: the exchange does not list " + unlisted)});
     json_writer out;
     out.open_object().field("matched", report.value().matched).field("left", report.value().left);
     respond(finished(out.field("durable", report.value().is_durable)));

@@ -25,7 +25,7 @@ std::int64_t time_in(std::string_view digits) {
 } // namespace
 
 login_result check_signature(const risk::rule_book& rules, const signed_text& given, std::int64_t now_ms) {
-  const auto* key = rules.find_key(given.key);
+  const auto* key = rules.find_key(base::to_lower(given.key));
   const auto expected = net::hmac_hex(key != nullptr ? key->secret.reveal() : "none",
                                       given.timestamp + "\n" + given.nonce + "\n" + given.data);
   if (!base::equal_in_constant_time(expected, base::to_lower(given.signature)) || key == nullptr)
@@ -40,7 +40,7 @@ login_result check_signature(const risk::rule_book& rules, const signed_text& gi
 }
 
 login_result check_secret(const risk::rule_book& rules, std::string_view key, std::string_view secret) {
-  const auto* found = rules.find_key(key);
+  const auto* found = rules.find_key(base::to_lower(key));
   return found != nullptr && base::equal_in_constant_time(found->secret.reveal(), secret) ? login_result{found}
                                                                                           : wrong_credentials();
 }

@@ -348,9 +348,11 @@ void cancel_many(shadow_call& call) {
   allow_only(call.in, "detailed", false);
   allow_only(call.in, "freeze_quotes", false);
   allow_only(call.in, "include_combos", false);
+  const auto known = live_orders(call, chosen);
+  if (known.empty() && call.context.names.is_unlisted(*call.key, chosen.instrument))
+    call.in.fail("instrument_name", "is not listed by the exchange");
   if (call.is_faulty(true))
     return;
-  const auto known = live_orders(call, chosen);
   const auto count = std::make_shared<cancel_count>(call, known);
   std::set<std::string> instruments;
   if (!chosen.label && chosen.currency.empty() && chosen.kind.empty()) // also what has not reached the ledger yet
