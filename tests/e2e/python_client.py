@@ -31,7 +31,7 @@ class Inputs(unittest.TestCase):
                            ("[::1]:2", "ws://[::1]:2/v1"), ("a.example", "wss://a.example:7610/v1"),
                            ("https://a.example/", "wss://a.example/v1"), ("ws://a:3/v1", "ws://a:3/v1")):
             self.assertEqual(connection.url_of(typed), url)
-        for wrong in ("", "ftp://a", "a:port"):
+        for wrong in ("", "ftp://a", "a:port", "ws://a/ws/api/v2"):
             self.assertRaises(ValueError, connection.url_of, wrong)
 
     def test_numbers_keep_their_digits(self):
@@ -42,8 +42,7 @@ class Inputs(unittest.TestCase):
     def test_prices_are_rounded_away_from_the_market(self):
         option = cafnode.Instrument("X", "option", "BTC", "open", False, Decimal("0.0001"),
                                     [{"above": "0.005", "tick": "0.0005"}], None, None, None)
-        rounded = [option.round_price(Decimal(price), side)
-                   for price in ("0.00123", "0.0062") for side in ("buy", "sell")]
+        rounded = [option.round_price(price, side) for price in (0.00123, "0.0062") for side in ("BUY", "sell")]
         self.assertEqual(rounded, [Decimal(each) for each in ("0.0012", "0.0013", "0.006", "0.0065")])
 
 
@@ -71,13 +70,16 @@ class Inbox(unittest.TestCase):
         first, book = drained(box)
         self.assertEqual((first.price, book.bids, book.asks), (Decimal("0.1"), ((10, 2), (8, 1)), ((11, 1),)))
 
-    def test_a_response_never_revives_an_order(self):
-        box = inbox.Inbox()
-        with box.expecting("a") as note_a, box.expecting("b") as note_b:
-            box.notify("order", {"seq": 1, "order": order("a", "filled")})
-            note_a(records.read(cafnode.Order, order("a")))
-            note_b(records.read(cafnode.Order, order("b")))
-        self.assertEqual(list(box.orders), ["b"])
+    def test_a_response_waits_for_its_fills(self):
+        box, filled = inbox.Inbox(), order("a", "filled") | {"filled": "10"}
+        fill = {"trade_id": "t", "id": "a", "order_id": "a", "key": "k", "instrument": "X", "side": "buy", "price": "1",
+                "amount": "10", "fee": "0", "fee_currency": "BTC", "maker": False, "position": "10", "at_ms": 1}
+        with box.watching("a") as watch:
+            reached = []
+            for event in ({"order": order("b", "filled")}, {"order": order("a")}, {"order": filled, "fill": fill}):
+                box.notify("fill" if "fill" in event else "order", event | {"seq": 1})
+                reached.append(watch.has_reached(records.read(cafnode.Order, filled)))
+        self.assertEqual((reached, box.positions["X"]), ([False, False, True], 10))
 
     def test_the_end_of_a_lease_is_told_once(self):
         box = inbox.Inbox()

@@ -101,6 +101,15 @@ async def limits_stop_orders_and_edits(binaries):
         await bot.refused("limit_position", "order.place", **BUY | {"amount": 60})
         await bot.refused("limit_collar", "order.place", **BUY | {"price": 40_000})
         await bot.refused("limit_collar", "order.edit", id="a", price=40_000)
+        for limit in ("amount", "position", "rate"):
+            ends_with(nodes, TOKYO, f"limit set --key bot --max-{limit} 0", 1, "write off")
+        ends_with(nodes, TOKYO, "key create slip --lease 5000", 2, "unit")
+        await bot.refused("unknown_instrument", "order.cancel_all", instrument="BTC-PERP")
+        ends_with(nodes, TOKYO, "limit set --key bot --collar off --max-rate off", 0, "150")
+        name = (await bot.call("order.edit", id="a", price=40_000))["order"]["order_id"]
+        ends_with(nodes, TOKYO, f"order show {name}", 0, "a@bot")
+        ends_with(nodes, TOKYO, f"order cancel {(await bot.place('b'))['order_id']}", 0)
+        says(nodes, TOKYO, "event tail --kind limits_changed", "collar off")
         nodes.ctl("limit set --pool quotes --max-value 40")
         await bot.refused("limit_value", "order.place", **BUY | {"amount": 50})
         ends_with(nodes, TOKYO, f"order place quotes buy 50 {BTC} --price 50000", 1, "allows 40")
@@ -117,6 +126,7 @@ async def a_halt_outlives_a_restart(binaries):
         bot = await Socket.open(nodes.url(), "bot", secret, lease_ms=30_000)
         await bot.place("long", None, 20, type="market")
         await bot.place("resting")
+        fills = (await bot.call("fills"))["fills"]
         nodes.ctl("halt --key bot --reason testing")
         await eventually("the halt cancels", lambda: not nodes.book())
         nodes.kill(TOKYO)
@@ -124,6 +134,7 @@ async def a_halt_outlives_a_restart(binaries):
         nodes.wait_until_ready()
         bot = await Socket.open(nodes.url(), "bot", secret, lease_ms=30_000)
         expect("testing" in (await bot.refused("halted", "order.place", **BUY))["message"], "it says why")
+        expect(fills and (await bot.call("fills"))["fills"] == fills, "the fills are still there")
         says(nodes, TOKYO, "status", "testing")
         metrics = nodes.call(TOKYO, "GET", "/metrics")[1].splitlines()
         expect({"caf_node_halts 1", "caf_node_strategy_leases 1"} <= {*metrics}, "and so do the metrics")

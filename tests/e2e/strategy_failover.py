@@ -138,6 +138,29 @@ async def the_client_leaves_a_frozen_node(binaries):
         await eventually("the lease ends when the node that was left has counted down, too", lambda: not nodes.book())
 
 
+async def the_client_is_current_and_cancels_without_a_majority(binaries):
+    with trading_nodes(binaries) as nodes:
+        secret, kept = nodes.key("bot"), others(nodes.master())[0]
+        urls = [nodes.url(name) for name in (kept, *others(kept))]
+        async with cafnode.Client(urls, "bot", secret, lease=30) as client:
+            await (await Socket.open(nodes.url(), "bot", secret, session="early")).place("x", tif="ioc")
+            await client.place(BTC, "buy", 10, type="market")
+            expect(client.positions[BTC] == 10 and not client.orders, "the position has the fill of the response")
+            await client.place(BTC, "buy", 10, 50_000, id="a")
+            await client.edit("a", price=50_001)
+            expect((client.orders["a"].price, client.orders["a"].status) == (50_001, "open"), "and the order its price")
+            connection = client.orders["a"].order_id.split(".")[0]
+            rows = nodes.ctl("pool show quotes")["connections"]
+            if next(each["node"] for each in rows if each["name"] == connection) != kept:
+                await asyncio.to_thread(nodes.ctl, f"conn move {connection} {kept} --timeout 15s")
+            for name in others(kept):
+                nodes.kill(name)
+            await eventually("it has lost the master", lambda: 'caf_node_master_known 0' in nodes.call(
+                kept, "GET", "/metrics")[1])
+            refusal = (await asyncio.gather(client.cancel("a"), return_exceptions=True))[0]
+            expect(not nodes.book(), f"the node that holds the order cancels it: {refusal}")
+
+
 async def the_client_renews_only_for_a_live_loop(binaries):
     with trading_nodes(binaries, is_alone=True) as nodes:
         secret = nodes.key("bot")
@@ -207,4 +230,4 @@ if __name__ == "__main__":
     check_async("strategy_failover", [
         two_nodes_share_the_last_room, a_stream_resumes_at_another_node, a_lease_ends_with_its_node,
         a_halt_outlives_the_cluster, the_client_leaves_a_frozen_node, the_client_renews_only_for_a_live_loop,
-        the_example_quotes_through_the_loss_of_a_region])
+        the_client_is_current_and_cancels_without_a_majority, the_example_quotes_through_the_loss_of_a_region])

@@ -11,10 +11,9 @@ from typing import Any, AsyncIterator, Callable, Literal, Mapping, Sequence
 
 from .connection import Fields
 from .errors import Error, Refused, Unknown
-from .records import Balance, Event, Fill, Instrument, Order, Side, read
+from .records import Balance, Event, Fill, Instrument, Number, Order, Side, read
 from .session import Session
 
-Number = Decimal | int | float | str
 Channel = Literal["ticker", "book", "trades"]
 RENEWALS_PER_LEASE = 5
 IDLE_RENEWAL_SECONDS = 1.0  # without a lease, a renewal still finds out that the node is cut off
@@ -82,7 +81,7 @@ class Client:
 
     @property
     def orders(self) -> Mapping[str, Order]:
-        """The key's open orders by ID, as of the last message from the node."""
+        """The key's open orders by ID, of all its sessions. They include what place, edit and cancel have returned."""
         return self._session.inbox.orders
 
     @property
@@ -135,8 +134,12 @@ class Client:
     async def cancel(self, id: str) -> Order | None:
         """For good. If the order says `cancelling`, the node keeps trying."""
         self._supersede(lambda _, earlier: earlier["id"] == id)
-        order = (await self.call("order.cancel", id=id, timeout_ms=0))["order"]
-        return read(Order, order) if order else None
+        with self._session.inbox.watching(id) as watch:
+            result = (await self.call("order.cancel", id=id, timeout_ms=0))["order"]
+            order = read(Order, result) if result else None
+            if order and id in self.orders and self._session.welcome["ready"]:
+                await watch.wait_for(order)
+            return order
 
     async def cancel_all(self, instrument: str | None = None, side: Side | None = None) -> int:
         """The key's orders, of all its sessions. Gives how many there were."""
@@ -192,14 +195,14 @@ class Client:
         request = object()
         self._requests[request] = method, params
         try:
-            with self._session.inbox.expecting(params["id"]) as note:
+            with self._session.inbox.watching(params["id"]) as watch:
                 result = await self._session.call(method, params | {"timeout_ms": 0}, self._timeout,
                                                   lambda: request in self._requests)
                 if result["order"] is None:
                     raise Unknown("other", f"the request for {params['id']} was carried out, but this node has not "
                                   "yet read the order from the log", "yes")
                 order = read(Order, result["order"])
-                note(order)
+                await watch.wait_for(order)
                 return order
         finally:
             self._requests.pop(request, None)

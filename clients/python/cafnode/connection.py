@@ -27,6 +27,8 @@ def url_of(node: str) -> str:
     parts = urllib.parse.urlsplit(node.strip() if "://" in node else "//" + node.strip())
     if not parts.hostname or parts.scheme not in ("", "ws", "wss", "http", "https"):
         raise ValueError(f"{node!r} is no address of a node, such as wss://tokyo-1.example.com:7610")
+    if "/api/v2" in parts.path:
+        raise ValueError(f"{node!r} is Deribit's API; this client needs the native one, which ends in /v1")
     is_local = parts.hostname in ("localhost", "::1") or parts.hostname.startswith("127.")
     scheme = parts.scheme.replace("http", "ws") or ("ws" if is_local else "wss")
     place = parts.netloc if parts.port or parts.scheme else f"{parts.netloc}:{USUAL_PORT}"

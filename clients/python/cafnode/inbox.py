@@ -3,8 +3,9 @@ import asyncio
 import collections
 import contextlib
 from decimal import Decimal
-from typing import Any, Callable, Iterator
+from typing import Any, Iterator
 
+from .order_watch import OrderWatch
 from .records import Book, Event, Fill, LeaseEnded, Order, Snapshot, Stale, Ticker, Trade, Trades, read
 
 ORDER_EVENTS_MAX = 100_000  # unread; beyond it a snapshot takes their place
@@ -46,7 +47,7 @@ class Inbox:
         self.resume: Fields = {}  # the parameters with which orders.subscribe continues
         self.arrived = asyncio.Event()
         self.sees_all_keys = False
-        self._unheard: dict[object, str] = {}  # open requests, and the orders that no event has told of since
+        self._watches: set[OrderWatch] = set()
         self._lease: int | None = None
         self._positions_by_key: dict[tuple[str, str], Decimal] = {}
         self._own: collections.deque[Event] = collections.deque()
@@ -67,7 +68,6 @@ class Inbox:
         self.resume = {"stream": result["stream"], "after": result["seq"]}
         if result["resumed"]:
             return
-        self._unheard.clear()
         self.orders.clear()
         self.positions.clear()
         self._positions_by_key.clear()
@@ -88,14 +88,13 @@ class Inbox:
             self._take_market((method, params["exchange"], params["instrument"]), params)
 
     @contextlib.contextmanager
-    def expecting(self, name: str) -> Iterator[Callable[[Order], None]]:
-        """Gives a function that puts the response to a request into `orders`, unless the stream has been quicker."""
-        request = object()
-        self._unheard[request] = name
+    def watching(self, name: str) -> Iterator[OrderWatch]:
+        watch = OrderWatch(name, self.orders.get(name))
+        self._watches.add(watch)
         try:
-            yield lambda order: self._note_order(order) if request in self._unheard else None
+            yield watch
         finally:
-            self._unheard.pop(request, None)
+            self._watches.remove(watch)
 
     def note_lease(self, lease: int | None) -> None:
         """Another number than before means that the last lease has ended, also if no node could say so."""
@@ -114,10 +113,11 @@ class Inbox:
     def _take_own(self, params: Fields) -> None:
         self.resume["after"] = params["seq"]
         order = read(Order, params["order"])
-        self._unheard = {request: name for request, name in self._unheard.items() if name != order.id}
         self._note_order(order)
-        if "fill" in params:
-            fill = read(Fill, params["fill"])
+        fill = read(Fill, params["fill"]) if "fill" in params else None
+        for watch in self._watches:
+            watch.take(order, fill)
+        if fill:
             self._note_position(fill.key, fill.instrument, fill.position)
             self._add(fill)
         self._add(order)

@@ -5,6 +5,7 @@ from decimal import ROUND_CEILING, ROUND_FLOOR, Decimal
 from typing import Any, Literal, TypeVar
 
 Side = Literal["buy", "sell"]
+Number = Decimal | int | float | str
 Level = tuple[Decimal, Decimal]  # price and amount
 Record = TypeVar("Record")
 
@@ -150,13 +151,14 @@ class Instrument:
     amount_step: Decimal | None
     expires_ms: int | None
 
-    def round_price(self, price: Decimal, side: Side) -> Decimal:
+    def round_price(self, price: Number, side: Side) -> Decimal:
         """To a valid price, away from the market: down for a buy, up for a sell."""
+        price, rounding = Decimal(str(price)), {"buy": ROUND_FLOOR, "sell": ROUND_CEILING}[side.lower()]
         steps = [Decimal(each["tick"]) for each in self.tick_steps if price > Decimal(each["above"])]
         tick = max(steps, default=self.tick)
         if not tick:
             return price
-        return (price / tick).to_integral_value(ROUND_FLOOR if side == "buy" else ROUND_CEILING) * tick
+        return (price / tick).to_integral_value(rounding) * tick
 
 
 Event = Order | Fill | Snapshot | LeaseEnded | Ticker | Book | Trades | Stale

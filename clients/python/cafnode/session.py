@@ -1,5 +1,6 @@
 """Keeps a login at one of several nodes, and repeats requests at the next one when it is lost."""
 import asyncio
+import contextlib
 import hashlib
 import hmac
 import logging
@@ -15,7 +16,6 @@ from .records import Stale
 
 LOGIN_SECONDS = 3.0
 PAUSE_SECONDS = 0.25  # between two tries of a request, and two rounds over the nodes
-FALLBACK_SECONDS = 1.0  # at a node that can only cancel, before the others are tried again
 RESPONSE_GRACE_SECONDS = 0.5  # a node answers by timeout_ms; this is for the way back
 # Refusals that leave open what an earlier try of the same request has done.
 INCONCLUSIVE = frozenset({"not_master", "not_live", "lease_ended", "expired", "over_budget", "too_many_requests",
@@ -44,17 +44,19 @@ class Session:
         self._keeper = asyncio.create_task(self._keep())
 
     async def stop(self) -> None:
-        connection = self._connection
+        connection, was_rejected = self._connection, isinstance(self.failure, LoginFailed)
         self._fail(self.failure or Refused("not_live", "the client is closed"))
         if self._keeper:
             self._keeper.cancel()
             await asyncio.wait([self._keeper])
+        is_logged_out = False
         if connection:
-            try:
+            with contextlib.suppress(Disconnected, Error, TimeoutError):
                 await asyncio.wait_for(connection.call("logout", {}), LOGIN_SECONDS)
-            except (Disconnected, Error, TimeoutError):
-                pass  # the lease ends by itself
+                is_logged_out = self.welcome["ready"]
             await connection.close()
+        if self.inbox.orders and self.welcome["lease_ms"] and not is_logged_out and not was_rejected:
+            log.warning("no node could confirm the logout: orders may rest until the cluster ends the lease")
 
     async def call(self, method: str, params: Fields, seconds: float,
                    is_wanted: Callable[[], bool] = lambda: True) -> Fields:
@@ -81,11 +83,12 @@ class Session:
                 problem = why
                 if why.reason == "lease_ended":
                     break
-                if why.reason == "not_master" and self.welcome["ready"] and len(self._urls) > 1:
-                    await connection.close()
+                if why.reason == "not_master" and len(self._urls) > 1:
+                    self.welcome["ready"] = False
             await asyncio.sleep(PAUSE_SECONDS)
         if may_be_done:
-            raise Unknown(problem.reason, problem.text, "maybe")
+            raise Unknown(problem.reason, f"a try has had no outcome, and may be carried out; then: {problem.text}"
+                          if isinstance(problem, Refused) else problem.text, "maybe")
         raise self.failure or Refused(problem.reason, problem.text)
 
     async def _connected(self, seconds: float) -> Connection | None:
@@ -112,12 +115,13 @@ class Session:
     async def _keep(self) -> None:
         try:
             while connection := self._connection:
-                await connection.wait_closed(None if self.welcome["ready"] else FALLBACK_SECONDS)
-                log.warning("leaving %s: %s", self.welcome["node"],
-                            "it cannot trade" if connection.is_open else connection.close_reason)
-                await connection.close()
-                for topic in self.markets:
-                    self.inbox.mark_stale(Stale(*topic, "not_live", "the client is changing nodes"))
+                await connection.wait_closed(PAUSE_SECONDS)
+                if connection.is_open:  # if it is not ready, it stays in use for cancels until another node is
+                    if not self.welcome["ready"] and (found := (await self._find_node(only_if_ready=True))[0]):
+                        self._use(found)
+                    continue
+                log.warning("leaving %s: %s", self.welcome["node"], connection.close_reason)
+                self._mark_markets_stale()
                 self._urls.append(self._urls.pop(0))
                 while not (found := (await self._find_node())[0]):
                     await asyncio.sleep(PAUSE_SECONDS)
@@ -128,16 +132,20 @@ class Session:
             log.exception("the client has failed")
             self._fail(Error("other", repr(why)))
 
-    async def _find_node(self) -> tuple[Connection | None, list[str]]:
+    def _mark_markets_stale(self) -> None:
+        for topic in self.markets:
+            self.inbox.mark_stale(Stale(*topic, "not_live", "the client is changing nodes"))
+
+    async def _find_node(self, only_if_ready: bool = False) -> tuple[Connection | None, list[str]]:
         """The first node that is ready; else one that can still cancel. Its address is then the first of the list."""
         faults: list[str] = []
         fallbacks: list[str] = []
         for url in [*self._urls, None]:
-            if url is None and not fallbacks:
+            if url is None and (only_if_ready or not fallbacks):
                 break
             address = url or fallbacks[0]
             try:
-                connection = await self._enter(address, only_if_ready=url is not None and len(self._urls) > 1)
+                connection = await self._enter(address, only_if_ready or (url is not None and len(self._urls) > 1))
             except (Disconnected, TimeoutError) as why:
                 faults.append(f"{address}: {str(why) or 'no answer'}")
                 continue
@@ -155,6 +163,9 @@ class Session:
             async with asyncio.timeout(LOGIN_SECONDS):
                 welcome = await connection.call("login", self._signed_login())
                 if welcome["ready"] or not only_if_ready:
+                    if self._connection and self._connection.is_open:
+                        await self._connection.close()
+                        self._mark_markets_stale()
                     await self._subscribe(connection, welcome)
                     self.welcome = welcome
                     return connection

@@ -1,0 +1,37 @@
+"""Waits until the stream has told all that a response says about an order."""
+import asyncio
+import contextlib
+from decimal import Decimal
+
+from .records import Fill, Order
+
+CATCH_UP_SECONDS = 2.0  # the stream follows a response by one commit of the log
+
+
+class OrderWatch:
+    def __init__(self, name: str, known: Order | None) -> None:
+        self._name, self._latest = name, known
+        self._filled = known.filled if known else Decimal()
+        self._changed = asyncio.Event()
+
+    def take(self, order: Order, fill: Fill | None) -> None:
+        if order.id == self._name:
+            self._latest = order
+            self._filled += fill.amount if fill else 0
+            self._changed.set()
+
+    def has_reached(self, response: Order) -> bool:
+        latest = self._latest
+        if latest is None or self._filled < response.filled:
+            return False
+        return not latest.is_open or (
+            (latest.price, latest.amount) == (response.price, response.amount)
+            and response.status in ("pending", latest.status) and latest.cancelling >= response.cancelling)
+
+    async def wait_for(self, response: Order) -> None:
+        """Gives up after a while: an order that was over before the request has no more events."""
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(CATCH_UP_SECONDS):
+                while not self.has_reached(response):
+                    self._changed.clear()
+                    await self._changed.wait()
