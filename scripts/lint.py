@@ -67,7 +67,7 @@ class Linters:
                    str(unit), "--", "-std=c++20", "-w", f"-I{self.root}", *self.compile_flags()]
 
     def tidy_batches(self, files: list[str]) -> list[list[str]]:
-        """Tests are batched by folder: their fixtures share names. Each fuzzer is alone. A header goes with its kind."""
+        """Tests are batched by folder: their fixtures share names. A fuzzer is alone, a header with its kind."""
         groups: dict[str, list[str]] = {}
         for name in files:
             folder = os.path.dirname(name) if name.startswith("tests/") else ""
