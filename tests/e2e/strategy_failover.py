@@ -34,13 +34,19 @@ async def two_nodes_share_the_last_room(binaries):
         sockets = [await Socket.open(nodes.url(name), "bot", secret, session=name, lease_ms=30_000) for name in ALL]
         for number, each in enumerate(sockets):
             await each.place(f"first-{number}")
-        for round in range(5):
+        won = 0
+        for round in range(20):
             outcomes = await asyncio.gather(*(each.ask("order.place", BUY | {"id": f"last-{round}-{number}"})
                                               for number, each in enumerate(sockets)))
             placed = [each["result"]["order"]["id"] for each in outcomes if "result" in each]
             expect(len(placed) <= 1 and len(nodes.book()) == 3 + len(placed), f"one has the room: {outcomes}")
             for name in placed:
                 await sockets[0].call("order.cancel", id=name)
+            reasons = {each["error"]["data"]["reason"] for each in outcomes if "error" in each}
+            won += bool(placed) and "limit_position" in reasons
+            if won == 3:
+                break
+        expect(won, "the limit, not the rate budget, has decided a race")
         await sockets[1].place("last")
         await sockets[2].refused("limit_position", "order.place", **BUY)
 
