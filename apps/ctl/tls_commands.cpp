@@ -4,6 +4,7 @@
 #include "apps/ctl/show.hpp"
 #include "runtime/identity/issuing.hpp"
 #include "runtime/identity/key_files.hpp"
+#include "runtime/identity/server_certificate.hpp"
 
 #include <boost/json/object.hpp>
 #include <fmt/format.h>
@@ -31,11 +32,12 @@ std::chrono::days life(const tls_wish& wish, std::chrono::days usual) {
 exit_code tell_of(const options& chosen, const identity::certificate& made, const std::string& file,
                   const std::string& more, boost::json::object also) {
   const auto ends = identity::utc_text(made.ends);
-  also["name"] = made.uris.front();
+  const auto name = identity::is_server(made) ? identity::hosts_of(made).front() : made.uris.front();
+  also["name"] = name;
   also["file"] = file;
   also["ends"] = ends;
   put(chosen.as_json ? json_line(std::move(also))
-                     : fmt::format("{}  {}, until {}\n{}", printable(file), made.uris.front(), ends, more));
+                     : fmt::format("{}  {}, until {}\n{}", printable(file), name, ends, more));
   return exit_code::ok;
 }
 

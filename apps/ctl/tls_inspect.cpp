@@ -3,6 +3,7 @@
 #include "apps/ctl/tls_commands.hpp"
 #include "runtime/identity/issuing.hpp"
 #include "runtime/identity/key_files.hpp"
+#include "runtime/identity/server_certificate.hpp"
 #include "runtime/identity/trust.hpp"
 
 #include <boost/json/array.hpp>
@@ -47,6 +48,12 @@ identity::result<std::vector<inspected>> look_into(const std::string& file, base
 
 /// Whether other nodes, which trust what is in that file, would take it.
 void hold_against(inspected& one, const identity::trust& trusted, base::wall_time now) {
+  if (identity::is_server(one.shown)) {
+    if (!identity::is_signed_by(one.shown, trusted))
+      one.problems.push_back("it is of another authority, '" + one.shown.issuer +
+                             "': clients need that one's certificate");
+    return;
+  }
   const auto name =
       one.shown.uris.size() == 1 ? identity::parse_node_name(one.shown.uris.front()) : identity::parse_node_name({});
   const auto found = identity::check_peer(one.shown, trusted, {name ? name.value().cluster : std::string{}}, now);
@@ -54,9 +61,17 @@ void hold_against(inspected& one, const identity::trust& trusted, base::wall_tim
     one.problems.push_back(sentence(found.fault().why));
 }
 
+std::vector<std::string> names_of(const certificate& shown) {
+  return identity::is_server(shown) ? identity::hosts_of(shown) : shown.uris;
+}
+
+const char* kind_of(const certificate& shown) {
+  return shown.is_authority ? "authority" : identity::is_server(shown) ? "server" : "node";
+}
+
 std::string uris_text(const certificate& shown) {
   std::string out;
-  for (const std::string& each : shown.uris)
+  for (const std::string& each : names_of(shown))
     out += (out.empty() ? "" : ", ") + identity::harmless(each);
   return out.empty() ? "none" : out;
 }
@@ -65,7 +80,7 @@ std::string inspected_text(const inspected& one, base::wall_time now, const look
   const certificate& shown = one.shown;
   std::string out = fmt::format("{}\nkind         {}{}\nissuer       {}\nvalid        {} to {}, {} days left\n"
                                 "key          {}\nserial       {}\nfingerprint  {}\n",
-                                tinted(uris_text(shown), tint::bold, how), shown.is_authority ? "authority" : "node",
+                                tinted(uris_text(shown), tint::bold, how), kind_of(shown),
                                 one.has_key ? ", with its private key" : "", shown.issuer,
                                 identity::utc_text(shown.begins), identity::utc_text(shown.ends),
                                 identity::days_left(shown, now), shown.key, shown.serial, shown.fingerprint);
@@ -76,8 +91,9 @@ std::string inspected_text(const inspected& one, base::wall_time now, const look
 
 value inspected_json(const inspected& one, base::wall_time now) {
   const certificate& shown = one.shown;
-  return boost::json::object{{"names", boost::json::array(shown.uris.begin(), shown.uris.end())},
-                             {"kind", shown.is_authority ? "authority" : "node"},
+  const auto names = names_of(shown);
+  return boost::json::object{{"names", boost::json::array(names.begin(), names.end())},
+                             {"kind", kind_of(shown)},
                              {"has_key", one.has_key},
                              {"issuer", shown.issuer},
                              {"begins", identity::utc_text(shown.begins)},

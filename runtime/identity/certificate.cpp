@@ -2,6 +2,7 @@
 
 #include "runtime/identity/node_name.hpp"
 #include "runtime/identity/openssl_types.hpp"
+#include "runtime/identity/server_certificate.hpp"
 
 #include <fmt/format.h>
 #include <openssl/err.h>
@@ -84,6 +85,8 @@ std::string identity_problem(const certificate& shown) {
     return shown.uris.size() == 1 && !parse_cluster_uri(shown.uris.front()).empty()
                ? std::string{}
                : "it names no cluster: 'cafctl tls ca create' makes one that does";
+  if (is_server(shown))
+    return {};
   if (shown.uris.empty())
     return "it names no node (no URI among its alternative names): make one with 'cafctl tls cert create'";
   if (shown.uris.size() > 1)

@@ -1,13 +1,17 @@
 #include "runtime/identity/issuing.hpp"
 
 #include "runtime/identity/openssl_types.hpp"
+#include "runtime/identity/server_certificate.hpp"
 
 #include <fmt/format.h>
 #include <openssl/bn.h>
 #include <openssl/err.h>
+#include <openssl/rand.h>
 
 #include <algorithm>
+#include <cctype>
 #include <initializer_list>
+#include <iterator>
 #include <utility>
 
 namespace cafnode::identity {
@@ -129,6 +133,40 @@ result<credential> make_node(const credential& authority, std::string_view regio
               &authority);
 }
 
+result<credential> make_server(const credential& authority, const std::vector<std::string>& hosts, base::wall_time now,
+                               std::chrono::days life) {
+  if (const auto why = unfit(authority.shown, now, now + life); !why.empty())
+    return base::failure{fault{"the authority '" + authority.shown.subject + "' cannot vouch for that: " + why,
+                               "take another one, or fewer --days"}};
+  std::string names;
+  for (const std::string& host : hosts) {
+    const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '.' || c == '-' || c == ':'; };
+    if (host.empty() || !std::ranges::all_of(host, is_plain)) // OpenSSL would read a comma as a further name
+      return base::failure{fault{"'" + harmless(host) + "' is no host name or address", "correct it"}};
+    const std::unique_ptr<ASN1_OCTET_STRING, freed_by<ASN1_OCTET_STRING_free>> address{a2i_IPADDRESS(host.c_str())};
+    names += fmt::format("{}{}:{}", names.empty() ? "" : ",", address ? "IP" : "DNS", host);
+  }
+  return sign({"caf-node server",
+               std::max<base::wall_time>(now - head_start, authority.shown.begins),
+               now + life,
+               {{NID_basic_constraints, "critical,CA:FALSE"},
+                {NID_key_usage, "critical,digitalSignature"},
+                {NID_ext_key_usage, "serverAuth"},
+                {NID_subject_key_identifier, "hash"},
+                {NID_authority_key_identifier, "keyid:always"},
+                {NID_subject_alt_name, names}}},
+              &authority);
+}
+
+result<base::wiped_text> make_token() {
+  base::wiped_text bytes(32, '\0'), token;
+  if (RAND_priv_bytes(reinterpret_cast<unsigned char*>(bytes.data()), static_cast<int>(bytes.size())) != 1)
+    return base::failure{fault{"OpenSSL gave no random bytes: " + openssl_words(), "look at its configuration"}};
+  for (const char byte : bytes)
+    fmt::format_to(std::back_inserter(token), "{:02x}", static_cast<unsigned char>(byte));
+  return token;
+}
+
 result<credential> renew_node(const credential& authority, const certificate& former, base::wall_time now,
                               std::chrono::days life) {
   if (former.is_authority)
@@ -139,6 +177,8 @@ result<credential> renew_node(const credential& authority, const certificate& fo
   if (!is_ours)
     return base::failure{fault{"the authority '" + authority.shown.subject + "' did not make that certificate",
                                "take the key of the one that did, or make a new one with 'cafctl tls cert create'"}};
+  if (is_server(former))
+    return make_server(authority, hosts_of(former), now, life);
   const auto name = former.uris.size() == 1 ? parse_node_name(former.uris.front()) : parse_node_name({});
   if (!name)
     return base::failure{name.fault()};

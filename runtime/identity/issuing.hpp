@@ -3,8 +3,8 @@
 #include "runtime/identity/credential.hpp"
 #include "runtime/identity/node_name.hpp"
 
-/// Makes certificates: a cluster has an authority, which vouches for its nodes and for nothing else. Nothing here reads
-/// a clock or a file.
+/// Makes certificates: a cluster has an authority, which vouches for its nodes and their servers. Nothing here reads a
+/// clock or a file.
 namespace cafnode::identity {
 
 constexpr std::chrono::days authority_life{3'650};
@@ -18,7 +18,15 @@ constexpr std::chrono::days node_life{365};
 [[nodiscard]] result<credential> make_node(const credential& authority, std::string_view region, std::string_view node,
                                            base::wall_time now, std::chrono::days life);
 
-/// The same node with a new key and new times. `former` may have ended; the authority must have signed it.
+/// A certificate for the control API and the gateway of a host, valid for `hosts`: DNS names and IP addresses. Its
+/// times are those of a node's certificate.
+[[nodiscard]] result<credential> make_server(const credential& authority, const std::vector<std::string>& hosts,
+                                             base::wall_time now, std::chrono::days life);
+
+/// An API token: 32 random bytes in hex.
+[[nodiscard]] result<base::wiped_text> make_token();
+
+/// The same node or server with a new key and new times. `former` may have ended; the authority must have signed it.
 [[nodiscard]] result<credential> renew_node(const credential& authority, const certificate& former, base::wall_time now,
                                             std::chrono::days life);
 
