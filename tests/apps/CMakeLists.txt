@@ -9,6 +9,8 @@ add_dependencies(ctl_tests cafctl sup-trace)
 target_compile_definitions(ctl_tests PRIVATE CAFNODE_CAFCTL="$<TARGET_FILE:cafctl>"
                                              CAFNODE_SUP_TRACE="$<TARGET_FILE:sup-trace>")
 
+cafnode_test(setup_tests SOURCES setup/findings_test.cpp setup/host_list_test.cpp DEPS cafnode::setup LABELS unit)
+
 cafnode_test(node_tests PRECOMPILED caf
   SOURCES node/control_test.cpp node/ending_bell_test.cpp node/file_plan_test.cpp node/rehearsal_test.cpp
   DEPS cafnode::node cafnode_net_peer

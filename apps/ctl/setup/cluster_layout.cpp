@@ -1,0 +1,227 @@
+#include "apps/ctl/setup/cluster_layout.hpp"
+
+#include "conf/endpoint_url.hpp"
+#include "conf/loopback.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+
+namespace cafnode::setup {
+
+namespace {
+
+constexpr std::string_view plain_characters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._-+@:";
+
+constexpr std::string_view node_file =
+    R"(# What is this host's own. All else is pushed with: cafctl config apply cluster.yaml --cluster
+apiVersion: caf-node/v1
+kind: Node
+
+node:
+  name: "{name}"
+  region: "{region}"
+
+control:
+  address: "{listen}"
+  port: {control_port}
+  tls:
+    certificate: {folder}/control.pem
+    key: {folder}/control.pem
+  tokens:
+    read: {folder}/read.token
+    operate: {folder}/operate.token
+    trade: {folder}/trade.token
+
+gateway:
+  address: "{listen}"
+  port: {gateway_port}
+  advertise: "{gateway}"
+  tls:
+    certificate: {folder}/control.pem
+    key: {folder}/control.pem
+    ca_file: {folder}/ca.crt
+
+cluster:
+  identity: {folder}/node.pem
+  authority: {folder}/ca.crt
+  address: "{listen}"
+  port: {port}
+  advertise: "{advertise}"
+  voters: {voters}
+  seeds:
+{seeds}
+exchanges: []
+)";
+
+constexpr std::string_view cluster_file =
+    R"(# What all nodes of {name} share. Push it with: cafctl config apply cluster.yaml --cluster
+apiVersion: caf-node/v1
+kind: Cluster
+
+exchanges:
+  - name: deribit
+    venue: deribit
+    url: wss://test.deribit.com/ws/api/v2
+    auth: # every host needs these two files, of one line each
+      method: client_signature
+      client_id: {{from: file, path: {folder}/deribit.id}}
+      client_secret: {{from: file, path: {folder}/deribit.secret}}
+    connections:
+      - name: quotes
+        count: {count}
+        pool:
+          strategy: first_responder
+)";
+
+std::string folder_for(std::string pattern, const std::string& node) {
+  for (auto at = pattern.find(node_placeholder); at != std::string::npos; at = pattern.find(node_placeholder))
+    pattern.replace(at, node_placeholder.size(), node);
+  while (pattern.size() > 1 && pattern.ends_with('/'))
+    pattern.pop_back();
+  return pattern;
+}
+
+std::uint16_t take_port(std::uint16_t usual, std::set<std::uint16_t>& taken) {
+  while (!taken.insert(usual).second)
+    ++usual;
+  return usual;
+}
+
+void assign_ports(host_layout& host, const std::vector<host_layout>& all) {
+  std::set<std::uint16_t> taken;
+  for (const host_layout& other : all)
+    if (other.entry.address == host.entry.address)
+      taken.insert({other.entry.port, other.control_port, other.gateway_port});
+  host.control_port = take_port(conf::control_config{}.port, taken);
+  host.gateway_port = take_port(conf::gateway_config::usual_port, taken);
+}
+
+/// Why a host cannot run beside the others on its machine; empty: it can.
+std::string clash_of(const host_layout& host, const std::vector<host_layout>& all) {
+  for (const host_layout& other : all) {
+    const bool shares_address = other.entry.address == host.entry.address;
+    if (&other == &host || !(shares_address || conf::is_loopback_address(host.entry.address)))
+      continue;
+    if (other.folder == host.folder)
+      return fmt::format("{} and {} share a machine and would share {}: put {} into --install-dir", host.entry.name,
+                         other.entry.name, host.folder, node_placeholder);
+    if (shares_address && (host.entry.port == other.control_port || host.entry.port == other.gateway_port))
+      return fmt::format("{} uses port {} already: give {} another", other.entry.name, host.entry.port,
+                         host.entry.name);
+  }
+  return {};
+}
+
+/// The deepest folder that all hosts' folders are in.
+std::string common_folder(const cluster_layout& cluster) {
+  std::string folder = cluster.hosts.front().folder;
+  for (const host_layout& host : cluster.hosts)
+    while (!(host.folder + "/").starts_with(folder + "/"))
+      folder.resize(folder.rfind('/'));
+  return folder;
+}
+
+} // namespace
+
+base::result<cluster_layout, std::string> add_hosts(cluster_layout cluster, const std::vector<host_entry>& hosts,
+                                                    const layout_options& options) {
+  const auto sample = folder_for(options.install_folder, "node");
+  if (sample.size() < 2 || !sample.starts_with('/') ||
+      sample.find_first_not_of(plain_characters) != std::string::npos || sample.find(':') != std::string::npos)
+    return base::failure{
+        std::string{"--install-dir must be an absolute path of letters, digits and /._-+@, as in /home/me/caf-node"}};
+  const auto first_new = cluster.hosts.size();
+  for (const host_entry& entry : hosts)
+    cluster.hosts.push_back({entry, folder_for(options.install_folder, entry.name), entry.address});
+  const bool has_ipv6 =
+      std::ranges::any_of(cluster.hosts, [](const auto& host) { return is_ipv6(host.listen_address); });
+  for (auto place = first_new; place < cluster.hosts.size(); ++place) {
+    host_layout& host = cluster.hosts[place];
+    if (options.listen_all || !conf::is_address(host.entry.address))
+      host.listen_address = has_ipv6 ? "::" : "0.0.0.0";
+    assign_ports(host, cluster.hosts);
+    if (auto clash = clash_of(host, cluster.hosts); !clash.empty())
+      return base::failure{std::move(clash)};
+  }
+  return cluster;
+}
+
+host_layout layout_of(const conf::node_config& config, const std::string& file) {
+  const auto& own = config.cluster;
+  host_entry entry{config.name, config.region, own.address, own.port, file};
+  if (!own.advertise.empty()) {
+    const auto parts = conf::split_host_port(own.advertise);
+    entry.address = parts.host;
+    std::from_chars(parts.port.data(), parts.port.data() + parts.port.size(), entry.port);
+  }
+  return {entry, own.identity.substr(0, own.identity.rfind('/')), own.address, config.control.port,
+          config.gateway.port};
+}
+
+std::vector<std::string> server_names(const host_layout& host) {
+  std::vector<std::string> names;
+  for (const auto& name :
+       std::vector<std::string>{host.entry.address, host.entry.name, "localhost", "127.0.0.1", "::1"})
+    if (std::ranges::find(names, name) == names.end())
+      names.push_back(name);
+  return names;
+}
+
+std::string node_file_text(const cluster_layout& cluster, const host_layout& host) {
+  using fmt::arg;
+  std::string seeds;
+  for (const host_layout& each : cluster.hosts)
+    seeds += fmt::format("    - \"{}\"\n", endpoint(each.entry.address, each.entry.port));
+  const host_entry& entry = host.entry;
+  return fmt::format(
+      fmt::runtime(node_file), arg("name", entry.name), arg("region", entry.region), arg("listen", host.listen_address),
+      arg("folder", host.folder), arg("control_port", host.control_port), arg("gateway_port", host.gateway_port),
+      arg("gateway", endpoint(entry.address, host.gateway_port)), arg("port", entry.port),
+      arg("advertise", endpoint(entry.address, entry.port)), arg("voters", cluster.voters), arg("seeds", seeds));
+}
+
+std::string cluster_file_text(const cluster_layout& cluster) {
+  return fmt::format(fmt::runtime(cluster_file), fmt::arg("name", cluster.name),
+                     fmt::arg("folder", common_folder(cluster)), fmt::arg("count", cluster.hosts.size()));
+}
+
+std::string environment_file_text(const cluster_layout& cluster, const std::string& folder) {
+  std::string text = fmt::format("# Points cafctl at {}. Load it with `. FILE`, and correct the path if you move it.\n"
+                                 "caf_operator={}\n"
+                                 "export CAF_CA_FILE=\"$caf_operator/ca.crt\"\n"
+                                 "export CAF_TOKEN_FILE=\"$caf_operator/operate.token\"\n",
+                                 cluster.name, shell_word(folder));
+  for (const host_layout& host : cluster.hosts)
+    text += fmt::format("{}export CAF_ADDR={} # {}\n", &host == &cluster.hosts.front() ? "" : "# ",
+                        shell_word("https://" + endpoint(host.entry.address, host.control_port)), host.entry.name);
+  return text;
+}
+
+std::vector<std::string> deploy_commands(const host_layout& host, const std::string& folder) {
+  const host_entry& entry = host.entry;
+  const auto remote = is_ipv6(entry.address) ? "[" + entry.address + "]:" : entry.address + ":";
+  const bool is_ambiguous =
+      !folder.starts_with('/') && (folder.starts_with('-') || folder.find(':') != std::string::npos);
+  const auto from = shell_word(fmt::format("{}{}/hosts/{}", is_ambiguous ? "./" : "", folder, entry.name));
+  const auto copy = conf::is_loopback_address(entry.address) ? fmt::format("cp -r {} .", from)
+                                                             : fmt::format("scp -r {} {}", from, shell_word(remote));
+  if (host.folder == service_folder)
+    return {copy, fmt::format("sudo install -g caf-node -m 0640 -t {1} {0}/*", entry.name, host.folder),
+            "sudo systemctl enable --now caf-node"};
+  return {copy, fmt::format("install -D -m 0600 -t {1} {0}/*", entry.name, host.folder),
+          fmt::format("caf-node --config {0}/node.yaml --state {0}/state", host.folder)};
+}
+
+std::string shell_word(const std::string& text) {
+  if (!text.empty() && text.find_first_not_of(plain_characters) == std::string::npos)
+    return text;
+  std::string word = "'";
+  for (const char c : text)
+    word += c == '\'' ? std::string{"'\\''"} : std::string{c};
+  return word + "'";
+}
+
+} // namespace cafnode::setup

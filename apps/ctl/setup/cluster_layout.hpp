@@ -1,0 +1,58 @@
+#pragma once
+
+#include "apps/ctl/setup/host_list.hpp"
+#include "runtime/base/result.hpp"
+
+#include <string>
+#include <vector>
+
+namespace cafnode::setup {
+
+inline constexpr std::string_view service_folder = "/etc/caf-node"; // where the package's unit looks
+inline constexpr std::string_view node_placeholder = "{node}";
+
+/// A host with all that its node.yaml says.
+struct host_layout {
+  host_entry entry;
+  std::string folder; // where its files are, on the host
+  std::string listen_address;
+  std::uint16_t control_port = 0;
+  std::uint16_t gateway_port = 0;
+};
+
+struct cluster_layout {
+  std::string name;
+  std::uint32_t voters = 0;
+  std::vector<host_layout> hosts;
+};
+
+struct layout_options {
+  std::string install_folder{service_folder}; // `{node}` stands for a node's name
+  bool listen_all = false;                    // on 0.0.0.0 or ::, as a host behind NAT must
+};
+
+/// `cluster` with these hosts added. Nodes that share an address get different ports. The error says what to change.
+[[nodiscard]] base::result<cluster_layout, std::string>
+add_hosts(cluster_layout cluster, const std::vector<host_entry>& hosts, const layout_options& options);
+
+/// A host as its node.yaml describes it.
+[[nodiscard]] host_layout layout_of(const conf::node_config& config, const std::string& file);
+
+/// The names and addresses that clients may dial a host by; its own address is the first.
+[[nodiscard]] std::vector<std::string> server_names(const host_layout& host);
+
+[[nodiscard]] std::string node_file_text(const cluster_layout& cluster, const host_layout& host);
+
+/// A configuration to start from: a pool on Deribit's testnet.
+[[nodiscard]] std::string cluster_file_text(const cluster_layout& cluster);
+
+/// Shell commands that point cafctl at the first host. `folder` is the operator's, as an absolute path.
+[[nodiscard]] std::string environment_file_text(const cluster_layout& cluster, const std::string& folder);
+
+/// The three commands that deploy a host from `folder`: the first runs here, the others on the host.
+[[nodiscard]] std::vector<std::string> deploy_commands(const host_layout& host, const std::string& folder);
+
+/// `text` as one word of a shell command.
+[[nodiscard]] std::string shell_word(const std::string& text);
+
+} // namespace cafnode::setup

@@ -1,0 +1,30 @@
+#pragma once
+
+#include "apps/ctl/commands.hpp"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace cafnode::ctl {
+
+/// What `cluster init` and `cluster add` are told.
+struct cluster_request {
+  std::string name;   // of a new cluster; empty for `add`
+  std::string folder; // empty: the name
+  std::vector<std::string> hosts;
+  std::string hosts_file;
+  std::string install_folder; // empty: the package's, or that of the cluster's other hosts
+  bool listen_all = false;
+  std::uint32_t voters = 0; // 0: three if there are as many hosts, else one
+  std::uint32_t days = 365;
+};
+
+[[nodiscard]] exit_code init_cluster(const options& chosen, const cluster_request& request);
+[[nodiscard]] exit_code extend_cluster(const options& chosen, const cluster_request& request);
+
+/// Ends with `failed` if a check fails; warnings do not count.
+[[nodiscard]] exit_code run_doctor(const options& chosen, const std::string& config_file,
+                                   const std::string& state_folder);
+
+} // namespace cafnode::ctl

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "apps/ctl/setup/findings.hpp"
+
+#include <chrono>
+#include <string>
+
+namespace cafnode::setup {
+
+struct doctor_request {
+  std::string config_file;
+  std::string state_folder; // empty: the service's for its file, else `state` beside the file if that is a cluster's
+  std::chrono::milliseconds timeout{};
+};
+
+struct diagnosis {
+  findings found;
+  bool has_stuck_checks = false; // their threads still run: the process must end without running destructors
+};
+
+/// Checks this host for the node of a configuration file, within four times the timeout. It dials only the seeds and
+/// exchanges that the file or the running node names. Root becomes the file's user for good, to see what the node sees.
+[[nodiscard]] diagnosis examine_host(const doctor_request& request);
+
+} // namespace cafnode::setup

@@ -1,0 +1,46 @@
+#pragma once
+
+#include "apps/ctl/setup/findings.hpp"
+#include "conf/node_config.hpp"
+
+#include <optional>
+#include <string>
+#include <sys/types.h>
+#include <vector>
+
+namespace cafnode::setup {
+
+/// The node of the configuration, where it runs.
+struct running_node {
+  pid_t process = 0; // 0: in another PID namespace
+  uid_t user = 0;
+  std::string socket;
+  std::vector<link_facts> links{};
+};
+
+/// What the checks of `cafctl doctor` look at.
+struct examined_host {
+  conf::node_config config; // the host's file, with the exchanges of the running node
+  std::string state_folder;
+  std::optional<running_node> node;
+  std::chrono::milliseconds timeout{}; // of each step that waits
+};
+
+[[nodiscard]] base::wall_time wall_clock_now();
+
+// Each measures, and may block. None changes anything, logs in or sends a secret.
+
+[[nodiscard]] findings check_clock();
+[[nodiscard]] findings check_limits(const examined_host& host);
+[[nodiscard]] findings check_priority(const examined_host& host);
+[[nodiscard]] findings check_disk(const examined_host& host);
+
+[[nodiscard]] findings check_ports(const examined_host& host);
+/// Dials a seed, which is HOST:PORT.
+[[nodiscard]] findings check_peer(const examined_host& host, const std::string& seed);
+[[nodiscard]] findings check_exchange(const examined_host& host, const conf::exchange_config& exchange);
+
+[[nodiscard]] findings check_certificates(const examined_host& host);
+[[nodiscard]] findings check_secrets(const examined_host& host);
+
+} // namespace cafnode::setup

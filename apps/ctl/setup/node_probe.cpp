@@ -1,0 +1,82 @@
+#include "apps/ctl/setup/node_probe.hpp"
+
+#include "conf/loader.hpp"
+#include "runtime/net/http_client.hpp"
+#include "runtime/net/local_folders.hpp"
+#include "runtime/net/local_socket.hpp"
+
+#include <boost/json/parse.hpp>
+#include <fmt/format.h>
+
+#include <cstdlib>
+#include <unistd.h>
+
+namespace cafnode::setup {
+
+namespace {
+
+std::vector<std::string> socket_paths(const conf::node_config& config) {
+  if (!config.control.socket.empty())
+    return {config.control.socket};
+  auto paths = net::control_socket_folders([](const char* name) { return std::getenv(name); }, ::geteuid());
+  paths.emplace_back("/run/caf-node/control");
+  for (auto& path : paths)
+    path += "/" + config.name + ".sock";
+  return paths;
+}
+
+/// Null where the node gave no good answer.
+boost::json::value ask_node(const examined_host& host, const char* target) {
+  net::http_call call;
+  call.socket = host.node->socket;
+  call.target = target;
+  call.timeout = host.timeout;
+  const auto answer = net::http_fetch(call);
+  boost::json::error_code bad;
+  return answer && answer.value().status == 200 ? boost::json::parse(answer.value().body, bad) : nullptr;
+}
+
+std::string string_at(const boost::json::value& from, std::string_view pointer) {
+  boost::json::error_code none;
+  const auto* found = from.find_pointer(pointer, none);
+  return found != nullptr && found->is_string() ? std::string{std::string_view{found->get_string()}} : std::string{};
+}
+
+std::vector<link_facts> links_of(const examined_host& host) {
+  const auto answer = ask_node(host, "/api/v1/nodes");
+  boost::json::error_code none;
+  const auto* rows = answer.find_pointer("/nodes", none);
+  std::vector<link_facts> links;
+  if (rows != nullptr && rows->is_array())
+    for (const auto& row : rows->get_array())
+      if (auto name = string_at(row, "/name"); name != host.config.name)
+        links.push_back({std::move(name), string_at(row, "/state"), string_at(row, "/link/heartbeats_by") == "tcp"});
+  return links;
+}
+
+} // namespace
+
+finding probe_node(examined_host& host) {
+  const auto& name = host.config.name;
+  if (host.config.control.socket == conf::socket_off)
+    return {"node", verdict::warn, "control.socket is off, so a running node cannot be recognized",
+            "its ports count as another program's"};
+  for (const auto& path : socket_paths(host.config))
+    if (const auto listener = host.node ? std::nullopt : net::listener_at(path))
+      host.node = running_node{listener->process, listener->user, path};
+  if (!host.node)
+    return {"node", verdict::ok, name + " does not run"};
+  const auto version = ask_node(host, "/api/v1/config/version");
+  if (version.is_null())
+    return {"node", verdict::fail, fmt::format("{} runs, but does not answer at {}", name, host.node->socket),
+            "check whether it is stopped or overloaded, and run this as its user"};
+  host.node->links = links_of(host);
+  const auto in_force = conf::load_text("the running configuration", string_at(version, "/text"));
+  if (!in_force.usable())
+    return {"node", verdict::warn, name + " runs a configuration that this cafctl cannot read",
+            "the file's exchanges are checked instead; use the node's own cafctl"};
+  host.config.exchanges = in_force.config.exchanges;
+  return {"node", verdict::ok, fmt::format("{} runs, at {}", name, host.node->socket)};
+}
+
+} // namespace cafnode::setup

@@ -1,0 +1,78 @@
+#include "apps/ctl/line.hpp"
+#include "apps/ctl/setup/commands.hpp"
+#include "conf/variables.hpp"
+#include "runtime/identity/node_name.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <memory>
+
+namespace cafnode::ctl {
+
+namespace {
+
+void add_host_options(CLI::App& command, cluster_request& request) {
+  command.add_option("HOST", request.hosts,
+                     "NAME,REGION,ADDRESS of each host; the address may be a name, and have a :PORT");
+  command
+      .add_option("--hosts", request.hosts_file, "A file with NAME REGION ADDRESS on each line; - is standard input")
+      ->check(check_text);
+  command
+      .add_option("--install-dir", request.install_folder,
+                  "Where the files will be on each host, if not in the package's /etc/caf-node; {node} is its name")
+      ->check(check_text);
+  command.add_flag("--listen-all", request.listen_all, "Listen on all addresses, as hosts behind NAT must");
+  command.add_option("--days", request.days, "How long the hosts' certificates are valid")
+      ->check(CLI::Range(std::uint32_t{1}, std::uint32_t{3'650}))
+      ->capture_default_str();
+}
+
+void add_cluster(CLI::App& app, line& said) {
+  const auto request = std::make_shared<cluster_request>();
+  CLI::App* cluster = add_group(app, "cluster", "The files that set a cluster up; no node is asked");
+  CLI::App* init = add(
+      *cluster, "init", "Make a folder with each host's identity, certificate, tokens and configuration",
+      [request](const line& with) { return init_cluster(with.chosen, *request); }, said);
+  init->add_option("CLUSTER", request->name, "Its name: a-z, 0-9 and '-'")
+      ->required()
+      ->check([](const std::string& text) {
+        return identity::is_part(text) ? "" : "not a name: 1 to 32 of a-z, 0-9 and '-', the first no '-'";
+      });
+  add_host_options(*init, *request);
+  init->add_option("--folder", request->folder, "The folder to make; by default ./CLUSTER")->check(check_text);
+  init->add_option("--voters", request->voters, "How many nodes vote; by default 3, or 1 with fewer hosts")
+      ->check(CLI::Range(std::uint32_t{1}, std::uint32_t{7}));
+  add_offline(*init, said);
+  CLI::App* extend = add(
+      *cluster, "add", "Add the files of further hosts to such a folder",
+      [request](const line& with) { return extend_cluster(with.chosen, *request); }, said);
+  extend->add_option("FOLDER", request->folder, "What `cluster init` made")->required()->check(check_text);
+  add_host_options(*extend, *request);
+  add_offline(*extend, said);
+}
+
+void add_doctor(CLI::App& app, line& said) {
+  const auto config_file = std::make_shared<std::string>("/etc/caf-node/node.yaml");
+  const auto state_folder = std::make_shared<std::string>();
+  CLI::App* doctor = add(
+      app, "doctor", "Check this host for a node, before or while it runs; ends with 1 when a check fails",
+      [config_file, state_folder](const line& with) { return run_doctor(with.chosen, *config_file, *state_folder); },
+      said);
+  doctor->add_option("--config", *config_file, "The node's configuration")
+      ->envname(conf::config_variable)
+      ->check(check_text)
+      ->capture_default_str();
+  doctor->add_option("--state", *state_folder, "Its state folder; by default the one that `cluster init` proposes")
+      ->envname(conf::state_variable)
+      ->check(check_text);
+  add_offline(*doctor, said);
+}
+
+} // namespace
+
+void add_setup(CLI::App& app, line& said) {
+  add_cluster(app, said);
+  add_doctor(app, said);
+}
+
+} // namespace cafnode::ctl
