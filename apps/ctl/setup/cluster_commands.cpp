@@ -44,7 +44,7 @@ base::result<setup::host_list, ctl_fault> read_hosts(const cluster_request& requ
   text.resize(static_cast<std::size_t>(from.gcount()));
   if (text.size() > file_bytes_max)
     return base::failure{usage_fault(file + " is larger than 64 KiB", "is it the list of hosts?")};
-  return setup::parse_host_file(file, text);
+  return setup::parse_host_file(file == "-" ? "standard input" : file, text);
 }
 
 /// `cluster` with the hosts of the request.

@@ -36,6 +36,7 @@ conf::fault fault_at(const host_entry& host, std::string message, std::string hi
   conf::fault fault;
   fault.file = host.source;
   fault.line = host.line;
+  fault.column = host.line == 0 ? 0 : 1;
   fault.message = std::move(message);
   fault.hint = std::move(hint);
   return fault;
