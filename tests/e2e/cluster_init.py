@@ -1,0 +1,169 @@
+"""`cafctl cluster init`, `cluster add` and `doctor` on loopback. Usage: cluster_init.py FOLDER_OF_THE_PROGRAMS"""
+import http.client
+import json
+import os
+import pathlib
+import random
+import resource
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+import real_processes
+from real_processes import exchange, wait_for
+
+BIN = pathlib.Path(sys.argv.pop(1)).resolve()
+EXCHANGE = """exchanges:
+  - name: deribit
+    venue: deribit
+    url: {url}
+    auth: {{method: client_signature, client_id: sim-key, client_secret: {{from: file, path: {secret}}}}}
+    connections: [{{name: alpha}}]
+"""
+
+
+class Setup(unittest.TestCase):
+    def setUp(self):
+        own = tempfile.TemporaryDirectory(prefix="init-")
+        self.addCleanup(own.cleanup)
+        self.folder = pathlib.Path(own.name)
+        self.environment = {"PATH": f"{BIN}:{os.environ['PATH']}", "XDG_RUNTIME_DIR": own.name,
+                            "CAF_NODE_CLUSTER_LEASE": "400ms"}
+        # Addresses of its own, so that the usual ports are free.
+        self.network = f"127.{random.randrange(1, 255)}.{random.randrange(255)}"
+
+    def shell(self, line, code=0, **more):
+        done = subprocess.run(["bash", "-ec", line], cwd=self.folder, env=self.environment, text=True,
+                              capture_output=True, timeout=60, **more)
+        if code is not None:
+            self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def init(self, count):
+        hosts = " ".join(f"n{each},r{each},{self.network}.{each}" for each in range(1, count + 1))
+        made = self.shell(f"cafctl cluster init desk {hosts} --install-dir '{self.folder}/opt/{{node}}' -o json")
+        return json.loads(made)["hosts"]
+
+    def install(self, host):
+        self.shell("\n".join(host["commands"][:2]))
+        return pathlib.Path(host["install_dir"])
+
+    def start(self, host):
+        node = subprocess.Popen(["bash", "-c", "exec " + host["commands"][2]], env=self.environment,
+                                stderr=subprocess.DEVNULL)
+        self.addCleanup(node.wait)
+        self.addCleanup(node.kill)
+        wait_for("its socket is there", (self.folder / f"caf-node/{host['name']}.sock").exists)
+        return node
+
+    def doctor(self, code, flags="", **more):
+        said = json.loads(self.shell(f"cafctl doctor --config opt/n1/node.yaml -o json {flags}", code, **more))
+        self.assertEqual(said["ok"], code == 0)
+        return "\n".join(f"{each['result']} {each['check']}: {each['message']}" for each in said["findings"])
+
+    def files(self):
+        return {path: path.is_file() and path.read_bytes() for path in self.folder.rglob("*")}
+
+    def test_printed_commands_make_a_cluster_that_takes_a_further_host(self):
+        hosts = self.init(3)
+        for host in hosts:
+            self.install(host)
+        self.assertRegex(self.doctor(0), rf"(?s)n1 does not run.*7700/udp is free.*warn peers: {self.network}.2:7700")
+        hosts += json.loads(self.shell(f"cafctl cluster add desk N4 r1 {self.network}.1:7701 -o json"))["hosts"]
+        self.install(hosts[-1])
+        for host in hosts:
+            self.start(host)
+        for host in hosts[0], hosts[-1]:
+            ask = f". desk/operator/env; cafctl --addr {host['control']} node ls -o json"
+            wait_for("four are up", lambda: self.shell(ask, None).count('"state":"up"') == 4)
+        write = ". desk/operator/env; cafctl log put user/a 1"
+        wait_for("the token may write", lambda: self.shell(write, None).startswith("revision"))
+        self.shell(f"cafctl --addr {hosts[0]['control']} --ca-file desk/operator/ca.crt log put user/a 2", 4)
+        self.assertRegex(self.doctor(0), r"(?s)n1 runs.*7700/udp is held by this node.*n4 is linked")
+
+    def test_files_are_private_and_only_one_has_the_authoritys_key(self):
+        self.shell("umask 0; cafctl cluster init desk --hosts - <<< 'a x 10.0.0.7'")
+        files = self.files()
+        self.assertEqual({(path.is_dir(), path.stat().st_mode & 0o777) for path in files},
+                         {(True, 0o700), (False, 0o600)})
+        key = (self.folder / "desk/authority/ca.key").read_bytes().split(b"BEGIN PRIVATE KEY")[1]
+        self.assertEqual([path.name for path, text in files.items() if text and key in text], ["ca.key"])
+        self.assertEqual(len({text for path, text in files.items() if path.suffix == ".token"}), 3)
+
+    def test_a_refusal_leaves_everything_as_it_was(self):
+        self.init(1)
+        (self.folder / "desk/hosts/n3").touch()
+        (self.folder / "hosts").write_text("a x 10.0.0.7\nb x 10.0.0.300\nA x 10.0.0.9\n")
+        before = self.files()
+        self.assertIn("exists", self.shell("cafctl cluster init desk a,x,10.0.0.7", 6))
+        self.assertRegex(self.shell("cafctl cluster init other --hosts hosts", 2), r"(?s)hosts:2.*hosts:3.*hosts:1")
+        self.assertIn("cannot be 3 voters", self.shell("cafctl cluster init other a,x,10.0.0.7 --voters 3", 2))
+        self.assertIn("n1 is taken", self.shell("cafctl cluster add desk n1,x,127.0.0.9", 2))
+        self.assertIn("n3 exists", self.shell("cafctl cluster add desk n2,x,127.0.0.2 n3,x,127.0.0.3", 6))
+        self.assertIn("too large", self.shell("trap '' XFSZ; ulimit -f 0; cafctl cluster init other a,x,10.0.0.7", 1))
+        self.assertEqual(self.files(), before)
+
+    def test_control_certificate_is_renewed_and_is_no_identity(self):
+        folder = self.install(self.init(1)[0])
+        self.shell("cafctl tls renew opt/n1/control.pem --ca-key-file desk/authority/ca.key --days 100")
+        shown = json.loads(self.shell("cafctl tls inspect opt/n1/control.pem --ca-cert-file opt/n1/ca.crt -o json"))
+        self.assertEqual(shown["certificates"][0]["names"],
+                         [f"{self.network}.1", "n1", "localhost", "127.0.0.1", "::1"])
+        self.assertRegex(self.doctor(0), "ok certificates: control.tls .* 99 days")
+        (folder / "node.pem").write_bytes((folder / "control.pem").read_bytes())
+        self.assertIn("fail certificates: cluster.identity", self.doctor(1))
+
+    def test_doctor_names_each_fault_of_a_host(self):
+        folder = self.install(self.init(1)[0])
+        (folder / "read.token").chmod(0o644)
+        (folder / "control.pem").chmod(0o644)
+        (folder / "state").touch()
+        self.shell(f"cafctl cluster init other n1,r1,{self.network}.1; cp other/hosts/n1/node.pem opt/n1")
+        with socket.socket(type=socket.SOCK_DGRAM) as holder:
+            holder.bind((f"{self.network}.1", 7700))
+            said = self.doctor(1, preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NOFILE, (128, 128)))
+        for fault in ("secrets: control.tokens.read", "certificates: control.tls", "disk: .*no folder",
+                      "certificates: cluster.identity.*not of this cluster's authority", "limits: .* 128",
+                      "ports: .*7700/udp is in use"):
+            self.assertRegex(said, "fail " + fault)
+        (folder / "node.yaml").unlink()
+        self.assertRegex(self.doctor(1), r"\Aok user: .*\nfail config: .*\Z")
+
+    def with_exchange(self, url):
+        """The host's file with an exchange."""
+        (self.folder / "secret").write_text("sim-secret\n")
+        (self.folder / "secret").chmod(0o600)
+        text = (self.folder / "desk/hosts/n1/node.yaml").read_text()
+        return text.replace("exchanges: []\n", EXCHANGE.format(url=url, secret=self.folder / "secret"))
+
+    def test_doctor_asks_the_exchange_that_the_running_node_has(self):
+        (host,) = self.init(1)
+        self.install(host)
+        node = self.start(host)
+        self.assertIn("none was dialed", self.doctor(0))
+        with exchange(BIN) as market:
+            (self.folder / "next.yaml").write_text(self.with_exchange(f"ws://127.0.0.1:{market.port}/ws/api/v2"))
+            self.shell("cafctl config apply next.yaml")
+            self.assertRegex(self.doctor(0), "ok exchange: deribit at .*\nok clock: this clock is")
+            fault = {"type": "clock_offset", "params": {"ms": 90_000}}
+            real_processes.node.answer_of(http.client.HTTPConnection(market.control), "POST", "/faults", fault)
+            self.assertRegex(self.doctor(1), "fail clock: .* behind deribit's")
+        node.send_signal(signal.SIGSTOP)
+        self.assertIn("fail node: n1 runs, but does not answer", self.doctor(1, "--timeout 1s"))
+
+    def test_doctor_gives_a_silent_exchange_up_in_time(self):
+        folder = self.install(self.init(1)[0])
+        with socket.create_server(("127.0.0.1", 0)) as silent:
+            url = f"wss://127.0.0.1:{silent.getsockname()[1]}/ws/api/v2"
+            (folder / "node.yaml").write_text(self.with_exchange(url))
+            began = time.monotonic()
+            self.assertIn("fail exchange: deribit: gave up agreeing on TLS", self.doctor(1, "--timeout 2s"))
+            self.assertLess(time.monotonic() - began, 8)
+
+
+if __name__ == "__main__":
+    unittest.main(warnings="ignore")
