@@ -42,7 +42,7 @@ std::optional<start_fault> exchange_server::start(const server_options& options,
   listener_ = std::move(opened).value();
   port_ = listener_->port();
   if (options.control_port) {
-    if (auto fault = control_.start(io_, *options.control_port))
+    if (auto fault = control_.start(io_, *options.control_port, options.control))
       return start_fault{fault->text, fault->port_in_use};
     control_port_ = control_.port();
   }

@@ -20,9 +20,10 @@ namespace cafnode::sim {
 struct server_options {
   std::string address = "127.0.0.1";
   std::uint16_t port = 0;                    // 0: any free one, see port()
-  std::optional<std::uint16_t> control_port; // always on loopback; 0: any free one
+  std::optional<std::uint16_t> control_port; // 0: any free one
   tls_server tls;                            // null: plain
   front_options front;
+  control_options control{};
 };
 
 /// Why the server could not start.

@@ -1,6 +1,7 @@
 #include "runtime/base/spelling.hpp"
 #include "runtime/base/standard_output.hpp"
 #include "sim/audit_file.hpp"
+#include "sim/control_token.hpp"
 #include "sim/deribit/rpc_text.hpp"
 #include "sim/exchange_server.hpp"
 #include "sim/market/make_exchange.hpp"
@@ -40,6 +41,9 @@ struct arguments {
   std::uint16_t port = 9443;
   std::uint16_t control_port = 9444;
   bool no_control = false;
+  std::string control_address = "127.0.0.1";
+  std::string control_token_file;
+  bool control_tls = false;
   bool tls = false;
   std::string certificate;
   std::string key;
@@ -219,7 +223,8 @@ void announce(const arguments& given, const sim::exchange_server& server, const 
   fmt::print("websocket  {}://{}:{}/ws/api/v2\n", given.tls ? "wss" : "ws", host, server.port());
   fmt::print("http       {}://{}:{}/api/v2\n", given.tls ? "https" : "http", host, server.port());
   if (server.control_port() != 0)
-    fmt::print("control    http://127.0.0.1:{}/\n", server.control_port());
+    fmt::print("control    {}://{}:{}/\n", given.control_tls ? "https" : "http", given.control_address,
+               server.control_port());
   if (!files.authority.empty())
     fmt::print("ca file    {}\n", files.authority);
   if (!given.audit.empty())
@@ -228,7 +233,28 @@ void announce(const arguments& given, const sim::exchange_server& server, const 
   std::fflush(stdout);
 }
 
-int serve(const arguments& given, const configuration& chosen) {
+base::result<sim::control_options, std::string> control_access(const arguments& given) {
+  boost::system::error_code bad;
+  const auto address =
+      boost::asio::ip::make_address(given.control_address == "localhost" ? "127.0.0.1" : given.control_address, bad);
+  if (bad)
+    return faulty{fmt::format("--control-address takes an IP address without a port, not '{}'", given.control_address)};
+  if (given.control_tls && !given.tls)
+    return faulty{"--control-tls uses the certificate of --tls: add that"};
+  sim::control_options out;
+  out.address = address.to_string();
+  if (given.control_token_file.empty() && !address.is_loopback())
+    return faulty{"beyond loopback the control API needs a token: add --control-token-file"};
+  if (given.control_token_file.empty())
+    return out;
+  auto token = sim::read_control_token(given.control_token_file);
+  if (!token)
+    return faulty{token.fault()};
+  out.token = std::move(token).value();
+  return out;
+}
+
+int serve(const arguments& given, const configuration& chosen, const sim::control_options& control) {
   const machine_clock clock;
   std::unique_ptr<sim::audit_file> file;
   if (!given.audit.empty()) {
@@ -237,8 +263,11 @@ int serve(const arguments& given, const configuration& chosen) {
       return complain(exit_config, opened.fault());
     file = std::move(opened).value();
   }
-  sim::audit_log audit{clock, file.get()};
+  sim::audit_buffer latest{file.get()};
+  sim::audit_log audit{clock, given.no_control ? static_cast<sim::audit_store*>(file.get()) : &latest};
   sim::server_options options;
+  options.control = control;
+  options.control.audit = &latest;
   sim::tls_files files;
   if (given.tls) {
     auto made = tls_identity(given);
@@ -249,6 +278,7 @@ int serve(const arguments& given, const configuration& chosen) {
     if (!loaded)
       return complain(exit_config, loaded.fault());
     options.tls = std::move(loaded).value();
+    options.control.tls = given.control_tls ? options.tls : nullptr;
   }
   const passing_folder made{given.state_dir.empty() ? std::filesystem::path{files.authority}.parent_path()
                                                     : std::filesystem::path{}};
@@ -280,8 +310,13 @@ int serve(const arguments& given, const configuration& chosen) {
 void add_options(CLI::App& app, arguments& given) {
   app.set_version_flag("--version", "exchange-sim " CAFNODE_VERSION);
   app.add_option("--port", given.port, "WebSocket and HTTP; 0 takes any free port")->capture_default_str();
-  app.add_option("--control-port", given.control_port, "control API, on loopback; 0 takes any free port")
+  app.add_option("--control-port", given.control_port, "control API; 0 takes any free port")->capture_default_str();
+  app.add_option("--control-address", given.control_address,
+                 "where the control API listens; beyond loopback it needs a token")
       ->capture_default_str();
+  app.add_option("--control-token-file", given.control_token_file,
+                 "private file with the token that every control call must show");
+  app.add_flag("--control-tls", given.control_tls, "the control API speaks TLS too, with the certificate of --tls");
   app.add_flag("--no-control", given.no_control, "no control API");
   app.add_option("--address", given.address, "where to listen")->capture_default_str();
   app.add_flag("--tls", given.tls, "speak TLS; makes a certificate for localhost unless --cert and --key are given");
@@ -320,9 +355,12 @@ int run(int argc, char** argv) {
     return complain(exit_config, chosen.fault());
   if (given.print_settings)
     return print(sim::print_settings(chosen.value().rules));
+  const auto control = control_access(given);
+  if (!control)
+    return complain(exit_config, control.fault());
   raise_descriptor_limit();
   std::signal(SIGPIPE, SIG_IGN);
-  return serve(given, chosen.value());
+  return serve(given, chosen.value(), control.value());
 }
 
 } // namespace
