@@ -1,6 +1,7 @@
 #include "apps/node/node_faults.hpp"
 
 #include "runtime/base/disk_pace.hpp"
+#include "runtime/cluster/links/partition.hpp"
 #include "runtime/host/clock.hpp"
 #include "runtime/host/timed_signals.hpp"
 #include "runtime/net/name_lookup.hpp"
@@ -10,6 +11,7 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <sstream>
 #include <sys/resource.h>
 
 namespace cafnode::node {
@@ -103,6 +105,25 @@ outcome<heal_function> lose_names(const blow&) {
   }};
 }
 
+/// The target lists nodes, with commas between.
+outcome<heal_function> cut_links(const blow& given) {
+  const auto& wanted = given.wish;
+  if (wanted.target.empty() || wanted.lasts.count() == 0 || wanted.lasts > freeze_max)
+    return refuse(
+        refusal_code::bad_value,
+        fmt::format("net_cut needs the nodes to cut off as its target, and a time of 1 to {} ms", freeze_max.count()));
+  std::vector<std::string> peers;
+  std::istringstream names{wanted.target};
+  for (std::string name; std::getline(names, name, ',');)
+    peers.push_back(name);
+  const auto spared = wanted.params.find("spare");
+  cluster::block_peers(peers, spared == wanted.params.end() ? "" : spared->second);
+  return heal_function{[peers] {
+    cluster::unblock_peers(peers);
+    return healed();
+  }};
+}
+
 } // namespace
 
 faults::fault_kinds node_faults() {
@@ -113,6 +134,7 @@ faults::fault_kinds node_faults() {
   kinds["freeze_node"] = {aim::node, {}, &freeze, true};
   kinds["kill_node"] = {aim::node, {}, [](const blow&) { return signal_self(SIGKILL); }};
   kinds["lose_names"] = {aim::node, {}, &lose_names};
+  kinds["net_cut"] = {aim::node, {"spare"}, &cut_links};
   kinds["step_clock"] = {aim::node, {"by"}, &step_clock};
   kinds["stop_node"] = {aim::node, {}, [](const blow&) { return signal_self(SIGTERM); }};
   return kinds;

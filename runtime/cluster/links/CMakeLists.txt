@@ -6,7 +6,7 @@ cafnode_module(links PRECOMPILED caf
 
 # Lines over TCP.
 cafnode_module(tcp_links PRECOMPILED net
-  HEADERS line_session.hpp opening.hpp seed_lookup.hpp socket_line.hpp tcp_desk.hpp
-  SOURCES line_session.cpp opening.cpp seed_lookup.cpp socket_line.cpp tcp_desk.cpp
+  HEADERS line_session.hpp opening.hpp partition.hpp seed_lookup.hpp socket_line.hpp tcp_desk.hpp
+  SOURCES line_session.cpp opening.cpp partition.cpp seed_lookup.cpp socket_line.cpp tcp_desk.cpp
   DEPS cafnode::members cafnode::identity cafnode::net cafnode::observe Boost::headers
   PRIVATE_DEPS OpenSSL::SSL OpenSSL::Crypto)

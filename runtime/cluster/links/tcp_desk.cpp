@@ -2,6 +2,7 @@
 
 #include "runtime/base/rng.hpp"
 #include "runtime/cluster/links/opening.hpp"
+#include "runtime/cluster/links/partition.hpp"
 #include "runtime/cluster/links/seed_lookup.hpp"
 #include "runtime/cluster/members/address.hpp"
 #include "runtime/net/name_lookup.hpp"
@@ -110,7 +111,9 @@ private:
   }
 
   std::shared_ptr<new_line> take(opening& link, const member& from, line_use use) const {
-    return link.take(from, use, use == line_use::actors ? *options_.actor_lines : *options_.side_lines);
+    auto made = link.take(from, use, use == line_use::actors ? *options_.actor_lines : *options_.side_lines);
+    track_line(from.node, made->line);
+    return made;
   }
 
   // -- dialing --------------------------------------------------------------------------------------------------------
@@ -211,6 +214,8 @@ private:
       out.why = "the node there runs a version that this one cannot talk to: bring the older one up to date";
     else if (!link.is_true(out.answer.from))
       out.why = "the node there says to be another one than its certificate names";
+    else if (is_blocked(out.answer.from.node))
+      out.why = "an injected fault has cut the link";
     else if (out.answer.verdict == verdict::welcome)
       out.made = take(link, out.answer.from, out.use);
     link.drop();
@@ -268,9 +273,10 @@ private:
         log.warn("a node of a version that this one cannot talk to was not let in");
         return reply(number, {verdict::not_understood, 0, {}});
       }
-      if (link->is_true(hello.from))
+      if (!link->is_true(hello.from))
+        log.warn("a node says to be another one than its certificate names", {observe::kv("says", hello.from.node)});
+      else if (!is_blocked(hello.from.node))
         return calls_.on_visitor(number, hello);
-      log.warn("a node says to be another one than its certificate names", {observe::kv("says", hello.from.node)});
       link->drop();
       visits_.erase(at);
     });
