@@ -61,6 +61,11 @@ std::string begun_json(const faults::fault_begun& begun) {
   return std::move(out).take();
 }
 
+api_fault chaos_not_allowed() {
+  return {403, "chaos_not_allowed", "this node allows no faults",
+          "start it with --allow-chaos, and never one whose orders matter"};
+}
+
 api_fault to_fault(const faults::refusal& refused) {
   using faults::refusal_code;
   switch (refused.code) {

@@ -14,6 +14,9 @@ namespace cafnode::control {
 /// The answer to a fault that was begun.
 [[nodiscard]] std::string begun_json(const faults::fault_begun& begun);
 
+/// The answer of a node that runs without --allow-chaos.
+[[nodiscard]] api_fault chaos_not_allowed();
+
 [[nodiscard]] api_fault to_fault(const faults::refusal& refused);
 
 /// {run, type, target, params, for_ms, lease_ms}; the first two have to be there.

@@ -15,8 +15,7 @@ namespace {
 /// The desk of a node that allows chaos; null: it does not, and the caller was told.
 faults::fault_desk* desk_of(const api_call& call) {
   if (!call.views.chaos)
-    call.fail({403, "chaos_not_allowed", "this node allows no faults",
-               "start it with --allow-chaos, and never one whose orders matter"});
+    call.fail(chaos_not_allowed());
   return call.views.chaos.get();
 }
 

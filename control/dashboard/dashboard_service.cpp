@@ -45,6 +45,7 @@ dashboard_service::dashboard_service(const node_views& views, const control_acti
     : views_{views},
       inputs_{views.dashboard ? views.dashboard : std::make_shared<dashboard_inputs>()},
       hub_{std::move(hub)},
+      chaos_{views, local},
       reader_{views, actions, std::move(local)},
       poller_{std::make_shared<view_poller>(
           views.clock,
@@ -70,6 +71,7 @@ void dashboard_service::after(base::duration delay, void (dashboard_service::*st
 void dashboard_service::sample() {
   after(node_meter::interval, &dashboard_service::sample);
   meter_.take_sample();
+  chaos_.tick();
 }
 
 void dashboard_service::answer_snapshot(std::shared_ptr<net::http_reply> reply) {

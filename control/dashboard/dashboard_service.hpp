@@ -1,5 +1,6 @@
 #pragma once
 
+#include "control/chaos/run_service.hpp"
 #include "control/dashboard/dashboard_source.hpp"
 #include "control/dashboard/node_meter.hpp"
 #include "control/stream/subscription_hub.hpp"
@@ -41,6 +42,8 @@ public:
 
   [[nodiscard]] subscription_hub& hub() noexcept { return *hub_; }
 
+  [[nodiscard]] run_registry& chaos_runs() noexcept { return chaos_.registry(); }
+
   [[nodiscard]] node_meter& meter() noexcept { return meter_; }
 
   [[nodiscard]] const dashboard_inputs& inputs() const noexcept { return *inputs_; }
@@ -60,6 +63,7 @@ private:
   const node_views& views_;
   std::shared_ptr<const dashboard_inputs> inputs_;
   std::shared_ptr<subscription_hub> hub_;
+  run_service chaos_;
   route_reader reader_;
   std::shared_ptr<view_poller> poller_;
   node_meter meter_;

@@ -44,6 +44,7 @@ constexpr std::array view_kinds{
     view_kind{"config_diff", "/api/v1/config/diff"},
     view_kind{"strategies", "/api/v1/strategies"},
     view_kind{"gateway", "/api/v1/gateway"},
+    view_kind{"chaos_runs", "/api/v1/chaos/runs", "runs", {"id"}},
 };
 
 api_fault no_such_view(std::string_view name) {

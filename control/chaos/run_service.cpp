@@ -1,0 +1,83 @@
+#include "control/chaos/run_service.hpp"
+
+#include "control/cluster/relay.hpp"
+#include "control/dashboard/json_access.hpp"
+#include "runtime/faults/fault_desk.hpp"
+
+#include <boost/json/parse.hpp>
+
+#include <memory>
+#include <utility>
+
+namespace cafnode::control {
+
+namespace {
+
+using query = std::vector<std::pair<std::string, std::string>>;
+
+net::http_request local_request(std::string method, std::string path, query parameters = {}) {
+  net::http_request request;
+  request.method = std::move(method);
+  request.path = std::move(path);
+  request.query = std::move(parameters);
+  request.origin = net::http_origin::local;
+  request.headers.emplace_back("x-caf-node", "1");
+  return request;
+}
+
+void send_and_forget(const net::http_handler& api, net::http_request request) {
+  api(std::move(request), reply_to_node([](const std::string&) {}));
+}
+
+/// Null if the node cannot list its orders now.
+boost::json::value live_orders(const net::http_handler& api, const std::string& after) {
+  const auto written = std::make_shared<std::string>();
+  api(local_request("GET", "/api/v1/orders", {{"state", "live"}, {"after", after}}),
+      reply_to_node([written](std::string text) { *written = std::move(text); }));
+  const auto response = read_answer(*written);
+  boost::system::error_code ignored;
+  return response && response->status == 200 ? boost::json::parse(response->body, ignored) : nullptr;
+}
+
+} // namespace
+
+run_service::run_service(const node_views& views, net::http_handler local) : views_{views}, local_{std::move(local)} {}
+
+void run_service::tick() {
+  if (!views_.chaos || registry_.runs().empty())
+    return;
+  const auto now = views_.clock->now().steady;
+  const auto holder = views_.chaos->look().held_by;
+  for (const auto& each : registry_.expire(now, holder && holder->until > now ? holder->run : "")) {
+    if (each.has_drained)
+      send_and_forget(local_, local_request("POST", "/api/v1/nodes/" + views_.facts.name + "/undrain"));
+    if (each.has_orders)
+      cleanups_[each.id] = {};
+  }
+  for (auto next = cleanups_.begin(); next != cleanups_.end();) {
+    auto& [id, state] = *next;
+    const bool is_over = !registry_.is_abandoned(id) || ++state.ticks > cleanup_ticks_max || cancel_orders(id, state);
+    next = is_over ? cleanups_.erase(next) : std::next(next);
+  }
+}
+
+bool run_service::cancel_orders(const std::string& run_id, cleanup& state) const {
+  const auto page = live_orders(local_, state.after);
+  if (page.is_null())
+    return false;
+  const auto prefix = order_prefix(run_id);
+  std::size_t cancels = 0;
+  for (const auto& order : json_access::list(page, "orders")) {
+    const auto id = json_access::text(order, "id");
+    if (!id.starts_with(prefix))
+      continue;
+    state.has_found = true;
+    if (json_access::member(order, "wanted") != false && cancels++ < cancels_per_tick)
+      send_and_forget(local_, local_request("DELETE", "/api/v1/orders",
+                                            {{"id", id}, {"connection", json_access::text(order, "connection")}}));
+  }
+  state.after = json_access::text(page, "next");
+  return state.after.empty() && !std::exchange(state.has_found, false);
+}
+
+} // namespace cafnode::control
