@@ -16,12 +16,13 @@ add_subdirectory(script)
 add_subdirectory(pool)
 add_subdirectory(strategies)
 add_subdirectory(pool_life)
+add_subdirectory(remote)
 
 cafnode_program(caf-chaos POINTS PRECOMPILED caf
   SOURCES life_script.cpp main.cpp members_command.cpp report_command.cpp run_again.cpp run_command.cpp
           script_command.cpp script_line.cpp shim_command.cpp
           sim_command.cpp sim_line.cpp simulation_commands.cpp
-          stop_signals.cpp
+          remote_setup.cpp shipped_scripts.cpp stop_signals.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_life cafnode::chaos_members cafnode::chaos_processes cafnode::chaos_report
        cafnode::chaos_group cafnode::chaos_pool_life cafnode::chaos_script
-       cafnode::chaos_search cafnode::chaos_simulation fmt::fmt)
+       cafnode::chaos_search cafnode::chaos_simulation cafnode::chaos_remote cafnode::ctl fmt::fmt)

@@ -32,6 +32,18 @@ std::string command_again(const run_options& options, std::uint64_t seed) {
   add("--seed", std::to_string(seed));
   add("--for", options.lasts.count() > 0 ? conf::write_duration(options.lasts) : "");
   add("--node", options.node);
+  const auto& cluster = options.cluster;
+  if (cluster.addr && cluster.addr->empty())
+    line += " --addr";
+  if (options.is_remote()) {
+    add("--addr", cluster.addr.value_or(""));
+    add("--token-file", cluster.token_file);
+    add("--trade-token-file", cluster.trade_token_file);
+    add("--ca-file", cluster.ca_file);
+    add("--exchange-token-file", cluster.exchange_token_file);
+    add("--exchange-ca-file", cluster.exchange_ca_file);
+    add("--pool", cluster.pool);
+  }
   add("--exchange", options.exchange);
   add("--audit", options.audit);
   add("--programs", options.programs);

@@ -1,5 +1,6 @@
 #include "chaos/run_command.hpp"
 
+#include "chaos/remote_setup.hpp"
 #include "chaos/report/run_teller.hpp"
 #include "chaos/run_again.hpp"
 #include "chaos/script/check_script.hpp"
@@ -45,12 +46,8 @@ process_options options_for(const run_options& options, const script& made, cons
   process_options out;
   out.run = fmt::format("{}-{}", made.name, ::getpid()); // also for the path of a request
   out.wants_metrics = looks_at_metrics(made);
-  out.node = options.node;
-  out.exchange = options.exchange;
-  out.audit_file = options.audit;
-  if (options.node.empty())
-    out.own = house_plan{made.stage, made.seed, programs_of(options), folder};
-  if (out.own && has_fault(made, "lose_names")) // an IP address would need no look-up
+  out.own = house_plan{made.stage, made.seed, programs_of(options), folder};
+  if (has_fault(made, "lose_names")) // an IP address would need no look-up
     out.own->adjust = [](conf::node_config& config) {
       for (auto& each : config.exchanges)
         each.url.host = "localhost";
@@ -58,18 +55,8 @@ process_options options_for(const run_options& options, const script& made, cons
   return out;
 }
 
-script_exit exit_of(const stage_failure& why) {
-  switch (why.what) {
-  case stage_failure::kind::unreachable:
-    return script_exit::unreachable;
-  case stage_failure::kind::not_allowed:
-    return script_exit::not_allowed;
-  case stage_failure::kind::held:
-    return script_exit::conflict;
-  case stage_failure::kind::broken:
-    break;
-  }
-  return script_exit::failed;
+script_exit refuse(const setup_failure& why) {
+  return refuse(why.text, why.exit);
 }
 
 script_exit exit_of(const run_record& run) {
@@ -117,34 +104,29 @@ run_record record_for(const run_options& options, const script& made) {
 
 /// What must not be lost or missing, said before anything is broken; empty: all is well.
 std::string why_not(const run_options& options) {
+  if (options.is_remote() && options.world == "simulation")
+    return "a running cluster is no simulation: leave out --world";
   if (const auto why = options.audit.empty() ? std::string{} : why_no_audit_of(options.exchange, options.audit);
       !why.empty())
     return fmt::format("--audit {}: {}", options.audit, why);
   return why_not(options.files, options.script);
 }
 
-/// What the script names has to be there, now that it can be seen. True: it is; else it was said.
-bool fits(const script& made, const run_options& options, stage& on) {
-  const conf::source from{options.script, made.text, conf::source_kind::open};
-  conf::fault_sink sink{from};
-  auto there = layout_of(on.look());
-  there.starts_again = false;
-  check_script(made, there, options.world, sink);
-  const auto faults = sink.take();
-  base::write_error(conf::format_faults(faults));
-  return !conf::has_errors(faults);
-}
-
-script_exit run_on(stage& on, const script& made, const run_options& options) {
-  if (!options.node.empty() && !fits(made, options, on))
-    return script_exit::usage;
+/// `audience` is null, or the stage again: its nodes show the run.
+script_exit run_on(stage& on, const script& made, const run_options& options, remote_stage* audience = nullptr) {
   auto record = record_for(options, made);
   told_run told{options.no_color};
   play_options how;
   how.is_interrupted = [] { return times_asked_to_end() > 0; };
   how.is_hurried = [] { return times_asked_to_end() > 1; };
-  how.on_change = [&told](const run_record& run) { told.tell(run); };
+  how.on_change = [&told, audience](const run_record& run) {
+    told.tell(run);
+    if (audience != nullptr)
+      audience->report(run, false);
+  };
   play(made, on, record, how);
+  if (audience != nullptr)
+    audience->report(record, true);
   told.end(record);
   if (const auto trouble = write_reports(record, options.files); !trouble.empty())
     return refuse(trouble.substr(0, trouble.size() - 1), script_exit::failed);
@@ -156,7 +138,24 @@ script_exit run_on(stage& on, const script& made, const run_options& options) {
 
 script_exit play_on_processes(const script& made, const run_options& options, const std::filesystem::path& folder) {
   const auto opened = process_stage::open(options_for(options, made, folder));
-  return opened ? run_on(*opened.value(), made, options) : refuse(opened.fault().text, exit_of(opened.fault()));
+  return opened ? run_on(*opened.value(), made, options) : refuse(setup_failure_of(opened.fault()));
+}
+
+script_exit run_on_cluster(script made, const run_options& options) {
+  auto cluster = find_cluster(options.cluster, options.node);
+  if (!cluster)
+    return refuse(cluster.fault());
+  cluster.value().terms.has_exchange = !options.exchange.empty();
+  const auto faults = fit_script(made, options.script, cluster.value());
+  base::write_error(conf::format_faults(faults));
+  if (conf::has_errors(faults))
+    return script_exit::usage;
+  auto wanted = remote_options_of(options, made, cluster.value());
+  if (!wanted)
+    return refuse(wanted.fault());
+  const auto opened = remote_stage::open(std::move(wanted).value());
+  return opened ? run_on(*opened.value(), made, options, opened.value().get())
+                : refuse(setup_failure_of(opened.fault()));
 }
 
 /// Own processes need a folder, which tells why a run did not pass.
@@ -182,7 +181,7 @@ script_exit run_on_own_processes(const script& made, const run_options& options)
 } // namespace
 
 script_exit run_script(const run_options& options) {
-  auto made = load_script(options.script, options.world, options.node.empty());
+  auto made = load_script(options.script, options.world, !options.is_remote());
   if (!made)
     return script_exit::usage;
   if (const auto why = why_not(options); !why.empty())
@@ -195,8 +194,10 @@ script_exit run_script(const run_options& options) {
     made->random.lasts = options.lasts;
   }
   heed_signals();
+  if (options.is_remote())
+    return run_on_cluster(std::move(*made), options);
   if (options.world != "simulation")
-    return options.node.empty() ? run_on_own_processes(*made, options) : play_on_processes(*made, options, {});
+    return run_on_own_processes(*made, options);
   virtual_stage on{made->stage, made->seed};
   return run_on(on, *made, options);
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/cluster_line.hpp"
 #include "chaos/report/report_files.hpp"
 #include "chaos/script_command.hpp"
 
@@ -22,6 +23,10 @@ struct run_options {
   report_files files;
   bool no_color = false;
   bool keeps_files = false; // of our own processes; those of a run that did not pass are kept anyway
+  cluster_line cluster{};
+
+  /// Whether it is played on nodes that run already.
+  [[nodiscard]] bool is_remote() const noexcept { return !node.empty() || cluster.addr; }
 };
 
 /// Plays a script and says how it went.

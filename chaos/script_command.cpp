@@ -1,9 +1,12 @@
 #include "chaos/script_command.hpp"
 
 #include "chaos/plan/catalogue.hpp"
+#include "chaos/remote_setup.hpp"
 #include "chaos/script/check_script.hpp"
 #include "chaos/script/map_reader.hpp"
 #include "chaos/script/read_script.hpp"
+#include "chaos/script/script_schema.hpp"
+#include "chaos/shipped_scripts.hpp"
 #include "conf/loader.hpp"
 #include "runtime/base/standard_output.hpp"
 
@@ -28,13 +31,20 @@ struct checked {
   std::vector<conf::fault> faults;
 };
 
+std::string hint_for_unread(const std::string& file) {
+  const auto shipped = shipped_scripts();
+  if (shipped.empty() || file.find_first_of("/.") != std::string::npos)
+    return "a script is a plain file that you may read";
+  return "a script is a file, or the name of a shipped one: " + perhaps_meant(file, {shipped.begin(), shipped.end()});
+}
+
 checked check_file(const std::string& file, const std::string& world, bool own_stage = true) {
   const auto text = conf::read_text_file(file);
   const conf::source from{file, text ? text.value() : "", conf::source_kind::open};
   conf::fault_sink sink{from};
   checked out;
   if (!text)
-    sink.add(text.fault().code, {}, {}, text.fault().message, "a script is a plain file that you may read");
+    sink.add(text.fault().code, {}, {}, text.fault().message, hint_for_unread(file));
   else if (auto read = read_script(from, sink)) {
     if (own_stage)
       check_script(*read, layout_of(read->stage), world, sink);
@@ -44,6 +54,24 @@ checked check_file(const std::string& file, const std::string& world, bool own_s
   if (conf::has_errors(out.faults))
     out.made.reset();
   return out;
+}
+
+/// A node that allows no chaos is no fault of the script, but its author wants to know.
+void check_on_cluster(checked& read, const std::string& file, const found_cluster& cluster) {
+  for (auto& each : fit_script(*read.made, file, cluster))
+    read.faults.push_back(std::move(each));
+  if (conf::has_errors(read.faults))
+    return read.made.reset();
+  const conf::source from{file, read.made->text, conf::source_kind::open};
+  conf::fault_sink sink{from};
+  const auto needed = nodes_at_risk(*read.made, cluster.names, cluster.terms);
+  for (const auto& each : cluster.nodes)
+    if (needed.contains(each.node.name) && !each.allows_chaos)
+      sink.add(conf::fault_code::contradiction, {}, {},
+               each.node.name + (each.answers ? " does not allow chaos" : " does not answer"),
+               "the script may reach it, so a run would be refused", conf::severity::warning);
+  for (auto& each : sink.take())
+    read.faults.push_back(std::move(each));
 }
 
 std::string worlds_of(const script& made) {
@@ -92,16 +120,33 @@ script_exit validate_scripts(const validate_options& options) {
   std::string told;
   std::vector<conf::fault> all;
   bool is_good = true;
-  for (const auto& file : options.files) {
-    auto read = check_file(file, options.world);
+  std::optional<found_cluster> cluster;
+  if (options.cluster.addr) {
+    auto found = find_cluster(options.cluster, {});
+    if (!found) {
+      base::write_error(fmt::format("caf-chaos: {}\n", found.fault().text));
+      return found.fault().exit;
+    }
+    cluster = std::move(found).value();
+  }
+  for (const auto& given : options.files) {
+    const auto file = find_script(given);
+    auto read = check_file(file, options.world, !cluster);
+    if (cluster && read.made)
+      check_on_cluster(read, file, *cluster);
     is_good = is_good && read.made;
     told += conf::format_faults(read.faults);
     if (read.made)
-      told += fmt::format("{}: good, runs {}\n", file, worlds_of(*read.made));
+      told += fmt::format("{}: good, runs {}\n", file,
+                          cluster ? "on the cluster of " + cluster->names.nodes.front() : worlds_of(*read.made));
     all.insert(all.end(), read.faults.begin(), read.faults.end());
   }
   return put(options.as_json ? conf::faults_to_json(all) + "\n" : told,
              is_good ? script_exit::passed : script_exit::usage);
+}
+
+script_exit print_schema() {
+  return put(script_schema());
 }
 
 script_exit list_faults(const std::string& type) {

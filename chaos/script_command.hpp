@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/cluster_line.hpp"
 #include "chaos/script/layout.hpp"
 #include "chaos/script/script.hpp"
 
@@ -30,10 +31,14 @@ struct validate_options {
   std::vector<std::string> files;
   std::string world;
   bool as_json = false;
+  cluster_line cluster{}; // with an `addr`, names are those of that cluster
 };
 
 /// Says of each file whether it can be run, and where.
 [[nodiscard]] script_exit validate_scripts(const validate_options& options);
+
+/// Prints the JSON Schema of scripts.
+[[nodiscard]] script_exit print_schema();
 
 /// Lists the faults that there are, or tells all of one.
 [[nodiscard]] script_exit list_faults(const std::string& type);

@@ -3,9 +3,13 @@
 #include "chaos/run_command.hpp"
 #include "chaos/script_command.hpp"
 #include "chaos/seed_text.hpp"
+#include "chaos/shipped_scripts.hpp"
 #include "conf/scalar.hpp"
+#include "runtime/base/standard_output.hpp"
 
 #include <CLI/CLI.hpp>
+
+#include <cstdlib>
 
 namespace cafnode::chaos {
 
@@ -18,57 +22,120 @@ std::string is_given(const std::string& text) {
   return text.empty() ? "it is empty" : std::string{};
 }
 
+struct all_options {
+  validate_options validate;
+  std::string type;
+  run_options run;
+  std::uint64_t seed = 0;
+  std::string lasts;
+  std::string addr;
+};
+
+/// CAF_ADDR alone never aims a script at a running cluster: a shell that has it set for cafctl would do so by accident.
+CLI::Option* add_cluster_options(CLI::App& command, std::string& addr, cluster_line& into) {
+  auto* option = command
+                     .add_option("--addr", addr,
+                                 "A node of a running cluster: its socket, its name, HOST:PORT or https://HOST:PORT; "
+                                 "without a value, CAF_ADDR or the node that runs here")
+                     ->expected(0, 1)
+                     ->type_name("ADDR");
+  command.add_option("--token-file", into.token_file, "A file of mode 0600 with a token of that node")
+      ->envname("CAF_TOKEN_FILE");
+  command.add_option("--ca-file", into.ca_file, "PEM file with the authorities to trust, for https://")
+      ->envname("CAF_CA_FILE");
+  return option;
+}
+
+std::string address_or_default(const std::string& given) {
+  const char* from_environment = std::getenv("CAF_ADDR");
+  return given.empty() && from_environment != nullptr ? from_environment : given;
+}
+
+CLI::App* add_validate(CLI::App& app, all_options& given) {
+  auto* validate = app.add_subcommand("validate", "Say all that is wrong with scripts");
+  validate->add_option("FILE", given.validate.files, "Scripts: files, or names of shipped ones")->required();
+  auto* world = validate->add_option("--world", given.validate.world, "Where they are to run; either, unless said")
+                    ->check(worlds);
+  validate->add_flag("--json", given.validate.as_json, "The faults as a JSON array");
+  add_cluster_options(*validate, given.addr, given.validate.cluster)->excludes(world);
+  return validate;
+}
+
+CLI::App* add_run(CLI::App& app, all_options& given) {
+  auto* run = app.add_subcommand("run", "Play a script, and say what came of it");
+  auto& cluster = given.run.cluster;
+  run->add_option("SCRIPT", given.run.script, "A file, or the name of a shipped script: smoke")->required();
+  run->add_option("--world", given.run.world, "Where")->capture_default_str()->check(worlds);
+  run->add_option("--seed", given.seed, "Wins over the script's")->check(why_no_seed);
+  run->add_option("--for", given.lasts, "How long random steps go on: 60m")->check([](const std::string& text) {
+    return conf::read_duration(text) ? std::string{} : "write 90s or 60m";
+  });
+  auto* addr = add_cluster_options(*run, given.addr, cluster);
+  run->add_option("--trade-token-file", cluster.trade_token_file,
+                  "The token for the workload, if that of --token-file may not trade");
+  run->add_option("--pool", cluster.pool, "The pool that takes the workload; the first, unless said");
+  auto* node =
+      run->add_option("--node", given.run.node, "As --addr, but a fault that names no node strikes only this one")
+          ->excludes(addr);
+  auto* exchange = run->add_option("--exchange", given.run.exchange,
+                                   "The control API of its exchange-sim: HOST:PORT or https://HOST:PORT");
+  node->needs(exchange);
+  run->add_option("--exchange-token-file", cluster.exchange_token_file, "The file of its --control-token-file")
+      ->needs(exchange);
+  run->add_option("--exchange-ca-file", cluster.exchange_ca_file, "PEM file with the authorities to trust for it")
+      ->needs(exchange);
+  run->add_option("--audit", given.run.audit, "The file that exchange-sim logs to; else the log is fetched from it")
+      ->needs(exchange);
+  run->add_option("--programs", given.run.programs, "The folder of caf-node and exchange-sim; ours, unless said");
+  run->add_option("--journal", given.run.files.journal, "Write all that happened there, as JSON");
+  run->add_option("--junit", given.run.files.junit, "Write JUnit's XML there");
+  run->add_option("--html", given.run.files.html, "Write a page there that needs nothing else");
+  run->add_flag("--no-color", given.run.no_color);
+  run->add_flag("--keep", given.run.keeps_files, "Keep what the processes wrote, also when all went well");
+  for (auto* each : run->get_options([](const CLI::Option* one) { return one->get_type_name() == "TEXT"; }))
+    each->check(is_given);
+  return run;
+}
+
+script_exit start_run(const CLI::App& command, all_options& given) {
+  auto& run = given.run;
+  if (command.count("--seed") > 0)
+    run.seed = given.seed;
+  if (!given.lasts.empty())
+    run.lasts = conf::read_duration(given.lasts).value();
+  const bool is_addr_set = !address_or_default({}).empty();
+  if (command.count("--addr") > 0 || (is_addr_set && run.node.empty() && !run.exchange.empty()))
+    run.cluster.addr = address_or_default(given.addr);
+  if (!run.is_remote() && !(run.exchange.empty() && run.cluster.pool.empty() && run.cluster.trade_token_file.empty())) {
+    base::write_error(
+        "caf-chaos: --exchange, --pool and --trade-token-file are for a running cluster: add --addr or --node\n");
+    return script_exit::usage;
+  }
+  if (is_addr_set && !run.is_remote() && run.world != "simulation")
+    base::write_error("caf-chaos: this run starts nodes of its own; add --addr to use the cluster at CAF_ADDR\n");
+  run.script = find_script(run.script);
+  return run_script(run);
+}
+
 } // namespace
 
 std::function<int()> add_script_commands(CLI::App& app) {
-  struct all_options {
-    validate_options validate;
-    std::string type;
-    run_options run;
-    std::uint64_t seed = 0;
-    std::string lasts;
-  };
-
   const auto given = std::make_shared<all_options>();
-  auto* validate = app.add_subcommand("validate", "Say all that is wrong with scripts");
-  validate->add_option("FILE", given->validate.files, "Scripts")->required();
-  validate->add_option("--world", given->validate.world, "Where they are to run; either, unless said")->check(worlds);
-  validate->add_flag("--json", given->validate.as_json, "The faults as a JSON array");
+  auto* validate = add_validate(app, *given);
   auto* faults = app.add_subcommand("faults", "List the faults that a script may have");
   faults->add_option("TYPE", given->type, "All there is to know of one");
-  auto* run = app.add_subcommand("run", "Play a script, and say what came of it");
-  run->add_option("SCRIPT", given->run.script, "The script")->required();
-  run->add_option("--world", given->run.world, "Where")->capture_default_str()->check(worlds);
-  auto* seed = run->add_option("--seed", given->seed, "Wins over the script's")->check(why_no_seed);
-  run->add_option("--for", given->lasts, "How long random steps go on: 60m")->check([](const std::string& text) {
-    return conf::read_duration(text) ? std::string{} : "write 90s or 60m";
-  });
-  auto* node = run->add_option("--node", given->run.node, "A running node: the path of its socket, or HOST:PORT");
-  auto* exchange = run->add_option("--exchange", given->run.exchange, "The control API of its exchange-sim, HOST:PORT");
-  exchange->needs(node);
-  node->needs(exchange);
-  run->add_option("--audit", given->run.audit, "The file that exchange-sim logs to, for the judge")->needs(node);
-  run->add_option("--programs", given->run.programs, "The folder of caf-node and exchange-sim; ours, unless said");
-  run->add_option("--journal", given->run.files.journal, "Write all that happened there, as JSON");
-  run->add_option("--junit", given->run.files.junit, "Write JUnit's XML there");
-  run->add_option("--html", given->run.files.html, "Write a page there that needs nothing else");
-  run->add_flag("--no-color", given->run.no_color);
-  run->add_flag("--keep", given->run.keeps_files, "Keep what the processes wrote, also when all went well");
-  for (auto* each : run->get_options([](const CLI::Option* one) { return one->get_type_name() == "TEXT"; }))
-    each->check(is_given);
-  return [given, validate, faults, run, seed] {
-    if (run->parsed()) {
-      if (seed->count() > 0)
-        given->run.seed = given->seed;
-      if (!given->lasts.empty())
-        given->run.lasts = conf::read_duration(given->lasts).value();
-      return static_cast<int>(run_script(given->run));
-    }
+  auto* schema = app.add_subcommand("schema", "Print the JSON Schema of scripts, for editors");
+  auto* run = add_run(app, *given);
+  return [given, validate, faults, schema, run] {
+    if (run->parsed())
+      return static_cast<int>(start_run(*run, *given));
+    if (validate->count("--addr") > 0)
+      given->validate.cluster.addr = address_or_default(given->addr);
     if (validate->parsed())
       return static_cast<int>(validate_scripts(given->validate));
     if (faults->parsed())
       return static_cast<int>(list_faults(given->type));
-    return -1;
+    return schema->parsed() ? static_cast<int>(print_schema()) : -1;
   };
 }
 

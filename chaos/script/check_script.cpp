@@ -70,7 +70,8 @@ public:
     if (kind->course == course_of::back && !there_.starts_again)
       sink_.add(fault_code::contradiction, one.where, {},
                 fmt::format("{} needs a node that this runner has started", kind->type),
-                "it could not start another one again: leave out --node");
+                "it could not start another one again: leave out --node, or use --addr where a service manager "
+                "restarts the nodes");
     const auto struck = struck_by(one.what, there_);
     if (kind->type == "flood_actor")
       check_flood(one, struck.size());
@@ -81,7 +82,7 @@ public:
     else if (struck.empty())
       blame(one.where, one.what.target,
             kind->at == aim::actor                           ? there_.actors
-            : kind->at == aim::node || kind->at == aim::link ? there_.nodes
+            : kind->at == aim::node || kind->at == aim::link ? node_selectors()
                                                              : there_.connections);
   }
 
@@ -114,7 +115,14 @@ private:
   }
 
   void refuse_alone(conf::position where) {
-    refuse(where, "this needs a cluster that the runner has started", "add 'stage: {nodes: 3}', and leave out --node");
+    refuse(where, "this needs a cluster", "add 'stage: {nodes: 3}', or name a node of a running cluster with --addr");
+  }
+
+  [[nodiscard]] std::vector<std::string> node_selectors() const {
+    auto names = there_.nodes;
+    for (const auto& each : there_.cluster)
+      names.insert(names.end(), {each.region, "master", "hedge"});
+    return names;
   }
 
   void check_view(const script_check& one) {
@@ -176,6 +184,12 @@ void check_script(const script& made, const layout& there, std::string_view worl
              "no world has all faults of this script: some are of the simulation "
              "alone, others of real processes",
              "make two scripts of it");
+}
+
+std::vector<script_fault> faults_of(const script& made) {
+  std::vector<script_fault> all;
+  each_fault(made, [&all](const script_fault& one) { all.push_back(one); });
+  return all;
 }
 
 bool has_fault(const script& made, std::string_view type) {

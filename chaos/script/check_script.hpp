@@ -15,6 +15,9 @@ void check_script(const script& made, const layout& there, std::string_view worl
 /// Whether all that a script has can be done in this world.
 [[nodiscard]] bool runs_in(const script& made, std::string_view world);
 
+/// Those of the steps, and those that random steps draw from.
+[[nodiscard]] std::vector<script_fault> faults_of(const script& made);
+
 /// Whether a step, or the random steps, may strike with a fault of this type.
 [[nodiscard]] bool has_fault(const script& made, std::string_view type);
 

@@ -83,6 +83,12 @@ void course::take(const sight& seen, std::int64_t at_us) {
                                  static_cast<std::int64_t>(std::max(seen.faults, faults_.size()))});
 }
 
+void course::heard_until(std::int64_t at_us) {
+  heard_until_us_ = at_us;
+  for (auto& step : steps_)
+    step.pass(scene_, at_us, story_);
+}
+
 void course::see(std::int64_t at_us) {
   gate_.see(scene_, at_us);
   if (phase_ == run_phase::steady_before || is_over())
@@ -156,7 +162,7 @@ void course::pass_steady(std::int64_t now_us) {
 
 /// What happened is heard of a moment later; of a node that stands still, when it goes on.
 std::int64_t course::known_until(std::int64_t now_us) const {
-  const auto usual = now_us - late_us;
+  const auto usual = heard_until_us_.value_or(now_us - late_us);
   return scene_.silent().empty() ? usual : std::min(usual, scene_.heard_us());
 }
 

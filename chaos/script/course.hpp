@@ -46,6 +46,10 @@ public:
   void take(const told_event& happened);
   void take(const sight& seen, std::int64_t at_us);
 
+  /// Where events take a while to arrive: all until then have been taken, and no expectation is decided by a later
+  /// time.
+  void heard_until(std::int64_t at_us);
+
   /// Everything until `now_us` has been taken. Gives what is to be done now.
   [[nodiscard]] course_wishes pass(std::int64_t now_us);
 
@@ -94,7 +98,8 @@ private:
   scene scene_;
   std::int64_t seen_us_ = 0;       // of the latest look
   std::vector<std::string> story_; // the latest events
-  steady_gate gate_;               // before the steps, and again after the heal
+  std::optional<std::int64_t> heard_until_us_;
+  steady_gate gate_; // before the steps, and again after the heal
   standing guard_;
   standing invariants_;
   std::vector<step_run> steps_;

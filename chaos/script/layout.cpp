@@ -2,6 +2,7 @@
 
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/plan/life_plan.hpp"
+#include "chaos/script/node_targets.hpp"
 #include "chaos/script/stage_plan.hpp"
 #include "chaos/ways/way_map.hpp"
 #include "runtime/consensus/group/node_role.hpp"
@@ -17,7 +18,6 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::string_view exchange_path = "tokyo/deribit";
-constexpr std::string_view pool_path = "cluster/pools/sessions";
 
 bool is_all(std::string_view target) {
   return target.empty() || target == "all";
@@ -30,6 +30,31 @@ std::vector<std::string> those(const std::vector<std::string>& names, Means mean
   return found;
 }
 
+/// Of a running cluster. What belongs to a pool may be on any node.
+template<class Means>
+std::vector<std::string> placed(const std::vector<std::string>& names, std::string_view target, const layout& there,
+                                Means means) {
+  const auto wanted = split_target(target);
+  const auto nodes = nodes_possibly_meant(wanted.nodes, there.cluster);
+  return those(names, [&](const std::string& name) {
+    const auto [node, rest] = split_target(name);
+    const bool is_there = node.empty() ? !nodes.empty() : std::ranges::count(nodes, node) != 0;
+    return is_there && means(wanted.rest, rest.substr(rest.starts_with('/') ? 1 : 0));
+  });
+}
+
+std::vector<std::string> struck_in_cluster(const fault_order& order, aim at, const layout& there) {
+  if (at == aim::actor)
+    return placed(there.actors, order.target, there, means_actor);
+  if (at == aim::connection || at == aim::exchange)
+    return placed(there.connections, order.target, there, means_connection);
+  if (is_all(order.target))
+    return there.nodes;
+  const bool is_known = at == aim::link ? !partition_of(order.target, there.cluster, false).empty()
+                                        : !nodes_possibly_meant(order.target, there.cluster).empty();
+  return is_known ? std::vector{order.target} : std::vector<std::string>{};
+}
+
 } // namespace
 
 layout layout_of(const script_stage& stage) {
@@ -39,7 +64,7 @@ layout layout_of(const script_stage& stage) {
                             : std::vector<std::string>{"tokyo", std::string{exchange_path}};
   for (std::size_t i = 0; i < stage.connections; ++i) {
     there.connections.push_back(stage.pool ? pool_connection(i) : connection_name(i));
-    const auto path = fmt::format("{}/{}", stage.pool ? pool_path : exchange_path, there.connections.back());
+    const auto path = fmt::format("{}/{}", stage.pool ? sessions_path : exchange_path, there.connections.back());
     there.actors.push_back(path);
     for (const std::string_view child : {"exchange_client", "heartbeat_manager", "order_gate"})
       there.actors.push_back(fmt::format("{}/{}", path, child));
@@ -52,12 +77,16 @@ void lay_out_pool(const script_stage& stage, sight& into) {
   into.connections.clear();
   into.actors.clear();
   for (const auto& name : there.connections)
-    into.connections.push_back({name, fmt::format("{}/{}", pool_path, name), "closed"});
+    into.connections.push_back({name, fmt::format("{}/{}", sessions_path, name), "closed"});
   for (const auto& path : there.actors)
     into.actors.push_back({path, "running"});
 }
 
 std::string pattern_of(std::string_view target) {
+  if (const auto [nodes, rest] = split_target(target); !nodes.empty())
+    return fmt::format("{}:/{}", nodes, pattern_of(rest));
+  if (target.starts_with('/')) // a whole path, as it stands behind a node's name
+    return std::string{target.substr(1)};
   if (is_all(target))
     return "**";
   return target.starts_with("**") ? std::string{target} : fmt::format("**/{}", target);
@@ -68,7 +97,7 @@ bool means_actor(std::string_view target, std::string_view path) {
 }
 
 bool means_connection(std::string_view target, std::string_view name) {
-  return is_all(target) || faults::matches(target, name);
+  return is_all(target) || faults::matches(target, name) || faults::matches(target, split_target(name).rest);
 }
 
 bool is_of_role(const script_check& what) {
@@ -84,6 +113,8 @@ std::vector<std::string> struck_by(const fault_order& order, const layout& there
   const auto* kind = find_fault_kind(order.type);
   if (kind == nullptr)
     return {};
+  if (!there.cluster.empty())
+    return struck_in_cluster(order, kind->at, there);
   switch (kind->at) {
   case aim::actor:
     return those(there.actors, [&](const std::string& path) { return means_actor(order.target, path); });

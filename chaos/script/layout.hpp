@@ -15,7 +15,8 @@ struct layout {
   std::vector<std::string> nodes;
   std::vector<std::string> connections;
   std::vector<std::string> actors;
-  bool starts_again = true; // a node that ended, because whoever plays the script looks after it
+  bool starts_again = true;         // a node that ended, because the runner or a service manager looks after it
+  std::vector<seen_node> cluster{}; // as in a sight
 };
 
 /// What a stage of that size will have, in both worlds.
@@ -26,7 +27,7 @@ struct layout {
 void lay_out_pool(const script_stage& stage, sight& into);
 
 /// As faults and events name actors: the end of a path means every path that ends so, "c1/order_gate" is
-/// "**/c1/order_gate"; nothing and "all" mean all there are.
+/// "**/c1/order_gate"; nothing and "all" mean all there are. "NODE:END" becomes "NODE:/**/END".
 [[nodiscard]] std::string pattern_of(std::string_view target);
 
 /// Whether a target means the actor at this path, or something below it.

@@ -44,9 +44,12 @@ public:
         course_.give_up("interrupted");
       for (const auto& happened : stage_.news())
         course_.take(happened);
+      const auto heard_us = stage_.heard_until_us();
+      if (heard_us)
+        course_.heard_until(*heard_us);
       if (stage_.now_us() >= next_look) {
         const auto seen = stage_.look();
-        course_.take(seen, stage_.now_us());
+        course_.take(seen, std::max(began_us_, heard_us.value_or(stage_.now_us())));
         next_look = stage_.now_us() + every;
         record_.took_us = stage_.now_us() - began_us_;
         options_.on_change(record_);
@@ -125,14 +128,15 @@ void judge_run(stage& on, run_record& record, std::int64_t began_us, const play_
   const auto log = on.audit();
   if (log.empty()) {
     all.result = finding::skipped;
-    all.found = "the exchange's log is not known: --audit says where it is";
+    all.found = "the exchange's log is not known, or not all of it: --exchange fetches it, --audit reads its file";
     record.checks.push_back(std::move(all));
     return;
   }
   auto exchange = read_audit(log);
-  if (pool)
+  if (pool) {
+    on.drop_other_orders(exchange);
     all.wants += ": " + pool_tally(exchange, *pool);
-  else
+  } else
     forget_earlier(exchange, told, began_us);
   auto broken = pool ? judge_pool(exchange, *pool) : judge(exchange, told).violations;
   if (pool && !pool->orders.empty() && exchange.orders.empty())
@@ -180,7 +184,11 @@ void conclude(run_record& record) {
 
 layout layout_of(const sight& seen) {
   layout there;
-  there.nodes = seen.nodes;
+  there.cluster = seen.cluster;
+  for (const auto& one : seen.cluster)
+    there.nodes.push_back(one.name);
+  if (there.nodes.empty())
+    there.nodes = seen.nodes;
   for (const auto& one : seen.connections)
     there.connections.push_back(one.name);
   for (const auto& one : seen.actors)

@@ -135,6 +135,7 @@ steady_state read_steady(const map_reader& top, const script_stage& stage) {
     refuse_rises(out.checks, top.sink());
   }
   if (out.checks.empty()) {
+    out.has_default_checks = true;
     out.checks = {usual(looks_at::connection, "all", "live"), usual(looks_at::actor, "all", "running"),
                   usual(looks_at::count, "orders_in_doubt", "")};
     out.checks.back().at_most = 0;

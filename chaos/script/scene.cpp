@@ -1,6 +1,7 @@
 #include "chaos/script/scene.hpp"
 
 #include "chaos/script/layout.hpp"
+#include "chaos/script/node_targets.hpp"
 #include "chaos/ways/way_map.hpp"
 
 #include <fmt/format.h>
@@ -55,6 +56,8 @@ void scene::set_phase(std::string_view path, const std::string& phase) {
 
 /// What ends takes along what is below it, and no one tells of that. A connection is its client.
 void scene::set_actor(const std::string& path, const std::string& state) {
+  if (!seen_.cluster.empty() && path.starts_with(sessions_path))
+    return; // they come and go with their connections
   actors_[path] = state;
   touched_.insert(path);
   const bool is_up = state == "running" || state == "starting";
@@ -74,7 +77,7 @@ void scene::lose_node(const std::string& name) {
   up_.erase(name);
   roles_[*touched_.insert(name).first] = "gone";
   std::erase_if(views_, [&name](const auto& each) { return each.first.starts_with(name + ">"); });
-  if ((has_looked_ && name != first_) || phases_.contains(pool_connection(0)))
+  if ((has_looked_ && name != first_) || phases_.contains(pool_connection(0)) || !seen_.cluster.empty())
     return;
   for (auto& [path, state] : actors_) {
     state = "gone";
@@ -112,6 +115,15 @@ void scene::believe(states& known, std::string name, const std::string& state) {
   looked_[std::move(name)] = state;
 }
 
+/// In a running cluster others may change the trees, and an actor that was removed is not one that is away.
+void scene::forget_actors_but(const std::vector<seen_actor>& seen) {
+  std::set<std::string_view> paths;
+  for (const auto& one : seen)
+    paths.insert(one.path);
+  std::erase_if(actors_,
+                [&](const auto& each) { return !paths.contains(each.first) && !touched_.contains(each.first); });
+}
+
 void scene::take(const sight& seen, std::int64_t at_us) {
   seen_ = seen;
   up_.insert(seen.nodes.begin(), seen.nodes.end());
@@ -123,6 +135,8 @@ void scene::take(const sight& seen, std::int64_t at_us) {
   }
   for (const auto& one : seen.actors)
     believe(actors_, one.path, one.state);
+  if (!seen.cluster.empty() && actors_.size() > seen.actors.size())
+    forget_actors_but(seen.actors);
   for (const auto& one : seen.members)
     if (one.by != one.node)
       believe(views_, one.by + ">" + one.node, one.state);

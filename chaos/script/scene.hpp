@@ -46,6 +46,7 @@ private:
   void set_actor(const std::string& path, const std::string& state);
   void set_phase(std::string_view path, const std::string& phase);
   void lose_node(const std::string& name);
+  void forget_actors_but(const std::vector<seen_actor>& seen);
   void believe(states& known, std::string name, const std::string& state);
 
   [[nodiscard]] const states& of(const script_check& what) const;

@@ -107,6 +107,7 @@ struct steady_state {
   std::chrono::milliseconds within{60'000};
   std::chrono::milliseconds hold{1'000};
   std::vector<script_check> checks;
+  bool has_default_checks = false; // the script names none
 };
 
 /// A whole script as data.

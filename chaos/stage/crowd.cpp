@@ -38,7 +38,7 @@ json::object placing(const std::string& connection, const std::string& id, const
 
 } // namespace
 
-crowd::crowd(std::string node, std::vector<std::string> connections, std::function<std::int64_t()> clock_us,
+crowd::crowd(api_address node, std::vector<std::string> connections, std::function<std::int64_t()> clock_us,
              std::string ids)
     : node_{std::move(node), patience},
       connections_{std::move(connections)},

@@ -27,7 +27,7 @@ public:
 
   /// `connections` are those of the node, in the order in which operations count them. `clock_us` gives the time of the
   /// stage and may be called from any thread. The ids of all orders begin with `ids`, which no other run has.
-  crowd(std::string node, std::vector<std::string> connections, std::function<std::int64_t()> clock_us,
+  crowd(api_address node, std::vector<std::string> connections, std::function<std::int64_t()> clock_us,
         std::string ids);
   ~crowd();
 

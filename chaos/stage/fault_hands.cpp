@@ -23,26 +23,34 @@ constexpr std::int64_t quick_reading_us = 400; // half of it is the error, and a
 
 // -- the node ---------------------------------------------------------------------------------------------------------
 
-node_hand::node_hand(std::string address, std::string run) : api_{std::move(address)}, run_{std::move(run)} {}
+node_hand::node_hand(api_address address, std::string run) : api_{std::move(address)}, run_{std::move(run)} {}
 
-std::optional<call_failure> node_hand::claim() const {
-  const json::object body{{"run", run_}, {"lease_ms", lease.count()}};
+std::optional<call_failure> node_hand::claim(std::chrono::milliseconds span) const {
+  const json::object body{{"run", run_}, {"lease_ms", span.count()}};
   const auto answer = api_.call("POST", "/api/v1/chaos/hold", json::serialize(body));
   return answer ? std::nullopt : std::optional{answer.fault()};
 }
 
 base::result<begun_fault, std::string> node_hand::begin(const fault_order& order) const {
+  auto begun = try_begin(order);
+  if (!begun)
+    return base::failure{begun.fault().text};
+  return std::move(begun).value();
+}
+
+base::result<begun_fault, call_failure> node_hand::try_begin(const fault_order& order,
+                                                             std::chrono::milliseconds span) const {
   json::object params;
   for (const auto& [name, value] : order.params)
     params[name] = value;
-  json::object body{{"run", run_}, {"type", order.type}, {"params", params}, {"lease_ms", lease.count()}};
+  json::object body{{"run", run_}, {"type", order.type}, {"params", params}, {"lease_ms", span.count()}};
   if (!order.target.empty())
     body["target"] = order.target;
   if (order.lasts.count() > 0)
     body["for_ms"] = order.lasts.count();
   const auto answer = api_.call("POST", std::string{faults_path}, json::serialize(body));
   if (!answer)
-    return base::failure{answer.fault().text};
+    return base::failure{answer.fault()};
   begun_fault begun;
   begun.id = static_cast<std::uint64_t>(number_in(answer.value(), "id"));
   begun.at_us = number_in(answer.value(), "steady_ns") / 1000;
@@ -106,10 +114,6 @@ bool node_hand::post(const std::string& target) const {
   return answer || answer.fault().status == 504;
 }
 
-bool node_hand::make_ask(const std::string& connection) const {
-  return static_cast<bool>(api_.call("POST", fmt::format("/api/v1/connections/{}/reconcile", connection)));
-}
-
 // -- the exchange -----------------------------------------------------------------------------------------------------
 
 std::vector<exchange_lines::line> exchange_lines::all() const {
@@ -124,6 +128,28 @@ std::vector<exchange_lines::line> exchange_lines::all() const {
     found.push_back(std::move(one));
   }
   return found;
+}
+
+request_counts exchange_lines::requests() const {
+  request_counts counts;
+  for (const auto& each : all())
+    counts[each.id] = each.requests;
+  return counts;
+}
+
+std::vector<std::uint64_t> exchange_lines::break_lines(const std::vector<std::int64_t>& lines,
+                                                       const fault_order& order) const {
+  std::vector<std::uint64_t> ids;
+  for (const auto each : lines) {
+    if (order.type == "cut_link") {
+      static_cast<void>(strike(each, "close", order.lasts));
+      continue;
+    }
+    for (const std::string_view type : {"mute", "freeze"})
+      if (const auto id = strike(each, type, order.lasts))
+        ids.push_back(*id);
+  }
+  return ids;
 }
 
 std::optional<std::uint64_t> exchange_lines::strike(std::int64_t id, std::string_view type,
@@ -149,7 +175,10 @@ void exchange_lines::let_go() const {
 std::optional<exchange_lines::reading> exchange_lines::read_clock() const {
   std::optional<reading> best;
   std::int64_t shortest = 0;
-  for (int i = 0; i < clock_readings || (best && shortest > quick_reading_us && i < clock_readings_max); ++i) {
+  const auto until_us = machine_us() + log_second; // from another host no reading is quick
+  for (int i = 0;
+       i < clock_readings || (best && shortest > quick_reading_us && i < clock_readings_max && machine_us() < until_us);
+       ++i) {
     const auto asked = machine_us();
     const auto answer = api_.call("GET", "/status");
     const auto took = machine_us() - asked;

@@ -3,6 +3,7 @@
 #include "chaos/life/exchange_desk.hpp"
 #include "chaos/stage/config_return.hpp"
 #include "chaos/stage/json_caller.hpp"
+#include "chaos/stage/line_finder.hpp"
 #include "chaos/stage/stage.hpp"
 
 #include <chrono>
@@ -20,13 +21,17 @@ public:
   /// How long the node waits for a sign of life.
   static constexpr std::chrono::milliseconds lease{10'000};
 
-  node_hand(std::string address, std::string run);
+  node_hand(api_address address, std::string run);
 
   /// The node is this run's from now on, for a lease. The failure says who has it, or that faults are not allowed
   /// there.
-  [[nodiscard]] std::optional<call_failure> claim() const;
+  [[nodiscard]] std::optional<call_failure> claim(std::chrono::milliseconds span = lease) const;
 
   [[nodiscard]] base::result<begun_fault, std::string> begin(const fault_order& order) const;
+
+  /// The same, with the status of a failure.
+  [[nodiscard]] base::result<begun_fault, call_failure> try_begin(const fault_order& order,
+                                                                  std::chrono::milliseconds span = lease) const;
 
   /// Empty: healed.
   [[nodiscard]] std::string heal(std::uint64_t fault) const;
@@ -59,9 +64,6 @@ public:
   /// Whether it was done, or goes on.
   [[nodiscard]] bool post(const std::string& target) const;
 
-  /// Makes one of its connections ask the exchange something. False: it cannot.
-  [[nodiscard]] bool make_ask(const std::string& connection) const;
-
 private:
   json_caller api_;
   std::string run_;
@@ -78,7 +80,7 @@ public:
   };
 
   /// `who` has all faults that begin here.
-  exchange_lines(std::string address, fault_owner who) : api_{std::move(address)}, who_{std::move(who)} {}
+  exchange_lines(api_address address, fault_owner who) : api_{std::move(address)}, who_{std::move(who)} {}
 
   /// This run is still there: its faults last on.
   void renew() const;
@@ -88,9 +90,11 @@ public:
 
   [[nodiscard]] std::vector<line> all() const;
 
-  /// Begins a fault on one of them. Gives its number, 0 for what is over at once; none: it was refused.
-  [[nodiscard]] std::optional<std::uint64_t> strike(std::int64_t id, std::string_view type,
-                                                    std::chrono::milliseconds lasts) const;
+  [[nodiscard]] request_counts requests() const;
+
+  /// Carries out cut_link or hold_link on these lines. Gives the numbers of the faults that last.
+  [[nodiscard]] std::vector<std::uint64_t> break_lines(const std::vector<std::int64_t>& lines,
+                                                       const fault_order& order) const;
 
   /// The time that its audit log would write now, and what a steady clock here showed in the middle of the question.
   struct reading {
@@ -104,6 +108,10 @@ public:
   [[nodiscard]] sim::control_answer ask(const sim::http_call& call) const;
 
 private:
+  /// Begins a fault on one of them. Gives its number, 0 for what is over at once; none: it was refused.
+  [[nodiscard]] std::optional<std::uint64_t> strike(std::int64_t id, std::string_view type,
+                                                    std::chrono::milliseconds lasts) const;
+
   json_caller api_;
   fault_owner who_;
 };

@@ -30,7 +30,7 @@ net::http_call call_to(const std::string& address) {
     return call;
   }
   const auto colon = address.rfind(':');
-  call.host = address.substr(0, colon);
+  call.host = address.starts_with('[') ? address.substr(1, colon - 2) : address.substr(0, colon);
   if (colon != std::string::npos)
     std::from_chars(address.data() + colon + 1, address.data() + address.size(), call.port);
   return call;
@@ -56,15 +56,24 @@ const json::value* member(const json::value& from, std::string_view name) {
 } // namespace
 
 json_caller::json_caller(std::string address, std::chrono::milliseconds timeout)
+    : json_caller{api_address{std::move(address)}, timeout} {}
+
+json_caller::json_caller(api_address address, std::chrono::milliseconds timeout)
     : address_{std::move(address)}, timeout_{timeout} {}
 
 base::result<std::string, call_failure> json_caller::text(std::string method, std::string target,
                                                           std::string body) const {
-  auto asked = call_to(address_);
+  auto asked = call_to(address_.where);
+  asked.tls = address_.tls;
+  asked.trusted_only = address_.trusted_only;
   asked.method = std::move(method);
   asked.target = std::move(target);
   asked.timeout = timeout_;
   asked.headers = {{"Content-Type", "application/json"}, {"X-Caf-Node", "1"}};
+  if (!address_.token.empty() && asked.socket.empty())
+    asked.headers.emplace_back("Authorization", fmt::format("Bearer {}", address_.token.reveal()));
+  if (!address_.relay.empty())
+    asked.headers.emplace_back("X-Caf-Relay", address_.relay);
   asked.body = std::move(body);
   auto answered = net::http_fetch(asked);
   if (!answered)
@@ -82,7 +91,7 @@ base::result<json::value, call_failure> json_caller::call(std::string method, st
   json::error_code bad;
   auto read = json::parse(answered.value(), bad);
   if (bad)
-    return base::failure{call_failure{0, fmt::format("{} does not answer in JSON", address_), true}};
+    return base::failure{call_failure{0, fmt::format("{} does not answer in JSON", address_.where), true}};
   return read;
 }
 

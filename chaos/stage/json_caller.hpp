@@ -1,12 +1,18 @@
 #pragma once
 
 #include "runtime/base/result.hpp"
+#include "runtime/base/secret.hpp"
 
 #include <boost/json/value.hpp>
 
 #include <chrono>
+#include <memory>
 #include <string>
 #include <string_view>
+
+namespace cafnode::net {
+class tls_context;
+} // namespace cafnode::net
 
 namespace cafnode::chaos {
 
@@ -17,10 +23,20 @@ struct call_failure {
   bool may_be_done = false; // the request was sent, and nobody answered
 };
 
+/// A control API, and what lets the runner in.
+struct api_address {
+  std::string where;                             // a unix socket's path, or HOST:PORT
+  std::shared_ptr<const net::tls_context> tls{}; // null: plain
+  base::secret token{};
+  bool trusted_only = false; // see net::http_call
+  std::string relay{};       // the node that is to answer in its place
+};
+
 /// JSON over HTTP to one address: a unix socket's path, or HOST:PORT. Waits for each answer. Any thread.
 class json_caller {
 public:
   explicit json_caller(std::string address, std::chrono::milliseconds timeout = std::chrono::seconds{5});
+  explicit json_caller(api_address address, std::chrono::milliseconds timeout = std::chrono::seconds{5});
 
   [[nodiscard]] base::result<boost::json::value, call_failure> call(std::string method, std::string target,
                                                                     std::string body = {}) const;
@@ -29,10 +45,10 @@ public:
   [[nodiscard]] base::result<std::string, call_failure> text(std::string method, std::string target,
                                                              std::string body = {}) const;
 
-  [[nodiscard]] const std::string& address() const noexcept { return address_; }
+  [[nodiscard]] const api_address& address() const noexcept { return address_; }
 
 private:
-  std::string address_;
+  api_address address_;
   std::chrono::milliseconds timeout_;
 };
 

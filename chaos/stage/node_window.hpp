@@ -16,13 +16,10 @@ class node_window {
 public:
   /// `offset_us` is what its steady clock shows more than the clock of the stage. Of a neighbour only what concerns the
   /// cluster is told.
-  node_window(std::string address, std::int64_t offset_us, bool is_neighbour = false);
+  node_window(api_address address, std::int64_t offset_us, bool is_neighbour = false);
 
   /// The events since the last call, `node_down` and `node_up` among them.
   [[nodiscard]] std::vector<told_event> news(std::int64_t now_us);
-
-  /// What it told until now is not ours to hear: for a node that ran before this run did.
-  void skip_past();
 
   /// Adds what can be seen of it; nothing: it does not answer.
   void look(sight& into, std::int64_t now_us);

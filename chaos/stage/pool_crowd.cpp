@@ -43,9 +43,10 @@ last_word heard_in(const base::result<boost::json::value, call_failure>& answer)
 
 } // namespace
 
-pool_crowd::pool_crowd(std::vector<std::string> nodes, conf::pool_config rules, std::uint64_t seed,
-                       std::function<std::int64_t()> clock_us)
+pool_crowd::pool_crowd(std::vector<api_address> nodes, conf::pool_config rules, std::uint64_t seed,
+                       std::function<std::int64_t()> clock_us, pool_naming names)
     : nodes_{std::move(nodes)},
+      names_{std::move(names)},
       rules_{std::move(rules)},
       clock_us_{std::move(clock_us)},
       users_{seed, rules_.durability != conf::pool_durability::local} {}
@@ -67,15 +68,17 @@ void pool_crowd::ask(const user_operation& wanted) {
 
 void pool_crowd::call(pool_call what) {
   std::unique_lock guard{mutex_};
-  const auto order = users_.orders()[what.order];
+  auto order = users_.orders()[what.order];
   guard.unlock();
+  order.id.insert(0, names_.id_prefix);
+  order.target.replace(0, pool_name.size(), names_.pool);
   const auto via = what.via % nodes_.size();
   const auto answer = request(json_caller{nodes_[via], std::chrono::milliseconds{3'500}}, order, what.act);
   guard.lock();
-  const auto next = users_.hear(
-      what, heard_in(answer),
-      fmt::format("via node-{}: {}", via + 1, answer ? text_in(answer.value(), "text") : answer.fault().text),
-      clock_us_());
+  const auto next = users_.hear(what, heard_in(answer),
+                                fmt::format("{}{}", nodes_.size() > 1 ? fmt::format("via node-{}: ", via + 1) : "",
+                                            answer ? text_in(answer.value(), "text") : answer.fault().text),
+                                clock_us_());
   guard.unlock();
   if (!next)
     return;
@@ -96,9 +99,13 @@ bool pool_crowd::look(const std::string& node, sight& into) {
   return true;
 }
 
-pool_testimony pool_crowd::told() {
+pool_testimony pool_crowd::told_by_users() {
   asking_.clear();
-  pool_testimony all{rules_, users_.orders(), {}, clock_us_() - log_second};
+  return {rules_, users_.orders(), {}, clock_us_() - log_second};
+}
+
+pool_testimony pool_crowd::told() {
+  auto all = told_by_users();
   for (const auto& node : nodes_) {
     auto& lists = all.lists.emplace_back(
         pool_lists{fmt::format("node-{}", all.lists.size() + 1), node_window{node, 0}.orders(true)});

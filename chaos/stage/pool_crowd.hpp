@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/plan/world_plan.hpp"
 #include "chaos/pool/pool_judge.hpp"
 #include "chaos/stage/json_caller.hpp"
 #include "chaos/stage/stage.hpp"
@@ -10,14 +11,20 @@
 
 namespace cafnode::chaos {
 
+/// Where the orders of a workload go, and how their IDs begin.
+struct pool_naming {
+  std::string pool{pool_name};
+  std::string id_prefix{};
+};
+
 /// The users of a pool of real nodes, each on a thread of his own, and what those nodes show of it.
 class pool_crowd {
 public:
   static constexpr std::size_t users_max = 64; // at once; beyond it nothing is asked for
 
   /// `clock_us` may be called from any thread.
-  pool_crowd(std::vector<std::string> nodes, conf::pool_config rules, std::uint64_t seed,
-             std::function<std::int64_t()> clock_us);
+  pool_crowd(std::vector<api_address> nodes, conf::pool_config rules, std::uint64_t seed,
+             std::function<std::int64_t()> clock_us, pool_naming names = {});
 
   void ask(const user_operation& wanted);
   /// Adds the pool as the node at this address shows it. False: that does not know how it is.
@@ -25,11 +32,14 @@ public:
   [[nodiscard]] std::size_t waiting();
   /// Waits for those who still ask.
   [[nodiscard]] pool_testimony told();
+  /// The same without the lists of the nodes.
+  [[nodiscard]] pool_testimony told_by_users();
 
 private:
   void call(pool_call what);
 
-  std::vector<std::string> nodes_;
+  std::vector<api_address> nodes_;
+  pool_naming names_;
   conf::pool_config rules_;
   std::function<std::int64_t()> clock_us_;
   std::mutex mutex_; // of the next

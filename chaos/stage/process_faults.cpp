@@ -85,7 +85,7 @@ process_stage::begun process_stage::move_connections(const fault_order& order) {
 }
 
 process_stage::begun process_stage::strike_network(const fault_order& order) {
-  auto* shim = house_ ? house_->shim() : nullptr;
+  auto* shim = house_->shim();
   const auto names = shim == nullptr ? std::vector<std::string>{} : node_names(plan_of(options_.own->stage, 1));
   const auto fault = way_fault_of(order, names);
   if (shim == nullptr || fault.ways.empty())
@@ -107,13 +107,10 @@ process_stage::begun process_stage::strike_nodes(const fault_order& order) {
   auto why = fmt::format("no node is called {}", order.target);
   auto own_order = order;
   own_order.target.clear();
-  const auto planned = house_ ? plan_of(options_.own->stage, 1).nodes : std::vector<node_plan>{};
+  const auto planned = plan_of(options_.own->stage, 1).nodes;
   const bool is_by_role = order.target == "master" || order.target == "hedge";
   for (std::size_t place = 0; auto& each : nodes_) {
-    const bool is_meant = house_ ? means_node(order.target, planned[place++],
-                                              is_by_role && all.hits.empty() ? each.window.role(now_us()) : "")
-                                 : order.target.empty() || order.target == each.window.name();
-    if (!is_meant)
+    if (!means_node(order.target, planned[place++], is_by_role && all.hits.empty() ? each.window.role(now_us()) : ""))
       continue;
     const auto done = strike_node(each, own_order);
     if (!done) {
@@ -137,11 +134,8 @@ process_stage::begun process_stage::strike_nodes(const fault_order& order) {
 
 process_stage::begun process_stage::strike_node(staged_node& node, const fault_order& order) {
   const auto course = find_fault_kind(order.type)->course;
-  if (node.keeper && (course == course_of::back || order.type == "freeze_node"))
+  if (course == course_of::back || order.type == "freeze_node")
     return strike_own_node(node, order);
-  if (course == course_of::back)
-    return base::failure{
-        fmt::format("{} needs a node that this runner has started: others it could not start again", order.type)};
   if (order.type == "drain_node")
     return drain(node, order);
   if (order.type == "kill_agent")
@@ -151,8 +145,7 @@ process_stage::begun process_stage::strike_node(staged_node& node, const fault_o
     return done;
   if (done.value().hits.empty())
     done.value().hits.push_back(node.window.name());
-  if (order.type == "freeze_node")
-    return freeze_others_node(std::move(done.value()), order);
+
   const auto id = std::exchange(done.value().id, 0);
   if (course == course_of::once)
     return done;
@@ -204,55 +197,28 @@ process_stage::begun process_stage::strike_own_node(staged_node& node, const fau
   });
 }
 
-/// Nobody but itself wakes a node of others: what it could be told it does not hear.
-process_stage::begun process_stage::freeze_others_node(begun_fault done, const fault_order& order) {
-  const auto until = now_us() + us(order.lasts);
-  first().window.leave_alone(until);
-  return keep(std::move(done), [this, until] {
-    return now_us() >= until ? std::string{} : std::string{"it stands still until its time is over"};
-  });
-}
-
-/// The first change of others' node is under way until the heal, which takes back all of them.
 process_stage::begun process_stage::push_config(const fault_order& order) {
-  const auto earlier = first().hand.config();
   auto text = first().hand.config_with(value_of(order, "change"));
   if (!text)
     return base::failure{text.fault()};
   if (pushes_.size() >= pushes_max)
     return base::failure{fmt::format("more than {} changes in one run", pushes_max)};
   pushes_.emplace_back([hand = first().hand, changed = text.value()] { hand.push(changed); });
-  const begun_fault done{0, 0, {first().window.name()}};
-  if (house_ || !earlier)
-    return done;
-  pushed_.push_back({value_of(order, "change"), std::move(text.value())});
-  if (pushed_.size() > 1)
-    return done;
-  return keep(done, [this, before = *earlier] {
-    end_pushes(); // one at a time
-    return first().hand.put_back(before, std::exchange(pushed_, {}));
-  });
+  return begun_fault{0, 0, {first().window.name()}};
 }
 
-/// Each connection of a node of ours has a channel of its own; others' may all have the same.
+/// Each connection of a node has a channel of its own; those of a pool all have the same.
 std::optional<exchange_lines::line> process_stage::line_of(const std::string& connection) {
   const auto place = static_cast<std::size_t>(std::ranges::find(connections_, connection) - connections_.begin());
-  const auto counts = [this] {
-    request_counts all;
-    for (const auto& line : lines_->all())
-      all[line.id] = line.requests;
-    return all;
-  };
-  if (!house_ || pool_)
-    if (const auto heard = find_line(counts, [&] {
-          return pool_ ? ask_any("/api/v1/connections/" + connection + "/reconcile?timeout_ms=500")
-                       : first().hand.make_ask(connection);
-        }))
+  if (pool_)
+    if (const auto heard =
+            find_line([this] { return lines_->requests(); },
+                      [&] { return ask_any("/api/v1/connections/" + connection + "/reconcile?timeout_ms=500"); }))
       heard_on_[connection] = *heard; // one that is held is not heard: it is where it was
   const auto known = heard_on_.find(connection);
   for (const auto& line : lines_->all())
-    if (house_ && !pool_ ? std::ranges::find(line.channels, channel_of(place)) != line.channels.end()
-                         : known != heard_on_.end() && line.id == known->second)
+    if (!pool_ ? std::ranges::find(line.channels, channel_of(place)) != line.channels.end()
+               : known != heard_on_.end() && line.id == known->second)
       return line;
   return std::nullopt;
 }
@@ -265,18 +231,9 @@ process_stage::begun process_stage::strike_lines(const fault_order& order) {
       done.hits.push_back(name);
       struck.push_back(line->id);
     }
-  std::vector<std::uint64_t> ids;
-  for (const auto line : struck) {
-    if (order.type == "cut_link") {
-      static_cast<void>(lines_->strike(line, "close", order.lasts));
-      continue;
-    }
-    for (const std::string_view type : {"mute", "freeze"})
-      if (const auto id = lines_->strike(line, type, order.lasts))
-        ids.push_back(*id);
-  }
+  const auto ids = lines_->break_lines(struck, order);
   if (done.hits.empty())
-    return base::failure{fmt::format("'{}' has no link now, or is no connection of a node of ours", order.target)};
+    return base::failure{fmt::format("'{}' has no link now", order.target)};
   if (ids.empty())
     return done;
   return keep(done, [this, ids] {

@@ -3,7 +3,6 @@
 #include "chaos/judge/standby_times.hpp"
 #include "chaos/script/layout.hpp"
 #include "chaos/stage/audit_file.hpp"
-#include "chaos/stage/leave_taking.hpp"
 #include "chaos/stage/machine_time.hpp"
 
 #include <boost/json.hpp>
@@ -16,17 +15,7 @@ namespace cafnode::chaos {
 
 namespace {
 
-constexpr std::size_t rows_max = 2'000'000; // of orders in all looks together
 constexpr std::size_t events_kept_max = 1'000'000;
-
-stage_failure failure_of(const call_failure& why, const std::string& address) {
-  using kind = stage_failure::kind;
-  if (why.status == 403)
-    return {kind::not_allowed, why.text};
-  if (why.status == 409)
-    return {kind::held, why.text};
-  return {why.status == 0 ? kind::unreachable : kind::broken, fmt::format("{}: {}", address, why.text)};
-}
 
 } // namespace
 
@@ -40,35 +29,29 @@ base::result<std::unique_ptr<process_stage>, stage_failure> process_stage::open(
 }
 
 std::optional<stage_failure> process_stage::set_up() {
-  if (options_.own) {
-    auto opened = own_house::open(*options_.own);
-    if (!opened)
-      return stage_failure{stage_failure::kind::broken, opened.fault()};
-    house_.emplace(std::move(opened.value()));
-    options_.node = house_->node(0);
-    options_.exchange = house_->exchange();
-    options_.audit_file = house_->audit_file();
-  }
+  auto opened = own_house::open(*options_.own);
+  if (!opened)
+    return stage_failure{stage_failure::kind::broken, opened.fault()};
+  house_.emplace(std::move(opened.value()));
   const fault_owner we{options_.run, node_hand::lease};
-  lines_ = std::make_unique<exchange_lines>(options_.exchange, we);
+  lines_ = std::make_unique<exchange_lines>(api_address{house_->exchange()}, we);
   const auto clock = lines_->read_clock();
   if (!clock)
-    return stage_failure{
-        stage_failure::kind::unreachable,
-        fmt::format("no exchange-sim answers at {}: --exchange takes its control API", options_.exchange)};
+    return stage_failure{stage_failure::kind::unreachable,
+                         fmt::format("no exchange-sim answers at {}", house_->exchange())};
   offset_us_ = clock->steady_us - clock->exchange_us;
-  for (std::size_t place = 0; place < (house_ ? options_.own->stage.nodes : 1); ++place)
-    if (auto why = take_node(house_ ? house_->node(place) : options_.node))
+  for (std::size_t place = 0; place < options_.own->stage.nodes; ++place)
+    if (auto why = take_node(house_->node(place)))
       return why;
   desk_ = std::make_unique<exchange_desk>([this](const sim::http_call& call) { return lines_->ask(call); }, we);
   signs_.push_back(std::make_unique<life_sign>([this] { lines_->renew(); }));
   sight seen;
   for (auto& each : nodes_)
     each.window.look(seen, now_us());
-  if (house_ && options_.own->stage.pool) {
-    std::vector<std::string> addresses;
+  if (options_.own->stage.pool) {
+    std::vector<api_address> addresses;
     while (addresses.size() < nodes_.size())
-      addresses.push_back(house_->node(addresses.size()));
+      addresses.push_back({house_->node(addresses.size())});
     pool_ = std::make_unique<pool_crowd>(addresses, *options_.own->stage.pool, options_.own->seed,
                                          [offset = offset_us_] { return machine_us() - offset; });
     connections_ = layout_of(options_.own->stage).connections;
@@ -79,48 +62,31 @@ std::optional<stage_failure> process_stage::set_up() {
   // "c2" comes before "c10", as operations count them.
   std::ranges::sort(connections_, {}, [](const std::string& name) { return std::pair{name.size(), name}; });
   crowd_ = std::make_unique<crowd>(
-      options_.node, connections_, [offset = offset_us_] { return machine_us() - offset; },
+      api_address{house_->node(0)}, connections_, [offset = offset_us_] { return machine_us() - offset; },
       fmt::format("{}-{:x}", options_.run, machine_us() / 1000)); // a process may have the number of an earlier one
   return std::nullopt;
 }
 
 std::optional<stage_failure> process_stage::take_node(const std::string& address) {
   const auto place = nodes_.size();
-  nodes_.push_back(
-      {{address, offset_us_, place != 0 || (house_ && options_.own->stage.pool)}, {address, options_.run}});
+  nodes_.push_back({{api_address{address}, offset_us_, place != 0 || options_.own->stage.pool},
+                    {api_address{address}, options_.run}});
   auto& node = nodes_.back();
   if (const auto why = node.hand.claim())
     return failure_of(*why, address);
   signs_.push_back(std::make_unique<life_sign>([&node] { static_cast<void>(node.hand.claim()); }));
-  if (house_)
-    node.keeper.emplace(*house_, place, node.window);
-  else
-    node.window.skip_past();
+  node.keeper.emplace(*house_, place, node.window);
   return std::nullopt;
 }
 
-/// What we have struck ends with our own processes; others' are healed.
+/// What we have struck ends with our own processes.
 process_stage::~process_stage() {
   signs_.clear(); // who lets go must not take hold again
-  if (house_) {
-    nodes_.clear();
-    house_.reset();
-  } else {
-    while (!heals_.empty())
-      static_cast<void>(heal(heals_.begin()->first));
-    for (const auto& each : nodes_)
-      each.hand.let_go();
-    if (lines_)
-      lines_->let_go();
-  }
+  nodes_.clear();
+  house_.reset();
   crowd_.reset();
-  end_pushes();
-}
-
-void process_stage::end_pushes() {
   for (auto& one : pushes_)
     one.join();
-  pushes_.clear();
 }
 
 // -- time and looks ---------------------------------------------------------------------------------------------------
@@ -171,26 +137,9 @@ sight process_stage::look() {
       if (std::ranges::count(seen.nodes, nodes_[place].window.name()) != 0 &&
           pool_crowd::look(house_->node(place), seen))
         break;
-  } else if (std::ranges::count(seen.nodes, first().window.name()) != 0 && now_us() - listed_us_ >= between_us_)
-    look_at_orders(seen);
+  } else if (std::ranges::count(seen.nodes, first().window.name()) != 0 && looks_.is_due(now_us()))
+    looks_.add({now_us(), first().window.orders(), seen.members});
   return seen;
-}
-
-/// Of a long run every other look is left out again and again, and the next ones are further apart.
-void process_stage::look_at_orders(const sight& seen) {
-  listed_us_ = now_us();
-  looks_.push_back({listed_us_, first().window.orders(), seen.members});
-  rows_ += looks_.back().orders.size();
-  if (rows_ <= rows_max)
-    return;
-  between_us_ *= 2;
-  rows_ = 0;
-  std::vector<shown_lists> kept;
-  for (std::size_t i = 0; i < looks_.size(); i += 2) {
-    rows_ += looks_[i].orders.size();
-    kept.push_back(std::move(looks_[i]));
-  }
-  looks_ = std::move(kept);
 }
 
 // -- users and the end ------------------------------------------------------------------------------------------------
@@ -204,7 +153,7 @@ testimony process_stage::told() {
   all.answers = crowd_->answers();
   all.events = events_;
   std::ranges::stable_sort(all.events, {}, &told_event::at_us); // nodes were asked one after the other
-  all.looks = looks_;
+  all.looks = looks_.samples();
   all.looks.push_back({now_us(), first().window.orders()});
   all.troubles = troubles_;
   if (nodes_.size() > 1)
@@ -214,11 +163,7 @@ testimony process_stage::told() {
 }
 
 std::string process_stage::audit() {
-  return latest_audit(options_.audit_file);
-}
-
-std::vector<std::string> process_stage::leave(std::chrono::milliseconds patience) {
-  return house_ ? std::vector<std::string>{} : take_leave(*crowd_, first().window, patience);
+  return latest_audit(house_->audit_file());
 }
 
 } // namespace cafnode::chaos

@@ -4,44 +4,33 @@
 #include "chaos/stage/crowd.hpp"
 #include "chaos/stage/fault_hands.hpp"
 #include "chaos/stage/life_sign.hpp"
+#include "chaos/stage/list_history.hpp"
 #include "chaos/stage/node_keeper.hpp"
 #include "chaos/stage/node_window.hpp"
 #include "chaos/stage/own_house.hpp"
 #include "chaos/stage/pool_crowd.hpp"
 #include "chaos/stage/stage.hpp"
+#include "chaos/stage/stage_failure.hpp"
 
 #include <deque>
-#include <filesystem>
 #include <functional>
 #include <map>
 #include <memory>
 #include <optional>
-#include <string>
 #include <thread>
 #include <vector>
 
 namespace cafnode::chaos {
 
-/// Why there is no stage.
-struct stage_failure {
-  enum class kind : std::uint8_t { broken, unreachable, not_allowed, held };
-
-  kind what = kind::broken;
-  std::string text; // what happened, and what to do
-};
-
-/// Whose processes a script is played on.
+/// The processes that a script is played on.
 struct process_options {
-  std::string run;                  // its name, for nodes and for people
-  std::optional<house_plan> own;    // what we start ourselves; none: those at the addresses
-  std::string node;                 // a unix socket's path or HOST:PORT
-  std::string exchange;             // HOST:PORT of the control API of exchange-sim
-  std::filesystem::path audit_file; // that this exchange writes; empty: nobody can judge
+  std::string run;               // its name, for nodes and for people
+  std::optional<house_plan> own; // what is started; has to be there
   bool wants_metrics = false;
 };
 
-/// Real processes: nodes and an exchange-sim of our own, or one node and the exchange-sim of others. Everything goes
-/// over their control APIs, but that the processes of our own are killed and started again as a service manager would.
+/// Real processes: nodes and an exchange-sim of our own. Everything goes over their control APIs, but that they are
+/// killed and started again as a service manager would.
 class process_stage final : public stage {
 public:
   [[nodiscard]] static base::result<std::unique_ptr<process_stage>, stage_failure> open(process_options options);
@@ -66,7 +55,6 @@ public:
   }
 
   [[nodiscard]] std::string audit() override;
-  [[nodiscard]] std::vector<std::string> leave(std::chrono::milliseconds patience) override;
 
 private:
   using begun = base::result<begun_fault, std::string>;
@@ -94,7 +82,6 @@ private:
   void end_drains();
   begun strike_network(const fault_order& order);
   begun strike_own_node(staged_node& node, const fault_order& order);
-  begun freeze_others_node(begun_fault done, const fault_order& order);
   begun push_config(const fault_order& order);
   begun move_connections(const fault_order& order);
   [[nodiscard]] bool ask_any(const std::string& target);
@@ -105,8 +92,6 @@ private:
   [[nodiscard]] std::string account_of(const std::string& connection);
   begun keep(begun_fault done, std::function<std::string()> heal);
   void keep_going();
-  void end_pushes();
-  void look_at_orders(const sight& seen);
 
   process_options options_;
   std::optional<own_house> house_;
@@ -119,16 +104,12 @@ private:
   std::map<std::uint64_t, std::function<std::string()>> heals_; // of what is under way
   std::map<std::uint64_t, std::int64_t> drains_until_us_;       // by fault: no node ends a drain by itself
   std::uint64_t last_id_ = 0;
-  std::int64_t listed_us_ = 0;
   std::vector<std::string> connections_;
-  std::map<std::string, std::int64_t> heard_on_; // the exchange's lines of others' connections, as far as found
-  std::vector<shown_lists> looks_;
-  std::size_t rows_ = 0;                // in all of them
-  std::int64_t between_us_ = 1'000'000; // two of them
+  std::map<std::string, std::int64_t> heard_on_; // the exchange's lines of a pool's connections, as far as found
+  list_history looks_;
   std::vector<trouble> troubles_;
   std::vector<told_event> events_;
   std::vector<std::thread> pushes_;
-  std::vector<pushed_config> pushed_;             // to others' node, which has to get back what was there
   std::vector<std::unique_ptr<life_sign>> signs_; // for each lease: one that hears nothing must not hold up the other
 };
 

@@ -28,6 +28,12 @@ struct seen_connection {
   std::string phase; // "live", ...
 };
 
+struct seen_node {
+  std::string name;
+  std::string region;
+  std::string role{}; // "MASTER", ...; empty: it is not known
+};
+
 /// What can be seen of all nodes at one moment.
 struct sight {
   std::vector<std::string> nodes; // that answer
@@ -37,6 +43,10 @@ struct sight {
   std::size_t orders_in_doubt = 0;
   std::map<std::string, double, std::less<>> metrics; // by name, summed over their labels; where there are any
   std::size_t faults = 0;                             // that nodes and exchange say are under way
+
+  /// All nodes of a cluster that the runner has not started, the one that it talks to first. Actors and connections are
+  /// then of all nodes: a node's own are named "NODE:/PATH" and "NODE:NAME", those of pools as they are.
+  std::vector<seen_node> cluster{};
 };
 
 /// A fault that was carried out.
@@ -65,6 +75,9 @@ public:
   /// and `node_up`, with the node as their subject.
   [[nodiscard]] virtual std::vector<told_event> news() = 0;
 
+  /// Until when `news` has told everything, where events take a while to arrive; none: they come at once.
+  [[nodiscard]] virtual std::optional<std::int64_t> heard_until_us() const { return std::nullopt; }
+
   [[nodiscard]] virtual sight look() = 0;
 
   /// Carries a fault out; otherwise the reason why not, a sentence. An actor's target is a pattern, see pattern_of().
@@ -83,6 +96,9 @@ public:
   [[nodiscard]] virtual std::optional<pool_testimony> told_of_pool() { return std::nullopt; }
 
   [[nodiscard]] virtual std::string audit() = 0;
+
+  /// After `told_of_pool`: takes the orders of the pool's other users out of the exchange's log.
+  virtual void drop_other_orders(exchange_story& exchange) const { static_cast<void>(exchange); }
 
   /// The very end: what users of this run left on processes that go on without it is taken back, within `patience`.
   /// Gives what stays anyway, a sentence each.

@@ -1,0 +1,46 @@
+#pragma once
+
+#include "chaos/remote/fault_outcome.hpp"
+#include "chaos/remote/remote_cluster.hpp"
+#include "chaos/remote/remote_exchange.hpp"
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace cafnode::chaos {
+
+/// Injects the faults that aim at the connections of a running cluster, wherever they run now, and at their exchange.
+/// One thread.
+class connection_injector {
+public:
+  /// `cluster` and `exchange` outlive it; the second is null if the script needs none. `others_fill` and
+  /// `others_cancel` take only orders whose IDs begin with `order_prefix`.
+  connection_injector(remote_cluster& cluster, remote_exchange* exchange, std::string order_prefix)
+      : cluster_{cluster}, exchange_{exchange}, order_prefix_{std::move(order_prefix)} {}
+
+  [[nodiscard]] injected_fault inject(const fault_order& order);
+
+private:
+  struct connection {
+    std::string name;  // as its node knows it
+    std::string node;  // to ask about it
+    std::string shown; // as the script knows it
+    bool is_of_pool = false;
+  };
+
+  [[nodiscard]] std::vector<connection> connections_meant(const std::string& target) const;
+  [[nodiscard]] std::optional<exchange_lines::line> line_of(const connection& wanted);
+  void move(const fault_order& order, injected_fault& done) const;
+  void break_lines(const fault_order& order, injected_fault& done);
+  void strike_order(const fault_order& order, injected_fault& done) const;
+  void strike_exchange(const fault_order& order, injected_fault& done);
+
+  remote_cluster& cluster_;
+  remote_exchange* exchange_;
+  std::string order_prefix_;
+  std::map<std::string, std::int64_t> lines_; // by connection: where it was last heard
+};
+
+} // namespace cafnode::chaos

@@ -1,0 +1,196 @@
+#include "chaos/remote/remote_stage.hpp"
+
+#include "chaos/plan/catalogue.hpp"
+#include "chaos/remote/cluster_sight.hpp"
+#include "chaos/remote/connection_injector.hpp"
+#include "chaos/remote/node_injector.hpp"
+#include "chaos/remote/node_workload.hpp"
+#include "chaos/remote/pool_workload.hpp"
+#include "chaos/script/node_targets.hpp"
+#include "control/chaos/run_registry.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <thread>
+#include <utility>
+
+namespace cafnode::chaos {
+
+namespace {
+
+using std::chrono::microseconds;
+
+constexpr std::int64_t wait_min_us = 2'000;
+constexpr std::int64_t wait_max_us = 20'000;
+
+class cluster_stage final : public remote_stage {
+public:
+  explicit cluster_stage(remote_options options) : options_{std::move(options)}, cluster_{options_.entry} {}
+
+  ~cluster_stage() override {
+    while (!active_.empty())
+      static_cast<void>(cluster_stage::heal(active_.rbegin()->first));
+  }
+
+  std::optional<stage_failure> set_up() {
+    if (auto why = cluster_.acquire(options_.nodes, options_.needed, options_.run.name()))
+      return why;
+    std::int64_t offset_us = 0;
+    if (options_.exchange) {
+      const auto connected = exchange_.emplace(*options_.exchange, options_.run.name(), options_.audit_file).connect();
+      if (!connected)
+        return connected.fault();
+      offset_us = connected.value();
+    }
+    cluster_.follow(options_.nodes, offset_us, options_.wants_metrics);
+    const auto prefix = control::order_prefix(options_.run.id);
+    connection_faults_.emplace(cluster_, exchange_ ? &*exchange_ : nullptr, options_.strikes_any_order ? "" : prefix);
+    if (options_.pool)
+      pool_.emplace(cluster_, options_.trader, *options_.pool, prefix, options_.seed);
+    else
+      own_.emplace(cluster_, options_.trader, options_.nodes.front(), prefix.substr(0, prefix.size() - 1));
+    return std::nullopt;
+  }
+
+  void report(const run_record& record, bool is_over) override {
+    auto summary = run_summary(options_.run, record, is_over);
+    summary["via"] = cluster_.entry_name();
+    const bool announces = options_.has_workload && !std::exchange(has_reported_, true);
+    for (auto* lease : cluster_.leases()) {
+      lease->set_report(summary);
+      if (announces) // before the first order
+        lease->announce_orders();
+    }
+  }
+
+  [[nodiscard]] std::string_view world() const noexcept override { return "processes"; }
+
+  [[nodiscard]] std::int64_t now_us() const override { return cluster_.now_us(); }
+
+  [[nodiscard]] std::optional<std::int64_t> heard_until_us() const override { return cluster_.heard_until_us(); }
+
+  void wait_until(std::int64_t at_us) override {
+    end_timed_faults();
+    std::this_thread::sleep_for(microseconds{std::clamp(at_us - now_us(), wait_min_us, wait_max_us)});
+  }
+
+  std::vector<told_event> news() override {
+    auto events = cluster_.news();
+    for (auto& each : events) {
+      if (own_)
+        own_->note(each);
+      const auto node = std::ranges::find_if(options_.nodes,
+                                             [&each](const node_snapshot& one) { return one.node.name == each.node; });
+      if (!options_.nodes.front().members.empty())
+        place_event(each, node->node.region);
+    }
+    return events;
+  }
+
+  sight look() override {
+    const auto snapshots = cluster_.snapshots();
+    auto seen = cluster_sight(snapshots);
+    seen.faults += exchange_ ? exchange_->active_faults() : 0;
+    if (pool_)
+      seen.orders_in_doubt += pool_->waiting();
+    else
+      own_->look(snapshots.front());
+    return seen;
+  }
+
+  base::result<begun_fault, std::string> begin(const fault_order& order) override {
+    if (const auto wrong = why_not(order))
+      return base::failure{*wrong};
+    const auto at = find_fault_kind(order.type)->at;
+    auto done =
+        at == aim::connection || at == aim::exchange ? connection_faults_->inject(order) : node_faults_.inject(order);
+    if (done.hits.empty())
+      return base::failure{done.refusal.empty() ? fmt::format("nothing that answers is meant by '{}' now", order.target)
+                                                : done.refusal};
+    const begun_fault begun{done.undo.empty() ? 0 : ++last_id_, now_us(), done.hits};
+    const auto until_us = begun.at_us + microseconds{order.lasts}.count();
+    if (own_ && at != aim::exchange)
+      own_->note(trouble{begun.at_us, until_us, order.type, std::string{split_target(order.target).rest}});
+    if (begun.id != 0)
+      active_[begun.id] = {std::move(done), order.lasts.count() > 0 ? until_us : INT64_MAX};
+    return begun;
+  }
+
+  std::string heal(std::uint64_t fault) override {
+    const auto found = active_.extract(fault);
+    return found ? undo(found.mapped().what) : std::string{};
+  }
+
+  void ask(std::size_t index, const user_operation& wanted) override {
+    if (own_)
+      return own_->ask(index, wanted);
+    auto passive = wanted; // a taker would trade against the orders of others, and leave a position behind
+    if (index >= options_.listed_operations)
+      passive.ticks_away = std::abs(wanted.ticks_away);
+    pool_->ask(passive);
+  }
+
+  testimony told() override { return own_->told(); }
+
+  std::optional<pool_testimony> told_of_pool() override { return pool_ ? std::optional{pool_->told()} : std::nullopt; }
+
+  std::string audit() override { return exchange_ ? exchange_->audit() : std::string{}; }
+
+  void drop_other_orders(exchange_story& exchange) const override { keep_own_orders(exchange, pool_->marks()); }
+
+  std::vector<std::string> leave(std::chrono::milliseconds patience) override {
+    return pool_ ? pool_->cancel_all(patience) : own_->cancel_all(patience);
+  }
+
+private:
+  struct active_fault {
+    injected_fault what;
+    std::int64_t until_us = 0;
+  };
+
+  /// What failed stays in `fault`, to be tried again.
+  static std::string undo(injected_fault& fault) {
+    std::string trouble;
+    std::erase_if(fault.undo, [&trouble](const auto& step) {
+      const auto why = step();
+      trouble = why.empty() ? trouble : why;
+      return why.empty();
+    });
+    return trouble;
+  }
+
+  void end_timed_faults() {
+    for (auto next = active_.begin(); next != active_.end();) {
+      auto& [what, until_us] = next->second;
+      const bool is_due = now_us() >= until_us;
+      const bool is_over = is_due && (!what.runner_ends_it || undo(what).empty());
+      if (is_due)
+        until_us = now_us() + log_second;
+      next = is_over ? active_.erase(next) : std::next(next);
+    }
+  }
+
+  const remote_options options_;
+  remote_cluster cluster_;
+  std::optional<remote_exchange> exchange_;
+  node_injector node_faults_{cluster_};
+  std::optional<connection_injector> connection_faults_;
+  std::optional<pool_workload> pool_;
+  std::optional<node_workload> own_; // in its place
+  std::map<std::uint64_t, active_fault> active_;
+  std::uint64_t last_id_ = 0;
+  bool has_reported_ = false;
+};
+
+} // namespace
+
+base::result<std::unique_ptr<remote_stage>, stage_failure> remote_stage::open(remote_options options) {
+  auto made = std::make_unique<cluster_stage>(std::move(options));
+  if (auto why = made->set_up())
+    return base::failure{std::move(*why)};
+  return std::unique_ptr<remote_stage>{std::move(made)};
+}
+
+} // namespace cafnode::chaos

@@ -1,0 +1,40 @@
+#pragma once
+
+#include "chaos/remote/remote_stage.hpp"
+#include "chaos/run_command.hpp"
+#include "chaos/script/remote_rules.hpp"
+#include "conf/fault.hpp"
+
+#include <string>
+#include <vector>
+
+namespace cafnode::chaos {
+
+/// Why a command on a running cluster ends before it has touched anything.
+struct setup_failure {
+  script_exit exit = script_exit::usage;
+  std::string text;
+};
+
+[[nodiscard]] setup_failure setup_failure_of(const stage_failure& why);
+
+/// A cluster that was found and looked at.
+struct found_cluster {
+  api_address entry;
+  std::vector<node_snapshot> nodes;
+  layout names;
+  remote_terms terms;
+};
+
+/// `node` is the value of --node; if it is empty, `line.addr` is looked up as cafctl does.
+[[nodiscard]] base::result<found_cluster, setup_failure> find_cluster(const cluster_line& line,
+                                                                      const std::string& node);
+
+/// Fits a script to the cluster, and gives what is wrong with it there.
+[[nodiscard]] std::vector<conf::fault> fit_script(script& made, const std::string& file, const found_cluster& cluster);
+
+/// Reads the other credentials, and checks that the tokens may do what the script needs.
+[[nodiscard]] base::result<remote_options, setup_failure>
+remote_options_of(const run_options& options, const script& made, const found_cluster& cluster);
+
+} // namespace cafnode::chaos
