@@ -6,6 +6,7 @@ import {currentDashboard} from "./api/views";
 import {age, time} from "./format";
 import {MapPage} from "./map/page";
 import {problemsOf} from "./map/problems";
+import {ChaosPage} from "./pages/chaos";
 import {ConfigPage} from "./pages/config";
 import {EventsPage} from "./pages/events";
 import {FailoversPage} from "./pages/failovers";
@@ -30,6 +31,7 @@ const PAGES: {name: string; label: string; View: (props: {dashboard: Dashboard})
   {name: "fills", label: "Fills", View: FillsPage},
   {name: "events", label: "Events", View: EventsPage},
   {name: "failovers", label: "Failovers", View: FailoversPage},
+  {name: "chaos", label: "Chaos", View: ChaosPage},
   {name: "config", label: "Configuration", View: ConfigPage},
 ];
 

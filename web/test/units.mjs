@@ -19,6 +19,7 @@ const {flatLens, globeLens} = await load("map/projection");
 const {causeOf, subjectOf, toneOfEvent} = await load("pages/event_text");
 const {haltsAround, keyState, toneOfUse, widestFirst} = await load("strategies/rules");
 const {failoversOf} = await load("pages/failover_steps");
+const {latestRuns, RUNS_SHOWN, stepState} = await load("pages/chaos_runs");
 
 test("a name stays one word of a command", () => {
   const path = "a/it's $(echo x) `y`; z";
@@ -167,4 +168,27 @@ test("the end of a lease is a warning only if it cancels orders", () => {
   };
   assert.deepEqual(read(0), ["key k", "it has left", "quiet"]);
   assert.deepEqual(read(2), ["key k", "it has left · 2 orders cancelled", "warn"]);
+});
+
+test("a chaos run is shown once, as the node with the latest report has it", () => {
+  const stateOf = (...copies) =>
+    latestRuns(copies.map(([state, elapsed]) => ({id: "a", began: "1", state, elapsed_ms: elapsed}))).map(
+      ({state}) => state,
+    );
+  assert.deepEqual(stateOf(["abandoned", 3000], ["running", 15_000]), ["running"]);
+  assert.deepEqual(stateOf(["running", 3000], ["abandoned", 3000]), ["abandoned"]);
+  assert.deepEqual(stateOf(["passed", 3000], ["abandoned", 3000]), ["passed"]);
+});
+
+test("running chaos runs come first, then the newest, up to a bound", () => {
+  const runs = Array.from({length: 30}, (_, at) => ({id: `${at}`, began: `${100 + at}`, state: "passed"}));
+  runs[0].state = "running";
+  const shown = latestRuns(runs).map(({id}) => id);
+  assert.equal(shown.length, RUNS_SHOWN);
+  assert.deepEqual(shown.slice(0, 3), ["0", "29", "28"]);
+});
+
+test("no step of an abandoned run is still running", () => {
+  const states = ["done", "running", "waiting"].map((state) => stepState({state: "abandoned"}, {state}));
+  assert.deepEqual(states, ["done", "abandoned", "skipped"]);
 });
