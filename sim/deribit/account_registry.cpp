@@ -56,6 +56,32 @@ void account_registry::add(account_entry entry) {
   accounts_.push_back(std::move(entry));
 }
 
+std::optional<std::string> account_registry::put_key(account_entry key) {
+  constexpr std::size_t keys_max = 20'000;
+  const auto known = std::ranges::find(accounts_, key.client_id, &account_entry::client_id);
+  if (std::ranges::count(accounts_, key.name, &account_entry::name) == 0)
+    return "there is no such account: GET /accounts lists them";
+  if (known != accounts_.end() && known->name != key.name)
+    return "that client id belongs to another account";
+  if (known != accounts_.end())
+    *known = std::move(key);
+  else if (accounts_.size() < keys_max)
+    add(std::move(key));
+  else
+    return "there are too many keys";
+  return std::nullopt;
+}
+
+bool account_registry::revoke_key(std::string_view client_id) {
+  if (account_of(client_id) == nullptr)
+    return false;
+  std::ranges::find(accounts_, client_id, &account_entry::client_id)->is_revoked = true;
+  for (const auto& token : age_)
+    if (const auto found = by_access_.find(token); found != by_access_.end() && found->second.client_id == client_id)
+      revoke(token);
+  return true;
+}
+
 verdict account_registry::authenticate(const boost::json::object& params, std::uint64_t connection, base::moment now) {
   const std::string grant = named(params, "grant_type");
   verdict who = refuse(invalid_param("grant_type", "invalid value"));
@@ -199,7 +225,9 @@ std::size_t account_registry::expire_account(std::string_view account, base::tim
 }
 
 const account_entry* account_registry::account_of(std::string_view client_id) const {
-  const auto is_it = [client_id](const account_entry& entry) { return entry.client_id == client_id; };
+  const auto is_it = [client_id](const account_entry& entry) {
+    return entry.client_id == client_id && !entry.is_revoked;
+  };
   const auto found = std::find_if(accounts_.begin(), accounts_.end(), is_it);
   return found == accounts_.end() ? nullptr : &*found;
 }

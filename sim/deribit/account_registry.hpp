@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -23,6 +24,7 @@ struct account_entry {
   std::string name;
   std::string client_id;
   base::secret client_secret;
+  bool is_revoked = false;
 };
 
 /// What a token stands for. `connection` is 0 for a session that outlives its socket.
@@ -46,6 +48,11 @@ public:
   void add(account_entry entry);
 
   [[nodiscard]] const std::vector<account_entry>& accounts() const noexcept { return accounts_; }
+
+  /// Gives an account that exists one more key, or a key of its own a new secret. The fault is a sentence.
+  [[nodiscard]] std::optional<std::string> put_key(account_entry key);
+  /// Nobody logs in with this key any more, and its tokens are void. False: there is no such key.
+  bool revoke_key(std::string_view client_id);
 
   /// public/auth: `params` as they came. The login, or the exchange's words for no.
   base::result<login, rpc_error> authenticate(const boost::json::object& params, std::uint64_t connection,

@@ -28,6 +28,8 @@ json::value index() {
       {"GET /connections", "open WebSockets: id, peer, account, subscriptions, heartbeats"},
       {"GET /heartbeats", "per connection: asked, answered, late, worst answer"},
       {"GET /accounts", "names, connections, tokens"},
+      {"POST /keys", "{account, client_id, client_secret}: one more key of an account, or a new secret"},
+      {"DELETE /keys/CLIENT_ID", "revokes a key, and closes the connections that use it"},
       {"GET /orders?account=NAME&label=LABEL", "open orders, of all accounts unless one is named"},
       {"GET /labels_used_twice", "labels of more than one order: empty when each order was placed once"},
       {"GET /faults", "what is under way"},
@@ -95,6 +97,8 @@ control_answer control_api::post(std::string_view path, const json::object& body
     return add_fault(body);
   if (path == "/faults/renew")
     return renew(body);
+  if (path == "/keys")
+    return put_key(body);
   if (path == "/kill")
     return kill(body);
   if (path == "/market")
@@ -105,6 +109,8 @@ control_answer control_api::post(std::string_view path, const json::object& body
 }
 
 control_answer control_api::remove(std::string_view path, const json::object& query) {
+  if (constexpr std::string_view keys = "/keys/"; path.starts_with(keys))
+    return revoke_key(path.substr(keys.size()));
   if (query.contains("run") && path == "/faults") {
     const auto run = text_param(query, "run").value_or("");
     return run.empty() ? wrong(400, "'run' names nobody: without it all faults end")
@@ -116,7 +122,7 @@ control_answer control_api::remove(std::string_view path, const json::object& qu
   const std::string_view number = path.substr(std::min(prefix.size(), path.size()));
   if (!path.starts_with(prefix) || number.empty() || number.size() > 18 ||
       number.find_first_not_of("0123456789") != std::string_view::npos)
-    return wrong(404, "DELETE takes /faults or /faults/ID");
+    return wrong(404, "DELETE takes /faults, /faults/ID or /keys/CLIENT_ID");
   return faults_.remove(std::stoull(std::string{number})) ? control_answer{200, json::object{{"ended", 1}}}
                                                           : wrong(404, "no such fault is under way");
 }
@@ -135,6 +141,7 @@ json::value control_api::list_connections(bool only_heartbeats) const {
       for (const auto& heard : core_.subscriptions.channels_of(id))
         channels.emplace_back(heard.first);
       line["client_name"] = one.ws->client_name;
+      line["client_id"] = one.ws->who ? one.ws->who->client_id : "";
       line["cancel_on_disconnect"] = one.ws->cancel_on_disconnect;
       line["requests"] = one.ws->requests;
       line["frames_sent"] = one.line->frames_sent();
@@ -153,7 +160,10 @@ json::value control_api::list_accounts() const {
     std::int64_t connections = 0;
     for (const auto& [id, one] : core_.clients)
       connections += one.line->is_open() && one.account() == account.name ? 1 : 0;
-    out.push_back(json::object{{"name", account.name}, {"client_id", account.client_id}, {"connections", connections}});
+    out.push_back(json::object{{"name", account.name},
+                               {"client_id", account.client_id},
+                               {"connections", connections},
+                               {"revoked", account.is_revoked}});
   }
   return out;
 }
@@ -259,6 +269,29 @@ control_answer control_api::move_market(const json::object& body) {
           : core_.inside->cancel_order(*id, text_param(body, "reason").value_or("risk_mitigation"), core_.now());
   feeds_.pump();
   return done ? control_answer{200, json::object{{"done", true}}} : wrong(404, "no such open order");
+}
+
+control_answer control_api::put_key(const json::object& body) {
+  constexpr std::size_t text_max = 256;
+  for (const std::string_view name : {"account", "client_id", "client_secret"})
+    if (const auto size = text_param(body, name).value_or("").size(); size == 0 || size > text_max)
+      return wrong(400, "'" + std::string{name} + "' must be a text of 1 to 256 bytes");
+  const auto fault = core_.accounts.put_key(
+      {*text_param(body, "account"), *text_param(body, "client_id"), base::secret{*text_param(body, "client_secret")}});
+  return fault ? wrong(400, *fault) : control_answer{200, json::object{{"done", true}}};
+}
+
+control_answer control_api::revoke_key(std::string_view client_id) {
+  constexpr int policy_violation = 1008;
+  if (!core_.accounts.revoke_key(client_id))
+    return wrong(404, "no such key");
+  std::vector<std::shared_ptr<line>> users; // a close changes the map
+  for (const auto& [id, one] : core_.clients)
+    if (one.ws && one.ws->who && one.ws->who->client_id == client_id && one.line->is_open())
+      users.push_back(one.line);
+  for (const auto& each : users)
+    each->close(policy_violation, "key revoked");
+  return {200, json::object{{"closed", users.size()}}};
 }
 
 control_answer control_api::change_settings(const json::object& body) {

@@ -41,6 +41,8 @@ private:
   control_answer kill(boost::json::object body);
   control_answer move_market(const boost::json::object& body);
   control_answer change_settings(const boost::json::object& body);
+  control_answer put_key(const boost::json::object& body);
+  control_answer revoke_key(std::string_view client_id);
 
   front_core& core_;
   fault_injector& faults_;
