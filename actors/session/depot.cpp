@@ -30,8 +30,8 @@ constexpr std::int64_t dials_at_once = 64;
 constexpr std::chrono::milliseconds dial_interval{4};
 
 constexpr std::string_view not_the_pools_id =
-    "the client id is not that of its pool, which takes another one only when "
-    "no order lives: put the old one back, and cancel the orders first";
+    "the client id is not that of its pool: `cafctl pool rotate` takes a key of "
+    "the same account; for another one put the old id back, and cancel the orders first";
 
 std::optional<std::string> pool_id_of(const wanted_connection& wanted) {
   return wanted.tenure ? std::optional{wanted.tenure->client_id} : std::nullopt;
@@ -149,7 +149,7 @@ void depot::forget_unwanted() {
     const auto meant = current_.find(name);
     if (meant != current_.end() && meant->second == each.first)
       return false;
-    if (meant == current_.end())
+    if (inputs_.board->find(name) == each.second->context->outside.record) // a pool may have taken the name over
       inputs_.board->close(name);
     if (!each.second->context->outside.tenure) // else another node looks after them
       tell_deserted(*each.second->context);
@@ -273,8 +273,9 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   outside.budget = wanted.tenure ? wanted.tenure->budget : shared_by(budgets_, {exchange.name, payer}, [&] {
     return make_budget(exchange, exchange.name + "/" + payer);
   });
-  outside.logins =
-      shared_by(logins_, {exchange.name, key_name(entry.auth)}, [] { return std::make_shared<login_hold>(); });
+  // A pool's login is checked before its revision changes: earlier refusals say nothing of it.
+  const auto key = key_name(entry.auth) + (wanted.tenure ? fmt::format(" {}", wanted.revision) : "");
+  outside.logins = shared_by(logins_, {exchange.name, key}, [] { return std::make_shared<login_hold>(); });
   return outside;
 }
 

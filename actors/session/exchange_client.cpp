@@ -63,6 +63,7 @@ caf::behavior exchange_client::behave() {
       [this](const order_command& command) { on_command(command); },
       [this](const private_stream_muted& muted) { on_stream_muted(muted); },
       [this](settings_changed) { on_settings_changed(); },
+      [this](const account_request& request) { on_account_request(request); },
       [this](const close_connection& request) {
         context_->retries_at_once = held_;
         give_up(process::reason_code::peer_unavailable, "closed by operator", normal_closure, request.why);

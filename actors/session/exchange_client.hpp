@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/session/account_request.hpp"
 #include "actors/session/fault_sampler.hpp"
 #include "actors/session/instrument_reader.hpp"
 #include "actors/session/messages.hpp"
@@ -20,7 +21,7 @@ namespace cafnode::session {
 ///
 /// Accepts: the links' callbacks as messages; manager_up, answer_heartbeat, send_probe, connection_silent (manager);
 ///          gate_up, reconcile_waits, reconciled, private_stream_muted, order_command (gate); close_connection,
-///          settings_changed (operator).
+///          settings_changed (operator); account_request (pools).
 /// Sends:   test_request_seen (manager); begin_reconcile, orders_allowed, order_news, news_ended (gate); limits_changed
 ///          (both).
 /// Stops:   with peer_unavailable when the connection is lost or silent or gets no further in a phase, refused when the
@@ -57,6 +58,7 @@ private:
   void on_stream_muted(const private_stream_muted& muted);
   void on_silent(base::duration quiet);
   void on_settings_changed();
+  void on_account_request(const account_request& request);
 
   // -- what the machine emits ----------------------------------------------------------------------------------------
   void handle(const venues::stage_reached& reached);
@@ -71,7 +73,7 @@ private:
 
   void handle(const venues::balances_listed&) {}
 
-  void handle(const venues::read_answered&) {}
+  void handle(const venues::read_answered& answer);
 
   void handle(const venues::cancel_counted&) {}
 
@@ -162,6 +164,7 @@ private:
   std::optional<instrument_reader> reader_;
   std::uint64_t reader_limit_ = 0; // bytes of one part, when the reader dialed
   process::timer instruments_timer_;
+  std::pair<venues::request_id, account_request> account_request_; // the latest
   std::optional<caf::error> stopping_;
   bool closing_ = false; // the stop has come as far as closing the link
   process::timer drain_timer_;

@@ -127,6 +127,22 @@ venues::request_id exchange_client::submit(const orders::question& question) {
   return 0;
 }
 
+void exchange_client::on_account_request(const account_request& request) {
+  const venues::credits cost{0, context_->config.query_credits, 0};
+  if (phase_.current() != phase::live || !context_->spending.take_query(cost.other, now().steady))
+    return;
+  account_request_ = {machine_->read(request.query.method, request.query.params, now(), *this), request};
+  context_->spending.handed_on(cost, account_request_.first != 0, now().steady);
+  settle_spending();
+  arm_tick();
+}
+
+void exchange_client::handle(const venues::read_answered& answer) {
+  const auto& [asked, request] = account_request_;
+  if (auto id = answer.request == asked ? request.query.id_in(answer.result) : std::string{}; !id.empty())
+    request.done(std::move(id));
+}
+
 void exchange_client::tell_gate(order_news news) {
   if (news.token != 0)
     got_on();

@@ -1,5 +1,6 @@
 #include "actors/venues/registry.hpp"
 
+#include "actors/venues/deribit/account_id.hpp"
 #include "actors/venues/deribit/make_machine.hpp"
 #include "actors/venues/deribit/rules.hpp"
 
@@ -23,7 +24,8 @@ constexpr std::array venues_known{
           keep_alive::answers,
           {deribit::label_bytes_max, "._-"},
           deribit::day_ends_at,
-          &deribit_channel},
+          &deribit_channel,
+          {"private/get_account_summaries", R"({"extended":true})", &deribit::account_id_in}},
 };
 
 } // namespace

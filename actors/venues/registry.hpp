@@ -20,6 +20,14 @@ enum class keep_alive : std::uint8_t {
 
 enum class market_feed : std::uint8_t { ticker, book, trades };
 
+/// How a session with a login asks which account it is, by `machine::read`.
+struct account_query {
+  std::string_view method; // empty: the exchange does not say
+  std::string_view params;
+  /// The account's ID in the answer; empty: it has none.
+  std::string (*id_in)(std::string_view result) = nullptr;
+};
+
 /// What others must know of a venue, so that none of them names one.
 struct venue {
   std::string_view name; // as configurations write it
@@ -31,6 +39,7 @@ struct venue {
   std::chrono::minutes day_ends_at{0}; // after midnight UTC: good-til-day orders expire
   /// The name of a channel for `machine_config::channels`. `is_raw`: every update at once, which may need a login.
   std::string (*channel_of)(market_feed feed, std::string_view instrument, bool is_raw) = nullptr;
+  account_query account{};
 };
 
 /// All that this program speaks, each name once.
