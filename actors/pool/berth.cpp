@@ -20,11 +20,12 @@ constexpr std::chrono::minutes wait_max{1};
 berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
              std::shared_ptr<session::rate_budget> budget)
     : at_{context},
-      pool_{offer.spec},
-      exchange_{*offer.each.exchange},
+      offer_{offer},
+      pool_{context.tables().pools.at(offer.spec.name).spec},
       lease_{std::make_shared<base::lease_cell>(*context.inputs.lease_clock)},
       journal_{std::make_shared<tenure_journal>([post = context.post] { post({}); })} {
   const auto& row = at_.tables().connections.at(name);
+  had_other_ids_ = row.has_other_ids;
   auto archive = std::make_unique<orders::ledger_archive>();
   archive->ledgers().emplace(name, orders::ledger_archive::kept{row.traits, at_.picture.state.ledger(name)->book()});
   archive->fills() = orders::fill_feed{1}; // the log tells them
@@ -37,6 +38,8 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
   tenure_->master = {lease_, at_.inputs.depot.master.way};
   tenure_->unswept = row.unswept;
   tenure_->planned = row.planned;
+  tenure_->given_up = row.given_up;
+  tenure_->is_state_checked = at_.reported_live.contains(name);
   tenure_->is_swept = row.unswept.instruments.empty();
   tenure_->format = at_.tables().format();
   for (const auto& [intent, edit] : at_.tables().extension.edits.of(name))
@@ -44,12 +47,33 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
   said_ = {std::move(name), row.epoch};
 }
 
+/// When an order may leave, and which IDs are at home here, is the same throughout an epoch.
+void berth::follow_rules() {
+  const auto& row = at_.tables().connections.at(said_.connection);
+  const auto& logged = at_.tables().spec_of(row);
+  const bool had_other_ids = std::exchange(had_other_ids_, row.has_other_ids);
+  needs_renewal |= logged.rules.durability != pool_.rules.durability || (row.has_other_ids && !had_other_ids) ||
+                   (goes_ahead(pool_, {}) && logged.count != pool_.count);
+  if (!needs_renewal && logged.version != pool_.version)
+    pool_ = logged;
+}
+
+/// A live session goes on with a key of the pool's account, although its file holds another one by now.
+bool berth::is_stale(const pool_offer& offer) const {
+  const bool can_go_on = said_.is_live && at_.tables().is_one_account(offer.spec.identity, offer_.spec.identity);
+  return needs_renewal || offer.each.revision != offer_.each.revision ||
+         (offer.spec.identity != offer_.spec.identity && !can_go_on);
+}
+
 void berth::exchange_records() {
   const bool is_global = pool_.rules.durability == conf::pool_durability::global;
   const bool holds = is_current();
+  if (holds)
+    tenure_->given_up = std::max(tenure_->given_up.load(), at_.tables().connections.at(said_.connection).given_up);
   tenure_->format = at_.tables().format();
-  // Once the pool has another client id, no next owner would find an order of this session.
-  const bool may_send = holds && at_.tables().pools.at(pool_.name).spec.identity == pool_.identity;
+  // Once the pool has another account, no next owner would find an order of this session.
+  const bool may_send =
+      holds && at_.tables().is_one_account(at_.tables().pools.at(pool_.name).spec.identity, offer_.spec.identity);
   lease_->hold(may_send ? base::lease{epoch(), at_.lease_end} : base::lease{});
   for (auto& each : journal_->take())
     if (holds)

@@ -22,7 +22,10 @@ public:
 
   [[nodiscard]] const pool_spec& pool() const noexcept { return pool_; }
 
-  [[nodiscard]] const conf::exchange_config& exchange() const noexcept { return exchange_; }
+  [[nodiscard]] const conf::exchange_config& exchange() const noexcept { return *offer_.each.exchange; }
+
+  /// What its session runs with.
+  [[nodiscard]] const pool_offer& offer() const noexcept { return offer_; }
 
   [[nodiscard]] const std::shared_ptr<session::tenure>& tenure() const noexcept { return tenure_; }
 
@@ -30,6 +33,14 @@ public:
 
   /// The log knows no later epoch.
   [[nodiscard]] bool is_current() const { return at_.tables().connections.at(said_.connection).epoch == epoch(); }
+
+  /// Takes over the rules that the log has now, or notes that they take a new epoch.
+  void follow_rules();
+  /// Whether it has to log out and in again to be as the log and `offer` want it.
+  [[nodiscard]] bool is_stale(const pool_offer& offer) const;
+
+  /// The session has been given these settings, of the same revision.
+  void use(const session::wanted_connection& settings) { offer_.each = settings; }
 
   /// Its records go to the log, and what that has done to its session.
   void exchange_records();
@@ -53,14 +64,16 @@ public:
 
   std::shared_ptr<session::connection_record> record; // of its session; set before anything else is called
   bool is_stopping = false;
+  bool needs_renewal = false;
 
 private:
   void measure();
   [[nodiscard]] std::uint64_t witnessed() const;
 
   keeper_context& at_;
-  const pool_spec& pool_;
-  const conf::exchange_config& exchange_;
+  pool_offer offer_;
+  pool_spec pool_; // as the log has it, but for what takes a new epoch
+  bool had_other_ids_ = false;
   std::shared_ptr<base::lease_cell> lease_;
   std::shared_ptr<tenure_journal> journal_;
   std::shared_ptr<session::tenure> tenure_ = std::make_shared<session::tenure>();

@@ -7,6 +7,8 @@
 #include "actors/pool/state/queue_gauge.hpp"
 #include "runtime/process/process_base.hpp"
 
+#include <set>
+
 namespace cafnode::pool {
 
 /// What the parts of one run of a keeper share. Of its thread, but for `post`.
@@ -21,8 +23,10 @@ struct keeper_context {
   outbox out{inputs.node, run}; // its times are of the lease clock
   queue_gauge queue{};
   queue_copies copies{};
-  bool is_queue_full = false;   // it has refused a write, and taken none since
-  base::time_point lease_end{}; // by the lease clock
+  std::set<std::string> reported_live{};          // connections, since this run enrolled
+  bool is_queue_full = false;                     // it has refused a write, and taken none since
+  base::time_point lease_end{};                   // by the lease clock
+  std::vector<pool_offer> offers = inputs.offers; // as they are now
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return picture.tables(); }
 
@@ -33,6 +37,9 @@ struct keeper_context {
   [[nodiscard]] base::time_point lease_now() const { return inputs.lease_clock->now().steady; }
 
   [[nodiscard]] bool has_lease() const { return lease_now() < lease_end; }
+
+  /// Why nothing of format 4 may be written to the log now; empty: it may.
+  [[nodiscard]] std::string why_not_format_4() const;
 
   /// Shows the end of the lease by the steady clock, which may run at another pace. Under the board's lock.
   void show_lease() {

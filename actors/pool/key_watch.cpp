@@ -5,11 +5,17 @@ namespace cafnode::pool {
 std::string key_watch::pool_to_renew(const pool_state& state, base::time_point now) {
   if (now < due_)
     return {};
-  due_ = now + read_every;
   // A new offer makes the node hand over the connections of all its pools.
   for (const auto& [name, row] : state.tables().connections)
     if (row.node == node_ && state.ledger(name)->live_count() != 0)
       return {};
+  return pool_with_new_id(state, now);
+}
+
+std::string key_watch::pool_with_new_id(const pool_state& state, base::time_point now) {
+  if (now < due_)
+    return {};
+  due_ = now + read_every;
   const auto found = std::ranges::find_if(offers_, [&](const pool_offer& each) { return has_new_id(state, each); });
   return found != offers_.end() ? found->spec.name : std::string{};
 }
@@ -23,7 +29,8 @@ bool key_watch::has_new_id(const pool_state& state, const pool_offer& offer) con
   if (logged == nullptr || (logged->spec.identity == offered.identity && !is_down_here))
     return false;
   const auto identity = with_current_id(offer).spec.identity;
-  return identity != offered.identity && (identity == logged->spec.identity || state.live_orders(offered.name) == 0);
+  return identity != offered.identity &&
+         (state.tables().is_one_account(identity, logged->spec.identity) || state.live_orders(offered.name) == 0);
 }
 
 } // namespace cafnode::pool

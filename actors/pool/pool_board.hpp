@@ -11,6 +11,8 @@ class instrument_book;
 
 namespace cafnode::pool {
 
+class offer_board;
+
 /// The pools as one node knows them.
 struct pool_picture {
   pool_state state{};
@@ -28,7 +30,8 @@ struct pool_picture {
   /// Whether that is a pool or one of its connections, or will be once the log is read.
   [[nodiscard]] bool knows(std::string_view name) const {
     const auto* known = tables().spec_named(name);
-    return (known != nullptr && known->count != 0) || std::ranges::any_of(offered, [&](const std::string& pool) {
+    return (known != nullptr && (known->count != 0 || state.live_orders(known->name) != 0)) ||
+           std::ranges::any_of(offered, [&](const std::string& pool) {
              return name == pool || (!has_caught_up && name.starts_with(pool + "-"));
            });
   }
@@ -46,6 +49,9 @@ public:
     return how(*shown_);
   }
 
+  /// What this node's configuration wants of pools, and how far that has come.
+  [[nodiscard]] offer_board& offers() const noexcept { return *offers_; }
+
   /// For the keeper, which reads its own picture without a lock.
   [[nodiscard]] std::unique_lock<std::mutex> changing() { return std::unique_lock{mutex_}; }
 
@@ -57,6 +63,7 @@ public:
 private:
   mutable std::mutex mutex_;
   std::shared_ptr<const pool_picture> shown_;
+  std::shared_ptr<offer_board> offers_;
 };
 
 } // namespace cafnode::pool

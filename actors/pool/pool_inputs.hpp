@@ -35,6 +35,7 @@ struct pool_inputs {
   std::function<void(observe::event happened, bool is_alert)> tell;
   std::uint64_t checkpoint_entries = 10'000;
   std::size_t piece_bytes = 24'000; // of a checkpoint
+  std::uint64_t generation = 0;     // of `offers` on the offer_board; set at each start of the keeper
 };
 
 /// The child `pools` of the tree `cluster`: a supervisor of the sessions, and the keeper, pinned to `where`. The end of

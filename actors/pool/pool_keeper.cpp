@@ -2,6 +2,7 @@
 
 #include "actors/pool/bulk_canceller.hpp"
 #include "actors/pool/cover_holder.hpp"
+#include "actors/pool/key_rotation.hpp"
 #include "actors/pool/key_watch.hpp"
 #include "actors/pool/move_desk.hpp"
 #include "actors/pool/pool_log.hpp"
@@ -29,6 +30,10 @@ constexpr std::chrono::seconds hand_over_max{4};
 constexpr std::chrono::seconds first_master_max{30};
 constexpr std::uint64_t backlog_max = 200'000; // of what the exchange says while the log is away
 
+bool changes_pools(const command::any& one) {
+  return std::holds_alternative<command::offer>(one) || std::holds_alternative<command::define>(one);
+}
+
 bool stops_trading(const observe::event& one) {
   return one.kind == risk::happened::halted ||
          (one.kind == risk::happened::lease_ended && one.fields.front() != observe::kv("orders_cancelled", 0U));
@@ -55,7 +60,10 @@ struct pool_keeper::parts {
   order_router router{at, sessions, desk};
   cover_holder cover{at, router};
   move_desk moves{at};
-  key_watch keys{at.inputs.node, at.inputs.offers};
+  key_watch keys{at.inputs.node, at.offers};
+  offer_follower offers{at, sessions};
+  key_checker logins{at, sessions};
+  key_rotation rotations{at, sessions, logins, offers};
   bulk_canceller cancels{at, router};
   rule_writer rules{at};
 };
@@ -70,10 +78,6 @@ caf::behavior pool_keeper::behave() {
   if (const auto named = process::services_of(system()).names().claim(keeper_name, caf::actor{this}); !named)
     throw std::runtime_error{named.fault().text};
   parts_ = std::make_unique<parts>(*this);
-  inputs_->board->read([this](const pool_picture& before) {
-    parts_->picture->offered = before.offered;
-    parts_->picture->restore_within = before.restore_within;
-  });
   inputs_->board->show(parts_->picture);
   begun_ = now().steady;
   log_id_ = inputs_->master->latest().owner.id;
@@ -88,8 +92,11 @@ caf::behavior pool_keeper::behave() {
       [this](const keeper_call& call) {
         if (call.what)
           call.what();
-        settle();
+        wake();
       },
+      [this](offers_changed) { wake(); },
+      [this, asked](const login_request& wanted) { return asked(parts_->logins, wanted); },
+      [this, asked](const rotate_request& wanted) { return asked(parts_->rotations, wanted); },
       [this, asked](const pool_request& wanted) { return asked(parts_->router, wanted); },
       [this, asked](const move_request& wanted) { return asked(parts_->moves, wanted); },
       [this, asked](const bulk_cancel_request& wanted) { return asked(parts_->cancels, wanted); },
@@ -106,10 +113,37 @@ caf::behavior pool_keeper::behave() {
   };
 }
 
+bool pool_keeper::has_pools() const {
+  return !parts_->at.offers.empty() || !parts_->at.tables().nodes.empty() || parts_->rules.has_work();
+}
+
+/// The first pool of a cluster does not wait for the slow tick of a node that has none.
+void pool_keeper::wake() {
+  settle();
+  if (reported_ == 0 && has_pools())
+    tick();
+}
+
+void pool_keeper::watch_keys() {
+  auto& at = parts_->at;
+  if (parts_->offers.can_change()) {
+    if (const auto* offer = find_offer(at.offers, parts_->keys.pool_with_new_id(at.picture.state, at.now())))
+      parts_->offers.use_client_id(with_current_id(*offer));
+  } else if (const auto pool = parts_->keys.pool_to_renew(at.picture.state, at.now()); !pool.empty()) {
+    begin_to_leave(
+        process::make_reason(process::reason_code::peer_unavailable,
+                             "the client id of " + pool + " has changed, and this node offers the pool anew"));
+  }
+}
+
 /// The sessions first: a batch says that its node has acted on all that it has read.
 void pool_keeper::settle() {
   beats_->beat();
+  parts_->offers.take_wanted();
   parts_->sessions.follow();
+  parts_->offers.show_progress();
+  parts_->logins.settle();
+  parts_->rotations.settle();
   parts_->desk.settle();
   parts_->cover.settle();
   parts_->router.settle();
@@ -123,15 +157,15 @@ void pool_keeper::settle() {
 
 void pool_keeper::tick() {
   auto& at = parts_->at;
-  const bool has_pools = !inputs_->offers.empty() || !at.tables().nodes.empty() || parts_->rules.has_work();
+  const bool has_pools = this->has_pools();
   timer_ = after(has_pools ? pool_tick : 10 * pool_tick, [this] { tick(); });
   parts_->log.tick();
   parts_->desk.tick();
   parts_->rules.tick();
-  if (const auto pool = stopping_ ? "" : parts_->keys.pool_to_renew(at.picture.state, at.now()); !pool.empty())
-    begin_to_leave(
-        process::make_reason(process::reason_code::peer_unavailable,
-                             "the client id of " + pool + " has changed, and this node offers the pool anew"));
+  parts_->offers.tick();
+  parts_->logins.tick();
+  if (!stopping_)
+    watch_keys();
   if (has_pools)
     report();
   looks_now_ = has_pools;
@@ -158,10 +192,7 @@ void pool_keeper::look() {
 void pool_keeper::report() {
   auto& at = parts_->at;
   if (reported_ == 0) {
-    command::enrol first{inputs_->region, inputs_->host, {}};
-    for (const auto& each : inputs_->offers)
-      first.offers.push_back(each.spec);
-    at.out.push(std::move(first));
+    at.out.push(parts_->offers.enrol());
     reported_ = at.out.push(command::node_report{.format = newest_format}); // or the common format would drop meanwhile
   }
   auto reaches = parts_->sessions.reaches();
@@ -193,6 +224,12 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
   parts_->rules.on_applied(entry, news);
   parts_->master.saw(entry);
   looks_now_ |= entry.number == 0 && is_own;
+  if (news.is_taken)
+    parts_->rotations.on_applied(entry);
+  if (std::ranges::any_of(entry.commands, changes_pools)) {
+    looks_now_ = true;
+    parts_->sessions.review_soon();
+  }
   for (const auto& each : news.kept)
     if (auto* here = is_own ? parts_->sessions.find(each.connection, each.epoch) : nullptr)
       here->kept(each, at.tables().applied);

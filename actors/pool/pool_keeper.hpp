@@ -11,7 +11,8 @@ namespace cafnode::pool {
 /// A node's part in the pools of its cluster. It reads the log, runs the connections that this gives it, takes requests
 /// to whoever has theirs, and, on the master, coordinates. In a cluster without pools it only listens.
 ///
-/// Accepts: pool_request, move_request (from its node); parcels (from other keepers).
+/// Accepts: pool_request, move_request, rotate_request, login_request, offers_changed (from its node); parcels (from
+///          other keepers).
 /// Stops: when asked, after it has handed its connections over; safe to kill, as its node is.
 class pool_keeper final : public process::process_base {
 public:
@@ -28,6 +29,9 @@ private:
   struct parts;
 
   void settle();
+  void wake();
+  [[nodiscard]] bool has_pools() const;
+  void watch_keys();
   void tick();
   void look();
   void report();

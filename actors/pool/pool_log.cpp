@@ -108,6 +108,9 @@ bool pool_log::take(std::uint64_t number, batch entry) {
     at_.out.send_again();
   if (!picture.has_caught_up || !is_enrolled())
     return !picture.has_caught_up;
+  for (const auto& each : entry.commands)
+    if (const auto* report = std::get_if<command::connection_report>(&each); report != nullptr && report->is_live)
+      at_.reported_live.insert(report->connection);
   applied_(entry, std::move(news));
   return true;
 }

@@ -47,6 +47,13 @@ struct rule_request {
   base::time_point until{};
 };
 
+/// Likewise: every node reads the pool's key again, checks it at the exchange and renews its connections.
+struct rotate_request {
+  std::string pool;
+  bool by_force = false;
+  base::time_point until{};
+};
+
 enum class request_end : std::uint8_t {
   answered,
   not_found,
@@ -81,4 +88,5 @@ CAFNODE_LOCAL_MESSAGE(cafnode::pool::pool_request)
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::move_request)
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::bulk_cancel_request)
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::rule_request)
+CAFNODE_LOCAL_MESSAGE(cafnode::pool::rotate_request)
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::pool_answer)

@@ -3,6 +3,7 @@
 #include "actors/pool/state/pool_command.hpp"
 #include "actors/session/depot.hpp"
 #include "actors/session/from_config.hpp"
+#include "conf/fingerprint.hpp"
 #include "conf/pool_check.hpp"
 
 #include <fmt/format.h>
@@ -20,10 +21,23 @@ pool_offer with_id(pool_offer offer, std::string client_id) {
   return offer;
 }
 
+/// Of what its sessions use. The rules of a pool come from the log.
+std::uint64_t settings_sum(const conf::exchange_config& exchange, conf::connection_config entry,
+                           conf::apply_effect effect) {
+  entry.pool = {};
+  return conf::joined(conf::joined(sum_of(exchange.name), conf::fingerprint(exchange, effect)),
+                      conf::fingerprint(entry, effect));
+}
+
 base::result<pool_offer, std::string> offer_of(const std::shared_ptr<const conf::exchange_config>& exchange,
                                                const conf::connection_config& entry) {
-  const session::wanted_connection each{
-      entry.name, {}, "pool", exchange, std::make_shared<const conf::connection_config>(entry)};
+  const session::wanted_connection each{entry.name,
+                                        {},
+                                        "pool",
+                                        exchange,
+                                        std::make_shared<const conf::connection_config>(entry),
+                                        settings_sum(*exchange, entry, conf::apply_effect::restart_child),
+                                        settings_sum(*exchange, entry, conf::apply_effect::live)};
   if (auto lacks = session::depot::why_not({{}, {{exchange->name, {}, exchange, {each}}}}))
     return base::failure{std::move(*lacks)};
   auto login = session::with_login(session::machine_config_of(each), entry.auth);
@@ -46,6 +60,28 @@ base::result<pool_offer, std::string> offer_of(const std::shared_ptr<const conf:
 pool_offer with_current_id(pool_offer offer) {
   auto login = session::with_login(session::machine_config_of(offer.each), offer.each.entry->auth);
   return login ? with_id(std::move(offer), std::move(login.value().client_id)) : offer;
+}
+
+const pool_offer* find_offer(const std::vector<pool_offer>& offers, std::string_view pool) {
+  const auto found = std::ranges::find_if(offers, [pool](const pool_offer& each) { return each.spec.name == pool; });
+  return found != offers.end() ? &*found : nullptr;
+}
+
+bool has_same_login(const pool_offer& one, const pool_offer& other) {
+  const auto login = [](const pool_offer& of) {
+    const auto& exchange = *of.each.exchange;
+    const auto& url = exchange.url;
+    return std::tie(of.each.entry->auth, exchange.venue, url.host, url.port, url.path, url.tls, url.ca_file,
+                    exchange.deribit.scope, exchange.cancel_on_disconnect);
+  };
+  return login(one) == login(other);
+}
+
+std::vector<pool_offer> with_ids_of(std::vector<pool_offer> offers, const std::vector<pool_offer>& running) {
+  for (auto& each : offers)
+    if (const auto* known = find_offer(running, each.spec.name); known != nullptr && has_same_login(each, *known))
+      each = with_id(std::move(each), known->client_id);
+  return offers;
 }
 
 base::result<std::vector<pool_offer>, std::string> offers_of(const conf::node_config& config) {

@@ -19,4 +19,15 @@ struct pool_offer {
 /// The same offer with the client id that its source has now; unchanged if that cannot be read.
 [[nodiscard]] pool_offer with_current_id(pool_offer offer);
 
+/// Null: there is none for that pool.
+[[nodiscard]] const pool_offer* find_offer(const std::vector<pool_offer>& offers, std::string_view pool);
+
+/// Whether both log in at one address in the same way, from the same sources.
+[[nodiscard]] bool has_same_login(const pool_offer& one, const pool_offer& other);
+
+/// The same offers; those whose login is as in `running` keep the client id that they have there. So a file that was
+/// replaced in place is no part of a change of something else.
+[[nodiscard]] std::vector<pool_offer> with_ids_of(std::vector<pool_offer> offers,
+                                                  const std::vector<pool_offer>& running);
+
 } // namespace cafnode::pool

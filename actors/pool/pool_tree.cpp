@@ -1,3 +1,4 @@
+#include "actors/pool/offer_board.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/pool/pool_keeper.hpp"
 #include "runtime/process/spawn.hpp"
@@ -38,18 +39,21 @@ supervision::child_spec pools_child(process::home& where, pool_inputs inputs) {
     nothing_yet->restore_within[each.spec.name] = each.each.exchange->orders.restore_within;
   }
   inputs.board->show(nothing_yet);
+  inputs.board->offers().want(inputs.offers);
   auto plan = plan_at(pools_path, inputs);
   plan.flags.strategy = supervision::strategy::one_for_all;
   plan.children.push_back(supervisor_of(plan_at(sessions_path, inputs)));
   auto& keeper = plan.children.emplace_back();
   keeper.id = "keeper";
-  if (!inputs.offers.empty()) // while that of the master is stuck, nothing is replaced
-    keeper.progress_within = std::chrono::seconds{5};
+  keeper.progress_within = std::chrono::seconds{5}; // while that of the master is stuck, nothing is replaced
   const auto runs = std::make_shared<base::rng>(inputs.seed);
   keeper.start = [&where, runs, shared = std::make_shared<const pool_inputs>(std::move(inputs))](
                      process::process_base& parent) -> supervision::start_outcome {
     const auto beats = std::make_shared<supervision::progress>();
     auto current = *shared;
+    const auto wanted = current.board->offers().wanted();
+    current.offers = wanted->offers;
+    current.generation = wanted->generation;
     for (auto& each : current.offers)
       each = with_current_id(std::move(each));
     auto made = process::try_spawn_process<pool_keeper>(

@@ -1,13 +1,13 @@
 #pragma once
 
-#include "actors/orders/instrument_table.hpp"
 #include "actors/pool/berth.hpp"
+#include "actors/pool/probe_set.hpp"
+#include "actors/pool/renewal_queue.hpp"
 
 namespace cafnode::pool {
 
-/// The sessions that a node has for pools: it starts through a depot what the log gives it, and stops what that takes
-/// away. To each exchange it has a probe, a session without a login: so the way there and its instruments are known
-/// before they are needed.
+/// The sessions that a node has for pools: it starts what the log gives it, stops what that takes away, and keeps the
+/// rest as the node's offers want them.
 class tenancy {
 public:
   /// `changed` is called by the keeper when a session has another phase.
@@ -17,6 +17,20 @@ public:
   /// Does what the log says now, and gives it what the sessions have for it.
   void follow();
   void report(bool is_due);
+
+  /// The node has other offers.
+  void follow_offers();
+
+  /// The next `follow` compares each session with its offer and with its pool in the log.
+  void review_soon() noexcept { needs_review_ = true; }
+
+  /// Has all connections of the pool on this node log in again. Gives their number.
+  std::uint32_t renew(std::string_view pool);
+
+  /// Which connection is not as it should be, by the last review; empty: all are.
+  [[nodiscard]] const std::string& unwell() const noexcept { return unwell_; }
+
+  [[nodiscard]] const std::string& renewal_failure() const noexcept { return renewals_.failure(); }
 
   /// The node is about to end. Sessions that nobody takes over then end as any other does.
   void leave() { leaves_since_ = at_.now(); }
@@ -28,33 +42,37 @@ public:
 
   /// Null: this node does not have it under that epoch.
   [[nodiscard]] berth* find(std::string_view connection, std::uint64_t epoch);
-  [[nodiscard]] std::vector<reach> reaches();
+
+  [[nodiscard]] const by_name<berth>& all() const noexcept { return berths_; }
+
+  [[nodiscard]] std::vector<reach> reaches() { return probes_.reaches(); }
+
   /// Of the connections at which an order would have to wait.
   [[nodiscard]] std::vector<queue_wait> waits();
+
   /// Null: not known here, or not yet.
-  [[nodiscard]] std::shared_ptr<const orders::instrument_table> instruments(const std::string& exchange) const;
+  [[nodiscard]] std::shared_ptr<const orders::instrument_table> instruments(const std::string& exchange) const {
+    return sessions_.instruments(exchange);
+  }
 
 private:
-  struct probe {
-    std::shared_ptr<session::connection_record> record;
-    reach way;
-    trip_meter trips{};
-  };
-
   void hold_shares();
+  void follow_limits();
+  void review();
+  [[nodiscard]] const pool_offer* offer_for(const pool_spec& pool) const;
   void take_up(const std::string& name, const pool_offer& offer);
   void give_up(const std::string& name, berth& one);
-  std::shared_ptr<session::connection_record> start(const std::string& name, session::wanted_connection wanted);
-  void stopped(const std::string& name);
 
   keeper_context& at_;
-  std::shared_ptr<session::depot> depot_;
-  session::wanted_tree wanted_;
-  caf::actor sessions_;
-  by_name<std::shared_ptr<session::rate_budget>> budgets_; // by account
+  session_host sessions_;
+  probe_set probes_{at_, sessions_};
+  renewal_queue renewals_{at_.inputs.node};
+  by_name<std::uint64_t> limits_from_; // by account: the version of the pool whose limits its budget has
   by_name<berth> berths_;
   by_name<std::uint64_t> last_epochs_; // under which each was taken up
-  std::vector<probe> probes_;
+  std::uint64_t rotations_ = 0;
+  bool needs_review_ = false;
+  std::string unwell_;
   std::optional<base::time_point> leaves_since_;
 };
 

@@ -16,6 +16,22 @@ constexpr auto start_max = 10s; // then a connection is tried elsewhere, or take
 constexpr auto dark_max = 2s;   // likewise, where its node's probe fails too
 constexpr auto paced_for = 3s;
 
+/// Whether a node that is heard does not offer the pool or reach its exchange: a push may be on its way there.
+bool is_spreading(const pool_tables& tables, const lookout& seen, const pool_spec& pool) {
+  return tables.format() >= live_change_format && std::ranges::any_of(tables.nodes, [&](const auto& each) {
+           return seen.nodes.at(each.first).link.is_heard &&
+                  (each.second.offer(pool.name) == nullptr || each.second.reach_of(pool.exchange) == nullptr);
+         });
+}
+
+/// A pool that no node has takes no new orders. Its connections stay until their orders are over.
+bool is_removed(const pool_state& state, const pool_spec& pool) {
+  const auto& tables = state.tables();
+  const auto has_it = [&pool](const auto& each) { return each.second.offer(pool.name) != nullptr; };
+  return (tables.votes_for(pool) == 0 && state.live_orders(pool.name) == 0) ||
+         (tables.format() >= live_change_format && std::ranges::none_of(tables.nodes, has_it));
+}
+
 /// Why a connection has to change hands; none: it has not.
 std::optional<command::assign> need_of(const pool_state& state, const lookout& seen, const std::string& name,
                                        const connection_row& row) {
@@ -30,7 +46,8 @@ std::optional<command::assign> need_of(const pool_state& state, const lookout& s
         return each.second.is_wanted && each.second.until_proven == name;
       }))
     return row.node.empty() ? std::nullopt : need(move_cause::retired, "the pool has become smaller");
-  if (row.node.empty() && seen.strangers != 0 && seen.now - sight.known_since < gathering)
+  if (row.node.empty() && seen.now - sight.known_since < gathering &&
+      (seen.strangers != 0 || (row.before.empty() && is_spreading(state.tables(), seen, pool))))
     return std::nullopt;
   if (row.node.empty())
     return row.before.empty() || row.cause == move_cause::retired ? need(move_cause::first, "it is new")
@@ -43,7 +60,7 @@ std::optional<command::assign> need_of(const pool_state& state, const lookout& s
   const auto age = seen.now - sight.since;
   if (!row.heir.empty())
     return age < start_max ? std::nullopt : need(move_cause::failed, row.node + " does not hand it over");
-  if (const auto why = why_unwelcome(*node, pool); !why.empty())
+  if (const auto why = why_unwelcome(state.tables(), *node, pool); !why.empty())
     return need(move_cause::drained, fmt::format("{} {}", row.node, why), true);
   const auto patience =
       (node->reach_of(pool.exchange) != nullptr ? start_max : dark_max) * (1U << std::min(sight.vain_moves, 5U));
@@ -110,12 +127,6 @@ std::vector<command::any> coordinator::decide(const pool_state& state, const loo
 
 /// The version that most nodes have counts, absent ones included: a loss changes no pool. Ties stay.
 void coordinator::define_pools(round& now, std::int64_t unix_ms) {
-  const auto votes = [&now](const pool_spec& pool) {
-    return std::ranges::count_if(now.tables.nodes, [&pool](const auto& each) {
-      const auto* offer = each.second.offer(pool.name);
-      return offer != nullptr && offer->version == pool.version;
-    });
-  };
   // Two pools of one account under other limits would have two budgets.
   const auto fits = [&now](const pool_spec& pool, const node_row& node) {
     return std::ranges::none_of(now.tables.pools, [&](const auto& each) {
@@ -129,13 +140,14 @@ void coordinator::define_pools(round& now, std::int64_t unix_ms) {
     for (const auto& offer : node.is.offers) {
       const auto* known = row_of(now.tables.pools, offer.name);
       const bool wins =
-          known == nullptr || (known->spec.version != offer.version && votes(offer) > votes(known->spec) &&
-                               (known->spec.identity == offer.identity || now.state.live_orders(offer.name) == 0));
+          known == nullptr ||
+          (known->spec.version != offer.version && now.tables.votes_for(offer) > now.tables.votes_for(known->spec) &&
+           (now.tables.is_one_account(known->spec.identity, offer.identity) || now.state.live_orders(offer.name) == 0));
       if (wins && fits(offer, node))
         return now.decided.push_back(command::define{offer, unix_ms});
     }
   for (const auto& [name, pool] : now.tables.pools)
-    if (pool.spec.count != 0 && votes(pool.spec) == 0 && now.state.live_orders(name) == 0) {
+    if (pool.spec.count != 0 && is_removed(now.state, pool.spec)) {
       auto gone = pool.spec;
       gone.version = gone.count = 0;
       now.decided.emplace_back(command::define{std::move(gone), unix_ms});

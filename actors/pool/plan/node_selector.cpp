@@ -6,11 +6,12 @@ namespace cafnode::pool {
 
 namespace {
 
-std::string_view veto_of(const node_row& node, const lookout::node_sight& seen, const pool_spec& pool) {
+std::string_view veto_of(const pool_tables& tables, const node_row& node, const lookout::node_sight& seen,
+                         const pool_spec& pool) {
   constexpr std::uint32_t memory_full = 980;
   if (!seen.link.is_heard || node.has_lapsed)
     return "is not heard";
-  if (const auto why = why_unwelcome(node, pool); !why.empty())
+  if (const auto why = why_unwelcome(tables, node, pool); !why.empty())
     return why;
   if (node.reach_of(pool.exchange) == nullptr)
     return "does not reach the exchange";
@@ -20,10 +21,14 @@ std::string_view veto_of(const node_row& node, const lookout::node_sight& seen, 
 } // namespace
 
 std::string_view why_unwelcome(const node_row& node, const pool_spec& pool) {
+  return why_unwelcome(pool_tables{}, node, pool);
+}
+
+std::string_view why_unwelcome(const pool_tables& tables, const node_row& node, const pool_spec& pool) {
   const auto* offer = node.offer(pool.name);
   if (offer == nullptr)
     return "does not have this pool in its configuration";
-  if (offer->version != pool.version)
+  if (!tables.can_serve(*offer, pool))
     return offer->identity != pool.identity ? "has another account or key for this pool"
                                             : "has another version of this pool";
   if (!pool.rules.regions.empty() && std::ranges::count(pool.rules.regions, node.is.region) == 0)
@@ -35,7 +40,7 @@ node_selector::node_selector(const pool_tables& tables, const lookout& seen, con
     : tables_{tables}, seen_{seen}, pool_{pool} {
   for (const auto& [name, row] : tables.nodes)
     if (const auto* sight = row_of(seen.nodes, name))
-      all_.push_back({name, row, std::string{veto_of(row, *sight, pool)}, fitness{{}},
+      all_.push_back({name, row, std::string{veto_of(tables, row, *sight, pool)}, fitness{{}},
                       row_of(sight->setbacks, pool.name), sight->returns.is_unstable() && seen.now < sight->calm_from});
   for (const auto& [name, row] : tables.connections)
     if (const auto* at = find(row.heir.empty() ? row.node : row.heir))

@@ -52,5 +52,7 @@ private:
 
 /// Why a node should give up the connections of this pool, though they are well; empty: it should not.
 [[nodiscard]] std::string_view why_unwelcome(const node_row& node, const pool_spec& pool);
+/// The same, but another version of the pool is no reason where the node can serve it all the same.
+[[nodiscard]] std::string_view why_unwelcome(const pool_tables& tables, const node_row& node, const pool_spec& pool);
 
 } // namespace cafnode::pool

@@ -18,7 +18,7 @@ by_name<std::uint32_t> parts_in(const pool_tables& tables, const lookout& seen, 
       continue;
     parts[name] = 0;
     for (const auto& [pool, row] : tables.pools)
-      if (row.spec.account == account && why_unwelcome(node, row.spec).empty())
+      if (row.spec.account == account && why_unwelcome(tables, node, row.spec).empty())
         takers.insert(name);
   }
   for (const auto& [name, row] : tables.connections)

@@ -15,7 +15,9 @@ namespace cafnode::pool {
 inline constexpr std::chrono::milliseconds node_lease{3000};
 
 /// The newest format of the pools' entries and checkpoints that this build reads. See pool_tables::format.
-inline constexpr std::uint32_t newest_format = 3;
+inline constexpr std::uint32_t newest_format = 4;
+/// From this one on, pools change while their nodes run.
+inline constexpr std::uint32_t live_change_format = 4;
 
 /// How a node's probe finds an exchange.
 struct reach {
@@ -208,9 +210,35 @@ struct rule {
   std::string bytes;
 };
 
-using any =
-    std::variant<enrol, node_report, sign, split, unwanted, cover_ended, connection_report, record, bar, release,
-                 define, assign, grant, lapse, grade, checkpoint, cancel_matching, takeover_edit, rule>;
+// -- format 4, of any node --------------------------------------------------------------------------------------------
+
+/// The pools of its configuration from now on. Unlike after `enrol`, it keeps its connections.
+struct offer {
+  std::vector<pool_spec> offers;
+};
+
+/// The exchange has said which account a key belongs to.
+struct key_proof {
+  std::uint64_t identity = 0; // as in pool_spec
+  std::string account;        // the exchange's ID
+};
+
+/// Each node is to read the key of this pool again, check it, and renew its connections.
+struct rotate {
+  std::string pool;
+  std::uint64_t ticket = 0; // by which its sender finds the results
+};
+
+/// What has come of that on one node.
+struct rotated {
+  std::uint64_t ticket = 0;
+  std::uint32_t renewed = 0; // connections
+  std::string failure{};     // empty: none
+};
+
+using any = std::variant<enrol, node_report, sign, split, unwanted, cover_ended, connection_report, record, bar,
+                         release, define, assign, grant, lapse, grade, checkpoint, cancel_matching, takeover_edit, rule,
+                         offer, key_proof, rotate, rotated>;
 
 } // namespace command
 

@@ -4,11 +4,12 @@
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "runtime/base/points.hpp"
-#include "runtime/consensus/log/queue_key.hpp"
+#include "runtime/consensus/log/restore_leap.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 namespace cafnode::pool {
 
@@ -36,8 +37,9 @@ pool_state::pool_state() : shelf_{std::make_shared<shelf>()} {
 pool_news pool_state::apply(const batch& what) {
   ++is_.applied;
   sender_ = what.node;
-  if (what.revision >= std::exchange(is_.revision, what.revision) + consensus::revision_leap)
-    give_up_orders();
+  if (const auto before = std::exchange(is_.revision, what.revision);
+      what.revision >= before + consensus::revision_leap)
+    give_up_orders(what.revision >= before + consensus::restore_leap && is_.format() >= 2);
   news_.is_taken = what.number == 0 || admit(what);
   if (news_.is_taken)
     for (const auto& each : what.commands)
@@ -89,6 +91,22 @@ void pool_state::take(const command::enrol& what) {
       take(command::assign{name, row.epoch, {}, move_cause::lost, sender_ + " has begun anew"});
 }
 
+void pool_state::take(const command::offer& what) {
+  is_.nodes[sender_].is.offers = what.offers;
+}
+
+void pool_state::take(const command::key_proof& what) {
+  std::set<std::uint64_t> in_use;
+  for (const auto& [name, pool] : is_.pools)
+    in_use.insert(pool.spec.identity);
+  for (const auto& [name, node] : is_.nodes)
+    for (const auto& offer : node.is.offers)
+      in_use.insert(offer.identity);
+  if (is_.accounts.size() >= accounts_max)
+    std::erase_if(is_.accounts, [&in_use](const auto& each) { return !in_use.contains(each.first); });
+  is_.accounts[what.identity] = what.account;
+}
+
 void pool_state::take(const command::node_report& what) {
   is_.nodes[sender_].said = what;
 }
@@ -123,7 +141,7 @@ void pool_state::take(const command::lapse& what) {
 void pool_state::take(const command::define& what) {
   const auto& spec = what.pool;
   auto& pool = is_.pools[spec.name];
-  if (pool.spec.identity != spec.identity && live_orders(spec.name) != 0)
+  if (!is_.is_one_account(pool.spec.identity, spec.identity) && live_orders(spec.name) != 0)
     return;
   const bool moves_homes = goes_ahead(pool.spec, {}) && (pool.spec.count != spec.count || !goes_ahead(spec, {}));
   pool.spec = spec;

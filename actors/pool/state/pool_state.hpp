@@ -19,6 +19,7 @@ class pool_state {
 public:
   static constexpr std::size_t claims_max = claim_ages::kept;
   static constexpr std::size_t covers_max = 10'000;
+  static constexpr std::size_t accounts_max = 64;   // beyond that only keys in use are kept
   static constexpr std::size_t fills_kept = 10'000; // by a checkpoint
   static constexpr std::uint32_t remembered_of_pool = 10'000;
 
@@ -77,6 +78,13 @@ private:
 
   void take(const command::sign&) {}
 
+  void take(const command::offer& what);
+  void take(const command::key_proof& what);
+
+  void take(const command::rotate&) {}
+
+  void take(const command::rotated&) {}
+
   void hand_over(const std::string& name, connection_row& row, std::string node, bool is_released);
   [[nodiscard]] connection_row* own(const std::string& connection, std::uint64_t epoch);
   void shelve(const std::string& connection, orders::ledger book);
@@ -95,7 +103,8 @@ private:
                                          const orders::command::any& what);
   void enforce(const risk::rule_result& changed);
   orders::applied change(const std::string& connection, const orders::command::any& what);
-  void give_up_orders();
+  void give_up_orders(bool is_restored);
+  void take_rollback(connection_row& row, std::uint64_t given_up);
   void note_inherited(const std::string& name, connection_row& row) const;
   bool claim(const std::string& pool, const std::string& id, claim_row as);
   void count_fill(const connection_row& row, orders::told_fill fill);

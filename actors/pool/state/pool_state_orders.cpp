@@ -1,5 +1,6 @@
 // Ledgers, the ids of users, and cover.
 #include "actors/orders/order_stream.hpp"
+#include "actors/orders/rollback.hpp"
 #include "actors/pool/state/claim_editor.hpp"
 #include "actors/pool/state/pool_state.hpp"
 #include "actors/risk/rule_codec.hpp"
@@ -56,6 +57,8 @@ void pool_state::take(const command::record& what) {
   orders::command::any wanted;
   if (!orders::command::read_from(what.bytes, wanted))
     throw std::runtime_error{"the log has a record of orders that a later version wrote: run that version here"};
+  if (const auto* mark = std::get_if<orders::command::unwanted>(&wanted); mark && mark->note == orders::rollback_note)
+    take_rollback(*row, mark->intent);
   auto* id = id_in(wanted);
   const bool is_taken = id != nullptr && !claim(row->pool, *id, {what.connection}) && !CAFNODE_MUTANT(id_unclaimed);
   if (is_taken && !std::holds_alternative<orders::command::place_ahead>(wanted))
@@ -164,12 +167,19 @@ void pool_state::take(const command::takeover_edit& what) {
 }
 
 /// Entries before this one may be lost, and with them any cancel, fill or later attempt: what looks wanted may not be.
-void pool_state::give_up_orders() {
+/// After a restore the orders that rest are adopted, unless their fills would have to be covered.
+void pool_state::give_up_orders(bool is_restored) {
+  const auto adopts = [is_restored](const pool_spec& spec) {
+    return is_restored && spec.rules.cover == conf::pool_cover::none;
+  };
   for (const auto& [name, pool] : is_.pools)
     if (pool.spec.count != 0)
       tell(happened::orders_given_up, name,
-           "the log was recovered: its orders are cancelled and not placed again, no cover is placed for them, and "
-           "fills may be missing",
+           adopts(pool.spec)
+               ? "the log was restored from a backup: orders that rest are adopted, and no other is placed again"
+               : "the log was recovered: its orders are cancelled and not placed again, no cover is placed for them, "
+                 "and "
+                 "fills may be missing",
            {observe::kv("orders", live_orders(name))});
   is_.covers.clear();
   is_.extension.edits = {};
@@ -183,9 +193,27 @@ void pool_state::give_up_orders() {
     if (!row.node.empty())
       take(command::assign{name, row.epoch, {}, move_cause::lost, "the log was recovered"});
     row.given_up = row.planned;
+    if (is_restored) {
+      const auto& book = shelf_->ledgers.at(name).book();
+      row.given_up = book.last_number() + orders::numbers_after_rollback;
+      change(name, orders::skip_past(book, row.given_up));
+    }
+    if (adopts(is_.spec_of(row)))
+      continue;
     for (const auto& each : row.inherited)
       change(name, orders::command::unwanted{each.intent, "given up when the log was recovered"});
   }
+}
+
+/// The exchange shows orders of this connection that the log never had: all of the log is an old copy.
+void pool_state::take_rollback(connection_row& row, std::uint64_t given_up) {
+  row.given_up = std::max(row.given_up, given_up);
+  for (auto& [name, each] : is_.connections)
+    each.given_up = std::max(each.given_up, each.planned);
+  for (auto& [number, cover] : is_.covers) // it may have been placed since the copy
+    cover.is_wanted = false;
+  if (is_.rules.version() != 0)
+    stream()->use_id(is_.revision + 1);
 }
 
 void pool_state::note_inherited(const std::string& name, connection_row& row) const {

@@ -52,6 +52,23 @@ std::uint32_t pool_tables::format() const noexcept {
   return common;
 }
 
+bool pool_tables::is_one_account(std::uint64_t one, std::uint64_t other) const {
+  const auto *first = row_of(accounts, one), *second = row_of(accounts, other);
+  return one == other || (first != nullptr && second != nullptr && *first == *second);
+}
+
+bool pool_tables::can_serve(const pool_spec& offer, const pool_spec& pool) const {
+  return offer.version == pool.version || (format() >= live_change_format && offer.account == pool.account &&
+                                           is_one_account(offer.identity, pool.identity));
+}
+
+std::size_t pool_tables::votes_for(const pool_spec& pool) const {
+  return static_cast<std::size_t>(std::ranges::count_if(nodes, [&pool](const auto& each) {
+    const auto* offer = each.second.offer(pool.name);
+    return offer != nullptr && offer->version == pool.version;
+  }));
+}
+
 std::uint32_t pool_tables::free_of(std::string_view account) const {
   std::uint32_t left = 1000;
   for (const auto& [name, node] : nodes)

@@ -125,6 +125,7 @@ struct pool_tables {
   pool_extension extension;
   risk::rule_book rules;
   risk::rate_meters rates;
+  std::map<std::uint64_t, std::string> accounts; // at the exchange, by the identity of a key; format 4
 
   /// The newest format that every node reads, also those that are down. Nothing newer may be written to the log.
   [[nodiscard]] std::uint32_t format() const noexcept;
@@ -136,6 +137,12 @@ struct pool_tables {
   [[nodiscard]] const claim_row* claim_of(const std::string& pool, const std::string& id) const;
   /// Whether that is the id of cover for which the need has passed.
   [[nodiscard]] bool is_withdrawn(std::string_view id) const;
+  /// Whether these identities are of one key, or of two that the exchange has shown to be of one account.
+  [[nodiscard]] bool is_one_account(std::uint64_t one, std::uint64_t other) const;
+  /// Whether a node with this offer can run connections of the pool as the log has it.
+  [[nodiscard]] bool can_serve(const pool_spec& offer, const pool_spec& pool) const;
+  /// Nodes that offer this version, absent ones included.
+  [[nodiscard]] std::size_t votes_for(const pool_spec& pool) const;
   /// Thousandths of the account that nobody holds.
   [[nodiscard]] std::uint32_t free_of(std::string_view account) const;
 };

@@ -95,6 +95,26 @@ void fields(Archive& all, rule& of) {
 }
 
 template<class Archive>
+void fields(Archive& all, offer& of) {
+  all(of.offers);
+}
+
+template<class Archive>
+void fields(Archive& all, key_proof& of) {
+  all(of.identity, of.account);
+}
+
+template<class Archive>
+void fields(Archive& all, rotate& of) {
+  all(of.pool, of.ticket);
+}
+
+template<class Archive>
+void fields(Archive& all, rotated& of) {
+  all(of.ticket, of.renewed, of.failure);
+}
+
+template<class Archive>
 void fields(Archive& all, split& of) {
   all(of.pool, of.id, of.terms, of.parts);
 }
@@ -277,11 +297,14 @@ std::string pool_state::checkpoint() const {
     kept.book().write([&items](std::string_view item) { items.emplace_back(item); });
     to(items);
   }
-  const bool has_rules = is_.rules.version() != 0; // format 3
+  const bool has_accounts = !is_.accounts.empty();                 // format 4
+  const bool has_rules = has_accounts || is_.rules.version() != 0; // format 3
   if (has_rules || !is_.extension.is_empty())
     to(is_.extension);
   if (has_rules)
     to(risk::written(is_.rules), risk::written(is_.rates), stream()->written());
+  if (auto accounts = is_.accounts; has_accounts)
+    fields(to, accounts);
   return bytes;
 }
 
@@ -317,6 +340,8 @@ std::optional<pool_state> pool_state::recall(std::string_view checkpoint) {
     from(made.is_.extension);
   if (!from.rest().empty() && !read_risk(from, made.is_, *made.stream()))
     return std::nullopt;
+  if (!from.rest().empty())
+    fields(from, made.is_.accounts);
   return from.at_end() ? std::optional{std::move(made)} : std::nullopt;
 }
 

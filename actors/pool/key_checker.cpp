@@ -1,0 +1,118 @@
+#include "actors/pool/key_checker.hpp"
+
+#include "actors/pool/key_verdict.hpp"
+#include "actors/session/account_request.hpp"
+#include "actors/session/from_config.hpp"
+#include "actors/session/rate_budget.hpp"
+#include "runtime/process/tell.hpp"
+
+#include <fmt/format.h>
+
+#include <set>
+
+namespace cafnode::pool {
+
+namespace {
+
+constexpr std::chrono::seconds ask_pause_min{1};
+constexpr std::chrono::minutes ask_pause_max{10};
+constexpr std::chrono::seconds proof_within{5};
+
+} // namespace
+
+key_checker::~key_checker() {
+  for (auto& one : checks_) {
+    if (one.process)
+      process::ask_to_stop(one.process);
+    if (one.done)
+      one.done(answer_of(request_end::answered, "the pools of this node have stopped"));
+  }
+}
+
+void key_checker::ask(login_request wanted, on_answer done) {
+  if (checks_.size() >= checks_max)
+    return done(answer_of(request_end::answered, "too many keys are being checked on this node"));
+  auto& one = checks_.emplace_back(check{std::move(wanted.offers), std::move(done)});
+  if (!one.left.empty())
+    log_in(one);
+}
+
+/// A login is rare and cheap: it does not wait for a quota that this node may not have.
+void key_checker::log_in(check& one) {
+  const auto& offer = one.left.back();
+  if (const auto* budget = row_of(at_.picture.budgets, offer.spec.account)) {
+    const venues::credits cost{0, offer.spec.setup.other + offer.spec.query_credits, 0};
+    (*budget)->force(cost, at_.now());
+    (*budget)->answered(cost, at_.now());
+  }
+  one.process =
+      session::start_login_check(at_.self.system(), at_.inputs.depot.seats(offer.spec.name + "-login"), offer.each,
+                                 offer.client_id, [this, &one, post = at_.post](session::login_outcome outcome) {
+                                   post([this, &one, outcome = std::move(outcome)] { judge(one, outcome); });
+                                 });
+}
+
+void key_checker::judge(check& one, const session::login_outcome& outcome) {
+  const auto pool = one.left.back().spec;
+  one.left.pop_back();
+  auto refusal = why_key_is_refused(at_.picture.state, pool, outcome.account);
+  if (outcome.is_refused || (!outcome.failure.empty() && !refusal.empty()))
+    refusal = fmt::format("the login of {} has failed: {}", pool.name, outcome.failure);
+  else if (!outcome.failure.empty())
+    one.unreached = fmt::format("the login of {} could not be tried: {}", pool.name, outcome.failure);
+  if (!refusal.empty())
+    return std::exchange(one.done, nullptr)(answer_of(request_end::answered, std::move(refusal)));
+  const auto* known = row_of(at_.tables().accounts, pool.identity);
+  if (!outcome.account.empty() && (known == nullptr || *known != outcome.account) && at_.why_not_format_4().empty())
+    one.proof = at_.out.push(command::key_proof{pool.identity, outcome.account});
+  one.proven_by = at_.now() + proof_within;
+  if (!one.left.empty())
+    log_in(one);
+}
+
+bool key_checker::is_over(check& one) {
+  if (!one.done)
+    return true;
+  const bool is_logged = at_.out.committed() >= one.proof;
+  if (!one.left.empty() || (!is_logged && at_.now() < one.proven_by))
+    return false;
+  const auto done = std::exchange(one.done, nullptr);
+  if (!is_logged)
+    done(answer_of(request_end::answered, "the log has not taken the proof of the key: see `cafctl master show`"));
+  else if (!one.unreached.empty())
+    done(answer_of(request_end::unavailable, one.unreached));
+  else
+    done(answer_of(request_end::answered, {}, session::outcome::done));
+  return true;
+}
+
+void key_checker::settle() {
+  std::erase_if(checks_, [this](check& one) { return is_over(one); });
+}
+
+/// The account of a key has to be known before that key is revoked, or its file replaced.
+void key_checker::tick() {
+  if (at_.now() < ask_due_ || !at_.has_lease())
+    return;
+  std::set<std::uint64_t> asked;
+  for (const auto& [name, one] : sessions_.all()) {
+    const auto identity = one.offer().spec.identity;
+    const auto& query = session::venue_of(one.exchange()).account;
+    if (at_.tables().accounts.contains(identity) || !at_.tables().connections.at(name).said.is_proven ||
+        query.method.empty() || !at_.why_not_format_4().empty() || !asked.insert(identity).second)
+      continue;
+    const auto note = [this, identity](const std::string& account) {
+      if (!at_.tables().accounts.contains(identity) && at_.why_not_format_4().empty())
+        at_.out.push(command::key_proof{identity, account});
+    };
+    process::tell(at_.self, one.record->client(),
+                  session::account_request{query, [note, post = at_.post](std::string account) {
+                                             post([note, account = std::move(account)] { note(account); });
+                                           }});
+  }
+  ask_pause_ =
+      asked.empty() ? base::duration{} : std::clamp<base::duration>(2 * ask_pause_, ask_pause_min, ask_pause_max);
+  ask_due_ = at_.now() + ask_pause_;
+}
+
+} // namespace cafnode::pool

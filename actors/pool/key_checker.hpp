@@ -1,0 +1,48 @@
+#pragma once
+
+#include "actors/pool/offer_messages.hpp"
+#include "actors/pool/tenancy.hpp"
+#include "actors/session/login_check.hpp"
+
+#include <list>
+
+namespace cafnode::pool {
+
+/// Has the exchange say which account each key belongs to, and writes that to the log: for keys in use by a live
+/// session, for a new one by a login of its own.
+class key_checker {
+public:
+  static constexpr std::size_t checks_max = 32;
+
+  key_checker(keeper_context& context, tenancy& sessions) : at_{context}, sessions_{sessions} {}
+
+  /// Whoever waits is answered.
+  ~key_checker();
+
+  /// `done` is called once, perhaps at once; see login_request. A key that passes is known to the log by then.
+  void ask(login_request wanted, on_answer done);
+  void settle();
+  void tick();
+
+private:
+  struct check {
+    std::vector<pool_offer> left; // the last one is under way
+    on_answer done;
+    caf::actor process{};
+    std::uint64_t proof = 0; // its place in the outbox
+    base::time_point proven_by{};
+    std::string unreached{};
+  };
+
+  void log_in(check& one);
+  void judge(check& one, const session::login_outcome& outcome);
+  [[nodiscard]] bool is_over(check& one);
+
+  keeper_context& at_;
+  tenancy& sessions_;
+  std::list<check> checks_;
+  base::time_point ask_due_{};
+  base::duration ask_pause_{};
+};
+
+} // namespace cafnode::pool

@@ -1,0 +1,20 @@
+#pragma once
+
+#include "actors/pool/pool_board.hpp"
+
+#include <string>
+
+namespace cafnode::pool {
+
+/// A node with which pools cannot change live; empty: none is known.
+[[nodiscard]] std::string older_node(const pool_tables& tables);
+
+/// Why the pool is not yet as `offer` has it, with all connections live and none moving; empty: it is, or the nodes
+/// that are up have outvoted that version. Pure.
+[[nodiscard]] std::string why_unsettled(const pool_state& state, const pool_spec& offer);
+
+/// The same of all pools of this node's configuration, and of those that no node has any more. Also says so if the
+/// node has not taken its configuration over yet, or has no master. Any thread.
+[[nodiscard]] std::string why_unsettled(const pool_board& board, base::time_point now);
+
+} // namespace cafnode::pool

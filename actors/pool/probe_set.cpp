@@ -1,0 +1,77 @@
+#include "actors/pool/probe_set.hpp"
+
+#include "conf/fingerprint.hpp"
+
+namespace cafnode::pool {
+
+namespace {
+
+constexpr std::chrono::seconds probe_every{2};
+
+session::wanted_connection probe_for(const pool_offer& offer) {
+  const auto entry = std::make_shared<conf::connection_config>();
+  entry->auth.method = conf::auth_method::none;
+  const auto& exchange = offer.each.exchange;
+  return {offer.spec.name + "-probe",
+          {},
+          offer.each.node,
+          exchange,
+          entry,
+          conf::fingerprint(*exchange, conf::apply_effect::restart_child),
+          conf::fingerprint(*exchange, conf::apply_effect::live)};
+}
+
+} // namespace
+
+void probe_set::follow_offers() {
+  for (auto& [exchange, one] : probes_)
+    if (!one.is_stopping)
+      follow_offer(one);
+  for (const auto& offer : at_.offers) {
+    const auto& spec = offer.spec;
+    const auto has_its_name = [&spec](const auto& each) { return each.second.pool == spec.name; };
+    if (probes_.contains(spec.exchange) || std::ranges::any_of(probes_, has_its_name))
+      continue;
+    const auto wanted = probe_for(offer);
+    probes_.emplace(spec.exchange, probe{spec.name, wanted, sessions_.start(wanted.name, wanted), {spec.exchange}});
+  }
+  sessions_.tell_changes();
+}
+
+void probe_set::follow_offer(probe& one) {
+  const auto* offer = find_offer(at_.offers, one.pool);
+  const auto wanted =
+      offer != nullptr && offer->spec.exchange == one.way.exchange ? std::optional{probe_for(*offer)} : std::nullopt;
+  if (!wanted || wanted->revision != one.wanted.revision) {
+    one.is_stopping = true;
+    sessions_.stop(one.wanted.name, [this, exchange = one.way.exchange] {
+      probes_.erase(exchange);
+      follow_offers();
+    });
+  } else if (wanted->live != one.wanted.live) {
+    one.wanted = *wanted;
+    sessions_.change(wanted->name, *wanted);
+  }
+}
+
+/// Smoothed as TCP does it (RFC 6298).
+std::vector<reach> probe_set::reaches() {
+  std::vector<reach> all;
+  for (auto& [exchange, one] : probes_) {
+    auto& way = one.way;
+    if (one.record->view().phase != session::phase::live)
+      continue;
+    if (const auto trip = one.trips.take(*one.record)) {
+      const std::int64_t us = std::clamp<std::int64_t>(trip->count(), 1, 1'000'000);
+      const std::int64_t mean = way.round_trip_us == 0 ? us : way.round_trip_us;
+      way.jitter_us = static_cast<std::uint32_t>((3 * way.jitter_us + std::abs(us - mean)) / 4);
+      way.round_trip_us = static_cast<std::uint32_t>((7 * mean + us) / 8);
+    }
+    one.trips.probe(at_.self, *one.record, probe_every);
+    if (way.round_trip_us != 0)
+      all.push_back(way);
+  }
+  return all;
+}
+
+} // namespace cafnode::pool
