@@ -54,7 +54,8 @@ private:
       found.before = write_value(key.at(before));
       found.after = write_value(key.at(after));
       found.path = place.path.empty() ? std::string{key.path} : fmt::format("{}.{}", place.path, key.path);
-      found.effect = is_of_pool(before) || is_of_pool(after) ? apply_effect::restart_node : key.effect;
+      found.effect = key.effect;
+      found.concerns_pool = is_of_pool(before) || is_of_pool(after);
       found.pusher = key.pusher;
       if (found.before != found.after)
         changes_.push_back(std::move(found));
@@ -78,9 +79,9 @@ private:
       at.path = fmt::format("{}.{}", list, name);
       at.exchange = exchange.empty() ? name : exchange;
       at.connection = exchange.empty() ? std::string{} : name;
-      const bool is_pool =
+      at.concerns_pool =
           (old.contains(name) && is_of_pool(*old.at(name))) || (young.contains(name) && is_of_pool(*young.at(name)));
-      at.effect = is_pool ? apply_effect::restart_node : apply_effect::restart_child;
+      at.effect = apply_effect::restart_child;
       at.pusher = pushed_by::operate;
       return at;
     };
@@ -98,7 +99,6 @@ private:
       }
   }
 
-  /// A node offers its cluster the pools that it was started with.
   static bool is_of_pool(const exchange_config& exchange) { return has_pool(exchange); }
 
   static bool is_of_pool(const connection_config& connection) { return connection.is_pool; }

@@ -21,6 +21,7 @@ struct change {
   std::string after;      // empty when removed
   apply_effect effect = apply_effect::restart_node;
   pushed_by pusher = pushed_by::owner;
+  bool concerns_pool = false;
 };
 
 /// What differs, by names: exchanges and connections are the same when they are called the same, wherever they stand.

@@ -16,7 +16,7 @@ namespace cafnode::conf {
 /// http or https, a host and perhaps a port, and no user.
 [[nodiscard]] bool is_plain_url(std::string_view url);
 
-/// The pools that a node was `begun` with run until it ends: what they make of the connections that are `wanted` now.
+/// While the pools that a node was `begun` with go on running: what they make of the connections that are `wanted` now.
 /// Reads the client ids.
 [[nodiscard]] std::vector<control_fault> check_beside_pools(const node_config& begun, node_config wanted);
 

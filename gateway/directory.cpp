@@ -2,6 +2,7 @@
 
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/kept_ledger.hpp"
+#include "actors/pool/offer_board.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/session/depot.hpp"
 
@@ -38,8 +39,19 @@ directory::directory(directory_inputs inputs) : inputs_{std::move(inputs)} {
   }
 }
 
+void directory::read_pools() {
+  const auto wanted = inputs_.pools->offers().wanted();
+  pools_generation_ = wanted->generation;
+  fresh_until_ = {};
+  cluster_pools_.clear();
+  for (const auto& each : wanted->offers)
+    cluster_pools_.push_back({each.spec.name, each.each.exchange, each.each.entry});
+}
+
 void directory::refresh() {
   const auto now = inputs_.clock->now().steady;
+  if (inputs_.pools && inputs_.pools->offers().generation() != pools_generation_)
+    read_pools();
   const auto depot = now >= fresh_until_ ? inputs_.sessions.lock() : nullptr;
   if (!depot)
     return;

@@ -41,7 +41,7 @@ struct directory_inputs {
   std::weak_ptr<const session::depot> sessions;
   std::shared_ptr<const session::board> board;
   std::shared_ptr<const pool::pool_board> pools{}; // null: the node is in no cluster
-  std::vector<conf::exchange_config> exchanges{};  // of the configuration, for its pools
+  std::vector<conf::exchange_config> exchanges{};  // of the configuration, for its pools until they run
 };
 
 /// What the node's configuration and ledgers have for strategies.
@@ -77,6 +77,7 @@ public:
 
 private:
   void refresh();
+  void read_pools();
   [[nodiscard]] std::shared_ptr<const orders::kept_ledger> ledger_of(const std::string& connection) const;
 
   directory_inputs inputs_;
@@ -84,6 +85,7 @@ private:
   std::vector<trading_pool> own_connections_; // that log in
   std::vector<std::shared_ptr<const conf::exchange_config>> exchanges_;
   base::time_point fresh_until_{};
+  std::uint64_t pools_generation_ = 0; // of the offers that `cluster_pools_` are from
 };
 
 } // namespace cafnode::gateway

@@ -121,6 +121,47 @@ std::string group_text(const child_group& group, const look& how) {
   return out;
 }
 
+std::string pool_remarks(const value& pool, const look& how) {
+  std::string out;
+  const auto add = [&](const std::string& text) { out += wrapped("      " + text, 6, how) + "\n"; };
+  for (const value& line : list_at(pool, "/why"))
+    add(text_at(line, ""));
+  if (text_at(pool, "/checks_login") == "yes")
+    add("its login is tried at the exchange first");
+  if (const auto obstacle = text_at(pool, "/obstacle"); obstacle != "-")
+    add(obstacle + ", or use --force");
+  return out;
+}
+
+/// When the change of a pool takes effect; empty: at once.
+std::string pool_delay(const value& pool) {
+  if (const auto waits = text_at(pool, "/waits"); waits != "-")
+    return "; not yet: " + waits;
+  if (text_at(pool, "/effect") == "remove")
+    return "; it ends when no node has it";
+  return text_at(pool, "/needs_majority") == "yes" ? "; the cluster follows when most nodes have it" : "";
+}
+
+std::string pool_line(const value& pool) {
+  const auto effect = text_at(pool, "/effect");
+  const auto here = counted(count_at(pool, "/connections_here"), "connection");
+  const auto said = effect == "add"      ? "added"
+                    : effect == "remove" ? "removed from this node"
+                    : effect == "renew"  ? here + " here renewed, orders kept in place"
+                                         : "changed in place";
+  return fmt::format("pool {}: {}{}", text_at(pool, "/name"), said, pool_delay(pool));
+}
+
+std::string planned_pools_text(const value& plan, const look& how) {
+  std::string out;
+  for (const value& each : list_at(plan, "/pools")) {
+    const auto effect = text_at(each, "/effect");
+    const auto* mark = effect == "add" ? "+" : effect == "remove" ? "-" : effect == "renew" ? "-/+" : "~";
+    out += wrapped(fmt::format("  {:<3} {}", mark, pool_line(each)), 6, how) + "\n" + pool_remarks(each, how);
+  }
+  return out;
+}
+
 } // namespace
 
 std::string config_status_text(const value& status, const look& how) {
@@ -158,6 +199,7 @@ std::string config_plan_text(const value& plan, const std::string& file, const l
     out += group_text(group, how);
   if (const auto left = count_at(plan, "/children_left_out"); left > 0)
     out += fmt::format("  and {} more {}\n", left, left == 1 ? "connection" : "connections");
+  out += planned_pools_text(plan, how);
   out += changes_text(plan, "/node_changes", "the node, at once:", how);
   out += changes_text(plan, "/after_restart", "only after a restart of the node:", how);
   out += overridden_text(plan, how);
@@ -176,12 +218,16 @@ std::string config_plan_text(const value& plan, const std::string& file, const l
 std::string config_report_text(const value& report) {
   if (text_at(report, "/result") == "unchanged")
     return fmt::format("nothing to do: version {} is this\n", text_at(report, "/version"));
+  std::string pools;
+  for (const value& each : list_at(report, "/pools"))
+    pools += pool_line(each) + "\n";
   return fmt::format("version {} runs after {}: {} started, {} stopped, {} restarted, {} changed in place, {} "
                      "untouched\n",
                      text_at(report, "/version"), micro_text(count_at(report, "/took_us")),
                      count_at(report, "/connections/started"), count_at(report, "/connections/stopped"),
                      count_at(report, "/connections/restarted"), count_at(report, "/connections/changed"),
-                     count_at(report, "/connections/unchanged"));
+                     count_at(report, "/connections/unchanged")) +
+         pools;
 }
 
 std::string config_history_text(const value& history, const look& how) {

@@ -156,6 +156,16 @@ void write_pool(json_writer& out, const node_views& views, const pool_picture& p
   out.close_object();
 }
 
+completion<std::string> reply_with_text(const api_call& call) {
+  return [reply = call.reply](const base::result<std::string, action_failure>& end) {
+    if (!end)
+      return reply->send(to_response(to_fault(end.fault())));
+    json_writer out;
+    out.open_object().field("text", end.value()).close_object();
+    reply->send({200, "application/json", std::move(out).take()});
+  };
+}
+
 } // namespace
 
 void get_pools(api_call& call) {
@@ -165,7 +175,7 @@ void get_pools(api_call& call) {
   out.open_object().field("behind", why_behind(*call.views.pools)).key("pools").open_array();
   call.views.pools->read([&](const pool_picture& picture) {
     for (const auto& [name, pool] : picture.tables().pools)
-      if (pool.spec.count != 0)
+      if (pool.spec.count != 0 || picture.state.live_orders(name) != 0)
         write_pool(out, call.views, picture, pool);
   });
   out.close_array().close_object();
@@ -196,13 +206,15 @@ void post_connection_move(api_call& call) {
   if (!call.actions.move_connection)
     return call.fail(in_no_cluster());
   call.actions.move_connection(shown(call.name), to.value(), has_flag(call.request, "force"), deadline.value(),
-                               [reply = call.reply](const base::result<std::string, action_failure>& end) {
-                                 if (!end)
-                                   return reply->send(to_response(to_fault(end.fault())));
-                                 json_writer out;
-                                 out.open_object().field("text", end.value()).close_object();
-                                 reply->send({200, "application/json", std::move(out).take()});
-                               });
+                               reply_with_text(call));
+}
+
+void post_pool_rotate(api_call& call) {
+  const auto deadline = read_deadline(call.request);
+  if (!deadline || !call.actions.rotate_pool_key)
+    return call.fail(deadline ? in_no_cluster() : deadline.fault());
+  call.actions.rotate_pool_key(shown(call.name), has_flag(call.request, "force"), deadline.value(),
+                               reply_with_text(call));
 }
 
 } // namespace cafnode::control

@@ -6,6 +6,21 @@
 
 namespace cafnode::control {
 
+namespace {
+
+std::string version_trouble(const pool::pool_tables& tables, const pool::node_row& node, const pool::pool_spec& pool) {
+  const auto& offer = *node.offer(pool.name);
+  if (tables.can_serve(offer, pool))
+    return "has another version of this pool: that of most nodes counts";
+  return fmt::format("{}, and gets none of its connections: that of most nodes counts{}",
+                     pool::why_unwelcome(tables, node, pool),
+                     tables.is_one_account(offer.identity, pool.identity)
+                         ? ""
+                         : ", once no order lives; `cafctl pool rotate` accepts a key of the same account");
+}
+
+} // namespace
+
 pool_health health_of(const pool::pool_picture& picture, const pool::pool_row& pool, base::time_point now) {
   pool_health sum{{}, pool.spec.count};
   std::uint64_t all_us = 0, measured = 0;
@@ -63,11 +78,13 @@ std::vector<std::string> troubles_of(const pool::pool_picture& picture, const po
   for (const auto& [name, node] : picture.tables().nodes) {
     if (!node.has_lapsed)
       has_node[node.is.region] = true;
-    if (const auto* offer = node.offer(pool.name); offer != nullptr && offer->version != pool.version)
-      all.push_back(fmt::format("{} {}, and gets none of its connections: that of most nodes counts{}", name,
-                                pool::why_unwelcome(node, pool),
-                                offer->identity != pool.identity ? ", once no order lives" : ""));
+    const auto* offer = node.offer(pool.name);
+    if (offer != nullptr && offer->version != pool.version && pool.count != 0)
+      all.push_back(name + " " + version_trouble(picture.tables(), node, pool));
   }
+  if (const auto left = picture.state.live_orders(pool.name); pool.count == 0 && left != 0)
+    all.push_back(
+        fmt::format("it was removed with live orders, {} now, which no node restores after a loss: cancel them", left));
   const pool::node_selector nodes{picture.tables(), picture.seen, pool};
   for (const auto& each : nodes.all())
     if (each.connections != 0 && each.row.said.is_draining && nodes.best() == nullptr)

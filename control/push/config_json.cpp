@@ -43,6 +43,27 @@ void write(json_writer& json, const planned_child& child) {
   json.close_array().close_object();
 }
 
+void write(json_writer& json, const std::vector<planned_pool>& pools) {
+  json.key("pools").open_array();
+  for (const auto& each : pools) {
+    json.open_object()
+        .field("name", each.name)
+        .field("effect", to_string(each.effect))
+        .field("connections_here", each.connections_here)
+        .field("orders_live", each.orders_live)
+        .field("checks_login", each.checks_login)
+        .field("needs_majority", each.needs_majority)
+        .field("obstacle", each.obstacle)
+        .field("waits", each.waits)
+        .key("why")
+        .open_array();
+    for (const auto& line : each.why)
+      json.value(line);
+    json.close_array().close_object();
+  }
+  json.close_array();
+}
+
 void write_fields(json_writer& json, const version_entry& entry) {
   json.field("version", entry.number)
       .field("state", to_string(entry.state))
@@ -88,6 +109,7 @@ std::string to_json(const config_plan& plan) {
       .close_object();
   write(json, "node_changes", plan.node_changes);
   write(json, "after_restart", plan.after_restart);
+  write(json, plan.pools);
   json.key("overridden").open_array();
   for (const auto& each : plan.overridden)
     json.open_object()
@@ -158,6 +180,7 @@ std::string to_json(const push_report& report) {
       .field("unchanged", report.unchanged)
       .close_object()
       .field("took_us", report.took_us);
+  write(json, report.pools);
   return std::move(json.close_object()).take();
 }
 

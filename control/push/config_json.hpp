@@ -37,6 +37,7 @@ struct push_report {
   std::string why;
   std::size_t started = 0, stopped = 0, restarted = 0, changed = 0, unchanged = 0;
   std::int64_t took_us = 0;
+  std::vector<planned_pool> pools{};
 };
 
 [[nodiscard]] std::string to_json(const push_report& report);

@@ -49,6 +49,7 @@ void config_keeper::on_stop(const caf::error& reason) {
     return stop(reason);
   stopping_ = reason;
   push_->course.give_up("the node is asked to end");
+  push_->checks_logins = false;
   pause_.cancel();
   go_on();
 }
@@ -80,7 +81,7 @@ config_answer config_keeper::on_status() {
   status.node = begun_.name;
   status.running = version_;
   if (push_) {
-    status.stage = word_of(push_->course.next());
+    status.stage = push_->checks_logins ? "check_logins" : word_of(push_->course.next());
     status.proposed = push_->number;
   }
   status.trouble = trouble_;
@@ -112,6 +113,9 @@ std::string config_keeper::drift() {
 
 std::vector<conf::change> config_keeper::waits_for_restart() const {
   auto changes = conf::diff(begun_, running_.config);
+  for (auto& each : changes)
+    if (each.concerns_pool && pools_.waits_for_restart())
+      each.effect = conf::apply_effect::restart_node;
   std::erase_if(changes, [](const conf::change& each) { return each.effect != conf::apply_effect::restart_node; });
   return changes;
 }
@@ -181,6 +185,10 @@ base::result<config_keeper::candidate, config_answer> config_keeper::consider(co
   found.plan.hash = config_hash(wish.text);
   if (auto lacks = outside_.why_not(found.read.config))
     return base::failure{not_done(config_outcome::unavailable, std::move(*lacks))};
+  auto offers = pools_.plan(found.plan, running_.config, found.read.config);
+  if (!offers)
+    return base::failure{not_done(config_outcome::unavailable, offers.fault())};
+  found.offers = std::move(offers).value();
   return found;
 }
 

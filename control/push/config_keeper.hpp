@@ -6,6 +6,7 @@
 #include "control/push/config_messages.hpp"
 #include "control/push/config_news.hpp"
 #include "control/push/config_plan.hpp"
+#include "control/push/pool_updater.hpp"
 #include "control/push/push_course.hpp"
 #include "control/push/tree_change.hpp"
 #include "runtime/process/process_base.hpp"
@@ -43,6 +44,7 @@ struct config_outside {
   std::function<void(std::uint64_t version, bool drifts)> show;
   std::function<bool()> is_ending;
   std::function<void(const config_news& happened)> tell;
+  std::shared_ptr<const pool::pool_board> pools{}; // null: the node is in no cluster
 };
 
 /// What the node has begun with.
@@ -57,7 +59,8 @@ struct config_start {
 /// connection waits for its orders; see push_course. Blocks its thread while the store writes: it has one of its own.
 ///
 /// Accepts: config_wish (requests, from anybody).
-/// Sends:   change_specs (to supervisors), settings_changed (to exchange clients).
+/// Sends:   change_specs (to supervisors), settings_changed (to exchange clients); login_request, offers_changed (to
+///          the pools).
 /// Stops:   when asked; a change that is under way is taken back first.
 class config_keeper final : public process::process_base {
 public:
@@ -73,6 +76,7 @@ private:
     conf::loaded read;
     std::string text;
     config_plan plan;
+    pool_updater::offers offers;
   };
 
   /// A change that is under way.
@@ -87,6 +91,8 @@ private:
     std::uint64_t number = 0; // in the store; 0: not proposed yet
     std::uint64_t epoch = 0;  // of the depot's wishes, that connections show when they have taken them over
     std::vector<std::shared_ptr<session::connection_record>> held; // no order begins there until the end of it
+    bool checks_logins = true;                                     // before its course begins
+    bool has_bad_login = false;
   };
 
   /// What the store could not be told of a change that was taken back.
@@ -118,8 +124,10 @@ private:
   [[nodiscard]] config_answer unchanged(std::size_t connections) const;
   [[nodiscard]] std::optional<config_answer> why_not_now(const config_wish& wish, const candidate& found) const;
   void go_on();
+  void on_logins_checked(const push_limits& limits, std::string refusal);
   void hold_orders();
   [[nodiscard]] std::pair<std::size_t, std::string> not_held() const;
+  [[nodiscard]] order_obstacle obstacle();
   void let_orders_go(const push& ended);
   void change();
   void tell_connections(const config_plan& plan);
@@ -144,6 +152,7 @@ private:
   version_entry version_;
   std::uint64_t epoch_ = 1;
   tree_change tree_;
+  pool_updater pools_{*this, outside_.pools};
   std::optional<push> push_;
   std::optional<config_plan> torn_; // what could not be taken back: tried again
   std::optional<unwritten> unwritten_;

@@ -117,9 +117,29 @@ caf::result<config_answer> config_keeper::on_apply(const config_wish& wish, vers
                      {}});
   trouble_.clear();
   auto promise = push_->promise;
-  hold_orders();
-  go_on();
+  pools_.check_logins(
+      push_->wanted.plan, push_->wanted.offers, wish.limits,
+      [this, limits = wish.limits](std::string refusal) { on_logins_checked(limits, std::move(refusal)); });
   return promise;
+}
+
+void config_keeper::on_logins_checked(const push_limits& limits, std::string refusal) {
+  if (!push_ || !std::exchange(push_->checks_logins, false))
+    return;
+  push_->course = push_course{limits, now().steady};
+  push_->has_bad_login = !refusal.empty();
+  if (push_->has_bad_login)
+    push_->course.give_up(std::move(refusal));
+  else
+    hold_orders();
+  go_on();
+}
+
+order_obstacle config_keeper::obstacle() {
+  for (const auto& each : push_->wanted.plan.pools)
+    if (!each.obstacle.empty())
+      return {each.obstacle, false};
+  return obstacle_of(push_->wanted.plan, [this](const auto& name) { return look(name); });
 }
 
 /// Does what is next until something has to be waited for. While supervisors change there is nothing to do.
@@ -134,14 +154,14 @@ void config_keeper::go_on() {
       break;
     }
     case push_act::look_at_orders: {
-      const auto found = obstacle_of(push_->wanted.plan, [this](const auto& name) { return look(name); });
+      const auto found = obstacle();
       course.orders_seen(found.text, found.may_pass, at);
       break;
     }
     case push_act::change:
       return change();
     case push_act::tell:
-      course.told(not_told(*push_), at);
+      course.told(not_told(*push_) + (pools_.is_told() ? 0 : 1), at);
       break;
     case push_act::look_at_health: {
       const auto [count, first] = unwell(*push_);
@@ -214,6 +234,7 @@ void config_keeper::change() {
   push_->number = proposed.value();
   want(push_->wanted.read.config);
   push_->epoch = epoch_;
+  pools_.apply(push_->wanted.plan, std::move(push_->wanted.offers));
   tree_.begin(push_->wanted.plan, begun_.region, [this](std::optional<std::string> fault) {
     if (!fault)
       tell_connections(push_->wanted.plan);
@@ -260,12 +281,15 @@ std::pair<std::size_t, std::string> config_keeper::unwell(const push& under_way)
                                record->view().closed.cause.empty() ? record->view().cause : record->view().closed.text)
                  : child.path + " is not there";
   }
+  if (auto of_pools = pools_.unwell(); !of_pools.empty() && found.first++ == 0)
+    found.second = std::move(of_pools);
   return found;
 }
 
 /// Everything as it was: the same steps with what runs.
 void config_keeper::undo() {
   want(running_.config);
+  pools_.undo();
   tree_.begin(reversed(push_->wanted.plan), begun_.region, [this](std::optional<std::string> fault) {
     tell_connections(push_->wanted.plan);
     if (fault)
@@ -310,6 +334,7 @@ push_report config_keeper::report_of(const push& ended) const {
   report.restarted = plan.count(child_effect::restart) + plan.count(child_effect::replace);
   report.changed = plan.count(child_effect::change);
   report.unchanged = plan.unchanged;
+  report.pools = plan.pools;
   report.took_us = std::chrono::duration_cast<std::chrono::microseconds>(now().steady - ended.begun).count();
   return report;
 }
@@ -334,7 +359,9 @@ void config_keeper::finish() {
   case push_result::refused:
     let_orders_go(ended);
     answer = not_done(config_outcome::not_now, ended.course.why(),
-                      ended.course.may_be_forced() ? "try again later, or --force" : "try again later");
+                      ended.has_bad_login            ? "nothing was changed"
+                      : ended.course.may_be_forced() ? "try again later, or --force"
+                                                     : "try again later");
     publish(config_step::refused, ended.course.why(), version_.number, {observe::kv("by", ended.who)});
     break;
   case push_result::undo_failed:

@@ -136,6 +136,11 @@ std::string_view to_string(child_effect effect) noexcept {
   return words[static_cast<std::size_t>(effect)];
 }
 
+std::string_view to_string(pool_effect effect) noexcept {
+  constexpr std::array<std::string_view, 4> words{"add", "remove", "change", "renew"};
+  return words[static_cast<std::size_t>(effect)];
+}
+
 std::size_t config_plan::count(child_effect effect) const noexcept {
   return static_cast<std::size_t>(std::ranges::count(children, effect, &planned_child::effect));
 }
@@ -154,6 +159,8 @@ config_plan make_config_plan(const conf::node_config& before, const conf::node_c
       plan.after_restart.push_back(each);
     else if (each.exchange.empty())
       plan.node_changes.push_back(each);
+    else if (each.concerns_pool)
+      plan.pool_changes.push_back(each);
   const auto wanted_here = [&region](conf::node_config config) {
     config.region = region;
     return session::wanted_of(config);

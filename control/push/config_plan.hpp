@@ -50,6 +50,28 @@ struct planned_child {
   [[nodiscard]] bool holds_orders() const noexcept { return effect != child_effect::change; }
 };
 
+/// What a change of the configuration does to one pool on this node.
+enum class pool_effect : std::uint8_t {
+  add,
+  remove,
+  change, // its connections keep their sockets
+  renew,  // they log out and in again, one at a time; their orders keep their places
+};
+
+[[nodiscard]] std::string_view to_string(pool_effect effect) noexcept;
+
+struct planned_pool {
+  std::string name;
+  pool_effect effect = pool_effect::change;
+  std::vector<std::string> why{};
+  std::size_t connections_here = 0;
+  std::size_t orders_live = 0; // on all nodes
+  bool checks_login = false;   // at the exchange, before anything is changed
+  bool needs_majority = false; // a part of it takes effect when most nodes have it
+  std::string obstacle{};      // why it has to be forced; empty: it has not
+  std::string waits{};         // why it takes no effect yet; empty: it does
+};
+
 /// What a change of the configuration would do to the node that made this plan.
 struct config_plan {
   std::string node;
@@ -62,9 +84,12 @@ struct config_plan {
   std::size_t unchanged = 0;
   std::vector<std::string> exchanges_changed; // whose lists or values differ, those that come and go too
   bool list_of_exchanges_changes = false;
+  std::vector<conf::change> pool_changes; // of entries that are pools, and of their exchanges
+  std::vector<planned_pool> pools;        // what comes of those; see pool_updater
 
   [[nodiscard]] bool changes() const noexcept {
-    return !node_changes.empty() || !after_restart.empty() || !children.empty() || list_of_exchanges_changes;
+    return !node_changes.empty() || !after_restart.empty() || !children.empty() || !pool_changes.empty() ||
+           list_of_exchanges_changes;
   }
 
   [[nodiscard]] std::size_t count(child_effect effect) const noexcept;

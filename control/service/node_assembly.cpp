@@ -13,6 +13,7 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts) : sy
   if (!parts.sessions.risk)
     parts.sessions.risk = std::make_shared<risk::risk_board>();
   const auto risk = parts.sessions.risk;
+  parts.config.pools = parts.pools;
   const auto& clock = *parts.sessions.clock;
   const auto own = std::make_shared<own_rules>(own_rules_inputs{
       config.name, &clock, board, risk, parts.sessions.records, parts.pools != nullptr, std::move(parts.tell)});

@@ -11,7 +11,7 @@ namespace cafnode::control {
 /// What differs from one world to the other.
 struct node_parts {
   session::depot_inputs sessions;
-  config_outside config; // without `depot` and `board`
+  config_outside config; // without `depot`, `board` and `pools`
   config_start start;
   process::home* config_home = nullptr;                  // where the configuration's process may wait for a disk
   std::shared_ptr<const pool::pool_board> pools{};       // null: the node is in no cluster

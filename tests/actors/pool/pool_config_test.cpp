@@ -54,11 +54,12 @@ SCENARIO("a webhook has a host, a port that there can be, and no user") {
     CHECK_FALSE(is_plain_url(url));
 }
 
-SCENARIO("an empty section makes a pool, which stays one in print, and changes with a restart only") {
+SCENARIO("an empty section makes a pool, which stays one in print, and changes while the node runs") {
   const auto pool = with("{name: q, pool: {}}");
   CHECK(load_text("printed", print_config(pool, false)).config.exchanges.at(0).connections.at(0).is_pool);
   for (const auto* other : {"{name: q}", "{name: q, count: 2, pool: {}}", "{name: r, pool: {}}"})
-    CHECK(diff(pool.config, with(other).config).at(0).effect == apply_effect::restart_node);
+    for (const auto& each : diff(pool.config, with(other).config))
+      CHECK((each.concerns_pool && each.effect != apply_effect::restart_node));
   CHECK_FALSE(check_beside_pools(pool.config, with("{name: q}").config).empty());
 }
 

@@ -1,0 +1,92 @@
+#include "control/push/pool_planner.hpp"
+
+#include "actors/pool/plan/coordinator.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::control {
+
+namespace {
+
+using pool::pool_offer;
+
+std::vector<std::string> reasons_for(const std::vector<conf::change>& changes, const pool_offer* before,
+                                     const pool_offer* after) {
+  std::vector<std::string> lines;
+  for (const auto& each : changes) {
+    const auto concerns = [&each](const pool_offer* offer) {
+      return offer != nullptr && each.exchange == offer->spec.exchange &&
+             (each.connection.empty() || each.connection == offer->spec.name);
+    };
+    if (concerns(before) || concerns(after))
+      lines.push_back(each.kind == conf::change_kind::changed
+                          ? fmt::format("{}: {} -> {}", each.path, each.before, each.after)
+                          : fmt::format("{} {}", each.path, to_string(each.kind)));
+  }
+  return lines;
+}
+
+/// Whether every connection of the pool needs a new epoch once the log has the new version.
+bool renews_everywhere(const pool::pool_spec& before, const pool::pool_spec& after) {
+  return before.rules.durability != after.rules.durability ||
+         (pool::goes_ahead(before, {}) && before.count != after.count);
+}
+
+pool_effect effect_of(const pool_offer* before, const pool_offer* after) {
+  if (before == nullptr || after == nullptr)
+    return before == nullptr ? pool_effect::add : pool_effect::remove;
+  return before->each.revision != after->each.revision || renews_everywhere(before->spec, after->spec)
+             ? pool_effect::renew
+             : pool_effect::change;
+}
+
+planned_pool plan_pool(const pool_offer* before, const pool_offer* after, const pool::pool_state& state,
+                       const std::string& node) {
+  planned_pool planned{(before != nullptr ? before : after)->spec.name, effect_of(before, after)};
+  const bool stays = before != nullptr && after != nullptr;
+  planned.orders_live = state.live_orders(planned.name);
+  planned.checks_login = after != nullptr && (before == nullptr || !pool::has_same_login(*before, *after));
+  planned.needs_majority = stays && before->spec.version != after->spec.version;
+  std::size_t bound = 0;
+  for (const auto& [name, row] : state.tables().connections) {
+    if (row.pool != planned.name)
+      continue;
+    planned.connections_here += row.node == node ? 1 : 0;
+    const bool leaves_region =
+        stays && !after->spec.rules.regions.empty() && state.tables().nodes.contains(row.node) &&
+        std::ranges::count(after->spec.rules.regions, state.tables().nodes.at(row.node).is.region) == 0;
+    if (planned.effect == pool_effect::renew || leaves_region)
+      bound += pool::orders_bound_to(state, name);
+  }
+  if (planned.effect == pool_effect::remove && planned.orders_live != 0)
+    planned.obstacle = fmt::format(
+        "the pool {} would be removed with {} live order{}, which no node would restore after a loss: cancel {} first",
+        planned.name, planned.orders_live, planned.orders_live == 1 ? "" : "s",
+        planned.orders_live == 1 ? "it" : "them");
+  else if (bound != 0)
+    planned.obstacle = fmt::format("connections of {} would log out, which cancels the orders that are to end with "
+                                   "their session (after_loss: cancel), {} now",
+                                   planned.name, bound);
+  return planned;
+}
+
+} // namespace
+
+std::vector<planned_pool> plan_pools(const pool_comparison& offers, const pool::pool_state& state,
+                                     const std::string& node) {
+  std::vector<planned_pool> all;
+  const auto add = [&](const pool_offer* before, const pool_offer* after) {
+    auto planned = plan_pool(before, after, state, node);
+    planned.why = reasons_for(offers.changes, before, after);
+    if (!planned.why.empty() || planned.effect != pool_effect::change)
+      all.push_back(std::move(planned));
+  };
+  for (const auto& each : offers.before)
+    add(&each, pool::find_offer(offers.after, each.spec.name));
+  for (const auto& each : offers.after)
+    if (pool::find_offer(offers.before, each.spec.name) == nullptr)
+      add(nullptr, &each);
+  return all;
+}
+
+} // namespace cafnode::control

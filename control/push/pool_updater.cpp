@@ -1,0 +1,128 @@
+#include "control/push/pool_updater.hpp"
+
+#include "actors/pool/offer_board.hpp"
+#include "actors/pool/offer_messages.hpp"
+#include "actors/pool/pool_progress.hpp"
+#include "conf/pool_check.hpp"
+#include "control/push/pool_planner.hpp"
+#include "runtime/process/ask.hpp"
+#include "runtime/process/services.hpp"
+#include "runtime/process/system_config.hpp"
+#include "runtime/process/tell.hpp"
+
+namespace cafnode::control {
+
+namespace {
+
+constexpr std::chrono::minutes logins_within{20}; // each check has a deadline of its own, which is sooner
+
+caf::actor pools_of(const process::process_base& self) {
+  const auto found = process::services_of(self.system()).names().whereis(pool::keeper_name);
+  return found ? found->holder : caf::actor{};
+}
+
+bool has_older_node(const pool::pool_board& board) {
+  return board.read([](const pool::pool_picture& picture) { return !pool::older_node(picture.tables()).empty(); });
+}
+
+void leave_for_restart(config_plan& plan) {
+  for (auto each : plan.pool_changes) {
+    each.effect = conf::apply_effect::restart_node;
+    plan.after_restart.push_back(std::move(each));
+  }
+  for (auto& each : plan.pools) {
+    each.checks_login = false;
+    each.obstacle.clear();
+  }
+}
+
+} // namespace
+
+base::result<pool_updater::offers, std::string> pool_updater::plan(config_plan& plan, const conf::node_config& running,
+                                                                   const conf::node_config& wanted) const {
+  if (!board_ || plan.pool_changes.empty()) {
+    leave_for_restart(plan);
+    return offers{};
+  }
+  const auto before = board_->offers().wanted();
+  if (before->generation == 0)
+    return base::failure{std::string{"the pools of this node have not started yet"}};
+  auto read = pool::offers_of(wanted);
+  if (!read)
+    return base::failure{read.fault()};
+  auto after = pool::with_ids_of(std::move(read).value(), before->offers);
+  plan.pools = board_->read([&](const pool::pool_picture& picture) {
+    return plan_pools({before->offers, after, plan.pool_changes}, picture.state, plan.node);
+  });
+  const auto hindrance = board_->offers().progress().hindrance;
+  for (auto& each : plan.pools)
+    each.waits = hindrance;
+  const bool waits = has_older_node(*board_);
+  if (waits)
+    leave_for_restart(plan);
+  const auto lingers = [](const planned_pool& each) {
+    return each.effect == pool_effect::remove && each.orders_live != 0;
+  };
+  if (waits || std::ranges::any_of(plan.pools, lingers))
+    if (const auto faults = conf::check_beside_pools(running, wanted); !faults.empty())
+      return base::failure{(waits ? "until this node is restarted " : "until its orders are over ") +
+                           faults.front().message};
+  return after;
+}
+
+bool pool_updater::waits_for_restart() const {
+  return !board_ || (!board_->offers().progress().is_taken && has_older_node(*board_));
+}
+
+void pool_updater::check_logins(const config_plan& plan, const offers& wanted, const push_limits& limits,
+                                std::function<void(std::string refusal)> done) {
+  pool::login_request request;
+  for (const auto& each : plan.pools) {
+    if (!each.obstacle.empty() && !limits.force) // the change is refused for that
+      return done({});
+    const bool risks_nothing = each.effect == pool_effect::add && each.orders_live == 0;
+    if (each.checks_login && (!risks_nothing || limits.healthy_within.count() > 0))
+      request.offers.push_back(*pool::find_offer(wanted, each.name));
+  }
+  if (request.offers.empty())
+    return done({});
+  const auto pools = pools_of(self_);
+  if (!pools)
+    return done("the pools of this node do not run now");
+  process::ask(
+      self_, pools, logins_within, std::move(request),
+      [done, force = limits.force](const pool::pool_answer& answer) {
+        done(force && answer.end == pool::request_end::unavailable ? "" : answer.what.text);
+      },
+      [done](const caf::error&) { done("the pools of this node did not answer"); });
+}
+
+void pool_updater::apply(const config_plan& plan, offers wanted) {
+  before_.reset();
+  if (plan.pools.empty())
+    return;
+  before_ = board_->offers().wanted()->offers;
+  hand_over(std::move(wanted));
+}
+
+void pool_updater::undo() {
+  if (auto before = std::exchange(before_, std::nullopt))
+    hand_over(std::move(*before));
+}
+
+/// A key may have been rotated since the offers were made.
+void pool_updater::hand_over(offers wanted) {
+  board_->offers().want(pool::with_ids_of(std::move(wanted), board_->offers().wanted()->offers));
+  if (const auto pools = pools_of(self_))
+    process::tell(self_, pools, pool::offers_changed{});
+}
+
+bool pool_updater::is_told() const {
+  return !before_ || board_->offers().progress().generation == board_->offers().generation();
+}
+
+std::string pool_updater::unwell() const {
+  return before_ ? board_->offers().progress().unwell : "";
+}
+
+} // namespace cafnode::control
