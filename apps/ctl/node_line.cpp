@@ -47,6 +47,11 @@ void add_pools(CLI::App& app, line& said) {
     each->add_option("NAME", said.name, "The pool; by default each")->check(check_text);
     add_watch(*each, said);
   }
+  CLI::App* rotate = add(
+      *pools, "rotate", "Use the key that its files hold now, on all nodes; no order is lost",
+      [](const line& with) { return rotate_keys(with.chosen, with.name, with.sure); }, said);
+  rotate->add_option("NAME", said.name, "The pool; by default each")->check(check_text);
+  rotate->add_flag("--force", said.sure, by_force);
   CLI::App* move = add(
       *app.get_subcommand("conn"), "move", "Take one of a pool to another node; its orders keep their places",
       [](const line& with) { return move_connection(with.chosen, with.name, with.to, with.sure); }, said);

@@ -59,6 +59,26 @@ exit_code show_fitness(const options& chosen, const std::string& node) {
   return show_document(chosen, find, fitness_text);
 }
 
+exit_code rotate_keys(const options& chosen, const std::string& name, bool by_force) {
+  constexpr std::chrono::milliseconds patience_min{60'000}; // connections are renewed one at a time
+  const client node{chosen.where, std::max(chosen.timeout, patience_min)};
+  const auto all = node.get("/api/v1/pools" + (name.empty() ? "" : "/" + percent_encoded(name)));
+  if (!all)
+    return fail(chosen, all.fault());
+  const auto pools = name.empty() ? list_at(all.value(), "/pools") : boost::json::array(1, all.value());
+  if (pools.empty())
+    return fail(chosen, {exit_code::not_found, "not_found", "there is no pool", "see `cafctl pool ls`"});
+  for (const value& each : pools) {
+    const auto pool = text_at(each, "/name");
+    const auto done =
+        node.change("POST", fmt::format("/api/v1/pools/{}/rotate?force={}", percent_encoded(pool), by_force));
+    if (!done)
+      return fail(chosen, done.fault());
+    put(chosen.as_json ? json_line(done.value()) : fmt::format("{}: {}\n", pool, text_at(done.value(), "/text")));
+  }
+  return exit_code::ok;
+}
+
 exit_code move_connection(const options& chosen, const std::string& name, const std::string& node, bool by_force) {
   const auto done = client{chosen.where, chosen.timeout}.change(
       "POST", fmt::format("/api/v1/connections/{}/move?force={}{}", percent_encoded(name), by_force,

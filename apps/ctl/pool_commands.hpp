@@ -13,6 +13,8 @@ namespace cafnode::ctl {
 /// Without a node, to the fittest.
 [[nodiscard]] exit_code move_connection(const options& chosen, const std::string& name, const std::string& node,
                                         bool by_force);
+/// Without a name, the key of each pool.
+[[nodiscard]] exit_code rotate_keys(const options& chosen, const std::string& name, bool by_force);
 /// Drains each node in turn, has the shell run `command` with its name for {node}, and waits until it is back.
 [[nodiscard]] exit_code roll_nodes(const options& chosen, const std::string& command, bool by_force);
 

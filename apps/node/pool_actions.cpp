@@ -52,6 +52,10 @@ void add_pools(control::control_actions& actions, caf::actor_system& system, con
   };
   for_sessions(actions.reconcile, pool::reconcile_wish{});
   for_sessions(actions.close_connection, pool::close_wish{});
+  actions.rotate_pool_key = [&system](const std::string& name, bool by_force, milliseconds deadline, auto finish) {
+    ask_keeper(system, pool::rotate_request{name, by_force}, deadline, std::move(finish),
+               [](const auto& what) { return what.text; });
+  };
   actions.move_connection = [&system](const std::string& name, std::string node, bool by_force, milliseconds deadline,
                                       auto finish) {
     ask_keeper(system, pool::move_request{name, std::move(node), by_force}, deadline, std::move(finish),

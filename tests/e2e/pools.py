@@ -77,7 +77,7 @@ def any_node_answers(binaries, _):
         expect(not one.book(), "nothing rests")
         expect('pool="quotes",state="healthy"} 4' in one.call(TOKYO, "GET", "/metrics")[1], "metrics have the pool")
         one.write("more.yaml", ("count: 4", "count: 5"))
-        says(one, TOKYO, f"config apply {one.plan.folder / 'more.yaml'}", "waits for a restart")
+        says(one, TOKYO, f"config apply {one.plan.folder / 'more.yaml'}", "the cluster follows when most nodes have it")
         one.place(TOKYO, "last")
         for name in ALL:
             one.signal(name, signal.SIGTERM)
