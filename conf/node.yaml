@@ -16,6 +16,7 @@ control:                   # health, metrics and the control API
   # socket: /run/caf-node/control/node.sock   # by default in a place that cafctl knows; off: none
   # tls: {certificate: /etc/caf-node/tls/node.pem, key: /etc/caf-node/tls/node.key}   # beyond loopback
   # tokens: {read: /etc/caf-node/read.token, operate: ..., trade: ...}                # files of mode 0600
+  health: {address: 127.0.0.1, port: 0}   # a port for probes alone; 0: none
 
 gateway:                   # strategies and market data: docs/strategies.md
   enabled: true

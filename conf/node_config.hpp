@@ -184,6 +184,8 @@ struct control_config {
   std::string read_token; // files with a token each, by what it is good for; empty: there is none
   std::string operate_token;
   std::string trade_token;
+  std::string health_address = "127.0.0.1"; // of a listener for probes alone
+  std::uint16_t health_port = 0;            // 0: there is none
 };
 
 /// Where strategies and existing bots connect.

@@ -83,7 +83,7 @@ EDGES = {
     # A node and an exchange in one virtual time: what is real in each, and nothing of the programs around them.
     "chaos": {BASE, TERMINAL, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
               NET, IDENTITY, CONSENSUS, CLUSTER, SESSION, CONTROL, LINE, MARKET, DERIBIT, VIRTUAL_SIM, SHIM, WAYS,
-              POOL, RISK},
+              POOL, RISK, "apps"},
     # What a network does to what it carries, and the same for real sockets.
     WAYS: {BASE},
     SHIM: {BASE, CLUSTER, WAYS},
