@@ -2,10 +2,11 @@ cafnode_module(conf
   HEADERS control_check.hpp decoder.hpp diff.hpp document.hpp excerpt.hpp fault.hpp field.hpp fingerprint.hpp
           loader.hpp loopback.hpp
           node_config.hpp scalar.hpp schema.hpp secret_source.hpp
-          pool_check.hpp endpoint_url.hpp variables.hpp places.hpp
+          pool_check.hpp endpoint_url.hpp variables.hpp places.hpp cluster_document.hpp section_merge.hpp
   SOURCES check.cpp control_check.cpp decoder.cpp describe.cpp diff.cpp document.cpp excerpt.cpp fault.cpp field.cpp
           fingerprint.cpp
           pool_check.cpp json_schema.cpp loader.cpp loopback.cpp node_config.cpp print.cpp scalar.cpp schema.cpp
-          secret_source.cpp source.cpp endpoint_url.cpp variables.cpp places.cpp
+          secret_source.cpp source.cpp endpoint_url.cpp variables.cpp places.cpp cluster_document.cpp
+          section_merge.cpp
   DEPS cafnode::base
   PRIVATE_DEPS fmt::fmt yaml-cpp)

@@ -105,7 +105,10 @@ private:
                  fmt::format("write '{}: {}'", key, wanted));
     else if (member->value.kind != node_kind::broken && !base::equal_ignoring_case(member->value.text, wanted))
       sink_->add(fault_code::wrong_version, member->value.at, std::string{key},
-                 fmt::format("{} is not one that this program reads", key), fmt::format("write '{}: {}'", key, wanted));
+                 fmt::format("{} is not one that this program reads", key),
+                 base::equal_ignoring_case(member->value.text, "Cluster")
+                     ? "this file is for `cafctl config apply --cluster`; a node's own has 'kind: Node'"
+                     : fmt::format("write '{}: {}'", key, wanted));
   }
 
   /// Reads the members of a map, and of the sections in it; `prefix` is the section's path within the scope.
