@@ -1,3 +1,7 @@
+foreach(part IN ITEMS backup pools chaos)
+  include(${part}.cmake OPTIONAL)
+endforeach()
+
 cafnode_module(control PRECOMPILED caf
   HEADERS access.hpp api_call.hpp api_fault.hpp body_fields.hpp chaos/chaos_json.hpp cluster/relay.hpp
           cluster/cluster_metrics.hpp cluster/member_event.hpp control_actions.hpp
@@ -16,9 +20,10 @@ cafnode_module(control PRECOMPILED caf
           dashboard/dashboard_source.hpp dashboard/node_meter.hpp dashboard/page_logins.hpp dashboard/route_reader.hpp
           dashboard/stream_client.hpp dashboard/view_poller.hpp dashboard/watched_view.hpp stream/state_table.hpp
           stream/subscription_hub.hpp dashboard/dashboard_inputs.hpp dashboard/json_access.hpp
-          strategies/rule_requests.hpp strategies/strategy_json.hpp
+          strategies/rule_requests.hpp strategies/strategy_json.hpp ${control_headers}
   SOURCES access.cpp api_fault.cpp body_fields.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp cluster/node_routes.cpp
           cluster/cluster_metrics.cpp cluster/member_event.cpp cluster/relay.cpp connection_routes.cpp
+          cluster/config_routes.cpp
           cluster/log_routes.cpp cluster/master_routes.cpp cluster/placement_price.cpp cluster/role_event.cpp
           events/event_followers.cpp events/event_kinds.cpp events/event_pages.cpp events/event_routes.cpp
           health_routes.cpp http_api.cpp json_keys.cpp json_writer.cpp orders/instrument_routes.cpp
@@ -39,11 +44,12 @@ cafnode_module(control PRECOMPILED caf
           dashboard/dashboard_source.cpp dashboard/node_meter.cpp dashboard/page_logins.cpp dashboard/route_reader.cpp
           dashboard/stream_client.cpp dashboard/view_poller.cpp dashboard/watched_view.cpp stream/state_table.cpp
           stream/subscription_hub.cpp dashboard/page_routes.cpp
-          strategies/rule_requests.cpp strategies/strategy_json.cpp strategies/strategy_routes.cpp
+          strategies/rule_requests.cpp strategies/strategy_json.cpp strategies/strategy_routes.cpp ${control_sources}
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json
-    cafnode::pool_plan
+    cafnode::pool_plan cafnode::pool
   PRIVATE_DEPS fmt::fmt)
 
+add_subdirectory(rollout)
 add_subdirectory(service)

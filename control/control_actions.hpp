@@ -116,6 +116,16 @@ struct control_actions {
   std::function<void(risk::command::any, milliseconds deadline, completion<done>)> change_rules;
   /// Has the gateway answer a request about itself or about market data; empty: the node has none.
   net::http_handler ask_gateway;
+
+  /// As `config`, for the whole cluster. A rollout that outlasts `wait` goes on, and the answer says so.
+  std::function<void(config_wish, milliseconds wait, milliseconds deadline, completion<config_answer>)> cluster_config;
+
+  /// Has a pool use the key that its secret files hold now. Completes with a sentence.
+  std::function<void(const std::string& pool, bool by_force, milliseconds deadline, completion<std::string>)>
+      rotate_pool_key;
+
+  /// Answers the requests for a backup; empty: the node makes none.
+  net::http_handler backup;
 };
 
 } // namespace cafnode::control

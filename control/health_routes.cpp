@@ -55,6 +55,8 @@ void get_livez(api_call& call) {
 
 void get_readyz(api_call& call) {
   std::string why_not{stage_fault(call.views.stage->load())};
+  if (why_not.empty() && call.views.why_not_configured)
+    why_not = call.views.why_not_configured();
   if (why_not.empty() && call.views.pools)
     why_not = why_behind(*call.views.pools);
   const std::string_view status = why_not.empty() ? to_string(health_of(call.views)) : "not_ready";

@@ -1,6 +1,8 @@
 #include "control/http_api.hpp"
 
 #include "control/api_call.hpp"
+#include "control/backup/backup_routes.hpp"
+#include "control/chaos/run_routes.hpp"
 #include "control/cluster/relay.hpp"
 #include "control/dashboard/dashboard_routes.hpp"
 #include "control/request_text.hpp"
@@ -47,6 +49,7 @@ constexpr std::array routes{
     route{"POST", "/api/v1/connections/", "/move", true, scope::operate, " to force timeout_ms ", post_connection_move},
     route{"GET", "/api/v1/pools", "", false, scope::read, " ", get_pools},
     route{"GET", "/api/v1/pools/", "", true, scope::read, " ", get_pool},
+    route{"POST", "/api/v1/pools/", "/rotate", true, scope::operate, " force timeout_ms ", post_pool_rotate},
     route{"GET", "/api/v1/events", "", false, scope::read, " limit since kind follow ", get_events},
     route{"GET", "/api/v1/events/kinds", "", false, scope::read, " ", get_event_kinds},
     route{"GET", "/api/v1/orders", "", false, scope::read,
@@ -72,11 +75,23 @@ constexpr std::array routes{
           " file who why index hash node force healthy_within_ms timeout_ms ", post_config_apply, with_body},
     route{"POST", "/api/v1/config/rollback", "", false, scope::operate,
           " version who why index force healthy_within_ms timeout_ms ", post_config_rollback},
+    route{"GET", "/api/v1/cluster/config", "", false, scope::read, " ", ask_cluster_config},
+    route{"GET", "/api/v1/cluster/config/history", "", false, scope::read, " ", ask_cluster_config},
+    route{"GET", "/api/v1/cluster/config/version", "", false, scope::read, " version ", ask_cluster_config},
+    route{"GET", "/api/v1/cluster/config/diff", "", false, scope::read, " from to ", ask_cluster_config},
+    route{"POST", "/api/v1/cluster/config/plan", "", false, scope::operate, " file who timeout_ms ", ask_cluster_config,
+          with_body},
+    route{"POST", "/api/v1/cluster/config/apply", "", false, scope::operate,
+          " file who why index hash force healthy_within_ms wait_ms timeout_ms ", ask_cluster_config, with_body},
+    route{"POST", "/api/v1/cluster/config/rollback", "", false, scope::operate,
+          " version who why index force healthy_within_ms wait_ms timeout_ms ", ask_cluster_config},
     route{"GET", "/api/v1/chaos", "", false, scope::read, " ", get_chaos},
     route{"POST", "/api/v1/chaos/faults", "", false, scope::operate, change, post_chaos_fault, with_body},
     route{"DELETE", "/api/v1/chaos/faults", "", false, scope::operate, " run id timeout_ms ", delete_chaos_faults},
     route{"POST", "/api/v1/chaos/hold", "", false, scope::operate, change, post_chaos_hold, with_body},
     route{"POST", "/api/v1/chaos/renew", "", false, scope::operate, change, post_chaos_renew, with_body},
+    route{"GET", "/api/v1/chaos/runs", "", false, scope::read, " limit ", get_chaos_runs},
+    route{"POST", "/api/v1/chaos/runs", "", false, scope::operate, change, post_chaos_run, with_body},
     route{"GET", "/api/v1/nodes", "", false, scope::read, " ", get_nodes},
     route{"POST", "/api/v1/nodes/", "/drain", true, scope::operate, " force timeout_ms ", post_node_drain},
     route{"POST", "/api/v1/nodes/", "/undrain", true, scope::operate, change, post_node_undrain},
@@ -91,6 +106,8 @@ constexpr std::array routes{
     route{"DELETE", "/api/v1/log/value", "", false, scope::operate, of_value, delete_log_value},
     route{"GET", "/api/v1/log/changes", "", false, scope::read, " prefix after wait_ms ", get_log_changes},
     route{"POST", "/api/v1/log/recover", "", false, scope::operate, change, post_log_recover, with_body},
+    route{"POST", "/api/v1/backup", "", false, scope::operate, change, post_backup},
+    route{"POST", "/api/v1/backup/read", "", false, scope::operate, " id offset ", post_backup},
     route{"GET", "/api/v1/strategies", "", false, scope::read, " ", get_strategies},
     route{"POST", "/api/v1/keys", "", false, scope::trade, change, post_key, with_body},
     route{"DELETE", "/api/v1/keys/", "", true, scope::operate, change, delete_key},
@@ -210,8 +227,9 @@ void relay(const access_rules& rules, const api_call& call, const std::string& n
   if (const auto refusal = why_not_allowed(rules, call.request, scope::read)) // also for what is open to all here
     return call.fail(*refusal);
   if (call.request.method != "GET" && !is_relayed_write(call.request))
-    return call.fail(bad_request("another node can only be looked at from here, or have an actor killed or restarted",
-                                 "ask that node itself"));
+    return call.fail(
+        bad_request("another node can only be looked at from here, have an actor restarted, or get a fault",
+                    "ask that node itself"));
   if (call.request.origin == net::http_origin::tcp && call.request.authorization.empty())
     return call.fail({403, "forbidden", "over TCP it takes a token to look at another node", "use the unix socket"});
   forward_to_node(call, node);

@@ -87,6 +87,9 @@ struct node_views {
   std::shared_ptr<dashboard_inputs> dashboard = {};  // null: no page, no places and no timers
   std::shared_ptr<const risk::risk_board> risk = {}; // null: there are no keys, limits or halts
   std::string gateway_url = {};                      // "ws://127.0.0.1:7610"; empty: there is none
+
+  /// Why the node is not on the cluster's configuration yet; empty: it is. May be empty.
+  std::function<std::string()> why_not_configured = {};
 };
 
 } // namespace cafnode::control

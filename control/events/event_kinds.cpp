@@ -5,6 +5,7 @@
 #include "actors/session/notice.hpp"
 #include "control/cluster/role_event.hpp"
 #include "control/push/config_news.hpp"
+#include "control/rollout/event_kinds.hpp"
 #include "control/telemetry/telemetry.hpp"
 #include "control/telemetry/to_event.hpp"
 #include "supervisors/words.hpp"
@@ -22,6 +23,7 @@ std::set<std::string, std::less<>> known_kinds() {
   for (int number = 0; number <= static_cast<int>(supervision::transition::change_undone); ++number)
     kinds.emplace(supervision::to_string(static_cast<supervision::transition>(number)));
   kinds.insert(config_kinds.begin(), config_kinds.end());
+  kinds.insert(rollout::event_kinds.begin(), rollout::event_kinds.end());
   kinds.insert(fault_event_kinds.begin(), fault_event_kinds.end());
   kinds.insert(pool::happened::kinds.begin(), pool::happened::kinds.end());
   kinds.insert(risk::happened::kinds.begin(), risk::happened::kinds.end());

@@ -63,6 +63,8 @@ std::vector<const metric_spec*> all() {
                     &config_applied,
                     &config_version,
                     &config_drift,
+                    &cluster_config_version,
+                    &cluster_config_in_sync,
                     &log_dropped,
                     &events_published,
                     &events_lost,

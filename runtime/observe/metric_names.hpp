@@ -142,6 +142,16 @@ inline const metric_spec config_version{
     metric_kind::gauge, "caf_node_config_version", "The version of the configuration in force.", {}, {}};
 inline const metric_spec config_drift{
     metric_kind::gauge, "caf_node_config_drift", "Whether the node's file differs from what is in force.", {}, {}};
+inline const metric_spec cluster_config_version{metric_kind::gauge,
+                                                "caf_node_cluster_config_version",
+                                                "The version of the cluster's configuration that this node runs.",
+                                                {},
+                                                {}};
+inline const metric_spec cluster_config_in_sync{metric_kind::gauge,
+                                                "caf_node_cluster_config_in_sync",
+                                                "Whether this node runs the version that the cluster names for it.",
+                                                {},
+                                                {}};
 inline const metric_spec log_dropped{
     metric_kind::counter, "caf_node_log_lines_dropped_total", "Log lines lost, by reason.", {"reason"}, {}};
 inline const metric_spec events_published{metric_kind::counter, "caf_node_events_total", "Events published.", {}, {}};

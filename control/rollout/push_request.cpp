@@ -1,0 +1,255 @@
+#include "control/rollout/push_request.hpp"
+
+#include "control/config/config_version.hpp"
+#include "runtime/base/points.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::control::rollout {
+
+namespace {
+
+constexpr std::chrono::milliseconds write_again_after{200};
+constexpr std::string_view status_hint = "cafctl config status --cluster shows how far it is";
+
+std::uint64_t head_number(const cluster_state& state) noexcept {
+  const auto* head = head_of(state);
+  return head == nullptr ? 0 : head->number;
+}
+
+config_answer owner_only(const std::string& what) {
+  return not_done(config_outcome::not_allowed, what, "push it over the unix socket of any one node");
+}
+
+/// A misspelt section would otherwise be ignored in silence.
+void warn_of_sections(const conf::cluster_document& document, std::span<const member> members, const std::string& file,
+                      std::vector<conf::fault>& warnings) {
+  const auto look = [&](const std::vector<std::string>& names, std::string_view group, std::string member::*field) {
+    for (const auto& name : names)
+      if (std::ranges::count(members, name, field) == 0) {
+        auto& warning = warnings.emplace_back();
+        warning.severity = conf::severity::warning;
+        warning.file = file;
+        warning.path = fmt::format("{}.{}", group, name);
+        warning.message = warning.path + " matches no node of the cluster";
+        warning.hint = "it holds for one that joins later; cafctl node ls shows the names";
+      }
+  };
+  look(document.regions(), "regions", &member::region);
+  look(document.nodes(), "nodes", &member::name);
+}
+
+} // namespace
+
+void push_request::step(bool may_begin) {
+  if (stage_ == stage::queued && may_begin && context_.is_current())
+    begin();
+  else if (stage_ == stage::queued && age() > trial_max)
+    finish(not_done(config_outcome::not_now, "this node cannot read the cluster's log: nothing was changed",
+                    "cafctl master show says why"));
+  if (stage_ == stage::trying)
+    collect_answers();
+  if (stage_ == stage::writing)
+    write_version();
+  if (stage_ == stage::rolling)
+    await_rollout();
+}
+
+std::optional<config_answer> push_request::why_stale() const {
+  const auto& state = context_.log().state();
+  if (wanted_.what == config_question::plan)
+    return std::nullopt;
+  if (is_rolling(state))
+    return not_done(config_outcome::busy,
+                    fmt::format("version {} is being rolled out: nothing was changed", head_number(state)),
+                    std::string{status_hint});
+  if (head_number(state) != base_number_)
+    return not_done(
+        config_outcome::stale,
+        fmt::format("this changes version {}, and the cluster has version {}", base_number_, head_number(state)),
+        "plan it again");
+  if (!wanted_.hash.empty() && wanted_.hash != version_.text.hash)
+    return not_done(config_outcome::stale, "the text is not the one that was planned", "plan it again");
+  return std::nullopt;
+}
+
+/// Live nodes guard their `owner` keys themselves. This check speaks for those that are away, or join later.
+std::optional<config_answer> push_request::check_document() {
+  if (wanted_.text.size() > text_bytes_max)
+    return not_done(config_outcome::unavailable,
+                    fmt::format("a cluster's configuration has at most {} bytes", text_bytes_max));
+  const conf::cluster_document document{wanted_.name, wanted_.text};
+  warnings_ = document.check();
+  if (conf::has_errors(warnings_))
+    return config_answer{config_outcome::bad_text, conf::sum_up(warnings_),
+                         "nothing was changed: correct the file, and try again", conf::faults_to_json(warnings_)};
+  const auto members = context_.members();
+  warn_of_sections(document, members, wanted_.name, warnings_);
+  if (wanted_.by_owner)
+    return std::nullopt;
+  const auto* current = target_of(context_.log().state(), {});
+  const auto text =
+      current == nullptr || current->text.hash.empty() ? std::nullopt : context_.log().text(current->text);
+  if (!text &&
+      (!document.regions().empty() || !document.nodes().empty() || !std::ranges::all_of(members, &member::is_heard)))
+    return owner_only(
+        "a first cluster configuration with sections, or while a node is away, cannot be pushed over TCP");
+  if (const auto first = text ? conf::first_for_owner(conf::cluster_document{{}, *text}, document) : std::nullopt)
+    return owner_only(*first + " concerns secrets or access, and cannot be changed over TCP");
+  return std::nullopt;
+}
+
+void push_request::begin() {
+  base_number_ = wanted_.index == 0 ? head_number(context_.log().state()) : wanted_.index;
+  version_ = {.request = id_,
+              .who = wanted_.who,
+              .why = wanted_.why,
+              .text = {config_hash(wanted_.text),
+                       static_cast<std::uint32_t>((wanted_.text.size() + piece_bytes - 1) / piece_bytes)},
+              .source = wanted_.what == config_question::rollback ? source::rollback : source::pushed,
+              .force = wanted_.limits.force,
+              .healthy_within_ms = wanted_.limits.healthy_within.count()};
+  if (auto refused = check_document())
+    return finish(std::move(*refused));
+  if (auto refused = why_stale())
+    return finish(std::move(*refused));
+  stage_ = stage::trying;
+}
+
+/// The trial first: the master removes texts that nothing refers to.
+void push_request::write_trial() {
+  write_due_ = base::time_point::max();
+  has_trial_ = true;
+  const auto retry = [self = shared_from_this()](const consensus::wish_answer& answer) {
+    if (answer.was == consensus::fate::done || self->stage_ != stage::trying)
+      return;
+    self->log_trouble_ = answer.text;
+    self->write_due_ = self->context_.now().steady + write_again_after;
+  };
+  const trial wanted{id_,
+                     version_.text,
+                     shortened(wanted_.name, why_max),
+                     shortened(wanted_.who, who_max),
+                     wanted_.by_owner,
+                     wanted_.what != config_question::plan && !wanted_.limits.force};
+  context_.write(
+      {0, trial_key(context_.given().node), encode(wanted)}, [self = shared_from_this(), retry](const auto& answer) {
+        retry(answer);
+        for (std::size_t piece = 0; answer.was == consensus::fate::done && piece < self->version_.text.pieces; ++piece)
+          self->context_.write({0, piece_key(self->version_.text.hash, piece),
+                                self->wanted_.text.substr(piece * piece_bytes, piece_bytes)},
+                               retry);
+      });
+}
+
+/// Empty while a node that is there has not answered, and still has time.
+std::vector<trial_result> push_request::results() const {
+  std::vector<trial_result> all;
+  for (const auto& node : context_.members()) {
+    auto answer = context_.log().answer(context_.given().node, node.name);
+    if (answer && answer->id != id_)
+      answer.reset();
+    if (node.is_heard && node.is_too_old())
+      answer = {id_, verdict::nack,
+                fmt::format("it runs caf-node {}, which has no cluster configuration: upgrade it first", node.program)};
+    if (!answer && !node.is_gone && age() < trial_max)
+      return {};
+    if (!answer && !node.is_gone)
+      answer = {id_, verdict::nack, fmt::format("no answer within {} s", trial_max.count())};
+    all.push_back({node, std::move(answer)});
+  }
+  return all;
+}
+
+void push_request::collect_answers() {
+  const auto own = context_.log().answer(context_.given().node, context_.given().node);
+  if (const auto all = own && own->id == id_ ? results() : std::vector<trial_result>{}; !all.empty())
+    decide(all);
+  else if (age() > trial_max)
+    finish(not_done(config_outcome::not_now, "the cluster's log does not take the plan: nothing was changed",
+                    log_trouble_.empty() ? "cafctl master show says why" : log_trouble_));
+  else if (write_due_ <= context_.now().steady)
+    write_trial();
+}
+
+void push_request::decide(const std::vector<trial_result>& all) {
+  std::string refusals;
+  bool changes = false;
+  version_.gates_pools = true;
+  for (const auto& [node, answer] : all) {
+    if (!answer)
+      continue;
+    if (answer->verdict == verdict::needs_owner)
+      return finish(owner_only(node.name + ": " + answer->reason));
+    if (answer->verdict != verdict::ack)
+      refusals += fmt::format("{}NACK from {}: {}", refusals.empty() ? "" : "; ", node.name, answer->reason);
+    changes = changes || answer->changes;
+    version_.gates_pools = version_.gates_pools && answer->pools_healthy;
+  }
+  const auto& state = context_.log().state();
+  if (wanted_.what == config_question::plan)
+    return finish({config_outcome::done, {}, {}, plan_json(base_number_, version_.text.hash, all, warnings_)});
+  if (auto refused = why_stale())
+    return finish(std::move(*refused));
+  if (!refusals.empty() && !CAFNODE_MUTANT(config_nack_ignored))
+    return finish(not_done(config_outcome::unavailable, refusals, "nothing was changed on any node"));
+  if (const auto* head = head_of(state); !changes && head != nullptr && head->text.hash == version_.text.hash)
+    return finish(
+        {config_outcome::done, {}, {}, report_json("unchanged", head->number, context_.members(), state, age())});
+  stage_ = stage::writing;
+  write_due_ = {};
+  version_.time_ms = base::to_unix_ms(context_.now().wall);
+}
+
+/// The write is conditional, so it can be repeated until the log shows who has won.
+void push_request::write_version() {
+  const auto& state = context_.log().state();
+  if (const auto own = std::ranges::find(state.versions, id_, &version::request); own != state.versions.end()) {
+    version_.number = own->number;
+    stage_ = stage::rolling;
+    context_.write({0, trial_key(context_.given().node)}, [](const auto&) {});
+    has_trial_ = false;
+  } else if (auto refused = context_.is_current() ? why_stale() : std::nullopt) {
+    finish(std::move(*refused));
+  } else if (age() > 2 * trial_max) {
+    finish(not_done(config_outcome::not_now,
+                    "the cluster's log has not confirmed the version: it may still be rolled out",
+                    std::string{status_hint}));
+  } else if (write_due_ <= context_.now().steady) {
+    write_due_ = context_.now().steady + write_again_after;
+    context_.write({0, std::string{state_key}, encode(with_version(state, version_)), context_.log().state_revision()},
+                   [](const auto&) {});
+  }
+}
+
+void push_request::await_rollout() {
+  const auto& state = context_.log().state();
+  const auto members = context_.members();
+  const auto own = std::ranges::find(state.versions, id_, &version::request);
+  const auto now = own == state.versions.end() ? progress::rolling : own->progress;
+  const bool is_late = age() >= wait_;
+  if (now == progress::undone) {
+    const auto is_applying = [&state](const member& node) { return standing_of(node, state) == "applying"; };
+    if (is_late || std::ranges::none_of(members, is_applying))
+      finish(not_done(
+          config_outcome::undone, fmt::format("version {} was undone: {}", own->number, own->failure),
+          fmt::format("version {} has the configuration of before; cafctl config status --cluster shows each node",
+                      own->number + 1)));
+  } else if (now != progress::rolling || is_late) {
+    finish({config_outcome::done,
+            {},
+            {},
+            report_json(now == progress::rolling ? "rolling" : "applied", version_.number, members, state, age())});
+  }
+}
+
+void push_request::finish(config_answer answer) {
+  if (std::exchange(has_trial_, false))
+    context_.write({0, trial_key(context_.given().node)}, [](const auto&) {});
+  stage_ = stage::done;
+  reply_(std::move(answer));
+}
+
+} // namespace cafnode::control::rollout

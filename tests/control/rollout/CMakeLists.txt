@@ -1,0 +1,3 @@
+cafnode_test(rollout_tests
+  SOURCES log_copy_test.cpp rules_test.cpp
+  DEPS cafnode::rollout LABELS unit)
