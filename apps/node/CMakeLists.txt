@@ -1,7 +1,12 @@
+foreach(part IN ITEMS backup service)
+  include(${part}.cmake OPTIONAL)
+endforeach()
+
 # What a node is made of, for the daemon, the benchmarks and the end-to-end tests.
 cafnode_module(node PRECOMPILED caf
   HEADERS actions.hpp control.hpp ending_bell.hpp file_plan.hpp listeners.hpp node_faults.hpp rehearsal.hpp
-  SOURCES actions.cpp control.cpp file_plan.cpp listeners.cpp node_faults.cpp pool_actions.cpp rehearsal.cpp
+  SOURCES actions.cpp control.cpp file_plan.cpp health_port.cpp listeners.cpp node_faults.cpp pool_actions.cpp
+          rehearsal.cpp
   DEPS cafnode::base cafnode::conf cafnode::control cafnode::faults cafnode::host cafnode::session cafnode::supervision
        cafnode::service
   PRIVATE_DEPS cafnode::venues cafnode::net cafnode::observe fmt::fmt)
@@ -11,9 +16,9 @@ cafnode_module(daemon PRECOMPILED caf
   HEADERS app.hpp options.hpp
   SOURCES app.cpp cluster_news.cpp cluster_part.cpp cluster_settings.cpp config_desk.cpp end_limit.cpp machine_watch.cpp
           master_part.cpp options.cpp order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
-          alert_sink.cpp pool_part.cpp gateway_part.cpp
+          alert_sink.cpp pool_part.cpp gateway_part.cpp document_file.cpp rollout_part.cpp ${daemon_sources}
   DEPS cafnode::node cafnode::cluster cafnode::control cafnode::conf cafnode::observe cafnode::host cafnode::net
-       cafnode::orders cafnode::session cafnode::pool cafnode::page cafnode::gateway fmt::fmt)
+       cafnode::orders cafnode::session cafnode::pool cafnode::page cafnode::gateway cafnode::rollout fmt::fmt ${daemon_deps})
 target_compile_definitions(cafnode_daemon PRIVATE CAFNODE_VERSION="${PROJECT_VERSION}")
 
-cafnode_program(caf-node INSTALL node SOURCES main.cpp DEPS cafnode::daemon)
+cafnode_program(caf-node INSTALL node SOURCES main.cpp ${caf_node_sources} DEPS cafnode::daemon)

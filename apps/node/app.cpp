@@ -2,13 +2,14 @@
 
 #include "actors/session/io_seats.hpp"
 #include "apps/node/actions.hpp"
+#include "apps/node/backup_service.hpp"
 #include "apps/node/cluster_part.hpp"
 #include "apps/node/config_desk.hpp"
 #include "apps/node/end_limit.hpp"
-#include "apps/node/ending_bell.hpp"
 #include "apps/node/gateway_part.hpp"
 #include "apps/node/order_archive.hpp"
 #include "apps/node/own_machine.hpp"
+#include "apps/node/service_loop.hpp"
 #include "control/service/node_assembly.hpp"
 #include "control/telemetry/order_counts.hpp"
 #include "runtime/host/actor_host.hpp"
@@ -184,7 +185,8 @@ std::optional<exit_code> running_node::join() {
     return std::nullopt;
   auto joined =
       join_cluster({host_.get(), &config_, options_.state_folder, seed_of(config_, clock_), nodes_, sight_.get(),
-                    control_.get(), master_, [this] { bell_.ring(news::log_lost, base::clock::now()); }});
+                    control_.get(), master_, [this] { bell_.ring(news::log_lost, base::clock::now()); }, &options_,
+                    core_->config(), opened_.of_cluster});
   if (!joined) {
     std::fprintf(stderr, "caf-node: %s\n", joined.fault().text.c_str());
     return joined.fault().code;
@@ -212,12 +214,17 @@ std::optional<exit_code> running_node::listen_for_control() {
   auto actions = make_actions(host_->system(), host_->services(), sight_->board, sight_->tree, core_->orders());
   add_config(actions, host_->system(), core_->config());
   if (is_clustered()) {
-    add_cluster(actions, cluster_); // it answers only once the node has joined
+    sight_->views.why_not_configured = [status = opened_.of_cluster] { return status->why_not_ready(); };
+    add_cluster(actions, host_->system(), cluster_); // it answers only once the node has joined
     add_pools(actions, host_->system(), sight_->views);
   }
   actions = control::count_orders(std::move(actions), sight_->metrics, sight_->board);
   if (const auto refused = listen_for_strategies(actions))
     return refused;
+  backup_source saved{config_.name, config_.region, CAFNODE_VERSION, &clock_, records_, {}};
+  if (is_clustered())
+    saved.log = [this]() -> cluster::log_desk& { return cluster_->cluster_log(); };
+  actions.backup = make_backup_service(std::move(saved));
   auto views = sight_->views;
   views.records = records_;
   views.instruments = instruments_of(core_->sessions(), sight_->pools);
@@ -318,10 +325,7 @@ exit_code running_node::serve() {
   log.info("the node is up", {observe::kv("control", control_->address()), observe::kv("socket", control_->socket()),
                               observe::kv("gateway", sight_->views.gateway_url),
                               observe::kv("version", CAFNODE_VERSION), observe::kv("pid", own_pid())});
-  auto what = bell_.wait();
-  for (; what == news::reload; what = bell_.wait())
-    read_again();
-  return end(what);
+  return end(serve_until_end({*host_, root_, *control_, sight_->views, drain_}, bell_, [this] { read_again(); }));
 }
 
 exit_code running_node::end(news why) {

@@ -6,6 +6,7 @@
 #include "apps/node/master_part.hpp"
 #include "apps/node/pool_part.hpp"
 #include "apps/node/remembered_nodes.hpp"
+#include "apps/node/rollout_part.hpp"
 #include "runtime/cluster/agent_messages.hpp"
 #include "runtime/cluster/links/actor_link.hpp"
 #include "runtime/cluster/master/lease_clock.hpp"
@@ -97,6 +98,8 @@ public:
 
   void watch_log(cluster::log_watch wanted) override { log_->watch(std::move(wanted)); }
 
+  [[nodiscard]] cluster::log_desk& cluster_log() override { return *log_; }
+
   void leave() override { process::ask_to_stop(std::exchange(root_, nullptr)); }
 
 private:
@@ -126,6 +129,7 @@ private:
     };
     wanted.remember = [known](const std::vector<std::string>& addresses) { known.write(addresses); };
     wanted.tenants.push_back(std::move(pools));
+    wanted.tenants.push_back(rollout_child(inputs_, *log_, wanted.self.life.id));
     root_ = ports_->join(std::move(wanted), inputs_.sight->told);
   }
 
@@ -160,7 +164,9 @@ void prepare_cluster(process::system_config& config) {
   cluster::prepare_actor_links(config, cluster::draw_life_id());
 }
 
-void add_cluster(control::control_actions& actions, const std::unique_ptr<cluster_part>& part) {
+void add_cluster(control::control_actions& actions, caf::actor_system& system,
+                 const std::unique_ptr<cluster_part>& part) {
+  add_cluster_config(actions, system);
   actions.change_member = [&part](cluster::member_wish wish, std::chrono::milliseconds deadline, const auto& finish) {
     part->change(std::move(wish), deadline, finish);
   };

@@ -5,6 +5,7 @@
 #include "apps/node/sight.hpp"
 #include "conf/node_config.hpp"
 #include "control/control_actions.hpp"
+#include "control/rollout/status_table.hpp"
 #include "runtime/base/result.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
@@ -14,6 +15,10 @@
 #include <functional>
 #include <memory>
 #include <string>
+
+namespace cafnode::cluster {
+class log_desk;
+}
 
 namespace cafnode::node {
 
@@ -28,6 +33,9 @@ struct cluster_inputs {
   control_server* control = nullptr; // answers what other nodes ask
   std::shared_ptr<cluster::master_board> master;
   std::function<void()> end_node; // any thread
+  const node_options* options = nullptr;
+  caf::actor local_config; // the process that changes this node's configuration
+  std::shared_ptr<control::rollout::status_table> cluster_config;
 };
 
 /// The node's place in its cluster: its ports, and the agent that other nodes know.
@@ -40,6 +48,7 @@ public:
 
   virtual void ask_master(consensus::wish wanted, consensus::on_answer answered) = 0;
   virtual void watch_log(cluster::log_watch wanted) = 0;
+  [[nodiscard]] virtual cluster::log_desk& cluster_log() = 0;
 
   virtual void change(cluster::member_wish wish, std::chrono::milliseconds deadline,
                       const control::completion<control::done>& finish) = 0;
@@ -56,7 +65,8 @@ public:
 void prepare_cluster(process::system_config& config);
 
 /// Lets the control API reach other nodes, once `part` is there.
-void add_cluster(control::control_actions& actions, const std::unique_ptr<cluster_part>& part);
+void add_cluster(control::control_actions& actions, caf::actor_system& system,
+                 const std::unique_ptr<cluster_part>& part);
 
 /// Starts it, where why_no_cluster has nothing against that. A port that is taken is a fault. A certificate that has
 /// ended, or that a late clock calls not begun, keeps the node from the others and from nothing else.

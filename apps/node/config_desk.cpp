@@ -2,9 +2,9 @@
 
 #include "apps/node/actions.hpp"
 #include "apps/node/cluster_settings.hpp"
+#include "apps/node/document_file.hpp"
 #include "apps/node/own_machine.hpp"
 #include "apps/node/rehearsal.hpp"
-#include "conf/pool_check.hpp"
 #include "control/config/sqlite_config_store.hpp"
 #include "control/dashboard/dashboard_inputs.hpp"
 #include "control/telemetry/board_metrics.hpp"
@@ -39,6 +39,35 @@ std::shared_ptr<control::config_store> open_store(const node_options& options, s
   return control::make_memory_config_store();
 }
 
+/// The node's file with the cluster's document over it, where the node has one.
+std::optional<std::string> composed_text(const node_options& options,
+                                         const control::rollout::applied_document& document, std::string& why) {
+  if (document.hash.empty())
+    return config_text(options, why);
+  auto text = control::rollout::compose_text(host_file(options), "the cluster's configuration", document);
+  if (text)
+    return std::move(text).value();
+  why = text.fault();
+  return std::nullopt;
+}
+
+/// What the node begins with in place of its file; none: it has no document of a cluster that it can use.
+std::optional<std::string> resume_document(const node_options& options, opened_config& opened,
+                                           std::vector<std::string>& notes) {
+  std::string note;
+  auto document = load_document(opened.place, note);
+  auto text = document.hash.empty() ? std::nullopt : composed_text(options, document, note);
+  if (text && !read_config(options, {}, *text).usable()) {
+    note = "the cluster's configuration does not fit this node's flags: the file runs";
+    text.reset();
+  }
+  if (text)
+    opened.of_cluster->set_document(std::move(document));
+  if (!note.empty())
+    notes.push_back(std::move(note));
+  return text;
+}
+
 } // namespace
 
 std::optional<std::string> config_text(const node_options& options, std::string& why) {
@@ -49,6 +78,10 @@ std::optional<std::string> config_text(const node_options& options, std::string&
     return std::move(text).value();
   why = options.config_file + " " + text.fault().message;
   return std::nullopt;
+}
+
+conf::loaded host_file(const node_options& options) {
+  return options.config_file.empty() ? conf::load_built_in() : conf::load_file(options.config_file);
 }
 
 conf::loaded read_config(const node_options& options, std::string name, std::string text) {
@@ -62,17 +95,20 @@ opened_config open_config(const node_options& options, const conf::loaded& file,
   std::vector<std::string> notes;
   opened.store = open_store(options, opened.place, notes);
   std::string why;
-  const auto text = config_text(options, why).value_or(conf::print_config(file, false));
+  const bool is_clustered = options.insecure_dev || !file.config.cluster.identity.empty();
+  const auto shared = is_clustered ? resume_document(options, opened, notes) : std::nullopt;
+  const auto text = shared ? *shared : config_text(options, why).value_or(conf::print_config(file, false));
+  const auto begins = shared ? read_config(options, file_name(options), text) : file;
   const auto read = [&options](std::string name, std::string content) {
     return read_config(options, std::move(name), std::move(content));
   };
   const auto now = base::to_unix_ms(clock.now().wall);
-  auto chosen = control::choose_start(*opened.store, file, text, file_name(options), read, now);
+  auto chosen = control::choose_start(*opened.store, begins, text, file_name(options), read, now);
   if (!chosen) {
     notes.push_back(chosen.fault() + "; versions of the configuration are kept in memory only");
     opened.store = control::make_memory_config_store();
     opened.place.clear();
-    chosen = control::choose_start(*opened.store, file, text, file_name(options), read, now);
+    chosen = control::choose_start(*opened.store, begins, text, file_name(options), read, now);
   }
   opened.chosen = std::move(chosen).value();
   opened.chosen.notes.insert(opened.chosen.notes.begin(), notes.begin(), notes.end());
@@ -92,12 +128,14 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
   outside.read = [options](std::string name, std::string text) {
     return read_config(*options, std::move(name), std::move(text));
   };
-  outside.read_file = [options](std::string& why) { return config_text(*options, why); };
+  const auto of_cluster = inputs.opened->of_cluster;
+  outside.read_file = [options, of_cluster](std::string& why) {
+    return composed_text(*options, of_cluster->document(), why);
+  };
   outside.file = options->config_file;
   outside.why_not = [begun = start.read.config, options](const conf::node_config& wanted) {
     auto lacks = what_lacks(wanted);
-    if (const auto faults = conf::check_beside_pools(begun, wanted); !faults.empty())
-      lacks = "until this node is restarted " + faults.front().message;
+
     // A certificate that is being replaced just now stands in the way of no change that has nothing to do with it.
     if (auto wrong = why_no_cluster(wanted, options->insecure_dev);
         wrong && wrong != why_no_cluster(begun, options->insecure_dev))
@@ -110,7 +148,8 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
     sight->views.dashboard->sites.use(wanted);
     set_drain(wanted.drain_timeout);
   };
-  outside.show = [sight](std::uint64_t version, bool drifts) {
+  outside.show = [sight, of_cluster](std::uint64_t version, bool drifts) {
+    of_cluster->differs = drifts;
     sight->metrics.gauge_of(observe::metric::config_version).set(static_cast<double>(version));
     sight->metrics.gauge_of(observe::metric::config_drift).set(drifts ? 1 : 0);
   };

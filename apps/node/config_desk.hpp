@@ -4,6 +4,7 @@
 #include "apps/node/sight.hpp"
 #include "control/push/config_keeper.hpp"
 #include "control/push/config_startup.hpp"
+#include "control/rollout/status_table.hpp"
 #include "runtime/host/actor_host.hpp"
 
 #include <chrono>
@@ -19,6 +20,7 @@ struct opened_config {
   std::shared_ptr<control::config_store> store;
   std::string place; // of the store; empty: in memory
   control::chosen_start chosen;
+  std::shared_ptr<control::rollout::status_table> of_cluster = std::make_shared<control::rollout::status_table>();
 };
 
 /// Opens the store in the folder that the options name, and chooses what the node begins with. A store that cannot be
@@ -44,6 +46,9 @@ void reread(const caf::actor& keeper);
 
 /// The text of the node's file, or what it runs without one; nothing, and `why`, when the file cannot be read.
 [[nodiscard]] std::optional<std::string> config_text(const node_options& options, std::string& why);
+
+/// The node's file by itself, without flags and variables.
+[[nodiscard]] conf::loaded host_file(const node_options& options);
 
 /// Reads a text as if it stood in the node's file.
 [[nodiscard]] conf::loaded read_config(const node_options& options, std::string name, std::string text);
