@@ -1,9 +1,14 @@
+foreach(part IN ITEMS backup setup rotate manual)
+  include(${part}.cmake OPTIONAL)
+endforeach()
+
 cafnode_module(ctl PRECOMPILED net
   HEADERS client.hpp commands.hpp completion.hpp config_commands.hpp config_offline.hpp config_views.hpp fault.hpp
           find.hpp grammar.hpp instrument_views.hpp last_words.hpp node_views.hpp order_commands.hpp order_views.hpp
           all_nodes.hpp master_commands.hpp master_views.hpp pool_commands.hpp pool_views.hpp output.hpp
           position_views.hpp show.hpp tls_commands.hpp tree.hpp views.hpp words.hpp ui_command.hpp
-          strategy_commands.hpp strategy_views.hpp
+          strategy_commands.hpp strategy_views.hpp cluster_config_views.hpp rollout_watch.hpp
+          ${ctl_headers}
   SOURCES chaos_commands.cpp client.cpp commands.cpp completion.cpp config_commands.cpp config_offline.cpp
           config_views.cpp fault.cpp file_offers.cpp fill_commands.cpp find.cpp grammar.cpp
           instrument_commands.cpp
@@ -12,12 +17,13 @@ cafnode_module(ctl PRECOMPILED net
           position_commands.cpp position_views.cpp show.cpp tls_commands.cpp tls_inspect.cpp tree.cpp views.cpp
           all_nodes.cpp master_commands.cpp master_views.cpp pool_commands.cpp pool_views.cpp
     rolling_restart.cpp words.cpp cancel_all_command.cpp ui_command.cpp strategy_commands.cpp strategy_views.cpp
-  DEPS cafnode::base cafnode::conf cafnode::identity cafnode::net cafnode::terminal Boost::json
+          cluster_config_views.cpp rollout_watch.cpp ${ctl_sources}
+  DEPS cafnode::base cafnode::conf cafnode::identity cafnode::net cafnode::terminal Boost::json ${ctl_deps}
   PRIVATE_DEPS fmt::fmt)
 
 
 cafnode_program(cafctl INSTALL node
   SOURCES app_grammar.cpp chaos_line.cpp config_line.cpp instrument_line.cpp line.cpp main.cpp node_line.cpp
           master_line.cpp order_line.cpp
-          position_line.cpp tls_line.cpp ui_line.cpp strategy_line.cpp
+          position_line.cpp tls_line.cpp ui_line.cpp strategy_line.cpp ${cafctl_sources}
   DEPS cafnode::ctl fmt::fmt)

@@ -1,8 +1,10 @@
 #include "apps/ctl/config_commands.hpp"
 
+#include "apps/ctl/cluster_config_views.hpp"
 #include "apps/ctl/config_views.hpp"
 #include "apps/ctl/last_words.hpp"
 #include "apps/ctl/output.hpp"
+#include "apps/ctl/rollout_watch.hpp"
 #include "apps/ctl/show.hpp"
 
 #include <fmt/format.h>
@@ -65,12 +67,32 @@ options patient(options chosen) {
   return chosen;
 }
 
+std::string config_path(bool cluster, std::string_view rest) {
+  return fmt::format("/api/v1/{}config{}", cluster ? "cluster/" : "", rest);
+}
+
+exit_code send_to_cluster(const options& chosen, target where, const apply_options& how, std::string body) {
+  const last_words at_interrupt{"cafctl: the change goes on: cafctl config status --cluster\n"};
+  auto with = patient(chosen);
+  answer done = client{with.where, with.timeout}.change("POST", where.add("wait_ms", "1000").text(), std::move(body));
+  if (chosen.timeout == options{}.timeout) // the longest that a stage may take
+    with.timeout += 2 * parse_span(how.healthy_within).value_or(std::chrono::seconds{30});
+  if (done && text_at(done.value(), "/result") == "rolling")
+    done = await_rollout(with, std::move(done).value());
+  if (!done)
+    return fail(chosen, done.fault());
+  put(chosen.as_json ? json_line(done.value()) : cluster_report_text(done.value()));
+  return exit_code::ok;
+}
+
 exit_code send(const options& chosen, target where, const apply_options& how, std::string body) {
   const auto healthy = how.healthy_within.empty() ? std::nullopt : parse_span(how.healthy_within);
   where.add("who", user()).add("why", how.why).add("index", how.index).add("force", how.force ? "1" : "");
   where.add("healthy_within_ms", is_zero_span(how.healthy_within) ? "0"
                                  : healthy                        ? fmt::to_string(healthy->count())
                                                                   : "");
+  if (how.cluster)
+    return send_to_cluster(chosen, std::move(where), how, std::move(body));
   const auto with = patient(chosen);
   const last_words at_interrupt{"cafctl: the change goes on: cafctl config status\n"};
   const answer done = client{with.where, with.timeout}.change("POST", where.text(), std::move(body));
@@ -92,18 +114,34 @@ exit_code show_config(const options& chosen) {
       chosen, [](const client& node) { return node.get("/api/v1/config"); }, config_status_text);
 }
 
-exit_code plan_config(const options& chosen, const std::string& file) {
+exit_code show_cluster_config(const options& chosen) {
+  return show(chosen, [&chosen](const look& how) -> seen {
+    const answer status = client{chosen.where, chosen.timeout}.get(config_path(true, ""));
+    if (!status)
+      return base::failure{status.fault()};
+    const bool is_well = count_at(status.value(), "/version") == 0 || is_cluster_synced(status.value());
+    return sight{chosen.as_json ? json_line(status.value()) : cluster_status_text(status.value(), how),
+                 is_well ? exit_code::ok : exit_code::failed};
+  });
+}
+
+exit_code plan_config(const options& chosen, const std::string& file, bool cluster) {
   auto text = read_text(file);
   if (!text)
     return fail(chosen, text.fault());
-  target where{"/api/v1/config/plan"};
+  target where{config_path(cluster, "/plan")};
   where.add("file", file).add("who", user());
-  const answer plan = client{chosen.where, chosen.timeout}.change("POST", where.text(), std::move(text).value());
+  const answer plan = client{chosen.where, cluster ? patient(chosen).timeout : chosen.timeout}.change(
+      "POST", where.text(), std::move(text).value());
   if (!plan) {
     auto fault = plan.fault();
     if (fault.word == "answer_lost")
       fault.hint = "nothing was touched: ask again, and give it longer (--timeout)";
     return fail(chosen, fault);
+  }
+  if (cluster) {
+    put(chosen.as_json ? json_line(plan.value()) : cluster_plan_text(plan.value(), file, chosen.how));
+    return is_so(plan.value(), "/ok") ? exit_code::ok : exit_code::failed;
   }
   put(chosen.as_json ? json_line(plan.value()) : config_plan_text(plan.value(), file, chosen.how));
   return exit_code::ok;
@@ -113,24 +151,25 @@ exit_code apply_config(const options& chosen, const apply_options& how) {
   auto text = read_text(how.file);
   if (!text)
     return fail(chosen, text.fault());
-  target where{"/api/v1/config/apply"};
+  target where{config_path(how.cluster, "/apply")};
   where.add("file", how.file).add("hash", how.hash).add("node", how.node);
   return send(chosen, std::move(where), how, std::move(text).value());
 }
 
 exit_code roll_config_back(const options& chosen, const apply_options& how) {
-  target where{"/api/v1/config/rollback"};
+  target where{config_path(how.cluster, "/rollback")};
   where.add("version", how.version);
   return send(chosen, std::move(where), how, {});
 }
 
-exit_code show_config_history(const options& chosen) {
+exit_code show_config_history(const options& chosen, bool cluster) {
   return show_document(
-      chosen, [](const client& node) { return node.get("/api/v1/config/history"); }, config_history_text);
+      chosen, [cluster](const client& node) { return node.get(config_path(cluster, "/history")); },
+      config_history_text);
 }
 
-exit_code print_config_version(const options& chosen, const std::string& version) {
-  target where{"/api/v1/config/version"};
+exit_code print_config_version(const options& chosen, const std::string& version, bool cluster) {
+  target where{config_path(cluster, "/version")};
   where.add("version", version);
   const answer found = client{chosen.where, chosen.timeout}.get(where.text());
   if (!found)
@@ -145,8 +184,8 @@ exit_code print_config_version(const options& chosen, const std::string& version
   return exit_code::ok;
 }
 
-exit_code diff_config(const options& chosen, const std::string& from, const std::string& to) {
-  target where{"/api/v1/config/diff"};
+exit_code diff_config(const options& chosen, const std::string& from, const std::string& to, bool cluster) {
+  target where{config_path(cluster, "/diff")};
   where.add("from", from).add("to", to);
   return show_document(
       chosen, [&](const client& node) { return node.get(where.text()); }, config_diff_text);

@@ -33,11 +33,14 @@ void add_config(CLI::App& app, line& said) {
   add_offline(*schema, said);
   CLI::App* status = add(
       *config, "status", "What runs, since when, and how the file differs from it",
-      [](const line& with) { return show_config(with.chosen); }, said);
+      [](const line& with) {
+        return with.config.cluster ? show_cluster_config(with.chosen) : show_config(with.chosen);
+      },
+      said);
   add_watch(*status, said);
   CLI::App* plan = add(
       *config, "plan", "What a file would change on the node, connection by connection; touches nothing",
-      [](const line& with) { return plan_config(with.chosen, with.config.file); }, said);
+      [](const line& with) { return plan_config(with.chosen, with.config.file, with.config.cluster); }, said);
   plan->add_option("FILE", said.config.file, "YAML; - is standard input")->required()->check(check_text);
   CLI::App* apply = add(
       *config, "apply", "Apply a file to the running node; what fails is undone, all of it",
@@ -51,18 +54,26 @@ void add_config(CLI::App& app, line& said) {
       [](const line& with) { return roll_config_back(with.chosen, with.config); }, said);
   rollback->add_option("VERSION", said.config.version, "Its number")->required()->check(check_sequence);
   add_config_order(*rollback, said);
-  add(
+  CLI::App* history = add(
       *config, "history", "The versions that are kept",
-      [](const line& with) { return show_config_history(with.chosen); }, said);
+      [](const line& with) { return show_config_history(with.chosen, with.config.cluster); }, said);
   CLI::App* show = add(
       *config, "show", "The text of a version",
-      [](const line& with) { return print_config_version(with.chosen, with.config.version); }, said);
+      [](const line& with) { return print_config_version(with.chosen, with.config.version, with.config.cluster); },
+      said);
   show->add_option("VERSION", said.config.version, "Its number; without it the one that runs")->check(check_sequence);
   CLI::App* diff = add(
       *config, "diff", "What differs between two versions",
-      [](const line& with) { return diff_config(with.chosen, with.config.version, with.other_version); }, said);
+      [](const line& with) {
+        return diff_config(with.chosen, with.config.version, with.other_version, with.config.cluster);
+      },
+      said);
   diff->add_option("FROM", said.config.version, "Its number")->required()->check(check_sequence);
   diff->add_option("TO", said.other_version, "Its number; without it the one that runs")->check(check_sequence);
+
+  for (CLI::App* each : {status, plan, apply, rollback, history, show, diff})
+    each->add_flag("--cluster", said.config.cluster, "The configuration of the whole cluster, through any node");
+  apply->get_option("--node")->excludes("--cluster");
 }
 
 } // namespace cafnode::ctl

@@ -1,13 +1,17 @@
 #include "apps/ctl/config_offline.hpp"
 
 #include "apps/ctl/output.hpp"
+#include "conf/cluster_document.hpp"
 #include "conf/loader.hpp"
 #include "conf/schema.hpp"
 
 namespace cafnode::ctl {
 
 exit_code validate_config(const std::string& file, bool as_json) {
-  const auto read = conf::load_file(file);
+  auto read = conf::load_file(file);
+  if (auto text = conf::read_text_file(file))
+    if (const conf::cluster_document document{file, std::move(text).value()}; document.has_cluster_kind())
+      read.faults = document.check();
   if (as_json)
     put(conf::faults_to_json(read.faults) + "\n");
   else

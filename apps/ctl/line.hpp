@@ -71,6 +71,12 @@ void add_positions(CLI::App& app, line& said);
 /// The commands about strategies, risk and market data.
 void add_strategies(CLI::App& app, line& said);
 
+/// `backup save`, `inspect` and `restore`.
+void add_backup(CLI::App& app, line& said);
+
+/// `cluster init` and `doctor`.
+void add_setup(CLI::App& app, line& said);
+
 /// The commands about the cluster.
 void add_nodes(CLI::App& app, line& said);
 void add_pools(CLI::App& app, line& said);

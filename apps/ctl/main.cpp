@@ -242,9 +242,11 @@ int run(int count, char** words) {
   add_pools(app, said);
   add_master(app, said);
   add_log(app, said);
+  add_backup(app, said);
   add_instruments(app, said);
   add_config(app, said);
   add_tls(app, said);
+  add_setup(app, said);
   add_chaos(app, said);
   add_completion(app, said);
   accept_spellings(app);

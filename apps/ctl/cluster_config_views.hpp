@@ -1,0 +1,24 @@
+#pragma once
+
+#include "apps/ctl/views.hpp"
+
+#include <string>
+
+namespace cafnode::ctl {
+
+/// `status` is the body of /api/v1/cluster/config. Pure, like all below.
+[[nodiscard]] std::string cluster_status_text(const value& status, const look& how);
+
+/// Whether no rollout is under way, and every node that is there runs the latest version.
+[[nodiscard]] bool is_cluster_synced(const value& status);
+
+/// `plan` is the answer of /api/v1/cluster/config/plan, `file` what was planned.
+[[nodiscard]] std::string cluster_plan_text(const value& plan, const std::string& file, const look& how);
+
+/// `report` is the answer of an apply or a rollback that has ended well.
+[[nodiscard]] std::string cluster_report_text(const value& report);
+
+/// `word` as a shell takes it literally.
+[[nodiscard]] std::string shell_word(const std::string& word);
+
+} // namespace cafnode::ctl
