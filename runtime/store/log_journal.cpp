@@ -252,17 +252,23 @@ void log_journal::make_snapshot() {
     calls_.tell("no snapshot was made, and the log grows: " + sentence(*wrong));
 }
 
-/// And removes what it covers.
-std::optional<fault> log_journal::write_snapshot_until(std::uint64_t end) {
-  const auto fresh = maker_();
+std::optional<fault> log_journal::replay_until(std::uint64_t end, digest& into) const {
   if (snapshot_.number != 0) {
-    const auto old = read_snapshot(*where_, snapshot_, [&](std::string_view item) { fresh->recall(item); });
+    const auto old = read_snapshot(*where_, snapshot_, [&](std::string_view item) { into.recall(item); });
     if (!old)
       return old.fault();
   }
-  const auto apply = [&](std::uint64_t number, std::string_view record) { fresh->apply(number, record); };
+  const auto apply = [&](std::uint64_t number, std::string_view record) { into.apply(number, record); };
   if (const auto read = log_.read({snapshot_.number + 1, end}, apply); !read)
     return read.fault();
+  return std::nullopt;
+}
+
+/// And removes what it covers.
+std::optional<fault> log_journal::write_snapshot_until(std::uint64_t end) {
+  const auto fresh = maker_();
+  if (auto wrong = replay_until(end, *fresh))
+    return wrong;
   auto written = write_snapshot(*where_, end - 1, base::rng{options_.log.seed ^ ~end}.next(), *fresh);
   if (!written)
     return written.fault();

@@ -58,6 +58,9 @@ public:
   /// that the digest holds.
   void tidy_up();
 
+  /// Gives `into` all that is synced, as at a start. By whoever tidies up.
+  [[nodiscard]] std::optional<fault> replay(digest& into) const { return replay_until(synced() + 1, into); }
+
   /// The last call, when nothing more is appended: syncs what is written, and leaves a mark that it is.
   void finish();
 
@@ -81,6 +84,7 @@ private:
   void hold_place();
   void make_room();
   void make_snapshot();
+  [[nodiscard]] std::optional<fault> replay_until(std::uint64_t end, digest& into) const;
   [[nodiscard]] std::optional<fault> write_snapshot_until(std::uint64_t end);
 
   std::unique_ptr<files> where_;

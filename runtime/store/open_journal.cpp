@@ -62,7 +62,18 @@ public:
 
   [[nodiscard]] std::string trouble() const override { return core_->trouble(); }
 
+  [[nodiscard]] std::optional<fault> replay(digest& into) {
+    const std::lock_guard held{tidying_};
+    core_->tidy_up(); // syncs what nobody has waited for
+    return core_->replay(into);
+  }
+
 private:
+  void tidy_up() {
+    const std::lock_guard held{tidying_};
+    core_->tidy_up();
+  }
+
   void write() {
     for (;;) {
       const auto seen = work_->seen();
@@ -78,7 +89,7 @@ private:
     std::unique_lock held{mutex_};
     while (!ending_.wait_for(held, tidy_every, [this] { return ends_.load(); })) {
       held.unlock();
-      core_->tidy_up();
+      tidy_up();
       held.lock();
     }
   }
@@ -86,6 +97,7 @@ private:
   std::unique_ptr<log_journal> core_;
   std::shared_ptr<work_signal> work_;
   std::atomic<bool> ends_{false};
+  std::mutex tidying_;
   std::mutex mutex_; // of the end
   std::condition_variable ending_;
   std::thread writer_;
@@ -107,6 +119,38 @@ result<std::unique_ptr<journal>> open_journal(const std::string& folder, journal
   if (!core)
     return base::failure{core.fault()};
   return std::unique_ptr<journal>{std::make_unique<threaded_journal>(std::move(core).value(), std::move(work))};
+}
+
+std::optional<fault> replay_journal(journal& opened, digest& into) {
+  auto* threaded = dynamic_cast<threaded_journal*>(&opened);
+  return threaded != nullptr ? threaded->replay(into) : fault{"this journal is not on a disk", {}};
+}
+
+std::optional<fault> create_journal(const std::string& folder, journal_options options, const digest& content) {
+  struct nothing final : digest {
+    void recall(std::string_view) override {}
+
+    void apply(std::uint64_t, std::string_view) override {}
+
+    void write(const std::function<void(std::string_view)>&) const override {}
+  } empty;
+
+  {
+    // A snapshot stands for records, so there has to be one.
+    const auto opened = open_journal(
+        folder, options, empty, [] { return std::make_unique<nothing>(); }, [](std::string_view) {});
+    if (!opened)
+      return opened.fault();
+    if (auto trouble = opened.value()->trouble(); !trouble.empty())
+      return fault{std::move(trouble), {}};
+    if (opened.value()->append("-") != 1)
+      return fault{folder + " has a journal already", {}, true};
+  }
+  const auto where = open_folder(folder);
+  if (!where)
+    return where.fault();
+  const auto written = write_snapshot(*where.value(), 1, std::random_device{}(), content);
+  return written ? std::nullopt : std::optional{written.fault()};
 }
 
 } // namespace cafnode::store

@@ -18,4 +18,12 @@ namespace cafnode::store {
                                                             digest& start, digest_maker maker,
                                                             std::function<void(std::string_view)> tell);
 
+/// Gives `into` all that a journal of open_journal has on its disk, while it is in use. Blocks for as long as reading
+/// takes; nobody who appends waits for that.
+[[nodiscard]] std::optional<fault> replay_journal(journal& opened, digest& into);
+
+/// Makes a journal in `folder`, which has none, that holds `content`.
+[[nodiscard]] std::optional<fault> create_journal(const std::string& folder, journal_options options,
+                                                  const digest& content);
+
 } // namespace cafnode::store
