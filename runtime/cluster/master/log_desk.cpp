@@ -124,6 +124,12 @@ void log_desk::watch(log_watch wanted) {
     wanted.told(std::nullopt);
 }
 
+bool log_desk::copy(std::function<void(log_copy)> copied) {
+  return post([this, copied = std::move(copied)](base::time_point) {
+    copied({part_.core().kept().owner, part_.core().log().take_snapshot()});
+  });
+}
+
 // -- the keeper -------------------------------------------------------------------------------------------------------
 
 void log_desk::open(std::uint64_t keeper, detector& beats, std::function<void()> wake) {

@@ -26,6 +26,12 @@ struct log_inputs {
   std::function<void(const consensus::log_alarm&)> on_alarm; // may be empty
 };
 
+/// All that a node knows to be committed, at one moment.
+struct log_copy {
+  consensus::ownership owner;
+  consensus::snapshot committed;
+};
+
 /// A node's participant between its links, its detector and its disk. It outlives the keeper, the process that does its
 /// work: one that crashes is a pause to it, and no more.
 class log_desk final : consensus::participant::carrier {
@@ -48,6 +54,9 @@ public:
   /// `answered` is called on any thread.
   void ask(consensus::wish wanted, consensus::on_answer answered);
   void watch(log_watch wanted);
+
+  /// Copies no value, only a pointer to each. False: the log does not run, and `copied` is not called.
+  [[nodiscard]] bool copy(std::function<void(log_copy)> copied);
 
   // -- the keeper -----------------------------------------------------------------------------------------------------
 

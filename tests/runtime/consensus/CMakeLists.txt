@@ -4,7 +4,7 @@ if(LIBRAFT)
 endif()
 cafnode_test(consensus_tests POINTS
   SOURCES election_recipes_test.cpp group_test.cpp hand_group.cpp lease_recipes_test.cpp log_recipes_test.cpp
-          lag_test.cpp snapshot_recipes_test.cpp value_table_test.cpp ${differential}
+          lag_test.cpp restored_log_test.cpp snapshot_recipes_test.cpp value_table_test.cpp ${differential}
   DEPS cafnode::chaos_group
   LABELS unit)
 
