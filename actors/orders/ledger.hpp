@@ -131,6 +131,11 @@ public:
 
   [[nodiscard]] const label_shape& labels() const noexcept { return labels_; }
 
+  [[nodiscard]] std::int64_t birth_ms() const noexcept { return birth_ms_; }
+
+  /// The next intent gets a higher number.
+  [[nodiscard]] std::uint64_t last_number() const noexcept { return last_; }
+
   /// The numbers that changed since the last call, each once.
   [[nodiscard]] std::vector<std::uint64_t> take_touched();
 

@@ -47,6 +47,9 @@ public:
   /// Whether anything outlives the process.
   [[nodiscard]] bool is_durable() const noexcept { return journal_ != nullptr; }
 
+  /// For backups. Null: nothing is written.
+  [[nodiscard]] const std::shared_ptr<store::journal>& journal() const noexcept { return journal_; }
+
   // -- ids of users, for the ledgers ----------------------------------------------------------------------------------
 
   /// While it is held no other ledger takes a new id in.

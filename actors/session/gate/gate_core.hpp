@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/orders/rollback_check.hpp"
 #include "actors/session/messages.hpp"
 #include "actors/session/session_context.hpp"
 #include "runtime/process/process_base.hpp"
@@ -44,7 +45,8 @@ public:
   session_context& context;
   gate_policy policy;
   orders::caretaker care;
-  bool is_live = false; // the connection takes orders
+  std::optional<orders::rollback_check> rollback; // none: no check runs
+  bool is_live = false;                           // the connection takes orders
   /// Has the gate act on all that has changed. For timers; a call from within such a round does nothing.
   const std::function<void()> attend;
 

@@ -1,6 +1,8 @@
 #include "actors/session/gate/ledger_writer.hpp"
 
 #include "actors/orders/legs.hpp"
+#include "actors/orders/rollback.hpp"
+#include "actors/orders/rollback_mark.hpp"
 #include "actors/session/order_owner.hpp"
 
 #include <fmt/format.h>
@@ -52,8 +54,10 @@ void ledger_writer::learn_edited(const venues::order_report& report) {
 
 bool ledger_writer::take(venues::order_report report, std::string_view source, std::int64_t asked_ms,
                          bool answers_edit) {
-  if (is_foreign_legacy(core_, report.label) || orders::is_leg(core_.book(), report) ||
-      (orders::is_over(report.state) && is_bygone(report.label)))
+  if (is_foreign_legacy(core_, report.label) || orders::is_leg(core_.book(), report))
+    return false;
+  if (!adopts_after_rollback(report.label, report.instrument, report.created_ms) && orders::is_over(report.state) &&
+      is_bygone(report.label))
     return false;
   const auto* before = core_.book().find_attempt(report.label);
   const auto settled_ms = report.updated_ms + orders::ledger_limits{}.lag_max_ms;
@@ -84,7 +88,7 @@ void ledger_writer::learn(const venues::fill_report& fill) {
       core_.apply(orders::command::leg_traded{fill, fill.combination_trade_id});
     return;
   }
-  if (is_bygone(fill.label))
+  if (!adopts_after_rollback(fill.label, fill.instrument, fill.at_ms) && is_bygone(fill.label))
     return;
   const auto& book = core_.book();
   const auto order = book.exposures().by_key().size() > 1 ? book.find(book.number_of(fill.label)) : std::nullopt;
@@ -164,6 +168,40 @@ void ledger_writer::conclude(const orders::command::any& proven) {
                    "known, and is not placed again");
   context.notify(fact::order_changed{taken.label, report.order_id, report.state, report.filled, "proof"}, core_.now(),
                  which->ending == orders::ending::refused ? which->refusal : report.cancel_reason);
+}
+
+/// What follows from the proof is written before the proof itself, which a second check would no longer find.
+bool ledger_writer::notice_rollback(const std::string& label, const std::string& instrument, std::int64_t at_ms) {
+  auto& check = core_.rollback;
+  if (!check || !check->is_unknown(core_.book(), label, at_ms))
+    return false;
+  auto& context = core_.context;
+  const auto& tenure = context.outside.tenure;
+  const bool may_be_unwritten = !tenure && !context.config.gate.waits_for_disk; // any crash can lose records
+  const bool is_news = check->found(instrument) && !check->was_known() && !may_be_unwritten;
+  const auto number = core_.book().labels().read(label)->intent;
+  if (is_news || number > std::max(skipped_, tenure ? tenure->given_up.load() : 0)) {
+    skipped_ = std::max(number, core_.book().last_number()) + orders::numbers_after_rollback;
+    core_.apply(orders::skip_past(core_.book(), skipped_));
+    if (tenure)
+      tenure->given_up = skipped_;
+    if (tenure && context.writes_format(2))
+      tenure->records->write(tenure->ledger, orders::command::unwanted{skipped_, std::string{orders::rollback_note}});
+  }
+  if (is_news && !tenure)
+    orders::mark_rollback(context.orders->records());
+  if (is_news)
+    context.notify(fact::order_alarm{label, {}}, core_.now(),
+                   "the state was put back from a copy: the exchange shows a label that it never gave out. Orders that "
+                   "rest are adopted and fills are counted; no order from before is placed again");
+  return true;
+}
+
+bool ledger_writer::adopts_after_rollback(const std::string& label, const std::string& instrument, std::int64_t at_ms) {
+  if (!notice_rollback(label, instrument, at_ms))
+    return false;
+  core_.rollback->learned(core_.book().labels().read(label)->intent);
+  return true;
 }
 
 /// The log of a pool remembers fewer orders than an exchange lists: what it has let go of is not counted anew. What it

@@ -26,14 +26,20 @@ public:
   /// The order is not placed again, and an alarm says why.
   void give_up(std::uint64_t intent, const std::string& why);
 
+  /// Takes a label that the ledger never gave out as proof of a rollback, while that is checked. False: it is none.
+  bool notice_rollback(const std::string& label, const std::string& instrument, std::int64_t at_ms);
+
 private:
   bool take(venues::order_report report, std::string_view source, std::int64_t asked_ms, bool answers_edit);
   void raise_alarm(const orders::applied& taken, const std::string& order_id);
   [[nodiscard]] bool is_bygone(const std::string& label) const;
+  /// Whether the ledger has to take in what the exchange says under this label, although it never gave it out.
+  bool adopts_after_rollback(const std::string& label, const std::string& instrument, std::int64_t at_ms);
 
   gate_core& core_;
   commit_barrier& barrier_;
   edit_echoes echoes_;
+  std::uint64_t skipped_ = 0; // order numbers up to this were left out after a rollback
 };
 
 } // namespace cafnode::session::gate

@@ -69,10 +69,11 @@ void reconciler::begin() {
     if (orders::is_in_doubt(one))
       doubted_before_.push_back(number);
   core_.care.begin(core_.book(), core_.now());
+  rollback_.begin();
 }
 
 void reconciler::announce() {
-  if (announced_ || !core_.care.is_through())
+  if (announced_ || !core_.care.is_through() || !rollback_.finish())
     return;
   announced_ = true;
   reconcile_summary summary;
@@ -102,6 +103,7 @@ void reconciler::review(const std::vector<std::uint64_t>& changed) {
 }
 
 void reconciler::serve() {
+  rollback_.serve();
   ask_questions();
   auto next = core_.care.due(orders::lane::questions);
   const auto wake_for = [&](orders::lane lane) {
@@ -163,16 +165,21 @@ bool reconciler::is_lost_for_long(const orders::intent& one) const {
   return age_ms > risk_.restore_within(one).count();
 }
 
+const char* reconciler::why_not_again(const orders::intent& one, const base::moment& at) const {
+  return is_past_its_day(core_, one, at) ? "a loss took this day order, and its day is over"
+         : is_lost_for_long(one)         ? "it was lost too long ago to be placed again"
+         : rollback_.is_from_before(one)
+             ? "it is from a backup or a copy of the state, and may have been cancelled since"
+             : nullptr;
+}
+
 void reconciler::place_lost() {
   const auto& context = core_.context;
   while (auto task = core_.care.next(orders::lane::orders, core_.book(), core_.now())) {
     const auto at = core_.now();
     const auto* lost = core_.find_live(task->intent);
-    const bool has_expired = lost != nullptr && is_past_its_day(core_, *lost, at);
-    if (has_expired || (lost != nullptr && is_lost_for_long(*lost))) {
-      writer_.give_up(task->intent, fmt::format("{}: place a new order if it is still wanted",
-                                                has_expired ? "a loss took this day order, and its day is over"
-                                                            : "it was lost too long ago to be placed again"));
+    if (const auto* why = lost != nullptr ? why_not_again(*lost, at) : nullptr) {
+      writer_.give_up(task->intent, fmt::format("{}: place a new order if it is still wanted", why));
       core_.care.answered(*task, {}, core_.book(), at);
       continue;
     }
@@ -271,7 +278,7 @@ bool reconciler::take(const order_news& news) {
   const auto question = asked_.extract(news.token);
   if (question)
     answered(question.mapped(), news);
-  return !question.empty();
+  return !question.empty() || rollback_.take(news);
 }
 
 void reconciler::answered(const orders::errand& asked, const order_news& news) {

@@ -3,6 +3,7 @@
 #include "actors/session/gate/cancel_queue.hpp"
 #include "actors/session/gate/edit_table.hpp"
 #include "actors/session/gate/risk_check.hpp"
+#include "actors/session/gate/rollback_checker.hpp"
 #include "actors/session/stream_watch.hpp"
 
 namespace cafnode::session::gate {
@@ -42,6 +43,8 @@ private:
   void place_again(orders::errand task, const base::moment& at);
   [[nodiscard]] std::optional<waiting_edit> amend(std::uint64_t intent);
   [[nodiscard]] bool is_lost_for_long(const orders::intent& one) const;
+  /// Null: nothing speaks against placing it again.
+  [[nodiscard]] const char* why_not_again(const orders::intent& one, const base::moment& at) const;
   void on_placed_again(const orders::errand& task, const std::string& label, order_outcome answer, waiting_edit& edit);
   void answered(const orders::errand& asked, const order_news& news);
   void listed(const orders::errand& asked, const venues::orders_listed& orders);
@@ -50,6 +53,7 @@ private:
   gate_core& core_;
   risk_check risk_{core_};
   ledger_writer& writer_;
+  rollback_checker rollback_{core_, writer_};
   in_flight_table& in_flight_;
   edit_table& edits_;
   cancel_queue& cancels_;

@@ -1,0 +1,138 @@
+#include "actors/orders/rollback_check.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace cafnode::orders {
+
+namespace {
+
+constexpr std::int64_t slack_ms = 60'000; // clocks differ, and news comes out of order
+
+question question_of(question_kind kind, std::string instrument = {}) {
+  question made;
+  made.kind = kind;
+  made.instrument = std::move(instrument);
+  return made;
+}
+
+} // namespace
+
+rollback_check::rollback_check(const ledger& book, const rollback_facts& facts)
+    : facts_{facts}, highest_{facts.planned} {
+  std::set<std::string> busy;
+  std::set<std::string> idle;
+  std::size_t ended = 0;
+  const auto note = [&](const intent& one) {
+    if (const auto parts = book.labels().read(one.latest().report.label); parts && parts->birth_ms == book.birth_ms())
+      highest_ = std::max(highest_, parts->intent);
+    read(one);
+  };
+  for (const auto& [number, one] : book.live()) {
+    note(one);
+    busy.insert(one.asked.instrument);
+  }
+  book.ended().for_latest([&](const intent& one) {
+    note(one);
+    if (idle.size() < idle_instruments_max && !busy.contains(one.asked.instrument))
+      idle.insert(one.asked.instrument);
+    return ++ended < ended_orders_read;
+  });
+  since_ms_ = (since_ms_ != 0 ? since_ms_ : book.birth_ms()) - slack_ms;
+  reads_trades_ = facts.now_ms - since_ms_ > proof_rules{}.closed_kept_ms;
+  busy.merge(idle);
+  for (const auto& each : busy)
+    add_instrument(each);
+  if (facts.is_known)
+    read_all_trades();
+}
+
+void rollback_check::read(const intent& one) {
+  for (const auto& each : one.attempts)
+    since_ms_ = std::max(since_ms_, each.report.updated_ms);
+}
+
+// -- labels -----------------------------------------------------------------------------------------------------------
+
+bool rollback_check::is_unknown(const ledger& book, std::string_view label, std::int64_t at_ms) const {
+  const auto parts = book.labels().read(label);
+  if (!parts || parts->birth_ms != book.birth_ms())
+    return false;
+  if (const auto one = book.find(parts->intent))
+    return std::ranges::count(one->attempts, parts->attempt, &attempt::number) == 0;
+  const bool may_be_unrecorded = parts->epoch != 0 && at_ms <= facts_.ahead_until_ms && !is_rolled_back_;
+  return parts->intent > highest_ && !may_be_unrecorded && !learned_.contains(parts->intent);
+}
+
+bool rollback_check::found(const std::string& instrument) {
+  add_instrument(instrument);
+  read_all_trades();
+  return !std::exchange(has_found_, true);
+}
+
+// -- questions --------------------------------------------------------------------------------------------------------
+
+void rollback_check::add_instrument(const std::string& name) {
+  if (name.empty() || !instruments_.try_emplace(name, false).second)
+    return;
+  waiting_.push_back({question_of(question_kind::closed_orders, name)});
+  if (reads_trades_)
+    add_trades(name);
+}
+
+void rollback_check::add_trades(const std::string& instrument) {
+  if (std::exchange(instruments_[instrument], true))
+    return;
+  waiting_.push_back({question_of(question_kind::fills_since, instrument)});
+  waiting_.back().ask.since_ms = std::max<std::int64_t>(since_ms_, 0);
+}
+
+void rollback_check::read_all_trades() {
+  if (std::exchange(is_rolled_back_, true))
+    return;
+  reads_trades_ = true;
+  for (const auto& each : instruments_)
+    add_trades(each.first);
+  waiting_.push_back({question_of(question_kind::positions)});
+}
+
+rollback_check::query rollback_check::take_next() {
+  auto next = std::move(waiting_.front());
+  waiting_.pop_front();
+  return next;
+}
+
+/// The latest come first.
+void rollback_check::answered(query asked, const venues::orders_listed& page) {
+  const auto is_older = [this](const venues::order_report& each) {
+    return each.updated_ms != 0 && each.updated_ms < since_ms_;
+  };
+  if (!page.has_more || std::ranges::any_of(page.orders, is_older))
+    return;
+  if (asked.page >= pages_max)
+    return add_trades(asked.ask.instrument);
+  asked.ask.offset += page.orders.size() + page.unreadable;
+  waiting_.push_back({std::move(asked.ask), asked.page + 1});
+}
+
+void rollback_check::answered(query asked, const venues::fills_listed& page) {
+  if (!page.has_more || page.next_ms() <= asked.ask.since_ms ||
+      asked.page >= (is_rolled_back_ ? rollback_pages_max : pages_max))
+    return;
+  asked.ask.since_ms = page.next_ms();
+  waiting_.push_back({std::move(asked.ask), asked.page + 1});
+}
+
+void rollback_check::answered(const venues::positions_listed& held) {
+  for (const auto& each : held.positions)
+    add_instrument(each.instrument);
+}
+
+bool rollback_check::retry(query asked) {
+  if (++asked.tries >= tries_max)
+    return false;
+  waiting_.push_back(std::move(asked));
+  return true;
+}
+
+} // namespace cafnode::orders

@@ -1,0 +1,89 @@
+#pragma once
+
+#include "actors/orders/errand.hpp"
+#include "actors/orders/ledger.hpp"
+#include "actors/venues/event.hpp"
+
+#include <deque>
+#include <limits>
+#include <map>
+#include <set>
+
+namespace cafnode::orders {
+
+/// What is known of a ledger's past beside the ledger itself.
+struct rollback_facts {
+  std::int64_t now_ms = 0;   // by the exchange's clock
+  std::uint64_t planned = 0; // the highest number that it gave, where it may have forgotten that order
+  /// Orders that left ahead of their records prove a rollback only if they are younger than this.
+  std::int64_t ahead_until_ms = std::numeric_limits<std::int64_t>::max();
+  bool is_known = false; // it was rolled back, and has placed nothing since
+};
+
+/// Finds out whether a ledger is an old copy, by looking at the exchange for labels that it never gave out. It asks for
+/// the closed orders of the instruments that the ledger trades, and for their trades if the exchange may have forgotten
+/// such orders. After a rollback it reads all trades since, also of the instruments that the account holds. Pure; it
+/// lasts until its connection is live for the first time.
+class rollback_check {
+public:
+  static constexpr std::size_t ended_orders_read = 1'000;  // the latest ones, for their instruments and numbers
+  static constexpr std::size_t idle_instruments_max = 8;   // that are checked although no order lives there
+  static constexpr std::size_t pages_max = 20;             // of one list
+  static constexpr std::size_t rollback_pages_max = 1'000; // of trades, after a rollback
+  static constexpr std::size_t tries_max = 8;              // of one question
+
+  /// A question, and how far its list has been read.
+  struct query {
+    question ask;
+    std::size_t page = 1;
+    std::size_t tries = 0;
+  };
+
+  rollback_check(const ledger& book, const rollback_facts& facts);
+
+  // -- labels ---------------------------------------------------------------------------------------------------------
+
+  /// Whether this is a label of the ledger that it never gave out. `at_ms` is when the exchange saw it.
+  [[nodiscard]] bool is_unknown(const ledger& book, std::string_view label, std::int64_t at_ms) const;
+
+  /// The exchange shows such a label on this instrument. True: it is the first.
+  bool found(const std::string& instrument);
+
+  /// The ledger has this intent now. If it forgets it, it is not unknown again.
+  void learned(std::uint64_t intent) { learned_.insert(intent); }
+
+  /// Whether the rollback was known before the check.
+  [[nodiscard]] bool was_known() const noexcept { return facts_.is_known; }
+
+  // -- questions ------------------------------------------------------------------------------------------------------
+
+  [[nodiscard]] bool has_next() const noexcept { return !waiting_.empty(); }
+
+  /// There is one.
+  [[nodiscard]] query take_next();
+
+  void answered(query asked, const venues::orders_listed& page);
+  void answered(query asked, const venues::fills_listed& page);
+  void answered(const venues::positions_listed& held);
+
+  /// No answer came. False: it is not asked again.
+  bool retry(query asked);
+
+private:
+  void read(const intent& one);
+  void add_instrument(const std::string& name);
+  void add_trades(const std::string& instrument);
+  void read_all_trades();
+
+  rollback_facts facts_;
+  std::uint64_t highest_;     // number that the ledger has given
+  std::int64_t since_ms_ = 0; // the ledger's latest news: what it lacks is younger
+  bool reads_trades_ = false;
+  bool is_rolled_back_ = false;
+  bool has_found_ = false;
+  std::map<std::string, bool> instruments_; // whether their trades are read; bounded by what an exchange lists
+  std::deque<query> waiting_;               // two for each of them at most, and one
+  std::set<std::uint64_t> learned_;         // bounded by the pages
+};
+
+} // namespace cafnode::orders

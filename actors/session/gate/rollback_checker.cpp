@@ -1,0 +1,122 @@
+#include "actors/session/gate/rollback_checker.hpp"
+
+#include "actors/orders/rollback_mark.hpp"
+#include "runtime/base/points.hpp"
+#include "runtime/process/tell.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace cafnode::session::gate {
+
+namespace {
+
+constexpr std::size_t under_way_max = 4;
+constexpr std::chrono::milliseconds retry_after{500};
+constexpr std::int64_t block_slack_ms = 10'000; // the exchange's clock may step
+
+} // namespace
+
+orders::rollback_facts rollback_checker::facts() const {
+  orders::rollback_facts known{core_.context.exchange.ms(core_.now())};
+  if (const auto& tenure = core_.context.outside.tenure) {
+    known.planned = tenure->planned;
+    known.is_known = tenure->given_up != 0 && tenure->given_up >= tenure->planned;
+    if (!tenure->unswept.instruments.empty())
+      known.ahead_until_ms = tenure->unswept.until_ms + block_slack_ms;
+  } else if (orders::rolled_back_ms(core_.context.orders->records()) != 0) {
+    const auto is_old = [this](const orders::intent& one) { return is_from_before(one); };
+    known.is_known = std::ranges::all_of(core_.book().live(), [&](const auto& each) { return is_old(each.second); }) &&
+                     std::ranges::all_of(core_.context.orders->latest_ended(1), is_old);
+  }
+  return known;
+}
+
+bool rollback_checker::is_from_before(const orders::intent& one) const {
+  const auto& tenure = core_.context.outside.tenure;
+  return tenure ? one.number <= tenure->given_up
+                : one.placed_ms <= orders::rolled_back_ms(core_.context.orders->records());
+}
+
+void rollback_checker::begin() {
+  const auto& tenure = core_.context.outside.tenure;
+  for (auto& [token, each] : std::exchange(asked_, {}))
+    failed(std::move(each), nullptr);
+  const bool is_needed = !core_.context.was_live && !(tenure && tenure->is_state_checked);
+  if (!core_.rollback && is_needed && !CAFNODE_MUTANT(rollback_unchecked))
+    core_.rollback.emplace(core_.book(), facts());
+}
+
+void rollback_checker::serve() {
+  const auto credits = core_.context.config.query_credits;
+  while (core_.rollback && core_.rollback->has_next() && asked_.size() < under_way_max) {
+    const auto at = core_.now().steady;
+    if (at < paused_until_ || core_.policy.admit_query(credits, at) != gate_verdict::pass) {
+      const auto wait = at < paused_until_ ? paused_until_ - at : core_.policy.query_wait(credits, at);
+      process::tell(core_.self, core_.context.client, reconcile_waits{});
+      timer_ = core_.self.after(std::max<base::duration>(wait, std::chrono::milliseconds{1}), core_.attend);
+      return;
+    }
+    auto next = core_.rollback->take_next();
+    const auto token = core_.ask(next.ask);
+    asked_.emplace(token, std::move(next));
+  }
+}
+
+bool rollback_checker::finish() {
+  if (core_.rollback && asked_.empty() && !core_.rollback->has_next())
+    core_.rollback.reset();
+  return !core_.rollback;
+}
+
+/// An unknown order that never traded matters only as proof, and for its number.
+void rollback_checker::learn(const venues::order_report& closed, std::int64_t asked_ms) {
+  const bool is_unknown = !closed.is_leg && writer_.notice_rollback(closed.label, closed.instrument, closed.created_ms);
+  if (is_unknown ? !closed.filled.is_zero() || core_.book().number_of(closed.label) != 0
+                 : core_.book().find_attempt(closed.label) != nullptr)
+    writer_.learn(closed, "query", asked_ms);
+}
+
+bool rollback_checker::take(const order_news& news) {
+  auto found = asked_.extract(news.token);
+  if (!found)
+    return false;
+  auto& check = *core_.rollback;
+  if (const auto* closed = std::get_if<venues::orders_listed>(&news.what)) {
+    for (const auto& each : closed->orders)
+      learn(each, closed->exchange_ms);
+    check.answered(std::move(found.mapped()), *closed);
+  } else if (const auto* trades = std::get_if<venues::fills_listed>(&news.what)) {
+    for (const auto& each : trades->fills)
+      if (check.is_unknown(core_.book(), each.label, each.at_ms) || core_.book().number_of(each.label) != 0)
+        writer_.learn(each);
+    check.answered(std::move(found.mapped()), *trades);
+  } else if (const auto* held = std::get_if<venues::positions_listed>(&news.what)) {
+    check.answered(*held);
+  } else {
+    failed(std::move(found.mapped()), std::get_if<venues::request_failed>(&news.what));
+  }
+  return true;
+}
+
+/// A connection that never went live could not cancel either. An instrument without orders may just have expired.
+void rollback_checker::failed(query asked, const venues::request_failed* why) {
+  const auto instrument = asked.ask.instrument;
+  if (why == nullptr) // the connection is gone, which says nothing about the question
+    asked.tries = 0;
+  if ((why == nullptr || !orders::is_final_refusal(why->disposition)) && core_.rollback->retry(std::move(asked))) {
+    paused_until_ = core_.now().steady + retry_after;
+    return;
+  }
+  if (std::ranges::any_of(core_.book().live(),
+                          [&](const auto& each) { return each.second.asked.instrument == instrument; }))
+    core_.context.notify(
+        fact::order_alarm{{}, {}}, core_.now(),
+        fmt::format("the exchange does not list the past of {}, so a state that was put back from a copy "
+                    "would go unnoticed: {}",
+                    instrument, why != nullptr ? why->text : ""));
+}
+
+} // namespace cafnode::session::gate

@@ -1,0 +1,122 @@
+#include "actors/orders/rollback.hpp"
+#include "actors/orders/rollback_check.hpp"
+#include "tests/actors/orders/ledger_desk.hpp"
+
+#include <doctest/doctest.h>
+
+using namespace cafnode;
+using namespace cafnode::test;
+
+namespace {
+
+using kind = question_kind;
+using kinds = std::vector<kind>;
+
+constexpr std::int64_t hour_ms = 3'600'000;
+
+/// A ledger with one order that rests.
+struct copied : ledger_desk {
+  copied() { say(place(), venues::order_state::open, 0, birth_ms); }
+
+  [[nodiscard]] std::string label(std::uint64_t intent, std::uint32_t attempt, std::uint32_t mark = 0) const {
+    return book.labels().write({birth_ms, intent, mark, attempt});
+  }
+};
+
+kinds asked_by(rollback_check& check) {
+  kinds all;
+  while (check.has_next())
+    all.push_back(check.take_next().ask.kind);
+  return all;
+}
+
+} // namespace
+
+SCENARIO("a later attempt and a higher number are labels that a ledger never gave out, and no others") {
+  copied one;
+  one.book.apply(command::started{birth_ms});
+  const rollback_check check{one.book, {birth_ms}};
+  CHECK(check.is_unknown(one.book, one.label(1, 2), 0));
+  CHECK(check.is_unknown(one.book, one.label(2, 1), 0));
+  CHECK_FALSE(check.is_unknown(one.book, one.label(1, 1), 0));
+  CHECK_FALSE(check.is_unknown(one.book, one.book.labels().write({birth_ms - 1, 2, 0, 1}), 0));
+  CHECK_FALSE(check.is_unknown(one.book, "somebody else's", 0));
+}
+
+SCENARIO("an order that the ledger has forgotten, or that left ahead of its record in time, proves no rollback") {
+  const copied one;
+  rollback_check check{one.book, {.now_ms = birth_ms, .planned = 5, .ahead_until_ms = 100}};
+  CHECK_FALSE(check.is_unknown(one.book, one.label(5, 1), 0));
+  CHECK_FALSE(check.is_unknown(one.book, one.label(6, 1, 77), 100));
+  CHECK(check.is_unknown(one.book, one.label(6, 1, 77), 101));
+  check.learned(6);
+  CHECK_FALSE(check.is_unknown(one.book, one.label(6, 1, 77), 101));
+}
+
+SCENARIO("the check asks one question for each instrument, and for trades only if orders may be forgotten") {
+  rollback_check fresh{ledger_desk{}.book, {birth_ms}};
+  CHECK(asked_by(fresh).empty());
+  rollback_check recent{copied{}.book, {birth_ms}};
+  CHECK(asked_by(recent) == kinds{kind::closed_orders});
+  rollback_check old{copied{}.book, {birth_ms + hour_ms}};
+  CHECK(asked_by(old) == kinds{kind::closed_orders, kind::fills_since});
+}
+
+SCENARIO("after a rollback the trades are read, also of what the account holds") {
+  rollback_check check{copied{}.book, {birth_ms}};
+  CHECK(check.found("BTC-PERPETUAL"));
+  CHECK_FALSE(check.found("BTC-PERPETUAL"));
+  CHECK(asked_by(check) == kinds{kind::closed_orders, kind::fills_since, kind::positions});
+  venues::positions_listed held;
+  held.positions.emplace_back().instrument = "ETH-PERPETUAL";
+  check.answered(held);
+  CHECK(asked_by(check) == kinds{kind::closed_orders, kind::fills_since});
+}
+
+SCENARIO("closed orders are read back to the ledger's last news, and trades where they are too many") {
+  venues::orders_listed page;
+  page.has_more = true;
+  page.orders.push_back(ledger_desk::report("other", venues::order_state::cancelled, 0, 1));
+  rollback_check reached{copied{}.book, {birth_ms}};
+  reached.answered(reached.take_next(), page);
+  CHECK_FALSE(reached.has_next());
+
+  page.orders.front().updated_ms = birth_ms;
+  rollback_check endless{copied{}.book, {birth_ms}};
+  for (std::size_t read = 0; read < rollback_check::pages_max; ++read) {
+    const auto next = endless.take_next();
+    CHECK(next.ask.offset == read);
+    endless.answered(next, page);
+  }
+  CHECK(asked_by(endless) == kinds{kind::fills_since});
+}
+
+SCENARIO("pages of trades, tries and instruments without live orders are bounded") {
+  rollback_check check{copied{}.book, {birth_ms + hour_ms}};
+  std::size_t pages = 0;
+  std::size_t tries = 0;
+  while (check.has_next()) {
+    const auto next = check.take_next();
+    if (next.ask.kind == kind::fills_since) {
+      ++pages;
+      check.answered(next, venues::fills_listed{0, {}, true, 0, 0, next.ask.since_ms + 1});
+    } else {
+      ++tries;
+      check.retry(next);
+    }
+  }
+  CHECK(pages == rollback_check::pages_max);
+  CHECK(tries == rollback_check::tries_max);
+
+  ledger_desk wide;
+  for (auto terms = ledger_desk::terms(); terms.instrument.size() < 40; terms.instrument += "X")
+    wide.book.apply(command::unsent{wide.place(terms)});
+  rollback_check idle{wide.book, {birth_ms}};
+  CHECK(asked_by(idle).size() == rollback_check::idle_instruments_max);
+}
+
+SCENARIO("a ledger can skip past any number") {
+  ledger_desk one;
+  one.book.apply(skip_past(one.book, 1'234'567));
+  CHECK(one.at(one.place()).number > 1'234'567);
+}
