@@ -1,0 +1,65 @@
+#include "apps/ctl/backup_download.hpp"
+
+#include "apps/ctl/views.hpp"
+
+#include <fmt/format.h>
+
+#include <cerrno>
+#include <system_error>
+#include <unistd.h>
+
+namespace cafnode::ctl {
+
+namespace {
+
+constexpr std::chrono::milliseconds taking_max{60'000}; // a long journal takes seconds to read
+
+bool write_all(int descriptor, std::string_view bytes) {
+  while (!bytes.empty()) {
+    const auto count = ::write(descriptor, bytes.data(), bytes.size());
+    if (count < 0 && errno != EINTR)
+      return false;
+    bytes.remove_prefix(count < 0 ? 0 : static_cast<std::size_t>(count));
+  }
+  return true;
+}
+
+ctl_fault cannot_write(const std::string& name) {
+  return {exit_code::failed, "failed", "cannot write " + name + ": " + std::generic_category().message(errno), {}};
+}
+
+} // namespace
+
+std::optional<ctl_fault> download_backup(const options& chosen, int descriptor, const std::string& name) {
+  const auto& where = chosen.where;
+  if (!where.guessed && (where.socket.empty() || !where.relay.empty()))
+    return ctl_fault{
+        exit_code::not_allowed, "forbidden",
+        "a backup holds the secrets of strategy keys, so a node gives it only over its own unix socket",
+        "run this on the node's machine, as its user or root, without --node; --addr takes the socket's path"};
+  const auto taken = client{where, std::max(chosen.timeout, taking_max)}.change("POST", "/api/v1/backup");
+  if (!taken)
+    return taken.fault();
+  net::http_call call;
+  call.socket = where.socket;
+  call.trusted_only = true;
+  call.method = "POST";
+  call.headers.emplace_back("X-Caf-Node", "1");
+  call.timeout = chosen.timeout;
+  for (std::uint64_t offset = 0;;) {
+    call.target = fmt::format("/api/v1/backup/read?id={}&offset={}", text_at(taken.value(), "/id"), offset);
+    const auto part = net::http_fetch(call);
+    if (!part)
+      return fault_of_failure(part.fault(), where.text());
+    const auto& bytes = part.value().body;
+    if (part.value().status != 200)
+      return fault_of_answer(part.value().status, bytes);
+    if (bytes.empty())
+      return ::fsync(descriptor) == 0 ? std::nullopt : std::optional{cannot_write(name)};
+    if (!write_all(descriptor, bytes))
+      return cannot_write(name);
+    offset += bytes.size();
+  }
+}
+
+} // namespace cafnode::ctl

@@ -1,0 +1,12 @@
+#pragma once
+
+#include "apps/ctl/commands.hpp"
+
+#include <string>
+
+namespace cafnode::ctl {
+
+/// Has the node take a backup, and writes it to the open file `descriptor`, which faults call `name`.
+[[nodiscard]] std::optional<ctl_fault> download_backup(const options& chosen, int descriptor, const std::string& name);
+
+} // namespace cafnode::ctl

@@ -1,0 +1,36 @@
+#include "apps/ctl/backup_commands.hpp"
+#include "apps/ctl/line.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <memory>
+
+namespace cafnode::ctl {
+
+void add_backup(CLI::App& app, line& said) {
+  CLI::App* backup = add_group(app, "backup", "The cluster's log and a node's own orders, in one file");
+  const auto request = std::make_shared<backup_request>();
+  const auto add_command = [&](const char* name, const char* what, auto* run) {
+    CLI::App* command = add(
+        *backup, name, what, [request, run](const line& with) { return run(with.chosen, *request); }, said);
+    command->add_option("FILE", request->file, "The backup")->required()->check(check_text);
+    return command;
+  };
+  add_command("save", "Take one while the node trades; only over its unix socket", save_backup)
+      ->add_flag("--force", request->overwrites, "Replace the file if it exists");
+  add_offline(*add_command("inspect", "Check one, and say what it holds; no node is asked", inspect_backup), said);
+  CLI::App* restore = add_command("restore", "Make a node's state folder from one; no node is asked", restore_backup);
+  add_offline(*restore, said);
+  restore->add_option("--state", request->state_folder, "The node's state folder: empty, or not there")
+      ->required()
+      ->check(check_text);
+  restore->add_option("--config", request->config_file, "The node's configuration, which tells its name and cluster")
+      ->check(check_text);
+  restore->add_option("--cluster", request->cluster, "Refuse a backup of another cluster than this")->check(check_text);
+  restore->add_option("--name", request->node, "The node that is restored; by default the one that saved it")
+      ->check(check_text);
+  restore->add_flag("--orders-only", request->is_orders_only,
+                    "Only the node's own orders, beside what else the folder has");
+}
+
+} // namespace cafnode::ctl

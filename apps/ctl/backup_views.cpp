@@ -1,0 +1,86 @@
+#include "apps/ctl/backup_views.hpp"
+
+#include "apps/ctl/views.hpp"
+#include "runtime/identity/certificate.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::ctl {
+
+namespace {
+
+boost::json::object count_values(const std::vector<consensus::shared_value>& values) {
+  const auto count = [&values](std::string_view prefix) {
+    return std::ranges::count_if(values, [prefix](const auto& each) { return each->key.starts_with(prefix); });
+  };
+  return {{"pools", count("queue")}, {"config", count("config/")}, {"user", count("user/")}};
+}
+
+} // namespace
+
+boost::json::object backup_summary(const backup_state& saved, const std::string& file) {
+  const auto& header = saved.header;
+  boost::json::object all{{"file", file},
+                          {"format", store::backup_format},
+                          {"version", header.version},
+                          {"node", header.node},
+                          {"region", header.region},
+                          {"taken", identity::utc_text(base::wall_time{std::chrono::milliseconds{header.taken_ms}})}};
+  for (const auto* each : {"cluster", "epoch", "revision", "is_current", "log_values", "orders_live", "orders_ended"})
+    all[each] = nullptr;
+  if (const auto& log = header.log) {
+    all["cluster"] = log->cluster;
+    all["epoch"] = log->epoch;
+    all["revision"] = log->revision;
+    all["is_current"] = log->is_current;
+    all["log_values"] = saved.log_values.size();
+    all["log_values_of"] = count_values(saved.log_values);
+  }
+  if (header.has_orders) {
+    std::size_t live = 0;
+    std::size_t ended = 0;
+    for (const auto& [name, each] : saved.orders->ledgers()) {
+      live += each.book.live().size();
+      ended += each.book.ended().size();
+    }
+    all["orders_live"] = live;
+    all["orders_ended"] = ended;
+  }
+  return all;
+}
+
+std::string backup_text(const boost::json::value& summary) {
+  const auto at = [&summary](const char* name) { return text_at(summary, std::string{"/"} + name); };
+  auto out = fmt::format("file        {}, format {}\ntaken       {} on {} in {}, version {}\n", at("file"),
+                         at("format"), at("taken"), at("node"), at("region"), at("version"));
+  if (summary.at("cluster").is_null())
+    out += "cluster     none: a single node\n";
+  else
+    out += fmt::format("cluster     {}\nlog         epoch {}, revision {}; {} values: {} of pools, {} of the "
+                       "configuration, {} of users\n",
+                       at("cluster"), at("epoch"), at("revision"), at("log_values"), at("log_values_of/pools"),
+                       at("log_values_of/config"), at("log_values_of/user"));
+  out += summary.at("orders_live").is_null()
+             ? "own orders  none: the node had no state folder\n"
+             : fmt::format("own orders  {} live, {} finished\n", at("orders_live"), at("orders_ended"));
+  if (summary.at("is_current") == false)
+    out += "warning     no master confirmed it: the other nodes may have had a newer log\n";
+  return out;
+}
+
+boost::json::array next_steps(const restore_target& target) {
+  boost::json::array steps;
+  if (target.has_log)
+    steps.emplace_back("Stop all other nodes, and move their state folders away.");
+  steps.emplace_back(fmt::format("Start {} with --state {}.", target.node, target.folder));
+  if (target.has_log)
+    steps.emplace_back("Start the others with empty state folders, and wait for their votes in `cafctl log status`.");
+  steps.emplace_back("Repeat what was changed after the backup: revoked keys, limits, halts and cancels.");
+  steps.emplace_back(
+      "Check `cafctl order ls` and `cafctl position ls`. Lost orders are not placed again: use new IDs.");
+  return steps;
+}
+
+} // namespace cafnode::ctl

@@ -1,0 +1,138 @@
+#include "apps/node/backup_service.hpp"
+
+#include "control/api_fault.hpp"
+#include "runtime/consensus/log/bytes.hpp"
+#include "runtime/observe/log.hpp"
+
+#include <fmt/format.h>
+
+#include <condition_variable>
+#include <thread>
+
+namespace cafnode::node {
+
+namespace {
+
+const observe::channel log{"backup"};
+
+constexpr std::size_t part_bytes = std::size_t{256} << 10U; // the control thread encodes a part in one go
+constexpr std::chrono::minutes kept_for{1};
+
+/// Encodes a backup as it is read.
+class backup_download {
+public:
+  explicit backup_download(backup_content content) : content_{std::move(content)}, writer_{content_.header} {}
+
+  [[nodiscard]] std::uint64_t offset() const noexcept { return offset_; }
+
+  /// Empty: all was given.
+  [[nodiscard]] std::string next_part() {
+    const auto& values = content_.log_values;
+    const auto& items = content_.orders_items;
+    for (; writer_.size() < part_bytes && next_ <= values.size() + items.size(); ++next_)
+      if (next_ < values.size())
+        writer_.add(store::backup_frame::log_value, consensus::bytes_of(*values[next_]));
+      else if (next_ - values.size() < items.size())
+        writer_.add(store::backup_frame::orders_item, items[next_ - values.size()]);
+      else
+        writer_.finish();
+    offset_ += writer_.size();
+    return writer_.take();
+  }
+
+private:
+  backup_content content_;
+  store::backup_writer writer_;
+  std::size_t next_ = 0;
+  std::uint64_t offset_ = 0;
+};
+
+class backup_service {
+public:
+  explicit backup_service(backup_source source) : source_{std::move(source)} {}
+
+  void handle(const net::http_request& request, std::shared_ptr<net::http_reply> reply) {
+    if (request.path.ends_with("/read"))
+      reply->send(read(request));
+    else
+      begin(std::move(reply));
+  }
+
+private:
+  void begin(std::shared_ptr<net::http_reply> reply) {
+    const std::lock_guard guard{mutex_};
+    if (waiting_)
+      return reply->send(control::to_response({409, "busy", "another backup is being taken", "try again in a moment"}));
+    waiting_ = std::move(reply);
+    if (!worker_.joinable())
+      worker_ = std::jthread{[this](const std::stop_token& stop) { work(stop); }};
+    changed_.notify_one();
+  }
+
+  net::http_response read(const net::http_request& request) {
+    const std::lock_guard guard{mutex_};
+    if (!download_ || is_read_ || request.query_value("id") != std::to_string(id_))
+      return control::to_response(
+          {409, "backup_gone",
+           "the node no longer holds this backup: another one was begun, or it was not read for a minute",
+           "save again"});
+    if (request.query_value("offset") != std::to_string(download_->offset()))
+      return control::to_response(
+          control::bad_request(fmt::format("the next part is at offset {}", download_->offset())));
+    auto part = download_->next_part();
+    is_read_ = part.empty();
+    if (is_read_)
+      changed_.notify_one();
+    return {200, "application/octet-stream", std::move(part)};
+  }
+
+  /// Also frees a backup, which takes too long for the control thread.
+  void work(const std::stop_token& stop) {
+    pthread_setname_np(pthread_self(), "backup");
+    std::unique_lock guard{mutex_};
+    while (!stop.stop_requested()) {
+      const auto offset = download_ ? download_->offset() : 0;
+      const bool is_due = changed_.wait_for(guard, stop, kept_for, [this] { return waiting_ || is_read_; });
+      if (!is_due && download_ && download_->offset() != offset)
+        continue;
+      auto old = std::move(download_);
+      is_read_ = false;
+      const bool is_wanted = waiting_ != nullptr;
+      guard.unlock();
+      old.reset();
+      if (is_wanted)
+        take();
+      guard.lock();
+    }
+  }
+
+  void take() {
+    auto taken = take_backup(source_);
+    const std::lock_guard guard{mutex_};
+    const auto reply = std::move(waiting_);
+    if (!taken)
+      return reply->send(control::to_response({409, "no_backup", "no backup can be taken: " + taken.fault(), {}}));
+    log.info("a backup was taken", {observe::kv("log_values", taken.value().log_values.size())});
+    download_ = std::make_unique<backup_download>(std::move(taken).value());
+    reply->send({200, "application/json", fmt::format(R"({{"id":{}}})", ++id_)});
+  }
+
+  const backup_source source_;
+  std::mutex mutex_; // of all below
+  std::condition_variable_any changed_;
+  std::shared_ptr<net::http_reply> waiting_; // for the backup that is being taken
+  std::unique_ptr<backup_download> download_;
+  bool is_read_ = false; // to its end
+  std::uint64_t id_ = 0;
+  std::jthread worker_; // last: it uses all of the above
+};
+
+} // namespace
+
+net::http_handler make_backup_service(backup_source source) {
+  return [service = std::make_shared<backup_service>(std::move(source))](const net::http_request& request, auto reply) {
+    service->handle(request, std::move(reply));
+  };
+}
+
+} // namespace cafnode::node

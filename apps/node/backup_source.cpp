@@ -1,0 +1,88 @@
+#include "apps/node/backup_source.hpp"
+
+#include "runtime/cluster/master/log_desk.hpp"
+#include "runtime/store/open_journal.hpp"
+
+#include <future>
+
+namespace cafnode::node {
+
+namespace {
+
+constexpr std::chrono::seconds patience{4}; // longer than the log takes to say that it has no answer
+constexpr std::string_view barrier_key = "backup/barrier";
+
+/// Waits for what `ask` passes to its callback. None: it did not come in time, or `ask` returned false.
+template<class Value, class Ask>
+std::optional<Value> wait_for(Ask ask) {
+  const auto promise = std::make_shared<std::promise<Value>>();
+  auto future = promise->get_future();
+  if (!ask([promise](Value value) { promise->set_value(std::move(value)); }) ||
+      future.wait_for(patience) != std::future_status::ready)
+    return std::nullopt;
+  return future.get();
+}
+
+/// Commits an entry that changes nothing, and waits until this node has applied it. Gives its revision; 0: no master
+/// took it.
+consensus::log_index pass_barrier(cluster::log_desk& log) {
+  const auto answer = wait_for<consensus::wish_answer>([&log](auto answered) {
+    log.ask({consensus::act::write, {}, {0, std::string{barrier_key}}}, std::move(answered));
+    return true;
+  });
+  if (!answer || answer->was != consensus::fate::done)
+    return 0;
+  static_cast<void>(wait_for<std::optional<consensus::changes>>([&](auto told) {
+    log.watch({answer->revision - 1, std::string{barrier_key}, patience, std::move(told)});
+    return true;
+  }));
+  return answer->revision;
+}
+
+std::optional<std::string> copy_log(cluster::log_desk& log, backup_content& into) {
+  const auto barrier = pass_barrier(log);
+  auto copy = wait_for<cluster::log_copy>([&log](auto copied) { return log.copy(std::move(copied)); });
+  if (!copy)
+    return "this node's log does not run, or is behind with its work";
+  const auto& name = copy->owner.log;
+  const auto at = copy->committed.at;
+  if (at.index == 0)
+    return "this node has no copy of the cluster's log yet";
+  auto& saved =
+      into.header.log.emplace(store::backup_log{copy->owner.cluster, name.founded_ms, name.id, name.recoveries, at.term,
+                                                at.index, barrier != 0 && at.index >= barrier});
+  for (const auto& each : copy->committed.members.seats)
+    saved.members.push_back({each.node, each.region});
+  into.log_values = std::move(copy->committed.values);
+  return std::nullopt;
+}
+
+std::optional<std::string> copy_orders(store::journal& journal, backup_content& into) {
+  orders::ledger_archive archive;
+  if (const auto wrong = store::replay_journal(journal, archive))
+    return "the order journal cannot be read: " + wrong->message;
+  archive.write([&into](std::string_view item) { into.orders_items.emplace_back(item); });
+  into.header.has_orders = true;
+  return std::nullopt;
+}
+
+} // namespace
+
+base::result<backup_content, std::string> take_backup(const backup_source& from) {
+  const auto& journal = from.records->journal();
+  if (!journal && !from.log)
+    return base::failure{std::string{"this node runs without --state, so it has nothing to back up"}};
+  backup_content content;
+  auto wrong = from.log ? copy_log(from.log(), content) : std::nullopt;
+  if (!wrong && journal)
+    wrong = copy_orders(*journal, content);
+  if (wrong)
+    return base::failure{std::move(*wrong)};
+  content.header.node = from.node;
+  content.header.region = from.region;
+  content.header.version = from.version;
+  content.header.taken_ms = base::to_unix_ms(from.clock->now().wall);
+  return content;
+}
+
+} // namespace cafnode::node
