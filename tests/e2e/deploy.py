@@ -1,5 +1,5 @@
 """Deploys three hosts without root by the commands of docs/deploy.md, pushes a pool, changes it under order flow, backs
-up, loses every disk, and restores. The exchange's own records say whether an order was lost or doubled.
+up, loses every disk, and restores. The exchange's records say whether an order was lost or doubled.
 
     deploy.py FOLDER_OF_PROGRAMS
 """
@@ -9,6 +9,7 @@ import contextlib
 import http.client
 import itertools
 import json
+import signal
 import ssl
 import subprocess
 import threading
@@ -41,9 +42,9 @@ class Exchange:
         return answer
 
     def book(self):
-        """The open orders by price, which is different for each order of the test."""
+        """The open orders by amount, which is different for each order of the test."""
         orders = self.ask("/orders")
-        book = {int(float(each["price"])): each["order_id"] for each in orders}
+        book = {int(float(each["amount"])): each["order_id"] for each in orders}
         expect(len(book) == len(orders), f"an order rests twice: {orders}")
         return book
 
@@ -52,10 +53,10 @@ class Exchange:
         placed, resting = collections.Counter(), {}
         for line in map(json.loads, self.audit.read_text().rpartition("\n")[0].splitlines()):
             if line["kind"] == "order_placed":
-                price = int(float(line["price"]))
-                expect(price not in resting.values(), f"an order was doubled: {line}")
-                placed[price] += 1
-                resting[line["order_id"]] = price
+                amount = int(float(line["amount"]))
+                expect(amount not in resting.values(), f"an order was doubled: {line}")
+                placed[amount] += 1
+                resting[line["order_id"]] = amount
             elif line["kind"] == "order_cancelled":  # a filled one stays: it must never come again
                 resting.pop(line["order_id"], None)
         return placed
@@ -67,11 +68,11 @@ class Trader:
     def __init__(self, site):
         self.trust = ssl.create_default_context(cafile=site.folder / "desk/operator/ca.crt")
         self.token = (site.folder / "desk/operator/trade.token").read_text().strip()
-        self.hosts, self.prices, self.placed = itertools.cycle(site.hosts), itertools.count(30_000), set()
+        self.hosts, self.amounts, self.placed = itertools.cycle(site.hosts), itertools.count(10, 10), set()
 
-    def offer(self, price):
-        order = {"id": f"order-{price}", "connection": "quotes", "side": "buy", "amount": "10",
-                 "instrument": "BTC-PERPETUAL", "price": str(price)}
+    def offer(self, amount, target):
+        order = {"id": f"order-{amount}", "connection": target, "side": "buy", "amount": str(amount),
+                 "instrument": "BTC-PERPETUAL", "price": "30000"}
         connection = http.client.HTTPSConnection(next(self.hosts).address, 7601, context=self.trust, timeout=20)
         with contextlib.closing(connection):
             connection.request("POST", "/api/v1/orders", json.dumps(order),
@@ -79,13 +80,13 @@ class Trader:
             answer = connection.getresponse()
             said = answer.read().decode()
         if answer.status >= 300:
-            print(f"order-{price} is asked for again after {answer.status}: {said[:200]}", flush=True)
+            print(f"order-{amount} is asked for again after {answer.status}: {said[:200]}", flush=True)
         return answer.status < 300
 
-    def place(self):
-        price = next(self.prices)
-        wait_for(f"the order at {price} is placed", lambda: self.offer(price))
-        self.placed.add(price)
+    def place(self, target="quotes"):
+        amount = next(self.amounts)
+        wait_for(f"order-{amount} is placed", lambda: self.offer(amount, target))
+        self.placed.add(amount)
 
     def wait_for_more(self):
         wanted = len(self.placed) + 6
@@ -157,6 +158,7 @@ def push_pool(site, exchange):
 def change_pool(site, exchange, trader):
     with trader.flow():
         for old, new in ((3, 5), (5, 2)):
+            trader.place(f"quotes-{old}")  # the connection that a smaller pool gives up
             before = exchange.book()
             edit(site, f"count: {old}", f"count: {new}")
             site.follow(manual_hosts.blocks_of("The first push")[-1])
@@ -167,11 +169,25 @@ def change_pool(site, exchange, trader):
     expect(set(exchange.placements().values()) == {1}, "an order lost its place in the queue")
 
 
+def renew_certificates(site, trader):
+    """SIGHUP also rereads the host's own file, which has no exchange: the pushed one must stay."""
+    with trader.flow():
+        for host in site.hosts:
+            file = site.folder / f"desk/hosts/{host.name}/control.pem"
+            site.run(f"cafctl tls renew {file} --ca-key-file desk/authority/ca.key")
+            host.receive(file)
+            host.run(f"mv control.pem {FOLDER}")
+            host.node.send_signal(signal.SIGHUP)
+            wait_for("the new one is served",
+                     lambda: ssl.get_server_certificate((host.address, 7601)) in file.read_text())
+    wait_for_pool(site, 2)
+
+
 def lose_and_restore(site, exchange, trader, start):
     first, filled = site.hosts[0], min(trader.placed)
     with trader.flow():
         print(first.run("cafctl backup save desk.backup; cafctl backup inspect desk.backup"))
-    exchange.ask("/market", {"action": "fill", "order_id": exchange.book()[filled], "amount": 10})
+    exchange.ask("/market", {"action": "fill", "order_id": exchange.book()[filled], "amount": filled})
     exchange.ask("/faults", {"type": "no_cod"})  # or the exchange would cancel them all, and nothing could be lost
     before = exchange.book()
     for host in site.hosts:
@@ -183,6 +199,7 @@ def lose_and_restore(site, exchange, trader, start):
     for host in site.hosts:
         host.follow(start)
     site.wait_for_cluster()
+    wait_for("all vote again", lambda: site.run("cafctl node ls").count(" voter ") == 3)
     wait_for_pool(site, 2)
     wait_for("the fill is found", lambda: f"order-{filled}" in site.run("cafctl fills", check=False))
     with trader.flow():
@@ -196,6 +213,7 @@ def story(site):
     push_pool(site, exchange)
     trader = Trader(site)
     change_pool(site, exchange, trader)
+    renew_certificates(site, trader)
     lose_and_restore(site, exchange, trader, start)
     expect(not exchange.ask("/labels_used_twice"), "a label was used twice")
     exchange.process.terminate()  # which completes its audit log
