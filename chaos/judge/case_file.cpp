@@ -7,7 +7,7 @@ namespace cafnode::chaos {
 namespace {
 
 bool ends_nodes(const trouble& one) noexcept {
-  return one.type == "kill_node" || one.type == "stop_node";
+  return one.type == "kill_node" || one.type == "stop_node" || one.type == "put_back_state";
 }
 
 } // namespace

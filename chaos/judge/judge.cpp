@@ -1,6 +1,7 @@
 #include "chaos/judge/judge.hpp"
 
 #include "chaos/judge/order_tale.hpp"
+#include "chaos/judge/rollback_rules.hpp"
 #include "chaos/judge/rules.hpp"
 
 #include <fmt/format.h>
@@ -20,6 +21,8 @@ constexpr std::array rules{
     rule{"not_restored", "what the exchange cancelled with a connection is not there again", find_unrestored,
          plant::unrestored},
     rule{"restored_unwanted", "an order was placed again that its user had cancelled", find_unwanted, plant::unwanted},
+    rule{"rollback_unnoticed", "a state that was put back placed an order without an alarm", find_unnoticed_rollbacks,
+         plant::unnoticed_rollback},
     rule{"cancel_forgotten", "an order lives, and its user had heard that it is cancelled, or will be",
          find_forgotten_cancels, plant::forgotten_cancel},
     rule{"cancel_refused", "an order lives whose cancel was refused", find_refused_cancels, plant::refused_cancel},
@@ -98,6 +101,7 @@ judgement judge(const exchange_story& exchange, const testimony& told, const bou
   for (const auto& rule : rules) {
     findings found;
     rule.look(all, found);
+    std::erase_if(found, [&](const finding& one) { return is_excused_by_rollback(all, rule.name, one); });
     for (auto& one : found) {
       auto story = tale_of(all, one.label, one.at_us);
       sum.violations.push_back(

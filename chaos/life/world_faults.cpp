@@ -53,6 +53,8 @@ const std::vector<world_faults::hand>& world_faults::hands() {
       {"kill_agent", &world_faults::kill_agents},
       {"drain_node", &world_faults::drain_nodes},
       {"move_connection", &world_faults::move_connections},
+      {"copy_state", &world_faults::roll_back_nodes},
+      {"put_back_state", &world_faults::roll_back_nodes},
   };
   return all;
 }
@@ -209,6 +211,19 @@ world_faults::blow world_faults::end_nodes(const fault_order& order) {
   for (auto* each : nodes_at(order.target))
     if (each->node() != nullptr) {
       order.type == "kill_node" ? each->kill(chance_.chance(1, 2)) : each->stop();
+      done.add(each->name(), [each] { each->start(); });
+    }
+  return done;
+}
+
+world_faults::blow world_faults::roll_back_nodes(const fault_order& order) {
+  blow done;
+  for (auto* each : nodes_at(order.target))
+    if (order.type == "copy_state") {
+      each->copy_state();
+      done.hits.push_back(each->name());
+    } else {
+      each->put_back_state();
       done.add(each->name(), [each] { each->start(); });
     }
   return done;

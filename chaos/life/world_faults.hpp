@@ -73,6 +73,7 @@ private:
   blow darken_dials(const fault_order& order);
   blow freeze_nodes(const fault_order& order);
   blow end_nodes(const fault_order& order);
+  blow roll_back_nodes(const fault_order& order);
   blow step_clocks(const fault_order& order);
   blow fail_disks(const fault_order& order);
   blow push_configs(const fault_order& order);

@@ -72,6 +72,7 @@ constexpr std::array all_kinds{
     fault_kind{"kill_actor", actor, once, true, true, {}, "the actor ends at once, without a word"},
     fault_kind{"slow_actor", actor, lasts, true, true, delay_param, "the actor takes long for each message"},
     // -- nodes --------------------------------------------------------------------------------------------------------
+    fault_kind{"copy_state", node, once, true, false, {}, "its order journal is copied, as by a snapshot of the disk"},
     fault_kind{"disk_fails", node, lasts, true, false, {}, "every write ends with an error of the disk, EIO"},
     fault_kind{"disk_full", node, lasts, true, true, {}, "nothing more can be written"},
     fault_kind{"disk_slow", node, lasts, false, true, write_param, "the disk takes long"},
@@ -81,6 +82,8 @@ constexpr std::array all_kinds{
     fault_kind{"kill_node", node, back, true, true, {}, "the process is killed, as by SIGKILL, and started again"},
     fault_kind{"lose_names", node, lasts, true, true, {}, "no name can be looked up"},
     fault_kind{"push_config", node, once, true, true, change_param, "a change of the configuration is pushed"},
+    fault_kind{
+        "put_back_state", node, back, true, false, {}, "it is killed, and starts from the last copy after 8 s or more"},
     fault_kind{"step_clock", node, lasts, true, true, clock_param, "the node's wall clock jumps"},
     fault_kind{"stop_node", node, back, true, true, {}, "the process is asked to end, and started again"},
     // -- between nodes ------------------------------------------------------------------------------------------------

@@ -236,6 +236,18 @@ std::vector<planned_fault> draw_faults(std::uint64_t seed, std::size_t count, st
   return faults;
 }
 
+void add_rollback(std::vector<planned_fault>& faults, std::uint64_t seed, std::chrono::milliseconds span) {
+  auto chance = stream(seed, "rollback");
+  if (faults.empty() || !chance.chance(1, 6))
+    return;
+  const auto copied = some_time(chance, span / 5, span / 2);
+  const auto lost = copied + some_time(chance, 1ms, span / 20);
+  faults.push_back({copied, {"copy_state", {}}});
+  faults.push_back({lost, chance.chance(1, 2) ? fault_order{"kill_node", {}, {}, 100ms} : fault_order{"cut_link", {}}});
+  faults.push_back({lost + some_time(chance, span / 20, span / 4), {"put_back_state", {}, {}, 8s}});
+  std::ranges::stable_sort(faults, {}, &planned_fault::at);
+}
+
 std::optional<fault_order> draw_lasting_fault(std::uint64_t seed, const world_plan& world) {
   auto chance = stream(seed, "lasting");
   if (!chance.chance(1, 5))
@@ -244,7 +256,7 @@ std::optional<fault_order> draw_lasting_fault(std::uint64_t seed, const world_pl
 }
 
 std::vector<std::string> drawn_fault_types() {
-  std::set<std::string> types;
+  std::set<std::string> types{"copy_state", "put_back_state"};
   for (const auto& kind : node_kinds)
     types.emplace(kind.type);
   for (const auto& kind : exchange_kinds)

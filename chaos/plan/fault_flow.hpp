@@ -26,6 +26,9 @@ struct planned_fault {
                                                      std::chrono::milliseconds span, const world_plan& world,
                                                      const std::vector<user_operation>& operations);
 
+/// In one life of six that has faults: the state is copied, orders are lost and placed again, and the copy is put back.
+void add_rollback(std::vector<planned_fault>& faults, std::uint64_t seed, std::chrono::milliseconds span);
+
 /// What stays broken at the end of one life in five, and must not matter; none: all heals.
 [[nodiscard]] std::optional<fault_order> draw_lasting_fault(std::uint64_t seed, const world_plan& world);
 

@@ -115,6 +115,8 @@ life_plan plan_of(std::uint64_t seed, const life_size& size) {
   plan.lasting = draw_lasting_fault(seed, plan.world);
   if (size.nodes > 1)
     draw_cluster(plan);
+  else
+    add_rollback(plan.faults, seed, plan.size.span);
   return plan;
 }
 

@@ -17,9 +17,16 @@ constexpr std::size_t told_max = 100;
 // A node keeps the latest 100,000 fills for those who read them, and no day of a life has as many.
 constexpr std::size_t fill_bytes = 256;
 
+/// A chapter is judged by itself, and a rollback reaches into the next one.
+life_plan chapter_of(std::uint64_t seed, const life_size& size) {
+  auto plan = plan_of(seed, size);
+  std::erase_if(plan.faults, [](const planned_fault& each) { return each.what.type.ends_with("_state"); });
+  return plan;
+}
+
 /// So little that it is full after some hours: what still grows then is the node.
 life_plan first_chapter(const long_options& options) {
-  auto plan = plan_of(options.seed, options.chapter);
+  auto plan = chapter_of(options.seed, options.chapter);
   for (auto& node : plan.world.nodes)
     node.orders_remembered = 5000; // more than the exchange lists
   return plan;
@@ -36,7 +43,7 @@ public:
       if (report_.chapters == 0)
         life_.run();
       else
-        life_.go_on(plan_of(seed, options_.chapter));
+        life_.go_on(chapter_of(seed, options_.chapter));
       close_chapter();
     }
     return std::move(report_);

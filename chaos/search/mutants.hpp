@@ -41,6 +41,8 @@ inline constexpr std::array mutants{
            "overfilled"},
     mutant{"again_in_spite", "actors/orders/intent.cpp", "places again what its user has cancelled",
            "restored_unwanted"},
+    mutant{"rollback_unchecked", "actors/session/gate/rollback_checker.cpp",
+           "does not ask whether its state was put back from a copy", "placed_twice"},
     mutant{"cancelled_left_alone", "actors/orders/intent.cpp",
            "leaves an order alone that was in doubt when its user cancelled it", "cancel_forgotten"},
     mutant{"waiting_cancel_dropped", "actors/session/gate/cancel_queue.cpp",

@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kill_grace{1500}; // of a node that stops, beside its drain_timeout
 constexpr std::chrono::seconds revival{1};            // of a node that ended by itself
+constexpr std::chrono::seconds put_back_takes{8};
 
 } // namespace
 
@@ -39,6 +40,10 @@ computer::~computer() {
 void computer::start() {
   if (node_) {
     starts_again_ = is_stopping_;
+    return;
+  }
+  if (world_.now().steady < put_back_until_) {
+    world_.at(put_back_until_, [this] { start(); });
     return;
   }
   ++starts_;
@@ -105,6 +110,24 @@ void computer::stop() {
 void computer::fail_writes(int error) {
   disk_.fail_writes(error);
   traits_.cluster.log_disk.fail_writes(error == ENOSPC ? EDQUOT : error); // as where blocks are never written over
+}
+
+void computer::copy_state() {
+  auto& files = copy_.emplace();
+  for (const auto& name : disk_.list()) {
+    const auto file = disk_.open(name, false).value();
+    auto& content = files[name];
+    content.resize(disk_.size(file).value());
+    static_cast<void>(disk_.read(file, 0, content));
+    disk_.close(file);
+  }
+}
+
+void computer::put_back_state() {
+  kill();
+  put_back_until_ = world_.now().steady + put_back_takes;
+  if (copy_)
+    disk_.replace_all(*copy_);
 }
 
 void computer::end_process() {

@@ -65,6 +65,13 @@ public:
   /// As virtual_disk does, for the log of its cluster as well.
   void fail_writes(int error);
 
+  /// Copies the disk of its orders as it is now.
+  void copy_state();
+
+  /// Kills the process and puts the last copy back, if there is one. That takes so long that whatever the process has
+  /// sent shows at the exchange before the next start.
+  void put_back_state();
+
   /// What its node told, over all starts.
   [[nodiscard]] told_log& told() noexcept { return told_; }
 
@@ -89,6 +96,8 @@ private:
   sim::agenda io_;
   link_weather weather_;
   virtual_disk disk_;
+  std::optional<std::map<std::string, std::string>> copy_; // of that: the contents, by name
+  base::time_point put_back_until_{};
   base::rng damage_; // of what a loss of power leaves
   told_log told_;
   base::time_point frozen_until_{};

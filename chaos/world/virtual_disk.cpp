@@ -155,6 +155,13 @@ disk_result<disk_done> virtual_disk::sync(file_id id) {
 
 // -- what befalls it --------------------------------------------------------------------------------------------------
 
+void virtual_disk::replace_all(const std::map<std::string, std::string>& contents) {
+  names_.clear();
+  unsynced_names_.clear();
+  for (const auto& [name, content] : contents)
+    names_.emplace(name, std::make_shared<file>(file{content, content, {}}));
+}
+
 void virtual_disk::lose_power(base::rng& chance, bool scatters) {
   let_go();
   if (const auto place = chance.between(0, static_cast<std::int64_t>(unsynced_names_.size()));

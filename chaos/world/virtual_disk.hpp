@@ -73,6 +73,9 @@ public:
     ++user_;
   }
 
+  /// Has these files from now on, by name, and no others. Nobody uses it.
+  void replace_all(const std::map<std::string, std::string>& contents);
+
   /// How much memory what is on it takes.
   [[nodiscard]] std::size_t bytes() const noexcept;
 

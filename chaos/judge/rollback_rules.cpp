@@ -1,0 +1,140 @@
+#include "chaos/judge/rollback_rules.hpp"
+
+#include "chaos/judge/labels.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+namespace cafnode::chaos {
+
+namespace {
+
+/// Those that hold a node to what it has said or been told.
+constexpr std::array<std::string_view, 6> rules_of_memory{"not_restored", "cancel_forgotten", "cancel_refused",
+                                                          "edit_undone",  "end_untold",       "fill_told_twice"};
+
+struct rollback {
+  std::int64_t copied_us = 0;
+  std::int64_t put_back_us = 0;
+};
+
+std::vector<rollback> rollbacks_of(const case_file& all) {
+  std::vector<rollback> found;
+  std::optional<std::int64_t> copied_us;
+  for (const auto& one : all.told().troubles)
+    if (one.type == "copy_state")
+      copied_us = one.from_us;
+    else if (one.type == "put_back_state" && copied_us)
+      found.push_back({*copied_us, one.from_us});
+  return found;
+}
+
+template<class Test>
+bool any_order(const case_file& all, Test holds) {
+  return std::ranges::any_of(all.exchange().orders,
+                             [&](const auto& each) { return is_node_label(each.second.label) && holds(each.second); });
+}
+
+/// Whether the copy surely lacks this order.
+bool is_lost(const case_file& all, const rollback& by, const logged_order& order) {
+  const auto& file = *all.find(order.label);
+  const auto asks = [&](const told_answer* each) {
+    return each->act == user_act::place && each->asked_us > by.copied_us;
+  };
+  const auto restores = [&](const told_event* each) {
+    return each->what.kind == "order_again" && each->at_us > by.copied_us;
+  };
+  return order.placed_us < by.put_back_us &&
+         (std::ranges::any_of(file.answers, asks) || std::ranges::any_of(file.events, restores));
+}
+
+/// A connection looks for closed orders only on the instruments that its state has traded.
+bool is_searched(const case_file& all, const rollback& by, const logged_order& order) {
+  return any_order(all, [&](const logged_order& each) {
+    return each.placed_us <= by.copied_us && each.instrument == order.instrument &&
+           connection_of_label(each.label) == connection_of_label(order.label);
+  });
+}
+
+/// One connection's alarm speaks for its node.
+bool is_noticed(const case_file& all, const rollback& by, std::int64_t until_us) {
+  return std::ranges::any_of(all.told().events, [&](const told_event& each) {
+    return each.what.kind == "order_alarm" && each.at_us >= by.put_back_us && each.at_us <= until_us &&
+           each.what.cause.find("put back") != std::string::npos;
+  });
+}
+
+/// Whether the node had noticed when it decided to place this order again.
+bool is_restored_knowingly(const case_file& all, const rollback& by, std::string_view label) {
+  return std::ranges::any_of(all.find(label)->events, [&](const told_event* each) {
+    return each->what.kind == "order_again" && is_noticed(all, by, each->at_us - 1);
+  });
+}
+
+bool is_excused(const case_file& all, const rollback& by, std::string_view rule, const finding& found) {
+  const auto is_its = [&](const logged_order& order) {
+    return intent_of_label(order.label) == intent_of_label(found.label);
+  };
+  const auto is_before = [&](const logged_order& order) {
+    return order.placed_us < by.put_back_us + all.limits().valid_for_us;
+  };
+  const auto is_hidden = [&](const logged_order& order) {
+    return is_before(order) && !order.lives() && !is_searched(all, by, order);
+  };
+  if (rule == "position_alarm")
+    return found.at_us > by.put_back_us &&
+           any_order(all, [&](const auto& order) { return is_hidden(order) && !order.filled.is_zero(); });
+  if (any_order(all, [&](const logged_order& order) { return is_its(order) && is_hidden(order); }))
+    return true;
+  if (!any_order(all, [&](const logged_order& order) { return is_its(order) && is_before(order); }))
+    return false;
+  if (rule == "restored_unwanted") // the cancel of a lost order leaves no trace at the exchange
+    return !is_restored_knowingly(all, by, found.label);
+  return std::ranges::count(rules_of_memory, rule) != 0;
+}
+
+} // namespace
+
+void find_unnoticed_rollbacks(const case_file& all, findings& out) {
+  for (const auto& by : rollbacks_of(all))
+    for (const auto& entry : all.exchange().orders) {
+      const auto& order = entry.second;
+      const auto connection = connection_of_label(order.label);
+      const auto proves = [&](const logged_order& each) {
+        return connection_of_label(each.label) == connection && is_lost(all, by, each) && is_searched(all, by, each);
+      };
+      if (is_node_label(order.label) && order.placed_us > by.put_back_us + all.limits().valid_for_us &&
+          !is_noticed(all, by, order.placed_us) && any_order(all, proves))
+        out.push_back({order.label, order.placed_us,
+                       fmt::format("{} placed it without an alarm, and the exchange had orders that its state lacked",
+                                   connection)});
+    }
+}
+
+bool is_excused_by_rollback(const case_file& all, std::string_view rule, const finding& found) {
+  return std::ranges::any_of(rollbacks_of(all), [&](const rollback& by) { return is_excused(all, by, rule, found); });
+}
+
+/// The copy is taken just before a user asks for an order, of which the exchange gets an earlier and a later twin.
+bool plant::unnoticed_rollback(written_life& life) {
+  const auto answer = std::ranges::find_if(life.told.answers, [&life](const told_answer& each) {
+    return each.act == user_act::place && life.exchange.find(each.label) != nullptr;
+  });
+  if (answer == life.told.answers.end())
+    return false;
+  auto twin = *life.exchange.find(answer->label);
+  const auto put_back_us = twin.placed_us + 1;
+  life.told.troubles.push_back({answer->asked_us - 1, answer->asked_us - 1, "copy_state", {}});
+  life.told.troubles.push_back({put_back_us, put_back_us, "put_back_state", {}});
+  std::erase_if(life.told.events, [](const told_event& each) { return each.what.kind == "order_alarm"; });
+  for (const auto placed_us : {answer->asked_us - 1, put_back_us + 10 * log_second}) {
+    twin.order_id += "-twin";
+    twin.placed_us = placed_us;
+    life.exchange.orders.emplace(twin.order_id, twin);
+  }
+  return true;
+}
+
+} // namespace cafnode::chaos
