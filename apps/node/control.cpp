@@ -53,6 +53,7 @@ public:
     boost::asio::post(io_, [this] {
       server_.reset();
       local_.reset();
+      health_.reset();
       io_.stop();
     });
     thread_.join();
@@ -79,6 +80,14 @@ public:
         control::version_text_max; // a configuration; over TCP anybody could make it hold that much
     local_options_ = std::move(options);
     serve_at(std::move(*socket));
+    return true;
+  }
+
+  base::result<bool, control_failure> open_health_port(const net::http_server_options& options) {
+    auto made = net::make_http_server(io_, options, health_port_handler(api_.handler()));
+    if (!made)
+      return base::failure{control_failure{exit_code::temporary, "control.health.port: " + made.fault()}};
+    health_ = std::move(made).value();
     return true;
   }
 
@@ -179,6 +188,7 @@ private:
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work_{io_.get_executor()};
   std::unique_ptr<net::http_server> server_;
   std::unique_ptr<net::http_server> local_;
+  std::unique_ptr<net::http_server> health_;
   std::thread thread_;
 };
 
@@ -197,6 +207,8 @@ base::result<std::unique_ptr<control_server>, control_failure> open_control(cons
   const auto opened = made->open(std::move(parts.tcp), std::move(parts.local));
   if (!opened)
     return base::failure{opened.fault()};
+  if (const auto health = parts.health ? made->open_health_port(*parts.health) : true; !health)
+    return base::failure{health.fault()};
   return std::unique_ptr<control_server>{std::move(made)};
 }
 

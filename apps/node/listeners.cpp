@@ -31,13 +31,13 @@ base::failure<control_failure> bad_config(std::string text) {
 }
 
 /// The addresses that a name leads to, as text, those of IPv4 first.
-outcome<std::vector<std::string>> addresses_of(const std::string& name) {
+outcome<std::vector<std::string>> addresses_of(std::string_view key, const std::string& name) {
   addrinfo wanted{};
   wanted.ai_socktype = SOCK_STREAM;
   addrinfo* list = nullptr;
   const int error = ::getaddrinfo(name.c_str(), nullptr, &wanted, &list);
   if (error != 0)
-    return bad_config(fmt::format("control.address {} leads nowhere: {}; write an address", name, gai_strerror(error)));
+    return bad_config(fmt::format("{} {} leads nowhere: {}; write an address", key, name, gai_strerror(error)));
   const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owner{list, ::freeaddrinfo};
   std::vector<std::string> found;
   for (const int family : {AF_INET, AF_INET6})
@@ -56,6 +56,15 @@ outcome<net::http_server_options> tcp_part(const conf::control_config& config) {
   out.port = config.port;
   out.names.push_back(config.address);
   return out;
+}
+
+outcome<net::http_server_options> health_part(const conf::control_config& config) {
+  const auto found = addresses_of("control.health.address", config.health_address);
+  if (!found)
+    return base::failure{found.fault()};
+  if (found.value().empty())
+    return bad_config(fmt::format("control.health.address {} leads nowhere; write an address", config.health_address));
+  return health_port_options(found.value().front(), config.health_port);
 }
 
 outcome<std::vector<control::access_token>> tokens_of(const conf::control_config& config) {
@@ -111,7 +120,7 @@ outcome<std::string> bound_address(const conf::control_config& config) {
     return std::string{"127.0.0.1"}; // this one has one meaning, whatever a name server says
   if (conf::is_address(config.address))
     return config.address;
-  const auto found = addresses_of(config.address);
+  const auto found = addresses_of("control.address", config.address);
   if (!found)
     return base::failure{found.fault()};
   for (const auto& each : found.value())
@@ -155,6 +164,12 @@ outcome<control_listeners> prepare_listeners(const conf::node_config& config) {
     return base::failure{keys.fault()};
   out.tcp.tls = std::move(keys.value().tls);
   out.rules = {std::move(keys.value().tokens), conf::is_loopback_address(out.tcp.address)};
+  if (config.control.health_port != 0) {
+    auto health = health_part(config.control);
+    if (!health)
+      return base::failure{health.fault()};
+    out.health = std::move(health).value();
+  }
   if (config.control.socket == conf::socket_off)
     return out;
   auto local = take_socket(config);

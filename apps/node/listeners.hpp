@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/node/control.hpp"
+#include "apps/node/health_port.hpp"
 #include "control/access.hpp"
 #include "runtime/net/http_server.hpp"
 #include "runtime/net/local_socket.hpp"
@@ -17,6 +18,7 @@ struct control_listeners {
   net::http_server_options tcp;
   std::optional<net::local_socket> local; // listens already
   control::access_rules rules;
+  std::optional<net::http_server_options> health{};
 };
 
 /// What callers and the node prove themselves with: files, which may be replaced while the node runs.

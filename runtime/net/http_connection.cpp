@@ -237,7 +237,9 @@ void http_connection::on_bad_read(const error_code& error) {
 
 /// Whether a Host field means this server and not a foreign name that was made to lead here.
 bool http_connection::is_called(std::string_view host_field) {
-  const auto names = [host_field](const std::string& name) { return names_this_host(host_field, name); };
+  const auto names = [host_field](const std::string& name) {
+    return name == any_host || names_this_host(host_field, name);
+  };
   const auto& known = shared_->options.names;
   if (names(shared_->options.address) || std::any_of(known.begin(), known.end(), names))
     return true;

@@ -34,6 +34,9 @@ struct absolute_target {
 /// A socket address as text, without its port; an IPv4 address that came in an IPv6 one as IPv4. Empty for others.
 [[nodiscard]] std::string address_text(const void* socket_address, std::size_t size);
 
+/// Among a server's names: it answers to every Host. Only for servers that tell nothing private.
+inline constexpr std::string_view any_host = "*";
+
 /// Whether a Host field names this machine or `bound`, with any port: what a browser never sends for a foreign name
 /// that was made to resolve to the loopback address (DNS rebinding).
 [[nodiscard]] bool names_this_host(std::string_view host_field, std::string_view bound);
