@@ -1,0 +1,107 @@
+#include "apps/node/service_loop.hpp"
+
+#include "apps/node/asker.hpp"
+#include "apps/node/notify_socket.hpp"
+#include "control/view_json.hpp"
+#include "runtime/cluster/master/master_board.hpp"
+#include "runtime/host/io_engine.hpp"
+#include "supervisors/management.hpp"
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/post.hpp>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <ctime>
+#include <memory>
+
+namespace cafnode::node {
+
+namespace {
+
+constexpr std::chrono::milliseconds report_interval_min{10};
+constexpr std::chrono::milliseconds report_interval_max{1000};
+constexpr int probes_per_timeout = 4;
+constexpr std::chrono::seconds stop_margin{5}; // a stop takes drain_timeout and two seconds
+
+std::string status_message(const control::node_views& views) {
+  auto message = fmt::format("STATUS={}", to_string(control::health_of(views)));
+  if (views.master)
+    message += fmt::format(", {}", word_of(views.master->latest().role));
+  return message;
+}
+
+/// systemd compares this with its own CLOCK_MONOTONIC, to tell this reload from an earlier one.
+std::string reloading_message() {
+  timespec now{};
+  ::clock_gettime(CLOCK_MONOTONIC, &now);
+  return fmt::format("RELOADING=1\nMONOTONIC_USEC={}", std::int64_t{now.tv_sec} * 1'000'000 + now.tv_nsec / 1'000);
+}
+
+/// What the threads on a probe's way share. One probe is under way at a time, so a stuck thread gathers no queue.
+struct service_state {
+  notify_socket manager;
+  std::atomic<bool> is_probing{false};
+  std::atomic<bool> is_stopping{false};
+  std::string last_status; // the control thread's
+};
+
+void probe_io_threads(const std::shared_ptr<service_state>& state, host::io_engine& engine, std::size_t index) {
+  if (state->is_stopping)
+    return;
+  if (index < engine.size())
+    return boost::asio::post(engine.unit(index).context(),
+                             [state, &engine, index] { probe_io_threads(state, engine, index + 1); });
+  state->manager.try_send("WATCHDOG=1");
+  state->is_probing = false;
+}
+
+void start_probe(const std::shared_ptr<service_state>& state, host::actor_host& host, const caf::actor& root,
+                 std::chrono::milliseconds timeout) {
+  if (state->is_probing.exchange(true))
+    return;
+  ask_once<supervision::children_count>(host.system(), root, "the root supervisor", supervision::count_children{},
+                                        timeout, [state, engine = &host.engine()](const auto& answer) {
+                                          if (answer)
+                                            probe_io_threads(state, *engine, 0);
+                                          else
+                                            state->is_probing = false;
+                                        });
+}
+
+void start_reports(const std::shared_ptr<service_state>& state, const service_parts& node) {
+  const auto timeout = watchdog_timeout();
+  const auto interval = timeout ? std::clamp(*timeout / probes_per_timeout, report_interval_min, report_interval_max)
+                                : report_interval_max;
+  node.control.repeat(
+      [state, timeout, interval, host = &node.host, root = node.root, views = node.views]() -> base::duration {
+        if (state->is_stopping)
+          return interval;
+        if (auto status = status_message(views); status != state->last_status && state->manager.try_send(status))
+          state->last_status = std::move(status);
+        if (timeout)
+          start_probe(state, *host, root, *timeout);
+        return interval;
+      });
+}
+
+} // namespace
+
+news serve_until_end(const service_parts& node, ending_bell& bell, const std::function<void()>& reload) {
+  const auto state = std::make_shared<service_state>();
+  state->manager.send("READY=1");
+  if (state->manager.is_open())
+    start_reports(state, node);
+  auto what = bell.wait();
+  for (; what == news::reload; what = bell.wait()) {
+    state->manager.send(reloading_message());
+    reload();
+    state->manager.send("READY=1");
+  }
+  state->is_stopping = true;
+  const std::chrono::microseconds stop_within = node.drain.load() + stop_margin;
+  state->manager.send(fmt::format("STOPPING=1\nSTATUS=draining\nEXTEND_TIMEOUT_USEC={}", stop_within.count()));
+  return what;
+}
+
+} // namespace cafnode::node

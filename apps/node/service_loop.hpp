@@ -1,0 +1,28 @@
+#pragma once
+
+#include "apps/node/control.hpp"
+#include "apps/node/ending_bell.hpp"
+#include "runtime/host/actor_host.hpp"
+
+#include <atomic>
+#include <chrono>
+#include <functional>
+
+namespace cafnode::node {
+
+/// A node that is up. `control` ends before `host` does.
+struct service_parts {
+  host::actor_host& host;
+  caf::actor root;
+  control_server& control;
+  const control::node_views& views;
+  const std::atomic<std::chrono::milliseconds>& drain;
+};
+
+/// The main thread's life while the node serves: calls `reload` for each SIGHUP, and returns why the node must end.
+///
+/// A service manager at $NOTIFY_SOCKET hears READY, STATUS, RELOADING and STOPPING. It hears WATCHDOG only after a
+/// probe has passed the control thread, the root supervisor and every I/O thread.
+[[nodiscard]] news serve_until_end(const service_parts& node, ending_bell& bell, const std::function<void()>& reload);
+
+} // namespace cafnode::node
