@@ -1,4 +1,4 @@
-"""The nodes of scripts/run.sh: their addresses behind the shim, configurations, state folders and command lines."""
+"""The nodes of the demo: their addresses behind the shim, configurations, state folders and command lines."""
 import importlib.util
 import os
 import pathlib
@@ -8,9 +8,9 @@ import subprocess
 import sys
 from typing import Sequence
 
+import demo_paths
 import regions
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
 ENVIRONMENT = {"CAF_DERIBIT_CLIENT_ID": "sim-key", "CAF_DERIBIT_CLIENT_SECRET": "sim-secret", **regions.POOL_SECRET}
 
 
@@ -45,8 +45,8 @@ class DemoCluster:
         with open(self.token, "w", encoding="ascii", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
             file.write(secrets.token_hex(32))
 
-    def shim_command(self, exchange_port: int) -> list[str]:
-        return [str(self.binaries / "demo-shim"), str(exchange_port), str(self.link_port), str(self.front_port),
+    def shim_arguments(self, exchange_port: int) -> list[str]:
+        return [str(exchange_port), str(self.link_port), str(self.front_port),
                 *(each.region for each in self.plan.members)]
 
     def socket_of(self, number: int) -> pathlib.Path:
@@ -61,8 +61,8 @@ class DemoCluster:
         if number > 0:
             return (f"{regions.CONFIG.format(port=exchange_port)}{pool}gateway: {{port: {gateway_port}}}\n"
                     f"control:\n  {tokens}\n")
-        text = (ROOT / "conf/node.yaml").read_text(encoding="utf-8").replace("port: 9443", f"port: {exchange_port}")
-        text = text.replace("  port: 0 ", f"  port: {gateway_port} ")
+        text = (demo_paths.EXAMPLES / "node.yaml").read_text(encoding="utf-8")
+        text = text.replace("port: 9443", f"port: {exchange_port}").replace("  port: 0 ", f"  port: {gateway_port} ")
         return text.replace("  # tokens:", f"  {tokens}\n  # tokens:") + pool
 
     def cluster_flags(self, number: int) -> list[str]:
@@ -93,6 +93,6 @@ class DemoCluster:
              "--max-position", "200", "--collar", "2", "--max-rate", "10"], capture_output=True, text=True, check=False)
 
     def maker_environment(self) -> dict[str, str]:
-        return {"PYTHONPATH": str(ROOT / "clients/python"), "PYTHONDONTWRITEBYTECODE": "1", "CAF_KEY": "maker",
+        return {"PYTHONPATH": str(demo_paths.CLIENT), "PYTHONDONTWRITEBYTECODE": "1", "CAF_KEY": "maker",
                 "CAF_SECRET_FILE": str(self.maker_secret),
                 "CAF_GATEWAY": ",".join(f"127.0.0.1:{port}" for port in self.gateway_ports)}

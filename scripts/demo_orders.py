@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The order flow of scripts/run.sh: twelve resting quotes that are edited in turn, and a small trade every few seconds.
+"""The order flow of the demo: twelve resting quotes that are edited in turn, and a small trade every few seconds.
 
     demo_orders.py SOCKET... --connections NAME...
 

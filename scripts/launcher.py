@@ -1,16 +1,15 @@
 #!/usr/bin/env python3
 """Starts the exchange simulator and caf-node on loopback, shows how they do, and stops them together.
 
-Called by scripts/run.sh. Python's standard library only.
+Called by `caf-node demo`. Python's standard library only.
 """
-import argparse
 import ctypes
 import fcntl
 import json
 import os
-import pathlib
 import re
 import shlex
+import shutil
 import signal
 import socket
 import subprocess
@@ -20,9 +19,10 @@ import urllib.error
 import urllib.request
 
 import demo_cluster
+import demo_options
+import demo_paths
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
-STATE = ROOT / "var"
+DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 WATCHED = {signal.SIGCHLD, signal.SIGINT, signal.SIGTERM, signal.SIGHUP}
 START_SECONDS = 20
 STOP_SECONDS = 20
@@ -39,7 +39,7 @@ def say(text=""):
 
 
 def complain(text):
-    print(f"run: {text}", file=sys.stderr, flush=True)
+    print(f"demo: {text}", file=sys.stderr, flush=True)
 
 
 def is_free(port, address):
@@ -82,7 +82,7 @@ class part:
         self.back_at = None  # of a node that was killed
         self.again = lambda: part(name, command, log, environment)
         output = open(log, "ab") if log else None
-        self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output, cwd=ROOT,
+        self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output,
                                         env={**os.environ, **(environment or {})},
                                         preexec_fn=prepare_child(own_session=log is not None))
         if output:
@@ -114,7 +114,7 @@ class part:
         if self.log:
             lines = self.log.read_text(errors="replace").splitlines()[-LOG_TAIL_LINES:]
             print("\n".join(f"    {line}" for line in lines), file=sys.stderr)
-            complain(f"the whole log: {self.log.relative_to(ROOT)}")
+            complain(f"the whole log: {demo_paths.shown(self.log)}")
 
 
 class broken_start(Exception):
@@ -127,7 +127,7 @@ class stopped(Exception):
 
 def get_status(url):
     try:
-        with urllib.request.urlopen(url, timeout=2) as answer:
+        with DIRECT.open(url, timeout=2) as answer:
             return answer.status
     except urllib.error.HTTPError as refused:
         return refused.code
@@ -138,7 +138,7 @@ def get_status(url):
 def is_well(control_port):
     """Whether the node says that all its connections are live."""
     try:
-        with urllib.request.urlopen(f"http://127.0.0.1:{control_port}/api/v1/status", timeout=2) as answer:
+        with DIRECT.open(f"http://127.0.0.1:{control_port}/api/v1/status", timeout=2) as answer:
             return json.load(answer)["state"] == "ok"
     except (OSError, ValueError, KeyError):
         return False
@@ -147,11 +147,10 @@ def is_well(control_port):
 class launch:
     def __init__(self, arguments):
         self.arguments = arguments
-        self.bin = pathlib.Path(arguments.bin).resolve()
+        self.bin = arguments.bin.resolve()
         self.parts = []
-        self.audit = STATE / "sim" / "audit.jsonl"
-        for folder in ("log", "sim"):
-            (STATE / folder).mkdir(parents=True, exist_ok=True)
+        is_installed = arguments.libexec and not (self.bin / "demo-shim").exists()
+        self.shim = (arguments.libexec if is_installed else self.bin) / "demo-shim"
 
     def choose_ports(self):
         self.port = choose_port(9443, "exchange simulator")
@@ -161,23 +160,25 @@ class launch:
         self.page = choose_port(7602, "the page") if self.arguments.nodes > 1 else self.control
         ports = tuple(choose_port(usual, "the nodes' links", "127.0.0.2") for usual in (7700, 7701))
         gateways = [choose_port(7610 + number, "a node's gateway") for number in range(self.arguments.nodes)]
-        self.cluster = demo_cluster.DemoCluster(self.bin, STATE, gateways, ports)
+        self.cluster = demo_cluster.DemoCluster(self.bin, self.folder, gateways, ports)
 
-    def check_programs(self):
-        for name in ("caf-node", "cafctl", "exchange-sim", "demo-shim"):
-            if not (self.bin / name).is_file():
-                raise broken_start(f"there is no {self.bin / name}; build it first")
+    def check_programs(self, *programs):
+        for path in (self.bin / "caf-node", self.bin / "exchange-sim", *programs):
+            if not path.is_file():
+                raise broken_start(f"there is no {path}; build or install it first")
 
     def claim_folder(self):
-        self.lock = open(STATE / "run.lock", "w")
+        self.folder = demo_paths.prepare_folder(self.arguments.dir)
+        self.audit = self.folder / "sim" / "audit.jsonl"
+        self.lock = open(self.folder / demo_paths.LOCK, "w")
         try:
             fcntl.flock(self.lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError:
-            raise broken_start(f"another run.sh uses {self.relative(STATE)}/; stop it first") from None
+            raise broken_start(f"another demo uses {demo_paths.shown(self.folder)}/; stop it first") from None
 
     def fresh_log(self, name):
         """The path of a log; what the last run wrote is kept beside it."""
-        path = STATE / "log" / f"{name}.log"
+        path = self.folder / "log" / f"{name}.log"
         if path.exists():
             path.replace(path.with_suffix(".log.1"))
         return path
@@ -191,13 +192,14 @@ class launch:
             self.audit.replace(self.audit.with_suffix(".jsonl.1"))
         sim = self.start("exchange-sim", [
             self.bin / "exchange-sim", "--port", str(self.port), "--control-port", str(self.sim_control),
-            "--audit", self.audit, "--state-dir", STATE / "sim", "--seed", str(self.arguments.seed)],
+            "--audit", self.audit, "--state-dir", self.folder / "sim", "--seed", str(self.arguments.seed)],
             log=self.fresh_log("exchange-sim"))
         self.wait_for(sim, f"http://127.0.0.1:{self.sim_control}/status")
 
     def start_shim(self):
         """Gives, for each node, the port that leads to the exchange from as far away as the node's region is."""
-        shim = self.start("demo-shim", self.cluster.shim_command(self.port), log=self.fresh_log("demo-shim"))
+        shim = self.start("demo-shim", [self.shim, *self.cluster.shim_arguments(self.port)],
+                          log=self.fresh_log("demo-shim"))
         return [int(port) for port in self.find_in_log(shim, r"exchange ports ([\d ]+)\n", "its ports").split()]
 
     def start_nodes(self, exchange_ports):
@@ -247,19 +249,17 @@ class launch:
             raise stopped
 
     def announce(self):
-        cafctl = f"{self.relative(self.bin)}/cafctl"
+        on_path = shutil.which("cafctl")
+        is_on_path = on_path and os.path.samefile(on_path, self.bin / "cafctl")
+        cafctl = "cafctl" if is_on_path else shlex.quote(f"{demo_paths.shown(self.bin)}/cafctl")
         page_node = f"--addr {shlex.quote(str(self.sockets[-1]))} " if self.arguments.nodes > 1 else ""
         address = "" if self.control == 7601 else f"CAF_ADDR={self.socket} "
         say(f"\nOpen the map:  {self.link}\n")
         say(f"log in again   {cafctl} {page_node}ui   (a link logs in once)")
-        say(f"ask it         {address}{cafctl} status | sup tree | conn ls | event tail; see docs/tutorial.md")
+        say(f"ask it         {address}{cafctl} status | sup tree | conn ls | event tail; see the tutorial")
         say(f"ports          control API {self.control}, gateway {self.cluster.gateway_ports[0]}, "
-            f"simulator {self.port} and {self.sim_control}; logs in {self.relative(STATE / 'log')}")
+            f"simulator {self.port} and {self.sim_control}; logs in {demo_paths.shown(self.folder / 'log')}")
         say()
-
-    @staticmethod
-    def relative(path):
-        return os.path.relpath(path, os.getcwd())
 
     def wait_for_connections(self):
         """Gives the connections a moment, so that the first thing to see is not their start."""
@@ -269,8 +269,8 @@ class launch:
 
     def start_orders(self):
         connections = [f"quotes-{number}" for number in range(1, 5)] if self.cluster.has_pool else ["alpha", "bravo"]
-        self.start("order flow", [sys.executable, ROOT / "scripts/demo_orders.py", *self.sockets, "--connections",
-                                  *connections], log=self.fresh_log("order-flow"))
+        self.start("order flow", [sys.executable, demo_paths.SCRIPTS / "demo_orders.py", *self.sockets,
+                                  "--connections", *connections], log=self.fresh_log("order-flow"))
 
     def start_market_maker(self):
         """It is a strategy like any other: the cluster goes on without it."""
@@ -279,7 +279,7 @@ class launch:
             if time.monotonic() > deadline:
                 return complain(f"the market maker has no key: {done.stderr.strip()}")
             self.next_signal(0.25)
-        self.start(MAKER, [demo_cluster.client_python(), ROOT / "clients/python/examples/market_maker.py"],
+        self.start(MAKER, [demo_cluster.client_python(), demo_paths.CLIENT / "examples/market_maker.py"],
                    log=self.fresh_log("market-maker"), environment=self.cluster.maker_environment())
 
     def start_view(self, socket):
@@ -308,7 +308,11 @@ class launch:
                 self.look_through(self.socket)
 
     def run(self):
-        self.check_programs()
+        if runs := demo_options.chaos_runs(self.arguments):
+            self.check_programs(self.bin / "caf-chaos")
+            return demo_options.play(self.bin / "caf-chaos", runs)
+        signal.pthread_sigmask(signal.SIG_BLOCK, WATCHED)
+        self.check_programs(self.bin / "cafctl", self.shim)
         self.claim_folder()
         self.choose_ports()
         self.start_simulator()
@@ -345,19 +349,9 @@ class launch:
         return clean
 
 
-def read_arguments():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--bin", required=True, help="the folder of the programs")
-    parser.add_argument("--nodes", type=int, default=3, choices=range(1, 16), metavar="1..15",
-                        help="of the cluster, spread over three regions")
-    parser.add_argument("--seed", type=int, default=1, help="of the simulator's market")
-    return parser.parse_args()
-
-
 def main():
-    arguments = read_arguments()
-    signal.pthread_sigmask(signal.SIG_BLOCK, WATCHED)
-    started = launch(arguments)
+    started = launch(demo_options.read_arguments())
+    demo_options.drop_foreign_variables()
     status = 1
     try:
         status = started.run()
@@ -365,7 +359,7 @@ def main():
         status = 0
         if sys.stdout.isatty():
             say("\nstopping")
-    except broken_start as broken:
+    except (broken_start, demo_paths.UnusableFolder) as broken:
         complain(broken)
     if not started.stop():
         status = status or 1

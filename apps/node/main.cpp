@@ -1,5 +1,6 @@
 #include "apps/node/app.hpp"
 #include "apps/node/cluster_settings.hpp"
+#include "apps/node/demo_command.hpp"
 #include "apps/node/options.hpp"
 #include "conf/variables.hpp"
 #include "runtime/base/standard_output.hpp"
@@ -31,6 +32,8 @@ constexpr flag flags[] = {
     {"--control-address", "control.address", "Where the control API listens over TCP"},
     {"--control-port", "control.port", "Its port; 0 takes any that is free"},
     {"--control-socket", "control.socket", "Its unix socket; `off` is none"},
+    {"--health-address", "control.health.address", "Where the port for health probes listens"},
+    {"--health-port", "control.health.port", "A port that answers only /livez and /readyz; 0 is none"},
     {"--seed", "cluster.seeds", "Another node of the cluster, HOST:PORT; several between commas"},
     {"--cluster-identity", "cluster.identity", "File with this node's certificate and key: makes it one of a cluster"},
     {"--cluster-address", "cluster.address", "Where the other nodes reach this one"},
@@ -119,6 +122,11 @@ int parse_and_run(int argc, char** argv) {
   for (std::size_t i = 0; i < std::size(flags); ++i)
     app.add_option(flags[i].name, values[i], flags[i].help)->check(check_text);
   app.get_option("--seed")->join(',');
+  // Only listed here: main() hands it its arguments unread.
+  app.add_subcommand("demo", "Run a cluster against the exchange simulator on this machine")
+      ->preparse_callback([](std::size_t) {
+        throw CLI::ValidationError{"demo", "must come first: caf-node demo --help"};
+      });
   try {
     refuse_empty(argc, argv);
     app.parse(argc, argv);
@@ -151,6 +159,8 @@ int main(int argc, char** argv) {
     return static_cast<int>(cafnode::node::exit_code::internal);
   }
   try {
+    if (argc > 1 && std::string_view{argv[1]} == "demo")
+      return cafnode::node::run_demo({argv + 2, argv + argc});
     return cafnode::node::parse_and_run(argc, argv);
   } catch (const std::system_error& refused) {
     std::fprintf(stderr,
