@@ -2,6 +2,7 @@
 
 #include "conf/loopback.hpp"
 #include "conf/secret_source.hpp"
+#include "runtime/net/local_folders.hpp"
 #include "runtime/net/local_socket.hpp"
 #include "runtime/net/tls_context.hpp"
 
@@ -32,7 +33,9 @@ using folder_id = std::pair<dev_t, ino_t>;
 std::optional<folder_id> own_folder(const std::string& path) {
   struct stat about {};
 
-  if (::lstat(path.c_str(), &about) != 0 || !S_ISDIR(about.st_mode) || about.st_uid != ::geteuid())
+  // Only root can make the service's folder, so root may trust whomever it was given to.
+  const bool is_trusted = ::geteuid() == 0 && path == net::service_socket_folder;
+  if (::lstat(path.c_str(), &about) != 0 || !S_ISDIR(about.st_mode) || (about.st_uid != ::geteuid() && !is_trusted))
     return std::nullopt;
   return folder_id{about.st_dev, about.st_ino};
 }

@@ -31,6 +31,7 @@ std::vector<std::string> control_socket_folders(const std::function<const char*(
   out.push_back("/tmp/caf-node-" + std::to_string(user));
   // Where the session's variable would lead, for those who look from outside of a session, as cron does.
   out.push_back("/run/user/" + std::to_string(user) + "/caf-node");
+  out.emplace_back(service_socket_folder);
   return out;
 }
 

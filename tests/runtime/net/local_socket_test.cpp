@@ -210,9 +210,10 @@ SCENARIO("the usual place is the service's folder, then the session's, then one 
   };
   const auto user = std::to_string(::geteuid());
   const auto last = "/tmp/caf-node-" + user, of_session = "/run/user/" + user + "/caf-node"; // only to be looked at
-  CHECK(folders() == std::vector<std::string>{at.path + "/control", at.path + "/caf-node", last, of_session});
+  CHECK(folders() == std::vector<std::string>{at.path + "/control", at.path + "/caf-node", last, of_session,
+                                              net::service_socket_folder});
   variables = {{"XDG_RUNTIME_DIR", "/nonexistent"}};
-  CHECK(folders() == std::vector<std::string>{last, of_session});
+  CHECK(folders() == std::vector<std::string>{last, of_session, net::service_socket_folder});
   variables.clear();
-  CHECK(folders() == std::vector<std::string>{last, of_session});
+  CHECK(folders() == std::vector<std::string>{last, of_session, net::service_socket_folder});
 }
