@@ -1,0 +1,106 @@
+# Prometheus alert rules for caf-node. Scrape each cluster as one job, with a name that begins with caf-node.
+groups:
+  - name: caf-node-cluster
+    rules:
+      - alert: CafNodeUnreachable
+        expr: up{job=~"caf-node.*"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} cannot be scraped."}
+      - alert: CafNodeNoMaster
+        expr: caf_node_master_known == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} knows no master, and places no orders."}
+      - alert: CafNodeSeveralMasters
+        expr: sum by (job) (caf_node_role{role="MASTER"}) > 1
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.job }} has several masters: it has split into separate clusters."}
+      - alert: CafNodePeerDown
+        expr: caf_node_cluster_nodes{state="down"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} sees a node down."}
+      - alert: CafNodeConfigSkew
+        expr: max by (job) (caf_node_cluster_config_version) != min by (job) (caf_node_cluster_config_version)
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "The nodes of {{ $labels.job }} run different versions of the configuration."}
+      - alert: CafNodeConfigOutOfSync
+        expr: caf_node_cluster_config_in_sync == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} does not run the cluster's configuration."}
+      - alert: CafNodeConfigRejected
+        expr: increase(caf_node_config_rejects_total[10m]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} rejected or rolled back a configuration."}
+
+  - name: caf-node-trading
+    rules:
+      - alert: CafNodeJournalFailing
+        expr: caf_node_journal_ready == 0
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} cannot write its journal, and accepts no order."}
+      - alert: CafNodeOrdersInDoubt
+        expr: caf_node_orders{state="in_doubt"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has orders in doubt: reconciliation is stuck."}
+      - alert: CafNodeConnectionDown
+        expr: sum by (job, instance, exchange) (caf_node_connections{phase!="live"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "A connection of {{ $labels.instance }} to {{ $labels.exchange }} is not recovering."}
+      - alert: CafNodePoolDegraded
+        expr: max by (job, pool) (caf_node_pool_connections{state="failed"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "The pool {{ $labels.pool }} has failed connections."}
+      - alert: CafNodeTradingHalted
+        expr: max by (job) (caf_node_halts) > 0
+        labels: {severity: warning}
+        annotations: {summary: "Trading is halted in {{ $labels.job }}."}
+      - alert: CafNodeUnreadableFrames
+        expr: sum by (job, instance) (rate(caf_node_frame_faults_total[5m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "The exchange sends {{ $labels.instance }} what this version cannot read."}
+
+  - name: caf-node-host
+    rules:
+      - alert: CafNodeRestartStorm
+        expr: sum by (job, instance) (increase(caf_node_supervisor_restarts_total[5m])) > 100
+        labels: {severity: warning}
+        annotations: {summary: "Actors of {{ $labels.instance }} keep restarting."}
+      - alert: CafNodeActorStuck
+        expr: caf_node_zombies + caf_node_circuits_open > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "An actor of {{ $labels.instance }} is stuck or keeps failing."}
+      - alert: CafNodeHostStalls
+        expr: >
+          sum by (job, instance) (increase(caf_node_heartbeats_missed_total[10m])) > 0
+          or sum by (job, instance) (increase(caf_node_master_lease_lapses_total[10m])) > 3
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} misses heartbeats or loses its lease: the host stalls."}
+      - alert: CafNodeDiskFilling
+        expr: max by (job, member) (caf_node_member_disk_usage_ratio) > 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The state disk of {{ $labels.member }} is nearly full."}
+      - alert: CafNodeOutOfFiles
+        expr: process_open_fds / process_max_fds > 0.8 and on (job, instance) caf_node_build_info
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} nears its limit of open files."}
+      - alert: CafNodeLogIncomplete
+        expr: sum by (job, instance) (increase(caf_node_log_lines_dropped_total[10m])) > 0
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} drops lines of its log."}
+      - alert: CafNodeChaosActive
+        expr: caf_node_chaos_active_faults > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "Injected faults have been active on {{ $labels.instance }} for 15 minutes."}

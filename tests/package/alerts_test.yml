@@ -1,0 +1,254 @@
+# For `promtool test rules`: each alert is quiet at first, and then fires. A sample a minute.
+rule_files: [../../packaging/monitoring/alerts.yml]
+evaluation_interval: 1m
+tests:
+  - interval: 1m
+    input_series:
+      - series: up{job="caf-node",instance="a"}
+        values: 1 0x5
+      - series: up{job="caf-node",instance="b"}
+        values: 1x6
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodeUnreachable}
+      - eval_time: 2m
+        alertname: CafNodeUnreachable
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: critical}
+            exp_annotations: {summary: "a cannot be scraped."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_master_known{job="caf-node",instance="a"}
+        values: 1 0x5
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodeNoMaster}
+      - eval_time: 2m
+        alertname: CafNodeNoMaster
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: critical}
+            exp_annotations: {summary: "a knows no master, and places no orders."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_role{job="caf-node",instance="a",role="MASTER"}
+        values: 1x6
+      - series: caf_node_role{job="caf-node",instance="b",role="MASTER"}
+        values: 0 1 0 1 1
+    alert_rule_test:
+      - {eval_time: 2m, alertname: CafNodeSeveralMasters}
+      - eval_time: 4m
+        alertname: CafNodeSeveralMasters
+        exp_alerts:
+          - exp_labels: {job: caf-node, severity: critical}
+            exp_annotations: {summary: "caf-node has several masters: it has split into separate clusters."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_cluster_nodes{job="caf-node",instance="a",state="down"}
+        values: 0 1x5
+      - series: caf_node_cluster_nodes{job="caf-node",instance="a",state="up"}
+        values: 2x6
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodePeerDown}
+      - eval_time: 2m
+        alertname: CafNodePeerDown
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, state: down, severity: warning}
+            exp_annotations: {summary: "a sees a node down."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_cluster_config_version{job="caf-node",instance="a"}
+        values: 1 2x15
+      - series: caf_node_cluster_config_version{job="caf-node",instance="b"}
+        values: 1x16
+    alert_rule_test:
+      - {eval_time: 10m, alertname: CafNodeConfigSkew}
+      - eval_time: 11m
+        alertname: CafNodeConfigSkew
+        exp_alerts:
+          - exp_labels: {job: caf-node, severity: warning}
+            exp_annotations: {summary: "The nodes of caf-node run different versions of the configuration."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_cluster_config_in_sync{job="caf-node",instance="a"}
+        values: 1 0x15
+    alert_rule_test:
+      - {eval_time: 10m, alertname: CafNodeConfigOutOfSync}
+      - eval_time: 11m
+        alertname: CafNodeConfigOutOfSync
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "a does not run the cluster's configuration."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_config_rejects_total{job="caf-node",instance="a"}
+        values: 3 3 4
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodeConfigRejected}
+      - eval_time: 2m
+        alertname: CafNodeConfigRejected
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "a rejected or rolled back a configuration."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_journal_ready{job="caf-node",instance="a"}
+        values: 1 1 0
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodeJournalFailing}
+      - eval_time: 2m
+        alertname: CafNodeJournalFailing
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: critical}
+            exp_annotations: {summary: "a cannot write its journal, and accepts no order."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_orders{job="caf-node",instance="a",state="in_doubt"}
+        values: 0 1 0 1 1
+      - series: caf_node_orders{job="caf-node",instance="a",state="open"}
+        values: 9x5
+    alert_rule_test:
+      - {eval_time: 2m, alertname: CafNodeOrdersInDoubt}
+      - eval_time: 4m
+        alertname: CafNodeOrdersInDoubt
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, state: in_doubt, severity: critical}
+            exp_annotations: {summary: "a has orders in doubt: reconciliation is stuck."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_connections{job="caf-node",instance="a",exchange="x",phase="live"}
+        values: 3x5
+      - series: caf_node_connections{job="caf-node",instance="a",exchange="x",phase="idle"}
+        values: 0 1 0
+      - series: caf_node_connections{job="caf-node",instance="a",exchange="x",phase="dialing"}
+        values: 0 0 1
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodeConnectionDown}
+      - eval_time: 2m
+        alertname: CafNodeConnectionDown
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, exchange: x, severity: critical}
+            exp_annotations: {summary: "A connection of a to x is not recovering."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_pool_connections{job="caf-node",instance="a",pool="p",state="failed"}
+        values: 0 1 1
+      - series: caf_node_pool_connections{job="caf-node",instance="b",pool="p",state="failed"}
+        values: 0 1 1
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodePoolDegraded}
+      - eval_time: 2m
+        alertname: CafNodePoolDegraded
+        exp_alerts:
+          - exp_labels: {job: caf-node, pool: p, severity: critical}
+            exp_annotations: {summary: "The pool p has failed connections."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_halts{job="caf-node",instance="a"}
+        values: 0 0 1
+      - series: caf_node_halts{job="caf-node",instance="b"}
+        values: 0 0 1
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodeTradingHalted}
+      - eval_time: 2m
+        alertname: CafNodeTradingHalted
+        exp_alerts:
+          - exp_labels: {job: caf-node, severity: warning}
+            exp_annotations: {summary: "Trading is halted in caf-node."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_frame_faults_total{job="caf-node",instance="a"}
+        values: 0+5x20
+    alert_rule_test:
+      - {eval_time: 10m, alertname: CafNodeUnreadableFrames}
+      - eval_time: 17m
+        alertname: CafNodeUnreadableFrames
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "The exchange sends a what this version cannot read."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_supervisor_restarts_total{job="caf-node",instance="a"}
+        values: 0+3x5 215
+    alert_rule_test:
+      - {eval_time: 5m, alertname: CafNodeRestartStorm}
+      - eval_time: 6m
+        alertname: CafNodeRestartStorm
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "Actors of a keep restarting."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_zombies{job="caf-node",instance="a"}
+        values: 0 1x9
+      - series: caf_node_circuits_open{job="caf-node",instance="a"}
+        values: 0x10
+    alert_rule_test:
+      - {eval_time: 5m, alertname: CafNodeActorStuck}
+      - eval_time: 6m
+        alertname: CafNodeActorStuck
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "An actor of a is stuck or keeps failing."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_heartbeats_missed_total{job="caf-node",instance="a"}
+        values: 0x6
+      - series: caf_node_master_lease_lapses_total{job="caf-node",instance="a"}
+        values: 0 0 1 1 1 9
+    alert_rule_test:
+      - {eval_time: 4m, alertname: CafNodeHostStalls}
+      - eval_time: 5m
+        alertname: CafNodeHostStalls
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "a misses heartbeats or loses its lease: the host stalls."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_member_disk_usage_ratio{job="caf-node",instance="a",member="m"}
+        values: 0.5 0.95x9
+    alert_rule_test:
+      - {eval_time: 5m, alertname: CafNodeDiskFilling}
+      - eval_time: 6m
+        alertname: CafNodeDiskFilling
+        exp_alerts:
+          - exp_labels: {job: caf-node, member: m, severity: warning}
+            exp_annotations: {summary: "The state disk of m is nearly full."}
+  - interval: 1m
+    input_series:
+      - series: process_open_fds{job="caf-node",instance="a"}
+        values: 10 90x9
+      - series: process_max_fds{job="caf-node",instance="a"}
+        values: 100x10
+      - series: caf_node_build_info{job="caf-node",instance="a"}
+        values: 1x10
+      - series: process_open_fds{job="caf-node",instance="other"}
+        values: 90x10
+      - series: process_max_fds{job="caf-node",instance="other"}
+        values: 100x10
+    alert_rule_test:
+      - {eval_time: 5m, alertname: CafNodeOutOfFiles}
+      - eval_time: 6m
+        alertname: CafNodeOutOfFiles
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "a nears its limit of open files."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_log_lines_dropped_total{job="caf-node",instance="a"}
+        values: 7 7 9
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodeLogIncomplete}
+      - eval_time: 2m
+        alertname: CafNodeLogIncomplete
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "a drops lines of its log."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_chaos_active_faults{job="caf-node",instance="a"}
+        values: 0 1x20
+    alert_rule_test:
+      - {eval_time: 15m, alertname: CafNodeChaosActive}
+      - eval_time: 16m
+        alertname: CafNodeChaosActive
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "Injected faults have been active on a for 15 minutes."}

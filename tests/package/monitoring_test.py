@@ -1,0 +1,93 @@
+#!/usr/bin/env python3
+"""The shipped alert rules and dashboard, against promtool and against the /metrics of a real cluster.
+
+    monitoring_test.py rules | monitoring_test.py metrics FOLDER_OF_PROGRAMS
+"""
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+
+HERE = pathlib.Path(__file__).resolve().parent
+sys.path.append(str(HERE.parent / "e2e"))
+from real_cluster import ALL, ROOT, TOKYO, ground, regions  # noqa: E402
+from real_processes import exchange, expect, failed, wait_for  # noqa: E402
+
+RULES = ROOT / "packaging/monitoring/alerts.yml"
+DASHBOARD = json.loads((ROOT / "packaging/monitoring/dashboard.json").read_text())
+QUERIES = [target["expr"] for panel in DASHBOARD["panels"] for target in panel.get("targets", [])]
+SELECTOR = re.compile(r"\b((?:caf_node|process)_\w+)(?:\{([^}]*)\})?")
+SKIPPED = 77
+
+
+def promtool(*words):
+    done = subprocess.run(["promtool", *words], capture_output=True, text=True, check=False)
+    expect(done.returncode == 0, f"promtool {words}: {done.stdout}{done.stderr}")
+
+
+def rules():
+    if not shutil.which("promtool"):
+        print("there is no promtool; scripts/setup.sh --full installs it")
+        sys.exit(SKIPPED)
+    cases = HERE / "alerts_test.yml"
+    promtool("test", "rules", cases)
+    untested = set(re.findall(r"- alert: (\w+)", RULES.read_text())) - set(
+        re.findall(r"alertname: (\w+)\n +exp_alerts", cases.read_text()))
+    expect(not untested, f"no test makes these fire: {untested}")
+    records = [{"record": f"panel{number}", "expr": query.replace("$__rate_interval", "1m")}
+               for number, query in enumerate(QUERIES)]
+    with tempfile.NamedTemporaryFile("w") as file:
+        json.dump({"groups": [{"name": "dashboard", "rules": records}]}, file)
+        file.flush()
+        promtool("check", "rules", file.name)
+
+
+def wanted_series():
+    """Each metric that is named, with the label values that it is selected by."""
+    texts = [RULES.read_text(), *QUERIES, *(each["query"] for each in DASHBOARD["templating"]["list"])]
+    return {(name, tuple(each for each in re.findall(r'(\w+)!?=("\w+")', labels) if each[0] != "job"))
+            for text in texts for name, labels in SELECTOR.findall(text)}
+
+
+def missing_in(scrape, wanted):
+    samples = [line for line in scrape.splitlines() if not line.startswith("#")]
+    return sorted((name, labels) for name, labels in wanted if not any(
+        re.match(rf"{name}[ {{]", line) and all(f"{label}={value}" in line for label, value in labels)
+        for line in samples))
+
+
+def metrics(binaries):
+    wanted = wanted_series()
+    expect(len(wanted) > 30, f"only these were read from the files: {wanted}")
+    os.environ.update(regions.POOL_SECRET)
+    with exchange(binaries) as market, ground(binaries, market) as cluster:
+        cluster.plan.watcher_command(cluster.member(TOKYO), market.port, regions.POOL + "cluster: {lease: 400ms}\n")
+        for name in ALL:
+            cluster.start(name)
+        cluster.wait([TOKYO], dict.fromkeys(ALL, "up"))
+        # Some series begin with their first event.
+        wait_for("an order is placed", lambda: cluster.ask(
+            TOKYO, "order", "place", "--id", "one", "quotes", "buy", "10", "BTC-PERPETUAL",
+            "--price", "50000")[0] == 0)
+        wait_for("a connection is closed", lambda: cluster.ask(TOKYO, "conn", "close", "prices")[0] == 0)
+        missing = []
+
+        def all_exist():
+            missing[:] = missing_in("".join(cluster.call(name, "GET", "/metrics")[1] for name in ALL), wanted)
+            return not missing
+        try:
+            wait_for("every series exists", all_exist)
+        except failed:
+            raise failed(f"no node has {missing}") from None
+    print(f"{len(wanted)} series exist")
+
+
+if __name__ == "__main__":
+    try:
+        rules() if sys.argv[1] == "rules" else metrics(pathlib.Path(sys.argv[2]).resolve())
+    except failed as why:
+        sys.exit(f"monitoring: {why}")
