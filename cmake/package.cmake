@@ -33,9 +33,9 @@ function(cafnode_install_package)
   math(EXPR cafnode_fmt_next "${fmt_VERSION_MAJOR} + 1")
   configure_package_config_file("${PROJECT_SOURCE_DIR}/cmake/cafnode-config.cmake.in"
     "${PROJECT_BINARY_DIR}/package/cafnode-config.cmake" INSTALL_DESTINATION "${CAFNODE_PACKAGE_DIR}")
-  # Until 1.0 a minor version may break what it likes.
+  # Released interfaces only grow, so 0.2 serves who asks for 0.1.
   write_basic_package_version_file("${PROJECT_BINARY_DIR}/package/cafnode-config-version.cmake"
-    COMPATIBILITY SameMinorVersion)
+    COMPATIBILITY SameMajorVersion)
   foreach(component IN LISTS components)
     install(EXPORT cafnode-${component} NAMESPACE cafnode:: FILE cafnode-${component}-targets.cmake
       DESTINATION "${CAFNODE_PACKAGE_DIR}" COMPONENT ${component})
@@ -44,4 +44,7 @@ function(cafnode_install_package)
       DESTINATION "${CAFNODE_PACKAGE_DIR}" COMPONENT ${component})
     install(FILES "${PROJECT_SOURCE_DIR}/LICENSE" DESTINATION "${CMAKE_INSTALL_DOCDIR}" COMPONENT ${component})
   endforeach()
+  if(NOT CAFNODE_LIBRARY_ONLY)
+    include("${PROJECT_SOURCE_DIR}/packaging/install.cmake")
+  endif()
 endfunction()

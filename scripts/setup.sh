@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Installs the packages that caf-node builds with and that are missing. For Debian 12 and 13; Ubuntu 24.04 is untried.
 #
-#   scripts/setup.sh          what building and running need
+#   scripts/setup.sh          what building, running and packaging need
 #   scripts/setup.sh --test   also Chromium (the page's tests)
 #   scripts/setup.sh --full   also clang with its sanitizers' runtime (fuzzing), clang-format 14 (the format check),
 #                             Erlang (supervision beside OTP's), iproute2 and nftables (a cluster in namespaces),
-#                             and the linters: clang-tidy, flake8, mypy, shellcheck
+#                             the linters (clang-tidy, flake8, mypy, shellcheck), and what checks the package: lintian,
+#                             systemd-analyze, zsh, fish and promtool (on Debian 12 with the Prometheus server)
 #
 # Asks nothing, and changes nothing when all is there. As root, or with sudo.
 set -euo pipefail
@@ -26,7 +27,7 @@ available() { [[ -n "$(apt-cache policy "$1" 2>/dev/null | awk '/Candidate:/ && 
 needed_packages() {
   printf '%s\n' g++ cmake ninja-build ccache pkg-config python3 python3-websockets openssl ca-certificates \
     libcaf-dev libc-ares-dev libssl-dev libfmt-dev libspdlog-dev libyaml-cpp-dev libsimdjson-dev prometheus-cpp-dev \
-    libsqlite3-dev libcli11-dev doctest-dev
+    libsqlite3-dev libcli11-dev doctest-dev dpkg-dev file
   # For the page. Wherever they come from: another archive's Node.js does not stand beside Debian's npm.
   if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
     printf '%s\n' nodejs npm
@@ -35,13 +36,17 @@ needed_packages() {
 
 # The page's tests are skipped without a browser.
 test_packages() {
-  printf '%s\n' python3-jsonschema
+  printf '%s\n' python3-jsonschema python3-yaml
   command -v chromium >/dev/null || printf '%s\n' chromium fonts-dejavu-core
 }
 
 # Wanted only for --full; where the archive has no such package, that step of the full run is skipped and says so.
 full_packages() {
   printf '%s\n' clang clang-format-14 erlang-base iproute2 nftables libraft-dev clang-tidy flake8 mypy shellcheck
+  printf '%s\n' lintian systemd zsh fish
+  if ! command -v promtool >/dev/null; then
+    if available promtool; then printf '%s\n' promtool; else printf '%s\n' prometheus; fi
+  fi
   local major
   major=$(apt-cache depends clang 2>/dev/null | sed -n 's/.*Depends: clang-\([0-9]*\)$/\1/p' | head -n 1)
   printf '%s\n' "libclang-rt-${major:-14}-dev"

@@ -180,7 +180,8 @@ _cafctl() {
   done
   _describe -t values cafctl offers
 }
-compdef _cafctl cafctl
+# From a folder of $fpath this file is the function's body, and must complete at once.
+if [[ ${funcstack[1]} == _cafctl ]]; then _cafctl "$@"; else compdef _cafctl cafctl; fi
 )";
   if (shell == "fish")
     return R"(# Completion of cafctl for fish: cafctl completion fish | source

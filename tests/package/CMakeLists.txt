@@ -13,3 +13,18 @@ foreach(check IN ITEMS installed library_only subproject)
       "--ccache=${CAFNODE_CCACHE}")
   set_tests_properties(package.${check} PROPERTIES LABELS package TIMEOUT 300)
 endforeach()
+
+# The programs as operators have them.
+add_test(NAME package.alert_rules COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/monitoring_test.py" rules)
+add_test(NAME package.metrics COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/monitoring_test.py" metrics
+                                      $<TARGET_FILE_DIR:caf-node>)
+set_tests_properties(package.alert_rules package.metrics PROPERTIES LABELS package TIMEOUT 120 SKIP_RETURN_CODE 77)
+if(CAFNODE_INSTALL AND NOT CAFNODE_SANITIZE) # caf-bench is not built there
+  foreach(check IN ITEMS tree demo unit deb)
+    add_test(NAME package.${check}
+      COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/install_test.py" ${check} "${PROJECT_BINARY_DIR}")
+    set_tests_properties(package.${check} PROPERTIES LABELS package TIMEOUT 600 SKIP_RETURN_CODE 77)
+  endforeach()
+  set_tests_properties(package.demo PROPERTIES RUN_SERIAL TRUE) # it takes the usual ports
+  set_tests_properties(package.deb PROPERTIES LABELS "package;full")
+endif()

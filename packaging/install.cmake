@@ -1,0 +1,33 @@
+# The install component `node`: all that the Debian package has, beside the programs that install themselves.
+add_custom_target(programs)
+add_dependencies(programs caf-node cafctl exchange-sim caf-chaos caf-bench sup-trace demo-shim)
+
+set(data "${CMAKE_INSTALL_DATADIR}/caf-node")
+set(manual "${CMAKE_INSTALL_DATAROOTDIR}/doc/caf-node")
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME node)
+
+install(TARGETS caf-chaos caf-bench RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}" COMPONENT node)
+install(TARGETS demo-shim RUNTIME DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}/caf-node" COMPONENT node)
+
+# scripts/demo_paths.py knows this layout.
+install(PROGRAMS scripts/launcher.py scripts/demo_orders.py DESTINATION "${data}/demo")
+install(FILES scripts/demo_cluster.py scripts/demo_options.py scripts/demo_paths.py scripts/regions.py
+  DESTINATION "${data}/demo")
+install(DIRECTORY conf/chaos/ DESTINATION "${data}/chaos" FILES_MATCHING PATTERN "*.yaml")
+install(DIRECTORY conf/ DESTINATION "${data}/examples" FILES_MATCHING PATTERN "*.yaml" PATTERN chaos EXCLUDE)
+install(DIRECTORY clients/python/cafnode clients/python/examples DESTINATION "${data}/python"
+  PATTERN __pycache__ EXCLUDE)
+install(FILES clients/python/pyproject.toml clients/python/README.md DESTINATION "${data}/python")
+
+install(FILES gateway/native/openrpc.json DESTINATION "${data}/schema")
+install(FILES packaging/monitoring/alerts.yml packaging/monitoring/dashboard.json DESTINATION "${data}/monitoring")
+install(FILES packaging/sysusers.conf DESTINATION lib/sysusers.d RENAME caf-node.conf)
+install(FILES README.md CHANGELOG.md CONTRIBUTING.md DESTINATION "${manual}")
+install(DIRECTORY docs DESTINATION "${manual}" PATTERN examples EXCLUDE)
+
+foreach(file IN ITEMS install_generated.cmake debian/cpack.cmake debian/debian_files.cmake)
+  cmake_path(GET file FILENAME name)
+  configure_file("packaging/${file}.in" "${PROJECT_BINARY_DIR}/packaging/${name}" @ONLY)
+endforeach()
+install(CODE "set(cafnode_programs \"$<TARGET_FILE_DIR:caf-node>\")")
+install(SCRIPT "${PROJECT_BINARY_DIR}/packaging/install_generated.cmake")
