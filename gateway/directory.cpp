@@ -126,6 +126,14 @@ std::optional<trading_pool> directory::any_login(std::string_view exchange) {
   return std::nullopt;
 }
 
+std::optional<trading_pool> directory::login_of(std::string_view account) {
+  refresh();
+  for (const auto& each : inputs_.pools ? cluster_pools_ : own_connections_)
+    if (each.exchange->name + "/" + each.entry->account == account)
+      return each;
+  return std::nullopt;
+}
+
 std::shared_ptr<const orders::instrument_table> directory::instruments(const std::string& exchange) const {
   const auto table_in = [&exchange](const auto& books) {
     const auto found = books.find(exchange);

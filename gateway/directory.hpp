@@ -59,6 +59,8 @@ public:
   [[nodiscard]] const std::vector<std::shared_ptr<const conf::exchange_config>>& exchanges();
   /// Any pool or connection with a login at that exchange.
   [[nodiscard]] std::optional<trading_pool> any_login(std::string_view exchange);
+  /// The same of an account, as in "deribit/main".
+  [[nodiscard]] std::optional<trading_pool> login_of(std::string_view account);
 
   /// Null: it has not been read yet.
   [[nodiscard]] std::shared_ptr<const orders::instrument_table> instruments(const std::string& exchange) const;

@@ -22,6 +22,13 @@ public:
 
   /// `done` is called once, perhaps at once.
   void ask(exchange_read wanted, on_read done);
+
+  /// See exchange_source::follow.
+  void follow(const std::shared_ptr<const conf::exchange_config>& exchange, const conf::auth_config& auth) {
+    direct_.follow(exchange, auth);
+    reader_.follow(exchange, auth);
+  }
+
   void tick();
 
   [[nodiscard]] bool is_idle() const noexcept { return direct_.is_idle() && reader_.is_idle() && !relay_; }

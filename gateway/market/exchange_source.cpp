@@ -18,6 +18,11 @@ constexpr auto refused_pause = 60s;
 constexpr auto subscribe_gap = 100ms; // what is wanted meanwhile goes into one call
 constexpr base::backoff_config dial_pauses{100ms, 5s, 50};
 
+std::shared_ptr<net::tls_source> trust_of(const conf::exchange_config& exchange) {
+  return exchange.url.tls ? std::make_shared<net::tls_source>(net::tls_client_options{exchange.url.ca_file, true})
+                          : nullptr;
+}
+
 book_levels levels_of(const venues::book_changed& change) {
   book_levels levels;
   for (auto [from, to] : {std::pair{change.bids, &levels.bids}, std::pair{change.asks, &levels.asks}}) {
@@ -39,8 +44,7 @@ exchange_source::exchange_source(const event_loop& loop, source_spec spec, topic
       spending_{spec_.budget},
       chance_{static_cast<std::uint64_t>(loop.now().time_since_epoch().count())},
       pauses_{dial_pauses} {
-  if (spec_.exchange->url.tls)
-    trust_ = std::make_shared<net::tls_source>(net::tls_client_options{spec_.exchange->url.ca_file, true});
+  trust_ = trust_of(*spec_.exchange);
 }
 
 exchange_source::~exchange_source() {
@@ -52,6 +56,24 @@ bool exchange_source::is_failing(base::duration patience) const {
 }
 
 // -- the connection ---------------------------------------------------------------------------------------------------
+
+void exchange_source::follow(const std::shared_ptr<const conf::exchange_config>& exchange,
+                             const conf::auth_config& auth) {
+  const auto address = [](const conf::endpoint_config& url) {
+    return std::tie(url.host, url.port, url.path, url.tls, url.ca_file);
+  };
+  const bool has_login = spec_.auth.method != conf::auth_method::none;
+  const bool is_same = address(exchange->url) == address(spec_.exchange->url) && (!has_login || auth == spec_.auth);
+  spec_.exchange = exchange;
+  if (is_same)
+    return;
+  if (has_login)
+    spec_.auth = auth;
+  trust_ = trust_of(*exchange);
+  if (link_)
+    fail("its configuration has changed", {});
+  dial_from_ = {};
+}
 
 void exchange_source::tick() {
   const auto now = loop_.now();

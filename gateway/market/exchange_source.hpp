@@ -39,6 +39,8 @@ public:
 
   /// `done` is called once, perhaps at once; not if this is destroyed first.
   void read(exchange_read wanted, on_read done);
+  /// The configuration has these now. If they lead elsewhere or log in otherwise, it dials again.
+  void follow(const std::shared_ptr<const conf::exchange_config>& exchange, const conf::auth_config& auth);
   void tick();
 
   [[nodiscard]] bool is_live() const noexcept { return is_live_; }

@@ -137,12 +137,26 @@ void market_service::tick_soon() {
     loop_.post([this] { tick(); });
 }
 
+/// A connection that strategies keep busy must not outlive the key or the address that it began with.
+void market_service::follow_configuration() {
+  for (const auto& [exchange, market] : markets_) {
+    if (const auto login = names_.any_login(exchange))
+      market->follow(login->exchange, login->entry->auth);
+    else if (const auto config = names_.find_exchange(exchange); config && !is_raw_)
+      market->follow(config.value(), {});
+  }
+  for (const auto& [account, session] : accounts_)
+    if (const auto login = names_.login_of(account))
+      session->source.follow(login->exchange, login->entry->auth);
+}
+
 void market_service::tick() {
   is_tick_posted_ = false;
   const auto now = loop_.now();
   for (const auto& [exchange, instrument] : marks_.wanted(now))
     if (const auto market = market_of(exchange)) // its ticker may have come for a reader, before the mark was wanted
       take_mark(*market.value()->topics().want({topic_kind::ticker, instrument}, now, true));
+  follow_configuration();
   for (const auto& [exchange, market] : markets_)
     market->tick();
   for (const auto& [account, session] : accounts_) {

@@ -56,6 +56,7 @@ private:
   void take_news(const topic* changed);
   void take_mark(const topic& ticker);
   void tick_soon();
+  void follow_configuration();
 
   const event_loop& loop_;
   directory& names_;
