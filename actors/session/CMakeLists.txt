@@ -9,7 +9,8 @@ cafnode_module(session PRECOMPILED caf
     lane_links.hpp link_pulse.hpp login_hold.hpp messages.hpp notice.hpp order_gate.hpp order_messages.hpp
     order_owner.hpp phase.hpp rate_budget.hpp reconcile_summary.hpp round_trips.hpp session_context.hpp
     setup_queue.hpp spender.hpp spent_note.hpp stream_watch.hpp wanted.hpp write_permit.hpp
-          instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp gate/rollback_checker.hpp account_request.hpp login_check.hpp
+          instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp gate/rollback_checker.hpp
+    account_request.hpp login_check.hpp
   SOURCES
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp
     exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp http_calls.cpp

@@ -122,9 +122,13 @@ void depot::want(wanted_tree tree, std::uint64_t version, bool holds_new) {
       group->second = ++last_group_;
     for (const auto& connection : exchange.connections)
       current_[connection.name] = {connection.path, connection.identity};
-    for (const auto& connection : exchange.connections)
-      inputs_.board->show(
-          place_for(std::make_shared<const wanted_connection>(connection), holds_new)->context->outside.record);
+    for (const auto& connection : exchange.connections) {
+      // A pool's connection that is about to leave does not take its name back from one of the node's own.
+      const bool yields = connection.tenure && places_.contains({connection.path, connection.identity});
+      const auto place = place_for(std::make_shared<const wanted_connection>(connection), holds_new);
+      if (!yields || !inputs_.board->find(connection.name))
+        inputs_.board->show(place->context->outside.record);
+    }
     const auto limits = rate_limits_of(*exchange.config);
     for (const auto& [key, budget] : budgets_)
       if (key.first == exchange.name)

@@ -135,14 +135,15 @@ std::string pool_remarks(const value& pool, const look& how) {
 
 /// When the change of a pool takes effect; empty: at once.
 std::string pool_delay(const value& pool) {
-  if (const auto waits = text_at(pool, "/waits"); waits != "-")
-    return "; not yet: " + waits;
+
   if (text_at(pool, "/effect") == "remove")
     return "; it ends when no node has it";
   return text_at(pool, "/needs_majority") == "yes" ? "; the cluster follows when most nodes have it" : "";
 }
 
 std::string pool_line(const value& pool) {
+  if (const auto waits = text_at(pool, "/waits"); waits != "-")
+    return fmt::format("pool {}: waits, since {}", text_at(pool, "/name"), waits);
   const auto effect = text_at(pool, "/effect");
   const auto here = counted(count_at(pool, "/connections_here"), "connection");
   const auto said = effect == "add"      ? "added"

@@ -50,6 +50,7 @@ void write(json_writer& json, const std::vector<planned_pool>& pools) {
         .field("name", each.name)
         .field("effect", to_string(each.effect))
         .field("connections_here", each.connections_here)
+        .field("orders_here", each.orders_here)
         .field("orders_live", each.orders_live)
         .field("checks_login", each.checks_login)
         .field("needs_majority", each.needs_majority)
@@ -99,6 +100,11 @@ std::string to_json(const config_plan& plan) {
       open += child.now.orders_open;
       doubted += child.now.orders_in_doubt;
       live += child.now.live ? 1 : 0;
+    }
+  for (const auto& each : plan.pools)
+    if (each.effect == pool_effect::renew && each.waits.empty()) {
+      open += each.orders_here;
+      live += each.connections_here;
     }
   json.key("disruption")
       .open_object()

@@ -13,7 +13,6 @@
 
 #include <caf/response_promise.hpp>
 
-#include <array>
 #include <cstdint>
 #include <functional>
 #include <memory>

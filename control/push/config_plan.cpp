@@ -142,7 +142,12 @@ std::string_view to_string(pool_effect effect) noexcept {
 }
 
 std::size_t config_plan::count(child_effect effect) const noexcept {
-  return static_cast<std::size_t>(std::ranges::count(children, effect, &planned_child::effect));
+  auto all = static_cast<std::size_t>(std::ranges::count(children, effect, &planned_child::effect));
+  for (const auto& each : pools)
+    if (each.waits.empty() && ((each.effect == pool_effect::renew && effect == child_effect::restart) ||
+                               (each.effect == pool_effect::change && effect == child_effect::change)))
+      all += each.connections_here;
+  return all;
 }
 
 std::size_t config_plan::interrupted() const noexcept {

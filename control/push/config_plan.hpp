@@ -65,6 +65,7 @@ struct planned_pool {
   pool_effect effect = pool_effect::change;
   std::vector<std::string> why{};
   std::size_t connections_here = 0;
+  std::size_t orders_here = 0;
   std::size_t orders_live = 0; // on all nodes
   bool checks_login = false;   // at the exchange, before anything is changed
   bool needs_majority = false; // a part of it takes effect when most nodes have it
@@ -92,6 +93,7 @@ struct config_plan {
            list_of_exchanges_changes;
   }
 
+  /// A connection of a pool that is renewed here counts as restarted.
   [[nodiscard]] std::size_t count(child_effect effect) const noexcept;
 
   /// Connections whose socket is closed by it.

@@ -18,7 +18,8 @@ std::vector<std::string> reasons_for(const std::vector<conf::change>& changes, c
       return offer != nullptr && each.exchange == offer->spec.exchange &&
              (each.connection.empty() || each.connection == offer->spec.name);
     };
-    if (concerns(before) || concerns(after))
+    const bool is_own = !each.connection.empty() || each.kind != conf::change_kind::changed;
+    if ((concerns(before) || concerns(after)) && (is_own || (before != nullptr && after != nullptr)))
       lines.push_back(each.kind == conf::change_kind::changed
                           ? fmt::format("{}: {} -> {}", each.path, each.before, each.after)
                           : fmt::format("{} {}", each.path, to_string(each.kind)));
@@ -52,6 +53,7 @@ planned_pool plan_pool(const pool_offer* before, const pool_offer* after, const 
     if (row.pool != planned.name)
       continue;
     planned.connections_here += row.node == node ? 1 : 0;
+    planned.orders_here += row.node == node ? state.ledger(name)->live_count() : 0;
     const bool leaves_region =
         stays && !after->spec.rules.regions.empty() && state.tables().nodes.contains(row.node) &&
         std::ranges::count(after->spec.rules.regions, state.tables().nodes.at(row.node).is.region) == 0;

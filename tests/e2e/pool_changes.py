@@ -1,16 +1,20 @@
 #!/usr/bin/env python3
 """Pools of three real nodes are changed under order flow. The simulator says which sockets and orders have stayed."""
+import asyncio
 import contextlib
 import http.client
 import itertools
 import os
+import shutil
+import signal
 import threading
 
 import real_processes
+from gateway_rig import Socket, eventually, trading_nodes
 from master import end, ends_with, says
 from pool_keys import keyed
 from pools import healthy, pooled
-from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO
+from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO, ground
 from real_processes import check, exchange, expect, node, wait_for
 
 real_processes.PATIENCE_SECONDS = 60
@@ -176,6 +180,41 @@ def pools_come_and_go(binaries, _):
             wait_for("its last connection ends", lambda: len(sessions(one)) == 4)
 
 
+def a_pool_takes_over_from_own_connections(binaries, _):
+    with healthy(binaries) as one:
+        text = (one.plan.folder / "pool.yaml").read_text()
+        apply(one, (text[text.index("        pool:"):], ""), ("count: 4", "count: 2"))
+        wait_for("each node has two of its own", lambda: len(sessions(one)) == 6)
+        says(one, TOKYO, "pool ls", "there is no pool")
+        apply(one)
+        says(one, TOKYO, "pool show quotes", "4 healthy")
+        one.place(TOKYO, "a", "quotes-1")
+        expect(len(sessions(one)) == 4, "only the pool is left")
+
+
+def changes_wait_for_the_last_release(binaries, _):
+    if "CAFNODE_RELEASE_BIN" not in os.environ:
+        print("changes_wait_for_the_last_release: skipped, CAFNODE_RELEASE_BIN is not set")
+        return
+    with exchange(binaries) as market, pooled(binaries, market) as one:
+        one.write("pool.yaml", ("balance: regions", "lost_after: 1s\n          balance: regions"))
+        one.start(TOKYO)
+        one.start(SINGAPORE)
+        ground.start(one, FRANKFURT, program=os.path.join(os.environ["CAFNODE_RELEASE_BIN"], "caf-node"),
+                     config=one.plan.folder / "pool.yaml", cluster_preferred=None)
+        says(one, TOKYO, "pool show quotes", "4 healthy")
+        one.place(TOKYO, "a")
+        resting = one.book()
+        apply(one, ("count: 4", "count: 5"), names=[TOKYO, SINGAPORE])
+        says(one, TOKYO, "config status", "waits for a restart", "count: 4 -> 5")
+        refused(one, TOKYO, "pool rotate", f"{FRANKFURT} runs an older version")
+        says(one, FRANKFURT, "pool show quotes", "4 connections, 4 healthy")
+        expect(end(one, FRANKFURT, signal.SIGTERM) == 0, "the old node has met nothing that it cannot read")
+        one.start(FRANKFURT)
+        says(one, TOKYO, "pool show quotes", "5 connections, 5 healthy")
+        expect(one.book() == resting, "the order has kept its place")
+
+
 def a_push_changes_the_key(binaries, _):
     with healthy(binaries) as one, order_flow(one):
         tell_simulator(one, "POST", "/keys", account="sim-key", client_id="second", client_secret="second-secret")
@@ -214,7 +253,37 @@ def rotate_reads_the_files(binaries, _):
         ends_with(one, TOKYO, "pool rotate nothing", 5)
 
 
+def rotate_follows_a_revoked_key(binaries, _):
+    with keyed(binaries) as (one, put_key):
+        one.place(TOKYO, "a")
+        lost = one.book()
+        tell_simulator(one, "DELETE", "/keys/sim-key")
+        says(one, TOKYO, "pool show quotes", "invalid_credentials")
+        tell_simulator(one, "POST", "/keys", account="sim-key", client_id="sim-key-next",
+                       client_secret="sim-secret-next")
+        put_key("-next")
+        ends_with(one, TOKYO, "pool rotate", 0)
+        wait_for("the order is placed again, once", lambda: len(one.book()) == 1 and one.book() != lost)
+
+
+def strategies_follow_a_change(binaries, _):
+    async def trade(one):
+        bot = await Socket.open(one.url(), "maker", one.key("maker"))
+        await bot.call("account.balances")
+        tell_simulator(one, "POST", "/keys", account="sim-key", client_id="second", client_secret="second-secret")
+        for name in ALL:
+            shutil.copy(one.plan.folder / f"{name}.yaml", one.plan.folder / "pool.yaml")
+            await asyncio.to_thread(apply, one, HEDGES, *key_from("SECOND"), names=[name])
+        await eventually("no socket has the old key",
+                         lambda: all(each["client_id"] != "sim-key" for each in one.market.ask("/connections")), 20)
+        await bot.place("in-the-new-pool", pool="hedges")
+        expect(one.book()[0]["label"].startswith("hedges-"), "a strategy trades in the new pool")
+    with trading_nodes(binaries) as one:
+        asyncio.run(trade(one))
+
+
 if __name__ == "__main__":
     check("pool_changes", [live_keys_keep_sockets, renewed_connections_keep_their_orders, regions_move_only_who_has_to,
-                           a_change_that_fails_is_undone, pools_come_and_go, a_push_changes_the_key,
-                           rotate_reads_the_files])
+                           a_change_that_fails_is_undone, pools_come_and_go, a_pool_takes_over_from_own_connections,
+                           changes_wait_for_the_last_release, a_push_changes_the_key,
+                           rotate_reads_the_files, rotate_follows_a_revoked_key, strategies_follow_a_change])

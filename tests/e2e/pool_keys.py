@@ -62,7 +62,7 @@ def other_id_is_taken_when_no_order_lives(binaries: pathlib.Path, _: object) -> 
         wait_for("all connections have the new id", lambda: logins(one) == ["sim-key-1"] * 4)
         one.place(TOKYO, "a")
         expect([each["account"] for each in one.market.ask("/orders")] == ["sim-key-1"], "orders go to its account")
-        wait_for("all nodes offer it", lambda: "another account" not in one.ask(TOKYO, "pool", "show")[1])
+        wait_for("all nodes offer it", lambda: "gets none of its" not in one.ask(TOKYO, "pool", "show")[1])
 
 
 def slow_takeover_is_warned_of(binaries: pathlib.Path, _: object) -> None:
