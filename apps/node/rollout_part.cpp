@@ -40,10 +40,10 @@ rollout::inputs rollout_inputs(const cluster_inputs& inputs, cluster::log_desk& 
     return pool::why_unsettled(*pools, clock->now().steady);
   };
   given.publish = [told = inputs.sight->told](observe::event happened) {
-    auto fields = happened.fields;
-    fields.push_back(observe::kv("cause", happened.cause));
-    config_log.write(happened.kind == rollout::undone_kind ? observe::level::error : observe::level::info,
-                     happened.kind, fields);
+    if (happened.kind == rollout::undone_kind)
+      config_log.error(happened.kind, {happened.fields.front(), observe::kv("cause", happened.cause)});
+    else
+      config_log.info(happened.kind, {happened.fields.front(), observe::kv("cause", happened.cause)});
     told->publish_beside_log(std::move(happened));
   };
   return given;

@@ -51,10 +51,9 @@ void service_context::follow_log() {
   }
   if (auto& held = held_until_[std::string{state_key}]; !revision_at_start_ && held <= now().steady) {
     held = until_answered;
-    ask_log({consensus::act::read, {}, {0, std::string{state_key}}}, [this](const consensus::wish_answer& answer) {
+    read_revision([this](std::optional<consensus::log_index> revision) {
       held_until_[std::string{state_key}] = now().steady + retry_after;
-      if (answer.was == consensus::fate::done)
-        revision_at_start_ = answer.revision;
+      revision_at_start_ = revision;
     });
   }
 }
@@ -70,6 +69,13 @@ void service_context::ask_log(consensus::wish wanted, std::function<void(const c
       on_change_();
     });
   });
+}
+
+void service_context::read_revision(std::function<void(std::optional<consensus::log_index>)> done) {
+  ask_log({consensus::act::read, {}, {0, std::string{state_key}}},
+          [done = std::move(done)](const consensus::wish_answer& answer) {
+            done(answer.was == consensus::fate::done ? std::optional{answer.revision} : std::nullopt);
+          });
 }
 
 void service_context::write(consensus::command what, std::function<void(const consensus::wish_answer&)> done) {

@@ -59,6 +59,8 @@ public:
   /// versions.
   [[nodiscard]] bool is_current() const;
 
+  /// Gives the revision of `config/state` as the master has it; none: no master answers.
+  void read_revision(std::function<void(std::optional<consensus::log_index>)> done);
   void write(consensus::command what, std::function<void(const consensus::wish_answer&)> done);
   /// Writes unless the log has these bytes already, or a write of the key is under way or has just failed.
   void ensure(const std::string& key, const std::string& bytes);

@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::chrono::milliseconds busy_step{50};
 constexpr std::chrono::seconds idle_step{1};
+constexpr std::chrono::seconds catch_up_max{1};
 constexpr std::chrono::seconds removals_every{10};
 constexpr std::size_t removals_max = 64; // at a time
 
@@ -33,6 +34,27 @@ caf::behavior service::behave() {
 }
 
 caf::result<config_answer> service::on_request(config_request asked) {
+  if (arrivals_.size() + requests_.size() >= requests_max)
+    return not_done(config_outcome::busy, "too many requests about the configuration wait at this node", "try again");
+  const auto waiting =
+      std::make_shared<arrival>(arrival{std::move(asked), make_response_promise(), now().steady + catch_up_max});
+  arrivals_.push_back(waiting);
+  context_.read_revision(
+      [waiting](std::optional<consensus::log_index> revision) { waiting->revision = revision.value_or(0); });
+  return waiting->promise;
+}
+
+void service::serve_arrivals() {
+  for (auto& each : std::exchange(arrivals_, {})) {
+    const bool has_caught_up = each->revision && context_.log().state_revision() >= *each->revision;
+    if (!has_caught_up && now().steady < each->until)
+      arrivals_.push_back(std::move(each));
+    else if (auto answer = serve(std::move(each->asked), each->promise))
+      each->promise.deliver(std::move(*answer));
+  }
+}
+
+std::optional<config_answer> service::serve(config_request asked, caf::response_promise promise) {
   auto& wanted = asked.wanted;
   const auto& log = context_.log();
   if (log.is_unreadable())
@@ -54,19 +76,17 @@ caf::result<config_answer> service::on_request(config_request asked) {
   } else if (!pushes) {
     return answer_query(log, wanted);
   }
-  if (requests_.size() >= requests_max)
-    return not_done(config_outcome::busy, "too many plans and changes wait at this node", "try again");
-  auto promise = make_response_promise();
-  requests_.push_back(
-      std::make_shared<push_request>(context_, std::move(wanted), asked.wait, ids_.next() | 1U,
-                                     [promise](config_answer answer) mutable { promise.deliver(std::move(answer)); }));
-  step();
-  return promise;
+
+  requests_.push_back(std::make_shared<push_request>(
+      context_, std::move(wanted), asked.wait, ids_.next() | 1U,
+      [promise = std::move(promise)](config_answer answer) mutable { promise.deliver(std::move(answer)); }));
+  return std::nullopt;
 }
 
 void service::step() {
   context_.follow_log();
   follower_.step();
+  serve_arrivals();
   bool is_first = true;
   for (const auto& each : requests_) {
     each->step(is_first);
@@ -77,7 +97,8 @@ void service::step() {
     coordinate();
     announce();
   }
-  const bool is_busy = !requests_.empty() || follower_.is_busy() || is_rolling(context_.log().state());
+  const bool is_busy =
+      !arrivals_.empty() || !requests_.empty() || follower_.is_busy() || is_rolling(context_.log().state());
   timer_ = after(is_busy ? base::duration{busy_step} : idle_step, [this] { step(); });
 }
 

@@ -20,7 +20,7 @@ struct config_request {
 /// Stops:   at once; the next master carries a rollout on.
 class service final : public process::process_base {
 public:
-  static constexpr std::size_t requests_max = 16;
+  static constexpr std::size_t requests_max = 64;
 
   service(caf::actor_config& config, inputs given);
 
@@ -28,7 +28,19 @@ protected:
   caf::behavior behave() override;
 
 private:
+  /// A request that waits until this node's copy of the log shows what the master had when it came. Otherwise a change
+  /// that another node has just reported as done could still seem to be under way.
+  struct arrival {
+    config_request asked;
+    caf::response_promise promise;
+    base::time_point until;
+    std::optional<consensus::log_index> revision{};
+  };
+
   [[nodiscard]] caf::result<config_answer> on_request(config_request asked);
+  /// None: it is answered later.
+  [[nodiscard]] std::optional<config_answer> serve(config_request asked, caf::response_promise promise);
+  void serve_arrivals();
   void step();
   void coordinate();
   void announce();
@@ -36,6 +48,7 @@ private:
   service_context context_;
   follower follower_;
   base::rng ids_;
+  std::vector<std::shared_ptr<arrival>> arrivals_;
   std::vector<std::shared_ptr<push_request>> requests_;
   consensus::log_index stage_revision_ = 0; // of the state, while this node is master
   base::time_point stage_since_{};

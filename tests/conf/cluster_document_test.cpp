@@ -16,7 +16,7 @@ exchanges:
     venue: deribit
     url: wss://test.deribit.com/ws/api/v2
     auth: {client_id: one, client_secret: {from: env, name: SECRET}}
-    connections: [{name: quotes, count: 2, pool: {}}, {name: feed, channels: [a.b]}]
+    connections: [{name: quotes, count: 2, pool: {}}, {name: feed, account: b, auth: {method: none}, channels: [a.b]}]
 )" + more};
 }
 
@@ -39,7 +39,7 @@ TEST_CASE("a node's section wins over its region's, and that over the common par
 TEST_CASE("exchanges and connections merge by name; other lists and references are replaced") {
   const auto read = document_with("nodes: {a: {exchanges: [{name: deribit, url: {ca_file: /ca.pem}, "
                                   "auth: {client_secret: {from: file, path: /s}}, connections: [{name: feed, channels: "
-                                  "[c.d]}, {name: own}]}]}}")
+                                  "[c.d]}, {name: own, account: b, auth: {method: none}}]}]}}")
                         .resolve({"a", ""});
   REQUIRE(read.usable());
   const auto& exchange = read.config.exchanges.at(0);
