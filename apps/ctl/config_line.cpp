@@ -29,7 +29,8 @@ void add_config(CLI::App& app, line& said) {
   add_offline(*validate, said);
   CLI::App* schema = add(
       *config, "schema", "Print the JSON Schema of the configuration, for editors",
-      [](const line&) { return print_config_schema(); }, said);
+      [](const line& with) { return print_config_schema(with.config.cluster); }, said);
+  schema->add_flag("--cluster", said.config.cluster, "That of a cluster's configuration");
   add_offline(*schema, said);
   CLI::App* status = add(
       *config, "status", "What runs, since when, and how the file differs from it",

@@ -1,5 +1,6 @@
 #include "apps/ctl/config_offline.hpp"
 
+#include "apps/ctl/cluster_schema.hpp"
 #include "apps/ctl/output.hpp"
 #include "conf/cluster_document.hpp"
 #include "conf/loader.hpp"
@@ -19,8 +20,8 @@ exit_code validate_config(const std::string& file, bool as_json) {
   return read.usable() ? exit_code::ok : exit_code::bad_config;
 }
 
-exit_code print_config_schema() {
-  put(conf::schema_to_json());
+exit_code print_config_schema(bool cluster) {
+  put(cluster ? cluster_schema() : conf::schema_to_json());
   return exit_code::ok;
 }
 

@@ -11,7 +11,7 @@ namespace cafnode::ctl {
 /// bad_config when there are errors; warnings alone are no reason.
 [[nodiscard]] exit_code validate_config(const std::string& file, bool as_json);
 
-/// Prints the JSON Schema of the configuration.
-[[nodiscard]] exit_code print_config_schema();
+/// Prints the JSON Schema of a node's configuration, or of a cluster's.
+[[nodiscard]] exit_code print_config_schema(bool cluster = false);
 
 } // namespace cafnode::ctl

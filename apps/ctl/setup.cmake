@@ -8,4 +8,3 @@ cafnode_module(setup PRECOMPILED net
   DEPS cafnode::ctl
   PRIVATE_DEPS fmt::fmt)
 list(APPEND cafctl_sources setup_line.cpp)
-cmake_language(DEFER CALL target_link_libraries cafctl PRIVATE cafnode::setup) # once the program is declared
