@@ -6,6 +6,7 @@
 #include "chaos/life/pool_desk.hpp"
 #include "chaos/life/world_faults.hpp"
 #include "chaos/plan/catalogue.hpp"
+#include "chaos/pool_life/push_load.hpp"
 #include "chaos/strategies/strategy_checker.hpp"
 #include "chaos/strategies/strategy_load.hpp"
 
@@ -20,6 +21,13 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr auto move_max = 3s; // for all connections of a node
+
+/// A push has made its pool smaller, and it has no order left.
+bool is_retired(const pool::pool_picture& picture, const std::string& connection) {
+  const auto& row = picture.tables().connections.at(connection);
+  return row.node.empty() && row.number > picture.tables().pools.at(row.pool).spec.count &&
+         picture.state.ledger(connection)->book().live().empty();
+}
 
 class pool_life {
 public:
@@ -36,6 +44,8 @@ public:
     if (!plan_.trading.strategies.empty())
       start_strategies();
     const auto begins = world_.time().now();
+    if (!plan_.pushes.empty())
+      start_pushes(begins);
     auto ends = begins + plan_.span + 1ms;
     for (const auto& each : plan_.operations)
       world_.time().agenda().at(begins + each.at, [this, &each] { ask(each); });
@@ -50,6 +60,8 @@ public:
         1min, [&] { return !strategies_ || world_.time().now() >= begins + strategy_plan::span + (bound_ ? 5s : 0s); });
     faults_.heal_all();
     points_.silence();
+    if (pushes_)
+      check_pushes();
     judge_at_rest();
     count_teeth();
     if (tells)
@@ -71,6 +83,31 @@ private:
     strategies_->begin();
   }
 
+  void start_pushes(base::time_point begins) {
+    pushes_.emplace(world_).look();
+    for (const auto& each : plan_.pushes)
+      world_.time().agenda().at(begins + each.at, [this, &each] {
+        lines_.emplace(world_.age_us(),
+                       fmt::format("PUSH of kind {} at node-{}", static_cast<int>(each.kind), each.node + 1));
+        pushes_->push(each);
+      });
+  }
+
+  void check_pushes() {
+    std::string why;
+    // A trial may wait for its nodes that long, and then still begin a rollout.
+    pass_until(25s, [this] { return pushes_->teeth()["push_unanswered"] == 0; });
+    if (!pass_until(5min, [&] { return (why = pushes_->why_unsettled()).empty(); }))
+      blame("config_diverged", "five minutes after the last fault " + why);
+    for (const auto& each : pushes_->pushes())
+      lines_.emplace(world_.age_us(),
+                     fmt::format("PUSH of kind {} was answered: {}", static_cast<int>(each.kind),
+                                 each.answer ? each.answer->text + each.answer->json.substr(0, 32) : "never"));
+    for (const auto& [rule, broken] : pushes_->broken_rules())
+      blame(rule, broken);
+    verdict_.teeth.merge(pushes_->teeth());
+  }
+
   void ask(const user_operation& wanted) {
     desk_.ask(wanted);
     for (const auto& each : strategies_ ? std::span{desk_.orders()} : std::span<const pool_order>{}) {
@@ -84,6 +121,8 @@ private:
       if (world_.time().now() >= end)
         return false;
       world_.time().pass(50ms);
+      if (pushes_)
+        pushes_->look();
     }
     return true;
   }
@@ -145,7 +184,8 @@ private:
              const auto* picture = picture_at(world_, *node);
              return picture != nullptr && !picture->tables().connections.empty() && picture->tables().covers.empty() &&
                     std::ranges::all_of(picture->tables().connections, [picture](const auto& each) {
-                      return each.second.takes_orders() && unsettled_of(*picture, each.first) == 0;
+                      return (each.second.takes_orders() || is_retired(*picture, each.first)) &&
+                             unsettled_of(*picture, each.first) == 0;
                     });
            });
   }
@@ -255,6 +295,7 @@ private:
   pool_desk desk_;
   world_faults faults_;
   std::optional<strategy_load> strategies_;
+  std::optional<push_load> pushes_;
   std::vector<std::pair<std::int64_t, std::int64_t>> outages_;
   std::vector<std::string> lost_;
   std::optional<pool::loss_bounds> bound_;

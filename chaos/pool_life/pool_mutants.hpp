@@ -51,6 +51,14 @@ inline constexpr std::array pool_mutants{
                 "leaves the stream's positions out of a checkpoint", "stream_snapshot"},
     pool_mutant{"loss_shown_cancelled", "actors/orders/order_stream.cpp",
                 "shows an order as cancelled that is placed again", "stream_not_final"},
+    pool_mutant{"config_unstaged", "control/rollout/rules.cpp", "lets all nodes take a new version at once",
+                "config_spread"},
+    pool_mutant{"config_failure_ignored", "control/rollout/rules.cpp", "goes on with a rollout that failed on a node",
+                "config_spread"},
+    pool_mutant{"config_nack_ignored", "control/rollout/push_request.cpp", "rolls out what a node has refused",
+                "config_nack_passed"},
+    pool_mutant{"config_not_caught_up", "control/rollout/follower.cpp",
+                "leaves a node that was away on its old version", "config_diverged"},
 };
 
 } // namespace cafnode::chaos

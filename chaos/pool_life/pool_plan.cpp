@@ -164,6 +164,32 @@ void add_strategies(pool_life_plan& plan) {
                              fault_order{"kill_node", any_of(chance, node_names(world)), {}, 200ms});
 }
 
+/// Some come at once. In a storm a node is lost or cut off before a push, or in the middle of it.
+void add_pushes(pool_life_plan& plan) {
+  auto chance = stream(plan.seed, "pushes");
+  const auto names = node_names(plan.world);
+  std::chrono::microseconds at{};
+  for (auto left = chance.between(1, 4); left > 0; --left) {
+    at = at != 0us && chance.chance(1, 3) ? at + 1us * chance.between(0, 2'000)
+                                          : 1ms * chance.between(1, plan.span.count());
+    const auto last =
+        plan.mood == pool_mood::one_loss ? push_kind::limits : push_kind::unhealthy; // the bound is for a pool at rest
+    plan.pushes.push_back({at, static_cast<std::size_t>(chance.between(0, std::ssize(names) - 1)),
+                           static_cast<push_kind>(chance.between(0, static_cast<std::int64_t>(last)))});
+    if (plan.mood != pool_mood::storm || chance.chance(1, 3))
+      continue;
+    const auto soon = 1us * chance.between(0, any_of(chance, std::array{3'000, 30'000, 1'500'000}));
+    const bool is_cut = chance.chance(1, 4);
+    plan.faults.emplace_back(
+        chance.chance(1, 4) ? at - std::min(at, soon) : at + soon,
+        fault_order{is_cut ? "net_cut"
+                           : any_of(chance, std::array{"kill_node", "kill_node", "freeze_node", "stop_node"}),
+                    !is_cut && chance.chance(1, 2) ? "master" : any_of(chance, names),
+                    {},
+                    1ms * chance.between(100, 6'000)});
+  }
+}
+
 } // namespace
 
 pool_life_plan draw_pool_life(std::uint64_t seed) {
@@ -204,8 +230,10 @@ pool_life_plan draw_pool_life(std::uint64_t seed) {
     plan.world.pool->rules.after_loss = any_of(chance, std::array{conf::pool_loss::leave, conf::pool_loss::cancel});
   if (plan.users_vary && plan.mood == pool_mood::storm && seed % 28 == 2)
     hold_up_edits(chance, plan);
-  if (seed % 8 >= 6 || seed >= strategy_seeds_from)
+  if (seed % 8 >= 6 || (seed >= strategy_seeds_from && seed < push_seeds_from))
     add_strategies(plan);
+  if (seed % 16 == 5 || seed >= push_seeds_from)
+    add_pushes(plan);
   return plan;
 }
 

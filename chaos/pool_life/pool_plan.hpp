@@ -3,6 +3,7 @@
 #include "chaos/plan/fault_order.hpp"
 #include "chaos/plan/user_operation.hpp"
 #include "chaos/plan/world_plan.hpp"
+#include "chaos/pool_life/push_plan.hpp"
 #include "chaos/strategies/strategy_plan.hpp"
 
 namespace cafnode::chaos {
@@ -25,10 +26,14 @@ struct pool_life_plan {
   bool users_vary = false; // in what a loss means, in how long orders rest, and in what they edit
   std::string mutant{};
   strategy_plan trading{};
+  std::vector<planned_push> pushes{};
 };
 
-/// Strategies trade in every run from this seed on, and in one in four below it.
+/// Strategies trade in every run from this seed to the next constant, and in one in four elsewhere.
 inline constexpr std::uint64_t strategy_seeds_from = 10'000'000;
+/// Configurations are pushed in every run from this seed on, with strategies in one in four; below it in one in
+/// sixteen.
+inline constexpr std::uint64_t push_seeds_from = 20'000'000;
 
 /// Three or five nodes in two or three regions.
 [[nodiscard]] pool_life_plan draw_pool_life(std::uint64_t seed);

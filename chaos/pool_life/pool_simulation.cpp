@@ -2,6 +2,7 @@
 
 #include "chaos/pool_life/pool_life.hpp"
 #include "chaos/pool_life/pool_mutants.hpp"
+#include "chaos/pool_life/push_load.hpp"
 #include "chaos/strategies/strategy_checker.hpp"
 
 #include <fmt/format.h>
@@ -15,10 +16,12 @@ constexpr std::size_t fault_list = 0;
 constexpr std::size_t request_list = 1;
 constexpr std::size_t strategy_list = 2;
 constexpr std::size_t change_list = 3;
+constexpr std::size_t push_list = 4;
 
 std::vector<std::string_view> all_teeth() {
   std::vector<std::string_view> all{pool_teeth.begin(), pool_teeth.end()};
   all.insert(all.end(), strategy_teeth.begin(), strategy_teeth.end());
+  all.insert(all.end(), push_teeth.begin(), push_teeth.end());
   return all;
 }
 
@@ -54,6 +57,7 @@ driver::run_result pool_simulation::run(const driver::trial& wanted) {
   wanted.omitted.apply(request_list, plan.operations);
   wanted.omitted.apply(strategy_list, plan.trading.steps);
   wanted.omitted.apply(change_list, plan.trading.changes);
+  wanted.omitted.apply(push_list, plan.pushes);
   const bool is_replay = wanted.made_for == driver::purpose::replay;
   const auto found = live_pool(plan, is_replay);
   driver::run_result result{.fingerprint = found.fingerprint, .mutant_reached = found.mutant_reached};
@@ -69,7 +73,8 @@ driver::run_result pool_simulation::run(const driver::trial& wanted) {
 driver::step_lists pool_simulation::steps(const driver::trial& wanted) const {
   const auto plan = draw_pool_life(wanted.seed);
   return {driver::all_steps(plan.faults.size()), driver::all_steps(plan.operations.size()),
-          driver::all_steps(plan.trading.steps.size()), driver::all_steps(plan.trading.changes.size())};
+          driver::all_steps(plan.trading.steps.size()), driver::all_steps(plan.trading.changes.size()),
+          driver::all_steps(plan.pushes.size())};
 }
 
 std::string pool_simulation::summary(const driver::sweep_totals& totals) const {

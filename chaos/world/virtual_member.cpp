@@ -132,7 +132,7 @@ struct virtual_member::parts {
 virtual_member::virtual_member(virtual_time::virtual_world& world, cluster_place& where,
                                const conf::node_config& config, cluster::member self, sim::agenda& io, told_log& told,
                                const session::depot_inputs& depot)
-    : parts_{std::make_unique<parts>(world, where, config, self.life.id, io, told)} {
+    : parts_{std::make_unique<parts>(world, where, config, self.life.id, io, told)}, life_id_{self.life.id} {
   cluster::run_actor_links(world.system(), &world.home());
   cluster::agent_inputs inputs;
   inputs.self = self;
@@ -174,6 +174,14 @@ std::shared_ptr<const cluster::cluster_board> virtual_member::cluster_board() co
 
 std::shared_ptr<const pool::pool_board> virtual_member::pool_board() const {
   return parts_->pools;
+}
+
+std::shared_ptr<const cluster::master_board> virtual_member::master_board() const {
+  return parts_->master;
+}
+
+cluster::log_desk* virtual_member::log() const {
+  return parts_->log.get();
 }
 
 consensus::node_role virtual_member::role() const {

@@ -15,6 +15,11 @@ class pool_board;
 struct pool_picture;
 } // namespace cafnode::pool
 
+namespace cafnode::cluster {
+class log_desk;
+class master_board;
+} // namespace cafnode::cluster
+
 namespace cafnode::session {
 struct depot_inputs;
 }
@@ -51,6 +56,12 @@ public:
   [[nodiscard]] std::shared_ptr<const cluster::cluster_board> cluster_board() const;
   [[nodiscard]] std::shared_ptr<const pool::pool_board> pool_board() const;
 
+  [[nodiscard]] std::shared_ptr<const cluster::master_board> master_board() const;
+  /// Null: the disk did not give it.
+  [[nodiscard]] cluster::log_desk* log() const;
+
+  [[nodiscard]] std::uint64_t life_id() const noexcept { return life_id_; }
+
   [[nodiscard]] consensus::node_role role() const;
   [[nodiscard]] session::mastery mastery() const;
 
@@ -80,6 +91,7 @@ private:
   struct parts;
 
   std::unique_ptr<parts> parts_;
+  std::uint64_t life_id_;
 };
 
 } // namespace cafnode::chaos
