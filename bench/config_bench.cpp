@@ -1,5 +1,6 @@
 #include "bench/config_bench.hpp"
 
+#include "bench/cluster_config_bench.hpp"
 #include "bench/config_bed.hpp"
 #include "bench/contest.hpp"
 #include "bench/processor.hpp"
@@ -143,6 +144,7 @@ bench_case measure_plan(std::size_t count) {
 report run_config(const config_options& options) {
   raise_file_limit();
   ::setenv("CAF_BENCH_SECRET", "sim-secret", 1);
+  auto of_cluster = measure_cluster_push(options); // first: it forks
   const simulator exchange{
       false, {"credits=false", "connections_per_ip_max=0", "sessions_per_key_max=1000000", "tokens_max=1000000"}};
   const auto text = [&](std::string_view method, std::size_t in_flight) {
@@ -166,6 +168,7 @@ report run_config(const config_options& options) {
                                  [&](std::size_t round) { return text(method, 9 + round % 2); }));
   out.cases.back().aims = {{"", "sockets_touched", 0}, {"", "heartbeats_missed", 0}};
   out.cases.push_back(measure_plan(options.planned));
+  out.cases.push_back(std::move(of_cluster));
   return out;
 }
 
