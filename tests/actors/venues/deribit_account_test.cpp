@@ -1,4 +1,5 @@
 // History, mass cancels, legs of combinations, and units of positions.
+#include "actors/venues/deribit/account_id.hpp"
 #include "tests/actors/venues/deribit_rig.hpp"
 
 #include <doctest/doctest.h>
@@ -128,4 +129,10 @@ SCENARIO("an order behind a speed bump is open, and one rejected with a reason i
   CHECK(orders.at(0).state == venues::order_state::open);
   CHECK(orders.at(1).state == venues::order_state::rejected);
   CHECK(rig.out.all<venues::protocol_fault>().empty());
+}
+
+TEST_CASE("an account is named by the id at the top of its summaries, and by nothing else") {
+  CHECK(deribit::account_id_in(R"({"summaries":[{"id":5}],"id":1001})") == "1001");
+  for (const auto* result : {R"({"summaries":[{"id":5}]})", R"({"id":null})", R"({"id":0})", R"({"id":1)", "[]", ""})
+    CHECK(deribit::account_id_in(result).empty());
 }

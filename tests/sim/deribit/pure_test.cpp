@@ -38,6 +38,22 @@ TEST_CASE("the documented signature vector is what we compute") {
   CHECK(decode_base64("c2ltLWtleTpzaW0tc2VjcmV0") == "sim-key:sim-secret");
 }
 
+TEST_CASE("an account gets more keys, and a revoked one logs nobody in") {
+  const settings rules;
+  auto registry = registry_of(rules);
+  registry.add({"two", "key-2", base::secret{"secret-2"}});
+  CHECK(registry.put_key({"nobody", "key-3", base::secret{"x"}}));
+  CHECK(registry.put_key({"one", "key-2", base::secret{"x"}}));
+  REQUIRE_FALSE(registry.put_key({"one", "key-3", base::secret{"secret-3"}}));
+  CHECK(registry.check_secret("key-3", "secret-3", start.steady).value().account == "one");
+  const auto token = registry.authenticate(credentials(), 5, start).value().access_token;
+  CHECK((registry.revoke_key("key-1") && !registry.revoke_key("key-1")));
+  CHECK(registry.find(token, 5, start.steady) == nullptr);
+  CHECK_FALSE(registry.authenticate(credentials(), 5, start));
+  REQUIRE_FALSE(registry.put_key({"one", "key-1", base::secret{"new"}}));
+  CHECK((!registry.authenticate(credentials(), 5, start) && registry.authenticate(credentials("new"), 5, start)));
+}
+
 TEST_CASE("a connection's token works on its connection only, and until it expires") {
   settings rules;
   auto registry = registry_of(rules);
