@@ -104,8 +104,6 @@ bool rollback_checker::take(const order_news& news) {
 /// A connection that never went live could not cancel either. An instrument without orders may just have expired.
 void rollback_checker::failed(query asked, const venues::request_failed* why) {
   const auto instrument = asked.ask.instrument;
-  if (why == nullptr) // the connection is gone, which says nothing about the question
-    asked.tries = 0;
   if ((why == nullptr || !orders::is_final_refusal(why->disposition)) && core_.rollback->retry(std::move(asked))) {
     paused_until_ = core_.now().steady + retry_after;
     return;
@@ -116,7 +114,7 @@ void rollback_checker::failed(query asked, const venues::request_failed* why) {
         fact::order_alarm{{}, {}}, core_.now(),
         fmt::format("the exchange does not list the past of {}, so a state that was put back from a copy "
                     "would go unnoticed: {}",
-                    instrument, why != nullptr ? why->text : ""));
+                    instrument, why != nullptr ? why->text : "the query could not be sent"));
 }
 
 } // namespace cafnode::session::gate

@@ -50,6 +50,7 @@ SCENARIO("what an earlier run asked of an order holds for its edits, too") {
   auto found = report(world.earlier_label(), order_state::open, "o9");
   found.post_only = found.reduce_only = true;
   world.go_live({found});
+  world.peer_says(venues::positions_listed{world.request("positions"), {}}); // of the rollback check
   world.ask_gate(session::edit_order{"o9", decimal::from_raw(20 * decimal::one), wanted().price});
   REQUIRE(world.machine().edited.size() == 1);
   CHECK(world.machine().edited[0].post_only);

@@ -71,6 +71,7 @@ SCENARIO("orders of the first page are placed again while the second is asked fo
         one.context->orders->apply(orders::command::place{{}, session::terms_of(wanted()), one.now_ms(), 0}).label;
     open.push_back(one.lost(label, "o" + std::to_string(number)));
   }
+  one.context->was_live = true; // else it checks for a rollback too
   one.go_live();
   REQUIRE(one.phase() == session::phase::reconciling);
   one.peer_says(venues::orders_listed{one.request("closed"), {open[0], open[1]}, 0, 0, true});
@@ -193,6 +194,7 @@ SCENARIO("an instrument that the list lacks leaves the positions only if it cann
   fill.amount = filled.amount;
   ledger.apply(orders::command::reported{filled, 0});
   ledger.apply(orders::command::traded{fill});
+  one.context->was_live = true;
   one.go_live();
   const auto list = [&](venues::request_id id) { one.peer_says(venues::positions_listed{id, {}, one.now_ms(), 0}); };
   one.list_instrument(0, 2min);

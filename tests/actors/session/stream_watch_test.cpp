@@ -32,6 +32,7 @@ namespace {
 struct watched : test::session_world {
   watched() {
     go_live({order()});
+    peer_says(venues::positions_listed{request("positions"), {}}); // of the rollback check
     REQUIRE(phase() == phase::live);
   }
 

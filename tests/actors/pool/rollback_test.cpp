@@ -1,0 +1,48 @@
+#include "actors/orders/rollback.hpp"
+#include "runtime/consensus/log/restore_leap.hpp"
+#include "tests/actors/pool/pool_rig.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::pool {
+
+namespace {
+
+void start_with_order(pool_rig& rig, std::uint32_t format) {
+  rig.up["a1"].format = format;
+  rig.join({"a1"});
+  rig.pass(1s);
+  rig.write("q-1", rig.order("x"));
+}
+
+} // namespace
+
+SCENARIO("after a restore a pool's orders stay wanted, unless it covers them or a node would read it as a recovery") {
+  for (const auto cover : {conf::pool_cover::none, conf::pool_cover::each_fill})
+    for (const auto format : {1U, newest_format}) {
+      pool_rig rig;
+      rig.spec.rules.cover = cover;
+      start_with_order(rig, format);
+      auto first = rig.next_of("a1", command::sign{});
+      first.revision = consensus::restore_leap;
+      CHECK(rig.state.apply(first).events.at(0).kind == happened::orders_given_up);
+      const auto order = rig.state.order("q", "x").value();
+      CHECK(order.is_wanted == (cover == conf::pool_cover::none && format != 1));
+      CHECK(rig.row("q-1").given_up >= order.number);
+      CHECK(rig.state.ledger("q-1")->book().last_number() >= rig.row("q-1").given_up);
+    }
+}
+
+SCENARIO("a rollback that one connection reports holds for all, and nothing from before is covered") {
+  pool_rig rig;
+  rig.spec.rules.cover = conf::pool_cover::each_fill;
+  start_with_order(rig, newest_format);
+  rig.fill("q-1", "x", 10);
+  rig.write("q-2", orders::command::unwanted{77, std::string{orders::rollback_note}});
+  rig.fill("q-1", "x", 10);
+  CHECK(rig.row("q-2").given_up == 77);
+  REQUIRE(rig.state.tables().covers.size() == 1);
+  CHECK_FALSE(rig.state.tables().covers.begin()->second.is_wanted);
+}
+
+} // namespace cafnode::pool
