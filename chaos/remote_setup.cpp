@@ -75,6 +75,8 @@ set_up<api_address> find_exchange(const std::string& address, const cluster_line
 
 std::optional<setup_failure> why_not_permitted(const api_address& api, std::string_view scope, std::string_view flag) {
   const auto session = json_caller{api}.call("GET", "/api/v1/ui/session");
+  if (!session && session.fault().status == 404)
+    return std::nullopt; // an older node does not say; it refuses the first request that is not allowed
   if (!session)
     return setup_failure_of(failure_of(session.fault(), api.where));
   if (std::ranges::any_of(list_in(session.value(), "scopes"),
@@ -100,6 +102,13 @@ set_up<std::optional<seen_pool>> pool_for(const std::string& name, const found_c
   if (name.empty())
     return std::optional<seen_pool>{};
   return bad_usage(fmt::format("--pool: the cluster has no pool '{}'; `cafctl pool ls` shows all", name));
+}
+
+/// Empty: the first node is master, or nobody is.
+std::string other_master(const found_cluster& cluster) {
+  const auto& first = cluster.nodes.front();
+  const auto master = std::ranges::find(first.members, "MASTER", &seen_node::role);
+  return master == first.members.end() || master->name == first.node.name ? std::string{} : master->name;
 }
 
 } // namespace
@@ -158,6 +167,10 @@ set_up<remote_options> remote_options_of(const run_options& options, const scrip
   if (!pool)
     return base::failure{pool.fault()};
   out.has_workload = has_workload(made);
+  if (const auto master = other_master(cluster);
+      out.has_workload && !pool.value() && !master.empty() && !cluster.terms.is_one_node)
+    return bad_usage(fmt::format(
+        "there is no pool, and a node's own connections take orders only at the master: give --addr of {}", master));
   auto refused = why_not_permitted(out.entry, "operate", "--token-file");
   if (!refused && out.has_workload)
     refused = why_not_permitted(out.trader, "trade", "--trade-token-file");

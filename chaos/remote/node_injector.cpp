@@ -57,6 +57,10 @@ std::vector<std::string> node_injector::all_but_entry() const {
   return names;
 }
 
+void node_injector::note_time(const std::string& node, const begun_fault& begun, injected_fault& done) const {
+  done.at_us = cluster_.poller_of(node).to_stage_time(begun.at_us);
+}
+
 /// Each node that is meant is asked, since the actors of a pool may have moved a moment ago.
 void node_injector::strike_actors(fault_order order, injected_fault& done) {
   const auto pattern = order.target;
@@ -74,6 +78,7 @@ void node_injector::strike_actors(fault_order order, injected_fault& done) {
         done.refusal = node + ": " + begun.fault().text;
       continue;
     }
+    note_time(node, begun.value(), done);
     for (const auto& path : begun.value().hits)
       done.hits.push_back(known.members.empty() ? path : node + ":/" + path);
     if (lasts)

@@ -26,6 +26,7 @@ private:
   /// Those that the run holds, the first node last: it carries the requests to the others.
   [[nodiscard]] std::vector<std::string> in_order(std::vector<std::string> nodes) const;
   [[nodiscard]] std::vector<std::string> all_but_entry() const;
+  void note_time(const std::string& node, const begun_fault& begun, injected_fault& done) const;
   void strike_actors(fault_order order, injected_fault& done);
   void strike_node(const std::string& node, fault_order order, injected_fault& done);
   void stop_process(const std::string& node, const fault_order& order, injected_fault& done);

@@ -82,18 +82,26 @@ void node_poller::add_event(std::int64_t at_us, std::string kind, std::string ca
 
 /// The quickest answer tells best.
 void node_poller::read_clock() {
-  clock_offset_us_.reset();
+  std::optional<std::int64_t> offset_us;
   auto quickest_us = INT64_MAX;
   for (int sample = 0; sample < clock_samples; ++sample) {
     const auto asked_us = now_us();
     const auto answer = api_.call("GET", "/api/v1/chaos/runs?limit=1");
     if (!answer)
-      return;
+      break;
     if (const auto took_us = now_us() - asked_us; took_us < quickest_us) {
       quickest_us = took_us;
-      clock_offset_us_ = number_in(answer.value(), "steady_ns") / 1000 - (asked_us + took_us / 2);
+      // Dated at the answer: no event then seems older than the request that caused it.
+      offset_us = number_in(answer.value(), "steady_ns") / 1000 - (asked_us + took_us);
     }
   }
+  const std::lock_guard guard{mutex_};
+  clock_offset_us_ = offset_us;
+}
+
+std::int64_t node_poller::to_stage_time(std::int64_t steady_us) const {
+  const std::lock_guard guard{mutex_};
+  return clock_offset_us_ ? std::min(steady_us - *clock_offset_us_, now_us()) : now_us();
 }
 
 /// Finds out whether it is still the process that was followed.
@@ -122,10 +130,9 @@ std::optional<node_poller::event_page> node_poller::read_events() {
   const auto answer = api_.call("GET", fmt::format("/api/v1/events?limit={}&since={}", events_per_page, since_));
   if (!answer)
     return std::nullopt;
-  const auto answered_us = now_us();
   for (const auto& each : list_in(answer.value(), "events")) {
-    auto& told = page.events.emplace_back(event_of(each, name_, clock_offset_us_.value_or(0)));
-    told.at_us = clock_offset_us_ ? std::min(told.at_us, answered_us) : answered_us;
+    auto& told = page.events.emplace_back(event_of(each, name_, 0));
+    told.at_us = to_stage_time(told.at_us);
   }
   if (page.events.size() == events_per_page)
     page.heard_us = page.events.back().at_us;

@@ -28,6 +28,9 @@ public:
   [[nodiscard]] update take();
   [[nodiscard]] node_snapshot snapshot() const;
 
+  /// The stage's time when its steady clock showed that; now if its clock is not known.
+  [[nodiscard]] std::int64_t to_stage_time(std::int64_t steady_us) const;
+
   /// The run has frozen it or cut it off: it is not down, and is excused until it answers after `until_us`.
   void expect_silence(std::int64_t until_us);
 
@@ -55,11 +58,11 @@ private:
 
   // The polling thread's own.
   std::string started_;
-  std::optional<std::int64_t> clock_offset_us_; // its steady clock less the stage's; none: it does not tell
   std::int64_t since_ = 0;
   bool is_connected_ = false;
 
-  mutable std::mutex mutex_; // guards what follows
+  mutable std::mutex mutex_;                    // guards what follows
+  std::optional<std::int64_t> clock_offset_us_; // its steady clock less the stage's; none: it does not tell
   node_snapshot snapshot_;
   update waiting_;
   std::int64_t silent_until_us_ = 0;

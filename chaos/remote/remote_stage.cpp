@@ -92,6 +92,7 @@ public:
   sight look() override {
     const auto snapshots = cluster_.snapshots();
     auto seen = cluster_sight(snapshots);
+    seen.read_us = now_us();
     seen.faults += exchange_ ? exchange_->active_faults() : 0;
     if (pool_)
       seen.orders_in_doubt += pool_->waiting();
@@ -109,7 +110,7 @@ public:
     if (done.hits.empty())
       return base::failure{done.refusal.empty() ? fmt::format("nothing that answers is meant by '{}' now", order.target)
                                                 : done.refusal};
-    const begun_fault begun{done.undo.empty() ? 0 : ++last_id_, now_us(), done.hits};
+    const begun_fault begun{done.undo.empty() ? 0 : ++last_id_, done.at_us.value_or(now_us()), done.hits};
     const auto until_us = begun.at_us + microseconds{order.lasts}.count();
     if (own_ && at != aim::exchange)
       own_->note(trouble{begun.at_us, until_us, order.type, std::string{split_target(order.target).rest}});

@@ -25,6 +25,12 @@ bool has_failed(const recorded_check& check) {
   return check.result == finding::failed || check.result == finding::broken;
 }
 
+std::string_view activity_of(run_phase phase) {
+  return phase == run_phase::steps  ? "playing the steps"
+         : phase == run_phase::heal ? "healing"
+                                    : "waiting for the steady state";
+}
+
 std::string_view state_of(const recorded_step& step, const run_record& record, bool is_over) {
   const auto has = [&](auto is_so) {
     return std::ranges::any_of(record.checks,
@@ -76,7 +82,7 @@ boost::json::object run_summary(const run_identity& run, const run_record& recor
                           {"who", conf::printable(run.who, text_max)},
                           {"elapsed_ms", std::max<std::int64_t>(0, record.took_us / 1000)},
                           {"state", is_over ? word_of(record.verdict) : "running"}};
-  auto why = is_over || record.phases.empty() ? record.why : std::string{title_of(record.phases.back().phase)};
+  auto why = is_over || record.phases.empty() ? record.why : std::string{activity_of(record.phases.back().phase)};
   if (const auto failed = std::ranges::find_if(record.checks, has_failed); is_over && failed != record.checks.end())
     why += fmt::format(": {}; {}", failed->wants, failed->found);
   if (!why.empty())

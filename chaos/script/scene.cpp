@@ -107,9 +107,12 @@ void scene::take(const told_event& happened) {
 
 // -- what is seen -----------------------------------------------------------------------------------------------------
 
-void scene::believe(states& known, std::string name, const std::string& state) {
+void scene::believe(states& known, std::string name, const std::string& state, std::int64_t at_us) {
   const auto before = looked_.find(name);
-  const bool is_sure = !has_looked_ || (before != looked_.end() && before->second == state && !touched_.contains(name));
+  const bool is_same = before != looked_.end() && before->second == state;
+  if (!is_same)
+    looked_us_[name] = seen_.read_us;
+  const bool is_sure = !has_looked_ || (is_same && !touched_.contains(name) && looked_us_[name] <= at_us);
   if (is_sure)
     known[name] = state;
   looked_[std::move(name)] = state;
@@ -131,17 +134,17 @@ void scene::take(const sight& seen, std::int64_t at_us) {
     heard_us_ = at_us;
   for (const auto& one : seen.connections) {
     connection_at_.try_emplace(one.path, one.name);
-    believe(phases_, one.name, one.phase);
+    believe(phases_, one.name, one.phase, at_us);
   }
   for (const auto& one : seen.actors)
-    believe(actors_, one.path, one.state);
+    believe(actors_, one.path, one.state, at_us);
   if (!seen.cluster.empty() && actors_.size() > seen.actors.size())
     forget_actors_but(seen.actors);
   for (const auto& one : seen.members)
     if (one.by != one.node)
-      believe(views_, one.by + ">" + one.node, one.state);
+      believe(views_, one.by + ">" + one.node, one.state, at_us);
     else
-      believe(roles_, one.node, one.role);
+      believe(roles_, one.node, one.role, at_us);
   for (const auto& view : names_of(ways_named("all", seen.nodes), seen.nodes))
     views_.try_emplace(view, "unknown");
   if (first_.empty() && !seen.nodes.empty())

@@ -47,7 +47,7 @@ private:
   void set_phase(std::string_view path, const std::string& phase);
   void lose_node(const std::string& name);
   void forget_actors_but(const std::vector<seen_actor>& seen);
-  void believe(states& known, std::string name, const std::string& state);
+  void believe(states& known, std::string name, const std::string& state, std::int64_t at_us);
 
   [[nodiscard]] const states& of(const script_check& what) const;
 
@@ -58,8 +58,9 @@ private:
   states views_;                                                  // of nodes, by who sees whom: "node-1>node-2"
   std::string first_;                                             // the node that has the connections and actors
   sight seen_;
-  states looked_;                 // what the look before said
-  std::set<std::string> touched_; // by events since then
+  states looked_;                                 // what the look before said
+  std::map<std::string, std::int64_t> looked_us_; // when it was first read so
+  std::set<std::string> touched_;                 // by events since then
   bool has_looked_ = false;
   std::set<std::string> up_; // nodes that were seen, and not told to be down since
   std::int64_t heard_us_ = std::numeric_limits<std::int64_t>::min();

@@ -47,6 +47,9 @@ struct sight {
   /// All nodes of a cluster that the runner has not started, the one that it talks to first. Actors and connections are
   /// then of all nodes: a node's own are named "NODE:/PATH" and "NODE:NAME", those of pools as they are.
   std::vector<seen_node> cluster{};
+
+  /// Where events take a while to arrive, this may show what they have not told yet, up to this time.
+  std::int64_t read_us = INT64_MIN;
 };
 
 /// A fault that was carried out.
