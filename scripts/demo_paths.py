@@ -45,6 +45,7 @@ def prepare_folder(chosen: pathlib.Path | None) -> pathlib.Path:
 def shown(path: pathlib.Path) -> str:
     """Relative where it is below the current folder."""
     try:
-        return str(path.relative_to(pathlib.Path.cwd()))
+        here = pathlib.Path.cwd()
+        return str(path if here == here.parent else path.relative_to(here))
     except (ValueError, OSError):
         return str(path)
