@@ -5,6 +5,7 @@ import contextlib
 import http.client
 import itertools
 import os
+import re
 import shutil
 import signal
 import threading
@@ -132,6 +133,22 @@ def renewed_connections_keep_their_orders(binaries, _):
             wait_for("all have a new epoch", lambda: len(now := sessions(one).keys()) == count and not now & before)
             one.place(TOKYO, f"ahead-{count}")
             ends_with(one, TOKYO, f"order cancel ahead-{count} --timeout 30s", 0)
+
+
+def quotas_follow_the_limits_of_most_nodes(binaries, _):
+    def saved_up():
+        name = next(name for name, owner in one.where(TOKYO).items() if owner == TOKYO)
+        ends_with(one, TOKYO, f"order reconcile {name}", 0)
+        return int(re.search(r'"matching_left": ?(\d+)', one.call(TOKYO, "GET", f"/api/v1/connections/{name}")[1])[1])
+    with healthy(binaries) as one:
+        before = sessions(one).keys()
+        higher = (ENTRIES, "    rate: {matching: {burst: 2000, per_second: 2000}}\n" + ENTRIES)
+        apply(one, higher, names=[TOKYO])
+        says(one, TOKYO, "pool show quotes", f"{TOKYO} has another version")
+        expect(saved_up() <= 16, "one node's limits do not count")
+        apply(one, higher, names=[SINGAPORE])
+        wait_for("those of two do", lambda: saved_up() > 100)
+        expect(sessions(one).keys() == before, "no socket was touched")
 
 
 def regions_move_only_who_has_to(binaries, _):
@@ -283,7 +300,8 @@ def strategies_follow_a_change(binaries, _):
 
 
 if __name__ == "__main__":
-    check("pool_changes", [live_keys_keep_sockets, renewed_connections_keep_their_orders, regions_move_only_who_has_to,
-                           a_change_that_fails_is_undone, pools_come_and_go, a_pool_takes_over_from_own_connections,
-                           changes_wait_for_the_last_release, a_push_changes_the_key,
-                           rotate_reads_the_files, rotate_follows_a_revoked_key, strategies_follow_a_change])
+    check("pool_changes", [
+        live_keys_keep_sockets, renewed_connections_keep_their_orders, quotas_follow_the_limits_of_most_nodes,
+        regions_move_only_who_has_to, a_change_that_fails_is_undone, pools_come_and_go,
+        a_pool_takes_over_from_own_connections, changes_wait_for_the_last_release, a_push_changes_the_key,
+        rotate_reads_the_files, rotate_follows_a_revoked_key, strategies_follow_a_change])
