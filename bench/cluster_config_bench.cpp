@@ -161,11 +161,10 @@ bench_case measure_cluster_push(const config_options& options) {
   for (std::size_t order = 0; order < resting_orders; ++order)
     await("an order rests", [&] {
       return cluster.node(0)
-          .call(
-              "POST", "/api/v1/orders",
-              fmt::format(
-                  R"({{"id":"o{}","connection":"quotes-{}","instrument":"BTC-PERPETUAL","side":"buy","amount":"10","price":"40000"}})",
-                  order, 1 + order % pool_connections))
+          .call("POST", "/api/v1/orders",
+                fmt::format(R"({{"id":"o{}","connection":"quotes-{}","instrument":"BTC-PERPETUAL",)"
+                            R"("side":"buy","amount":"10","price":"40000"}})",
+                            order, 1 + order % pool_connections))
           .has_value();
     });
   const auto orders = listed(exchange, "/orders", "order_id");

@@ -9,7 +9,7 @@ cafnode_module(node PRECOMPILED caf
           rehearsal.cpp
   DEPS cafnode::base cafnode::conf cafnode::control cafnode::faults cafnode::host cafnode::session cafnode::supervision
        cafnode::service
-  PRIVATE_DEPS cafnode::venues cafnode::net cafnode::observe fmt::fmt)
+  PRIVATE_DEPS cafnode::tcp_links cafnode::venues cafnode::net cafnode::observe fmt::fmt)
 
 # All of the daemon but its command line.
 cafnode_module(daemon PRECOMPILED caf
@@ -18,7 +18,8 @@ cafnode_module(daemon PRECOMPILED caf
           master_part.cpp options.cpp order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
           alert_sink.cpp pool_part.cpp gateway_part.cpp document_file.cpp rollout_part.cpp ${daemon_sources}
   DEPS cafnode::node cafnode::cluster cafnode::control cafnode::conf cafnode::observe cafnode::host cafnode::net
-       cafnode::orders cafnode::session cafnode::pool cafnode::page cafnode::gateway cafnode::rollout fmt::fmt ${daemon_deps})
+       cafnode::orders cafnode::session cafnode::pool cafnode::page cafnode::gateway
+       cafnode::rollout fmt::fmt ${daemon_deps})
 target_compile_definitions(cafnode_daemon PRIVATE CAFNODE_VERSION="${PROJECT_VERSION}")
 
 cafnode_program(caf-node INSTALL node SOURCES main.cpp ${caf_node_sources} DEPS cafnode::daemon)

@@ -15,7 +15,6 @@
 #include "runtime/host/actor_host.hpp"
 #include "runtime/host/signals.hpp"
 #include "runtime/observe/log.hpp"
-#include "runtime/process/tell.hpp"
 
 #include <atomic>
 #include <cstdio>

@@ -2,8 +2,7 @@
 cafnode_module(rollout PRECOMPILED caf
   HEADERS context.hpp event_kinds.hpp follower.hpp json.hpp log_copy.hpp push_request.hpp queries.hpp records.hpp
     rules.hpp service.hpp status_table.hpp
-  SOURCES context.cpp follower.cpp json.cpp log_copy.cpp push_request.cpp queries.cpp rules.cpp service.cpp
-    status_table.cpp
+  SOURCES context.cpp json.cpp log_copy.cpp queries.cpp service.cpp status_table.cpp
   POINTS follower.cpp push_request.cpp rules.cpp
   DEPS cafnode::control cafnode::agent
   PRIVATE_DEPS fmt::fmt)

@@ -75,7 +75,8 @@ class Cluster(ground):
             return False
 
     def master(self):
-        return wait_for("a master", lambda: [each["node"] for each in self.status()["nodes"] if each["role"] == "MASTER"])[0]
+        return wait_for("a master", lambda: [each["node"] for each in self.status().get("nodes", ())
+                                             if each["role"] == "MASTER"])[0]
 
     def over_tcp(self, document):
         connection = http.client.HTTPConnection("127.0.0.1", self.ports[TOKYO], timeout=60)
@@ -110,12 +111,12 @@ def one_push_reaches_all_nodes(nodes):
                            "nodes: {tokyo-1: {drain_timeout: 6s}, tokio-2: {}}")
     expect(nodes.ask(TOKYO, "config", "validate", first)[0] == 0, "the document is not valid")
     plan = nodes.config("plan", first, by=SINGAPORE)
-    expect(plan.count(": ACK") == 3 and "control.port has no effect" in plan and "tokio-2 matches no node" in plan, plan)
+    expect(plan.count(": ACK") == 3 and "control.port has no effect" in plan and "tokio-2 matches no" in plan, plan)
     expect("7s" not in nodes.runs(SINGAPORE), "a plan has changed a node")
     expect("version 1 runs on 3 of 3" in nodes.config("apply", first, "-m", "go live", by=SINGAPORE), "not applied")
     texts = {name: nodes.runs(name) for name in ALL}
-    expect("drain_timeout: 6s" in texts[TOKYO] and "drain_timeout: 7s" in texts[FRANKFURT], "a node's section is ignored")
-    expect([name for name in ALL if "level: warn" in texts[name]] == [SINGAPORE], "a region's section is not for it alone")
+    expect("drain_timeout: 6s" in texts[TOKYO] and "drain_timeout: 7s" in texts[FRANKFURT], "a section is ignored")
+    expect([name for name in ALL if "level: warn" in texts[name]] == [SINGAPORE], "not for its region alone")
     expect(all("lease: 400ms" in text and "port: 1\n" not in text for text in texts.values()), "a host's keys are lost")
     at = {name: json.loads(nodes.ask(name, "config", "status", "-o", "json")[1])["at"] for name in ALL}
     expect(max(at, key=at.get) == nodes.master(), f"the master was not the last: {at}")
@@ -149,14 +150,14 @@ def refusals_change_nothing(nodes):
     book = nodes.place_orders()
     said = nodes.config("apply", nodes.document("nodes: {tokyo-1: {drain_timeot: 3s}}"), code=78)
     expect(".yaml:9:19" in said and "drain_timeout" in said, said)
-    lacking = nodes.document("nodes: {frankfurt-1: {exchanges: [{name: deribit, connections: [{name: own, account: own, "
+    lacking = nodes.document("nodes: {frankfurt-1: {exchanges: [{name: deribit, connections: [{name: own, account: a, "
                              "auth: {client_id: x, client_secret: {from: env, name: NO_SUCH_SECRET}}}]}]}}")
     plan = nodes.config("plan", lacking, code=1)
     expect(plan.count(": ACK") == 2 and "NACK" in plan and "NO_SUCH_SECRET" in plan, plan)
     expect("NACK from frankfurt-1" in nodes.config("apply", lacking, code=1), "a NACK is not told")
     expect("NACK" in nodes.config("apply", nodes.document(connections="{name: other, pool: {}}"), code=1),
            "a pool with orders was removed")
-    for more in ("alerts: {command: /bin/true}", "nodes: {later-1: {alerts: {command: /bin/true}}}", "cluster: {voters: 3}"):
+    for more in ("alerts: {command: x}", "nodes: {later-1: {alerts: {command: x}}}", "cluster: {voters: 3}"):
         status, said = nodes.over_tcp(nodes.document(more))
         expect(status == 403 and "unix socket" in said, f"{more} over TCP: {status} {said}")
     expect(nodes.wait_synced() == 1, "a refusal made a version")
@@ -164,8 +165,8 @@ def refusals_change_nothing(nodes):
 
     rivals = [nodes.document(f"drain_timeout: {seconds}s") for seconds in (3, 4, 5)]
     with concurrent.futures.ThreadPoolExecutor() as threads:
-        ends = list(threads.map(lambda name, file: nodes.ask(name, "config", "apply", file, "--cluster", "--index", "2")[0],
-                                ALL, rivals))
+        words = ("config", "apply", "--cluster", "--index", "2")
+        ends = list(threads.map(lambda name, file: nodes.ask(name, *words, file)[0], ALL, rivals))
     expect(sorted(ends) == [0, 6, 6] and nodes.wait_synced() == 3, f"three applies at once ended with {ends}")
     expect(all(f"drain_timeout: {3 + ends.index(0)}s" in nodes.runs(name) for name in ALL), "the winner does not run")
     expect(nodes.book() == book, "orders were lost")
@@ -173,8 +174,9 @@ def refusals_change_nothing(nodes):
 
 def unhealthy(nodes, name):
     """Passes every plan; on that node a connection never logs in."""
-    return nodes.document(f"drain_timeout: 4s\nnodes: {{{name}: {{exchanges: [{{name: deribit, connections: [{{name: own, "
-                          f"account: own, auth: {{client_id: x, client_secret: {{from: file, path: {nodes.folder}/wrong}}}}}}]}}]}}}}")
+    own = "{name: own, account: own, auth: {client_id: x, client_secret: {from: file, path: %s/wrong}}}" % nodes.folder
+    exchanges = "[{name: deribit, connections: [%s]}]" % own
+    return nodes.document("drain_timeout: 4s\nnodes: {%s: {exchanges: %s}}" % (name, exchanges))
 
 
 @with_cluster
@@ -186,7 +188,7 @@ def a_failed_gate_takes_all_nodes_back(nodes):
     book, master = nodes.place_orders(), nodes.master()
     said = nodes.config("apply", unhealthy(nodes, master), "--healthy-within", "3s", code=1)
     expect(f"version 4 was undone: {master}" in said and f"applying on {master}" in said, said)
-    expect(nodes.wait_synced() == 5 and all("drain_timeout: 7s" in nodes.runs(name) for name in ALL), "not taken back")
+    expect(nodes.wait_synced() == 5 and all("drain_timeout: 7s" in nodes.runs(name) for name in ALL), "not back")
     expect("cluster_config_undone" in nodes.ask(TOKYO, "event", "tail", "-n", "500")[1], "no event tells of it")
     expect(nodes.book() == book, "orders were lost")
 
@@ -204,7 +206,7 @@ def the_master_is_lost_in_the_middle(nodes):
         said = push.communicate(timeout=60)[1]
     expect(push.returncode == 1 and f"{master} was lost" in said, said)
     nodes.begin(master)
-    expect(nodes.wait_synced() == 3 and all("drain_timeout: 7s" in nodes.runs(name) for name in ALL), "not taken back")
+    expect(nodes.wait_synced() == 3 and all("drain_timeout: 7s" in nodes.runs(name) for name in ALL), "not back")
     wait_for("every order rests, once", lambda: len(nodes.book()) == 3)
 
 
@@ -213,7 +215,7 @@ def nodes_catch_up_before_they_are_ready(nodes):
     nodes.config("apply", nodes.document("drain_timeout: 7s"))
     for seconds, loses_disk in ((6, False), (5, True)):
         nodes.kill(FRANKFURT)
-        wait_for("a new master, if need be", lambda: nodes.ask(TOKYO, "pool", "ls")[0] == 0 and nodes.master() != FRANKFURT)
+        wait_for("the pool is whole", lambda: nodes.ask(TOKYO, "pool", "ls")[0] == 0 and nodes.master() != FRANKFURT)
         said = nodes.config("apply", nodes.document(f"drain_timeout: {seconds}s"))
         expect("2 of 3" in said and "frankfurt-1 (away)" in said, said)
         if loses_disk:
@@ -227,7 +229,7 @@ def nodes_catch_up_before_they_are_ready(nodes):
     file.write_text(file.read_text() + "log: {level: debug}\n")
     nodes.signal(TOKYO, signal.SIGHUP)
     wait_for("the edited file runs", lambda: "level: debug" in nodes.runs(TOKYO))
-    expect("quotes" in nodes.runs(TOKYO) and "drain_timeout: 5s" in nodes.runs(TOKYO), "the file replaced the cluster's keys")
+    expect("quotes" in nodes.runs(TOKYO) and "drain_timeout: 5s" in nodes.runs(TOKYO), "the cluster's keys are gone")
     for name in ALL:
         nodes.kill(name)
     file.write_text(file.read_text().replace("debug", "warn"))
