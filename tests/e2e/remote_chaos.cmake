@@ -1,8 +1,8 @@
 # caf-chaos against three running nodes, over TLS and with tokens.
 add_test(NAME remote_chaos COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/remote_chaos.py"
-                                   --bin $<TARGET_FILE_DIR:caf-chaos> refusals workload)
+                                   --bin $<TARGET_FILE_DIR:caf-chaos> workload)
 set_tests_properties(remote_chaos PROPERTIES LABELS e2e TIMEOUT 180)
 add_test(NAME remote_chaos_faults COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/remote_chaos.py"
                                           --bin $<TARGET_FILE_DIR:caf-chaos>
-                                          closed_node faults partitions killed_node killed_runner)
+                                          refusals closed_node faults partitions killed_node killed_runner)
 set_tests_properties(remote_chaos_faults PROPERTIES LABELS "e2e;full" TIMEOUT 600)

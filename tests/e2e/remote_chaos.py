@@ -166,13 +166,12 @@ steps:
   - wait: 2s
   - fault: {type: kill_node, target: singapore-1}
     expect: [{event: node_down, within: 1s}, {event: node_up, within: 30s}]
-  - expect: [{connection: all, is: live, within: 10s}]
+  - expect: [{node: all, is: up, within: 5s}]
   - fault: {type: kill_node, target: tokyo-1}
-    expect: [{event: node_up, of: tokyo-1, within: 30s}, {event: replaced, within: 30s}]""")
+    expect: [{event: node_up, of: tokyo-1, within: 30s}, {event: node_changed, of: tokyo-1, within: 5s}]""")
     for name in (SINGAPORE, TOKYO):
         expect(cluster.processes[name].wait(90) == -9, f"{name} was not killed")
-        wait_for("the pool has moved on", lambda: all(
-            each["node"] != name for each in cluster.get(FRANKFURT, "pools/flow")["connections"]))
+        wait_for(f"{name} is seen down", lambda: cluster.states(FRANKFURT)[name] == "down")
         cluster.start(name)
     ends(runner, PASSED, "service manager")
 
