@@ -2,6 +2,7 @@
 import {execFileSync, spawn, spawnSync} from "node:child_process";
 import {once} from "node:events";
 import {cpSync, mkdtempSync, rmSync} from "node:fs";
+import {request} from "node:http";
 import {tmpdir} from "node:os";
 import {join, resolve} from "node:path";
 import {fileURLToPath} from "node:url";
@@ -27,6 +28,11 @@ export async function startDemo() {
   return {
     folder,
     cafctl,
+    async post(node, path, body) {
+      const asked = request({socketPath: socketOf(node), path, method: "POST", headers: {"X-Caf-Node": "1"}});
+      const [answer] = await once(asked.end(JSON.stringify(body)), "response");
+      return answer.resume().statusCode;
+    },
     pidOf: (node) =>
       JSON.parse(spawnSync(join(BIN, "cafctl"), ["--addr", socketOf(node), "status", "-o", "json"], {env}).stdout).node
         .pid,

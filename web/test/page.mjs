@@ -20,6 +20,7 @@ const VIEWS = [
   ["fills", "fills", /taker/],
   ["events", "events", /connection lost/],
   ["failovers", "failovers", /restore \d+ orders?/],
+  ["chaos", "chaos", /<img src=x>/],
   ["config", "config?node=singapore-1", /log\.level/],
 ];
 
@@ -211,6 +212,10 @@ const steps = {
 
   async "every view shows its data in both themes and on a phone, and is accessible"() {
     await clusterIsWell();
+    const markup = "<img src=x>";
+    const run = {id: "0123456789ab", run: "by-hand", script: markup, who: markup, via: VIEWER, state: "failed"};
+    const steps = {why: markup, steps_total: 1, steps_done: 1, steps: [markup], step_states: ["failed"]};
+    assert.equal(await demo.post("singapore-1", "/api/v1/chaos/runs", {...run, ...steps}), 200);
     await inEachLook(async (check) => {
       for (const [name, route, text] of VIEWS) {
         await tab.show(route);
