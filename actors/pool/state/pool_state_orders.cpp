@@ -207,6 +207,10 @@ void pool_state::give_up_orders(bool is_restored) {
 
 /// The exchange shows orders of this connection that the log never had: all of the log is an old copy.
 void pool_state::take_rollback(connection_row& row, std::uint64_t given_up) {
+  if (row.given_up == 0 || row.given_up < row.planned) // else it is known
+    tell(happened::orders_given_up, row.pool,
+         "the log was put back from a copy: orders that rest are adopted, and no other is placed again or covered",
+         {observe::kv("orders", live_orders(row.pool))});
   row.given_up = std::max(row.given_up, given_up);
   for (auto& [name, each] : is_.connections)
     each.given_up = std::max(each.given_up, each.planned);

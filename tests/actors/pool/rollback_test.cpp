@@ -41,6 +41,7 @@ SCENARIO("a rollback that one connection reports holds for all, and nothing from
   rig.write("q-2", orders::command::unwanted{77, std::string{orders::rollback_note}});
   rig.fill("q-1", "x", 10);
   CHECK(rig.row("q-2").given_up == 77);
+  CHECK(rig.told(happened::orders_given_up) == 1);
   REQUIRE(rig.state.tables().covers.size() == 1);
   CHECK_FALSE(rig.state.tables().covers.begin()->second.is_wanted);
 }
