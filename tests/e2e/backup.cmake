@@ -1,4 +1,5 @@
-foreach(part IN ITEMS one_node bad_input fixture_starts cluster_under_flow cluster_put_back largest_log)
+foreach(part IN ITEMS one_node bad_input fixture_starts cluster_under_flow old_majority_returns cluster_put_back
+    largest_log)
   add_test(NAME backup_${part} COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/backup.py"
                                        --bin $<TARGET_FILE_DIR:caf-node> --only ${part})
   set_tests_properties(backup_${part} PROPERTIES LABELS "e2e;full" TIMEOUT 300)

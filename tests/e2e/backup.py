@@ -5,6 +5,7 @@ import http.client
 import itertools
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -19,9 +20,11 @@ from real_processes import check, exchange, expect, wait_for
 real_processes.PATIENCE_SECONDS = 60
 
 FIXTURE = ROOT / "tests" / "runtime" / "store" / "backup-1"
+TOKEN = "0123456789abcdef" * 2
 CONFIG = """apiVersion: caf-node/v1
 kind: Node
 gateway: {{enabled: false}}
+control: {{tokens: {{operate: {folder}/token}}}}
 exchanges:
   - name: deribit
     venue: deribit
@@ -39,7 +42,9 @@ class single(pooled):
     def start(self, name=TOKYO):
         folder = self.plan.folder
         (folder / name).mkdir(mode=0o700, exist_ok=True)
-        (folder / "single.yaml").write_text(CONFIG.format(port=self.market.port))
+        (folder / "token").touch(mode=0o600)
+        (folder / "token").write_text(TOKEN)
+        (folder / "single.yaml").write_text(CONFIG.format(port=self.market.port, folder=folder))
         with open(folder / f"{name}.log", "ab") as log:
             self.processes[name] = subprocess.Popen(
                 [self.plan.binaries / "caf-node", "--config", folder / "single.yaml", "--name", name, "--control-port",
@@ -175,7 +180,8 @@ def bad_input(binaries, market):
         ends_with(one, TOKYO, f"tls ca create other --folder {folder}/other", 0)
         ends_with(one, TOKYO, f"tls cert create tokyo {TOKYO} --ca-key-file {folder}/other/ca.key "
                               f"--out-file {folder}/other/node.pem", 0)
-        (folder / "other.yaml").write_text(CONFIG.format(port=1) + f"cluster: {{identity: {folder}/other/node.pem}}\n")
+        (folder / "other.yaml").write_text(
+            CONFIG.format(port=1, folder=folder) + f"cluster: {{identity: {folder}/other/node.pem}}\n")
         ends_with(one, TOKYO, f"{restore} --config {folder}/other.yaml", 6, "not of the cluster other")
         expect(not (folder / "new").exists(), "nothing was written")
 
@@ -192,6 +198,12 @@ def bad_input(binaries, market):
         first, second = (json.loads(one.call(TOKYO, "POST", "/api/v1/backup")[1])["id"] for _ in range(2))
         expect(one.post(TOKYO, f"/api/v1/backup/read?id={first}&offset=0", {}) == 409, "one backup is held at a time")
         expect(one.post(TOKYO, f"/api/v1/backup/read?id={second}&offset=7", {}) == 400, "it is read in order")
+        address = re.search(r'"control":"([^"]+)"', one.log(TOKYO))[1]
+        for target in ("/api/v1/backup", f"/api/v1/backup/read?id={second}&offset=0"):
+            connection = http.client.HTTPConnection(address)
+            connection.request("POST", target, headers={"Authorization": f"Bearer {TOKEN}", "X-Caf-Node": "1"})
+            answer = connection.getresponse()
+            expect(answer.status == 403 and b"no token is enough" in answer.read(), "it is not given over TCP")
 
 
 def all_vote(one, by):
@@ -251,6 +263,51 @@ def cluster_under_flow(binaries, _):
         lose_and_fill(one, lambda: ends_with(one, TOKYO, "conn close quotes-2", 0), new)
 
 
+def old_majority_returns(binaries, _):
+    """The pool is only in the cluster's configuration, which changes after the backup."""
+    with exchange(binaries) as market, pooled(binaries, market) as one:
+        folder = one.plan.folder
+        (folder / "pool.yaml").write_text("apiVersion: caf-node/v1\nkind: Node\nexchanges: []\n")
+        for name in ALL:
+            one.start(name)
+        says(one, TOKYO, "status", "3 voting")
+
+        def apply(count):
+            one.write("all.yaml", ("balance: regions", "lost_after: 1s\n          balance: regions"),
+                      ("count: 4", f"count: {count}"))
+            wait_for("the configuration is applied", lambda: one.ask(
+                TOKYO, "config", "apply", folder / "all.yaml", "--cluster", "--timeout", "60s")[0] == 0)
+            says(one, TOKYO, "pool show quotes", f"{count} healthy")
+        apply(2)
+        rests = one.place(TOKYO, "rests", "quotes-1")
+        ends_with(one, TOKYO, "conn move quotes-1 --timeout 30s", 0)
+        saved = one.json(TOKYO, f"backup save {folder}/saved")
+        expect(saved["log_values_of"]["config"] > 0, "it has the configuration")
+        apply(3)
+        ends_with(one, TOKYO, "log put user/after yes", 0)
+        kill_all(one)
+        kept = resting(one, rests)
+        empty(one, [TOKYO])
+        ends_with(one, TOKYO, f"backup restore {folder}/saved --state {folder / TOKYO}", 0)
+        for name in (SINGAPORE, FRANKFURT):
+            one.start(name)
+        says(one, SINGAPORE, "log get user/after", "yes")
+        one.start(TOKYO)
+        says(one, TOKYO, "log put user/now yes", "revision")
+        for name in (SINGAPORE, FRANKFURT):
+            wait_for("the old log no longer answers", lambda: one.ask(name, "log", "get", "user/after")[0] != 0)
+        ends_with(one, TOKYO, "log get user/after", 5)
+        for name in (SINGAPORE, FRANKFURT):
+            end(one, name)
+        empty(one, [SINGAPORE])
+        for name in (SINGAPORE, FRANKFURT):
+            one.start(name)
+        all_vote(one, TOKYO)
+        says(one, FRANKFURT, "pool show quotes", "2 healthy")
+        expect(kept and one.book() == kept, "the order that rests was adopted")
+        ends_with(one, FRANKFURT, "order cancel rests", 0)
+
+
 def cluster_put_back(binaries, _):
     with healthy(binaries, ("cover: none", "cover: each_fill")) as one:
         folder = one.plan.folder
@@ -271,7 +328,7 @@ def cluster_put_back(binaries, _):
             one.start(name)
         all_vote(one, TOKYO)
         says(one, TOKYO, "fills", "filled")
-        expect(any("put back from a copy" in one.log(name) for name in ALL), "the copy was noticed")
+        wait_for("every node tells of it", lambda: all("put back from a copy" in one.log(name) for name in ALL))
         goes_on_safely(one, TOKYO, "quotes-2", before)
 
 
@@ -296,4 +353,5 @@ def largest_log(binaries, _):
 
 
 if __name__ == "__main__":
-    check("backup", [one_node, bad_input, fixture_starts, cluster_under_flow, cluster_put_back, largest_log])
+    check("backup", [one_node, bad_input, fixture_starts, cluster_under_flow, old_majority_returns, cluster_put_back,
+                     largest_log])
