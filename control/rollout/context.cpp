@@ -43,8 +43,10 @@ void service_context::follow_log() {
                       [this, post = poster()](std::optional<consensus::changes> page) {
                         post([this, page = std::move(page)]() mutable {
                           held_until_[""] = now().steady + (page ? base::duration{} : retry_after);
-                          if (page)
-                            log_.apply(std::move(*page));
+                          if (page && !log_.apply(std::move(*page))) {
+                            revision_at_start_.reset();
+                            written_at_.clear();
+                          }
                           on_change_();
                         });
                       }});

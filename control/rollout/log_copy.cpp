@@ -35,11 +35,13 @@ std::string piece_key(std::string_view hash, std::size_t piece) {
   return fmt::format("{}{}/{}", texts_prefix, hash, piece);
 }
 
-void log_copy::apply(consensus::changes page) {
-  if (page.has_gap) {
+/// A scan from the beginning takes several pages in a large log, and each but the first counts as after a gap.
+bool log_copy::apply(consensus::changes page) {
+  if (page.has_gap && !is_scanning_) {
     *this = {};
-    return;
+    return false;
   }
+  is_scanning_ = is_scanning_ && (page.has_gap || resume_ == 0);
   resume_ = page.resume;
   for (auto& each : page.values) {
     if (each.key == state_key) {
@@ -53,6 +55,7 @@ void log_copy::apply(consensus::changes page) {
     else
       values_.erase(key);
   }
+  return true;
 }
 
 consensus::log_index log_copy::state_revision() const {

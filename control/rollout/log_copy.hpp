@@ -17,8 +17,8 @@ inline constexpr std::string_view state_key = "config/state";
 /// The values under `config/`, as far as this node has read its copy of the log. Pure.
 class log_copy {
 public:
-  /// After a gap it is empty, and reads on from the beginning.
-  void apply(consensus::changes page);
+  /// False: there was a gap, so the copy is empty and reads on from the beginning.
+  bool apply(consensus::changes page);
 
   [[nodiscard]] consensus::log_index resume() const noexcept { return resume_; }
 
@@ -46,6 +46,7 @@ private:
   cluster_state state_;
   consensus::log_index resume_ = 0;
   bool is_unreadable_ = false;
+  bool is_scanning_ = true; // it has not reached the part of the log whose changes are all known
 };
 
 } // namespace cafnode::control::rollout

@@ -48,9 +48,30 @@ TEST_CASE_FIXTURE(copy_fixture, "a state of a later format is left alone, with i
 
 TEST_CASE_FIXTURE(copy_fixture, "after a gap nothing that may have been removed is believed") {
   put(trial_key("a"), encode(trial{}));
-  log.apply({{}, 99, true});
+  put(report_key("a"), "x");
+  CHECK_FALSE(log.apply({{}, 99, true}));
   CHECK(log.trials().empty());
   CHECK(log.resume() == 0);
+}
+
+TEST_CASE_FIXTURE(copy_fixture, "a snapshot of many pages is read to its end") {
+  namespace consensus = cafnode::consensus;
+  std::vector<consensus::shared_value> values;
+  const auto add = [&](std::string key, std::string bytes) {
+    values.push_back(
+        std::make_shared<const consensus::value>(consensus::value{std::move(key), std::move(bytes), ++revision}));
+  };
+  add(piece_key("h", 0), "text");
+  for (int each = 0; each < 10'000; ++each)
+    add("user/" + std::to_string(each), "x");
+  add(std::string{state_key}, encode(cluster_state{{{.number = 1, .text = {"h", 1}}}}));
+  const consensus::value_table table{values, revision};
+  int pages = 0;
+  for (; log.resume() < revision && pages < 100; ++pages)
+    CHECK(log.apply(table.since(log.resume(), key_prefix)));
+  CHECK(pages > 2);
+  CHECK(log.state_revision() == revision);
+  CHECK(log.text({"h", 1}) == "text");
 }
 
 TEST_CASE("format 1 of the state stays readable") {

@@ -4,6 +4,8 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
+
 using namespace cafnode;
 using namespace cafnode::control::rollout;
 using namespace std::chrono_literals;
