@@ -161,6 +161,10 @@ cluster_document::cluster_document(std::string name, std::string text) : source_
   syntax_faults_ = sink.take();
 }
 
+bool cluster_document::has_exchanges() const noexcept {
+  return root_ && member_of(*root_, "exchanges") != nullptr;
+}
+
 std::vector<std::string> cluster_document::section_names(std::string_view group) const {
   std::vector<std::string> names;
   if (const auto* sections = root_ && !has_errors(syntax_faults_) ? member_of(*root_, group) : nullptr)
@@ -180,6 +184,10 @@ loaded cluster_document::resolve(const cluster_target& target) const {
   std::erase(sections, nullptr);
   for (const auto* section : sections)
     merge_section(merged, *section);
+  if (member_of(merged, "exchanges") != nullptr)
+    read.origins.emplace("exchanges", origin::file);
+  else
+    merged.members.push_back({"exchanges", {}, {node_kind::list, {}, {}, false, {}, {}}});
   fault_sink sink{source_};
   const auto where = decode_document(merged, read, sink);
   set_host_keys_aside(read, where, sink);
@@ -206,7 +214,8 @@ loaded cluster_document::compose(loaded host, const cluster_target& target) cons
   for (const auto& key : schema())
     if (key.in == scope::node && shared.origins.contains(std::string{key.path}))
       copy_value(key, shared.config, host.config);
-  host.config.exchanges = std::move(shared.config.exchanges);
+  if (shared.origins.contains("exchanges"))
+    host.config.exchanges = std::move(shared.config.exchanges);
   host.origins.merge(shared.origins);
   std::ranges::move(shared.faults, std::back_inserter(host.faults));
   return host;

@@ -34,6 +34,9 @@ public:
   /// Whether the text calls itself a cluster's.
   [[nodiscard]] bool has_cluster_kind() const noexcept { return has_cluster_kind_; }
 
+  /// Without them, each node keeps those of its own file.
+  [[nodiscard]] bool has_exchanges() const noexcept;
+
   [[nodiscard]] std::vector<std::string> regions() const { return section_names("regions"); }
 
   [[nodiscard]] std::vector<std::string> nodes() const { return section_names("nodes"); }
@@ -44,7 +47,7 @@ public:
   /// The faults of the common part and of every section, each once.
   [[nodiscard]] std::vector<fault> check() const;
 
-  /// `host`, a node's own file, with the keys that the document sets and with its exchanges.
+  /// `host`, a node's own file, with the keys that the document sets, and with its exchanges if it has any.
   [[nodiscard]] loaded compose(loaded host, const cluster_target& target) const;
 
 private:

@@ -91,7 +91,7 @@ std::string cluster_status_text(const value& status, const look& how) {
   return out + rows.text(how);
 }
 
-std::string cluster_plan_text(const value& plan, const std::string& file, const look& how) {
+std::string cluster_plan_text(const value& plan, const std::string& arguments, const look& how) {
   const auto index = count_at(plan, "/index");
   auto out = index == 0 ? std::string{"the cluster has no configuration yet\n"}
                         : fmt::format("the cluster has version {}\n", index);
@@ -112,7 +112,7 @@ std::string cluster_plan_text(const value& plan, const std::string& file, const 
   }
   if (!is_so(plan, "/ok"))
     return out + "an apply would be refused\n";
-  return out + fmt::format("do it: cafctl config apply {} --cluster{} \\\n           --hash {}\n", shell_word(file),
+  return out + fmt::format("do it: cafctl config apply {} --cluster{} \\\n           --hash {}\n", arguments,
                            index == 0 ? "" : fmt::format(" --index {}", index), text_at(plan, "/hash"));
 }
 

@@ -12,8 +12,8 @@ namespace cafnode::ctl {
 /// Whether no rollout is under way, and every node that is there runs the latest version.
 [[nodiscard]] bool is_cluster_synced(const value& status);
 
-/// `plan` is the answer of /api/v1/cluster/config/plan, `file` what was planned.
-[[nodiscard]] std::string cluster_plan_text(const value& plan, const std::string& file, const look& how);
+/// `plan` is the answer of /api/v1/cluster/config/plan, `arguments` what the command that applies it begins with.
+[[nodiscard]] std::string cluster_plan_text(const value& plan, const std::string& arguments, const look& how);
 
 /// `report` is the answer of an apply or a rollback that has ended well.
 [[nodiscard]] std::string cluster_report_text(const value& report);

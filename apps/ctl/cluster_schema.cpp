@@ -42,6 +42,7 @@ void require_only_names(boost::json::object& schema) {
 std::string cluster_schema() {
   auto schema = boost::json::parse(conf::schema_to_json()).as_object();
   schema["title"] = "The configuration of a cluster of caf-node";
+  schema["required"] = boost::json::array{"apiVersion", "kind"};
   remove_host_keys(schema, "");
   boost::json::object section{{"type", boost::json::array{"object", "null"}},
                               {"properties", schema.at("properties")},

@@ -6,6 +6,7 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/rollout_watch.hpp"
 #include "apps/ctl/show.hpp"
+#include "runtime/base/standard_output.hpp"
 
 #include <fmt/format.h>
 
@@ -71,6 +72,15 @@ std::string config_path(bool cluster, std::string_view rest) {
   return fmt::format("/api/v1/{}config{}", cluster ? "cluster/" : "", rest);
 }
 
+/// Whoever forgets --cluster changes one node, by that node's own version numbers.
+void warn_of_cluster(const options& chosen) {
+  const answer status =
+      chosen.as_json ? answer{value{}} : client{chosen.where, chosen.timeout}.get(config_path(true, ""));
+  if (status && count_at(status.value(), "/version") != 0)
+    base::write_error(
+        "cafctl: this is about one node alone, and the cluster has a configuration: add --cluster for all\n");
+}
+
 exit_code send_to_cluster(const options& chosen, target where, const apply_options& how, std::string body) {
   const last_words at_interrupt{"cafctl: the change goes on: cafctl config status --cluster\n"};
   auto with = patient(chosen);
@@ -93,6 +103,7 @@ exit_code send(const options& chosen, target where, const apply_options& how, st
                                                                   : "");
   if (how.cluster)
     return send_to_cluster(chosen, std::move(where), how, std::move(body));
+  warn_of_cluster(chosen);
   const auto with = patient(chosen);
   const last_words at_interrupt{"cafctl: the change goes on: cafctl config status\n"};
   const answer done = client{with.where, with.timeout}.change("POST", where.text(), std::move(body));
@@ -125,12 +136,12 @@ exit_code show_cluster_config(const options& chosen) {
   });
 }
 
-exit_code plan_config(const options& chosen, const std::string& file, bool cluster) {
+exit_code plan_config(const options& chosen, const std::string& file, bool cluster, bool force) {
   auto text = read_text(file);
   if (!text)
     return fail(chosen, text.fault());
   target where{config_path(cluster, "/plan")};
-  where.add("file", file).add("who", user());
+  where.add("file", file).add("who", user()).add("force", force ? "1" : "");
   const answer plan = client{chosen.where, cluster ? patient(chosen).timeout : chosen.timeout}.change(
       "POST", where.text(), std::move(text).value());
   if (!plan) {
@@ -140,9 +151,11 @@ exit_code plan_config(const options& chosen, const std::string& file, bool clust
     return fail(chosen, fault);
   }
   if (cluster) {
-    put(chosen.as_json ? json_line(plan.value()) : cluster_plan_text(plan.value(), file, chosen.how));
+    put(chosen.as_json ? json_line(plan.value())
+                       : cluster_plan_text(plan.value(), shell_word(file) + (force ? " --force" : ""), chosen.how));
     return is_so(plan.value(), "/ok") ? exit_code::ok : exit_code::failed;
   }
+  warn_of_cluster(chosen);
   put(chosen.as_json ? json_line(plan.value()) : config_plan_text(plan.value(), file, chosen.how));
   return exit_code::ok;
 }

@@ -19,7 +19,8 @@ struct apply_options {
 
 // Each does one command: data to standard output, faults to standard error.
 [[nodiscard]] exit_code show_config(const options& chosen);
-[[nodiscard]] exit_code plan_config(const options& chosen, const std::string& file, bool cluster = false);
+[[nodiscard]] exit_code plan_config(const options& chosen, const std::string& file, bool cluster = false,
+                                    bool force = false);
 [[nodiscard]] exit_code apply_config(const options& chosen, const apply_options& how);
 [[nodiscard]] exit_code roll_config_back(const options& chosen, const apply_options& how);
 [[nodiscard]] exit_code show_config_history(const options& chosen, bool cluster = false);

@@ -41,7 +41,10 @@ void add_config(CLI::App& app, line& said) {
   add_watch(*status, said);
   CLI::App* plan = add(
       *config, "plan", "What a file would change on the node, connection by connection; touches nothing",
-      [](const line& with) { return plan_config(with.chosen, with.config.file, with.config.cluster); }, said);
+      [](const line& with) {
+        return plan_config(with.chosen, with.config.file, with.config.cluster, with.config.force);
+      },
+      said);
   plan->add_option("FILE", said.config.file, "YAML; - is standard input")->required()->check(check_text);
   CLI::App* apply = add(
       *config, "apply", "Apply a file to the running node; what fails is undone, all of it",
@@ -74,6 +77,7 @@ void add_config(CLI::App& app, line& said) {
 
   for (CLI::App* each : {status, plan, apply, rollback, history, show, diff})
     each->add_flag("--cluster", said.config.cluster, "The configuration of the whole cluster, through any node");
+  plan->add_flag("--force", said.config.force, "As an apply with --force would be answered")->needs("--cluster");
   apply->get_option("--node")->excludes("--cluster");
 }
 

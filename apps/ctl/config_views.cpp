@@ -129,7 +129,7 @@ std::string pool_remarks(const value& pool, const look& how) {
   if (text_at(pool, "/checks_login") == "yes")
     add("its login is tried at the exchange first");
   if (const auto obstacle = text_at(pool, "/obstacle"); obstacle != "-")
-    add(obstacle + ", or use --force");
+    add("needs --force: " + obstacle);
   return out;
 }
 

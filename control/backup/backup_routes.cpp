@@ -7,7 +7,7 @@ namespace cafnode::control {
 /// Other nodes cannot ask: they relay no such POST.
 void post_backup(api_call& call) {
   if (call.request.origin != net::http_origin::local)
-    return call.fail({403, "forbidden", "a backup holds the secrets of strategy keys, so no token is enough for it",
+    return call.fail({403, "socket_only", "a backup holds the secrets of strategy keys, so no token is enough for it",
                       "ask on the node's machine, over its unix socket"});
   if (!call.actions.backup)
     return call.fail({501, "not_implemented", "this node makes no backups", {}});

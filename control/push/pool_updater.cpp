@@ -65,7 +65,8 @@ base::result<pool_updater::offers, std::string> pool_updater::plan(config_plan& 
   };
   if (waits || std::ranges::any_of(plan.pools, lingers))
     if (const auto faults = conf::check_beside_pools(running, wanted); !faults.empty())
-      return base::failure{(waits ? "until this node is restarted " : "until its orders are over ") +
+      return base::failure{(waits ? "until this node is restarted "
+                                  : "a pool that this removes has live orders, and until they are over ") +
                            faults.front().message};
   return after;
 }

@@ -97,32 +97,37 @@ void follower::apply(const version& target, applied_document next) {
 
 void follower::on_applied(const version& target, applied_document next, const config_answer& answer) {
   const auto& given = context_.given();
-  is_applying_ = false;
-  if (answer.outcome != config_outcome::done) {
-    given.status->set_document(applied_);
-    const bool is_busy = answer.outcome == config_outcome::busy; // with a local change: no fault of this version
-    retry_at_ =
-        context_.now().steady + std::chrono::seconds{1U << (is_busy ? 0 : std::min(failures_++, doublings_max))};
-    report_.failed = is_busy ? report_.failed : target.number;
-    report_.reason = reason_of(answer);
-    return read_local_status();
+  if (answer.outcome == config_outcome::done) {
+    applied_ = std::move(next);
+    return read_local_status([this] { finish(); });
   }
-  applied_ = std::move(next);
-  given.status->differs = false;
-  report_ = {.running = target.number};
+  is_applying_ = false;
+  given.status->set_document(applied_);
+  const bool is_busy = answer.outcome == config_outcome::busy; // with a local change: no fault of this version
+  retry_at_ = context_.now().steady + std::chrono::seconds{1U << (is_busy ? 0 : std::min(failures_++, doublings_max))};
+  report_.failed = is_busy ? report_.failed : target.number;
+  report_.reason = reason_of(answer);
+  if (report_.running == 0 && applied_.number != target.number)
+    report_.running = applied_.number;
+  read_local_status([] {});
+}
+
+void follower::finish() {
+  is_applying_ = false;
+  report_ = {.running = applied_.number, .after_restart = report_.after_restart};
   report(); // before the disk is waited for: a restart without the saved document applies it again
-  given.save(applied_);
-  read_local_status();
+  context_.given().save(applied_);
   // Has the node note its file as seen, so that a later SIGHUP or restart keeps a change that is local to it.
   if (!applied_.hash.empty())
     context_.ask_local(local_request(config_question::reread, "caf-node"), [](const config_answer&) {});
 }
 
-void follower::read_local_status() {
-  context_.ask_local({}, [this](const config_answer& answer) {
+void follower::read_local_status(std::function<void()> then) {
+  context_.ask_local({}, [this, then = std::move(then)](const config_answer& answer) {
     const auto status = local_status_of(answer.json);
     report_.after_restart = status.after_restart;
     context_.given().status->differs = status.differs;
+    then();
   });
 }
 

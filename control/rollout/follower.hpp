@@ -19,7 +19,8 @@ private:
   void follow(const version& target);
   void apply(const version& target, applied_document next);
   void on_applied(const version& target, applied_document next, const config_answer& answer);
-  void read_local_status();
+  void finish();
+  void read_local_status(std::function<void()> then);
   void report();
   void show_readiness(const version* target);
   void answer_trials();

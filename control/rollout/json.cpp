@@ -167,6 +167,14 @@ plan_summary summarize_plan(std::string_view json) {
   return summary;
 }
 
+std::string pool_removed_by(std::string_view plan) {
+  const auto read = parse_local(plan);
+  for (const auto& pool : json_access::list(read, "pools"))
+    if (json_access::text(pool, "effect") == "remove")
+      return json_access::text(pool, "name");
+  return {};
+}
+
 local_status local_status_of(std::string_view json) {
   const auto status = parse_local(json);
   return {static_cast<std::uint64_t>(json_access::number(status, "version")),

@@ -33,6 +33,9 @@ struct plan_summary {
 
 [[nodiscard]] plan_summary summarize_plan(std::string_view json);
 
+/// The first pool that a node's plan removes; empty: none.
+[[nodiscard]] std::string pool_removed_by(std::string_view plan);
+
 /// What the rollout needs of a node's own configuration status.
 struct local_status {
   std::uint64_t version = 0;

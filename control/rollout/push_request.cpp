@@ -1,6 +1,7 @@
 #include "control/rollout/push_request.hpp"
 
 #include "control/config/config_version.hpp"
+#include "control/rollout/member_checks.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -23,22 +24,32 @@ config_answer owner_only(const std::string& what) {
   return not_done(config_outcome::not_allowed, what, "push it over the unix socket of any one node");
 }
 
-/// A misspelt section would otherwise be ignored in silence.
-void warn_of_sections(const conf::cluster_document& document, std::span<const member> members, const std::string& file,
-                      std::vector<conf::fault>& warnings) {
-  const auto look = [&](const std::vector<std::string>& names, std::string_view group, std::string member::*field) {
-    for (const auto& name : names)
-      if (std::ranges::count(members, name, field) == 0) {
-        auto& warning = warnings.emplace_back();
-        warning.severity = conf::severity::warning;
-        warning.file = file;
-        warning.path = fmt::format("{}.{}", group, name);
-        warning.message = warning.path + " matches no node of the cluster";
-        warning.hint = "it holds for one that joins later; cafctl node ls shows the names";
-      }
-  };
-  look(document.regions(), "regions", &member::region);
-  look(document.nodes(), "nodes", &member::name);
+constexpr std::string_view may_be_forced = " (--force overrides this)";
+
+/// A pool lives while any node has it, so one that is away would keep it open for orders.
+void refuse_removal_while_away(std::vector<trial_result>& all) {
+  std::string pool;
+  for (const auto& each : all)
+    if (each.answer && pool.empty())
+      pool = pool_removed_by(each.answer->plan);
+  for (auto& each : all)
+    if (!each.answer && !pool.empty())
+      each.answer = {
+          0, verdict::nack,
+          fmt::format("it is away, and would keep the pool {} alive: start it, or run `cafctl node forget`{}", pool,
+                      may_be_forced)};
+}
+
+/// Nodes with the same reason are named together. Empty: all agree.
+std::string refusals_text(const std::vector<trial_result>& all) {
+  std::map<std::string, std::vector<std::string>> nodes_by_reason;
+  for (const auto& [node, answer] : all)
+    if (answer && answer->verdict != verdict::ack)
+      nodes_by_reason[answer->reason].push_back(node.name);
+  std::string text;
+  for (const auto& [reason, nodes] : nodes_by_reason)
+    text += fmt::format("{}NACK from {}: {}", text.empty() ? "" : "; ", fmt::join(nodes, ", "), reason);
+  return text;
 }
 
 } // namespace
@@ -86,17 +97,22 @@ std::optional<config_answer> push_request::check_document() {
     return config_answer{config_outcome::bad_text, conf::sum_up(warnings_),
                          "nothing was changed: correct the file, and try again", conf::faults_to_json(warnings_)};
   const auto members = context_.members();
-  warn_of_sections(document, members, wanted_.name, warnings_);
-  if (wanted_.by_owner)
-    return std::nullopt;
+  auto found = check_members(document, members, wanted_.name);
+  std::ranges::move(found.warnings, std::back_inserter(warnings_));
+  obstacle_ = std::move(found.obstacle);
   const auto* current = target_of(context_.log().state(), {});
   const auto text =
       current == nullptr || current->text.hash.empty() ? std::nullopt : context_.log().text(current->text);
+  const conf::cluster_document before{{}, text.value_or("")};
+  if (before.has_exchanges() && !document.has_exchanges())
+    obstacle_ = "the file has no `exchanges`, so each node would go back to those of its own file";
+  if (wanted_.by_owner)
+    return std::nullopt;
   if (!text &&
       (!document.regions().empty() || !document.nodes().empty() || !std::ranges::all_of(members, &member::is_heard)))
     return owner_only(
         "a first cluster configuration with sections, or while a node is away, cannot be pushed over TCP");
-  if (const auto first = text ? conf::first_for_owner(conf::cluster_document{{}, *text}, document) : std::nullopt)
+  if (const auto first = text ? conf::first_for_owner(before, document) : std::nullopt)
     return owner_only(*first + " concerns secrets or access, and cannot be changed over TCP");
   return std::nullopt;
 }
@@ -133,7 +149,7 @@ void push_request::write_trial() {
                      shortened(wanted_.name, why_max),
                      shortened(wanted_.who, who_max),
                      wanted_.by_owner,
-                     wanted_.what != config_question::plan && !wanted_.limits.force};
+                     !wanted_.limits.force};
   context_.write(
       {0, trial_key(context_.given().node), encode(wanted)}, [self = shared_from_this(), retry](const auto& answer) {
         retry(answer);
@@ -158,8 +174,12 @@ std::vector<trial_result> push_request::results() const {
       return {};
     if (!answer && !node.is_gone)
       answer = {id_, verdict::nack, fmt::format("no answer within {} s", trial_max.count())};
+    if (answer && answer->verdict == verdict::ack && !obstacle_.empty() && !wanted_.limits.force)
+      answer = {id_, verdict::nack, obstacle_ + std::string{may_be_forced}};
     all.push_back({node, std::move(answer)});
   }
+  if (!wanted_.limits.force)
+    refuse_removal_while_away(all);
   return all;
 }
 
@@ -175,7 +195,7 @@ void push_request::collect_answers() {
 }
 
 void push_request::decide(const std::vector<trial_result>& all) {
-  std::string refusals;
+  const auto refusals = refusals_text(all);
   bool changes = false;
   version_.gates_pools = true;
   for (const auto& [node, answer] : all) {
@@ -183,8 +203,6 @@ void push_request::decide(const std::vector<trial_result>& all) {
       continue;
     if (answer->verdict == verdict::needs_owner)
       return finish(owner_only(node.name + ": " + answer->reason));
-    if (answer->verdict != verdict::ack)
-      refusals += fmt::format("{}NACK from {}: {}", refusals.empty() ? "" : "; ", node.name, answer->reason);
     changes = changes || answer->changes;
     version_.gates_pools = version_.gates_pools && answer->pools_healthy;
   }

@@ -55,6 +55,7 @@ private:
   version version_;
   std::uint64_t base_number_ = 0; // the version that the trial was made against
   std::vector<conf::fault> warnings_;
+  std::string obstacle_; // that holds for all nodes, unless it is forced
   bool has_trial_ = false;
   base::time_point write_due_{};
   std::string log_trouble_;

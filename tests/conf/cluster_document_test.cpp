@@ -63,6 +63,13 @@ TEST_CASE("a host keeps its own keys, and those that the document does not set")
   CHECK(diff(load_text({}, print_config(composed, false)).config, composed.config).empty());
 }
 
+TEST_CASE("a document without exchanges leaves a host its own") {
+  const cluster_document document{"cluster.yaml", "apiVersion: caf-node/v1\nkind: Cluster\ndrain_timeout: 1s"};
+  const auto composed = document.compose(load_built_in(), {});
+  CHECK(composed.usable());
+  CHECK(diff(built_in_config(), composed.config).size() == 1);
+}
+
 TEST_CASE("a fault in any section is found, at its place") {
   const auto has = [](const std::string& more, const char* text) {
     return first_error(more).find(text) != std::string::npos;

@@ -42,10 +42,12 @@ net::http_request request_of(const control::route_facts& route, const std::strin
   return request;
 }
 
-/// Whether the rules let a request through, whatever the route makes of it then: a node may have no faults at all.
+/// Whether the rules let a request through, whatever the route makes of it then: a node may have no faults at all,
+/// and gives a backup only over its socket.
 bool is_let_in(const test::heard_reply& reply) {
   const int status = reply.response.status;
-  return status != 401 && (status != 403 || reply.at("/error/code") == "chaos_not_allowed");
+  return status != 401 &&
+         (status != 403 || reply.at("/error/code") == "chaos_not_allowed" || reply.at("/error/code") == "socket_only");
 }
 
 } // namespace

@@ -135,7 +135,8 @@ def one_push_reaches_all_nodes(nodes):
 
     local = nodes.folder / "local.yaml"
     local.write_text(nodes.runs(FRANKFURT).replace("drain_timeout: 7s", "drain_timeout: 5s"))
-    expect(nodes.ask(FRANKFURT, "config", "apply", local)[0] == 0, "a node cannot be changed by itself")
+    code, said = nodes.ask(FRANKFURT, "config", "apply", local)
+    expect(code == 0 and "add --cluster" in said, said)
     wait_for("the local change shows", lambda: nodes.standings()[FRANKFURT] == ("differs", 3))
     nodes.config("apply", first)
     expect("7s" in nodes.runs(FRANKFURT) and nodes.wait_synced() == 4, "a push does not replace a local change")
@@ -155,13 +156,19 @@ def refusals_change_nothing(nodes):
     plan = nodes.config("plan", lacking, code=1)
     expect(plan.count(": ACK") == 2 and "NACK" in plan and "NO_SUCH_SECRET" in plan, plan)
     expect("NACK from frankfurt-1" in nodes.config("apply", lacking, code=1), "a NACK is not told")
-    expect("NACK" in nodes.config("apply", nodes.document(connections="{name: other, pool: {}}"), code=1),
-           "a pool with orders was removed")
+    for verb in ("plan", "apply"):
+        said = nodes.config(verb, nodes.document(connections="{name: other, pool: {}}"), code=1)
+        expect("NACK" in said and "live orders" in said, said)
+    lost = nodes.document(connections="{name: quotes, count: 3, pool: {lost_after: 1s, regions: [tokio]}}")
+    said = nodes.config("plan", lost, code=1)
+    expect("tokio matches no node" in said and "no node is in a region" in said, said)
+    expect("--force --cluster" in nodes.config("plan", lost, "--force"), "a forced plan is refused")
     for more in ("alerts: {command: x}", "nodes: {later-1: {alerts: {command: x}}}", "cluster: {voters: 3}"):
         status, said = nodes.over_tcp(nodes.document(more))
         expect(status == 403 and "unix socket" in said, f"{more} over TCP: {status} {said}")
     expect(nodes.wait_synced() == 1, "a refusal made a version")
-    expect(nodes.over_tcp(nodes.document("drain_timeout: 8s"))[0] == 200, "an operator cannot push a plain key")
+    status, said = nodes.over_tcp(nodes.document("gateway: {sockets_max: 99}"))
+    expect(status == 200 and said.count('"after_restart":1') == 3, f"a plain key over TCP: {said}")
 
     rivals = [nodes.document(f"drain_timeout: {seconds}s") for seconds in (3, 4, 5)]
     with concurrent.futures.ThreadPoolExecutor() as threads:
@@ -218,6 +225,11 @@ def nodes_catch_up_before_they_are_ready(nodes):
         wait_for("the pool is whole", lambda: nodes.ask(TOKYO, "pool", "ls")[0] == 0 and nodes.master() != FRANKFURT)
         said = nodes.config("apply", nodes.document(f"drain_timeout: {seconds}s"))
         expect("2 of 3" in said and "frankfurt-1 (away)" in said, said)
+        said = nodes.config("apply", nodes.document(connections="{name: other, pool: {}}"), code=1)
+        expect("would keep the pool quotes alive" in said, said)
+        short = nodes.folder / "short.yaml"
+        short.write_text("apiVersion: caf-node/v1\nkind: Cluster\n")
+        expect("has no `exchanges`" in nodes.config("apply", short, code=1), "a file that was cut short was applied")
         if loses_disk:
             shutil.rmtree(nodes.folder / FRANKFURT)
         nodes.start(FRANKFURT, config=nodes.folder / f"{FRANKFURT}.yaml", cluster_preferred=None)
