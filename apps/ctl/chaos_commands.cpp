@@ -1,3 +1,4 @@
+#include "apps/ctl/all_nodes.hpp"
 #include "apps/ctl/commands.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
@@ -36,11 +37,38 @@ std::string faults_text(const value& chaos, const look& how) {
   return held + rows.text(how);
 }
 
+/// The other nodes of the cluster, each with a client that asks it through this one.
+std::vector<std::pair<std::string, client>> other_nodes(const options& chosen) {
+  std::vector<std::pair<std::string, client>> others;
+  for (const auto& node : nodes_of_cluster(chosen)) {
+    auto where = chosen.where;
+    where.relay = node.name;
+    if (!node.is_self && node.state != "left")
+      others.emplace_back(node.name, client{where, chosen.timeout});
+  }
+  return others;
+}
+
+std::string faults_elsewhere(const options& chosen, const look& how) {
+  std::string out;
+  for (const auto& [name, node] : other_nodes(chosen)) {
+    const answer chaos = node.get("/api/v1/chaos");
+    if (!chaos && chaos.fault().word != "chaos_not_allowed")
+      out += fmt::format("{} cannot be asked: if it is frozen or cut off, that ends with its fault's time\n", name);
+    else if (chaos && !list_at(chaos.value(), "/faults").empty())
+      out += fmt::format("on {}:\n{}", name, faults_text(chaos.value(), how));
+  }
+  return out;
+}
+
 } // namespace
 
 exit_code list_faults(const options& chosen) {
   return show_document(
-      chosen, [](const client& node) { return node.get("/api/v1/chaos"); }, faults_text);
+      chosen, [](const client& node) { return node.get("/api/v1/chaos"); },
+      [&chosen](const value& chaos, const look& how) {
+        return faults_text(chaos, how) + faults_elsewhere(chosen, how);
+      });
 }
 
 exit_code heal_faults(const options& chosen, const std::string& id, const std::string& run) {
@@ -52,7 +80,19 @@ exit_code heal_faults(const options& chosen, const std::string& id, const std::s
   const answer done = client{chosen.where, chosen.timeout}.change("DELETE", target);
   if (!done)
     return fail(chosen, done.fault());
-  put(chosen.as_json ? json_line(done.value()) : fmt::format("healed: {}\n", text_at(done.value(), "/healed")));
+  value report = done.value();
+  auto healed = count_at(report, "/healed");
+  std::string unreached;
+  for (const auto& [name, node] :
+       id.empty() ? other_nodes(chosen) : decltype(other_nodes(chosen)){}) { // an ID is one node's
+    const answer there = node.change("DELETE", target);
+    healed += there ? count_at(there.value(), "/healed") : 0;
+    if (!there && there.fault().word != "chaos_not_allowed")
+      unreached += fmt::format("not healed on {}: {}\n", name, there.fault().message);
+  }
+  if (report.is_object())
+    report.get_object()["healed"] = healed;
+  put(chosen.as_json ? json_line(report) : fmt::format("healed: {}\n{}", healed, unreached));
   return exit_code::ok;
 }
 

@@ -70,7 +70,7 @@ std::optional<node_address> parse_address(std::string_view text) {
   node_address where;
   if (text.starts_with(local))
     text.remove_prefix(local.size());
-  if (text.starts_with('/')) {
+  if (text.starts_with('/') || text.starts_with("./") || (text.ends_with(".sock") && text.find('/') < text.find(':'))) {
     where.socket = text;
     return where;
   }

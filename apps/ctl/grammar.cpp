@@ -105,6 +105,8 @@ mistake unknown_option(const grammar_walk& at) {
       for (const std::string& name : option.names)
         if (name.starts_with("--"))
           names.push_back(name);
+  if (std::ranges::count(names, at.unknown_option) != 0)
+    return {fmt::format("'{}' stands too early", at.unknown_option), fmt::format("write it behind `{}`", words_to(at))};
   const auto near = meant_by(at.unknown_option, names);
   const std::string where = words_to(at);
   return {fmt::format("'{}' is no option of {}", at.unknown_option, where),
