@@ -6,6 +6,7 @@
 #include "chaos/stage/json_caller.hpp"
 
 #include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>

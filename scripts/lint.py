@@ -67,10 +67,13 @@ class Linters:
                    str(unit), "--", "-std=c++20", "-w", f"-I{self.root}", *self.compile_flags()]
 
     def tidy_batches(self, files: list[str]) -> list[list[str]]:
-        """Tests are batched by folder: their fixtures share names. A fuzzer is alone, a header with its kind."""
+        """Tests are batched by folder: their fixtures share names, as do the checker and the reports.
+
+        A fuzzer is alone, a header with its kind.
+        """
         groups: dict[str, list[str]] = {}
         for name in files:
-            folder = os.path.dirname(name) if name.startswith("tests/") else ""
+            folder = os.path.dirname(name) if name.startswith(("tests/", "chaos/judge/")) else ""
             groups.setdefault(name if name.endswith("_fuzz.cpp") else folder, []).append(name)
         batches = []
         for names in groups.values():

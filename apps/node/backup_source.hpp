@@ -2,12 +2,9 @@
 
 #include "actors/orders/order_records.hpp"
 #include "runtime/base/time.hpp"
+#include "runtime/cluster/master/log_desk.hpp"
 #include "runtime/consensus/log/value_table.hpp"
 #include "runtime/store/backup_file.hpp"
-
-namespace cafnode::cluster {
-class log_desk;
-} // namespace cafnode::cluster
 
 namespace cafnode::node {
 

@@ -9,6 +9,7 @@
 #include "runtime/cluster/master/log_desk.hpp"
 #include "runtime/cluster/remote_name.hpp"
 #include "runtime/observe/log.hpp"
+#include "runtime/observe/metric_names.hpp"
 
 namespace cafnode::node {
 
