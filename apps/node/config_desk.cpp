@@ -57,8 +57,11 @@ std::optional<std::string> resume_document(const node_options& options, opened_c
   std::string note;
   auto document = load_document(opened.place, note);
   auto text = document.hash.empty() ? std::nullopt : composed_text(options, document, note);
-  if (text && !read_config(options, {}, *text).usable()) {
-    note = "the cluster's configuration does not fit this node's flags: the file runs";
+  // A later version may have dropped what this one lacks, such as the file of an old key.
+  const auto read = text ? read_config(options, {}, *text) : conf::loaded{};
+  if (const auto lacks = !text ? std::nullopt : read.usable() ? what_lacks(read.config) : conf::sum_up(read.faults)) {
+    note = "version " + std::to_string(document.number) + " of the cluster's configuration cannot run: " + *lacks +
+           "; the node's own file runs until the cluster gives it one that can";
     text.reset();
   }
   if (text)

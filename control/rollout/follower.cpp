@@ -146,7 +146,7 @@ void follower::report() {
 void follower::show_readiness(const version* target) {
   const auto& given = context_.given();
   const bool is_behind = target != nullptr && report_.running != target->number;
-  given.status->in_sync = !is_behind;
+  given.status->in_sync = !is_behind && !(report_.differs && target != nullptr);
   given.status->running = report_.running;
   if (is_ready_)
     return;

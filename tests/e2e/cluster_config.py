@@ -138,6 +138,10 @@ def one_push_reaches_all_nodes(nodes):
     code, said = nodes.ask(FRANKFURT, "config", "apply", local)
     expect(code == 0 and "add --cluster" in said, said)
     wait_for("the local change shows", lambda: nodes.standings()[FRANKFURT] == ("differs", 3))
+    wait_for("it shows in a metric", lambda: "config_in_sync 0" in nodes.call(FRANKFURT, "GET", "/metrics")[1])
+    expect(SINGAPORE in subprocess.check_output(
+        [nodes.plan.binaries / "cafctl", "__complete", "--addr", nodes.folder / f"{TOKYO}.sock", "node", "show", ""],
+        text=True), "the names of nodes are not completed")
     nodes.config("apply", first)
     expect("7s" in nodes.runs(FRANKFURT) and nodes.wait_synced() == 4, "a push does not replace a local change")
     expect("caf_node_cluster_config_version 4" in nodes.call(TOKYO, "GET", "/metrics")[1], "no metric of the version")
@@ -220,6 +224,9 @@ def the_master_is_lost_in_the_middle(nodes):
 @with_cluster
 def nodes_catch_up_before_they_are_ready(nodes):
     nodes.config("apply", nodes.document("drain_timeout: 7s"))
+    with concurrent.futures.ThreadPoolExecutor(8) as threads:  # a log that takes many pages to read
+        list(threads.map(lambda key: nodes.post(TOKYO, f"/api/v1/log/value?key=user/{key}", {"value": "x"}),
+                         range(5_000)))
     for seconds, loses_disk in ((6, False), (5, True)):
         nodes.kill(FRANKFURT)
         wait_for("the pool is whole", lambda: nodes.ask(TOKYO, "pool", "ls")[0] == 0 and nodes.master() != FRANKFURT)
@@ -236,6 +243,14 @@ def nodes_catch_up_before_they_are_ready(nodes):
         wait_for("it is ready", lambda: nodes.is_ready(FRANKFURT))
         expect(f"drain_timeout: {seconds}s" in nodes.runs(FRANKFURT), "it was ready on an old version")
         wait_for("it votes", lambda: nodes.ask(TOKYO, "log", "status")[1].count("voter") >= 3)
+
+    nodes.kill(FRANKFURT)
+    shutil.copy(nodes.folder / "secret", nodes.folder / "renamed")
+    wait_for("the pool is whole", lambda: nodes.ask(TOKYO, "pool", "ls")[0] == 0 and nodes.master() != FRANKFURT)
+    nodes.config("apply", nodes.document("drain_timeout: 5s", secret="renamed"))
+    (nodes.folder / "secret").unlink()
+    nodes.start(FRANKFURT, config=nodes.folder / f"{FRANKFURT}.yaml", cluster_preferred=None)
+    wait_for("a node whose old secret is gone catches up", lambda: "renamed" in nodes.runs(FRANKFURT))
 
     file = nodes.folder / f"{TOKYO}.yaml"
     file.write_text(file.read_text() + "log: {level: debug}\n")
