@@ -101,6 +101,11 @@ std::string asked_of_node(const completion_point& here) {
     return "KIND";
   if (name == "--instrument")
     return "INSTRUMENT";
+  const std::string group = here.at.path.size() > 1 ? here.at.path[1]->name : "";
+  if (name == "NODE" || name == "--node" || (name == "NAME" && group == "node"))
+    return "NODE";
+  if (name == "--pool" || (name == "NAME" && group == "pool"))
+    return "POOL";
   return std::find(known.begin(), known.end(), name) == known.end() ? std::string{} : name;
 }
 
@@ -117,6 +122,10 @@ std::vector<offer> offers_of_node(const completion_point& here, const client& no
     return paths_below(here, node);
   if (what == "NAME" || what == "CONNECTION")
     return words_in(node.get("/api/v1/connections?" + limit), "/connections", "/name", "/phase");
+  if (what == "NODE")
+    return words_in(node.get("/api/v1/nodes"), "/nodes", "/name", "/state");
+  if (what == "POOL")
+    return words_in(node.get("/api/v1/pools"), "/pools", "/name", "/state");
   if (what == "KIND")
     return words_in(node.get("/api/v1/events/kinds"), "/kinds", "", "");
   if (what != "ORDER" && what != "INSTRUMENT")
