@@ -74,7 +74,11 @@ public:
       : size_{terminal::size_of_screen()},
         teller_{terminal::look_of_terminal(terminal::is_terminal(), no_color, size_.columns), size_.rows} {}
 
-  void tell(const run_record& run) { write(teller_.tell(run)); }
+  void tell(const run_record& run) {
+    if (size_.rows == 0 && times_asked_to_end() == 1 && !std::exchange(has_told_interrupt_, true))
+      write("interrupted: healing, then waiting for the steady state; a second signal skips the wait\n");
+    write(teller_.tell(run));
+  }
 
   void end(const run_record& run) { write(teller_.end(run)); }
 
@@ -91,6 +95,7 @@ private:
   terminal::screen_size size_;
   run_teller teller_;
   std::string trouble_;
+  bool has_told_interrupt_ = false;
 };
 
 run_record record_for(const run_options& options, const script& made) {
@@ -112,12 +117,34 @@ std::string why_not(const run_options& options) {
   return why_not(options.files, options.script);
 }
 
+/// A run that passes has shown nothing about the requests that reached no node.
+void note_unanswered(run_record& record, std::size_t count) {
+  if (count == 0)
+    return;
+  const auto text = fmt::format("{} request{} of the workload got no answer", count, count == 1 ? "" : "s");
+  record.workload.push_back(text);
+  for (auto& check : record.checks)
+    if (check.phase == run_phase::rest && check.id == "orders" && check.found.empty())
+      check.found = text;
+}
+
+/// The last line of an aborted run says what may still be broken.
+void note_unhealed(run_record& record) {
+  for (const auto& fault : record.faults)
+    if (record.verdict == run_verdict::aborted && !fault.trouble.empty() && !fault.hits.empty())
+      record.why += fmt::format("; {} was not healed: {}", fault.what.type, fault.trouble);
+}
+
 /// `audience` is null, or the stage again: its nodes show the run.
 script_exit run_on(stage& on, const script& made, const run_options& options, remote_stage* audience = nullptr) {
   auto record = record_for(options, made);
   told_run told{options.no_color};
   play_options how;
-  how.is_interrupted = [] { return times_asked_to_end() > 0; };
+  auto hold = hold_state::held;
+  how.is_interrupted = [&hold, audience] {
+    hold = audience != nullptr ? audience->hold() : hold;
+    return hold != hold_state::held || times_asked_to_end() > 0;
+  };
   how.is_hurried = [] { return times_asked_to_end() > 1; };
   how.on_change = [&told, audience](const run_record& run) {
     told.tell(run);
@@ -125,12 +152,20 @@ script_exit run_on(stage& on, const script& made, const run_options& options, re
       audience->report(run, false);
   };
   play(made, on, record, how);
-  if (audience != nullptr)
+  const bool has_lost_hold = hold != hold_state::held && record.why == "interrupted";
+  if (has_lost_hold)
+    record.why = hold == hold_state::revoked
+                     ? "an operator ended it with `cafctl chaos heal`"
+                     : "a node did not hear of the runner for 10 s, healed its faults and abandoned the run";
+  if (audience != nullptr) {
+    note_unhealed(record);
+    note_unanswered(record, audience->unanswered());
     audience->report(record, true);
+  }
   told.end(record);
   if (const auto trouble = write_reports(record, options.files); !trouble.empty())
     return refuse(trouble.substr(0, trouble.size() - 1), script_exit::failed);
-  const auto ended = exit_of(record);
+  const auto ended = has_lost_hold ? script_exit::interrupted : exit_of(record);
   if (ended == script_exit::passed && !told.trouble().empty())
     return refuse("standard output: " + told.trouble(), script_exit::failed);
   return ended;

@@ -5,6 +5,7 @@
 #include "chaos/script/layout.hpp"
 #include "chaos/script/node_targets.hpp"
 #include "chaos/stage/api_rows.hpp"
+#include "chaos/stage/link_probe.hpp"
 
 #include <fmt/format.h>
 
@@ -12,6 +13,15 @@
 #include <set>
 
 namespace cafnode::chaos {
+
+namespace {
+
+std::string not_found(const std::string& connection) {
+  return fmt::format("the link of '{}' was not found at this simulator: it must be live, logged in and not held",
+                     connection);
+}
+
+} // namespace
 
 injected_fault connection_injector::inject(const fault_order& order) {
   injected_fault done;
@@ -45,13 +55,20 @@ std::vector<connection_injector::connection> connection_injector::connections_me
   return found;
 }
 
+bool connection_injector::finds_a_link() {
+  constexpr std::size_t tries_max = 4;
+  auto all = connections_meant({});
+  all.resize(std::min(all.size(), tries_max));
+  return std::ranges::any_of(all, [this](const connection& each) { return line_of(each).has_value(); });
+}
+
 /// One that is held is not heard: it is where it was.
 std::optional<exchange_lines::line> connection_injector::line_of(const connection& wanted) {
   const auto& lines = exchange_->lines();
   const json_caller node{cluster_.address_of(wanted.node)};
   const auto target = fmt::format("/api/v1/connections/{}/reconcile?timeout_ms=2000", wanted.name);
-  if (const auto heard = find_line([&lines] { return lines.requests(); },
-                                   [&] { return static_cast<bool>(node.call("POST", target)); }))
+  if (const auto heard = probe_link([&lines] { return lines.requests(); },
+                                    [&] { return static_cast<bool>(node.call("POST", target)); }))
     lines_[wanted.shown] = *heard;
   if (const auto known = lines_.find(wanted.shown); known != lines_.end())
     for (auto& each : lines.all())
@@ -80,7 +97,7 @@ void connection_injector::break_lines(const fault_order& order, injected_fault& 
       done.hits.push_back(each.shown);
       found.push_back(line->id);
     } else {
-      done.refusal = fmt::format("{} has no link to this simulator now", each.shown);
+      done.refusal = not_found(each.shown);
     }
   for (const auto id : exchange_->lines().break_lines(found, order))
     done.undo.emplace_back([this, id] {
@@ -118,7 +135,7 @@ void connection_injector::strike_exchange(const fault_order& order, injected_fau
       if (const auto line = line_of(each); line && !line->account.empty())
         accounts.insert(line->account);
   if (accounts.empty())
-    done.refusal = fmt::format("'{}' is not connected, so its account is not known", order.target);
+    done.refusal = not_found(order.target);
   for (const auto& account : accounts) {
     const auto id = exchange_->control().begin(order, account, done.refusal);
     if (id)

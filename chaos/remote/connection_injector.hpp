@@ -22,6 +22,9 @@ public:
 
   [[nodiscard]] injected_fault inject(const fault_order& order);
 
+  /// Whether one of the cluster's first few connections is found at the simulator. Injects nothing.
+  [[nodiscard]] bool finds_a_link();
+
 private:
   struct connection {
     std::string name;  // as its node knows it

@@ -3,6 +3,8 @@
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/script/layout.hpp"
 #include "chaos/script/node_targets.hpp"
+#include "chaos/stage/machine_time.hpp"
+#include "runtime/observe/timestamp.hpp"
 
 #include <boost/json/value.hpp>
 #include <fmt/format.h>
@@ -26,6 +28,13 @@ std::int64_t micros(std::chrono::microseconds span) {
   return span.count();
 }
 
+/// Empty: the time is over.
+std::string stays(std::string_view how, std::int64_t left_us) {
+  return left_us <= 0 ? std::string{}
+                      : fmt::format("{} until the fault's time is over, at {}", how,
+                                    observe::to_rfc3339(machine_wall() + std::chrono::microseconds{left_us}));
+}
+
 } // namespace
 
 injected_fault node_injector::inject(const fault_order& order) {
@@ -45,7 +54,8 @@ injected_fault node_injector::inject(const fault_order& order) {
 
 std::vector<std::string> node_injector::in_order(std::vector<std::string> nodes) const {
   std::erase_if(nodes, [this](const std::string& name) { return cluster_.lease_of(name) == nullptr; });
-  std::ranges::stable_partition(nodes, [this](const std::string& name) { return name != cluster_.entry_name(); });
+  std::stable_partition(nodes.begin(), nodes.end(),
+                        [this](const std::string& name) { return name != cluster_.entry_name(); });
   return nodes;
 }
 
@@ -130,8 +140,7 @@ void node_injector::stop_process(const std::string& node, const fault_order& ord
   else
     cluster_.poller_of(node).mark_down(cluster_.now_us(), "it was killed");
   done.undo.emplace_back([this, is_freeze, until_us] {
-    return is_freeze && cluster_.now_us() < until_us ? std::string{"it stands still until its time is over"}
-                                                     : std::string{};
+    return is_freeze ? stays("it stands still", until_us - cluster_.now_us()) : std::string{};
   });
 }
 
@@ -190,8 +199,7 @@ void node_injector::cut(const fault_order& order, injected_fault& done) {
     done.undo.emplace_back([this, lease, is_beyond, until_us, id = begun.value().id] {
       if (!is_beyond)
         return lease->hand().heal(id);
-      return cluster_.now_us() < until_us ? std::string{"a node stays cut off until the fault's time is over"}
-                                          : std::string{};
+      return stays("a node stays cut off", until_us - cluster_.now_us());
     });
   }
 }

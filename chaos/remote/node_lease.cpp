@@ -18,7 +18,8 @@ constexpr milliseconds lease_max{600'000}; // that a node gives
 
 } // namespace
 
-node_lease::node_lease(const api_address& address, const std::string& run) : hand_{address, run}, api_{address} {}
+node_lease::node_lease(const api_address& address, const std::string& run)
+    : hand_{address, run}, api_{address}, run_{run} {}
 
 node_lease::~node_lease() {
   if (!thread_)
@@ -29,6 +30,8 @@ node_lease::~node_lease() {
 }
 
 std::optional<call_failure> node_lease::acquire() {
+  started_ = read_started();
+  held_until_us_ = machine_us() + microseconds{node_hand::lease}.count();
   auto refused = hand_.claim();
   if (!refused)
     thread_ = std::make_unique<life_sign>([this] { renew(); });
@@ -80,8 +83,32 @@ void node_lease::renew() {
   const std::lock_guard one_at_a_time{renewal_mutex_};
   if (const std::lock_guard guard{mutex_}; machine_us() < paused_until_us_)
     return;
-  if (!hand_.claim(span()))
-    send_report();
+  const auto asked_us = machine_us();
+  const bool was_held = check_hold();
+  if (hand_.claim(span()))
+    return;
+  if (!was_held || started_.empty())
+    started_ = read_started();
+  held_until_us_ = asked_us + microseconds{node_hand::lease}.count();
+  send_report();
+}
+
+std::string node_lease::read_started() const {
+  const auto status = api_.call("GET", "/api/v1/status");
+  const auto* node = status && status.value().is_object() ? status.value().get_object().if_contains("node") : nullptr;
+  return node == nullptr ? std::string{} : text_in(*node, "started");
+}
+
+/// A node also forgets the hold when it restarts. That is no loss: the run goes on.
+bool node_lease::check_hold() {
+  const auto renewed =
+      api_.call("POST", "/api/v1/chaos/renew", boost::json::serialize(boost::json::object{{"run", run_}}));
+  if (renewed)
+    return true;
+  const bool is_early = machine_us() < held_until_us_;
+  if (renewed.fault().status == 409 && !started_.empty() && started_ == read_started())
+    hold_ = is_early ? hold_state::revoked : hold_state::expired;
+  return false;
 }
 
 /// A node that lacks the route, or does not answer, only shows less.

@@ -1,10 +1,12 @@
 #pragma once
 
+#include "chaos/remote/hold_state.hpp"
 #include "chaos/stage/fault_hands.hpp"
 #include "chaos/stage/life_sign.hpp"
 
 #include <boost/json/object.hpp>
 
+#include <atomic>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -38,16 +40,25 @@ public:
 
   [[nodiscard]] base::result<begun_fault, call_failure> begin(const fault_order& order) const;
 
+  /// A loss is final, although the node is taken again so that the run can clean up.
+  [[nodiscard]] hold_state hold() const noexcept { return hold_; }
+
   [[nodiscard]] const node_hand& hand() const noexcept { return hand_; }
 
 private:
   [[nodiscard]] std::chrono::milliseconds span() const;
   void renew();
+  [[nodiscard]] bool check_hold();
+  [[nodiscard]] std::string read_started() const;
   void send_report();
 
   const node_hand hand_;
   const json_caller api_;
-  std::mutex renewal_mutex_; // one renewal at a time, so that none overtakes an extension
+  const std::string run_;
+  std::mutex renewal_mutex_;       // one renewal at a time, so that none overtakes an extension
+  std::string started_;            // when the node's process began; empty: not known
+  std::int64_t held_until_us_ = 0; // at least, by the last renewal
+  std::atomic<hold_state> hold_{hold_state::held};
   mutable std::mutex mutex_; // guards what follows
   boost::json::object report_;
   std::uint64_t sequence_ = 0;

@@ -61,6 +61,10 @@ testimony node_workload::told() const {
   return all;
 }
 
+std::size_t node_workload::unanswered() const {
+  return static_cast<std::size_t>(std::ranges::count(users_.answers(), "", &told_answer::outcome));
+}
+
 std::vector<std::string> node_workload::cancel_all(std::chrono::milliseconds patience) {
   return take_leave(users_, window_, patience);
 }

@@ -34,6 +34,8 @@ public:
 
   [[nodiscard]] testimony told() const;
 
+  [[nodiscard]] std::size_t unanswered() const;
+
   /// Cancels its open orders. Gives what stays anyway, a sentence each.
   [[nodiscard]] std::vector<std::string> cancel_all(std::chrono::milliseconds patience);
 

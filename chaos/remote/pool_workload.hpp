@@ -23,6 +23,8 @@ public:
   /// Requests without an answer yet.
   [[nodiscard]] std::size_t waiting() { return users_.waiting(); }
 
+  [[nodiscard]] std::size_t unanswered() const noexcept { return users_.unanswered(); }
+
   /// Waits for the answers, and reads the lists of each node that answers.
   [[nodiscard]] pool_testimony told();
 

@@ -47,6 +47,12 @@ public:
     cluster_.follow(options_.nodes, offset_us, options_.wants_metrics);
     const auto prefix = control::order_prefix(options_.run.id);
     connection_faults_.emplace(cluster_, exchange_ ? &*exchange_ : nullptr, options_.strikes_any_order ? "" : prefix);
+    if (exchange_ && !is_exchange_of_cluster())
+      return stage_failure{
+          stage_failure::kind::unreachable,
+          fmt::format("no connection of this cluster was found at the simulator {}; nothing was injected and no order "
+                      "sent. --exchange takes the one that the nodes are connected to",
+                      options_.exchange->where)};
     if (options_.pool)
       pool_.emplace(cluster_, options_.trader, *options_.pool, prefix, options_.seed);
     else
@@ -63,6 +69,15 @@ public:
       if (announces) // before the first order
         lease->announce_orders();
     }
+  }
+
+  [[nodiscard]] std::size_t unanswered() const override { return pool_ ? pool_->unanswered() : own_->unanswered(); }
+
+  [[nodiscard]] hold_state hold() const override {
+    for (const auto* lease : cluster_.leases())
+      if (const auto state = lease->hold(); state != hold_state::held)
+        return state;
+    return hold_state::held;
   }
 
   [[nodiscard]] std::string_view world() const noexcept override { return "processes"; }
@@ -150,6 +165,15 @@ private:
     injected_fault what;
     std::int64_t until_us = 0;
   };
+
+  /// Orders go to the cluster's exchange, which may be a real one: they need proof that it is this simulator.
+  bool is_exchange_of_cluster() {
+    if (options_.has_workload)
+      return !exchange_->lines().all().empty() && connection_faults_->finds_a_link();
+    const auto seen = cluster_sight(options_.nodes);
+    return std::ranges::count(seen.connections, "live", &seen_connection::phase) == 0 ||
+           !exchange_->lines().all().empty();
+  }
 
   /// What failed stays in `fault`, to be tried again.
   static std::string undo(injected_fault& fault) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/remote/hold_state.hpp"
 #include "chaos/remote/node_snapshot.hpp"
 #include "chaos/remote/run_summary.hpp"
 #include "chaos/stage/stage.hpp"
@@ -39,6 +40,12 @@ public:
 
   /// Has the nodes show how the run goes.
   virtual void report(const run_record& record, bool is_over) = 0;
+
+  /// How many requests of the workload had no answer.
+  [[nodiscard]] virtual std::size_t unanswered() const = 0;
+
+  /// Of the first node that the run has lost, if any.
+  [[nodiscard]] virtual hold_state hold() const = 0;
 };
 
 } // namespace cafnode::chaos

@@ -57,6 +57,8 @@ void course::take(const told_event& happened) {
   for (auto& step : steps_)
     step.pass(scene_, happened.at_us - 1, story_);
   scene_.take(happened);
+  if (happened.what.kind == "node_up")
+    faults_.node_is_up(happened.node, happened.at_us - began_us_);
   if (story_.size() >= story_max)
     story_.erase(story_.begin());
   story_.push_back(line_of(happened, began_us_));
@@ -112,8 +114,10 @@ course_wishes course::cut_short(std::int64_t now_us) {
   if (!is_over())
     enter(run_phase::rest, now_us);
   for (auto& check : record_->checks)
-    if (check.result == finding::waiting)
+    if (check.result == finding::waiting) {
       check.result = finding::skipped;
+      check.at_us = now_us - began_us_;
+    }
   if (record_->why.empty()) {
     record_->verdict = run_verdict::aborted;
     record_->why = given_up_;
@@ -224,6 +228,8 @@ void course::begin_step(std::size_t place, std::int64_t now_us, course_wishes& w
 
 void course::begun(std::size_t step, const fault_order& order, const begun_fault& how) {
   steps_[step].last_until(faults_.add(steps_[step].step().id, order, how, began_us_));
+  if (order.type == "kill_node" && heard_until_us_) // a running cluster: its service manager decides how long
+    faults_.await_restart();
   auto& left = pending_[step];
   left.held_us = std::max(left.held_us, how.at_us);
   if (--left.faults == 0)
@@ -233,6 +239,7 @@ void course::begun(std::size_t step, const fault_order& order, const begun_fault
 void course::not_begun(std::size_t step, const fault_order& order, const std::string& why, std::int64_t now_us) {
   faults_.add_trouble(steps_[step].step().id, order, why, now_us - began_us_);
   pending_[step].trouble = why;
+  pending_[step].held_us = std::max(pending_[step].held_us, now_us);
   // What is drawn may find nothing to strike. What somebody wrote has shown nothing if it did not strike.
   if (script_->random.faults.empty() && steps_[step].step().expects.empty())
     record_->checks.push_back({run_phase::steps,
@@ -254,7 +261,7 @@ void course::settle(std::size_t step) {
   if (pending_[step].trouble.empty())
     steps_[step].expect(pending_[step].held_us);
   else
-    steps_[step].break_off(pending_[step].trouble);
+    steps_[step].break_off(pending_[step].trouble, pending_[step].held_us);
 }
 
 void course::healed(std::uint64_t fault, std::int64_t now_us, const std::string& trouble) {

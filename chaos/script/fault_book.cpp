@@ -36,11 +36,24 @@ void fault_book::add_trouble(const std::string& step, const fault_order& order, 
   record_->faults.push_back(std::move(noted));
 }
 
+void fault_book::await_restart() {
+  const auto place = record_->faults.size() - 1;
+  down_[place] = record_->faults[place].hits;
+  record_->faults[place].to_us = -1;
+}
+
+void fault_book::node_is_up(const std::string& node, std::int64_t at_us) {
+  for (auto& [place, nodes] : down_)
+    if (auto& noted = record_->faults[place]; at_us > noted.from_us && std::erase(nodes, node) != 0 && nodes.empty())
+      noted.to_us = at_us;
+}
+
 void fault_book::pass(std::int64_t now_us) {
   std::erase_if(open_, [&](const open_fault& one) {
     if (one.until_us > now_us)
       return false;
-    record_->faults[one.place].to_us = one.until_us - one.began_us;
+    if (!down_.contains(one.place))
+      record_->faults[one.place].to_us = one.until_us - one.began_us;
     return true;
   });
 }
@@ -57,7 +70,8 @@ void fault_book::heal(std::uint64_t id, std::int64_t now_us, const std::string& 
   if (found == open_.end())
     return;
   auto& noted = record_->faults[found->place];
-  noted.to_us = now_us - found->began_us;
+  if (!down_.contains(found->place))
+    noted.to_us = now_us - found->began_us;
   noted.trouble = trouble;
   open_.erase(found);
 }

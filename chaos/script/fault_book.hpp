@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,13 @@ public:
   std::int64_t add(const std::string& step, const fault_order& order, const begun_fault& begun, std::int64_t began_us);
 
   void add_trouble(const std::string& step, const fault_order& order, std::string why, std::int64_t at_us);
+
+  /// The fault that was added last has killed nodes that somebody else starts: the record shows it as under way until
+  /// all of them are up.
+  void await_restart();
+
+  /// `at_us` counts from the beginning of the run.
+  void node_is_up(const std::string& node, std::int64_t at_us);
 
   /// Those whose time has come are over.
   void pass(std::int64_t now_us);
@@ -40,7 +48,8 @@ private:
   };
 
   run_record* record_;
-  std::vector<open_fault> open_; // oldest first
+  std::vector<open_fault> open_;                         // oldest first
+  std::map<std::size_t, std::vector<std::string>> down_; // nodes that are awaited, by the place of their fault
 };
 
 } // namespace cafnode::chaos

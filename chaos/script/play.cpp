@@ -106,6 +106,13 @@ std::optional<recorded_check> judge_workload(const testimony& told, std::int64_t
   return none;
 }
 
+/// The nodes list the fills of a pool's other users too.
+pool_testimony with_own_fills(pool_testimony told, const exchange_story& exchange) {
+  for (auto& lists : told.lists)
+    std::erase_if(lists.fills, [&exchange](const auto& fill) { return !exchange.orders.contains(fill.order_id); });
+  return told;
+}
+
 /// The same judge as that of the simulation's lives: what the exchange logged, and what the nodes told.
 void judge_run(stage& on, run_record& record, std::int64_t began_us, const play_options& options) {
   const auto until_us = on.now_us() + rest_us;
@@ -135,7 +142,7 @@ void judge_run(stage& on, run_record& record, std::int64_t began_us, const play_
   auto exchange = read_audit(log);
   if (pool) {
     on.drop_other_orders(exchange);
-    all.wants += ": " + pool_tally(exchange, *pool);
+    all.wants += ": " + pool_tally(exchange, with_own_fills(*pool, exchange));
   } else
     forget_earlier(exchange, told, began_us);
   auto broken = pool ? judge_pool(exchange, *pool) : judge(exchange, told).violations;
@@ -146,7 +153,7 @@ void judge_run(stage& on, run_record& record, std::int64_t began_us, const play_
   for (const auto& one : broken) {
     auto check = all;
     check.id = one.rule;
-    check.wants = one.rule + " never happens";
+    check.wants = one.rule == "workload" ? "users can place orders" : one.rule + " never happens";
     check.result = finding::failed;
     check.found = one.label.empty() ? one.why : fmt::format("{}: {}", one.label, one.why);
     check.at_us = one.at_us - began_us;

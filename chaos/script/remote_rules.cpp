@@ -95,6 +95,12 @@ std::vector<std::string> nodes_reached(const fault_order& order, const layout& t
   return nodes;
 }
 
+bool stops_first_node(const fault_order& order, const layout& there) {
+  return (order.type == "kill_node" || order.type == "freeze_node") &&
+         (there.cluster.empty() ||
+          std::ranges::count(nodes_meant(order.target, there.cluster), there.nodes.front()) != 0);
+}
+
 } // namespace
 
 bool has_workload(const script& made) noexcept {
@@ -134,11 +140,29 @@ void check_remote(const script& made, layout there, const remote_terms& terms, c
   for (const auto& fault : faults) {
     if (auto refused = why_not_remote(fault, there, terms))
       sink.add(fault_code::contradiction, fault.where, {}, std::move(refused->why), std::move(refused->hint));
+    else if (fault.what.type.starts_with("others_") && !terms.is_one_node && !has_workload(made))
+      sink.add(fault_code::contradiction, fault.where, {},
+               fault.what.type + " strikes only orders of the run, and there is no workload",
+               "add `workload: {rate: 1/s}`");
     else if (fault.what.type == "kill_node" && there.starts_again)
       sink.add(fault_code::contradiction, fault.where, {},
                "the runner cannot start a killed node: its service manager has to",
                "the run fails unless the node is back within heal.within", conf::severity::warning);
   }
+  for (const auto& step : made.steps)
+    for (const auto& fault : step.faults)
+      if (fault.what.type == "kill_node" && fault.what.target.empty() && there.nodes.size() > 1)
+        sink.add(fault_code::contradiction, fault.where, {},
+                 fmt::format("kill_node without a target would kill all {} nodes at once", there.nodes.size()),
+                 "name a node, a region or a role, or write `target: all`");
+  const auto stop =
+      std::ranges::find_if(faults, [&there](const script_fault& each) { return stops_first_node(each.what, there); });
+  if (stop != faults.end() && has_workload(made) && !terms.pools.empty())
+    sink.add(fault_code::contradiction, stop->where, {},
+             fmt::format("the workload goes through {}, which this fault stops: no orders are sent meanwhile",
+                         there.nodes.front()),
+             "to send orders during the failover, give --addr of a node that the script spares",
+             conf::severity::warning);
   if (has_workload(made) && !terms.has_exchange)
     sink.add(fault_code::contradiction, {}, "workload", "a workload is checked against the simulator's log",
              "add --exchange HOST:PORT, its control API");

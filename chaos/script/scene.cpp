@@ -7,13 +7,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace cafnode::chaos {
 
 namespace {
 
 constexpr std::string_view client = "/exchange_client";
-constexpr std::size_t named_max = 3; // in a sentence
+constexpr std::size_t named_max = 3;                 // in a sentence
+constexpr std::int64_t removed_after_us = 2'000'000; // a node that starts lists its connections sooner
 
 bool means(const script_check& what, std::string_view name) {
   if (what.subject == looks_at::node && !is_of_role(what))
@@ -127,6 +129,22 @@ void scene::forget_actors_but(const std::vector<seen_actor>& seen) {
                 [&](const auto& each) { return !paths.contains(each.first) && !touched_.contains(each.first); });
 }
 
+/// The same for a connection that a new configuration has removed.
+void scene::forget_connections_but(const std::vector<seen_connection>& seen, std::int64_t at_us) {
+  std::set<std::string_view> names;
+  for (const auto& one : seen)
+    names.insert(one.name);
+  std::erase_if(phases_, [&](const auto& each) {
+    if (names.contains(each.first))
+      return false;
+    if (std::exchange(looked_[each.first], "unlisted") != "unlisted")
+      looked_us_[each.first] = at_us;
+    return at_us - looked_us_[each.first] >= removed_after_us;
+  });
+  std::erase_if(connection_at_,
+                [&](const auto& each) { return !names.contains(each.second) && !phases_.contains(each.second); });
+}
+
 void scene::take(const sight& seen, std::int64_t at_us) {
   seen_ = seen;
   up_.insert(seen.nodes.begin(), seen.nodes.end());
@@ -140,6 +158,8 @@ void scene::take(const sight& seen, std::int64_t at_us) {
     believe(actors_, one.path, one.state, at_us);
   if (!seen.cluster.empty() && actors_.size() > seen.actors.size())
     forget_actors_but(seen.actors);
+  if (!seen.cluster.empty())
+    forget_connections_but(seen.connections, at_us);
   for (const auto& one : seen.members)
     if (one.by != one.node)
       believe(views_, one.by + ">" + one.node, one.state, at_us);

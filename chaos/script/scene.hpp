@@ -47,6 +47,7 @@ private:
   void set_phase(std::string_view path, const std::string& phase);
   void lose_node(const std::string& name);
   void forget_actors_but(const std::vector<seen_actor>& seen);
+  void forget_connections_but(const std::vector<seen_connection>& seen, std::int64_t at_us);
   void believe(states& known, std::string name, const std::string& state, std::int64_t at_us);
 
   [[nodiscard]] const states& of(const script_check& what) const;

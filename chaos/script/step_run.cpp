@@ -45,11 +45,13 @@ void step_run::expect(std::int64_t held_us) {
     watches_.emplace_back(expected, from_us_, held_us);
 }
 
-void step_run::break_off(const std::string& why) {
+void step_run::break_off(const std::string& why, std::int64_t now_us) {
   watches_.clear();
   for (std::size_t i = 0; i < step_->expects.size(); ++i) {
-    record_->checks[first_check_ + i].result = finding::broken;
-    record_->checks[first_check_ + i].found = why;
+    auto& check = record_->checks[first_check_ + i];
+    check.result = finding::broken;
+    check.found = "not checked, since a fault was not injected: " + why;
+    check.from_us = check.at_us = now_us - began_us_;
   }
 }
 
@@ -100,8 +102,10 @@ void step_run::close(std::int64_t now_us) {
   if (has_begun())
     record_->steps[place_].to_us = now_us - began_us_;
   for (std::size_t i = 0; i < step_->expects.size(); ++i)
-    if (auto& check = record_->checks[first_check_ + i]; check.result == finding::waiting)
+    if (auto& check = record_->checks[first_check_ + i]; check.result == finding::waiting) {
       check.result = finding::skipped;
+      check.at_us = now_us - began_us_;
+    }
 }
 
 } // namespace cafnode::chaos

@@ -28,7 +28,7 @@ public:
   void expect(std::int64_t held_us);
 
   /// A fault could not be carried out: nothing that was expected of it can be seen.
-  void break_off(const std::string& why);
+  void break_off(const std::string& why, std::int64_t now_us);
 
   /// Its last fault is over then.
   void last_until(std::int64_t until_us) { until_us_ = std::max(until_us_, until_us); }

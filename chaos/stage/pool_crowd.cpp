@@ -80,8 +80,10 @@ void pool_crowd::call(pool_call what) {
                                             answer ? text_in(answer.value(), "text") : answer.fault().text),
                                 clock_us_());
   guard.unlock();
-  if (!next)
+  if (!next) {
+    unanswered_ += !answer && answer.fault().status == 0 ? 1 : 0;
     return;
+  }
   std::this_thread::sleep_for(std::chrono::milliseconds{50});
   call(*next);
 }

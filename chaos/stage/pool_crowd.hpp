@@ -5,6 +5,7 @@
 #include "chaos/stage/json_caller.hpp"
 #include "chaos/stage/stage.hpp"
 
+#include <atomic>
 #include <future>
 #include <list>
 #include <mutex>
@@ -30,6 +31,10 @@ public:
   /// Adds the pool as the node at this address shows it. False: that does not know how it is.
   static bool look(const std::string& node, sight& into);
   [[nodiscard]] std::size_t waiting();
+
+  /// Requests that no node had answered when their user gave up.
+  [[nodiscard]] std::size_t unanswered() const noexcept { return unanswered_; }
+
   /// Waits for those who still ask.
   [[nodiscard]] pool_testimony told();
   /// The same without the lists of the nodes.
@@ -42,6 +47,7 @@ private:
   pool_naming names_;
   conf::pool_config rules_;
   std::function<std::int64_t()> clock_us_;
+  std::atomic<std::size_t> unanswered_{0};
   std::mutex mutex_; // of the next
   pool_users users_;
   std::list<std::future<void>> asking_;

@@ -4,5 +4,6 @@ add_test(NAME remote_chaos COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE
 set_tests_properties(remote_chaos PROPERTIES LABELS e2e TIMEOUT 180)
 add_test(NAME remote_chaos_faults COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/remote_chaos.py"
                                           --bin $<TARGET_FILE_DIR:caf-chaos>
-                                          refusals closed_node faults partitions killed_node killed_runner)
+                                          refusals closed_node faults partitions killed_node killed_runner
+                                          stopped others_fills)
 set_tests_properties(remote_chaos_faults PROPERTIES LABELS "e2e;full" TIMEOUT 600)

@@ -1,16 +1,18 @@
 #!/usr/bin/env python3
 """caf-chaos against a cluster that runs already, through one node, over TLS and with tokens."""
 import argparse
+import itertools
 import pathlib
 import shutil
+import signal
 import subprocess
 import sys
 
-from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO
+from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO, free_ports
 from real_processes import expect, failed, wait_for
 from remote_rig import ends, running_cluster
 
-PASSED, USAGE, UNREACHABLE, NOT_ALLOWED, HELD, CHECK_FAILED = 0, 2, 3, 4, 6, 9
+PASSED, USAGE, UNREACHABLE, NOT_ALLOWED, HELD, CHECK_FAILED, INTERRUPTED = 0, 2, 3, 4, 6, 9, 130
 
 
 def step(fault):
@@ -53,11 +55,22 @@ def refusals(cluster):
                          ("type: stop_node, target: master", "does not restart"),
                          ("type: push_config, change: log.level=debug", "cannot heal by itself"),
                          ("type: net_delay, for: 1s", "needs a proxy"),
+                         ("type: kill_node", "would kill all 3 nodes"),
+                         ("type: others_fill, target: flow-1", "there is no workload"),
                          ("type: net_cut, target: tokyo-1>frankfurt-1, for: 1s", "both directions")):
         for verb in ("validate", "run"):
             ends(cluster.chaos(verb, "refused", step(fault)), USAGE, words)
     ends(cluster.chaos("validate", "good", step("type: kill_node, target: frankfurt"), addr=FRANKFURT), PASSED,
          "good, runs on the cluster of frankfurt-1", "service manager")
+    port, control = free_ports(2)
+    cluster.spawn("idle", cluster.binaries / "exchange-sim", "--port", port, "--tls", "--state-dir", "tls",
+                  "--control-port", control, "--control-tls", "--control-token-file", "exchange")
+    wait_for("another simulator answers", lambda: cluster.call(control, "exchange", "GET", "/status")[1])
+    before = book(cluster)
+    for text in ("workload: {rate: 4/s}\n" + freeze, step("type: exchange_mute, for: 1s")):
+        ends(cluster.chaos("run", "refused", text, exchange=f"https://localhost:{control}"), UNREACHABLE,
+             "no connection of this cluster")
+    expect(book(cluster) == before, "a refused run has placed an order")
     expect(cluster.injected() == 0, "a refused run has injected a fault")
     expect(all(cluster.get(name, "chaos")["held_by"] is None for name in ALL), "a refused run still holds a node")
 
@@ -173,7 +186,46 @@ steps:
         expect(cluster.processes[name].wait(90) == -9, f"{name} was not killed")
         wait_for(f"{name} is seen down", lambda: cluster.states(FRANKFURT)[name] == "down")
         cluster.start(name)
-    ends(runner, PASSED, "service manager")
+    ends(runner, PASSED, "service manager", "the workload goes through tokyo-1", "of the workload got no answer")
+    journal = cluster.journal("kill")
+    ups = [each["at_us"] for each in journal["events"] if each["kind"] == "node_up"]
+    expect([each["to_us"] for each in journal["faults"]] == ups, f"up at {ups}, but the faults: {journal['faults']}")
+
+
+def others_fills(cluster):
+    """The verdict counts no fill of another user."""
+    runner = cluster.chaos("run", "beside", "workload: {rate: 2/s}\nsteps: [{wait: 3s}]")
+    wait_for("the run has begun", lambda: run_at(cluster, TOKYO, "beside"))
+    cluster.place("taker", "60300")
+    wait_for("the other user has traded", lambda: cluster.get(TOKYO, "fills")["fills"])
+    ends(runner, PASSED, " 0 fills")
+
+
+def stopped(cluster):
+    """`cafctl chaos heal` at a node without a fault ends the run everywhere. What outlasts a run is named."""
+    runner = cluster.chaos("run", "stopped", """steps:
+  - fault: {type: slow_actor, target: "frankfurt-1:keeper", delay: 1ms}
+  - fault: {type: drain_node, target: singapore-1}
+  - wait: 5m""")
+    wait_for("two faults are shown", lambda: len(run_at(cluster, TOKYO, "stopped").get("faults", [])) == 2)
+    cluster.call(cluster.ports[TOKYO], "operate", "DELETE", "/api/v1/chaos/faults")
+    ends(runner, INTERRUPTED, "an operator ended it")
+    expect(not cluster.get(FRANKFURT, "chaos")["faults"], "another node keeps its fault")
+    cluster.wait_until_healthy()
+
+    runner = cluster.chaos("run", "stalled", "steps: [{wait: 5m}]")
+    wait_for("the run has begun", lambda: run_at(cluster, TOKYO, "stalled"))
+    runner.send_signal(signal.SIGSTOP)
+    wait_for("the run is abandoned", lambda: run_at(cluster, TOKYO, "stalled")["state"] == "abandoned")
+    runner.send_signal(signal.SIGCONT)
+    ends(runner, INTERRUPTED, "abandoned the run")
+
+    runner = cluster.chaos("run", "cut", step("type: net_cut, target: frankfurt, for: 5s"))
+    said = list(itertools.takewhile(lambda line: "fault net_cut" not in line, runner.stdout))
+    expect(runner.poll() is None, f"no cut began: {said}")
+    runner.terminate()
+    ends(runner, INTERRUPTED, "a second signal skips", "interrupted; net_cut was not healed")
+    cluster.wait_until_healthy()
 
 
 def killed_runner(cluster):
@@ -200,7 +252,7 @@ steps:
 
 def main():
     parts = {each.__name__: each for each in (refusals, workload, closed_node, faults, partitions, killed_node,
-                                              killed_runner)}
+                                              killed_runner, stopped, others_fills)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--bin", required=True, type=pathlib.Path, help="the folder of the programs")
     parser.add_argument("parts", nargs="*", help=f"of {', '.join(parts)}; default: all")

@@ -158,6 +158,8 @@ SCENARIO("a fault that cannot be carried out leaves its expectations broken, not
   const auto run = play_on(on, "steps:\n  - fault: {type: others_fill, target: c1}\n    expect: [{id: e, event: "
                                "link_closed, never_within: 1s}]\n");
   CHECK(check_of(run, "step-1", "e").result == finding::broken);
+  CHECK(check_of(run, "step-1", "e").found.starts_with("not checked"));
+  CHECK(check_of(run, "step-1", "e").at_us == run.faults.front().from_us);
   CHECK(run.verdict == run_verdict::failed);
 }
 
@@ -263,6 +265,16 @@ SCENARIO("who is in a hurry waits for nothing, and still all is healed") {
   CHECK(on.healed.size() == 1);
   CHECK(on.now < 10 * second);
   CHECK(std::ranges::none_of(run.checks, [](const recorded_check& one) { return one.result == finding::waiting; }));
+}
+
+SCENARIO("a connection that was removed from a running cluster is not waited for") {
+  toy_stage on;
+  on.seen.cluster = {{"node-1", "tokyo"}};
+  on.on_fault = [&](const fault_order&) {
+    on.seen.connections.pop_back();
+    on.happen(10 * ms, "connection_lost", "c1");
+  };
+  CHECK(play_on(on, "steps: [{fault: {type: kill_actor, target: c0/order_gate}}]").verdict == run_verdict::passed);
 }
 
 SCENARIO("what a run leaves behind is said, and is no pass") {

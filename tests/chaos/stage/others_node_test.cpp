@@ -2,9 +2,11 @@
 #include "chaos/stage/config_return.hpp"
 #include "chaos/stage/leave_taking.hpp"
 #include "chaos/stage/line_finder.hpp"
+#include "chaos/stage/link_probe.hpp"
 
 #include <doctest/doctest.h>
 
+#include <chrono>
 #include <cstdlib>
 #include <fstream>
 
@@ -55,6 +57,28 @@ SCENARIO("a connection's line is the one that is heard whenever it is made to as
   }
   WHEN("it is not connected, and cannot ask") {
     CHECK_FALSE(find_line(look, [] { return false; }));
+  }
+}
+
+SCENARIO("a far connection's link is found beside one that is always busy") {
+  request_counts counts{{3, 10}, {7, 10}, {9, 10}};
+  const auto look = [&] {
+    ++counts[3];
+    return counts;
+  };
+  WHEN("it sends one request in a round trip, and drops the other asks") {
+    std::chrono::steady_clock::time_point free_at;
+    const auto ask = [&] {
+      if (const auto now = std::chrono::steady_clock::now(); now >= free_at) {
+        free_at = now + std::chrono::milliseconds{100};
+        ++counts[7];
+      }
+      return true;
+    };
+    CHECK(probe_link(look, ask) == 7);
+  }
+  WHEN("it cannot ask") {
+    CHECK_FALSE(probe_link(look, [] { return false; }));
   }
 }
 
