@@ -39,10 +39,14 @@ function Running({dashboard, chosen}: {dashboard: Dashboard; chosen: string}): V
         rowClass={({node}) => (node === chosen ? "selected" : undefined)}
         columns={[
           {name: "Node", cell: ({node}) => <a href={linkTo("config", {node})}>{node}</a>},
-          {name: "Version", kind: "number", cell: (row) => row.version},
+          {name: "Node version", kind: "number", cell: (row) => row.version},
           {name: "Remarks", kind: "text", cell: (row) => <span class="warn">{remarks(row)}</span>},
         ]}
       />
+      <p class="muted">
+        Each node counts its own versions. For those of the cluster, which <code>--cluster</code> takes, see{" "}
+        <code>cafctl config status --cluster</code>.
+      </p>
     </section>
   );
 }
