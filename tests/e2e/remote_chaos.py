@@ -5,6 +5,7 @@ import itertools
 import pathlib
 import shutil
 import signal
+import socket
 import subprocess
 import sys
 
@@ -31,6 +32,11 @@ def run_at(cluster, node, script):
 def times_of_faults(cluster, script, node):
     return [each["at_us"] for each in cluster.journal(script)["events"]
             if each["node"] == node and each["kind"] in ("fault_began", "fault_ended")]
+
+
+def is_listening(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
 def refusals(cluster):
@@ -63,13 +69,13 @@ def refusals(cluster):
     ends(cluster.chaos("validate", "good", step("type: kill_node, target: frankfurt"), addr=FRANKFURT), PASSED,
          "good, runs on the cluster of frankfurt-1", "service manager")
     port, control = free_ports(2)
-    cluster.spawn("idle", cluster.binaries / "exchange-sim", "--port", port, "--tls", "--state-dir", "tls",
+    cluster.spawn("idle", cluster.binaries / "exchange-sim", "--port", port, "--tls", "--state-dir", "idle",
                   "--control-port", control, "--control-tls", "--control-token-file", "exchange")
-    wait_for("another simulator answers", lambda: cluster.call(control, "exchange", "GET", "/status")[1])
+    wait_for("another simulator listens", lambda: is_listening(control))
     before = book(cluster)
     for text in ("workload: {rate: 4/s}\n" + freeze, step("type: exchange_mute, for: 1s")):
-        ends(cluster.chaos("run", "refused", text, exchange=f"https://localhost:{control}"), UNREACHABLE,
-             "no connection of this cluster")
+        ends(cluster.chaos("run", "refused", text, exchange=f"https://localhost:{control}",
+                           exchange_ca_file="idle/sim-ca.pem"), UNREACHABLE, "no connection of this cluster")
     expect(book(cluster) == before, "a refused run has placed an order")
     expect(cluster.injected() == 0, "a refused run has injected a fault")
     expect(all(cluster.get(name, "chaos")["held_by"] is None for name in ALL), "a refused run still holds a node")
