@@ -41,7 +41,7 @@ void tenancy::follow() {
   for (const auto& [name, row] : at_.tables().connections)
     if (row.node == at_.inputs.node && !berths_.contains(name) &&
         std::exchange(last_epochs_[name], row.epoch) != row.epoch) {
-      if (const auto* offer = offer_for(at_.tables().spec_of(row)); offer != nullptr && !is_leaving())
+      if (const auto* offer = offer_to_take_up(at_.tables().spec_of(row)); offer != nullptr && !is_leaving())
         take_up(name, *offer);
       else
         at_.out.push(command::release{name, row.epoch});
@@ -56,9 +56,12 @@ void tenancy::follow() {
 }
 
 void tenancy::follow_offers() {
+  std::erase_if(last_offers_, [this](const auto& each) { return at_.picture.state.live_orders(each.first) == 0; });
+  for (const auto& each : at_.offers)
+    last_offers_.insert_or_assign(each.spec.name, each);
   const auto is_unused = [this](const auto& budget) {
     const auto spends = [&budget](const pool_offer& offer) { return offer.spec.account == budget.first; };
-    return std::ranges::none_of(at_.offers, spends) &&
+    return std::ranges::none_of(last_offers_, [&](const auto& each) { return spends(each.second); }) &&
            std::ranges::none_of(berths_, [&](const auto& each) { return spends(each.second.offer()); });
   };
   auto guard = at_.inputs.board->changing();
@@ -102,6 +105,12 @@ void tenancy::follow_limits() {
 const pool_offer* tenancy::offer_for(const pool_spec& pool) const {
   const auto* offer = find_offer(at_.offers, pool.name);
   return offer != nullptr && at_.tables().can_serve(offer->spec, pool) ? offer : nullptr;
+}
+
+/// A connection may be on its way to the last node that removes its pool by force. Its orders must stay cancellable.
+const pool_offer* tenancy::offer_to_take_up(const pool_spec& pool) const {
+  const auto* last = row_of(last_offers_, pool.name);
+  return last != nullptr && at_.tables().can_serve(last->spec, pool) ? last : nullptr;
 }
 
 void tenancy::review() {

@@ -59,6 +59,7 @@ private:
   void hold_shares();
   void follow_limits();
   void review();
+  [[nodiscard]] const pool_offer* offer_to_take_up(const pool_spec& pool) const;
   [[nodiscard]] const pool_offer* offer_for(const pool_spec& pool) const;
   void take_up(const std::string& name, const pool_offer& offer);
   void give_up(const std::string& name, berth& one);
@@ -68,6 +69,7 @@ private:
   probe_set probes_{at_, sessions_};
   renewal_queue renewals_{at_.inputs.node};
   by_name<std::uint64_t> limits_from_; // by account: the version of the pool whose limits its budget has
+  by_name<pool_offer> last_offers_;    // also of removed pools, while they have orders
   by_name<berth> berths_;
   by_name<std::uint64_t> last_epochs_; // under which each was taken up
   std::uint64_t rotations_ = 0;
