@@ -30,6 +30,7 @@ CONNECT_SECONDS = 15
 REVIVE_SECONDS = 10
 LOG_TAIL_LINES = 15
 UNREACHABLE = 3  # cafctl's exit code
+TEMPORARY_FAILURE = 75  # of a node whose disk is full, for one; a service manager starts it again
 PR_SET_PDEATHSIG = 1
 MAKER = "market maker"
 
@@ -329,7 +330,8 @@ class launch:
         while True:
             self.next_signal(0.25)
             for each in list(self.parts):
-                if each.process.poll() == -signal.SIGKILL and each.name in (*self.nodes, MAKER):
+                is_passing = each.process.poll() == TEMPORARY_FAILURE and each.name in self.nodes
+                if is_passing or (each.process.poll() == -signal.SIGKILL and each.name in (*self.nodes, MAKER)):
                     self.revive(each)
                 elif each.name == MAKER and each.ended():
                     each.tell_end()
