@@ -77,14 +77,14 @@ exit_code heal_faults(const options& chosen, const std::string& id, const std::s
     target += "?id=" + percent_encoded(id);
   else if (!run.empty())
     target += "?run=" + percent_encoded(run);
+  const auto others = id.empty() ? other_nodes(chosen) : decltype(other_nodes(chosen)){}; // an ID is one node's
   const answer done = client{chosen.where, chosen.timeout}.change("DELETE", target);
   if (!done)
     return fail(chosen, done.fault());
   value report = done.value();
   auto healed = count_at(report, "/healed");
   std::string unreached;
-  for (const auto& [name, node] :
-       id.empty() ? other_nodes(chosen) : decltype(other_nodes(chosen)){}) { // an ID is one node's
+  for (const auto& [name, node] : others) {
     const answer there = node.change("DELETE", target);
     healed += there ? count_at(there.value(), "/healed") : 0;
     if (!there && there.fault().word != "chaos_not_allowed")

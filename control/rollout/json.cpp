@@ -102,8 +102,8 @@ std::string status_json(const cluster_state& state, std::span<const member> memb
 std::string history_json(const cluster_state& state) {
   json_writer json;
   json.open_object().key("versions").open_array();
-  for (auto each = state.versions.rbegin(); each != state.versions.rend(); ++each) {
-    write_version(json.open_object(), *each);
+  for (const auto& each : state.versions) {
+    write_version(json.open_object(), each);
     json.close_object();
   }
   return std::move(json.close_array().close_object()).take();
