@@ -87,7 +87,7 @@ node: {{name: {}, region: bench}}
 control: {{port: 0, socket: "{}"}}
 gateway: {{enabled: false}}
 log: {{file: "{}", level: warn}}
-cluster: {{identity: "{}", port: {}, seeds: "{},{},{}", lease: 400ms}}
+cluster: {{identity: "{}", port: {}, seeds: "{},{},{}"}}
 exchanges: []
 )",
                                        trial_nodes::name(place), path(place, ".sock"), path(place, ".log"),
