@@ -193,7 +193,9 @@ def pools_come_and_go(binaries, _):
             apply(one, flags="--force")
             says(one, TOKYO, "status", "it was removed with live orders, 1 now")
             refused(one, TOKYO, "order place hedges buy 10 BTC-PERPETUAL --price 50000", "taken out")
-            ends_with(one, SINGAPORE, "order cancel hedge --timeout 30s", 0)
+            code, said = one.ask(SINGAPORE, "order", "cancel", "hedge")
+            expect(code == 0 or "the cancel holds" in said, f"its connection may still be moving: {said}")
+            wait_for("it is gone", lambda: all("hedges" not in each["label"] for each in one.market.ask("/orders")))
             wait_for("its last connection ends", lambda: len(sessions(one)) == 4)
 
 

@@ -47,7 +47,7 @@ async def two_nodes_share_the_last_room(binaries):
             if won == 3:
                 break
         expect(won, "the limit, not the rate budget, has decided a race")
-        await sockets[1].place("last")
+        await sockets[0].place("last")  # another node may not have heard of the cancel yet
         await sockets[2].refused("limit_position", "order.place", **BUY)
 
 
