@@ -8,6 +8,7 @@
 #include <cstring>
 #include <fcntl.h>
 #include <sys/prctl.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <thread>
 #include <unistd.h>
@@ -47,6 +48,14 @@ std::vector<char*> pointers_to(std::vector<std::string>& words) {
   ::_exit(not_started);
 }
 
+/// Asio's sockets outlive an exec. A node that held one of the shim's would keep that connection open after a reset.
+void close_sockets() {
+  constexpr int descriptors_max = 4'096;
+  for (int each = STDERR_FILENO + 1; each < descriptors_max; ++each)
+    if (struct stat about{}; ::fstat(each, &about) == 0 && S_ISSOCK(about.st_mode))
+      ::close(each);
+}
+
 } // namespace
 
 program& program::operator=(program&& other) noexcept {
@@ -74,8 +83,10 @@ base::result<program, std::string> program::run(const start& what) {
   ::sigfillset(&all);
   ::pthread_sigmask(SIG_SETMASK, &all, &before);
   const auto id = ::fork();
-  if (id == 0)
+  if (id == 0) {
+    close_sockets();
     become(arguments.data(), log, parent);
+  }
   ::pthread_sigmask(SIG_SETMASK, &before, nullptr);
   ::close(log);
   ::close(begun[1]);
