@@ -16,22 +16,28 @@ import regions  # noqa: E402
 from real_processes import expect, wait_for  # noqa: E402
 
 ALL = TOKYO, SINGAPORE, FRANKFURT = "tokyo-1", "singapore-1", "frankfurt-1"
+CLAIMS = []
 
 
 def free_ports(count):
-    """Ports that TCP and UDP have free, below those that the system gives to whoever dials."""
-    held = []
-    while len(held) < 2 * count:
-        tcp, udp = socket.socket(), socket.socket(type=socket.SOCK_DGRAM)
+    """Ports that TCP and UDP have free, below those that the system gives to whoever dials.
+
+    A port is bound only later, so it is claimed until this process ends, by the name of an abstract socket. Neither a
+    later call nor a test that runs beside this one can then be given it.
+    """
+    ports = []
+    while len(ports) < count:
+        port, claim = random.randrange(10_000, 17_000), socket.socket(socket.AF_UNIX)
         try:
-            tcp.bind(("127.0.0.1", random.randrange(10_000, 17_000)))
-            udp.bind(tcp.getsockname())
+            claim.bind(f"\0caf-node-test-port-{port}")
+            for kind in (socket.SOCK_STREAM, socket.SOCK_DGRAM):
+                with socket.socket(type=kind) as probe:
+                    probe.bind(("127.0.0.1", port))
         except OSError:
+            claim.close()
             continue
-        held += [tcp, udp]
-    ports = [one.getsockname()[1] for one in held[::2]]
-    for one in held:
-        one.close()
+        CLAIMS.append(claim)
+        ports.append(port)
     return ports
 
 
