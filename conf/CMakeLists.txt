@@ -2,7 +2,7 @@ cafnode_module(conf
   HEADERS control_check.hpp decoder.hpp diff.hpp document.hpp excerpt.hpp fault.hpp field.hpp fingerprint.hpp
           loader.hpp loopback.hpp
           node_config.hpp scalar.hpp schema.hpp secret_source.hpp
-          pool_check.hpp endpoint_url.hpp variables.hpp places.hpp cluster_document.hpp section_merge.hpp
+          pool_check.hpp endpoint_url.hpp variables.hpp places.hpp cluster_document.hpp section_merge.hpp egress_source.hpp
   SOURCES check.cpp control_check.cpp decoder.cpp describe.cpp diff.cpp document.cpp excerpt.cpp fault.cpp field.cpp
           fingerprint.cpp
           pool_check.cpp json_schema.cpp loader.cpp loopback.cpp node_config.cpp print.cpp scalar.cpp schema.cpp

@@ -110,6 +110,16 @@ const std::vector<std::string_view>& words_of(pool_wait) noexcept {
   return words;
 }
 
+const std::vector<std::string_view>& words_of(proxy_type) noexcept {
+  static const std::vector<std::string_view> words{"socks5", "http", "https", "direct"};
+  return words;
+}
+
+const std::vector<std::string_view>& words_of(proxy_role) noexcept {
+  static const std::vector<std::string_view> words{"primary", "backup"};
+  return words;
+}
+
 const std::vector<std::string_view>& words_of(auth_method) noexcept {
   static const std::vector<std::string_view> words{"client_credentials", "client_signature", "none"};
   return words;

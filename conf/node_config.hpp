@@ -1,9 +1,11 @@
 #pragma once
 
 #include "runtime/base/backoff.hpp"
+#include "runtime/base/secret.hpp"
 
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -87,6 +89,10 @@ struct rate_config {
   std::uint32_t other_credits = 50'000;
   std::uint32_t other_per_second = 10'000;
   std::uint32_t use_percent = 80; // of the above; the rest stays for whoever else uses the account
+  // What the exchange allows one IP address. Requests with a login count against the account instead.
+  std::uint32_t address_connections = 32;
+  std::uint32_t address_per_second = 20;
+  std::uint32_t address_burst = 100;
 };
 
 /// When an order may leave: `local`, once the node's own disk will remember it; `none`, at once.
@@ -153,6 +159,7 @@ struct connection_config {
   std::uint32_t count = 1;           // more than 1: so many connections, called name-1, name-2, ...
   bool is_pool = false;
   pool_config pool;
+  std::string egress{}; // the group of proxies that it uses, or no_egress; empty: as its exchange
 };
 
 struct exchange_config {
@@ -170,6 +177,7 @@ struct exchange_config {
   deribit_config deribit;
   std::vector<connection_config> connections;
   std::string location{}; // on the map; empty: the venue's site
+  std::string egress{};   // the group of proxies that it uses, or no_egress; empty: default_egress if there is one
 };
 
 inline constexpr std::string_view socket_off = "off";
@@ -228,6 +236,53 @@ struct alert_config {
   std::string webhook; // likewise
 };
 
+inline constexpr std::string_view default_egress = "default";
+inline constexpr std::string_view no_egress = "none";
+
+/// `direct` is no proxy, but a source address of this host.
+enum class proxy_type : std::uint8_t { socks5 = 0, http = 1, https = 2, direct = 3 };
+enum class proxy_role : std::uint8_t { primary = 0, backup = 1 };
+
+struct proxy_config {
+  std::string id; // unique in the node
+  std::string group{default_egress};
+  proxy_type type = proxy_type::socks5;
+  std::string host;
+  std::uint16_t port = 0;
+  std::string source_address; // of this host, to dial from; empty: any
+  std::string address;        // as exchanges see it; empty: the host, or the source address of `direct`
+  text_source username;
+  secret_reference password;
+  std::shared_ptr<const base::secret> listed_password; // from a private file or a command; null: see `password`
+  std::string ca_file;                                 // of an https proxy; empty: the system's trust store
+  std::uint32_t max_rate_limit_per_second = 0;         // 0: the exchange's limit alone
+  proxy_role role = proxy_role::primary;
+  bool residential = false;
+  std::vector<std::string> regions; // empty: all
+};
+
+/// A group that is kept at its size from a list.
+struct proxy_group_config {
+  std::string name;
+  std::uint32_t size = 0; // of working proxies, configured ones included; 0: all of the list
+  std::string file;       // one of these two
+  std::string command;
+  std::chrono::milliseconds command_deadline{10'000};
+  std::chrono::milliseconds refresh_every{60'000};
+  proxy_config defaults; // for what a line of the list does not say
+};
+
+struct egress_config {
+  std::string file; // with more of this section; empty: none
+  std::uint32_t share_percent = 20;
+  std::chrono::milliseconds check_every{5'000};
+  std::chrono::milliseconds check_deadline{2'000};
+  std::chrono::milliseconds rotate_every{30'000}; // 0: never by time
+  std::chrono::milliseconds cool_down{10'000};
+  std::vector<proxy_group_config> groups;
+  std::vector<proxy_config> proxies;
+};
+
 struct node_config {
   std::string name; // empty: the host's name
   std::string region = "local";
@@ -243,6 +298,7 @@ struct node_config {
   std::vector<exchange_config> exchanges;
   std::string location{}; // on the map; empty: by the region's name
   gateway_config gateway{};
+  egress_config egress{};
 };
 
 /// What a node runs on without a file: four connections to a simulator on this machine, credentials from the
@@ -268,6 +324,8 @@ struct node_config {
 [[nodiscard]] const std::vector<std::string_view>& words_of(pool_loss) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(pool_cover) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(pool_wait) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(proxy_type) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(proxy_role) noexcept;
 
 template<class Choice>
 [[nodiscard]] std::string_view word_of(Choice value) noexcept {

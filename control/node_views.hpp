@@ -27,6 +27,10 @@ namespace cafnode::risk {
 class risk_board;
 } // namespace cafnode::risk
 
+namespace cafnode::egress {
+class board;
+} // namespace cafnode::egress
+
 namespace cafnode::faults {
 
 class fault_desk;
@@ -90,6 +94,8 @@ struct node_views {
 
   /// Why the node is not on the cluster's configuration yet; empty: it is. May be empty.
   std::function<std::string()> why_not_configured = {};
+
+  std::shared_ptr<egress::board> egress = {}; // its commands do not wait either; null: there are no proxies
 };
 
 } // namespace cafnode::control

@@ -18,6 +18,10 @@
 #include <string>
 #include <utility>
 
+namespace cafnode::egress {
+class board;
+} // namespace cafnode::egress
+
 namespace cafnode::session {
 
 /// What connections are made of besides their configuration. All of it outlives the depot.
@@ -31,6 +35,7 @@ struct depot_inputs {
   std::shared_ptr<orders::order_records> records = {}; // null: orders are kept in memory
   mastery master = {};
   std::shared_ptr<risk::risk_board> risk = {}; // null: there are no limits
+  std::shared_ptr<egress::board> egress = {};  // null: nothing uses proxies
 };
 
 /// Makes what outlives the processes of connections, once for each name, and keeps it over changes of the

@@ -40,6 +40,7 @@ struct node_sight {
   std::shared_ptr<control::tree_view> tree;
   std::shared_ptr<control::telemetry> told;
   std::shared_ptr<risk::risk_board> risk;
+  std::shared_ptr<egress::board> egress;
   std::shared_ptr<pool::pool_board> pools; // null: the node is in no cluster
   control::node_views views;               // refers to `metrics`
 };

@@ -51,6 +51,10 @@ std::string_view to_string(close_cause cause) noexcept {
     return "frame_too_big";
   case close_cause::queue_full:
     return "queue_full";
+  case close_cause::proxy_failed:
+    return "proxy_failed";
+  case close_cause::proxy_refused:
+    return "proxy_refused";
   }
   return "unknown";
 }

@@ -30,6 +30,8 @@ enum class close_cause : std::uint8_t {
   protocol_error = 8,  // the peer broke the WebSocket protocol, invalid UTF-8 included
   frame_too_big = 9,   // a message beyond link_limits::frame_bytes_max
   queue_full = 10,     // more waits to be sent than link_limits::queue_bytes_max: the peer does not read
+  proxy_failed = 11,   // the proxy was not reached, was silent, spoke garbage, failed TLS or refused our login
+  proxy_refused = 12,  // the proxy works, and says that it cannot or may not reach the target
 };
 
 /// The name as events and metrics show it, for example "timed_out".
@@ -113,6 +115,9 @@ public:
 
   /// Bytes accepted by send() and not yet written to the socket.
   [[nodiscard]] virtual std::size_t queued_bytes() const noexcept = 0;
+
+  /// From asking for the upgrade to its answer: one round trip to the peer. Zero until the link is open.
+  [[nodiscard]] virtual std::chrono::microseconds upgrade_time() const noexcept { return {}; }
 
   /// Bytes that the peer has sent so far, also those that make no message, or none yet: pings, a part of a large one.
   [[nodiscard]] virtual std::uint64_t bytes_received() const noexcept { return 0; }

@@ -28,6 +28,7 @@ CONSENSUS = "runtime/consensus"
 CLUSTER = "runtime/cluster"
 NET = "runtime/net"
 HOST = "runtime/host"
+EGRESS = "actors/egress"
 SESSION = "actors/session"
 POOL = "actors/pool"
 CONTROL = "control"
@@ -62,14 +63,16 @@ EDGES = {
     CLUSTER: {BASE, STORE, CONSENSUS, OBSERVE, PROCESS, SUPERVISORS, IDENTITY, NET, HOST},
     NET: {BASE, OBSERVE},
     HOST: {BASE, OBSERVE, CONF, PROCESS, SUPERVISORS, NET},
-    SESSION: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, STORE, PROCESS, SUPERVISORS, NET, HOST},
-    POOL: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, STORE, PROCESS, SUPERVISORS, CONSENSUS, CLUSTER, SESSION},
+    EGRESS: {BASE, OBSERVE, CONF, PROCESS, SUPERVISORS, NET, CONSENSUS},
+    SESSION: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, STORE, PROCESS, SUPERVISORS, NET, HOST, EGRESS},
+    POOL: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, STORE, PROCESS, SUPERVISORS, CONSENSUS, CLUSTER, SESSION,
+           EGRESS},
     CONTROL: {BASE, OBSERVE, CONF, VENUES, ORDERS, PROCESS, SUPERVISORS, FAULTS, NET, HOST, SESSION, CONFIG_STORE,
-              CONSENSUS, CLUSTER, POOL, RISK},
-    GATEWAY: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, NET, SESSION, POOL, CLUSTER, CONTROL},
+              CONSENSUS, CLUSTER, POOL, RISK, EGRESS},
+    GATEWAY: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, NET, SESSION, POOL, CLUSTER, CONTROL, EGRESS},
     WEB: {CONTROL},
     "apps": {BASE, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS, IDENTITY, NET,
-             CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB, RISK, GATEWAY},
+             CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB, RISK, GATEWAY, EGRESS},
     # What a user of the installed library has.
     EXAMPLES: {BASE, PROCESS, VIRTUAL, SUPERVISORS},
     # The simulator writes its own encoders: it would prove nothing if it shared the node's. What Deribit does and what
@@ -83,12 +86,12 @@ EDGES = {
     # A node and an exchange in one virtual time: what is real in each, and nothing of the programs around them.
     "chaos": {BASE, TERMINAL, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
               NET, IDENTITY, CONSENSUS, CLUSTER, SESSION, CONTROL, LINE, MARKET, DERIBIT, VIRTUAL_SIM, SHIM, WAYS,
-              POOL, RISK, "apps"},
+              POOL, RISK, EGRESS, "apps"},
     # What a network does to what it carries, and the same for real sockets.
     WAYS: {BASE},
     SHIM: {BASE, CLUSTER, WAYS},
     "bench": {BASE, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, NET, CLUSTER, HOST,
-              IDENTITY, CONSENSUS, SESSION, POOL, CONTROL, "apps", "sim", "chaos", WAYS, RISK, GATEWAY},
+              IDENTITY, CONSENSUS, SESSION, POOL, CONTROL, "apps", "sim", "chaos", WAYS, RISK, GATEWAY, EGRESS},
 }
 ANYTHING = "tests"
 ALONE = {EXAMPLES}  # projects of their own: they include their own headers as they lie beside each other
@@ -100,7 +103,7 @@ WALLS = {
     "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", MARKET, DERIBIT, VIRTUAL_SIM, "sim", "chaos", "bench",
                                    GATEWAY}),
     "CAF": (r"caf/", {PROCESS, VIRTUAL, SUPERVISORS, FAULTS, CLUSTER, HOST, SESSION, CONTROL, EXAMPLES, "apps", "chaos",
-                      POOL, "bench", GATEWAY}),
+                      POOL, "bench", GATEWAY, EGRESS}),
     "yaml-cpp": (r"yaml-cpp/", {CONF}),
     "spdlog": (r"spdlog/", {OBSERVE}),
     "prometheus-cpp": (r"prometheus/", {OBSERVE}),

@@ -1,0 +1,71 @@
+#pragma once
+
+#include "actors/egress/way_request.hpp"
+#include "runtime/net/ws_link.hpp"
+
+#include <functional>
+#include <memory>
+#include <string>
+
+namespace cafnode::egress {
+
+class board;
+
+/// What a link needs of the thread that it runs on.
+struct link_tools {
+  std::function<std::unique_ptr<net::ws_link>(net::dial_options, net::link_limits, net::ws_link_handler&)> make_link;
+  /// Calls once after the time, on that thread; never from inside this call.
+  std::function<void(base::duration, std::function<void()>)> after;
+};
+
+/// A connection's hold on one proxy, with room for one socket reserved at its address. All sockets and requests of the
+/// connection go through it. Of the connection's thread; its links keep it alive.
+class way : public std::enable_shared_from_this<way> {
+public:
+  /// By board::acquire.
+  way(std::shared_ptr<board> owner, std::uint64_t number, std::string proxy_id, std::string group,
+      std::shared_ptr<const net::proxy_options> proxy);
+  way(const way&) = delete;
+  way& operator=(const way&) = delete;
+  ~way();
+
+  [[nodiscard]] const std::string& proxy_id() const noexcept { return proxy_id_; }
+
+  [[nodiscard]] const std::string& group() const noexcept { return group_; }
+
+  [[nodiscard]] const std::shared_ptr<const net::proxy_options>& proxy() const noexcept { return proxy_; }
+
+  /// A link through this proxy. Its dial waits for the address's budget, within `options.deadline`, and so does each
+  /// message without a login: all of them, or only the first if it `logs_in`. The proxy's score hears how it does.
+  [[nodiscard]] std::unique_ptr<net::ws_link> make_link(link_tools tools, net::dial_options options,
+                                                        net::link_limits limits, net::ws_link_handler& handler,
+                                                        bool logs_in);
+
+  /// Charges a request that no link carries. False: it may not be made now.
+  [[nodiscard]] bool take_request();
+
+  /// The proxy to change to, if this connection should change now and there is one; else null. Ask once or twice a
+  /// second. Release the old way once the new one works, or the new one if it does not; the next advice then waits.
+  [[nodiscard]] std::shared_ptr<way> successor();
+
+  /// The connection now runs on this way, which `successor` gave.
+  void took_over();
+
+  /// A round trip to the exchange took so long.
+  void measured(base::duration round_trip);
+
+  /// The connection fell silent, which its link cannot know. The far side may stay open for a while.
+  void fell_silent(std::string why);
+
+  /// The exchange said that a session without a login has sent too much: the address is banned for a while.
+  void over_rate(std::chrono::milliseconds retry_after);
+
+private:
+  std::shared_ptr<board> board_;
+  std::uint64_t number_;
+  std::string proxy_id_;
+  std::string group_;
+  std::shared_ptr<const net::proxy_options> proxy_;
+};
+
+} // namespace cafnode::egress
