@@ -68,6 +68,37 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "The exchange sends {{ $labels.instance }} what this version cannot read."}
 
+  - name: caf-node-egress
+    rules:
+      - alert: CafNodeNoProxy
+        expr: caf_node_egress_serving == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "The proxy group {{ $labels.group }} of {{ $labels.instance }} cannot serve."}
+      - alert: CafNodeProxyBanned
+        expr: sum by (job, instance, exchange) (caf_node_egress_proxies{state=~"banned|refused"}) > 0
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.exchange }} bans or refuses an address of {{ $labels.instance }}."}
+      - alert: CafNodeProxyKeyRefused
+        expr: sum by (job, instance, exchange) (caf_node_egress_logins_refused) > 0
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.exchange }} refuses a key through a proxy of {{ $labels.instance }}."}
+      - alert: CafNodeOnBackupProxies
+        expr: sum by (job, instance, group) (caf_node_egress_connections{role="backup"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} uses backup proxies of the group {{ $labels.group }}."}
+      - alert: CafNodeProxyBudgetLow
+        expr: max by (job, instance, proxy) (caf_node_proxy_budget_used_ratio) > 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has nearly spent its budget at the proxy {{ $labels.proxy }}."}
+      - alert: CafNodeProxyListFailing
+        expr: max by (job, instance) (caf_node_egress_list_failing or caf_node_egress_file_failing) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} cannot read a list of proxies."}
+
   - name: caf-node-host
     rules:
       - alert: CafNodeRestartStorm

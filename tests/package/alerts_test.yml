@@ -252,3 +252,91 @@ tests:
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
             exp_annotations: {summary: "Injected faults have been active on a for 15 minutes."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_egress_serving{job="caf-node",instance="a",exchange="deribit",group="default"}
+        values: 1 0x10
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodeNoProxy}
+      - eval_time: 2m
+        alertname: CafNodeNoProxy
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, exchange: deribit, group: default, severity: critical}
+            exp_annotations: {summary: "The proxy group default of a cannot serve."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_egress_proxies{job="caf-node",instance="a",exchange="deribit",group="default",state="banned"}
+        values: 0 1x10
+    alert_rule_test:
+      - {eval_time: 0m, alertname: CafNodeProxyBanned}
+      - eval_time: 1m
+        alertname: CafNodeProxyBanned
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, exchange: deribit, severity: critical}
+            exp_annotations: {summary: "deribit bans or refuses an address of a."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_egress_proxies{job="caf-node",instance="a",exchange="deribit",group="default",state="refused"}
+        values: 0 1x10
+    alert_rule_test:
+      - {eval_time: 0m, alertname: CafNodeProxyBanned}
+      - eval_time: 1m
+        alertname: CafNodeProxyBanned
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, exchange: deribit, severity: critical}
+            exp_annotations: {summary: "deribit bans or refuses an address of a."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_egress_logins_refused{job="caf-node",instance="a",exchange="deribit",group="default"}
+        values: 0 1x10
+    alert_rule_test:
+      - {eval_time: 0m, alertname: CafNodeProxyKeyRefused}
+      - eval_time: 1m
+        alertname: CafNodeProxyKeyRefused
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, exchange: deribit, severity: warning}
+            exp_annotations: {summary: "deribit refuses a key through a proxy of a."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_egress_connections{job="caf-node",instance="a",exchange="deribit",group="default",role="backup"}
+        values: 0 2x10
+    alert_rule_test:
+      - {eval_time: 5m, alertname: CafNodeOnBackupProxies}
+      - eval_time: 6m
+        alertname: CafNodeOnBackupProxies
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, group: default, severity: warning}
+            exp_annotations: {summary: "a uses backup proxies of the group default."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_proxy_budget_used_ratio{job="caf-node",instance="a",exchange="deribit",group="default",proxy="p1"}
+        values: 0.9 0.95x10
+    alert_rule_test:
+      - {eval_time: 5m, alertname: CafNodeProxyBudgetLow}
+      - eval_time: 6m
+        alertname: CafNodeProxyBudgetLow
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, proxy: p1, severity: warning}
+            exp_annotations: {summary: "a has nearly spent its budget at the proxy p1."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_egress_list_failing{job="caf-node",instance="a",group="default"}
+        values: 0 1x10
+    alert_rule_test:
+      - {eval_time: 5m, alertname: CafNodeProxyListFailing}
+      - eval_time: 6m
+        alertname: CafNodeProxyListFailing
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "a cannot read a list of proxies."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_egress_file_failing{job="caf-node",instance="a"}
+        values: 0 1x10
+    alert_rule_test:
+      - {eval_time: 5m, alertname: CafNodeProxyListFailing}
+      - eval_time: 6m
+        alertname: CafNodeProxyListFailing
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "a cannot read a list of proxies."}
