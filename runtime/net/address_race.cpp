@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <netinet/in.h>
 #include <utility>
 
 namespace cafnode::net {
@@ -23,8 +24,10 @@ bool lacks_files(const error_code& error) {
 } // namespace
 
 std::shared_ptr<address_race> address_race::start(asio::io_context& io, address_list addresses,
-                                                  std::shared_ptr<address_memory> memory, on_done done) {
+                                                  std::shared_ptr<address_memory> memory, on_done done,
+                                                  source_address source) {
   auto self = std::make_shared<address_race>(io, std::move(addresses), std::move(memory), std::move(done));
+  self->source_ = std::move(source);
   asio::post(io.get_executor(), [self] { self->start_next(); });
   return self;
 }
@@ -62,6 +65,8 @@ void address_race::start_next() {
   running_.push_back({tcp_socket{io_.get_executor()}, waiting_.back(), steady::now()});
   waiting_.pop_back();
   const auto mine = std::prev(running_.end());
+  if (source_ && !bind(mine->socket))
+    return finish(base::failure{failures_});
   mine->socket.async_connect(mine->address, [self = shared_from_this(), mine](const error_code& error) {
     if (self->done_)
       self->on_connected(mine, error);
@@ -73,6 +78,21 @@ void address_race::start_next() {
     if (!error)
       self->start_next();
   });
+}
+
+bool address_race::bind(tcp_socket& socket) {
+  const asio::ip::tcp::endpoint local{*source_, 0};
+  error_code error;
+  socket.open(local.protocol(), error);
+  if (!error) {
+    const int on = 1; // the port is chosen at the connect, so that it need only be free towards that peer
+    ::setsockopt(socket.native_handle(), IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &on, sizeof on);
+    socket.bind(local, error);
+  }
+  if (error)
+    failures_ = {fmt::format("cannot bind the source address {}: {}", source_->to_string(), error.message()),
+                 lacks_files(error), true};
+  return !error;
 }
 
 void address_race::on_connected(place tried, const error_code& error) {

@@ -8,6 +8,7 @@
 #include <functional>
 #include <list>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace cafnode::net {
@@ -26,15 +27,19 @@ public:
   struct loss {
     std::string text;     // one clause an address
     bool at_home = false; // at least one failed for want of room for another open file
+    bool unbound = false; // the source address could not be bound
   };
 
+  using source_address = std::optional<boost::asio::ip::address>;
   using outcome = base::result<winner, loss>;
   using on_done = std::function<void(outcome)>;
 
   /// At least one address, in the order in which they are tried; each that fails or is overtaken is told to `memory`.
-  /// `done` is called once, never from inside this call, unless cancel() comes first.
+  /// `done` is called once, never from inside this call, unless cancel() comes first. Each socket is bound to `source`,
+  /// if there is one.
   static std::shared_ptr<address_race> start(boost::asio::io_context& io, address_list addresses,
-                                             std::shared_ptr<address_memory> memory, on_done done);
+                                             std::shared_ptr<address_memory> memory, on_done done,
+                                             source_address source = {});
 
   void cancel();
 
@@ -57,6 +62,7 @@ private:
   using place = std::list<runner>::iterator;
 
   void start_next();
+  [[nodiscard]] bool bind(tcp_socket& socket);
   void on_connected(place tried, const error_code& error);
   void win(place first);
   void finish(outcome result);
@@ -64,6 +70,7 @@ private:
   boost::asio::io_context& io_;
   address_list waiting_; // the next one last
   std::shared_ptr<address_memory> memory_;
+  source_address source_;
   on_done done_;
   steady_timer timer_;
   std::list<runner> running_;

@@ -74,6 +74,7 @@ void link_core::on_dialed(dialer::outcome dialed) {
       [](beast::websocket::request_type& request) { request.set(beast::http::field::user_agent, "caf-node"); }));
   arm(made.deadline);
   ws_->next_layer().expect_answer();
+  upgrade_asked_at_ = steady::now();
   ws_->async_handshake(host_field(options_.host, options_.port, options_.tls != nullptr), options_.path,
                        [self = shared_from_this()](const error_code& error) { self->on_upgraded(error); });
 }
@@ -85,6 +86,7 @@ void link_core::on_upgraded(const error_code& error) {
   if (error)
     return finish(judge(error, "during the WebSocket upgrade"));
   timer_ = nullptr;
+  upgrade_time_ = std::chrono::ceil<std::chrono::microseconds>(steady::now() - upgrade_asked_at_);
   ws_->next_layer().carry_frames();
   ws_->control_callback([this](beast::websocket::frame_type kind, beast::string_view) {
     if (kind == beast::websocket::frame_type::ping && handler_ != nullptr)
@@ -108,7 +110,10 @@ bool link_core::declined() {
   info.detail = refused ? fmt::format("{} refused the WebSocket upgrade: {}", who, answer->words())
                         : fmt::format("{} broke the protocol, during the WebSocket upgrade: {}", who, answer->words());
   info.http_status = answer->status();
-  if (answer->retry_after() > answer->retry_after().zero()) // it asks for itself, not for its name's other addresses
+  if (options_.proxy) // it is meant for the address that we came from, not for the one that we dialed
+    info.retry_after = answer->retry_after();
+  else if (answer->retry_after() >
+           answer->retry_after().zero()) // it asks for itself, not for its name's other addresses
     info.retry_after = std::chrono::ceil<std::chrono::milliseconds>(trial_->rests(answer->retry_after()));
   finish(std::move(info));
   return true;
@@ -277,7 +282,7 @@ void link_core::abandon() {
 }
 
 std::string link_core::where() const {
-  return trial_ ? endpoint_text(options_.host, trial_->at()) : endpoint_text(options_.host, options_.port);
+  return trial_ ? target_text(options_, trial_->at()) : target_text(options_);
 }
 
 bool link_core::has_closed(const error_code& error) const {
@@ -325,6 +330,8 @@ public:
   [[nodiscard]] std::string peer() const override { return core_->where(); }
 
   [[nodiscard]] std::size_t queued_bytes() const noexcept override { return core_->queued_bytes(); }
+
+  [[nodiscard]] std::chrono::microseconds upgrade_time() const noexcept override { return core_->upgrade_time(); }
 
   [[nodiscard]] std::uint64_t bytes_received() const noexcept override { return core_->bytes_received(); }
 

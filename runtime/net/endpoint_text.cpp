@@ -1,5 +1,7 @@
 #include "runtime/net/endpoint_text.hpp"
 
+#include "runtime/net/proxy_options.hpp"
+
 #include <fmt/format.h>
 
 namespace cafnode::net {
@@ -16,6 +18,15 @@ std::string endpoint_text(const std::string& host, const boost::asio::ip::tcp::e
   const auto address = at.address().to_string();
   const auto text = endpoint_text(host, at.port());
   return host == address ? text : fmt::format("{} ({})", text, address);
+}
+
+std::string target_text(const dial_options& options) {
+  const auto text = endpoint_text(options.host, options.port);
+  return options.proxy ? fmt::format("{} through proxy {}", text, options.proxy->name) : text;
+}
+
+std::string target_text(const dial_options& options, const boost::asio::ip::tcp::endpoint& at) {
+  return options.proxy ? target_text(options) : endpoint_text(options.host, at);
 }
 
 std::string host_field(const std::string& host, std::uint16_t port, bool encrypted) {

@@ -34,7 +34,7 @@ public:
   asking(asio::io_context& io, http_ask_options options, const http_question& question, on_done done)
       : io_{io},
         options_{std::move(options)},
-        where_{endpoint_text(options_.where.host, options_.where.port)},
+        where_{target_text(options_.where)},
         forged_{is_forged(question) || !is_one_word(options_.where.host)},
         text_{request_text(question, host_field(options_.where.host, options_.where.port,
                                                 options_.where.tls != nullptr || options_.where.tls_from != nullptr))},
@@ -78,7 +78,7 @@ private:
     }
     auto made = std::move(dialed).value();
     trial_ = std::move(made.trial);
-    where_ = endpoint_text(options_.where.host, trial_->at());
+    where_ = target_text(options_.where, trial_->at());
     stream_.emplace(std::move(made.stream));
     if (options_.may_write && !options_.may_write()) {
       trial_->acquit();
@@ -135,6 +135,8 @@ private:
   void on_timer() {
     if (!done_)
       return;
+    if (dialer_ && options_.where.proxy)
+      return fail(http_fault::timed_out, dialer_->overdue().detail);
     const auto* doing = dialer_ ? "was not reached" : "did not answer";
     fail(http_fault::timed_out, fmt::format("{} {} within {} ms", where_, doing, options_.where.deadline.count()));
   }

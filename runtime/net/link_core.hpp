@@ -27,6 +27,8 @@ public:
 
   [[nodiscard]] std::uint64_t bytes_received() const noexcept { return ws_ ? ws_->next_layer().bytes_received() : 0; }
 
+  [[nodiscard]] std::chrono::microseconds upgrade_time() const noexcept { return upgrade_time_; }
+
   [[nodiscard]] std::string where() const;
 
   void open();
@@ -78,6 +80,8 @@ private:
   bool reading_ = false;
   bool writing_ = false;
   std::chrono::milliseconds allowed_{}; // what the deadline left for this address
+  time_point upgrade_asked_at_{};
+  std::chrono::microseconds upgrade_time_{};
   std::shared_ptr<dialer> dialer_;
   std::unique_ptr<address_trial> trial_; // once there is a connection
   handshake_gate::place place_;          // until the upgrade is done

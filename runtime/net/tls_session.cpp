@@ -14,12 +14,13 @@
 
 namespace cafnode::net {
 
-/// The socket as OpenSSL's BIO sees it.
+/// The socket as OpenSSL's BIO sees it, or the session that stands in its place.
 struct tls_session::wire {
   int socket = -1;
   int error = 0;
   bool ended = false;
   bool drained = false;
+  std::unique_ptr<tls_session> outer;
 };
 
 namespace {
@@ -38,10 +39,27 @@ std::string without_root(const std::string& host) {
   return host.size() > 1 && host.ends_with('.') ? host.substr(0, host.size() - 1) : host;
 }
 
+/// What a call to the outer session came to, as a BIO says it.
+template<class Wire>
+int outer_result(BIO* bio, Wire& self, tls_step step) {
+  if (step.outcome == tls_outcome::done)
+    return static_cast<int>(step.bytes);
+  self.ended = step.outcome == tls_outcome::ended;
+  if (step.outcome == tls_outcome::wants_read)
+    BIO_set_retry_read(bio);
+  else if (step.outcome == tls_outcome::wants_write)
+    BIO_set_retry_write(bio);
+  else if (!self.ended)
+    self.error = self.outer->fault_errno();
+  return self.ended ? 0 : -1;
+}
+
 template<class Wire>
 int wire_read(BIO* bio, char* into, int size) {
   auto& self = *static_cast<Wire*>(BIO_get_data(bio));
   BIO_clear_retry_flags(bio);
+  if (self.outer)
+    return outer_result(bio, self, self.outer->read(into, static_cast<std::size_t>(size)));
   const auto got = ::recv(self.socket, into, static_cast<std::size_t>(size), 0);
   self.drained = got < size;
   if (got > 0)
@@ -58,6 +76,8 @@ template<class Wire>
 int wire_write(BIO* bio, const char* from, int size) {
   auto& self = *static_cast<Wire*>(BIO_get_data(bio));
   BIO_clear_retry_flags(bio);
+  if (self.outer)
+    return outer_result(bio, self, self.outer->write(from, static_cast<std::size_t>(size)));
   const auto sent = ::send(self.socket, from, static_cast<std::size_t>(size), MSG_NOSIGNAL);
   if (sent >= 0)
     return static_cast<int>(sent);
@@ -117,12 +137,17 @@ tls_session::tls_session(const tls_context& context, tls_role role, int socket, 
   }
 }
 
+tls_session::tls_session(const tls_context& context, std::unique_ptr<tls_session> outer, const std::string& host)
+    : tls_session{context, tls_role::client, -1, host} {
+  wire_->outer = std::move(outer);
+}
+
 tls_session::~tls_session() {
   SSL_free(ssl_);
 }
 
 bool tls_session::socket_drained() const noexcept {
-  return wire_->drained && SSL_has_pending(ssl_) == 0;
+  return (wire_->outer ? wire_->outer->socket_drained() : wire_->drained) && SSL_has_pending(ssl_) == 0;
 }
 
 std::string tls_session::fault() const {
@@ -166,6 +191,8 @@ void tls_session::say_goodbye() noexcept {
     return;
   ERR_clear_error();
   SSL_shutdown(ssl_);
+  if (wire_->outer)
+    wire_->outer->say_goodbye();
 }
 
 tls_step tls_session::judge(int returned, std::size_t bytes) {
@@ -179,6 +206,10 @@ tls_step tls_session::judge(int returned, std::size_t bytes) {
   if (error == SSL_ERROR_ZERO_RETURN || wire_->ended) {
     fault_ = "the peer closed the connection";
     return {tls_outcome::ended, 0};
+  }
+  if (wire_->outer && wire_->error != 0) {
+    fault_ = "in the proxy's TLS: " + wire_->outer->fault();
+    return {tls_outcome::failed, 0};
   }
   if (error == SSL_ERROR_SSL)
     wire_->error = 0;

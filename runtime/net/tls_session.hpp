@@ -29,6 +29,10 @@ public:
   /// A client's session also verifies `host`, a DNS name or an address literal, and asks for it by SNI; a trailing dot
   /// is left out of both.
   tls_session(const tls_context& context, tls_role role, int socket, const std::string& host);
+
+  /// A client's session inside another one, whose handshake is done: TLS through an https proxy.
+  tls_session(const tls_context& context, std::unique_ptr<tls_session> outer, const std::string& host);
+
   tls_session(const tls_session&) = delete;
   tls_session& operator=(const tls_session&) = delete;
   ~tls_session();
