@@ -7,6 +7,7 @@
 
 #include <arpa/inet.h>
 #include <array>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -39,6 +40,15 @@ int listen_at(const std::string& address, std::uint16_t& port) {
   must(::getsockname(listener, reinterpret_cast<sockaddr*>(&at), &size) == 0, "getsockname");
   port = ntohs(at.sin_port);
   return listener;
+}
+
+SSL_CTX* server_context(const net_identity& identity) {
+  SSL_CTX* context = SSL_CTX_new(TLS_server_method());
+  SSL_CTX_use_certificate_chain_file(context, identity.chain_file().c_str());
+  SSL_CTX_use_PrivateKey_file(context, identity.key_file().c_str(), SSL_FILETYPE_PEM);
+  if (identity.asks_clients())
+    SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
+  return context;
 }
 
 SSL* accept_tls(SSL_CTX* context, int socket) {
@@ -182,6 +192,28 @@ bool net_conn::told_goodbye() const {
   return ssl_ != nullptr && (SSL_get_shutdown(ssl_) & SSL_RECEIVED_SHUTDOWN) != 0;
 }
 
+std::string net_conn::start_tls(const net_identity& identity) {
+  SSL_CTX* context = server_context(identity);
+  inner_ = {SSL_new(context), SSL_free};
+  SSL_CTX_free(context);
+  BIO* below = ssl_ != nullptr ? BIO_new(BIO_f_ssl()) : BIO_new_socket(socket_, BIO_NOCLOSE);
+  if (ssl_ != nullptr)
+    BIO_set_ssl(below, ssl_, BIO_NOCLOSE);
+  ssl_ = inner_.get();
+  SSL_set_bio(ssl_, below, below);
+  SSL_accept(ssl_); // a client that refuses us shows in the first read
+  const char* asked = SSL_get_servername(ssl_, TLSEXT_NAMETYPE_host_name);
+  return asked == nullptr ? "" : asked;
+}
+
+std::string net_conn::client_address() const {
+  sockaddr_in from{};
+  socklen_t size = sizeof from;
+  ::getpeername(socket_, reinterpret_cast<sockaddr*>(&from), &size);
+  std::array<char, INET_ADDRSTRLEN> text{};
+  return inet_ntop(AF_INET, &from.sin_addr, text.data(), text.size());
+}
+
 void net_conn::reset() {
   const linger now{1, 0};
   ::setsockopt(socket_, SOL_SOCKET, SO_LINGER, &now, sizeof now);
@@ -225,14 +257,11 @@ std::string net_peer::server_name() const {
 }
 
 void net_peer::serve(const script& play, const net_identity* identity, int connections) {
-  SSL_CTX* context = nullptr;
-  if (identity != nullptr) {
-    context = SSL_CTX_new(TLS_server_method());
-    SSL_CTX_use_certificate_chain_file(context, identity->chain_file().c_str());
-    SSL_CTX_use_PrivateKey_file(context, identity->key_file().c_str(), SSL_FILETYPE_PEM);
-    if (identity->asks_clients())
-      SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
-  }
+  sigset_t broken_pipe; // OpenSSL writes without MSG_NOSIGNAL, also to a client that has gone
+  sigemptyset(&broken_pipe);
+  sigaddset(&broken_pipe, SIGPIPE);
+  pthread_sigmask(SIG_BLOCK, &broken_pipe, nullptr);
+  SSL_CTX* context = identity != nullptr ? server_context(*identity) : nullptr;
   for (; connections > 0; --connections) {
     const int socket = ::accept4(listener_, nullptr, nullptr, SOCK_CLOEXEC);
     if (socket < 0)
@@ -248,10 +277,10 @@ void net_peer::serve(const script& play, const net_identity* identity, int conne
       const std::lock_guard lock{mutex_};
       server_name_ = asked == nullptr ? "" : asked;
     }
+    const std::unique_ptr<SSL, decltype(&SSL_free)> owned{ssl, SSL_free}; // outlives a session inside it
     net_conn conn{socket, ssl};
     play(conn);
     conn.close();
-    SSL_free(ssl);
   }
   SSL_CTX_free(context);
 }

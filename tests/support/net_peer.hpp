@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <string>
 #include <string_view>
@@ -66,6 +67,13 @@ public:
   /// Whether the client ended TLS with a close_notify, as far as was read.
   [[nodiscard]] bool told_goodbye() const;
 
+  /// From now on it speaks TLS as a server, inside its own TLS if it has one: the far end of a proxy's tunnel. Once.
+  /// Gives the name that the client asked for.
+  std::string start_tls(const net_identity& identity);
+
+  /// The IPv4 address that the client came from.
+  [[nodiscard]] std::string client_address() const;
+
   /// Sends RST.
   void reset();
   void close();
@@ -75,6 +83,7 @@ private:
 
   int socket_;
   ssl_st* ssl_;
+  std::shared_ptr<ssl_st> inner_; // of start_tls
 };
 
 /// A server frame: not masked, with `first` as its first byte (0x81 is a whole text message).
