@@ -1,5 +1,7 @@
 #include "conf/control_check.hpp"
 #include "conf/decoder.hpp"
+#include "conf/egress_check.hpp"
+#include "conf/egress_source.hpp"
 #include "conf/loopback.hpp"
 #include "conf/pool_check.hpp"
 #include "conf/scalar.hpp"
@@ -37,7 +39,9 @@ public:
           "lower the counts");
     for (const auto& exchange : config.exchanges)
       if (!sink_->has_any_error()) // else the counts may not be what was meant
-        check_per_address(exchange, "exchanges." + exchange.name);
+        check_per_address(exchange, config.egress, "exchanges." + exchange.name);
+    for (auto& fault : sink_->has_any_error() ? std::vector<conf::fault>{} : check_egress_use(config))
+      add(fault.code, fault.path, std::move(fault.message), std::move(fault.hint), fault.severity);
   }
 
 private:
@@ -71,12 +75,14 @@ private:
     check_connections(exchange, path);
   }
 
-  /// Entries with one URL share the exchange's limit. Of a pool, as many count as one node may get.
-  void check_per_address(const exchange_config& exchange, const std::string& path) {
+  /// Entries with one URL share the exchange's limit. Of a pool, as many count as one node may get. Connections
+  /// through proxies come from other addresses.
+  void check_per_address(const exchange_config& exchange, const egress_config& egress, const std::string& path) {
     auto& total = per_address_[fmt::format("{}:{}", exchange.url.host, exchange.url.port)];
     const auto before = total;
     for (const auto& each : exchange.connections)
-      total += each.is_pool ? std::min(each.count, each.pool.node_max) : each.count;
+      if (egress_group(egress, exchange.egress, each.egress).empty())
+        total += each.is_pool ? std::min(each.count, each.pool.node_max) : each.count;
     if (before < per_address_max && total >= per_address_max)
       add(fault_code::out_of_range, path + ".connections",
           fmt::format("{} connections, and one more while the instruments are read, exceed the {} that Deribit takes "

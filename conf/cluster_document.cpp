@@ -1,6 +1,7 @@
 #include "conf/cluster_document.hpp"
 
 #include "conf/decoder.hpp"
+#include "conf/egress_check.hpp"
 #include "conf/scalar.hpp"
 #include "conf/section_merge.hpp"
 #include "runtime/base/spelling.hpp"
@@ -83,7 +84,7 @@ void check_pools(const document_node& section, const node_config& config, fault_
         if (const auto* connection = find_entry(exchange->connections, entry);
             connection != nullptr && connection->is_pool)
           for (const auto& key : entry.members)
-            if (key.key != "name" && !key.key.starts_with("auth"))
+            if (key.key != "name" && key.key != "egress" && !key.key.starts_with("auth"))
               refuse(key);
     }
   }
@@ -100,6 +101,19 @@ void set_host_keys_aside(loaded& read, const positions& where, fault_sink& sink)
              "it is a host's own, and comes from that node's file", severity::warning);
     copy_value(key, defaults, read.config);
   }
+}
+
+bool has_proxies(const egress_config& section) noexcept {
+  return !section.proxies.empty() || !section.groups.empty();
+}
+
+/// A host may have the groups that a document lacks. Each node judges that when it reads what was composed for it.
+void leave_groups_to_hosts(loaded& read) {
+  if (!has_proxies(read.config.egress))
+    std::erase_if(read.faults, is_about_group_use);
+  for (auto& each : read.faults)
+    if (is_about_group_use(each))
+      each.severity = severity::warning;
 }
 
 /// The common part first, then each section of either document.
@@ -195,6 +209,7 @@ loaded cluster_document::resolve(const cluster_target& target) const {
   for (const auto* section : sections)
     check_pools(*section, read.config, sink);
   std::ranges::move(sink.take(), std::back_inserter(read.faults));
+  leave_groups_to_hosts(read);
   return read;
 }
 
@@ -216,6 +231,11 @@ loaded cluster_document::compose(loaded host, const cluster_target& target) cons
       copy_value(key, shared.config, host.config);
   if (shared.origins.contains("exchanges"))
     host.config.exchanges = std::move(shared.config.exchanges);
+  if (has_proxies(shared.config.egress)) {
+    host.config.egress.proxies = std::move(shared.config.egress.proxies);
+    host.config.egress.groups = std::move(shared.config.egress.groups);
+  }
+  std::erase_if(host.faults, is_about_group_use);
   host.origins.merge(shared.origins);
   std::ranges::move(shared.faults, std::back_inserter(host.faults));
   return host;

@@ -1,5 +1,7 @@
 #include "conf/decoder.hpp"
 
+#include "conf/egress_decoder.hpp"
+#include "conf/egress_keys.hpp"
 #include "conf/endpoint_url.hpp"
 #include "conf/field.hpp"
 #include "conf/scalar.hpp"
@@ -58,6 +60,8 @@ std::vector<std::string_view> names_in(scope in, std::string_view prefix) {
   }
   if (prefix.empty() && !list_key(in).empty())
     names.push_back(list_key(in));
+  if (prefix == "egress.")
+    names.insert(names.end(), {"proxies", "groups"});
   if (prefix.empty() && in == scope::node)
     names.insert(names.begin(), {"apiVersion", "kind"});
   return names;
@@ -77,7 +81,8 @@ const document_member* find_member(const document_node& map, std::string_view ke
 
 class decoder {
 public:
-  decoder(loaded& into, fault_sink& sink) : into_{&into}, sink_{&sink} {}
+  decoder(loaded& into, fault_sink& sink, const proxy_rules& rules)
+      : into_{&into}, sink_{&sink}, egress_{into, where_, sink, rules} {}
 
   positions decode(const document_node& root) {
     if (root.kind != node_kind::map) {
@@ -120,6 +125,10 @@ private:
         continue;
       if (relative == list_key(to.in))
         to.list = &member.value;
+      else if (to.in == scope::node && relative == proxies_path)
+        egress_.read_proxies(member.value);
+      else if (to.in == scope::node && relative == proxy_groups_path)
+        egress_.read_groups(member.value);
       else if (const auto* key = find_key(to.in, relative))
         read_key(*key, member, to, path);
       else if (to.in == scope::exchange && relative == "url" && member.value.kind == node_kind::scalar)
@@ -291,12 +300,13 @@ private:
   loaded* into_;
   fault_sink* sink_;
   positions where_;
+  egress_decoder egress_;
 };
 
 } // namespace
 
-positions decode_document(const document_node& root, loaded& into, fault_sink& sink) {
-  return decoder{into, sink}.decode(root);
+positions decode_document(const document_node& root, loaded& into, fault_sink& sink, const proxy_rules& rules) {
+  return decoder{into, sink, rules}.decode(root);
 }
 
 } // namespace cafnode::conf

@@ -1,3 +1,4 @@
+#include "conf/egress_keys.hpp"
 #include "conf/scalar.hpp"
 #include "conf/schema.hpp"
 
@@ -86,7 +87,8 @@ struct blank_objects {
   node_config node;
   exchange_config exchange;
   connection_config connection;
-  scopes all{&node, &exchange, &connection};
+  proxy_group_config group;
+  scopes all{&node, &exchange, &connection, &group.defaults, &group};
 };
 
 std::string default_of(const key& key, const scopes& objects) {
@@ -100,8 +102,12 @@ std::string change_of(const key& key) {
   return fmt::format("{}{}", to_string(key.effect), key.pusher == pushed_by::owner ? ", owner" : "");
 }
 
-constexpr std::array<std::string_view, 3> scope_titles{"## The node\n", "## Each entry of `exchanges`\n",
-                                                       "## Each entry of `connections` of an exchange\n"};
+constexpr std::array<std::string_view, 5> scope_titles{
+    "## The node\n", "## Each entry of `exchanges`\n", "## Each entry of `connections` of an exchange\n",
+    "## Each entry of `egress.proxies`\n\n`url: TYPE://HOST:PORT`, or an entry that is only this URL, stands for three "
+    "keys. A password may be written out only\nin a private `egress.file` or list; see [egress.md](egress.md).\n",
+    "## Each entry of `egress.groups`\n\nA group also takes a proxy's `type`, and its keys from `source_address` on, "
+    "as defaults for its list.\n"};
 
 constexpr std::string_view preamble =
     R"(# Configuration
@@ -159,6 +165,7 @@ with the nearest name. These are read too; a key's own variable overrides them:
 | `CAF_NODE_STATE` | `--state`; overrides systemd's `STATE_DIRECTORY` |
 | `NODE_REGION` | `node.region` |
 | `NODE_ADDRESS` | `cluster.address`; as `ADDRESS:PORT` also `cluster.port` |
+| `PROXY_CONFIG_FILE` | `egress.file` |
 | `HEARTBEAT_INTERVAL_MS` | `cluster.heartbeat.interval`, in milliseconds |
 | `HEARTBEAT_TIMEOUT_MS` | `cluster.heartbeat.timeout`, in milliseconds |
 
@@ -172,7 +179,7 @@ with the nearest name. These are read too; a key's own variable overrides them:
 | `owner` | is accepted only over the unix socket (from the node's user or root) or on SIGHUP, never over TCP |
 
 `owner` marks the keys that decide where secrets are read, where they are sent, and who may do what. Adding an exchange,
-or a connection with its own `auth`, is restricted in the same way.
+a proxy, or a connection with its own `auth` or `egress`, is restricted in the same way.
 )";
 
 } // namespace
@@ -182,7 +189,7 @@ std::string write_value(const field& value) {
 }
 
 std::string_view describe_form(value_form form) noexcept {
-  constexpr std::array<std::string_view, 12> names{"true or false",
+  constexpr std::array<std::string_view, 13> names{"true or false",
                                                    "a whole number",
                                                    "a duration",
                                                    "a size",
@@ -193,7 +200,8 @@ std::string_view describe_form(value_form form) noexcept {
                                                    "a list",
                                                    "a reference",
                                                    "a text or a reference",
-                                                   "a place"};
+                                                   "a place",
+                                                   "an id"};
   return names[static_cast<std::size_t>(form)];
 }
 
@@ -212,6 +220,8 @@ std::string describe_range(const key& key) {
                        write_size(static_cast<std::uint64_t>(key.high)));
   case value_form::name:
     return "1 to 32 of a-z, 0-9 and -";
+  case value_form::id:
+    return "1 to 64 letters, digits and . _ -";
   case value_form::host:
     return "a host name or an address";
   case value_form::location:
@@ -232,6 +242,8 @@ std::string schema_to_markdown() {
   std::string out{preamble};
   auto last = scope::node;
   for (const auto& key : schema()) {
+    if (is_proxy_default(key))
+      continue;
     if (&key == schema().data() || key.in != last) {
       out += fmt::format("\n{}\n| key | is | range | default | change | meaning |\n|---|---|---|---|---|---|\n",
                          scope_titles[static_cast<std::size_t>(key.in)]);

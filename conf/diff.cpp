@@ -1,5 +1,7 @@
 #include "conf/diff.hpp"
 
+#include "conf/egress_keys.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,10 +15,10 @@ namespace {
 
 /// Entries by their name, in the order of the names.
 template<class Entry>
-std::map<std::string, Entry*> by_name(std::vector<Entry>& entries) {
+std::map<std::string, Entry*> by_name(std::vector<Entry>& entries, std::string Entry::*name = &Entry::name) {
   std::map<std::string, Entry*> out;
   for (auto& entry : entries)
-    out.emplace(entry.name, &entry);
+    out.emplace(entry.*name, &entry);
   return out;
 }
 
@@ -24,6 +26,9 @@ class comparison {
 public:
   std::vector<change> compare(node_config before, node_config after) {
     compare_keys(scope::node, {&before, nullptr, nullptr}, {&after, nullptr, nullptr}, {});
+    compare_egress_list(scope::proxy, proxies_path, before.egress.proxies, after.egress.proxies, &proxy_config::id);
+    compare_egress_list(scope::proxy_group, proxy_groups_path, before.egress.groups, after.egress.groups,
+                        &proxy_group_config::name);
     compare_entries<exchange_config>("exchanges", before.exchanges, after.exchanges, {},
                                      [&](exchange_config& old, exchange_config& young, const change& place) {
                                        compare_exchange(old, young, place);
@@ -32,6 +37,28 @@ public:
   }
 
 private:
+  template<class Entry>
+  void compare_egress_list(scope in, std::string_view list, std::vector<Entry>& before, std::vector<Entry>& after,
+                           std::string Entry::*name) {
+    const auto old = by_name(before, name);
+    const auto young = by_name(after, name);
+    const auto place = [list](const std::string& entry, change_kind kind) {
+      change at;
+      at.kind = kind;
+      at.path = fmt::format("{}.{}", list, entry);
+      at.effect = apply_effect::live;
+      return at;
+    };
+    for (const auto& [id, entry] : old)
+      if (const auto same = young.find(id); same == young.end())
+        changes_.push_back(place(id, change_kind::removed));
+      else
+        compare_keys(in, scopes_of(*entry), scopes_of(*same->second), place(id, change_kind::changed));
+    for (const auto& each : young)
+      if (!old.contains(each.first))
+        changes_.push_back(place(each.first, change_kind::added));
+  }
+
   void compare_exchange(exchange_config& before, exchange_config& after, const change& place) {
     compare_keys(scope::exchange, {nullptr, &before, nullptr}, {nullptr, &after, nullptr}, place);
     compare_entries<connection_config>(
@@ -110,7 +137,9 @@ private:
   /// An exchange names secrets and the host that they are sent to, whatever its credentials are now.
   static bool names_secrets(const exchange_config&) { return true; }
 
-  static bool names_secrets(const connection_config& connection) { return connection.own_auth; }
+  static bool names_secrets(const connection_config& connection) {
+    return connection.own_auth || !connection.egress.empty();
+  }
 
   std::vector<change> changes_;
 };

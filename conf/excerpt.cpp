@@ -41,7 +41,8 @@ bool is_of_credentials(std::string_view path) {
 }
 
 std::set<std::string_view> words_of_schema() {
-  std::set<std::string_view> words{"apiVersion", "kind", "exchanges", "connections", "from", "path"};
+  std::set<std::string_view> words{"apiVersion", "kind",   "exchanges", "connections",
+                                   "proxies",    "groups", "from",      "path"};
   for (const auto& key : schema())
     for (auto rest = key.path; !rest.empty();) {
       const auto word = rest.substr(0, rest.find('.'));
@@ -121,7 +122,12 @@ std::string_view told_part(const fault& about, std::string_view line, std::size_
     const auto end = start + part.size();
     const bool is_whole = end == line.size() || structure.find(line[end]) != std::string_view::npos;
     const bool is_value = is_whole && !part.empty() && structure.find(part.front()) == std::string_view::npos;
-    const bool is_safe = part.size() <= value_max && !is_of_credentials(about.path) && !sounds_secret(part);
+    // HOST:PORT:USER:PASSWORD may stand at any key of a proxy, and a command may hold a token.
+    const bool is_proxy_login =
+        about.path.starts_with("egress") && (part.find(':') != std::string_view::npos ||
+                                             about.path.ends_with("username") || about.path.ends_with("command"));
+    const bool is_safe =
+        part.size() <= value_max && !is_proxy_login && !is_of_credentials(about.path) && !sounds_secret(part);
     return is_value && is_safe ? part : std::string_view{};
   }
   default:

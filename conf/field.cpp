@@ -137,10 +137,17 @@ void read(const reading& in, size_field into) {
     *into.bytes = *value;
 }
 
+bool is_id(std::string_view text) {
+  const auto is_allowed = [](unsigned char c) { return (is_host_character(c) && c != ':') || c == '_'; };
+  return !text.empty() && text.size() <= 64 && text.find_first_of("._-") != 0 && std::ranges::all_of(text, is_allowed);
+}
+
 bool right_text(const reading& in, std::string_view text) {
   switch (in.of.form) {
   case value_form::name:
     return is_name(text);
+  case value_form::id:
+    return is_id(text);
   case value_form::host:
     return !text.empty() && text.size() <= 253 && std::all_of(text.begin(), text.end(), is_host_character);
   default:
@@ -152,15 +159,15 @@ bool right_text(const reading& in, std::string_view text) {
 /// The host without brackets; none, and a fault, where a scheme or a port stands with it.
 std::optional<std::string> bare_host(const reading& in, std::string_view text) {
   const auto section = in.of.path.substr(0, in.of.path.rfind('.'));
+  const auto port = section == in.of.path ? std::string{"port"} : fmt::format("{}.port", section);
   auto parts = split_host_port(base::trim_blanks(text));
   if (text.find("://") != std::string_view::npos)
     in.fail(fault_code::bad_value, in.node, "is a URL, not a host",
             section == "url" ? "write 'url: wss://HOST/PATH', or only the host here" : "write only the host");
   else if (!parts.port.empty() && text.find('@') == std::string_view::npos)
-    in.fail(fault_code::bad_value, in.node, "has a port", fmt::format("the port belongs in {}.port", section));
+    in.fail(fault_code::bad_value, in.node, "has a port", "the port belongs in " + port);
   else if (parts.host.find(':') != std::string::npos && !is_address(parts.host))
-    in.fail(fault_code::bad_value, in.node, "has a ':' and is no IPv6 address",
-            fmt::format("a port belongs in {}.port", section));
+    in.fail(fault_code::bad_value, in.node, "has a ':' and is no IPv6 address", "a port belongs in " + port);
   else
     return text.find('@') == std::string_view::npos ? std::move(parts.host) : std::string{text};
   return std::nullopt;
@@ -255,7 +262,7 @@ void read(const reading& in, std::vector<std::string>* into) {
     const auto* text = scalar_of(in, item, "a list of channel names");
     if (text == nullptr)
       continue;
-    auto entry = in.of.path == "pool.regions" ? normalize_name(*text) : *text;
+    auto entry = in.of.path.ends_with("regions") ? normalize_name(*text) : *text;
     if (!is_channel(entry))
       in.fail(fault_code::bad_value, item, "has an entry that is no channel name",
               "letters, digits and . _ - : { }, at most 128");

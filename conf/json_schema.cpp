@@ -1,3 +1,5 @@
+#include "conf/egress_keys.hpp"
+#include "conf/egress_source.hpp"
 #include "conf/scalar.hpp"
 #include "conf/schema.hpp"
 #include "runtime/base/json_text.hpp"
@@ -61,7 +63,8 @@ struct blank_objects {
   node_config node;
   exchange_config exchange;
   connection_config connection;
-  scopes all{&node, &exchange, &connection};
+  proxy_group_config group;
+  scopes all{&node, &exchange, &connection, &group.defaults, &group};
 };
 
 /// The words of a choice as a JSON array; empty for what is no choice.
@@ -88,6 +91,7 @@ std::string default_json(const key& key, const field& value) {
 }
 
 constexpr std::string_view name_pattern = "^[A-Za-z0-9][A-Za-z0-9-]{0,31}$";
+constexpr std::string_view id_pattern = "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$";
 constexpr std::string_view host_pattern = R"(^([0-9A-Za-z.-]{1,253}|\[?[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*\]?)$)";
 constexpr std::string_view channel_pattern = "^[0-9A-Za-z._:{}-]{1,128}$";
 constexpr std::string_view line_pattern = "^[^\\n]*$";
@@ -130,6 +134,8 @@ void write_form(object_writer& to, const key& key, const field& value) {
     return write_quantity(to, size_pattern);
   case value_form::name:
     return write_pattern(to, name_pattern);
+  case value_form::id:
+    return write_pattern(to, id_pattern);
   case value_form::host:
     return write_pattern(to, host_pattern);
   case value_form::choice:
@@ -249,6 +255,10 @@ private:
     }
     to_.open("properties");
     const auto required = write_members(in, below);
+    if (below == "egress.") {
+      write_egress_list(scope::proxy, "proxies", proxies_max);
+      write_egress_list(scope::proxy_group, "groups", proxy_groups_max);
+    }
     to_.close();
     write_object_end(required);
     to_.close();
@@ -273,6 +283,22 @@ private:
     write_object_end(required);
     if (of_exchanges)
       write_sections_of_venues();
+    to_.close();
+    to_.close();
+  }
+
+  void write_egress_list(scope in, std::string_view name, std::size_t most) {
+    to_.open(name);
+    to_.member("type", R"(["array", "null"])");
+    to_.member("maxItems", std::to_string(most));
+    to_.open("items");
+    to_.member("type", in == scope::proxy ? R"(["object", "string"])" : R"("object")");
+    to_.open("properties");
+    if (in == scope::proxy)
+      to_.member("url", R"({"description": "TYPE://HOST:PORT, in place of these three keys.", "type": "string"})");
+    const auto required = write_members(in, "");
+    to_.close();
+    write_object_end(required);
     to_.close();
     to_.close();
   }

@@ -2,6 +2,7 @@
 
 #include "conf/control_check.hpp"
 #include "conf/decoder.hpp"
+#include "conf/egress_check.hpp"
 #include "conf/field.hpp"
 #include "conf/variables.hpp"
 #include "runtime/base/descriptor.hpp"
@@ -154,6 +155,10 @@ void apply_overrides(loaded& into, const std::vector<override_value>& values) {
       into.origins[value.path] = value.from;
     into.faults.insert(into.faults.end(), faults.begin(), faults.end());
   }
+  if (setter_of(values, "egress.file") != nullptr) // it may hold the groups, and takes connections off this address
+    std::erase_if(into.faults, [](const fault& old) {
+      return is_about_group_use(old) || (old.severity == severity::warning && old.path.ends_with(".connections"));
+    });
   check_again(into, values);
 }
 

@@ -1,3 +1,4 @@
+#include "conf/egress_keys.hpp"
 #include "conf/loader.hpp"
 
 #include <fmt/format.h>
@@ -17,6 +18,8 @@ public:
   std::string print() {
     out_ = fmt::format("apiVersion: {}\nkind: {}\n", api_version, document_kind);
     write_scope(scope::node, {&config_, nullptr, nullptr}, "", 0);
+    write_egress_list(scope::proxy, proxies_path, config_.egress.proxies, &proxy_config::id);
+    write_egress_list(scope::proxy_group, proxy_groups_path, config_.egress.groups, &proxy_group_config::name);
     if (config_.exchanges.empty())
       return out_ + "exchanges: []\n";
     out_ += "exchanges:\n";
@@ -40,6 +43,17 @@ private:
     }
   }
 
+  /// Continues the section `egress`, which is the last of the node's keys.
+  template<class Entry>
+  void write_egress_list(scope in, std::string_view path, std::vector<Entry>& entries, std::string Entry::*name) {
+    if (!entries.empty())
+      out_ += fmt::format("  {}:\n", path.substr(path.find('.') + 1));
+    for (auto& each : entries) {
+      begin_entry(4);
+      write_scope(in, scopes_of(each), fmt::format("{}.{}", path, each.*name), 6);
+    }
+  }
+
   /// The next line begins with "- " at this column.
   void begin_entry(std::size_t column) { dash_ = column + 1; }
 
@@ -58,6 +72,7 @@ private:
   }
 
   /// Left out: values that are unset, sections of other venues, and what a connection only has from its exchange.
+  /// A node without proxies shows no defaults of `egress`.
   static bool is_shown(const key& key, const scopes& objects) {
     if (key.in == scope::connection && key.path.starts_with("auth.") && !objects.connection->own_auth)
       return false;
@@ -65,6 +80,13 @@ private:
       return false;
     if (key.in == scope::exchange && is_foreign(key.path, word_of(objects.exchange->venue)))
       return false;
+    if (key.in == scope::proxy && key.path == "port")
+      return objects.proxy->port != 0;
+    if (key.in == scope::node && key.path.starts_with("egress.") && objects.node->egress.file.empty() &&
+        objects.node->egress.proxies.empty() && objects.node->egress.groups.empty()) {
+      node_config defaults;
+      return write_value(key.at(objects)) != write_value(key.at({&defaults}));
+    }
     const auto value = key.at(objects);
     if (const auto* const* text = std::get_if<std::string*>(&value))
       return !(*text)->empty();

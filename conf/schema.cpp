@@ -1,5 +1,7 @@
 #include "conf/schema.hpp"
 
+#include "conf/egress_keys.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -364,7 +366,8 @@ constexpr std::array keys{
 } // namespace
 
 std::span<const key> schema() noexcept {
-  return keys;
+  static const auto all = with_egress_keys(keys);
+  return all;
 }
 
 std::string_view section_venue(std::string_view path) noexcept {

@@ -34,8 +34,9 @@ enum class origin : std::uint8_t { built_in = 0, file = 1, env = 2, flag = 3 };
 [[nodiscard]] std::string_view to_string(pushed_by pusher) noexcept;
 [[nodiscard]] std::string_view to_string(origin from) noexcept;
 
-/// Which object a key belongs to: the node, each entry of `exchanges`, each entry of their `connections`.
-enum class scope : std::uint8_t { node = 0, exchange = 1, connection = 2 };
+/// Which object a key belongs to: the node, or each entry of `exchanges`, of their `connections`, of `egress.proxies`
+/// or of `egress.groups`.
+enum class scope : std::uint8_t { node = 0, exchange = 1, connection = 2, proxy = 3, proxy_group = 4 };
 
 /// How a value is written.
 enum class value_form : std::uint8_t {
@@ -51,6 +52,7 @@ enum class value_form : std::uint8_t {
   secret,    // a reference
   text_or_secret,
   location, // see places.hpp
+  id,       // 1 to 64 letters, digits, `.`, `_` and `-`; the case is kept
 };
 
 /// A byte count among the fields, so that it reads and prints with its unit.
@@ -59,16 +61,19 @@ struct size_field {
 };
 
 /// Where a key's value lives in the configuration.
-using field = std::variant<bool*, std::uint16_t*, std::uint32_t*, std::uint64_t*, std::chrono::milliseconds*,
-                           size_field, std::string*, log_level*, log_format*, venue*, auth_method*, order_durability*,
-                           placement*, pool_balance*, pool_strategy*, pool_durability*, pool_loss*, pool_cover*,
-                           pool_wait*, std::vector<std::string>*, secret_reference*, text_source*>;
+using field =
+    std::variant<bool*, std::uint16_t*, std::uint32_t*, std::uint64_t*, std::chrono::milliseconds*, size_field,
+                 std::string*, log_level*, log_format*, venue*, auth_method*, order_durability*, placement*,
+                 pool_balance*, pool_strategy*, pool_durability*, pool_loss*, pool_cover*, pool_wait*,
+                 std::vector<std::string>*, secret_reference*, text_source*, proxy_type*, proxy_role*>;
 
 /// The objects that keys are looked up in; those that a key does not belong to may be null.
 struct scopes {
   node_config* node = nullptr;
   exchange_config* exchange = nullptr;
   connection_config* connection = nullptr;
+  proxy_config* proxy = nullptr; // for a group, its defaults
+  proxy_group_config* proxy_group = nullptr;
 };
 
 /// One line of the schema. Validation, defaults, --print-config, the diff and docs/configuration.md all come from it;
@@ -87,7 +92,7 @@ struct key {
   std::string_view default_note = {}; // shown in place of the default where that is computed
 };
 
-/// Every key that holds a value, in the order of the file. apiVersion, kind and the two lists are not among them.
+/// Every key that holds a value, in the order of the file. apiVersion, kind and the lists are not among them.
 [[nodiscard]] std::span<const key> schema() noexcept;
 
 /// The venue in whose section a key of an exchange stands: "deribit" for "deribit.scope"; empty for keys of all venues.

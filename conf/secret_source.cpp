@@ -71,8 +71,6 @@ std::string refusal(const std::string& path, const struct stat& about, secrecy w
     return fmt::format("{} has mode {:04o}, which lets others at the secret: run {}'chmod 0600 {}'", path,
                        about.st_mode & 07777U, chown, path);
   }
-  if (static_cast<std::size_t>(about.st_size) > secret_bytes_max)
-    return fmt::format("{} is larger than {} bytes: is this the right file?", path, secret_bytes_max);
   return {};
 }
 
@@ -125,6 +123,13 @@ outcome resolve_secret(const secret_reference& reference) {
   }
   return base::failure{
       std::string{"no secret is configured: write {from: env, name: VARIABLE} or {from: file, path: FILE}"}};
+}
+
+std::string why_not_private(const std::string& path) {
+  struct stat about {};
+
+  return ::stat(path.c_str(), &about) == 0 ? refusal(path, about, secrecy::group_may_read)
+                                           : fmt::format("{} cannot be examined", path);
 }
 
 outcome read_token(const std::string& path) {

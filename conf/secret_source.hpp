@@ -13,6 +13,9 @@ namespace cafnode::conf {
 /// operator that names the variable or file and what to do, never its content.
 [[nodiscard]] base::result<base::secret, std::string> resolve_secret(const secret_reference& reference);
 
+/// Empty if the file's mode is one that resolve_secret accepts; else what is wrong and how to mend it.
+[[nodiscard]] std::string why_not_private(const std::string& path);
+
 /// The token in a file of mode 0600 or 0440 that belongs to this user or root: 16 to 256 printable
 /// characters without a space. The fault names the file and what to do.
 [[nodiscard]] base::result<base::secret, std::string> read_token(const std::string& path);

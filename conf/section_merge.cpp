@@ -9,6 +9,8 @@ namespace cafnode::conf {
 namespace {
 
 std::string name_of_entry(const document_node& entry) {
+  if (const auto* id = member_of(entry, "id"))
+    return normalize_name(id->text);
   const auto* name = member_of(entry, "name");
   return name == nullptr ? std::string{} : normalize_name(name->text);
 }
@@ -34,9 +36,11 @@ const document_node* member_of(const document_node& map, std::string_view key) n
 void merge_section(document_node& base, const document_node& section) {
   for (const auto& member : section.members) {
     const auto known = std::ranges::find(base.members, member.key, &document_member::key);
-    const bool is_reference = member.key.ends_with("client_id") || member.key.ends_with("client_secret");
+    const bool is_reference = member.key.ends_with("client_id") || member.key.ends_with("client_secret") ||
+                              member.key == "username" || member.key == "password";
     const bool is_map = member.value.kind == node_kind::map && !is_reference;
-    const bool has_entries = member.key == "exchanges" || member.key == "connections";
+    const bool has_entries = member.key == "exchanges" || member.key == "connections" ||
+                             member.key.ends_with("proxies") || member.key.ends_with("groups");
     // The reader takes the later of two spellings: `url: wss://host` and then `url: {ca_file: ...}`.
     if (known == base.members.end() || (is_map && known->value.kind == node_kind::scalar))
       base.members.push_back(member);

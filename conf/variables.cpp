@@ -34,6 +34,10 @@ std::set<std::string> other_variables(const node_config& config) {
     for (const auto& connection : exchange.connections)
       add(connection.auth);
   }
+  for (const auto& proxy : config.egress.proxies)
+    names.insert({proxy.username.reference.name, proxy.password.name});
+  for (const auto& group : config.egress.groups)
+    names.insert({group.defaults.username.reference.name, group.defaults.password.name});
   return names;
 }
 
@@ -78,6 +82,7 @@ std::vector<override_value> short_variables(const std::function<const char*(cons
     set(path, text.find_first_not_of("0123456789_.,") == std::string::npos && !text.empty() ? text + "ms" : text, name);
   };
   set("node.region", text_of("NODE_REGION"), "NODE_REGION");
+  set("egress.file", text_of("PROXY_CONFIG_FILE"), "PROXY_CONFIG_FILE");
   const auto address = split_host_port(text_of("NODE_ADDRESS"));
   set("cluster.address", address.host, "NODE_ADDRESS");
   set("cluster.port", address.port, "NODE_ADDRESS");

@@ -30,7 +30,8 @@ void require_only_names(boost::json::object& schema) {
   schema.erase("required");
   if (auto* entries = schema.if_contains("items"); entries != nullptr && entries->as_object().contains("properties")) {
     require_only_names(entries->as_object());
-    entries->as_object()["required"] = boost::json::array{"name"};
+    if (entries->at("properties").as_object().contains("name")) // a proxy needs no id
+      entries->as_object()["required"] = boost::json::array{"name"};
   }
   if (auto* keys = schema.if_contains("properties"))
     for (auto& each : keys->as_object())

@@ -3,6 +3,7 @@
 #include "apps/ctl/cluster_schema.hpp"
 #include "apps/ctl/output.hpp"
 #include "conf/cluster_document.hpp"
+#include "conf/egress_check.hpp"
 #include "conf/loader.hpp"
 #include "conf/schema.hpp"
 
@@ -10,6 +11,7 @@ namespace cafnode::ctl {
 
 exit_code validate_config(const std::string& file, bool as_json) {
   auto read = conf::load_file(file);
+  conf::check_egress_files(read, true); // those of a cluster are on its hosts
   if (auto text = conf::read_text_file(file))
     if (const conf::cluster_document document{file, std::move(text).value()}; document.has_cluster_kind())
       read.faults = document.check();

@@ -2,6 +2,7 @@
 #include "apps/node/cluster_settings.hpp"
 #include "apps/node/demo_command.hpp"
 #include "apps/node/options.hpp"
+#include "conf/egress_check.hpp"
 #include "conf/variables.hpp"
 #include "runtime/base/standard_output.hpp"
 #include "runtime/host/last_words.hpp"
@@ -73,7 +74,9 @@ int print_text(const std::string& text) {
 int run(const node_options& options) {
   if (options.what == node_options::what::print_schema)
     return print_text(conf::schema_to_markdown());
-  const auto config = load(options);
+  auto config = load(options);
+  if (options.what != node_options::what::print_config)
+    conf::check_egress_files(config, options.what == node_options::what::check_config);
   print_faults(config, options.json);
   if (!config.usable())
     return static_cast<int>(exit_code::bad_config);

@@ -1,6 +1,7 @@
 #include "apps/node/rehearsal.hpp"
 
 #include "apps/node/listeners.hpp"
+#include "conf/egress_check.hpp"
 #include "runtime/base/descriptor.hpp"
 
 #include <fmt/format.h>
@@ -69,6 +70,12 @@ reason why_no_socket(const conf::control_config& running, const conf::control_co
   return std::nullopt;
 }
 
+reason why_no_egress(const conf::node_config& wanted) {
+  conf::loaded checked{wanted, {}, {}};
+  conf::check_egress_files(checked, false);
+  return checked.usable() ? reason{} : "egress: " + conf::sum_up(checked.faults);
+}
+
 } // namespace
 
 std::optional<std::string> why_no_start(const conf::node_config& running, const conf::node_config& wanted) {
@@ -77,6 +84,8 @@ std::optional<std::string> why_no_start(const conf::node_config& running, const 
   if (!wanted.log_file.empty() && wanted.log_file != running.log_file)
     if (auto why = why_no_log(wanted.log_file))
       return why;
+  if (auto why = why_no_egress(wanted))
+    return why;
   if (auto why = why_no_port(running.control, wanted.control))
     return why;
   if (const auto& [now, next] = std::tie(running.cluster, wanted.cluster);

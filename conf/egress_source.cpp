@@ -1,0 +1,162 @@
+#include "conf/egress_source.hpp"
+
+#include "conf/decoder.hpp"
+#include "conf/egress_keys.hpp"
+#include "conf/proxy_lines.hpp"
+#include "conf/secret_source.hpp"
+#include "runtime/base/volumes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <sys/stat.h>
+
+namespace cafnode::conf {
+
+namespace {
+
+fault egress_file_fault(const std::string& file, fault_code code, std::string message, std::string hint) {
+  fault out;
+  out.code = code;
+  out.file = file;
+  out.message = std::move(message);
+  out.hint = std::move(hint);
+  return out;
+}
+
+/// Whoever can write the file says where logins go. `key` is what names it.
+base::result<std::string, fault> read_proxy_file(const std::string& path, std::string_view key) {
+  auto text = read_text_file(path);
+  if (!text)
+    return base::failure{
+        egress_file_fault(path, text.fault().code, text.fault().message, fmt::format("check {}", key))};
+
+  struct stat about {};
+
+  if (::stat(path.c_str(), &about) != 0 || (base::mode_without_volume_group(path, about) & S_IWOTH) != 0)
+    return base::failure{egress_file_fault(path, fault_code::insecure,
+                                           "can be written by everybody, and says where logins go",
+                                           fmt::format("run 'chmod o-w {}'", path))};
+  return text;
+}
+
+/// A node's configuration with nothing but the section that `root` holds in one of its three forms.
+document_node as_node_document(document_node root) {
+  const auto node_of = [at = root.at](node_kind kind, std::string_view text = {}) {
+    return document_node{kind, at, std::string{text}, false, {}, {}};
+  };
+  const auto wrapped = [&node_of](const char* key, document_node value) {
+    auto map = node_of(node_kind::map);
+    map.members.push_back({key, value.at, std::move(value)});
+    return map;
+  };
+  if (root.members.size() == 1 && root.members.front().key == "egress")
+    root = document_node{root.members.front().value};
+  auto whole = wrapped("egress", root.kind == node_kind::list ? wrapped("proxies", root) : root);
+  whole.members.push_back({"apiVersion", {}, node_of(node_kind::scalar, api_version)});
+  whole.members.push_back({"kind", {}, node_of(node_kind::scalar, document_kind)});
+  whole.members.push_back({"exchanges", {}, node_of(node_kind::list)});
+  return whole;
+}
+
+/// The settings of the text over those of `settings`, and the lists of the text alone.
+loaded_egress read_section(const source& text, egress_config settings, const proxy_rules& rules) {
+  loaded read;
+  read.config.egress = std::move(settings);
+  read.config.egress.proxies.clear();
+  read.config.egress.groups.clear();
+  fault_sink sink{text};
+  if (auto root = parse_document(text, sink, "write a list of proxies")) {
+    const auto where = decode_document(as_node_document(std::move(*root)), read, sink, rules);
+    if (const auto file = where.find("egress.file"); file != where.end())
+      sink.add(fault_code::contradiction, file->second, file->first, "this file cannot name another",
+               "for a list of proxies in a file write 'groups: [{name: default, file: FILE}]'");
+  }
+  return {std::move(read.config.egress), sink.take()};
+}
+
+proxy_list read_list(const source& text, const proxy_group_config& group, std::string why_not_private) {
+  const proxy_rules rules{false, std::move(why_not_private), &group};
+  if (is_line_list(text))
+    return read_proxy_lines(text, rules);
+  auto read = read_section(text, {}, rules);
+  if (!read.config.groups.empty())
+    read.faults.push_back(egress_file_fault(text.name(), fault_code::contradiction,
+                                            "the list of a group cannot have groups", "keep only the proxies"));
+  return {std::move(read.config.proxies), std::move(read.faults)};
+}
+
+loaded_egress read_egress_file(const source& text, const egress_config& section) {
+  auto refusal = why_not_private(section.file);
+  if (!is_line_list(text))
+    return read_section(text, section, {false, std::move(refusal), nullptr});
+  proxy_group_config group;
+  group.name = default_egress;
+  auto list = read_list(text, group, std::move(refusal));
+  loaded_egress out{section, std::move(list.faults)};
+  out.config.proxies = std::move(list.proxies);
+  out.config.groups.clear();
+  return out;
+}
+
+/// Puts the section's own entries before those of its file.
+template<class Entry>
+void join_entries(std::vector<Entry>& of_file, const std::vector<Entry>& own, std::string Entry::*name,
+                  std::string_view list, std::size_t most, loaded_egress& into) {
+  for (const auto& each : own)
+    if (std::ranges::count(of_file, each.*name, name) != 0 && into.faults.size() < fault_sink::faults_max)
+      into.faults.push_back(egress_file_fault(
+          into.config.file, fault_code::not_unique,
+          fmt::format("{}.{} is also in the node's configuration", list, each.*name), "keep one of the two"));
+  of_file.insert(of_file.begin(), own.begin(), own.end());
+  if (of_file.size() > most)
+    into.faults.push_back(egress_file_fault(
+        into.config.file, fault_code::out_of_range,
+        fmt::format("{} has more than {} entries with those of the node's configuration", list, most), {}));
+}
+
+} // namespace
+
+loaded_egress load_egress(const egress_config& section) {
+  if (section.file.empty())
+    return {section, {}};
+  auto text = read_proxy_file(section.file, "egress.file or PROXY_CONFIG_FILE");
+  if (!text)
+    return {section, {text.fault()}};
+  auto out = read_egress_file({section.file, std::move(text).value()}, section);
+  out.config.file = section.file;
+  join_entries(out.config.proxies, section.proxies, &proxy_config::id, proxies_path, proxies_max, out);
+  join_entries(out.config.groups, section.groups, &proxy_group_config::name, proxy_groups_path, proxy_groups_max, out);
+  return out;
+}
+
+proxy_list parse_proxy_list(std::string name, std::string text, const proxy_group_config& group) {
+  return read_list({std::move(name), std::move(text)}, group, {});
+}
+
+proxy_list read_proxy_list(const proxy_group_config& group) {
+  auto text = read_proxy_file(group.file, fmt::format("{}.{}.file", proxy_groups_path, group.name));
+  if (!text)
+    return {{}, {text.fault()}};
+  return read_list({group.file, std::move(text).value()}, group, why_not_private(group.file));
+}
+
+bool has_default_group(const egress_config& section) noexcept {
+  return !section.file.empty() || std::ranges::count(section.proxies, default_egress, &proxy_config::group) != 0 ||
+         std::ranges::count(section.groups, default_egress, &proxy_group_config::name) != 0;
+}
+
+std::string egress_group(const egress_config& section, std::string_view of_exchange, std::string_view of_connection) {
+  const auto named = of_connection.empty() ? of_exchange : of_connection;
+  if (named.empty())
+    return std::string{has_default_group(section) ? default_egress : ""};
+  return std::string{named == no_egress ? "" : named};
+}
+
+const std::string& outgoing_address(const proxy_config& proxy) noexcept {
+  if (!proxy.address.empty())
+    return proxy.address;
+  return proxy.type == proxy_type::direct ? proxy.source_address : proxy.host;
+}
+
+} // namespace cafnode::conf
