@@ -2,7 +2,7 @@
 # Installs the packages that caf-node builds with and that are missing. For Debian 12 and 13; Ubuntu 24.04 is untried.
 #
 #   scripts/setup.sh          what building, running and packaging need
-#   scripts/setup.sh --test   also Chromium (the page's tests)
+#   scripts/setup.sh --test   also Chromium (the page's tests) and proxies (microsocks, tinyproxy, stunnel)
 #   scripts/setup.sh --full   also clang with its sanitizers' runtime (fuzzing), clang-format 14 (the format check),
 #                             Erlang (supervision beside OTP's), iproute2 and nftables (a cluster in namespaces),
 #                             the linters (clang-tidy, flake8, mypy, shellcheck), and what checks the package: lintian,
@@ -37,6 +37,8 @@ needed_packages() {
 # The page's tests are skipped without a browser.
 test_packages() {
   printf '%s\n' python3-jsonschema python3-yaml
+  # The tests start these proxies themselves. Unlike tinyproxy, none of them runs a service once it is installed.
+  printf '%s\n' microsocks tinyproxy-bin stunnel4
   command -v chromium >/dev/null || printf '%s\n' chromium fonts-dejavu-core
 }
 
