@@ -288,6 +288,7 @@ int serve(const arguments& given, const configuration& chosen, const sim::contro
   options.front.seed = given.seed;
   options.front.rules = chosen.rules;
   options.front.script = chosen.script;
+  options.front.logs_address_peaks = true;
 
   boost::asio::io_context io{1};
   sim::exchange_options market_options;

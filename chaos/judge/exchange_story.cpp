@@ -23,7 +23,8 @@ constexpr std::array order_kinds{order_kind_of_line{"order_placed", order_step::
                                  order_kind_of_line{"order_cancelled", order_step::cancelled}};
 
 // Lines that are only counted.
-constexpr std::array<std::string_view, 17> other_kinds{"started",
+constexpr std::array<std::string_view, 18> other_kinds{"started",
+                                                       "address_peak",
                                                        "stopped",
                                                        "upgrade_refused",
                                                        "authenticated",

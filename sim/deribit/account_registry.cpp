@@ -82,6 +82,11 @@ bool account_registry::revoke_key(std::string_view client_id) {
   return true;
 }
 
+bool account_registry::allows(std::string_view client_id, std::string_view address) const {
+  const account_entry* key = account_of(client_id);
+  return key == nullptr || key->addresses.empty() || std::ranges::count(key->addresses, address) > 0;
+}
+
 verdict account_registry::authenticate(const boost::json::object& params, std::uint64_t connection, base::moment now) {
   const std::string grant = named(params, "grant_type");
   verdict who = refuse(invalid_param("grant_type", "invalid value"));
@@ -303,6 +308,10 @@ std::string account_registry::random_token() {
   for (int count = 0; count < 44; ++count)
     token.push_back(letters[static_cast<std::size_t>(chance_.between(0, 63))]);
   return token;
+}
+
+rpc_answer address_not_allowed() {
+  return wrong_credentials();
 }
 
 boost::json::object describe_login(const login& who) {

@@ -25,6 +25,7 @@ struct account_entry {
   std::string client_id;
   base::secret client_secret;
   bool is_revoked = false;
+  std::vector<std::string> addresses{}; // the allow-list; empty: any address
 };
 
 /// What a token stands for. `connection` is 0 for a session that outlives its socket.
@@ -53,6 +54,9 @@ public:
   [[nodiscard]] std::optional<std::string> put_key(account_entry key);
   /// Nobody logs in with this key any more, and its tokens are void. False: there is no such key.
   bool revoke_key(std::string_view client_id);
+
+  /// False if the key has an allow-list that lacks `address`.
+  [[nodiscard]] bool allows(std::string_view client_id, std::string_view address) const;
 
   /// public/auth: `params` as they came. The login, or the exchange's words for no.
   base::result<login, rpc_error> authenticate(const boost::json::object& params, std::uint64_t connection,
@@ -103,6 +107,9 @@ private:
   std::deque<std::string> age_;                         // access tokens, oldest first; may name dead ones
   std::map<std::string, failures, std::less<>> failed_; // only ids of real accounts and one entry for all others
 };
+
+/// The answer to a login from an address that is not on the key's allow-list.
+[[nodiscard]] rpc_answer address_not_allowed();
 
 [[nodiscard]] boost::json::object describe_login(const login& who);
 

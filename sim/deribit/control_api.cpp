@@ -28,7 +28,8 @@ json::value index() {
       {"GET /connections", "open WebSockets: id, peer, account, subscriptions, heartbeats"},
       {"GET /heartbeats", "per connection: asked, answered, late, worst answer"},
       {"GET /accounts", "names, connections, tokens"},
-      {"POST /keys", "{account, client_id, client_secret}: one more key of an account, or a new secret"},
+      {"GET /addresses", "per peer address: open connections, peaks and totals of connections and requests"},
+      {"POST /keys", "{account, client_id, client_secret, addresses}: one more key of an account, or a new secret"},
       {"DELETE /keys/CLIENT_ID", "revokes a key, and closes the connections that use it"},
       {"GET /orders?account=NAME&label=LABEL", "open orders, of all accounts unless one is named"},
       {"GET /labels_used_twice", "labels of more than one order: empty when each order was placed once"},
@@ -55,6 +56,35 @@ json::object beats_of(const session& one) {
           {"interval_s", std::chrono::duration_cast<std::chrono::seconds>(one.beat.interval()).count()}};
 }
 
+json::value list_addresses(const address_table& addresses) {
+  json::array out;
+  for (const auto& [address, used] : addresses.all())
+    out.push_back(json::object{{"address", address},
+                               {"open", used.open},
+                               {"peak_connections", used.peak_connections},
+                               {"peak_requests", used.peak_requests},
+                               {"total_connections", used.total_connections},
+                               {"total_requests", used.total_requests}});
+  return out;
+}
+
+/// No value: `addresses` is there, and is not a list of at most 1,000 IP addresses.
+std::optional<std::vector<std::string>> read_allow_list(const json::object& body) {
+  constexpr std::size_t addresses_max = 1000;
+  std::vector<std::string> out;
+  const auto* given = body.if_contains("addresses");
+  if (given == nullptr)
+    return out;
+  if (!given->is_array() || given->get_array().size() > addresses_max)
+    return std::nullopt;
+  for (const auto& one : given->get_array()) {
+    if (!one.is_string() || !is_ip_address(one.get_string().c_str()))
+      return std::nullopt;
+    out.emplace_back(one.get_string().c_str());
+  }
+  return out;
+}
+
 } // namespace
 
 control_answer control_api::serve(const http_call& call) {
@@ -79,6 +109,8 @@ control_answer control_api::get(std::string_view path, const json::object& query
     return {200, status()};
   if (path == "/connections" || path == "/heartbeats")
     return {200, list_connections(path == "/heartbeats")};
+  if (path == "/addresses")
+    return {200, list_addresses(core_.addresses)};
   if (path == "/accounts")
     return {200, list_accounts()};
   if (path == "/faults")
@@ -276,8 +308,12 @@ control_answer control_api::put_key(const json::object& body) {
   for (const std::string_view name : {"account", "client_id", "client_secret"})
     if (const auto size = text_param(body, name).value_or("").size(); size == 0 || size > text_max)
       return wrong(400, "'" + std::string{name} + "' must be a text of 1 to 256 bytes");
-  const auto fault = core_.accounts.put_key(
-      {*text_param(body, "account"), *text_param(body, "client_id"), base::secret{*text_param(body, "client_secret")}});
+  auto addresses = read_allow_list(body);
+  if (!addresses)
+    return wrong(400, "'addresses' must be a list of at most 1000 IP addresses");
+  const auto fault =
+      core_.accounts.put_key({*text_param(body, "account"), *text_param(body, "client_id"),
+                              base::secret{*text_param(body, "client_secret")}, false, std::move(*addresses)});
   return fault ? wrong(400, *fault) : control_answer{200, json::object{{"done", true}}};
 }
 

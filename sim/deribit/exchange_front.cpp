@@ -26,6 +26,7 @@ exchange_front::exchange_front(front_options options, const base::clock_source& 
       faults_{core_, feeds_},
       requests_{core_, sessions_, feeds_},
       control_{core_, faults_, feeds_} {
+  core_.logs_address_peaks = options.logs_address_peaks;
   add_accounts();
 }
 
@@ -83,11 +84,11 @@ line_limits exchange_front::limits() const {
 
 void exchange_front::welcome(std::shared_ptr<line> fresh, std::string address) {
   const std::uint64_t id = fresh->id();
-  ++core_.open_per_address[address];
   client& one = core_.clients[id];
   one.address = std::move(address);
   one.opened = core_.now().steady;
   one.line = std::move(fresh);
+  count_connection(core_, one);
 }
 
 void exchange_front::on_call(line& from, http_call call) {
@@ -95,7 +96,7 @@ void exchange_front::on_call(line& from, http_call call) {
   if (one == nullptr)
     return;
   const std::int64_t limit = core_.options.connections_per_ip_max;
-  if (limit > 0 && core_.open_per_address[one->address] > limit)
+  if (limit > 0 && core_.addresses.usage(one->address).open > limit)
     return refuse_upgrade(*one, too_many_connections);
   if (!call.wants_websocket())
     return requests_.on_call(*one, call);
@@ -108,17 +109,17 @@ void exchange_front::on_upgrade(client& from, const http_call& call) {
   const std::uint64_t id = from.line->id();
   if (core_.faults.strike(fault_type::ignore_upgrade, id, ""))
     return; // accepted, and never a word
-  if (const auto refused = core_.faults.strike(fault_type::refuse_upgrade, id, ""))
-    return refuse_upgrade(from, static_cast<int>(refused->number("status", 503)));
+  if (const auto refused = core_.faults.strike(fault_type::refuse_upgrade, id, "", from.address))
+    return refuse_upgrade(from, static_cast<int>(refused->number("status", 503)), refused->number("retry_after_s", 0));
   from.line->upgrade(call);
   from.ws.emplace(session_clock{core_.rules_of_beat(), core_.now().steady});
   note(core_, "opened", from, {{"peer", from.line->peer()}, {"tls", from.line->is_encrypted()}});
   faults_.settle(from);
 }
 
-void exchange_front::refuse_upgrade(client& from, int status) {
+void exchange_front::refuse_upgrade(client& from, int status, std::int64_t retry_after_s) {
   note(core_, "upgrade_refused", from, {{"status", status}, {"peer", from.line->peer()}});
-  from.line->refuse(status);
+  from.line->refuse(status, retry_after_s);
 }
 
 void exchange_front::on_message(line& from, std::string_view text) {
@@ -141,8 +142,7 @@ void exchange_front::on_closed(line& from, const close_report& why) {
   client* one = core_.find(from.id());
   if (one == nullptr)
     return;
-  if (--core_.open_per_address[one->address] == 0)
-    core_.open_per_address.erase(one->address);
+  core_.addresses.disconnect(one->address);
   gone_.push_back(from.id());
   if (!one->ws)
     return;

@@ -17,7 +17,8 @@ namespace cafnode::sim {
 struct front_options {
   std::uint64_t seed = 1;
   settings rules;
-  std::vector<fault_spec> script; // faults that start at their `at_ms`
+  std::vector<fault_spec> script;  // faults that start at their `at_ms`
+  bool logs_address_peaks = false; // writes `address_peak` to the audit log
 };
 
 /// What a client of Deribit meets, over lines of any kind: logins, heartbeats, requests, feeds, credits and faults, all
@@ -59,7 +60,7 @@ private:
 
   void add_accounts();
   void on_upgrade(client& from, const http_call& call);
-  void refuse_upgrade(client& from, int status);
+  void refuse_upgrade(client& from, int status, std::int64_t retry_after_s = 0);
   void tick();
   void watch_lines(base::time_point now);
   void watch_line(client& one, base::time_point now);

@@ -1,5 +1,6 @@
 #include "sim/deribit/fault_table.hpp"
 
+#include "sim/deribit/address_table.hpp"
 #include "sim/deribit/rpc_text.hpp"
 
 #include <fmt/format.h>
@@ -83,6 +84,16 @@ bool is_known_key(std::string_view key) {
   return std::find(keys.begin(), keys.end(), key) != keys.end();
 }
 
+/// What is wrong with the params of `refuse_upgrade`; empty if nothing is.
+std::string check_refusal(const boost::json::object& params) {
+  if (params.contains("address") &&
+      (!params.at("address").is_string() || !is_ip_address(params.at("address").get_string().c_str())))
+    return "'address' must be an IP address as GET /addresses shows it, without a port";
+  std::int64_t seconds = 0;
+  return read_number(params, "retry_after_s", seconds) ? ""
+                                                       : "'retry_after_s' must be a whole number from 0 to 1000000000";
+}
+
 base::failure<std::string> wrong(std::string why) {
   return base::failure{std::move(why)};
 }
@@ -139,6 +150,8 @@ base::result<fault_spec, std::string> read_fault(const boost::json::object& give
       return wrong("'params' must be an object");
     spec.params = params->get_object();
   }
+  if (auto why = spec.type == fault_type::refuse_upgrade ? check_refusal(spec.params) : ""; !why.empty())
+    return wrong(std::move(why));
   if (!read_number(given, "count", spec.count) || !read_number(given, "for_ms", spec.for_ms) ||
       !read_number(given, "at_ms", spec.at_ms) || !read_number(given, "lease_ms", spec.lease_ms))
     return wrong("'count', 'for_ms', 'at_ms' and 'lease_ms' must be whole numbers from 0 to 1000000000");
@@ -178,19 +191,22 @@ bool fault_table::remove(std::uint64_t id) {
   return true;
 }
 
-const fault_spec* fault_table::look(fault_type type, std::uint64_t connection, std::string_view account) const {
+const fault_spec* fault_table::look(fault_type type, std::uint64_t connection, std::string_view account,
+                                    std::string_view address) const {
   if (!any(type))
     return nullptr;
   for (const auto& fault : active_) {
     const bool spent = fault.spec.count > 0 && fault.left == 0;
-    if (fault.spec.type == type && !spent && fault.spec.target.hits(connection, account))
+    if (fault.spec.type == type && !spent && fault.spec.target.hits(connection, account) &&
+        (address.empty() || fault.spec.text("address", address) == address))
       return &fault.spec;
   }
   return nullptr;
 }
 
-std::optional<fault_spec> fault_table::strike(fault_type type, std::uint64_t connection, std::string_view account) {
-  const fault_spec* found = look(type, connection, account);
+std::optional<fault_spec> fault_table::strike(fault_type type, std::uint64_t connection, std::string_view account,
+                                              std::string_view address) {
+  const fault_spec* found = look(type, connection, account, address);
   if (found == nullptr)
     return std::nullopt;
   for (auto& fault : active_) {

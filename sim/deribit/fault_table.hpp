@@ -103,11 +103,14 @@ public:
   /// Whether any fault of `type` is under way at all: a cheap question for the hot path.
   [[nodiscard]] bool any(fault_type type) const noexcept { return counts_[static_cast<std::size_t>(type)] > 0; }
 
-  /// The first fault of `type` that hits; looking does not use it up.
-  [[nodiscard]] const fault_spec* look(fault_type type, std::uint64_t connection, std::string_view account) const;
+  /// The first fault of `type` that hits; looking does not use it up. One with the param `address` hits only that
+  /// `address`, where the caller names one.
+  [[nodiscard]] const fault_spec* look(fault_type type, std::uint64_t connection, std::string_view account,
+                                       std::string_view address = {}) const;
 
   /// The same, and one strike of it is used. A copy, since the last strike ends it.
-  std::optional<fault_spec> strike(fault_type type, std::uint64_t connection, std::string_view account);
+  std::optional<fault_spec> strike(fault_type type, std::uint64_t connection, std::string_view account,
+                                   std::string_view address = {});
 
   /// Takes out those whose time is over, whose strikes are used up or whose run is not heard of any more.
   std::vector<active_fault> take_ended(base::time_point now);

@@ -6,6 +6,18 @@
 
 namespace cafnode::sim {
 
+namespace {
+
+void log_address_peak(front_core& core, const std::string& address) {
+  if (!core.logs_address_peaks)
+    return;
+  const address_usage used = core.addresses.usage(address);
+  core.audit.record("address_peak",
+                    {{"address", address}, {"connections", used.peak_connections}, {"requests", used.peak_requests}});
+}
+
+} // namespace
+
 front_core::front_core(settings chosen, const base::clock_source& time, alarm& bell, audit_log& log, exchange& behind,
                        std::uint64_t seed)
     : options{std::move(chosen)},
@@ -74,6 +86,16 @@ void deliver(front_core& core, client& to, frame_text frame, bool flush_now) {
       later->ws->last_due = {};
     later->line->send(frame);
   });
+}
+
+void count_connection(front_core& core, const client& from) {
+  if (core.addresses.connect(from.address, core.clock.now().steady, core.options.address_refill_per_second))
+    log_address_peak(core, from.address);
+}
+
+void count_request(front_core& core, const client& from) {
+  if (core.addresses.request(from.address, core.clock.now().steady, core.options.address_refill_per_second))
+    log_address_peak(core, from.address);
 }
 
 void note(front_core& core, std::string_view kind, const client& about, boost::json::object fields) {

@@ -2,6 +2,7 @@
 
 #include "runtime/base/rng.hpp"
 #include "sim/deribit/account_registry.hpp"
+#include "sim/deribit/address_table.hpp"
 #include "sim/deribit/alarm.hpp"
 #include "sim/deribit/audit_log.hpp"
 #include "sim/deribit/client.hpp"
@@ -37,7 +38,8 @@ struct front_core {
   fault_table faults;
   subscription_table subscriptions;
   std::map<std::uint64_t, client> clients; // oldest first; as many as there are lines
-  std::unordered_map<std::string, std::int64_t> open_per_address;
+  address_table addresses;
+  bool logs_address_peaks = false;
   std::unordered_map<std::string, bool> account_cod; // accounts whose new connections start with it
   std::uint64_t next_connection = 1;
   std::uint64_t sessions_closed = 0;
@@ -64,6 +66,10 @@ private:
 
 /// Sends one frame to one session, through the faults that hold back, delay or silence it.
 void deliver(front_core& core, client& to, frame_text frame, bool flush_now = true);
+
+/// Counts a new connection, or a request without a login, against the client's address, and logs a new peak.
+void count_connection(front_core& core, const client& from);
+void count_request(front_core& core, const client& from);
 
 /// Writes an audit line about a connection.
 void note(front_core& core, std::string_view kind, const client& about, boost::json::object fields = {});

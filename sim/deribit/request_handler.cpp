@@ -46,6 +46,8 @@ void request_handler::on_message(client& from, std::string_view text) {
   auto reading = read_request(text);
   const auto now = core_.now();
   ++from.ws->requests;
+  if (!from.ws->who)
+    count_request(core_, from);
   request_origin origin;
   origin.connection = from.line->id();
   origin.in = now.wall;
@@ -71,6 +73,8 @@ void request_handler::on_message(client& from, std::string_view text) {
 }
 
 void request_handler::on_oversized(client& from) {
+  if (from.account().empty())
+    count_request(core_, from);
   request_origin origin;
   origin.connection = from.line->id();
   origin.in = core_.now().wall;
@@ -104,12 +108,16 @@ void request_handler::on_call(client& from, const http_call& call) {
   if (origin.method.empty())
     origin.method = method;
   rpc_error why;
-  if (!identify_by_header(call, origin, why))
+  const bool is_identified = identify_by_header(call, from.address, origin, why);
+  if (origin.account.empty())
+    count_request(core_, from);
+  if (!is_identified)
     return send_reply(origin, {nullptr, std::move(why)});
   handle(from, std::move(origin), std::move(params));
 }
 
-bool request_handler::identify_by_header(const http_call& call, request_origin& origin, rpc_error& why) {
+bool request_handler::identify_by_header(const http_call& call, std::string_view address, request_origin& origin,
+                                         rpc_error& why) {
   const std::string_view header = call.header("authorization");
   const std::string_view kind = header.substr(0, header.find(' '));
   const std::string_view rest = header.substr(std::min(kind.size() + 1, header.size()));
@@ -127,6 +135,8 @@ bool request_handler::identify_by_header(const http_call& call, request_origin& 
   } else {
     return true; // nobody in particular
   }
+  if (who && !core_.accounts.allows(who.value().client_id, address))
+    who = base::failure{address_not_allowed().error};
   if (!who) {
     why = who.fault();
     return false;

@@ -49,7 +49,7 @@ private:
   void send_reply(const request_origin& origin, const rpc_answer& answer);
   void too_many_requests(client& from, const request_origin& origin);
   bool identify(client& from, request_origin& origin, const boost::json::object& params);
-  bool identify_by_header(const http_call& call, request_origin& origin, rpc_error& why);
+  bool identify_by_header(const http_call& call, std::string_view address, request_origin& origin, rpc_error& why);
 
   front_core& core_;
   session_handler& sessions_;

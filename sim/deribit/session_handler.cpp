@@ -91,6 +91,11 @@ rpc_answer session_handler::auth(client& who, const boost::json::object& params)
   if (!outcome)
     return refused({nullptr, outcome.fault()});
   login done = std::move(outcome).value();
+  if (!core_.accounts.allows(done.client_id, who.address)) {
+    core_.accounts.revoke(done.access_token);
+    line["address"] = who.address;
+    return refused(address_not_allowed());
+  }
   boost::json::object result = describe_login(done);
   if (const auto state = text_param(params, "state"))
     result["state"] = *state;

@@ -32,6 +32,8 @@ using s = settings;
 const std::array entries{
     entry{"connections_per_ip_max", &s::connections_per_ip_max,
           "open connections per address, 0 for no limit; beyond: 429"},
+    entry{"address_refill_per_second", &s::address_refill_per_second,
+          "refill of the bucket that measures an address's requests without a login", 1},
     entry{"sessions_per_key_max", &s::sessions_per_key_max, "named sessions per key; the next one ends the oldest", 1},
     entry{"request_bytes_max", &s::request_bytes_max, "longest request; beyond: -32600", 64},
     entry{"outbound_queue_limit", &s::outbound_queue_limit, "unread bytes per connection; beyond: connection_too_slow",

@@ -14,6 +14,7 @@ namespace cafnode::sim {
 struct settings {
   // Connections.
   std::int64_t connections_per_ip_max = 32; // WebSocket and HTTP together; the next one gets 429; 0: no limit
+  std::int64_t address_refill_per_second = 4;
   std::int64_t sessions_per_key_max = 16;
   std::int64_t request_bytes_max = 32 * 1024;
   std::int64_t outbound_queue_limit = 4 * 1024 * 1024;

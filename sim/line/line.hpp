@@ -93,8 +93,8 @@ public:
   /// Answers it by becoming a line of frames.
   virtual void upgrade(const http_call& call) = 0;
 
-  /// Answers it with an error status, and ends.
-  virtual void refuse(int status) = 0;
+  /// Answers it with an error status, and ends. `retry_after_s` above 0 is sent as the header Retry-After.
+  virtual void refuse(int status, std::int64_t retry_after_s = 0) = 0;
 
   /// Puts a frame behind what waits. `flush_now` false: `flush()` comes later.
   virtual void send(frame_text text, bool flush_now = true) = 0;

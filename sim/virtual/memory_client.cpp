@@ -66,6 +66,7 @@ void memory_client::take(parcel what) {
     return;
   switch (what.what) {
   case parcel::kind::answer:
+    retry_after_s_ = what.retry_after_s;
     return events_.on_answer(what.code, *what.text);
   case parcel::kind::upgraded:
     phase_ = phase::frames;

@@ -39,6 +39,9 @@ public:
 
   [[nodiscard]] bool is_open() const noexcept { return phase_ == phase::frames; }
 
+  /// The header Retry-After of the last answer; 0 without one.
+  [[nodiscard]] std::int64_t retry_after_s() const noexcept { return retry_after_s_; }
+
   /// Asks for something over HTTP, or for an upgrade.
   void call(http_call what);
   void upgrade();
@@ -76,6 +79,7 @@ private:
   std::string peer_;
   client_events& events_;
   phase phase_ = phase::http;
+  std::int64_t retry_after_s_ = 0;
   bool answers_close_ = true;
   bool is_lost_ = false; // in half a frame
 };

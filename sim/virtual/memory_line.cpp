@@ -87,7 +87,7 @@ void memory_line::respond(int status, std::string_view body) {
     return;
   const auto self = shared_from_this();
   busy_ = false;
-  put({parcel::kind::answer, status, {}, make_frame(std::string{body})});
+  put({parcel::kind::answer, status, {}, make_frame(std::string{body}), {}, retry_after_s_});
   if (!keep_alive_)
     return end({1006, "", "server"});
   if (phase_ != phase::http || calls_.empty())
@@ -106,7 +106,8 @@ void memory_line::upgrade(const http_call& call) {
     phase_ = phase::frames;
 }
 
-void memory_line::refuse(int status) {
+void memory_line::refuse(int status, std::int64_t retry_after_s) {
+  retry_after_s_ = retry_after_s;
   keep_alive_ = false;
   respond(status, "{}");
 }

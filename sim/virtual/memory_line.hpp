@@ -41,7 +41,7 @@ public:
 
   void respond(int status, std::string_view body) override;
   void upgrade(const http_call& call) override;
-  void refuse(int status) override;
+  void refuse(int status, std::int64_t retry_after_s = 0) override;
   void send(frame_text text, bool flush_now = true) override;
   void send_bad(bad_frame kind) override;
 
@@ -76,6 +76,7 @@ private:
   bool spoken_ = false;
   bool busy_ = false; // an HTTP request is being served
   bool keep_alive_ = true;
+  std::int64_t retry_after_s_ = 0;
   std::deque<http_call> calls_;
   close_report pending_close_;
   std::uint64_t frames_sent_ = 0;

@@ -37,13 +37,18 @@ virtual_exchange::virtual_exchange(virtual_options options)
 virtual_exchange::~virtual_exchange() = default;
 
 std::unique_ptr<memory_client> virtual_exchange::connect(client_events& events, const std::string& address) {
+  auto accepted = accept(address);
+  return std::make_unique<memory_client>(std::move(accepted.link), std::move(accepted.peer), events);
+}
+
+accepted_line virtual_exchange::accept(const std::string& address) {
   const auto way = [this] { return std::make_shared<one_way>(agenda_, travel_, base::rng{chance_.next()}); };
   const memory_link link{way(), way()};
   const std::string peer = fmt::format("{}:{}", address, next_port_++);
   const auto fresh = std::make_shared<memory_line>(front_.next_id(), peer, link, front_, front_.limits());
   front_.welcome(fresh, address);
   fresh->start();
-  return std::make_unique<memory_client>(link, peer, events);
+  return {link, peer, fresh->id()};
 }
 
 void virtual_exchange::turn_to(base::time_point at) {

@@ -24,6 +24,13 @@ struct virtual_options {
   exchange_options own{};     // of that one; its seed is the one of `front`
 };
 
+/// The client's end of a connection that the exchange has accepted.
+struct accepted_line {
+  memory_link link;
+  std::string peer;
+  std::uint64_t id = 0; // `connection` in the audit log
+};
+
 /// A whole exchange in virtual time: the front and the market of exchange-sim, lines in memory and an audit log in
 /// memory. No socket, no thread, no clock of the machine: the same options and the same calls give the same audit log,
 /// byte for byte. One thread.
@@ -36,6 +43,9 @@ public:
 
   /// A new client, which is not upgraded yet. `address` is what connections are counted by.
   [[nodiscard]] std::unique_ptr<memory_client> connect(client_events& events, const std::string& address = "127.0.0.1");
+
+  /// The same without a client, for a proxy that passes on what it gets.
+  [[nodiscard]] accepted_line accept(const std::string& address);
 
   [[nodiscard]] base::moment now() const { return agenda_.now(); }
 

@@ -58,10 +58,11 @@ http_call http_reader::take() {
   return call;
 }
 
-std::string write_http(int status, std::string_view body, bool keep_alive) {
+std::string write_http(int status, std::string_view body, bool keep_alive, std::int64_t retry_after_s) {
+  const std::string retry_after = retry_after_s > 0 ? fmt::format("Retry-After: {}\r\n", retry_after_s) : "";
   return fmt::format("HTTP/1.1 {} {}\r\nServer: exchange-sim\r\nContent-Type: application/json\r\n"
-                     "Content-Length: {}\r\nConnection: {}\r\n\r\n{}",
-                     status, reason_of(status), body.size(), keep_alive ? "keep-alive" : "close", body);
+                     "Content-Length: {}\r\nConnection: {}\r\n{}\r\n{}",
+                     status, reason_of(status), body.size(), keep_alive ? "keep-alive" : "close", retry_after, body);
 }
 
 } // namespace cafnode::sim

@@ -3,6 +3,7 @@
 #include "sim/line/http_call.hpp"
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -34,6 +35,7 @@ private:
 };
 
 /// An answer whose body is JSON.
-[[nodiscard]] std::string write_http(int status, std::string_view body, bool keep_alive);
+[[nodiscard]] std::string write_http(int status, std::string_view body, bool keep_alive,
+                                     std::int64_t retry_after_s = 0);
 
 } // namespace cafnode::sim

@@ -269,7 +269,7 @@ void socket_line::respond(int status, std::string_view body) {
     return;
   const auto self = shared_from_this();
   busy_ = false;
-  put({make_frame(write_http(status, body, keep_alive_))}, false);
+  put({make_frame(write_http(status, body, keep_alive_, retry_after_s_))}, false);
   if (phase_ == phase::closed)
     return; // too slow for it
   if (!keep_alive_) {
@@ -290,7 +290,8 @@ void socket_line::upgrade(const http_call& call) {
   frames_ = std::make_unique<frame_reader>(limits_.request_bytes_max);
 }
 
-void socket_line::refuse(int status) {
+void socket_line::refuse(int status, std::int64_t retry_after_s) {
+  retry_after_s_ = retry_after_s;
   keep_alive_ = false;
   respond(status, "{}");
 }

@@ -39,7 +39,7 @@ public:
 
   void respond(int status, std::string_view body) override;
   void upgrade(const http_call& call) override;
-  void refuse(int status) override;
+  void refuse(int status, std::int64_t retry_after_s = 0) override;
   void send(frame_text text, bool flush_now = true) override;
   void send_bad(bad_frame kind) override;
   void flush() override;
@@ -92,6 +92,7 @@ private:
   bool serving_ = false; // requests are being taken from the input
   bool resting_ = false; // served its share: goes on, and reads on, in a later turn, when there is room to write
   bool keep_alive_ = true;
+  std::int64_t retry_after_s_ = 0;
   bool close_after_flush_ = false;
   close_report pending_close_;
   std::string input_; // HTTP bytes that wait for the rest
