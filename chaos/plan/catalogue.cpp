@@ -63,6 +63,9 @@ constexpr std::array way_params{fault_param{"ms", count, "100", "milliseconds", 
 constexpr std::array percent_param{fault_param{"percent", count, "20", "of the packets", 1, 100}};
 constexpr std::array kbit_param{fault_param{"kbit", count, "256", "per second", 8, 10'000'000}};
 
+constexpr std::array late_param{
+    fault_param{"cut_after", span, "500ms", "until the node's side is reset", 1, long_delay}};
+
 constexpr std::array all_kinds{
     // -- actors -------------------------------------------------------------------------------------------------------
     fault_kind{"crash_actor", actor, once, true, true, {}, "a handler of the actor throws"},
@@ -132,6 +135,11 @@ constexpr std::array all_kinds{
     fault_kind{"exchange_settlement", exchange, lasts, true, true, {}, "order requests fail with 10041"},
     fault_kind{"exchange_stop_heartbeats", exchange, lasts, true, true, {}, "no more test_request"},
     fault_kind{"exchange_test_request_storm", exchange, once, true, true, storm_params, "many heartbeats at once"},
+    // -- the proxies of a script's stage ------------------------------------------------------------------------------
+    fault_kind{"kill_proxy", aim::proxy, lasts, false, true, {}, "its connections are reset, and its port is closed"},
+    fault_kind{"lag_proxy", aim::proxy, lasts, false, true, ms_200, "what it carries takes longer, each way"},
+    fault_kind{"late_proxy", aim::proxy, lasts, false, true, late_param, "it drops the node, and delivers at the end"},
+    fault_kind{"stall_proxy", aim::proxy, lasts, false, true, {}, "it accepts, and answers and carries nothing"},
 };
 
 std::string span_text(std::int64_t ms) {

@@ -18,6 +18,7 @@ enum class aim : std::uint8_t {
   connection, // the name of a connection
   exchange,   // a connection whose account is meant, or empty for all
   link,       // between nodes: "node-1>node-2" one way, "node-1+node-2" both, "node-1" all of its
+  proxy,      // of a script's stage: "proxy-1", "active", "random", or a connection whose proxy is meant
 };
 
 enum class param_type : std::uint8_t {

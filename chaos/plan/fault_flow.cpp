@@ -126,6 +126,8 @@ std::string draw_target(const fault_kind& kind, const world_plan& world, base::r
     return connection;
   case aim::exchange: // maintenance is of the whole exchange
     return kind.type == "exchange_maintenance" ? std::string{} : connection;
+  case aim::proxy:
+    break;
   }
   return {};
 }
