@@ -1,4 +1,4 @@
-foreach(part IN ITEMS backup setup rotate manual)
+foreach(part IN ITEMS backup egress setup rotate manual)
   include(${part}.cmake OPTIONAL)
 endforeach()
 

@@ -57,6 +57,15 @@ std::vector<offer> paths_below(const completion_point& here, const client& node)
   return words_in(node.get(fmt::format("/api/v1/tree?limit={}{}", offers_max, part)), "/rows", "/path", "/state");
 }
 
+std::vector<offer> proxies_and_groups(const completion_point& here, const client& node) {
+  const answer egress = node.get(fmt::format("/api/v1/egress?limit={}", offers_max));
+  auto names = words_in(egress, "/proxies", "/id", "/state");
+  if (here.at.path.back()->name != "drain")
+    for (auto& group : words_in(egress, "/groups", "/name", ""))
+      names.push_back({std::move(group.word), "group"});
+  return names;
+}
+
 } // namespace
 
 completion_point point_of(const command_word& root, std::span<const std::string> words) {
@@ -88,7 +97,7 @@ std::vector<offer> offers_of_grammar(const completion_point& here) {
 }
 
 std::string asked_of_node(const completion_point& here) {
-  constexpr std::array<std::string_view, 6> known{"PATH", "NAME", "CONNECTION", "ORDER", "KIND", "INSTRUMENT"};
+  constexpr std::array<std::string_view, 7> known{"PROXY", "PATH", "NAME", "CONNECTION", "ORDER", "KIND", "INSTRUMENT"};
   const argument_word* typed = argument_at(here);
   if (typed == nullptr || !typed->choices.empty() || !here.at.unknown_command.empty())
     return {};
@@ -126,6 +135,8 @@ std::vector<offer> offers_of_node(const completion_point& here, const client& no
     return words_in(node.get("/api/v1/nodes"), "/nodes", "/name", "/state");
   if (what == "POOL")
     return words_in(node.get("/api/v1/pools"), "/pools", "/name", "/state");
+  if (what == "PROXY")
+    return proxies_and_groups(here, node);
   if (what == "KIND")
     return words_in(node.get("/api/v1/events/kinds"), "/kinds", "", "");
   if (what != "ORDER" && what != "INSTRUMENT")

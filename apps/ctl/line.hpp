@@ -74,6 +74,9 @@ void add_strategies(CLI::App& app, line& said);
 /// `backup save`, `inspect` and `restore`.
 void add_backup(CLI::App& app, line& said);
 
+/// The commands about proxies.
+void add_egress(CLI::App& app, line& said);
+
 /// `cluster init` and `doctor`.
 void add_setup(CLI::App& app, line& said);
 

@@ -150,7 +150,7 @@ std::string pool_connections_text(const value& pools, const look& how) {
 
 std::string placement_text(const value& pool, const look& how) {
   std::vector<column> columns{{"NODE"}, {"HAS", align::right}, {"SHARE", align::right, 90}, {"FITNESS", align::right}};
-  for (const char* each : {"NET", "JITTER", "CPU", "CONN", "MEM", "CLOCK", "PAST"})
+  for (const char* each : {"NET", "JITTER", "CPU", "CONN", "MEM", "CLOCK", "PAST", "EGRESS"})
     columns.push_back({each, align::right, 80 - static_cast<int>(columns.size())});
   table rows{columns};
   std::string remarks;

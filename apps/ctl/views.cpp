@@ -201,6 +201,9 @@ std::string status_text(const value& status, const value& connections, const loo
     out += tinted(fmt::format("             {} more of connections that were removed: cafctl order ls", deserted),
                   tint::warn, how) +
            "\n";
+  if (find(status, "/egress") != nullptr)
+    out += fmt::format("proxies      {} of {} ready, {} active\n", text_at(status, "/egress/ready"),
+                       text_at(status, "/egress/proxies"), text_at(status, "/egress/active"));
   if (const auto cluster = cluster_text(status); !cluster.empty())
     out += "cluster      " +
            tinted(cluster, alarm_if(count_at(status, "/cluster/up") < count_at(status, "/cluster/nodes")), how) + "\n";
@@ -232,6 +235,8 @@ std::string connection_text(const value& each, const look& how) {
   };
   line("path", text_at(each, "/path"));
   line("cause", text_at(each, "/cause"));
+  if (const auto proxy = text_at(each, "/proxy"); proxy != "-")
+    line("proxy", proxy);
   line("client", fmt::format("incarnation {}, {} dials, {} times live", text_at(each, "/incarnation"),
                              text_at(each, "/opens"), text_at(each, "/lives")));
   line("last close",

@@ -9,6 +9,11 @@ add_dependencies(ctl_tests cafctl sup-trace)
 target_compile_definitions(ctl_tests PRIVATE CAFNODE_CAFCTL="$<TARGET_FILE:cafctl>"
                                              CAFNODE_SUP_TRACE="$<TARGET_FILE:sup-trace>")
 
+cafnode_test(ctl_egress_tests PRECOMPILED net
+  SOURCES ctl/egress_test.cpp ctl/fake_node.cpp program_run.cpp DEPS cafnode::ctl fmt::fmt LABELS unit)
+add_dependencies(ctl_egress_tests cafctl)
+target_compile_definitions(ctl_egress_tests PRIVATE CAFNODE_CAFCTL="$<TARGET_FILE:cafctl>")
+
 cafnode_test(setup_tests SOURCES setup/findings_test.cpp setup/host_list_test.cpp DEPS cafnode::setup LABELS unit)
 
 cafnode_test(node_tests PRECOMPILED caf

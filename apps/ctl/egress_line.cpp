@@ -1,0 +1,39 @@
+#include "apps/ctl/egress_commands.hpp"
+#include "apps/ctl/line.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <memory>
+
+namespace cafnode::ctl {
+
+void add_egress(CLI::App& app, line& said) {
+  CLI::App* egress = add_group(app, "egress", "The proxies through which the node reaches exchanges");
+  const auto request = std::make_shared<egress_request>();
+  const auto add_command = [&](const char* name, const char* what, auto* run, const char* target, bool is_required) {
+    CLI::App* command = add(
+        *egress, name, what, [request, run](const line& with) { return run(with.chosen, *request); }, said);
+    command->add_option("PROXY", request->target, target)->required(is_required)->check(check_text);
+    return command;
+  };
+  const char* any = "A proxy or a group; by default all";
+  add_watch(
+      *add_command("ls", "State, score, latency and budget of each, and which are active", list_egress, any, false),
+      said);
+  add_watch(*add_command("show", "One in full: its score by factor, connections and logins", show_egress,
+                         "A proxy or a group", true),
+            said);
+  CLI::App* check = add_command("check", "Check them now; ends with 1 if one fails", check_egress, any, false);
+  CLI::App* rotate =
+      add_command("rotate", "Move market data connections to other proxies now", rotate_egress, any, false);
+  CLI::App* drain = add_command("drain", "Move all connections off one, on every node, and keep it out of use",
+                                drain_egress, "The proxy", true);
+  drain->add_flag("--undo", request->is_undo, "Put it back into use");
+  drain->add_flag("--force", request->by_force, "Even if no other proxy of its group is ready");
+  for (auto* command : {check, rotate, drain})
+    command->add_option("--wait", request->wait, "How long to wait for the outcome; 0: not at all")
+        ->check([](const std::string& text) { return is_zero_span(text) ? std::string{} : check_span(text); })
+        ->capture_default_str();
+}
+
+} // namespace cafnode::ctl
