@@ -1,4 +1,4 @@
-foreach(part IN ITEMS backup pools chaos)
+foreach(part IN ITEMS backup pools chaos egress)
   include(${part}.cmake OPTIONAL)
 endforeach()
 
@@ -48,7 +48,7 @@ cafnode_module(control PRECOMPILED caf
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json
-    cafnode::pool_plan cafnode::pool
+    cafnode::pool_plan cafnode::pool cafnode::egress_core
   PRIVATE_DEPS fmt::fmt)
 
 add_subdirectory(rollout)

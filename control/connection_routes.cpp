@@ -1,4 +1,5 @@
 #include "control/api_call.hpp"
+#include "control/egress/egress_summary.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
 #include "control/view_json.hpp"
@@ -14,6 +15,7 @@ void get_connections(api_call& call) {
     return call.fail(asked_after.fault());
   const std::string& after = asked_after.value();
   const base::moment now = call.views.clock->now();
+  const auto proxies = proxies_by_connection(view_of(call.views.egress.get()));
   json_writer out;
   std::optional<std::string> next, last;
   std::uint64_t written = 0;
@@ -26,7 +28,7 @@ void get_connections(api_call& call) {
       next = last;
       break;
     }
-    write_connection(out, *record, now);
+    write_connection(out, *record, now, proxies);
     last = std::move(name);
     ++written;
   }
@@ -39,7 +41,7 @@ void get_connection(api_call& call) {
   if (record == nullptr)
     return call.fail(not_here(call.views, call.name));
   json_writer out;
-  write_connection(out, *record, call.views.clock->now());
+  write_connection(out, *record, call.views.clock->now(), proxies_by_connection(view_of(call.views.egress.get())));
   call.answer(std::move(out).take());
 }
 

@@ -5,6 +5,7 @@
 #include "control/chaos/run_routes.hpp"
 #include "control/cluster/relay.hpp"
 #include "control/dashboard/dashboard_routes.hpp"
+#include "control/egress/egress_routes.hpp"
 #include "control/request_text.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/base/spelling.hpp"
@@ -50,6 +51,11 @@ constexpr std::array routes{
     route{"GET", "/api/v1/pools", "", false, scope::read, " ", get_pools},
     route{"GET", "/api/v1/pools/", "", true, scope::read, " ", get_pool},
     route{"POST", "/api/v1/pools/", "/rotate", true, scope::operate, " force timeout_ms ", post_pool_rotate},
+    route{"GET", "/api/v1/egress", "", false, scope::read, " limit ", get_egress},
+    route{"GET", "/api/v1/egress/", "", true, scope::read, " limit ", get_egress},
+    route{"POST", "/api/v1/egress/check", "", false, scope::operate, change, post_egress_check, with_body},
+    route{"POST", "/api/v1/egress/rotate", "", false, scope::operate, change, post_egress_rotate, with_body},
+    route{"POST", "/api/v1/egress/drain", "", false, scope::operate, change, post_egress_drain, with_body},
     route{"GET", "/api/v1/events", "", false, scope::read, " limit since kind follow ", get_events},
     route{"GET", "/api/v1/events/kinds", "", false, scope::read, " ", get_event_kinds},
     route{"GET", "/api/v1/orders", "", false, scope::read,
@@ -228,7 +234,8 @@ void relay(const access_rules& rules, const api_call& call, const std::string& n
     return call.fail(*refusal);
   if (call.request.method != "GET" && !is_relayed_write(call.request))
     return call.fail(
-        bad_request("another node can only be looked at from here, have an actor restarted, or get a fault",
+        bad_request("another node can only be looked at from here, have an actor restarted, get a fault, or have its "
+                    "proxies steered",
                     "ask that node itself"));
   if (call.request.origin == net::http_origin::tcp && call.request.authorization.empty())
     return call.fail({403, "forbidden", "over TCP it takes a token to look at another node", "use the unix socket"});

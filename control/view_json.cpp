@@ -1,6 +1,8 @@
 #include "control/view_json.hpp"
 
 #include "actors/orders/order_records.hpp"
+#include "control/egress/egress_json.hpp"
+#include "control/egress/egress_summary.hpp"
 #include "control/orders/order_holders.hpp"
 #include "control/pools/pool_summary.hpp"
 #include "control/strategies/strategy_json.hpp"
@@ -67,6 +69,7 @@ std::vector<std::string> what_is_wrong(const node_views& views, const totals& su
     all.push_back(log.trouble);
   if (views.pools)
     std::ranges::move(pool_troubles(*views.pools, views.clock->now().steady), std::back_inserter(all));
+  std::ranges::move(egress_troubles(view_of(views.egress.get())), std::back_inserter(all));
   if (tree.gave_up != 0)
     all.push_back(fmt::format("{} supervisors gave up", tree.gave_up));
   return all;
@@ -238,6 +241,7 @@ std::string status_json(const node_views& views) {
   write_tree_counts(out, tree);
   write_dead_letters(out, views.dead_letters ? views.dead_letters() : process::dead_letter_report{});
   write_halts(out, views);
+  write_egress_counts(out, view_of(views.egress.get()));
   out.key("chaos").open_object().field("allowed", views.chaos != nullptr);
   out.field("faults", views.chaos ? views.chaos->count() : 0).close_object();
   if (views.cluster)
@@ -247,13 +251,16 @@ std::string status_json(const node_views& views) {
   return std::move(out).take();
 }
 
-void write_connection(json_writer& out, const session::connection_record& record, base::moment now) {
+void write_connection(json_writer& out, const session::connection_record& record, base::moment now,
+                      const std::map<std::string, std::string>& proxies) {
   const session::connection_view view = record.view();
   const auto& counted = record.counters;
   out.open_object().field("name", view.name).field("exchange", view.exchange).field("path", view.path);
   out.field("phase", session::to_string(view.phase)).field("since", view.since.wall);
   out.field("in_phase_ms", milliseconds_between(view.since.steady, now.steady)).field("cause", view.cause);
   out.field("incarnation", view.incarnation);
+  const auto proxy = proxies.find(view.name);
+  out.field("proxy", proxy == proxies.end() ? std::nullopt : std::optional{proxy->second});
   write_last_close(out, view.closed);
   write_traffic(out, counted, now);
   write_heartbeats(out, counted);

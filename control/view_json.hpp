@@ -25,7 +25,8 @@ void write_verdict(json_writer& out, const node_views& views);
 /// The body of /api/v1/status.
 [[nodiscard]] std::string status_json(const node_views& views);
 
-/// One connection, as in /api/v1/connections/NAME.
-void write_connection(json_writer& out, const session::connection_record& record, base::moment now);
+/// One connection, as in /api/v1/connections/NAME. `proxies` has the ids of proxies by connection.
+void write_connection(json_writer& out, const session::connection_record& record, base::moment now,
+                      const std::map<std::string, std::string>& proxies = {});
 
 } // namespace cafnode::control

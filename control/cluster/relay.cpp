@@ -51,9 +51,10 @@ bool is_relayed_write(const net::http_request& request) {
   const auto& path = request.path;
   if (path.starts_with("/api/v1/chaos/")) // the node that carries it out checks that it allows chaos
     return request.method == "POST" || request.method == "DELETE";
-  return request.method == "POST" && (path == "/api/v1/tree/kill" || path == "/api/v1/tree/restart" ||
-                                      (path.starts_with("/api/v1/nodes/") && path.ends_with("/kill")) ||
-                                      (path.starts_with("/api/v1/connections/") && path.ends_with("/reconcile")));
+  return request.method == "POST" &&
+         (path == "/api/v1/tree/kill" || path == "/api/v1/tree/restart" || path.starts_with("/api/v1/egress/") ||
+          (path.starts_with("/api/v1/nodes/") && path.ends_with("/kill")) ||
+          (path.starts_with("/api/v1/connections/") && path.ends_with("/reconcile")));
 }
 
 void forward_to_node(const api_call& call, const std::string& node) {

@@ -13,8 +13,8 @@ namespace cafnode::control {
 
 struct api_call;
 
-/// Whether it is one of the few writes that a node carries out for another: they kill, restart, reconcile or inject a
-/// fault, and move no order.
+/// Whether it is one of the few writes that a node carries out for another: they kill, restart, reconcile, steer
+/// proxies or inject a fault, and place or cancel no order.
 [[nodiscard]] bool is_relayed_write(const net::http_request& request);
 
 /// Has that node answer the call, which this one has allowed.

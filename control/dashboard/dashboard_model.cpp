@@ -103,6 +103,8 @@ boost::json::object node_entry(const dashboard_parts& parts, const boost::json::
   entry["started"] = json_access::member(summary, "started");
   entry["chaos_allowed"] = json_access::member(summary, "chaos_allowed") == true;
   entry["clock_ahead_us"] = json_access::member(json_access::member(node, "link"), "clock_ahead_us");
+  if (const auto& egress = json_access::member(summary, "egress"); egress.is_object())
+    entry["egress"] = egress;
   entry["health"] = node_health_of(parts, node);
   entry["orders"] = node_orders(parts, node);
   entry["links"] = is_heard_node(node) ? json_access::list(node, "sees") : boost::json::array{};
@@ -123,6 +125,8 @@ boost::json::array exchange_entries(const dashboard_parts& parts) {
           entry[name] = json_access::member(seen, name);
       auto link = pick(is_current || is_by_gossip ? seen : nullptr, {"connections", "live", "round_trip_us"});
       link["node"] = json_access::member(node, "name");
+      if (const auto& egress = json_access::member(seen, "egress"); is_current && egress.is_object())
+        link["egress"] = egress;
       auto& links = entry["links"];
       (links.is_array() ? links.get_array() : links.emplace_array()).push_back(std::move(link));
     }

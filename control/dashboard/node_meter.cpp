@@ -3,6 +3,8 @@
 #include "actors/orders/order_records.hpp"
 #include "actors/pool/pool_inputs.hpp"
 #include "control/dashboard/dashboard_model.hpp"
+#include "control/egress/egress_json.hpp"
+#include "control/egress/egress_summary.hpp"
 #include "control/orders/order_holders.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/view_json.hpp"
@@ -143,6 +145,8 @@ std::string node_meter::summary_json() {
       .field("fills", fills_)
       .field("deserted", deserted_orders(views_));
   out.field("own_open", own_open_).field("own_in_doubt", own_in_doubt_).close_object();
+  const auto egress = view_of(views_.egress.get());
+  write_egress_counts(out, egress);
   out.key("exchanges").open_array();
   for (const auto& site : sites.exchanges) {
     const auto found = exchanges_.find(site.name);
@@ -150,6 +154,7 @@ std::string node_meter::summary_json() {
     out.open_object().field("name", site.name).field("venue", site.venue);
     out.key("location").raw(location_json(site.location));
     out.field("connections", figures.connections).field("live", figures.live);
+    write_egress_counts(out, egress, site.name);
     out.field("round_trip_us", unless_zero(figures.round_trip_us)).close_object();
   }
   return std::move(out.close_array().close_object()).take();

@@ -32,6 +32,7 @@ constexpr std::array view_kinds{
     view_kind{"actor", "/api/v1/tree/show"},
     view_kind{"connections", "/api/v1/connections", "connections", {"name"}},
     view_kind{"pools", "/api/v1/pools", "pools", {"name"}},
+    view_kind{"egress", "/api/v1/egress", "proxies", {"exchange", "id"}},
     view_kind{"orders", "/api/v1/orders", "orders", {"connection", "number"}},
     view_kind{"order", "/api/v1/orders/"},
     view_kind{"fills", "/api/v1/fills", "fills", {"number"}},

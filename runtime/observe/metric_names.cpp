@@ -25,6 +25,13 @@ const std::array of_cluster{&cluster_nodes,    &member_cpu,         &member_memo
 
 } // namespace
 
+std::vector<const metric_spec*> of_egress() {
+  return {&proxy_state,      &proxy_score,         &proxy_latency,      &proxy_success,  &proxy_budget,
+          &proxy_sockets,    &proxy_active,        &proxy_requests,     &proxy_failures, &proxy_checks,
+          &egress_proxies,   &egress_connections,  &egress_waiting,     &egress_serving, &egress_logins_refused,
+          &egress_rotations, &egress_list_failing, &egress_file_failing};
+}
+
 std::vector<const metric_spec*> all() {
   std::vector specs{&build_info,
                     &connections,
@@ -81,6 +88,8 @@ std::vector<const metric_spec*> all() {
                     &process_files_max,
                     &process_start};
   specs.insert(specs.end(), of_cluster.begin(), of_cluster.end());
+  const auto egress = of_egress();
+  specs.insert(specs.end(), egress.begin(), egress.end());
   return specs;
 }
 

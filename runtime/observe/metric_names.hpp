@@ -243,6 +243,78 @@ inline const metric_spec pool_bound{
     metric_kind::gauge, "caf_node_pool_bound_seconds", "After a loss: proven, live_again.", {"pool", "until"}, {}};
 inline const metric_spec pool_fitness{
     metric_kind::gauge, "caf_node_pool_fitness", "Of a node for a pool, 0 to 1.", {"pool", "member"}, {}};
+inline const metric_spec proxy_state{metric_kind::gauge,
+                                     "caf_node_proxy_state",
+                                     "1 for the state that a proxy is in.",
+                                     {"exchange", "group", "proxy", "state"},
+                                     {}};
+inline const metric_spec proxy_score{metric_kind::gauge,
+                                     "caf_node_proxy_score_ratio",
+                                     "1 is best: total, latency, success, budget.",
+                                     {"exchange", "group", "proxy", "factor"},
+                                     {}};
+inline const metric_spec proxy_latency{metric_kind::gauge,
+                                       "caf_node_proxy_latency_seconds",
+                                       "Through a proxy; absent until measured.",
+                                       {"exchange", "group", "proxy"},
+                                       {}};
+inline const metric_spec proxy_success{metric_kind::gauge,
+                                       "caf_node_proxy_success_ratio",
+                                       "Of its recent dials and checks.",
+                                       {"exchange", "group", "proxy"},
+                                       {}};
+inline const metric_spec proxy_budget{metric_kind::gauge,
+                                      "caf_node_proxy_budget_used_ratio",
+                                      "Of this node's budget at its address.",
+                                      {"exchange", "group", "proxy"},
+                                      {}};
+inline const metric_spec proxy_sockets{metric_kind::gauge,
+                                       "caf_node_proxy_sockets",
+                                       "That this node has at its address.",
+                                       {"exchange", "group", "proxy"},
+                                       {}};
+inline const metric_spec proxy_active{
+    metric_kind::gauge, "caf_node_proxy_active", "1 when a connection uses it.", {"exchange", "group", "proxy"}, {}};
+inline const metric_spec proxy_requests{metric_kind::counter,
+                                        "caf_node_proxy_requests_total",
+                                        "Dials, and requests without a login.",
+                                        {"exchange", "group", "proxy"},
+                                        {}};
+inline const metric_spec proxy_failures{
+    metric_kind::counter, "caf_node_proxy_failures_total", "Failures of a proxy.", {"exchange", "group", "proxy"}, {}};
+inline const metric_spec proxy_checks{metric_kind::counter,
+                                      "caf_node_proxy_checks_total",
+                                      "Health checks of a proxy.",
+                                      {"exchange", "group", "proxy"},
+                                      {}};
+inline const metric_spec egress_proxies{
+    metric_kind::gauge, "caf_node_egress_proxies", "Proxies of a group by state.", {"exchange", "group", "state"}, {}};
+inline const metric_spec egress_connections{metric_kind::gauge,
+                                            "caf_node_egress_connections",
+                                            "Connections by the role of their proxy.",
+                                            {"exchange", "group", "role"},
+                                            {}};
+inline const metric_spec egress_waiting{
+    metric_kind::gauge, "caf_node_egress_waiting", "Connections that wait for a proxy.", {"exchange", "group"}, {}};
+inline const metric_spec egress_serving{
+    metric_kind::gauge, "caf_node_egress_serving", "1 when the group can serve.", {"exchange", "group"}, {}};
+inline const metric_spec egress_logins_refused{metric_kind::gauge,
+                                               "caf_node_egress_logins_refused",
+                                               "Proxies through which a key is refused.",
+                                               {"exchange", "group"},
+                                               {}};
+inline const metric_spec egress_rotations{metric_kind::counter,
+                                          "caf_node_egress_rotations_total",
+                                          "Changes of proxy by connections.",
+                                          {"exchange", "group"},
+                                          {}};
+inline const metric_spec egress_list_failing{metric_kind::gauge,
+                                             "caf_node_egress_list_failing",
+                                             "1 when a group's file or command is of no use.",
+                                             {"group"},
+                                             {}};
+inline const metric_spec egress_file_failing{
+    metric_kind::gauge, "caf_node_egress_file_failing", "1 when the file of proxies is of no use.", {}, {}};
 inline const metric_spec ready{metric_kind::gauge, "caf_node_ready", "1 when /readyz says so.", {}, {}};
 inline const metric_spec chaos_allowed{
     metric_kind::gauge, "caf_node_chaos_allowed", "1 when faults may be asked for (--allow-chaos).", {}, {}};
@@ -268,5 +340,8 @@ inline const metric_spec process_start{
 
 /// All of the above, for the checks.
 [[nodiscard]] std::vector<const metric_spec*> all();
+
+/// Those about proxies and their groups.
+[[nodiscard]] std::vector<const metric_spec*> of_egress();
 
 } // namespace cafnode::observe::metric

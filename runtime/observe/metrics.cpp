@@ -88,6 +88,8 @@ bool is_word(std::string_view text) {
 struct registry::content {
   mutable std::mutex mutex;
   std::map<std::string, family, std::less<>> families;
+  std::mutex render_mutex; // taken before `mutex`: no render sees a refresh half done
+  std::vector<std::function<void()>> refreshers;
 
   series& find(const metric_spec& spec, label_values labels) {
     CAFNODE_INVARIANT(name_fault(spec).empty(), "a metric breaks the naming rules");
@@ -180,7 +182,15 @@ void registry::forget_readings(const std::vector<const metric_spec*>& of) {
       std::erase_if(found->second.all, [](const auto& each) { return each.second.read || each.second.read_histogram; });
 }
 
+void registry::before_render(std::function<void()> refresh) {
+  const std::lock_guard lock{content_->render_mutex};
+  content_->refreshers.push_back(std::move(refresh));
+}
+
 std::string registry::render() const {
+  const std::lock_guard rendering{content_->render_mutex};
+  for (const auto& refresh : content_->refreshers)
+    refresh();
   std::vector<prometheus::MetricFamily> all;
   {
     const std::lock_guard lock{content_->mutex};

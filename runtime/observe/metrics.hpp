@@ -105,6 +105,9 @@ public:
   /// changed. When this returns none of their functions runs any more.
   void forget_readings(const std::vector<const metric_spec*>& of);
 
+  /// Has `refresh` run at the start of each render(), for series that come and go. It may call all but render().
+  void before_render(std::function<void()> refresh);
+
   /// Prometheus' text format 0.0.4: `Content-Type: text/plain; version=0.0.4; charset=utf-8`. Sorted, so stable.
   [[nodiscard]] std::string render() const;
 

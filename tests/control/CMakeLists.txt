@@ -12,3 +12,8 @@ cafnode_test(control_tests PRECOMPILED caf
           dashboard/page_logins_test.cpp dashboard/stream_test.cpp dashboard/views_test.cpp
   DEPS cafnode::control cafnode::faults cafnode::virtual_time fmt::fmt
   LABELS unit)
+
+cafnode_test(control_egress_tests PRECOMPILED caf
+  SOURCES api_rig.cpp egress/egress_routes_test.cpp egress/egress_views_test.cpp
+  DEPS cafnode::control cafnode::faults fmt::fmt
+  LABELS unit)

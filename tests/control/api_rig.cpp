@@ -97,6 +97,7 @@ control::http_api& api_rig::api() {
     views.chaos = chaos;
     views.instruments = [this] { return instruments; };
     views.records = records;
+    views.egress = egress;
     views.post = [this](std::function<void()> work) { posted_.push_back(std::move(work)); };
     api_ = std::make_unique<control::http_api>(std::move(views), actions, rules);
   }

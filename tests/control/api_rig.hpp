@@ -67,6 +67,7 @@ public:
   std::shared_ptr<faults::fault_desk> chaos; // null: not allowed; set before the first request
   std::map<std::string, std::shared_ptr<const orders::instrument_book>> instruments; // by exchange
   std::shared_ptr<const orders::order_records> records; // null: none; set before the first request
+  std::shared_ptr<egress::board> egress;                // the same
 
 private:
   control::http_api& api();
