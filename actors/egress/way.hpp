@@ -10,6 +10,7 @@
 namespace cafnode::egress {
 
 class board;
+class egress_state;
 
 /// What a link needs of the thread that it runs on.
 struct link_tools {
@@ -22,7 +23,10 @@ struct link_tools {
 /// connection go through it. Of the connection's thread; its links keep it alive.
 class way : public std::enable_shared_from_this<way> {
 public:
-  /// By board::acquire.
+  /// For a hold that `state` has just given; under the board's lock.
+  [[nodiscard]] static std::shared_ptr<way> of(std::shared_ptr<board> owner, const egress_state& state,
+                                               std::uint64_t number);
+
   way(std::shared_ptr<board> owner, std::uint64_t number, std::string proxy_id, std::string group,
       std::shared_ptr<const net::proxy_options> proxy);
   way(const way&) = delete;
@@ -36,7 +40,8 @@ public:
   [[nodiscard]] const std::shared_ptr<const net::proxy_options>& proxy() const noexcept { return proxy_; }
 
   /// A link through this proxy. Its dial waits for the address's budget, within `options.deadline`, and so does each
-  /// message without a login: all of them, or only the first if it `logs_in`. The proxy's score hears how it does.
+  /// message without a login: all of them, or those before the first answer if it `logs_in`. The proxy's score hears
+  /// how it does.
   [[nodiscard]] std::unique_ptr<net::ws_link> make_link(link_tools tools, net::dial_options options,
                                                         net::link_limits limits, net::ws_link_handler& handler,
                                                         bool logs_in);

@@ -22,6 +22,7 @@ struct way_request {
   std::string login;      // the client id; empty: it does not log in
   egress::purpose purpose = purpose::other;
   bool is_pooled = false; // its name means the same on every node
+  bool is_trial = false;  // it tries a key that no proxy is checked with yet, and is not remembered
 
   friend bool operator==(const way_request&, const way_request&) = default;
 };

@@ -2,6 +2,7 @@
 
 #include "conf/pool_check.hpp"
 #include "conf/secret_source.hpp"
+#include "runtime/base/shell_command.hpp"
 #include "runtime/net/http_client.hpp"
 #include "runtime/net/tls_context.hpp"
 #include "runtime/observe/log.hpp"
@@ -11,7 +12,6 @@
 #include <charconv>
 #include <csignal>
 #include <cstring>
-#include <spawn.h>
 #include <sys/wait.h>
 
 namespace cafnode::node {
@@ -66,30 +66,6 @@ std::string post_to(const std::string& webhook, const std::string& json) {
                                             : fmt::format("it answers {}", answer.value().status);
 }
 
-/// In a group of its own, without this node's descriptors, blocked or ignored signals and variables: secrets are among
-/// those.
-int spawn_shell(pid_t& child, std::string command, const std::string& json) {
-  const auto* path = std::getenv("PATH");
-  std::string shell = "/bin/sh", flag = "-c", alert = "CAF_NODE_ALERT=" + json,
-              search = fmt::format("PATH={}", path != nullptr ? path : "/usr/bin:/bin");
-  const std::array<char*, 4> words{shell.data(), flag.data(), command.data()}, variables{alert.data(), search.data()};
-  posix_spawnattr_t how;
-  posix_spawn_file_actions_t files;
-  sigset_t none, all;
-  ::sigemptyset(&none);
-  ::sigfillset(&all);
-  ::posix_spawnattr_init(&how);
-  ::posix_spawnattr_setsigmask(&how, &none);
-  ::posix_spawnattr_setsigdefault(&how, &all);
-  ::posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP);
-  ::posix_spawn_file_actions_init(&files);
-  ::posix_spawn_file_actions_addclosefrom_np(&files, 3);
-  const int error = ::posix_spawn(&child, words[0], &files, &how, words.data(), variables.data());
-  ::posix_spawn_file_actions_destroy(&files);
-  ::posix_spawnattr_destroy(&how);
-  return error;
-}
-
 } // namespace
 
 alert_sink::alert_sink(conf::alert_config where) : where_{std::move(where)} {
@@ -141,7 +117,7 @@ bool alert_sink::rest(std::chrono::milliseconds span) {
 std::string alert_sink::run_command(const std::string& json) {
   constexpr std::chrono::milliseconds between_looks{20};
   pid_t child = 0;
-  if (const int error = spawn_shell(child, where_.command, json))
+  if (const int error = base::spawn_shell(child, where_.command, {"CAF_NODE_ALERT=" + json}))
     return std::strerror(error);
   int status = 0;
   for (auto looks = command_max / between_looks; ::waitpid(child, &status, WNOHANG) == 0; --looks)

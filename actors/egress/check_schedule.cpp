@@ -1,0 +1,150 @@
+#include "actors/egress/check_schedule.hpp"
+
+#include "conf/egress_source.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::egress {
+
+namespace {
+
+constexpr std::chrono::seconds first_recheck{1}; // of a proxy that has never passed
+constexpr std::chrono::milliseconds login_postponed{100};
+constexpr std::chrono::seconds login_unreached{2};
+constexpr std::chrono::seconds first_login_refusal{30};
+constexpr std::chrono::minutes login_refusal_max{10};
+constexpr std::chrono::milliseconds first_key_pause{250}; // a wrong key is not tried through a thousand proxies at once
+constexpr std::chrono::seconds key_pause_max{30};
+
+base::duration doubled(base::duration first, std::uint32_t times, base::duration most) {
+  return std::min(first * (1U << std::min(times, 10U)), most);
+}
+
+bool is_barred(const route& one) {
+  return !one.proxy->dial || one.state == proxy_state::banned || one.state == proxy_state::refused;
+}
+
+} // namespace
+
+std::vector<due_check> check_schedule::due(base::time_point now) {
+  std::vector<due_check> all;
+  for (const auto& [key, set] : routes_.sets()) {
+    for (const auto& user : set->demand().users)
+      if (!user.login.empty() && under_way_ < under_way_max)
+        add_login(*set, user, all, now);
+    for (const auto& [id, one] : set->routes()) {
+      if (one->is_being_checked || now < one->check_at || under_way_ >= under_way_max)
+        continue;
+      const bool is_in_doubt = one->tier >= tier::suspect;
+      if (is_barred(*one) || !one->budget->has_socket(true, now)) {
+        if (is_in_doubt && !is_barred(*one))
+          one->budget->ask_for_more(now);
+        one->is_check_due = one->is_check_due && !is_barred(*one) && one->budget->room(now) > 0;
+        continue;
+      }
+      one->is_being_checked = true;
+      ++under_way_;
+      set->began_checks({}, now);
+      all.push_back({one, set->demand().exchange, {}, one->health.has_passed() ? purpose::other : purpose::orders});
+    }
+  }
+  std::erase_if(keys_,
+                [now](const auto& each) { return !each.second.is_busy && now - each.second.next > login_refusal_max; });
+  return all;
+}
+
+void check_schedule::add_login(route_set& set, const group_user& user, std::vector<due_check>& all,
+                               base::time_point now) {
+  const auto turn = keys_.find(user.login);
+  if (turn != keys_.end() && (turn->second.is_busy || now < turn->second.next))
+    return;
+  route_ptr best;
+  for (const auto& [id, one] : set.routes()) {
+    if (one->tier >= tier::suspect || (best && best->tier <= one->tier))
+      continue;
+    auto& login = one->logins[user.login];
+    if (std::exchange(login.secret_mark, user.secret_mark) != user.secret_mark)
+      login.retry_at = {};
+    if (login.is_accepted || now < login.retry_at)
+      continue;
+    if (one->budget->has_socket(true, now))
+      best = one;
+    else
+      one->budget->ask_for_more(now);
+  }
+  if (!best)
+    return;
+  keys_[user.login].is_busy = true;
+  ++under_way_;
+  all.push_back({std::move(best), set.demand().exchange, user, purpose::orders});
+}
+
+void check_schedule::checked(route& on, base::time_point now) {
+  --under_way_;
+  ++on.checks;
+  on.is_being_checked = false;
+  on.is_check_due = false;
+  const base::duration every = routes_.plan().settings.check_every;
+  const auto failures = on.health.failures_in_row();
+  // Up to a tenth early, so that checks drift apart.
+  const auto usual = every - every / 1000 * static_cast<std::int64_t>(chance_.next() % 100);
+  const auto soon = doubled(first_recheck, failures - 1, usual) / 2;
+  on.check_at = now + (failures == 1 || (failures > 1 && !on.health.has_passed() && failures < 4) ? soon : usual);
+}
+
+void check_schedule::postpone(const due_check& check, base::time_point now) {
+  --under_way_;
+  auto& turn = keys_[check.user.login];
+  turn.is_busy = false;
+  turn.next = now + login_postponed;
+}
+
+void check_schedule::logged_in(const due_check& check, const login_result& result, base::time_point now) {
+  --under_way_;
+  auto& on = *check.on;
+  auto& turn = keys_[check.user.login];
+  auto& login = on.logins[check.user.login];
+  turn.is_busy = false;
+  turn.next = now;
+  login.was_tried = true;
+  if (on.set != nullptr)
+    on.set->began_checks(check.user.login, now);
+  if (result.failure.empty()) {
+    login = {true, true, {}, 0, {}, login.secret_mark};
+    turn.refusals = 0;
+  } else if (!result.is_refused) {
+    login.retry_at = now + login_unreached;
+  } else {
+    login.retry_at = now + doubled(first_login_refusal, login.refusals++, login_refusal_max);
+    turn.next = now + doubled(first_key_pause, turn.refusals++, key_pause_max);
+    const auto& address = conf::outgoing_address(on.proxy->config);
+    if (std::exchange(login.refusal, result.failure).empty())
+      events_.add(
+          happened::banned, on.id(),
+          fmt::format("{} refuses the key of {} from the address {}; is that on the key's list? {}", on.exchange,
+                      check.user.entry->name, address, result.failure),
+          {observe::kv("proxy", on.id()), observe::kv("exchange", on.exchange), observe::kv("address", address)}, true);
+  }
+}
+
+void check_schedule::abandon() {
+  under_way_ = 0;
+  for (auto& [login, turn] : keys_)
+    turn.is_busy = false;
+  for (const auto& one : routes_.routes_of({}))
+    one->is_being_checked = false;
+}
+
+void check_schedule::hurry(route& on) {
+  on.check_at = {};
+  on.is_check_due = true;
+  for (auto& [key, login] : on.logins)
+    if (!login.is_accepted) {
+      login.retry_at = {};
+      keys_[key].next = {};
+    }
+}
+
+} // namespace cafnode::egress

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "actors/egress/route_table.hpp"
+#include "runtime/base/rng.hpp"
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace cafnode::egress {
+
+/// A check that is to begin now.
+struct due_check {
+  route_ptr on;
+  std::shared_ptr<const conf::exchange_config> exchange;
+  group_user user{}; // whose key logs in; without an entry it is a health check
+  purpose use = purpose::other;
+};
+
+/// How a check with a login has ended.
+struct login_result {
+  std::string failure;     // empty: accepted
+  bool is_refused = false; // otherwise the exchange was not reached
+};
+
+/// When proxies are checked. Health checks come every `check_every`, but not where connections fill the address: there
+/// their heartbeats do. Each key logs in once through each proxy, one login at a time. Pure.
+class check_schedule {
+public:
+  static constexpr std::size_t under_way_max = 64;
+
+  /// All outlive it.
+  check_schedule(route_table& routes, event_queue& events) : routes_{routes}, events_{events} {}
+
+  /// Each has to be ended by `checked` or `logged_in`, or all by `abandon`.
+  [[nodiscard]] std::vector<due_check> due(base::time_point now);
+
+  void checked(route& on, base::time_point now);
+  void logged_in(const due_check& check, const login_result& result, base::time_point now);
+
+  /// The login was not begun after all; it is due again soon.
+  void postpone(const due_check& check, base::time_point now);
+
+  void abandon();
+
+  /// An operator wants it checked now, with the keys that were refused.
+  void hurry(route& on);
+
+private:
+  struct key_turn {
+    bool is_busy = false;
+    base::time_point next{};
+    std::uint32_t refusals = 0; // in a row, through any proxy
+  };
+
+  void add_login(route_set& set, const group_user& user, std::vector<due_check>& all, base::time_point now);
+
+  route_table& routes_;
+  event_queue& events_;
+  base::rng chance_{1};
+  std::size_t under_way_ = 0;
+  std::map<std::string, key_turn> keys_; // by client id
+};
+
+} // namespace cafnode::egress

@@ -1,0 +1,50 @@
+#pragma once
+
+#include "actors/egress/check_schedule.hpp"
+#include "actors/egress/hold_table.hpp"
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace cafnode::egress {
+
+/// All that a node knows of its proxies. Pure; the board guards it.
+class egress_state {
+public:
+  egress_state(std::string node, base::time_point begun)
+      : routes{bans, events, begun}, holds{routes, bans, events, std::move(node)} {}
+
+  egress_state(const egress_state&) = delete;
+  egress_state& operator=(const egress_state&) = delete;
+
+  /// The node's configuration has changed. A plan follows from the process that reads files.
+  void want(const conf::node_config& config);
+
+  /// Why the configuration that was wanted last does not work yet; empty: each group in use has a working proxy.
+  [[nodiscard]] std::string why_unwell() const;
+
+  [[nodiscard]] egress_view view(base::time_point now) const;
+
+  /// Hands the bans to `save` if they have changed. Before anybody acts on a new ban.
+  void save_bans(base::moment now);
+
+  std::shared_ptr<const conf::node_config> wanted = std::make_shared<conf::node_config>();
+  std::uint64_t generation = 0;
+  ban_table bans;
+  event_queue events;
+  route_table routes;
+  hold_table holds;
+  check_schedule checks{routes, events};
+  std::optional<share_ledger> shares;          // none: the node is in no cluster
+  std::function<void(std::string bytes)> save; // does not wait; may be empty
+
+private:
+  std::uint64_t bans_saved_ = 0;
+};
+
+/// Whether a node with this configuration has anything to do with proxies.
+[[nodiscard]] bool has_egress(const conf::node_config& config);
+
+} // namespace cafnode::egress

@@ -1,0 +1,74 @@
+#include "actors/egress/way.hpp"
+
+#include "actors/egress/board.hpp"
+#include "actors/egress/egress_state.hpp"
+#include "actors/egress/metered_link.hpp"
+#include "runtime/base/invariant.hpp"
+
+namespace cafnode::egress {
+
+std::shared_ptr<way> way::of(std::shared_ptr<board> owner, const egress_state& state, std::uint64_t number) {
+  const auto& proxy = *state.holds.all().at(number).on->proxy;
+  return std::make_shared<way>(std::move(owner), number, proxy.config.id, proxy.config.group, proxy.dial);
+}
+
+way::way(std::shared_ptr<board> owner, std::uint64_t number, std::string proxy_id, std::string group,
+         std::shared_ptr<const net::proxy_options> proxy)
+    : board_{std::move(owner)},
+      number_{number},
+      proxy_id_{std::move(proxy_id)},
+      group_{std::move(group)},
+      proxy_{std::move(proxy)} {
+  CAFNODE_INVARIANT(proxy_ != nullptr, "a way without a proxy would dial directly");
+}
+
+way::~way() {
+  board_->with([this](egress_state& state, base::moment now) { state.holds.release(number_, now.steady); });
+}
+
+std::unique_ptr<net::ws_link> way::make_link(link_tools tools, net::dial_options options, net::link_limits limits,
+                                             net::ws_link_handler& handler, bool logs_in) {
+  options.proxy = proxy_;
+  return make_metered_link({shared_from_this(), board_, number_, std::move(tools), std::move(options), limits, logs_in},
+                           handler);
+}
+
+bool way::take_request() {
+  return board_->with([this](egress_state& state, base::moment now) {
+    return state.holds.take_request(number_, now.steady) == base::duration::zero();
+  });
+}
+
+std::shared_ptr<way> way::successor() {
+  return board_->with([this](egress_state& state, base::moment now) {
+    const auto next = state.holds.successor(number_, now.steady);
+    return next ? of(board_, state, *next) : nullptr;
+  });
+}
+
+void way::took_over() {
+  board_->with([this](egress_state& state, base::moment now) { state.holds.took_over(number_, now.steady); });
+}
+
+void way::measured(base::duration round_trip) {
+  board_->with([&](egress_state& state, base::moment now) {
+    // The time may include a wait for the budget, which is not the proxy's.
+    if (state.holds.all().at(number_).held_back_at + round_trip < now.steady)
+      state.holds.passed(number_, round_trip, now.steady);
+  });
+}
+
+void way::fell_silent(std::string why) {
+  board_->with(
+      [&](egress_state& state, base::moment now) { state.holds.fell_silent(number_, std::move(why), now.steady); });
+}
+
+void way::over_rate(std::chrono::milliseconds retry_after) {
+  constexpr std::uint16_t too_many_requests = 429;
+  board_->with([&](egress_state& state, base::moment now) {
+    state.holds.banned(number_, too_many_requests, retry_after, now);
+    state.save_bans(now);
+  });
+}
+
+} // namespace cafnode::egress
