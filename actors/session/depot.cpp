@@ -1,6 +1,7 @@
 #include "actors/session/depot.hpp"
 
 #include "actors/orders/instrument_book.hpp"
+#include "actors/session/connection_sockets.hpp"
 #include "actors/session/connection_supervisor.hpp"
 #include "actors/session/from_config.hpp"
 #include "actors/session/order_owner.hpp"
@@ -9,8 +10,6 @@
 #include "conf/secret_source.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/base/rng.hpp"
-#include "runtime/net/http_ask.hpp"
-#include "runtime/net/ws_link.hpp"
 
 #include <fmt/format.h>
 
@@ -68,24 +67,14 @@ net::tls_client_options trust_of(const conf::exchange_config& exchange) {
   return {exchange.url.ca_file, true};
 }
 
-/// The connection's own sockets, and the one that reads the instruments. That one has no login, no channels and a size
-/// limit of its own. It is gone before the first heartbeat is due, which could not be answered behind a large part.
-void add_sockets(session_outside& outside, const std::shared_ptr<wanted_cell>& cell, connection_seat& seat) {
-  outside.make_link = [cell, &seat](const venues::lane_spec& lane, net::ws_link_handler& handler) {
-    const auto now = cell->all();
-    const auto& wishes = *now.wanted->exchange;
-    auto dial = dial_options_of(wishes, lane);
-    dial.tls_from = now.trust;
-    return seat.make_link(std::move(dial), {wishes.limits.frame_bytes_max, wishes.limits.send_queue_bytes_max},
-                          handler);
-  };
-  outside.make_reader_link = [cell, &seat](const venues::lane_spec& lane, net::ws_link_handler& handler) {
-    const auto now = cell->all();
-    const auto& limits = now.wanted->exchange->limits;
-    auto dial = dial_options_of(*now.wanted->exchange, lane);
-    dial.tls_from = now.trust;
-    return seat.make_side_link(std::move(dial), {limits.instruments_bytes_max, limits.send_queue_bytes_max}, handler);
-  };
+/// The connection's own sockets, and the one that reads the instruments. That one is gone before the first heartbeat is
+/// due, which could not be answered behind a large part.
+void add_sockets(session_outside& outside, const std::shared_ptr<wanted_cell>& cell, connection_seat& seat,
+                 const std::shared_ptr<egress::board>& proxies) {
+  outside.sockets = std::make_shared<connection_sockets>(cell, seat, proxies);
+  outside.make_link = std::bind_front(&connection_sockets::link, outside.sockets, socket_path{});
+  outside.make_reader_link = std::bind_front(&connection_sockets::reader_link, outside.sockets, socket_path{});
+  outside.make_call = std::bind_front(&connection_sockets::call, outside.sockets, socket_path{});
   outside.make_reader_machine = [cell] {
     venues::machine_config config;
     config.auth = venues::auth_method::none;
@@ -233,15 +222,7 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   session_outside outside;
   outside.record = std::make_shared<connection_record>(wanted.name, exchange.name, wanted.path);
   const auto address = fmt::format("{}:{}", exchange.url.host, exchange.url.port);
-  add_sockets(outside, cell, seat);
-  outside.make_call = [cell, &seat](const venues::http_request& request, std::function<bool()> may_write,
-                                    std::function<void(net::http_outcome)> done) {
-    const auto now = cell->all();
-    auto dial = dial_options_of(*now.wanted->exchange, request);
-    dial.tls_from = now.trust;
-    return seat.ask_http({std::move(dial), now.wanted->exchange->limits.frame_bytes_max, std::move(may_write)},
-                         {request.method, request.target, request.headers, request.body}, std::move(done));
-  };
+  add_sockets(outside, cell, seat, inputs_.egress);
   outside.make_machine = [cell, nonces = base::rng{seed}, record = outside.record, clock = inputs_.clock,
                           pool_id = pool_id_of(wanted),
                           owner = kept_owner(inputs_.records, session_config_of(wanted).ledger)]() mutable

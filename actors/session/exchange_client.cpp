@@ -24,6 +24,7 @@ exchange_client::exchange_client(caf::actor_config& config, std::shared_ptr<sess
       counters_{context_->outside.record->counters},
       permit_{*this, context_->outside.master.lease.get()},
       phase_{now().steady},
+      path_{*this, *context_},
       links_{*this, permit_},
       calls_{*this} {}
 
@@ -38,10 +39,10 @@ caf::behavior exchange_client::behave() {
   find_siblings();
   wait_for_turn();
   return {
-      [this](link_frame_ready ready) { on_frame(ready.lane); },
-      [this](link_opened opened) { on_lane_opened(opened.lane); },
-      [this](link_pinged ping) { on_ping(ping.lane); },
-      [this](const link_gone& gone) { on_gone(gone); },
+      [this](link_frame_ready ready) { went_to_standby(ready) ? void() : on_frame(ready.lane); },
+      [this](link_opened opened) { went_to_standby(opened) ? void() : on_lane_opened(opened.lane); },
+      [this](link_pinged ping) { went_to_standby(ping) ? void() : on_ping(ping.lane); },
+      [this](const link_gone& gone) { went_to_standby(gone) ? void() : on_gone(gone); },
       [this](const http_answered& answered) { on_http_answered(answered.answer); },
       [this](instrument_link_ready) { on_instrument_link(); },
       [this](answer_heartbeat) { answer_now(false); },
@@ -100,6 +101,8 @@ void exchange_client::on_gone(const link_gone& gone) {
   if (!links_)
     return;
   const auto& info = gone.info;
+  if (info.cause >= net::close_cause::proxy_failed && redial())
+    return;
   const bool was_last = links_.closed(gone.lane);
   count_unanswered(info.cause == net::close_cause::by_peer && machine_->ends_for_heartbeat(info.code));
   if (stopping_) {
@@ -137,6 +140,8 @@ void exchange_client::close(venues::give_up why, std::string_view text, std::chr
     links_.acquit(); // at any other address it would be told the same
   if (why == venues::give_up::over_rate && is_current())
     context_->spending.drain(now().steady);
+  if (why == venues::give_up::over_rate && path_.way() != nullptr && !context_->config.has_orders)
+    path_.way()->over_rate(retry_after);
   give_up(refused ? process::reason_code::refused : process::reason_code::peer_unavailable,
           refused ? "refused" : "unavailable", 0, refused ? this->refused(at_peer(text)) : at_peer(text), retry_after);
 }
@@ -210,6 +215,8 @@ void exchange_client::count_unanswered(bool for_it) {
 void exchange_client::handle(const venues::heartbeat_acknowledged& acknowledged) {
   counters_.round_trip.record(acknowledged.round_trip);
   role_ = frame_role::answer;
+  if (auto* way = path_.way())
+    way->measured(acknowledged.round_trip);
   context_->pulse.acknowledged(acknowledged.round_trip, now().steady);
 }
 
@@ -283,8 +290,10 @@ void exchange_client::on_manager_up(const caf::actor& manager) {
 }
 
 void exchange_client::on_silent(base::duration quiet) {
-  give_up(process::reason_code::peer_unavailable, "silent", 0,
-          at_peer(fmt::format("nothing came for {} ms", to_ms(quiet))));
+  const auto text = at_peer(fmt::format("nothing came for {} ms", to_ms(quiet)));
+  if (auto* way = path_.way())
+    way->fell_silent(text);
+  give_up(process::reason_code::peer_unavailable, "silent", 0, text);
 }
 
 // -- time and ends ----------------------------------------------------------------------------------------------------
@@ -345,7 +354,8 @@ void exchange_client::finish_stop() {
   // With cancel-on-disconnect the user wants no order left alone: the close cancels them. Without it they stay, and a
   // logout tells the exchange that this is meant.
   const bool has_heir = context_->outside.tenure && context_->outside.tenure->leaves_orders; // another node adopts them
-  if (context_->config.has_orders && (has_heir || !context_->config.cancel_on_disconnect))
+  if (context_->config.has_orders && (has_heir || (is_moving_ && !CAFNODE_MUTANT(egress_move_without_logout)) ||
+                                      !context_->config.cancel_on_disconnect))
     machine_->log_out(now(), *this);
   else
     close_link(going_away, "the node is stopping");
@@ -373,6 +383,8 @@ void exchange_client::on_end(const caf::error& reason) {
     context_->links = nullptr;
   links_.drop();
   calls_.drop();
+  standby_.reset();
+  path_.release();
   session_context::leave(context_->client, *this);
 }
 

@@ -1,11 +1,13 @@
 #pragma once
 
 #include "actors/session/account_request.hpp"
+#include "actors/session/client_path.hpp"
 #include "actors/session/fault_sampler.hpp"
 #include "actors/session/instrument_reader.hpp"
 #include "actors/session/messages.hpp"
 #include "actors/session/phase.hpp"
 #include "actors/session/session_context.hpp"
+#include "actors/session/standby_connection.hpp"
 #include "actors/session/write_permit.hpp"
 #include "runtime/process/process_base.hpp"
 
@@ -101,6 +103,26 @@ private:
   [[nodiscard]] rate_budget::turn ask_turn();
   void settle_spending();
 
+  // -- its proxy: exchange_client_lanes.cpp --------------------------------------------------------------------------
+  [[nodiscard]] bool has_path();
+  [[nodiscard]] bool redial();
+  void watch_path();
+  void change_path();
+  void settle_standby();
+  void drop_standby();
+
+  /// False: the message is of the links in use.
+  template<class Message>
+  bool went_to_standby(const Message& message) {
+    if (message.set == links_.set())
+      return false;
+    if (standby_ && message.set == standby_->set()) {
+      standby_->on(message, now());
+      settle_standby();
+    }
+    return true;
+  }
+
   // -- the exchange's instruments: exchange_client_instruments.cpp --------------------------------------------------
   void tend_instruments();
   void read_instruments();
@@ -143,7 +165,13 @@ private:
   fault_sampler faults_;
   std::unique_ptr<venues::machine> machine_; // null until nothing holds the connection back
   base::time_point machine_made_at_{};
+  client_path path_;
   lane_links links_;
+  std::uint32_t last_set_ = 0;
+  std::optional<standby_connection> standby_;
+  process::timer path_timer_;
+  process::timer standby_timer_;
+  bool is_moving_ = false; // to another proxy: it logs out, and its successor adopts the orders
   http_calls calls_;
   caf::actor manager_; // null while it is away: heartbeats are answered here
   caf::actor gate_;    // null while it is away

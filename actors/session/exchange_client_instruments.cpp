@@ -13,7 +13,7 @@ void exchange_client::tend_instruments() {
   if (!book || !context_->outside.make_reader_link || stopping_ || is_reading_)
     return;
   orders::instrument_book::turn turn{false, orders::instrument_book::keeper_looks};
-  if (phase_.current() == phase::live)
+  if (phase_.current() == phase::live && !path_.is_outdated())
     turn = book->ask_turn(id(), now().steady);
   if (!turn.granted) {
     instruments_timer_ = after(turn.wait, [this] { tend_instruments(); });
@@ -33,7 +33,7 @@ void exchange_client::read_instruments() {
   auto left_out = outside.instruments->too_large_for(reader_limit_);
   if (std::ranges::count(left_out, std::string{}) != 0) // the first part names the others
     return end_reading({"its first part is larger than limits.instruments_max"});
-  reader_.emplace(*this, outside.make_reader_machine(), outside.make_reader_link,
+  reader_.emplace(*this, outside.make_reader_machine(), path_.reader_links(),
                   orders::instrument_reading{std::move(left_out)});
   instruments_timer_ =
       after(orders::instrument_book::reading_max, [this] { end_reading({"it did not come in time"}); });

@@ -1,7 +1,15 @@
 #include "actors/session/exchange_client.hpp"
 
-// What a machine may need beside its first socket: other lanes, HTTP requests, pings of the WebSocket protocol.
+// What a machine may need beside its first socket: other lanes, HTTP requests, pings of the WebSocket protocol;
+// and the change of all of them to another proxy.
 namespace cafnode::session {
+
+namespace {
+
+constexpr std::chrono::milliseconds path_looked_at{500};
+constexpr std::chrono::seconds standby_max{8};
+
+} // namespace
 
 void exchange_client::on_lane_opened(venues::lane lane) {
   if (!links_)
@@ -22,7 +30,7 @@ void exchange_client::on_lane_opened(venues::lane lane) {
 
 void exchange_client::open_lane(venues::lane lane, const venues::lane_spec& where) {
   if (links_)
-    links_.open_later(lane, where, context_->outside.make_link);
+    links_.open_later(lane, where, path_.links());
 }
 
 void exchange_client::on_ping(venues::lane from) {
@@ -36,7 +44,7 @@ void exchange_client::on_ping(venues::lane from) {
 
 bool exchange_client::ask(const venues::http_request& request) {
   return permit_.holds(epoch_) && links_ &&
-         calls_.ask(request, context_->outside.make_call, [this, epoch = epoch_] { return permit_.holds(epoch); });
+         calls_.ask(request, path_.calls(), [this, epoch = epoch_] { return permit_.holds(epoch); });
 }
 
 void exchange_client::on_http_answered(const venues::http_answer& answer) {
@@ -46,6 +54,76 @@ void exchange_client::on_http_answered(const venues::http_answer& answer) {
   machine_->answered(answer, now(), *this);
   settle_spending();
   arm_tick();
+}
+
+/// Without a proxy it waits, and keeps nothing of its account's budget from others meanwhile.
+bool exchange_client::has_path() {
+  const auto lacks = path_.acquire();
+  if (!lacks)
+    return true;
+  context_->spending.forget_ask(now().steady);
+  context_->spending.end_turn(now().steady);
+  if (context_->outside.record->view().cause != lacks->why)
+    context_->outside.record->set_phase(phase::idle, now(), lacks->why);
+  turn_timer_ = after(lacks->retry_in, [this] { wait_for_turn(); });
+  return false;
+}
+
+/// The exchange has seen nothing of a dial that a proxy has failed, so another proxy is tried without a back-off.
+bool exchange_client::redial() {
+  if (phase_.current() != phase::dialing || !path_.replace())
+    return false;
+  lane_links{*this, permit_, ++last_set_}.swap(links_);
+  if (links_.open(machine_->lanes(), path_.links()))
+    on_opened();
+  return true;
+}
+
+void exchange_client::watch_path() {
+  if (!path_.may_change())
+    return;
+  path_timer_ = after(path_looked_at, [this] {
+    watch_path();
+    if (!stopping_ && !standby_ && (context_->config.has_orders || !reader_) && path_.find_next())
+      change_path();
+  });
+}
+
+void exchange_client::change_path() {
+  const std::string why = "it changes its proxy";
+  if (resumed_ && !context_->config.has_orders) {
+    if (auto machine = context_->outside.make_machine()) {
+      standby_.emplace(*this, permit_, ++last_set_, std::move(machine).value(), path_.next_links());
+      standby_timer_ = after(standby_max, [this] { drop_standby(); });
+    }
+    return;
+  }
+  path_.leave_next();
+  is_moving_ = true;
+  if (resumed_)
+    on_stop(process::make_reason(process::reason_code::peer_unavailable, why));
+  else
+    give_up(process::reason_code::peer_unavailable, "proxy_changed", 0, why);
+}
+
+void exchange_client::settle_standby() {
+  if (standby_->is_over() || (standby_->is_ready() && (stopping_ || !links_)))
+    return drop_standby();
+  if (!standby_->is_ready())
+    return;
+  answer_now(false);
+  standby_->swap(links_, machine_);
+  path_.take_next();
+  links_.proven();
+  context_->spending.ended(now().steady);
+  standby_timer_ = after(standby_max, [this] { drop_standby(); });
+  arm_tick();
+}
+
+void exchange_client::drop_standby() {
+  standby_timer_.cancel();
+  standby_.reset();
+  path_.drop_next();
 }
 
 } // namespace cafnode::session

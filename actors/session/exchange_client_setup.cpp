@@ -93,7 +93,7 @@ bool exchange_client::has_machine() {
 }
 
 void exchange_client::wait_for_turn() {
-  if (is_held() || !has_machine())
+  if (is_held() || !has_machine() || !has_path())
     return;
   if (const auto turn = ask_turn(); !turn.granted) {
     if (!turn_timer_.armed())
@@ -126,13 +126,14 @@ base::duration exchange_client::book_dials() {
 }
 
 void exchange_client::dial() {
-  if (!has_machine())
+  if (!has_machine() || !has_path())
     return;
   count(counters_.opens);
   context_->links = &links_;
   advance(phase::dialing, "started");
   turn_timer_ = after(turn_held_max, [this] { context_->spending.end_turn(now().steady); });
-  if (links_.open(machine_->lanes(), context_->outside.make_link))
+  watch_path();
+  if (links_.open(machine_->lanes(), path_.links()))
     on_opened();
 }
 
@@ -176,6 +177,9 @@ void exchange_client::on_settings_changed() {
   if (!context_->outside.settings || stopping_)
     return;
   auto settings = context_->take_settings();
+  drop_standby(); // it has the old channels
+  if (links_)
+    watch_path();
   if (manager_)
     process::tell(*this, manager_, limits_changed{});
   if (gate_)

@@ -14,21 +14,25 @@ namespace cafnode::session {
 /// One lane: turns callbacks into messages.
 class lane_links::line final : public net::ws_link_handler {
 public:
-  line(caf::abstract_actor& owner, const write_permit& permit, venues::lane lane)
-      : owner_{&owner}, permit_{&permit}, lane_{lane}, frame_ready_{caf::make_message(link_frame_ready{lane})} {}
+  line(caf::abstract_actor& owner, const write_permit& permit, venues::lane lane, std::uint32_t set)
+      : owner_{&owner},
+        permit_{&permit},
+        lane_{lane},
+        set_{set},
+        frame_ready_{caf::make_message(link_frame_ready{lane, set})} {}
 
-  void on_link_open() override { tell(caf::make_message(link_opened{lane_})); }
+  void on_link_open() override { tell(caf::make_message(link_opened{lane_, set_})); }
 
   void on_link_frame() override { tell(frame_ready_); }
 
   void on_link_ping() override {
     if (!std::exchange(ping_told, true))
-      tell(caf::make_message(link_pinged{lane_}));
+      tell(caf::make_message(link_pinged{lane_, set_}));
   }
 
   bool may_write(std::uint64_t epoch) override { return permit_->holds(epoch); }
 
-  void on_link_closed(const net::close_info& info) override { tell(caf::make_message(link_gone{lane_, info})); }
+  void on_link_closed(const net::close_info& info) override { tell(caf::make_message(link_gone{lane_, info, set_})); }
 
   std::unique_ptr<net::ws_link> link;
   bool ping_told = false; // and not read yet
@@ -41,11 +45,20 @@ private:
   caf::abstract_actor* owner_;
   const write_permit* permit_;
   venues::lane lane_;
+  std::uint32_t set_;
   caf::message frame_ready_; // one message, sent for every frame
 };
 
-lane_links::lane_links(caf::abstract_actor& owner, const write_permit& permit) noexcept
-    : owner_{&owner}, permit_{&permit} {}
+lane_links::lane_links(caf::abstract_actor& owner, const write_permit& permit, std::uint32_t set) noexcept
+    : owner_{&owner}, permit_{&permit}, set_{set} {}
+
+void lane_links::swap(lane_links& other) noexcept {
+  std::swap(set_, other.set_);
+  std::swap(lines_, other.lines_);
+  std::swap(dialed_, other.dialed_);
+  std::swap(open_, other.open_);
+  std::swap(closed_, other.closed_);
+}
 
 lane_links::~lane_links() = default;
 
@@ -54,7 +67,7 @@ bool lane_links::open(const std::vector<venues::lane_spec>& lanes, const link_ma
   CAFNODE_INVARIANT(!lanes.empty() && lanes.size() <= std::numeric_limits<venues::lane>::max(),
                     "a connection has a lane, and not hundreds");
   for (std::size_t lane = 0; lane < lanes.size(); ++lane)
-    lines_.push_back(std::make_unique<line>(*owner_, *permit_, static_cast<venues::lane>(lane)));
+    lines_.push_back(std::make_unique<line>(*owner_, *permit_, static_cast<venues::lane>(lane), set_));
   for (std::size_t lane = 0; lane < lanes.size(); ++lane)
     if (!lanes[lane].later)
       dial(*lines_[lane], lanes[lane], make);

@@ -27,10 +27,16 @@ using link_maker =
 class lane_links {
 public:
   /// Both outlive it.
-  lane_links(caf::abstract_actor& owner, const write_permit& permit) noexcept;
+  lane_links(caf::abstract_actor& owner, const write_permit& permit, std::uint32_t set = 0) noexcept;
   ~lane_links();
   lane_links(const lane_links&) = delete;
   lane_links& operator=(const lane_links&) = delete;
+
+  /// Its messages carry this number, so that one owner can have several sets of links.
+  [[nodiscard]] std::uint32_t set() const noexcept { return set_; }
+
+  /// With those of the same owner.
+  void swap(lane_links& other) noexcept;
 
   /// Dials all but those for later. Once. True when there is none to wait for.
   bool open(const std::vector<venues::lane_spec>& lanes, const link_maker& make);
@@ -80,6 +86,7 @@ private:
 
   caf::abstract_actor* owner_;
   const write_permit* permit_;
+  std::uint32_t set_;
   std::vector<std::unique_ptr<line>> lines_; // of all lanes
   std::size_t dialed_ = 0;
   std::size_t open_ = 0;   // of these

@@ -1,5 +1,8 @@
 #include "actors/session/login_check.hpp"
 
+#include "actors/egress/board.hpp"
+#include "actors/egress/link_timers.hpp"
+#include "actors/egress/way.hpp"
 #include "actors/session/from_config.hpp"
 #include "runtime/net/tls_source.hpp"
 #include "runtime/process/process_base.hpp"
@@ -20,6 +23,8 @@ struct check_inputs {
   wanted_connection wanted;
   venues::machine_config login;
   std::function<void(login_outcome)> done;
+  std::shared_ptr<egress::board> proxies;
+  std::shared_ptr<egress::way> through;
 };
 
 class login_check final : public process::process_base, private net::ws_link_handler, private venues::outbox {
@@ -31,20 +36,52 @@ protected:
   caf::behavior behave() override {
     const auto& exchange = *inputs_->wanted.exchange;
     inputs_->login.nonce_seed = static_cast<std::uint64_t>(now().wall.time_since_epoch().count());
+    client_id_ = inputs_->login.client_id;
     machine_ = venue_of(exchange).make(std::move(inputs_->login));
-    auto dial = dial_options_of(exchange, machine_->lanes().front());
-    if (exchange.url.tls)
-      dial.tls_from = std::make_shared<net::tls_source>(net::tls_client_options{exchange.url.ca_file, true});
-    link_ = inputs_->seat->make_side_link(std::move(dial), {}, *this);
-    link_->open();
-    deadline_ =
-        after(exchange.connect.deadline + answers_within, [this] { end("the exchange did not answer in time"); });
+    deadline_ = after(exchange.connect.deadline + answers_within, [this] { end(overdue_); });
+    dial();
     return {};
   }
 
-  void on_end(const caf::error&) override { link_.reset(); }
+  void on_end(const caf::error&) override {
+    link_.reset();
+    inputs_->through.reset();
+  }
 
 private:
+  /// False: it waits for a proxy.
+  bool has_path() {
+    const auto& wanted = inputs_->wanted;
+    const auto group =
+        inputs_->proxies ? inputs_->proxies->group_of(wanted.exchange->egress, wanted.entry->egress) : "";
+    if (inputs_->through || group.empty())
+      return true;
+    auto found = inputs_->proxies->acquire(
+        {wanted.name + "/login_check", wanted.exchange->name, group, client_id_, egress::purpose::orders, false, true});
+    if (found) {
+      inputs_->through = std::move(found).value();
+      return true;
+    }
+    overdue_ = found.fault().why;
+    retry_ = after(found.fault().retry_in, [this] { dial(); });
+    return false;
+  }
+
+  void dial() {
+    if (!has_path())
+      return;
+    overdue_ = "the exchange did not answer in time";
+    const auto& exchange = *inputs_->wanted.exchange;
+    auto options = dial_options_of(exchange, machine_->lanes().front());
+    if (exchange.url.tls)
+      options.tls_from = std::make_shared<net::tls_source>(net::tls_client_options{exchange.url.ca_file, true});
+    const auto make_link = std::bind_front(&connection_seat::make_side_link, inputs_->seat);
+    link_ = inputs_->through
+                ? inputs_->through->make_link({make_link, timers_.lend()}, std::move(options), {}, *this, true)
+                : inputs_->seat->make_side_link(std::move(options), {}, *this);
+    link_->open();
+  }
+
   void on_link_open() override {
     guarded([this] {
       machine_->open(now(), *this);
@@ -106,7 +143,11 @@ private:
 
   std::shared_ptr<check_inputs> inputs_;
   std::unique_ptr<venues::machine> machine_;
+  egress::link_timers timers_{*this};
   std::unique_ptr<net::ws_link> link_;
+  std::string client_id_;
+  std::string overdue_;
+  process::timer retry_;
   process::timer deadline_;
   venues::request_id request_ = 0;
   bool is_logged_in_ = false;
@@ -115,7 +156,8 @@ private:
 } // namespace
 
 caf::actor start_login_check(caf::actor_system& system, std::shared_ptr<connection_seat> seat, wanted_connection wanted,
-                             const std::string& client_id, std::function<void(login_outcome)> done) {
+                             const std::string& client_id, std::function<void(login_outcome)> done,
+                             std::shared_ptr<egress::board> proxies, std::shared_ptr<egress::way> through) {
   auto login = with_login(machine_config_of(wanted), wanted.entry->auth);
   if (!login || login.value().client_id != client_id) {
     done({login ? "the client id has changed again meanwhile" : login.fault(), true});
@@ -126,7 +168,8 @@ caf::actor start_login_check(caf::actor_system& system, std::shared_ptr<connecti
   auto& home = seat->home();
   auto started = process::try_spawn_process<login_check>(
       system, &home,
-      std::make_shared<check_inputs>(check_inputs{std::move(seat), std::move(wanted), std::move(login).value(), done}));
+      std::make_shared<check_inputs>(check_inputs{std::move(seat), std::move(wanted), std::move(login).value(), done,
+                                                  std::move(proxies), std::move(through)}));
   if (started)
     return std::move(started).value();
   done({"the check could not be started"});

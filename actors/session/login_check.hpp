@@ -10,6 +10,11 @@
 #include <memory>
 #include <string>
 
+namespace cafnode::egress {
+class board;
+class way;
+} // namespace cafnode::egress
+
 namespace cafnode::session {
 
 struct login_outcome {
@@ -21,8 +26,11 @@ struct login_outcome {
 /// Logs in once as `wanted` would, over a socket of its own that carries no orders, and asks which account that is.
 /// Only with `client_id`, whatever the configured source holds by now. `done` is called once, on any thread, within
 /// `connect.deadline` and a few seconds, unless the returned process is stopped before. Null: it was called already.
+/// It goes `through` that proxy, or else through one of `proxies` if the configuration names a group.
 [[nodiscard]] caf::actor start_login_check(caf::actor_system& system, std::shared_ptr<connection_seat> seat,
                                            wanted_connection wanted, const std::string& client_id,
-                                           std::function<void(login_outcome)> done);
+                                           std::function<void(login_outcome)> done,
+                                           std::shared_ptr<egress::board> proxies = {},
+                                           std::shared_ptr<egress::way> through = {});
 
 } // namespace cafnode::session

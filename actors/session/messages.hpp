@@ -24,19 +24,23 @@ namespace cafnode::session {
 
 struct link_opened {
   venues::lane lane = venues::first_lane;
+  std::uint32_t set = 0; // see lane_links::set
 };
 
 struct link_frame_ready {
   venues::lane lane = venues::first_lane;
+  std::uint32_t set = 0;
 };
 
 struct link_pinged {
   venues::lane lane = venues::first_lane;
+  std::uint32_t set = 0;
 };
 
 struct link_gone {
   venues::lane lane = venues::first_lane;
   net::close_info info;
+  std::uint32_t set = 0;
 };
 
 /// What came of an HTTP request of the machine. The client to itself.

@@ -28,11 +28,17 @@ class instrument_book;
 
 } // namespace cafnode::orders
 
+namespace cafnode::egress {
+class way;
+} // namespace cafnode::egress
+
 namespace cafnode::risk {
 class risk_board;
 } // namespace cafnode::risk
 
 namespace cafnode::session {
+
+class connection_sockets;
 
 /// What one connection is made from: values of its configuration.
 struct session_config {
@@ -93,6 +99,9 @@ struct session_outside {
   mastery master = {};
   std::shared_ptr<session::tenure> tenure = {}; // null: it is of no pool
   std::shared_ptr<risk::risk_board> risk = {};  // null: there are no limits
+
+  /// Makes what the three makers above do, also through a proxy. Null: it always dials directly.
+  std::shared_ptr<connection_sockets> sockets = {};
 };
 
 /// What the three processes of one connection share, and what outlives them: its orders, and what was learned of its
@@ -122,7 +131,8 @@ struct session_context {
   caf::actor manager;
   caf::actor gate;
 
-  const lane_links* links = nullptr; // of the client that runs
+  const lane_links* links = nullptr;     // of the client that runs
+  std::shared_ptr<egress::way> next_way; // reserved for the next client, by one that changes its proxy
 
   /// Whether ledger commands of this format may be written. In a pool every node has to be able to read them.
   [[nodiscard]] bool writes_format(std::uint32_t format) const noexcept {

@@ -1,0 +1,102 @@
+#include "actors/session/client_path.hpp"
+
+#include "runtime/base/points.hpp"
+
+#include <functional>
+#include <utility>
+
+namespace cafnode::session {
+
+namespace {
+
+constexpr std::uint32_t replacements_max = 3; // then the supervisor's back-off applies
+
+} // namespace
+
+std::string client_path::wanted_group() const {
+  return context_.outside.sockets ? context_.outside.sockets->group() : "";
+}
+
+bool client_path::is_outdated() const {
+  return wanted_group() != (way_ ? way_->group() : "");
+}
+
+bool client_path::may_change() const {
+  return way_ || is_outdated();
+}
+
+std::optional<egress::no_way> client_path::acquire() {
+  if (context_.next_way) {
+    way_ = std::exchange(context_.next_way, nullptr);
+    way_->took_over();
+  }
+  if (!is_outdated())
+    return std::nullopt;
+  way_.reset();
+  auto group = wanted_group();
+  if (group.empty())
+    return std::nullopt;
+  auto found = context_.outside.sockets->acquire(std::move(group));
+  if (found)
+    way_ = std::move(found).value();
+  else if (!CAFNODE_MUTANT(egress_falls_back_to_direct))
+    return std::move(found).fault();
+  return std::nullopt;
+}
+
+bool client_path::replace() {
+  if (!way_ || ++replacements_ > replacements_max)
+    return false;
+  const auto failed = std::exchange(way_, nullptr)->proxy_id();
+  return !acquire() && way_ && way_->proxy_id() != failed;
+}
+
+bool client_path::find_next() {
+  next_.reset();
+  if (!is_outdated()) {
+    if (auto successor = way_ ? way_->successor() : nullptr)
+      next_ = std::move(successor);
+  } else if (auto group = wanted_group(); group.empty()) {
+    next_ = nullptr;
+  } else if (auto found = context_.outside.sockets->acquire(std::move(group))) {
+    next_ = std::move(found).value();
+  }
+  return next_.has_value();
+}
+
+void client_path::take_next() {
+  way_ = *std::exchange(next_, std::nullopt);
+  if (way_)
+    way_->took_over();
+}
+
+void client_path::leave_next() {
+  context_.next_way = *std::exchange(next_, std::nullopt);
+}
+
+void client_path::release() {
+  way_.reset();
+  next_.reset();
+}
+
+link_maker client_path::links_on(const std::shared_ptr<egress::way>& way) {
+  if (!way)
+    return context_.outside.make_link;
+  return std::bind_front(&connection_sockets::link, context_.outside.sockets, socket_path{way, timers_.lend()});
+}
+
+link_maker client_path::reader_links() {
+  if (!way_)
+    return context_.outside.make_reader_link;
+  return std::bind_front(&connection_sockets::reader_link, context_.outside.sockets, socket_path{way_, timers_.lend()});
+}
+
+call_maker client_path::calls() {
+  if (!way_)
+    return context_.outside.make_call;
+  if (!way_->take_request())
+    return {};
+  return std::bind_front(&connection_sockets::call, context_.outside.sockets, socket_path{way_, {}});
+}
+
+} // namespace cafnode::session

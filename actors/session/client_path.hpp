@@ -1,0 +1,67 @@
+#pragma once
+
+#include "actors/egress/link_timers.hpp"
+#include "actors/session/connection_sockets.hpp"
+
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace cafnode::session {
+
+/// The one path that all sockets and requests of a client take: through a proxy, or direct where its configuration
+/// names none. On the client's thread; it outlives the client's links.
+class client_path {
+public:
+  /// Both outlive it.
+  client_path(process::process_base& client, session_context& context) : context_{context}, timers_{client} {}
+
+  /// Sees to a way where one is needed. Nothing may be dialed unless this gives none.
+  [[nodiscard]] std::optional<egress::no_way> acquire();
+
+  /// After a dial that the proxy has failed. True: another proxy is ready.
+  [[nodiscard]] bool replace();
+
+  /// Whether the connection should change its path now; the new one is then `next()`.
+  [[nodiscard]] bool find_next();
+
+  /// The connection runs on the next path now.
+  void take_next();
+
+  /// The next client is to take it.
+  void leave_next();
+
+  void drop_next() { next_.reset(); }
+
+  void release();
+
+  /// Whether `find_next` can ever say yes.
+  [[nodiscard]] bool may_change() const;
+
+  /// Whether the configuration wants another path than this, so that nothing more may be dialed on it.
+  [[nodiscard]] bool is_outdated() const;
+
+  [[nodiscard]] link_maker links() { return links_on(way_); }
+
+  [[nodiscard]] link_maker next_links() { return links_on(*next_); }
+
+  [[nodiscard]] link_maker reader_links();
+
+  /// Empty while the address's budget has no request to spare.
+  [[nodiscard]] call_maker calls();
+
+  /// Null: direct.
+  [[nodiscard]] egress::way* way() const noexcept { return way_.get(); }
+
+private:
+  [[nodiscard]] std::string wanted_group() const;
+  [[nodiscard]] link_maker links_on(const std::shared_ptr<egress::way>& way);
+
+  session_context& context_;
+  egress::link_timers timers_;
+  std::shared_ptr<egress::way> way_;
+  std::optional<std::shared_ptr<egress::way>> next_; // null within: direct
+  std::uint32_t replacements_ = 0;
+};
+
+} // namespace cafnode::session

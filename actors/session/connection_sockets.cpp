@@ -1,0 +1,69 @@
+#include "actors/session/connection_sockets.hpp"
+
+#include "actors/egress/board.hpp"
+#include "actors/session/from_config.hpp"
+#include "conf/secret_source.hpp"
+
+#include <functional>
+
+namespace cafnode::session {
+
+std::string connection_sockets::group() const {
+  const auto wanted = cell_->get();
+  return board_ ? board_->group_of(wanted->exchange->egress, wanted->entry->egress) : "";
+}
+
+base::result<std::shared_ptr<egress::way>, egress::no_way> connection_sockets::acquire(std::string group) const {
+  const auto wanted = cell_->get();
+  const auto& entry = *wanted->entry;
+  egress::way_request request{wanted->name, wanted->exchange->name, std::move(group), {}};
+  request.is_pooled = wanted->tenure != nullptr;
+  request.purpose = entry.channels.empty() ? egress::purpose::other : egress::purpose::market_data;
+  if (entry.auth.method != conf::auth_method::none) {
+    auto id = conf::resolve_text(entry.auth.client_id);
+    if (!id)
+      return base::failure{egress::no_way{id.fault(), std::chrono::seconds{1}}};
+    request.login = std::move(id).value();
+    request.purpose = egress::purpose::orders;
+  }
+  return board_->acquire(request);
+}
+
+std::unique_ptr<net::ws_link> connection_sockets::link(const socket_path& path, const venues::lane_spec& lane,
+                                                       net::ws_link_handler& handler) const {
+  const auto now = cell_->all();
+  const auto& exchange = *now.wanted->exchange;
+  auto dial = dial_options_of(exchange, lane);
+  dial.tls_from = now.trust;
+  const net::link_limits limits{exchange.limits.frame_bytes_max, exchange.limits.send_queue_bytes_max};
+  if (!path.way)
+    return seat_.make_link(std::move(dial), limits, handler);
+  return path.way->make_link({std::bind_front(&connection_seat::make_link, &seat_), path.after}, std::move(dial),
+                             limits, handler, now.wanted->entry->auth.method != conf::auth_method::none);
+}
+
+std::unique_ptr<net::ws_link> connection_sockets::reader_link(const socket_path& path, const venues::lane_spec& lane,
+                                                              net::ws_link_handler& handler) const {
+  const auto now = cell_->all();
+  const auto& exchange = *now.wanted->exchange;
+  auto dial = dial_options_of(exchange, lane);
+  dial.tls_from = now.trust;
+  const net::link_limits limits{exchange.limits.instruments_bytes_max, exchange.limits.send_queue_bytes_max};
+  if (!path.way)
+    return seat_.make_side_link(std::move(dial), limits, handler);
+  return path.way->make_link({std::bind_front(&connection_seat::make_side_link, &seat_), path.after}, std::move(dial),
+                             limits, handler, false);
+}
+
+std::unique_ptr<net::http_ask> connection_sockets::call(const socket_path& path, const venues::http_request& request,
+                                                        std::function<bool()> may_write,
+                                                        std::function<void(net::http_outcome)> done) const {
+  const auto now = cell_->all();
+  auto dial = dial_options_of(*now.wanted->exchange, request);
+  dial.tls_from = now.trust;
+  dial.proxy = path.way ? path.way->proxy() : nullptr;
+  return seat_.ask_http({std::move(dial), now.wanted->exchange->limits.frame_bytes_max, std::move(may_write)},
+                        {request.method, request.target, request.headers, request.body}, std::move(done));
+}
+
+} // namespace cafnode::session

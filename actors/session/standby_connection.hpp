@@ -1,0 +1,50 @@
+#pragma once
+
+#include "actors/session/lane_links.hpp"
+#include "actors/session/messages.hpp"
+#include "actors/venues/machine.hpp"
+
+#include <memory>
+
+namespace cafnode::session {
+
+/// A second connection without a login, set up through another proxy while the first one still runs. Once it has
+/// subscribed to everything, its client swaps the two, and this one closes what was the first. On the client's thread,
+/// which hands it the messages of its links.
+class standby_connection final : private venues::outbox {
+public:
+  /// Dials. `owner` and `permit` outlive it.
+  standby_connection(caf::abstract_actor& owner, const write_permit& permit, std::uint32_t set,
+                     std::unique_ptr<venues::machine> machine, link_maker make_link);
+
+  void on(const link_opened& opened, base::moment now);
+  void on(const link_frame_ready& ready, base::moment now);
+  void on(const link_pinged& ping, base::moment now);
+  void on(const link_gone& gone, base::moment now);
+
+  /// Gives its links and machine for the client's, and closes those.
+  void swap(lane_links& links, std::unique_ptr<venues::machine>& machine);
+
+  [[nodiscard]] std::uint32_t set() const noexcept { return links_.set(); }
+
+  [[nodiscard]] bool is_ready() const noexcept { return stage_ == stage::ready; }
+
+  /// It has failed, or has closed what it was given.
+  [[nodiscard]] bool is_over() const noexcept { return stage_ == stage::over; }
+
+private:
+  enum class stage : std::uint8_t { dialing, subscribing, ready, closing, over };
+
+  void send(venues::lane to, std::string_view frame) override;
+  void open_lane(venues::lane lane, const venues::lane_spec& where) override;
+  void emit(const venues::event& happened) override;
+  void close(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) override;
+
+  std::unique_ptr<venues::machine> machine_;
+  link_maker make_link_;
+  lane_links links_;
+  stage stage_ = stage::dialing;
+  bool owes_heartbeat_ = false;
+};
+
+} // namespace cafnode::session
