@@ -105,7 +105,7 @@ void running_node::make_host() {
   host.io_threads = io_threads_of(config_);
   host.kill_grace = kill_grace;
   host.on_process_end = [this](const std::string& label, const caf::error&) {
-    if (label == config_.region || label == cluster::agent_root)
+    if (label == config_.region || label == cluster::agent_root || control::egress_part::is_root(label))
       bell_.ring(news::tree_gone, base::clock::now());
   };
   host.on_escape = [](std::string_view text) {
@@ -142,7 +142,7 @@ std::optional<exit_code> running_node::open_records() {
 }
 
 bool running_node::assemble() {
-  if (const auto lacks = session::depot::why_not(session::wanted_of(config_))) {
+  if (const auto lacks = what_connections_lack(config_)) {
     std::fprintf(stderr, "caf-node: %s\n", lacks->c_str());
     return false;
   }
@@ -157,13 +157,14 @@ bool running_node::assemble() {
   core_.emplace(host_->system(),
                 control::node_parts{
                     {session::seats_on(host_->engine()), &host_->clock(), sight_->board, sight_->told, sight_->told,
-                     seed_of(config_, clock_), records_, std::move(master), sight_->risk},
+                     seed_of(config_, clock_), records_, std::move(master), sight_->risk, sight_->egress},
                     config_outside_of({host_.get(), sight_.get(), &opened_, &options_, config_.name, set_drain}),
                     std::move(start),
                     &host_->aside(),
                     sight_->pools,
                     nodes_,
-                    [told = sight_->told](observe::event happened) { tell_rule_news(*told, std::move(happened)); }});
+                    [told = sight_->told](observe::event happened) { tell_rule_news(*told, std::move(happened)); },
+                    sight_->egress_teller(config_)});
   tell_left_behind(*records_, base::to_unix_ms(clock_.now().wall));
   return true;
 }
@@ -191,6 +192,7 @@ std::optional<exit_code> running_node::join() {
     return joined.fault().code;
   }
   cluster_ = std::move(joined).value();
+  core_->use_log(cluster_->cluster_log(), nodes_);
   return std::nullopt;
 }
 

@@ -1,5 +1,6 @@
 #include "apps/node/own_machine.hpp"
 
+#include "actors/egress/plan_maker.hpp"
 #include "actors/pool/pool_offer.hpp"
 #include "actors/session/depot.hpp"
 #include "apps/node/file_plan.hpp"
@@ -56,8 +57,13 @@ file_needs needs_of(const conf::node_config& config) {
 
 } // namespace
 
+std::optional<std::string> what_connections_lack(const conf::node_config& config) {
+  auto lacks = session::depot::why_not(session::wanted_of(config));
+  return lacks ? lacks : egress::why_not(config);
+}
+
 std::optional<std::string> what_lacks(const conf::node_config& config) {
-  if (auto lacks = session::depot::why_not(session::wanted_of(config)))
+  if (auto lacks = what_connections_lack(config))
     return lacks;
   if (const auto pools = pool::offers_of(config); !pools)
     return pools.fault();

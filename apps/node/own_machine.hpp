@@ -32,4 +32,7 @@ namespace cafnode::node {
 /// sentence on standard error, when what is configured cannot fit.
 [[nodiscard]] std::optional<std::size_t> share_files(const conf::node_config& config, bool is_clustered);
 
+/// A secret or a CA file that its connections or their proxies need, and that cannot be read.
+[[nodiscard]] std::optional<std::string> what_connections_lack(const conf::node_config& config);
+
 } // namespace cafnode::node

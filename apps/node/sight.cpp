@@ -1,10 +1,13 @@
 #include "apps/node/sight.hpp"
 
+#include "actors/egress/board.hpp"
 #include "actors/orders/order_records.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/risk/risk_board.hpp"
+#include "apps/node/alert_sink.hpp"
 #include "apps/node/machine_watch.hpp"
 #include "control/cluster/cluster_metrics.hpp"
+#include "control/egress/egress_metrics.hpp"
 #include "control/pools/pool_metrics.hpp"
 #include "control/telemetry/board_metrics.hpp"
 #include "control/telemetry/tree_metrics.hpp"
@@ -53,6 +56,8 @@ node_sight::node_sight(const conf::node_config& config, const base::clock_source
   views.board = board;
   views.tree = tree;
   views.risk = risk = std::make_shared<risk::risk_board>();
+  views.egress = egress = std::make_shared<egress::board>(clock, config.name);
+  control::add_egress_metrics(metrics, egress);
   views.events = std::make_shared<observe::event_log>(observe::event_log_config{});
   views.metrics_text = [this] { return metrics.render(); };
   views.dashboard = std::make_shared<control::dashboard_inputs>();
@@ -67,6 +72,28 @@ node_sight::node_sight(const conf::node_config& config, const base::clock_source
                       [from = risk] { return static_cast<double>(from->rules()->halts().size()); });
   metrics.add_reading(observe::metric::strategy_leases, {},
                       [from = risk] { return static_cast<double>(from->rules()->leases().size()); });
+}
+
+std::function<void(observe::event, bool)> node_sight::egress_teller(const conf::node_config& config) const {
+  static const observe::channel egress_log{"egress"};
+  return [to = told, node = config.name, where = config.alerts,
+          alerts = std::shared_ptr<alert_sink>{}](observe::event happened, bool is_alert) mutable {
+    auto fields = happened.fields;
+    fields.push_back(observe::kv("cause", happened.cause));
+    const bool is_error = is_alert && happened.kind != egress::happened::recovered;
+    const bool is_warning = std::ranges::count(fields, observe::kv("to", "ejected")) != 0;
+    egress_log.write(is_error     ? observe::level::error
+                     : is_warning ? observe::level::warn
+                                  : observe::level::info,
+                     happened.kind, fields);
+    to->publish_beside_log(happened);
+    if (!is_alert)
+      return;
+    if (!alerts) // its threads cost a node without proxies nothing
+      alerts = std::make_shared<alert_sink>(where);
+    happened.fields.push_back(observe::kv("told_by", node));
+    alerts->raise(happened);
+  };
 }
 
 void node_sight::look_at(std::shared_ptr<faults::fault_desk> desk) {

@@ -207,6 +207,20 @@ std::optional<config_answer> config_keeper::why_not_allowed(const config_wish& w
                   "and send SIGHUP");
 }
 
+void config_keeper::want(const conf::node_config& config) {
+  auto here = config;
+  here.region = begun_.region; // a node stays where it is while it runs
+  want_egress(here);           // first, or a new connection would find no group, and dial directly
+  outside_.depot->want(session::wanted_of(here), ++epoch_, true);
+  outside_.use(here);
+}
+
+void config_keeper::want_egress(conf::node_config config) const {
+  config.region = begun_.region;
+  if (outside_.want_egress)
+    outside_.want_egress(config);
+}
+
 child_facts config_keeper::look(const std::string& name) const {
   child_facts facts;
   if (const auto record = outside_.board->find(name)) {

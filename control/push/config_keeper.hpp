@@ -44,6 +44,9 @@ struct config_outside {
   std::function<bool()> is_ending;
   std::function<void(const config_news& happened)> tell;
   std::shared_ptr<const pool::pool_board> pools{}; // null: the node is in no cluster
+  /// Hands a configuration to the proxies; and says why they do not work with it yet. Both may be empty.
+  std::function<void(const conf::node_config& wanted)> want_egress{};
+  std::function<std::string()> egress_trouble{};
 };
 
 /// What the node has begun with.
@@ -142,6 +145,7 @@ private:
   [[nodiscard]] push_report report_of(const push& ended) const;
   [[nodiscard]] child_facts look(const std::string& name) const;
   void want(const conf::node_config& config);
+  void want_egress(conf::node_config config) const;
   void publish(config_step what, std::string cause, std::uint64_t version, observe::field_list fields = {});
 
   config_outside outside_;

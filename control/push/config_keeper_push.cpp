@@ -117,6 +117,8 @@ caf::result<config_answer> config_keeper::on_apply(const config_wish& wish, vers
                      {}});
   trouble_.clear();
   auto promise = push_->promise;
+  if (std::ranges::any_of(push_->wanted.plan.pools, &planned_pool::checks_login))
+    want_egress(push_->wanted.read.config); // the check must take the proxies that the pool will
   pools_.check_logins(
       push_->wanted.plan, push_->wanted.offers, wish.limits,
       [this, limits = wish.limits](std::string refusal) { on_logins_checked(limits, std::move(refusal)); });
@@ -217,13 +219,6 @@ void config_keeper::let_orders_go(const push& ended) {
       record->hold_orders(false);
 }
 
-void config_keeper::want(const conf::node_config& config) {
-  auto here = config;
-  here.region = begun_.region; // a node stays where it is while it runs
-  outside_.depot->want(session::wanted_of(here), ++epoch_, true);
-  outside_.use(here);
-}
-
 void config_keeper::change() {
   const auto proposed = outside_.store->propose({base::to_unix_ms(now().wall), push_->who, push_->why, push_->source,
                                                  push_->wanted.plan.hash, push_->wanted.text});
@@ -281,6 +276,9 @@ std::pair<std::size_t, std::string> config_keeper::unwell(const push& under_way)
                                record->view().closed.cause.empty() ? record->view().cause : record->view().closed.text)
                  : child.path + " is not there";
   }
+  if (under_way.wanted.plan.changes_egress && outside_.egress_trouble)
+    if (auto of_proxies = outside_.egress_trouble(); !of_proxies.empty() && found.first++ == 0)
+      found.second = std::move(of_proxies);
   if (auto of_pools = pools_.unwell(); !of_pools.empty() && found.first++ == 0)
     found.second = std::move(of_pools);
   return found;
@@ -357,6 +355,8 @@ void config_keeper::finish() {
              observe::kv("interrupted", ended.wanted.plan.interrupted())});
     break;
   case push_result::refused:
+    if (std::ranges::any_of(ended.wanted.plan.pools, &planned_pool::checks_login))
+      want_egress(running_.config);
     let_orders_go(ended);
     answer = not_done(config_outcome::not_now, ended.course.why(),
                       ended.has_bad_login            ? "nothing was changed"

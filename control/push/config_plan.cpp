@@ -159,6 +159,9 @@ config_plan make_config_plan(const conf::node_config& before, const conf::node_c
   config_plan plan;
   plan.node = before.name;
   const auto changes = conf::diff(before, after);
+  plan.changes_egress = std::ranges::any_of(changes, [](const conf::change& each) {
+    return each.path.starts_with("egress.") || each.path.ends_with(".egress");
+  });
   for (const auto& each : changes)
     if (each.effect == conf::apply_effect::restart_node)
       plan.after_restart.push_back(each);

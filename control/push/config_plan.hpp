@@ -87,6 +87,7 @@ struct config_plan {
   bool list_of_exchanges_changes = false;
   std::vector<conf::change> pool_changes; // of entries that are pools, and of their exchanges
   std::vector<planned_pool> pools;        // what comes of those; see pool_updater
+  bool changes_egress = false;            // proxies, or who uses which
 
   [[nodiscard]] bool changes() const noexcept {
     return !node_changes.empty() || !after_restart.empty() || !children.empty() || !pool_changes.empty() ||

@@ -1,5 +1,6 @@
 #include "control/service/node_assembly.hpp"
 
+#include "actors/egress/board.hpp"
 #include "actors/session/wanted.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
@@ -22,7 +23,15 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts) : sy
       if (const auto rules = known.lock())
         rules->follow();
     });
-  sessions_ = std::make_shared<session::depot>(std::move(parts.sessions));
+  if (!parts.sessions.egress)
+    parts.sessions.egress = std::make_shared<egress::board>(clock, config.name);
+  sessions_ = std::make_shared<session::depot>(parts.sessions);
+  egress_ = std::make_shared<egress_part>(system,
+                                          egress_part_inputs{parts.sessions, sessions_, parts.pools, parts.config_home,
+                                                             config.name, std::move(parts.tell_egress)},
+                                          config);
+  parts.config.want_egress = std::bind_front(&egress_part::want, egress_);
+  parts.config.egress_trouble = std::bind_front(&egress_part::why_unwell, egress_);
   sessions_->want(session::wanted_of(config), 1);
   orders_ =
       std::make_shared<order_service>(system, service_inputs{config.name, board, parts.pools, std::move(parts.nodes)});
@@ -34,6 +43,7 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts) : sy
 }
 
 caf::actor assembled_node::start() {
+  egress_->start();
   const auto outcome = supervision::start_supervisor(system_, nullptr, sessions_->root_plan());
   const auto* started = std::get_if<supervision::started>(&outcome);
   return started != nullptr ? started->child : caf::actor{};
@@ -42,6 +52,7 @@ caf::actor assembled_node::start() {
 void assembled_node::stop() {
   if (const auto config = std::exchange(config_, nullptr))
     process::ask_to_stop(config);
+  egress_->stop();
   orders_->close();
 }
 
