@@ -18,8 +18,13 @@ gateway_context::gateway_context(gateway_inputs given, relay_finder find_relay)
       hub{std::make_shared<control::subscription_hub>(loop.post, topic_table::topics_max)},
       relay_token{net::random_hex(relay_token_bytes)},
       names{inputs.names},
-      market{
-          loop, names, risk->marks(), inputs.config.raw_market_data, std::move(find_relay), [this] { hub->flush(); }},
+      market{loop,
+             names,
+             risk->marks(),
+             inputs.config.raw_market_data,
+             inputs.proxies,
+             std::move(find_relay),
+             [this] { hub->flush(); }},
       orders{loop, inputs.actions, inputs.strategies} {}
 
 void gateway_context::ring_order_followers() {

@@ -24,6 +24,7 @@ struct gateway_inputs {
   control::control_actions actions; // those on orders, and in a cluster `ask_node`
   std::shared_ptr<control::strategy_service> strategies;
   std::function<std::vector<std::string>()> other_nodes{}; // that this one hears; empty: it is in no cluster
+  std::shared_ptr<egress::board> proxies{};                // null: exchanges are dialed directly
 };
 
 /// What the sockets and the requests of one gateway share. Of its thread.

@@ -167,6 +167,7 @@ private:
         {&inputs.host->clock(), inputs.core->sessions(), sight.board, sight.pools, config_.exchanges},
         control::count_orders(std::move(actions), sight.metrics, sight.board),
         inputs.core->strategies()};
+    made.proxies = sight.egress;
     if (const auto nodes = sight.views.cluster)
       made.other_nodes = [nodes] {
         std::vector<std::string> heard;

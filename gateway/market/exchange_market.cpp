@@ -19,8 +19,13 @@ exchange_market::exchange_market(const event_loop& loop, const source_spec& spec
       topics_{spec.exchange->name},
       no_topics_{spec.exchange->name},
       direct_{loop, spec, topics_, [this](const topic* changed) { take_direct_news(changed); }},
-      reader_{
-          loop, {.exchange = spec.exchange, .probe_after = std::chrono::seconds{5}}, no_topics_, [](const topic*) {}} {}
+      reader_{loop,
+              {.exchange = spec.exchange,
+               .probe_after = std::chrono::seconds{5},
+               .proxies = spec.proxies,
+               .name = spec.name + "/reads"},
+              no_topics_,
+              [](const topic*) {}} {}
 
 bool exchange_market::is_cut_off() const {
   return direct_.is_failing(direct_patience) || (!direct_.is_live() && reader_.is_failing(direct_patience));

@@ -24,9 +24,9 @@ public:
   void ask(exchange_read wanted, on_read done);
 
   /// See exchange_source::follow.
-  void follow(const std::shared_ptr<const conf::exchange_config>& exchange, const conf::auth_config& auth) {
-    direct_.follow(exchange, auth);
-    reader_.follow(exchange, auth);
+  void follow(const std::shared_ptr<const conf::exchange_config>& exchange, const conf::connection_config* entry) {
+    direct_.follow(exchange, entry);
+    reader_.follow(exchange, entry);
   }
 
   void tick();

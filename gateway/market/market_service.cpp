@@ -40,11 +40,13 @@ market_service::account_session::account_session(const event_loop& loop, source_
     : topics{spec.exchange->name}, source{loop, std::move(spec), topics, std::move(on_news)} {}
 
 market_service::market_service(const event_loop& loop, directory& names, risk::mark_board& marks, bool is_raw,
-                               relay_finder find_relay, std::function<void()> on_news)
+                               std::shared_ptr<egress::board> proxies, relay_finder find_relay,
+                               std::function<void()> on_news)
     : loop_{loop},
       names_{names},
       marks_{marks},
       is_raw_{is_raw},
+      proxies_{std::move(proxies)},
       find_relay_{std::move(find_relay)},
       on_news_{std::move(on_news)} {}
 
@@ -56,7 +58,13 @@ base::result<exchange_market*, market_fault> market_service::market_of(std::stri
   if (!market) {
     source_spec spec{config.value()};
     if (const auto login = is_raw_ ? names_.any_login(config.value()->name) : std::nullopt)
-      spec = {config.value(), login->entry->auth, names_.budget_of(*login), true};
+      spec = {.exchange = config.value(),
+              .auth = login->entry->auth,
+              .budget = names_.budget_of(*login),
+              .is_raw = true,
+              .entry_egress = login->entry->egress};
+    spec.proxies = proxies_;
+    spec.name = "gateway/" + config.value()->name;
     market = std::make_shared<exchange_market>(loop_, spec, find_relay_,
                                                [this](const topic* changed) { take_news(changed); });
   }
@@ -70,7 +78,10 @@ market_service::account_session* market_service::session_of(const trading_pool& 
   auto& session = accounts_[pool.exchange->name + "/" + pool.entry->account];
   if (!session)
     session = std::make_unique<account_session>(
-        loop_, source_spec{pool.exchange, pool.entry->auth, std::move(budget), false, account_probe_after},
+        loop_,
+        source_spec{pool.exchange, pool.entry->auth, std::move(budget), false, account_probe_after, proxies_,
+                    fmt::format("gateway/{}/account/{}", pool.exchange->name, pool.entry->account), pool.entry->egress,
+                    false},
         [this](const topic* changed) { take_news(changed); });
   return session.get();
 }
@@ -141,13 +152,13 @@ void market_service::tick_soon() {
 void market_service::follow_configuration() {
   for (const auto& [exchange, market] : markets_) {
     if (const auto login = names_.any_login(exchange))
-      market->follow(login->exchange, login->entry->auth);
-    else if (const auto config = names_.find_exchange(exchange); config && !is_raw_)
-      market->follow(config.value(), {});
+      market->follow(login->exchange, login->entry.get());
+    else if (const auto config = names_.find_exchange(exchange))
+      market->follow(config.value(), nullptr);
   }
   for (const auto& [account, session] : accounts_)
     if (const auto login = names_.login_of(account))
-      session->source.follow(login->exchange, login->entry->auth);
+      session->source.follow(login->exchange, login->entry.get());
 }
 
 void market_service::tick() {

@@ -23,7 +23,7 @@ class market_service {
 public:
   /// `on_news` is called after topics have changed.
   market_service(const event_loop& loop, directory& names, risk::mark_board& marks, bool is_raw,
-                 relay_finder find_relay, std::function<void()> on_news);
+                 std::shared_ptr<egress::board> proxies, relay_finder find_relay, std::function<void()> on_news);
 
   /// `exchange` may be empty if the node has only one.
   [[nodiscard]] topic_result subscribe(std::string_view exchange, const topic_name& name);
@@ -62,6 +62,7 @@ private:
   directory& names_;
   risk::mark_board& marks_;
   bool is_raw_;
+  std::shared_ptr<egress::board> proxies_; // may be null
   relay_finder find_relay_;
   std::function<void()> on_news_;
   std::map<std::string, std::shared_ptr<exchange_market>, std::less<>> markets_; // by exchange

@@ -1,3 +1,4 @@
 cafnode_test(gateway_tests
   SOURCES order_book_test.cpp read_cache_test.cpp subscription_hub_test.cpp topic_table_test.cpp topic_test.cpp
-  DEPS cafnode::gateway LABELS unit)
+    exchange_source_test.cpp handover_test.cpp overlap_filter_test.cpp
+  DEPS cafnode::gateway fmt::fmt LABELS unit)

@@ -1,0 +1,117 @@
+#pragma once
+
+#include "actors/egress/way.hpp"
+#include "actors/session/spender.hpp"
+#include "actors/venues/machine.hpp"
+#include "gateway/event_loop.hpp"
+#include "gateway/market/exchange_read.hpp"
+#include "gateway/market/feed_item.hpp"
+#include "gateway/market/silence_watch.hpp"
+#include "gateway/market/source_spec.hpp"
+
+#include <map>
+#include <memory>
+#include <optional>
+
+namespace cafnode::gateway {
+
+/// Why a connection has ended, or was not dialed.
+struct connection_failure {
+  enum class kind : std::uint8_t { failed, no_proxy, no_credits };
+
+  std::string why;
+  base::duration pause{}; // before the next dial, at least
+  kind what = kind::failed;
+};
+
+using read_answers = std::vector<std::pair<on_read, read_result>>;
+
+/// One socket to an exchange, from its dial to its end, with the protocol on it. It keeps itself alive, and gathers
+/// what it hears for its owner.
+class exchange_connection final : private net::ws_link_handler, private venues::outbox {
+public:
+  static constexpr std::chrono::seconds query_deadline{10};
+  /// Of reads that a proxy's address is charged for. A heartbeat waits behind no more than these.
+  static constexpr std::size_t metered_reads_max = 4;
+
+  /// Dials through `way`; directly if that is null. `on_input` is called after each frame and at the link's end, and
+  /// must not destroy the connection.
+  exchange_connection(const event_loop& loop, const source_spec& spec, std::unique_ptr<venues::machine> machine,
+                      net::dial_options options, std::shared_ptr<egress::way> way, std::function<void()> on_input);
+  exchange_connection(const exchange_connection&) = delete;
+  exchange_connection& operator=(const exchange_connection&) = delete;
+  ~exchange_connection() override;
+
+  void tick();
+  /// What the machine's outbox must not do from inside its call.
+  void settle();
+  void subscribe(std::vector<std::string> channels);
+  /// True: it is sent, and `done` is taken.
+  [[nodiscard]] bool send_read(const exchange_read& wanted, on_read& done);
+  /// Sends a heartbeat.
+  void probe();
+  /// Only the first failure counts.
+  void fail(std::string why, base::duration pause = {});
+  /// Fails, and holds that against its proxy.
+  void fail_as_silent(std::string why);
+  /// Reads under way get their failures. Only `take_answers` may follow.
+  void abandon();
+
+  [[nodiscard]] std::vector<feed_item> take_items() { return std::exchange(items_, {}); }
+
+  [[nodiscard]] read_answers take_answers() { return std::exchange(answers_, {}); }
+
+  [[nodiscard]] bool is_live() const noexcept { return is_resumed_ && !failure_; }
+
+  [[nodiscard]] const std::optional<connection_failure>& failure() const noexcept { return failure_; }
+
+  [[nodiscard]] std::size_t open_reads() const noexcept { return asked_.size(); }
+
+  /// Null: it is direct.
+  [[nodiscard]] const std::shared_ptr<egress::way>& way() const noexcept { return way_; }
+
+  /// Whether its messages are charged to a proxy's address.
+  [[nodiscard]] bool is_metered() const noexcept { return way_ && !has_login_; }
+
+  /// When the latest heartbeat that has its answer was sent.
+  [[nodiscard]] base::time_point confirmed() const noexcept { return confirmed_; }
+
+  /// Whether a message has waited for the address's budget since the latest heartbeat was sent.
+  [[nodiscard]] bool was_held() const noexcept { return was_held_; }
+
+private:
+  void on_link_open() override;
+  void on_link_frame() override;
+  void on_link_closed(const net::close_info& info) override;
+  void send(venues::lane to, std::string_view frame) override;
+  void emit(const venues::event& happened) override;
+  bool may_spend(const venues::credits& cost) override;
+  void close(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) override;
+
+  void take_answer(const venues::event& happened);
+
+  const event_loop& loop_;
+  std::shared_ptr<egress::way> way_;
+  bool has_login_;
+  std::int64_t query_credits_;
+  std::function<void()> on_input_;
+  session::spender spending_;
+  silence_watch silence_;
+  std::unique_ptr<venues::machine> machine_;
+  std::unique_ptr<net::ws_link> link_;
+  std::string_view frame_; // that is being read
+  std::map<venues::request_id, on_read> asked_;
+  read_answers answers_;
+  std::vector<feed_item> items_;
+  std::optional<connection_failure> failure_;
+  base::time_point confirmed_{};
+  bool is_open_ = false;
+  bool is_resumed_ = false;
+  bool owes_heartbeat_ = false;
+  bool was_held_ = false;
+};
+
+/// After a refusal that another dial would not mend.
+inline constexpr std::chrono::seconds refused_pause{60};
+
+} // namespace cafnode::gateway

@@ -1,0 +1,73 @@
+#include "gateway/market/feed_publisher.hpp"
+
+#include "actors/session/from_config.hpp"
+
+namespace cafnode::gateway {
+
+namespace {
+
+constexpr std::chrono::milliseconds subscribe_gap{100}; // what is wanted meanwhile goes into one call
+
+} // namespace
+
+std::optional<std::vector<std::string>> feed_publisher::take_changes(const source_spec& spec, base::moment now) {
+  if (!has_changes() || now.steady < subscribe_from_)
+    return std::nullopt;
+  subscribed_ = topics_.version();
+  const auto& venue = session::venue_of(*spec.exchange);
+  std::vector<std::string> wanted;
+  channels_.clear();
+  const auto left_out = std::exchange(without_snapshot_, {});
+  topics_.for_each([&](topic& each) {
+    const auto& [kind, name] = each.name();
+    if (left_out.contains(each.name()))
+      return subscribed_.reset();
+    each.resume_trades(base::to_unix_ms(now.wall));
+    auto channel =
+        kind == topic_kind::other ? name : venue.channel_of(static_cast<venues::market_feed>(kind), name, spec.is_raw);
+    channels_.emplace(channel, each.name());
+    wanted.push_back(std::move(channel));
+  });
+  overlap_.forget_if([&](const topic_name& name) { return topics_.find(name) == nullptr || left_out.contains(name); });
+  if (!wanted.empty() || !left_out.empty())
+    subscribe_from_ = now.steady + subscribe_gap;
+  return wanted;
+}
+
+std::vector<std::string> feed_publisher::channels() const {
+  std::vector<std::string> all;
+  for (const auto& [channel, name] : channels_)
+    all.push_back(channel);
+  return all;
+}
+
+const topic* feed_publisher::publish(feed_item item, base::time_point now) {
+  if (item.what == feed_item::kind::missing) {
+    const auto known = channels_.find(item.name.name);
+    if (auto* found = known != channels_.end() ? topics_.find(known->second) : nullptr)
+      found->set_unknown(now);
+    return nullptr;
+  }
+  auto* found = topics_.find(item.name);
+  if (found == nullptr)
+    return nullptr;
+  if (item.what == feed_item::kind::gap) {
+    overlap_.note_gap(item.name);
+    found->set_stale("the exchange's updates have a gap", now);
+    return nullptr;
+  }
+  if (!overlap_.admit(item.name, item.update))
+    return nullptr;
+  if (!found->publish(std::move(item.update))) {
+    without_snapshot_.insert(item.name);
+    subscribed_.reset();
+  }
+  return found;
+}
+
+void feed_publisher::reset() {
+  subscribed_.reset();
+  overlap_ = {};
+}
+
+} // namespace cafnode::gateway
