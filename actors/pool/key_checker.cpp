@@ -45,11 +45,12 @@ void key_checker::log_in(check& one) {
     (*budget)->force(cost, at_.now());
     (*budget)->answered(cost, at_.now());
   }
-  one.process =
-      session::start_login_check(at_.self.system(), at_.inputs.depot.seats(offer.spec.name + "-login"), offer.each,
-                                 offer.client_id, [this, &one, post = at_.post](session::login_outcome outcome) {
-                                   post([this, &one, outcome = std::move(outcome)] { judge(one, outcome); });
-                                 });
+  one.process = session::start_login_check(
+      at_.self.system(), at_.inputs.depot.seats(offer.spec.name + "-login"), offer.each, offer.client_id,
+      [this, &one, post = at_.post](session::login_outcome outcome) {
+        post([this, &one, outcome = std::move(outcome)] { judge(one, outcome); });
+      },
+      at_.inputs.depot.egress);
 }
 
 void key_checker::judge(check& one, const session::login_outcome& outcome) {

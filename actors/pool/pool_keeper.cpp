@@ -1,5 +1,6 @@
 #include "actors/pool/pool_keeper.hpp"
 
+#include "actors/egress/board.hpp"
 #include "actors/pool/bulk_canceller.hpp"
 #include "actors/pool/cover_holder.hpp"
 #include "actors/pool/key_rotation.hpp"
@@ -184,6 +185,10 @@ void pool_keeper::look() {
   const bool is_second =
       at.picture.seen.look(at.tables(), links_of(*inputs_->nodes->latest()), at.now(), at.lease_now());
   at.picture.seen.look_at_orders(at.picture.state);
+  if (const auto& proxies = inputs_->depot.egress)
+    at.picture.seen.look_at_proxies(at.tables(), [&proxies](std::string_view node, std::string_view pool) {
+      return proxies->standing(node, pool);
+    });
   guard.unlock();
   parts_->master.act(is_second);
 }

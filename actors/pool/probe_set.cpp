@@ -1,5 +1,6 @@
 #include "actors/pool/probe_set.hpp"
 
+#include "actors/egress/board.hpp"
 #include "conf/fingerprint.hpp"
 
 namespace cafnode::pool {
@@ -7,18 +8,18 @@ namespace cafnode::pool {
 namespace {
 
 constexpr std::chrono::seconds probe_every{2};
+constexpr std::chrono::seconds proxied_probe_every{5}; // each is charged to the proxy's address
 
 session::wanted_connection probe_for(const pool_offer& offer) {
   const auto entry = std::make_shared<conf::connection_config>();
   entry->auth.method = conf::auth_method::none;
+  entry->egress = offer.each.entry->egress;
   const auto& exchange = offer.each.exchange;
-  return {offer.spec.name + "-probe",
-          {},
-          offer.each.node,
-          exchange,
-          entry,
-          conf::fingerprint(*exchange, conf::apply_effect::restart_child),
-          conf::fingerprint(*exchange, conf::apply_effect::live)};
+  const auto sum = [&](conf::apply_effect effect) {
+    return conf::joined(conf::fingerprint(*exchange, effect), conf::fingerprint(*entry, effect));
+  };
+  return {offer.spec.name + "-probe",   {}, offer.each.node, exchange, entry, sum(conf::apply_effect::restart_child),
+          sum(conf::apply_effect::live)};
 }
 
 } // namespace
@@ -67,7 +68,10 @@ std::vector<reach> probe_set::reaches() {
       way.jitter_us = static_cast<std::uint32_t>((3 * way.jitter_us + std::abs(us - mean)) / 4);
       way.round_trip_us = static_cast<std::uint32_t>((7 * mean + us) / 8);
     }
-    one.trips.probe(at_.self, *one.record, probe_every);
+    const auto& proxies = at_.inputs.depot.egress;
+    const bool is_proxied =
+        proxies && !proxies->group_of(one.wanted.exchange->egress, one.wanted.entry->egress).empty();
+    one.trips.probe(at_.self, *one.record, is_proxied ? proxied_probe_every : probe_every);
     if (way.round_trip_us != 0)
       all.push_back(way);
   }

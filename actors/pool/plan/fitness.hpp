@@ -15,7 +15,8 @@ struct vitals {
   std::uint32_t connections_max = 1;
   std::uint32_t memory_permille = 0;
   std::uint32_t clock_error_us = 0;
-  double failures = 0; // each fades within hours
+  double failures = 0;                         // each fades within hours
+  std::uint32_t proxies_ready_permille = 1000; // also without proxies
 };
 
 struct factor {
@@ -31,7 +32,7 @@ struct factor {
 struct fitness {
   explicit fitness(const vitals& of);
 
-  std::array<factor, 7> factors;
+  std::array<factor, 8> factors;
   double log = 0; // of the score: 0 at best
 };
 

@@ -63,6 +63,17 @@ void lookout::look_at_orders(const pool_state& state) {
       seen.proof.look(state.ledger(name)->book().doubt_count(), now);
 }
 
+void lookout::look_at_proxies(
+    const pool_tables& tables,
+    const std::function<std::optional<egress::node_standing>(std::string_view node, std::string_view pool)>& standing) {
+  for (auto& [name, seen] : nodes) {
+    seen.proxies.clear();
+    for (const auto& [pool, row] : tables.pools)
+      if (const auto said = standing(name, pool))
+        seen.proxies.emplace(pool, *said);
+  }
+}
+
 void lookout::look_at_connection(const std::string& name, const connection_row& row) {
   auto& seen = connections.try_emplace(name, connection_sight{now, row.epoch, false, false, now}).first->second;
   const bool had_owner = std::exchange(seen.has_owner, !row.node.empty());
@@ -94,9 +105,11 @@ fitness lookout::fitness_of(const pool_tables& tables, const std::string& node, 
                             std::uint32_t count) const {
   const auto& row = tables.nodes.at(node);
   const auto* way = row.reach_of(pool.exchange);
+  const auto* proxies = row_of(nodes.at(node).proxies, pool.name);
   return fitness{{way != nullptr ? way->round_trip_us : 1'000'000,
                   (way != nullptr ? way->jitter_us : 0) + row.said.lateness_us, row.said.cpu_permille, count,
-                  pool.rules.node_max, row.said.memory_permille, row.said.clock_error_us, nodes.at(node).failures}};
+                  pool.rules.node_max, row.said.memory_permille, row.said.clock_error_us, nodes.at(node).failures,
+                  proxies != nullptr ? proxies->ready_permille : 1000}};
 }
 
 } // namespace cafnode::pool

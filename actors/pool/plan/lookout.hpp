@@ -1,10 +1,13 @@
 #pragma once
 
+#include "actors/egress/views.hpp"
 #include "actors/pool/plan/fitness.hpp"
 #include "actors/pool/plan/hysteresis.hpp"
 #include "actors/pool/plan/proof_progress.hpp"
 #include "actors/pool/plan/return_wait.hpp"
 #include "actors/pool/state/pool_tables.hpp"
+
+#include <functional>
 
 namespace cafnode::pool {
 
@@ -40,8 +43,9 @@ struct lookout {
     base::time_point failed{};
     double failures = 0;
     return_wait returns;
-    by_name<noise> noises;     // by pool
-    by_name<setback> setbacks; // likewise
+    by_name<noise> noises;                  // by pool
+    by_name<setback> setbacks;              // likewise
+    by_name<egress::node_standing> proxies; // likewise; none: it uses no proxies for that pool
   };
 
   struct connection_sight {
@@ -64,6 +68,11 @@ struct lookout {
             std::optional<base::time_point> lease_at = {});
   /// After `look` at the tables of the same state: how far the connections that are not live have got.
   void look_at_orders(const pool_state& state);
+  /// After `look` at the same tables: what each node says of its proxies for each pool.
+  void look_at_proxies(const pool_tables& tables,
+                       const std::function<std::optional<egress::node_standing>(std::string_view node,
+                                                                                std::string_view pool)>& standing);
+
   /// For a node that the tables had at the last look, if it had so many connections.
   [[nodiscard]] fitness fitness_of(const pool_tables& tables, const std::string& node, const pool_spec& pool,
                                    std::uint32_t count) const;

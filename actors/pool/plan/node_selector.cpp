@@ -13,9 +13,19 @@ std::string_view veto_of(const pool_tables& tables, const node_row& node, const 
     return "is not heard";
   if (const auto why = why_unwelcome(tables, node, pool); !why.empty())
     return why;
+  if (const auto* proxies = row_of(seen.proxies, pool.name); proxies != nullptr && proxies->ready_permille == 0)
+    return "has no proxy that is ready";
   if (node.reach_of(pool.exchange) == nullptr)
     return "does not reach the exchange";
   return node.said.memory_permille >= memory_full ? "has no memory left" : "";
+}
+
+/// Connections of the pool that the node's word on its proxies may not count yet.
+std::int64_t arriving_at(const pool_tables& tables, const std::string& node, const pool_spec& pool) {
+  return std::ranges::count_if(tables.connections, [&](const auto& each) {
+    const auto& row = each.second;
+    return row.pool == pool.name && (row.heir.empty() ? row.node == node && row.is_starting : row.heir == node);
+  });
 }
 
 } // namespace
@@ -45,8 +55,11 @@ node_selector::node_selector(const pool_tables& tables, const lookout& seen, con
   for (const auto& [name, row] : tables.connections)
     if (const auto* at = find(row.heir.empty() ? row.node : row.heir))
       count(*at, tables.spec_of(row), 1);
-  for (auto& each : all_)
+  for (auto& each : all_) {
     each.fit = seen.fitness_of(tables, each.node, pool, each.active);
+    if (const auto* proxies = row_of(seen.nodes.at(each.node).proxies, pool.name))
+      each.proxy_room = std::int64_t{proxies->room} - arriving_at(tables, each.node, pool);
+  }
 }
 
 void node_selector::count(const candidate& at, const pool_spec& of, std::uint32_t more) {
@@ -65,6 +78,8 @@ void node_selector::add(std::string_view node, int more) {
   for (auto& each : all_)
     if (each.node == node) {
       count(each, pool_, static_cast<std::uint32_t>(more));
+      if (each.proxy_room)
+        *each.proxy_room -= more;
       each.fit = seen_.fitness_of(tables_, each.node, pool_, each.active);
     }
 }
@@ -82,6 +97,8 @@ std::array<std::uint32_t, 3> node_selector::crowding(const candidate& one) const
 }
 
 std::string_view node_selector::why_not(const candidate& one) const noexcept {
+  if (one.veto.empty() && one.proxy_room && *one.proxy_room <= 0)
+    return "has no room for another connection at its proxies";
   return one.veto.empty() && one.sockets >= pool_.rules.node_max
              ? "has as many connections as its address may (pool.node_max)"
              : std::string_view{one.veto};

@@ -19,8 +19,9 @@ public:
     std::uint32_t connections = 0;             // of the pool
     std::uint32_t on_host = 0;
     std::uint32_t in_region = 0;
-    std::uint32_t active = 0;  // of all pools
-    std::uint32_t sockets = 0; // from its host to the exchange
+    std::uint32_t active = 0;                 // of all pools
+    std::uint32_t sockets = 0;                // from its host to the exchange
+    std::optional<std::int64_t> proxy_room{}; // for more connections; none: it uses no proxies
   };
 
   node_selector(const pool_tables& tables, const lookout& seen, const pool_spec& pool);

@@ -1,3 +1,4 @@
+#include "actors/pool/plan/node_selector.hpp"
 #include "tests/actors/pool/pool_rig.hpp"
 
 #include <doctest/doctest.h>
@@ -58,6 +59,34 @@ SCENARIO("connections follow the latency where no balance is wanted") {
     rig.pass(10min, 1s);
     CHECK(rig.on("b1") == 4);
   }
+}
+
+SCENARIO("a node whose proxies are all ready is as fit as one without any, and one with fewer is less so") {
+  pool_rig rig;
+  rig.spec.count = 1;
+  rig.proxies = {{"a1", {250, 9}}, {"b1", {1000, 9}}};
+  rig.join({"a1", "b1", "c1"});
+  rig.pass(1s);
+  const auto fitness_of = [&rig](const std::string& node) {
+    return rig.seen.fitness_of(rig.state.tables(), node, rig.spec, 0).log;
+  };
+  CHECK(fitness_of("b1") == fitness_of("c1"));
+  CHECK(fitness_of("a1") < fitness_of("b1"));
+  CHECK(rig.on("b1") == 1);
+}
+
+SCENARIO("a node gets no more connections than its proxies can take") {
+  pool_rig rig;
+  rig.proxies = {{"a1", {0, 9}}, {"b1", {1000, 1}}, {"c1", {1000, 2}}};
+  rig.join({"a1", "b1", "c1"});
+  rig.pass(5s);
+  CHECK((rig.on("a1") == 0 && rig.on("b1") == 1 && rig.on("c1") == 2));
+  CHECK(rig.row("q-4").hindrance == "no node can take it: a1 has no proxy that is ready; "
+                                    "b1 has no room for another connection at its proxies; "
+                                    "c1 has no room for another connection at its proxies");
+  rig.proxies["a1"].ready_permille = 500;
+  rig.pass(1s);
+  CHECK(rig.on("a1") == 1);
 }
 
 } // namespace cafnode::pool

@@ -33,7 +33,8 @@ struct pool_rig {
   int lease_percent = 100; // the pace of the lease clock
   coordinator master{lease_now};
   by_name<command::node_report> up;
-  bool starts = true; // connections become live
+  by_name<egress::node_standing> proxies; // by node; `room` is that of a node without connections
+  bool starts = true;                     // connections become live
   std::vector<observe::event> events;
 
   pool_news apply(const batch& what) {
@@ -77,9 +78,22 @@ struct pool_rig {
           say(one.node, command::connection_report{name, one.epoch, true, true, true});
       const bool is_second = seen.look(state.tables(), links, now, lease_now);
       seen.look_at_orders(state);
+      seen.look_at_proxies(state.tables(),
+                           [this](std::string_view node, std::string_view) { return standing_of(node); });
       for (auto& each : master.decide(state, seen, is_second, 1'000))
         decree(std::move(each));
     }
+  }
+
+  [[nodiscard]] std::optional<egress::node_standing> standing_of(std::string_view node) const {
+    const auto* said = row_of(proxies, node);
+    if (said == nullptr)
+      return std::nullopt;
+    const auto live = std::ranges::count_if(state.tables().connections, [node](const auto& each) {
+      return each.second.node == node && !each.second.is_starting;
+    });
+    return egress::node_standing{said->ready_permille,
+                                 said->room - std::min(said->room, static_cast<std::uint32_t>(live))};
   }
 
   [[nodiscard]] const connection_row& row(const std::string& name) const { return state.tables().connections.at(name); }
