@@ -155,7 +155,9 @@ int hunt_mutants(std::span<simulation* const> subjects, const hunt_options& opti
   std::vector<hunt_order> orders;
   for (const auto& each : select_mutants(subjects, options.only))
     for (std::uint64_t range = 0; range < options.ranges; ++range)
-      orders.push_back({each.subject, each.wanted, options.first + range * hunt_options::range_width,
+      orders.push_back({each.subject, each.wanted,
+                        options.first + (options.first < each.wanted->seed_offset ? each.wanted->seed_offset : 0) +
+                            range * hunt_options::range_width,
                         options.seeds.value_or(each.subject->info().hunt_seeds)});
   if (orders.empty() && !options.only.empty())
     return refuse_mutant(subjects, options.only, to);

@@ -17,12 +17,20 @@ struct mutant {
                    std::uint64_t its_life) noexcept
       : name{its_name}, file{its_file}, mistake{its_mistake}, life{its_life} {}
 
+  /// The same, for one that only runs from this seed on can reach.
+  [[nodiscard]] constexpr mutant from_seed(std::uint64_t seed) const noexcept {
+    mutant shifted = *this;
+    shifted.seed_offset = seed;
+    return shifted;
+  }
+
   std::string_view name;
-  std::string_view file;    // where it stands
-  std::string_view mistake; // what it does wrong
-  std::string_view rule;    // that it must break; empty: any
-  std::size_t nodes = 1;    // that a run needs to reach it
-  std::uint64_t life = 1;   // the seed at which unit tests start to look; 0: only a scripted scenario catches it
+  std::string_view file;         // where it stands
+  std::string_view mistake;      // what it does wrong
+  std::string_view rule;         // that it must break; empty: any
+  std::size_t nodes = 1;         // that a run needs to reach it
+  std::uint64_t life = 1;        // the seed at which unit tests start to look; 0: only a scripted scenario catches it
+  std::uint64_t seed_offset = 0; // is added to the first seed of a search that would begin below it
 };
 
 } // namespace cafnode::chaos::driver

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace cafnode::chaos {
 
 namespace {
@@ -21,6 +23,17 @@ std::uint64_t mixed(std::uint64_t hash, std::string_view text) {
 std::unique_ptr<world> made_with(point_table& points, const world_plan& plan) {
   const base::point_scope asked{points};
   return std::make_unique<world>(plan);
+}
+
+bool is_all_live(world& where) {
+  for (std::size_t place = 0; place < where.computers().size(); ++place)
+    for (const auto& connection : where.plan().nodes[place].connections) {
+      auto* node = where.computers()[place]->node();
+      const auto record = node != nullptr ? node->board().find(connection.name) : nullptr;
+      if (!record || record->view().phase != session::phase::live)
+        return false;
+    }
+  return true;
 }
 
 } // namespace
@@ -46,8 +59,11 @@ void life::arm() {
 }
 
 void life::strike(const fault_order& fault) {
-  if (!faults_.strike(fault).hits.empty())
-    observer_.note(fault);
+  if (faults_.strike(fault).hits.empty())
+    return;
+  observer_.note(fault);
+  if (proxies_)
+    proxies_->note(fault);
 }
 
 void life::look_again() {
@@ -58,7 +74,24 @@ void life::look_again() {
 void life::run() {
   const base::point_scope asked{points_};
   look_again();
+  if (plan_.world.proxies)
+    start_proxies();
   live_chapter();
+}
+
+void life::start_proxies() {
+  proxy_hooks hooks;
+  hooks.is_settled = [this] { return is_all_live(*world_); };
+  hooks.ask = [this, index = plan_.operations.size()](const user_operation& wanted) mutable {
+    static_cast<void>(users_.ask(index++, wanted));
+  };
+  hooks.strike = [this](const fault_order& fault) { strike(fault); };
+  hooks.announce = [this](const fault_order& fault) { observer_.note(fault); };
+  proxies_.emplace(*world_, std::move(hooks)).rehearse();
+}
+
+proxy_findings life::check_proxies(const exchange_story& exchange) const {
+  return proxies_ ? proxies_->check(exchange) : proxy_findings{};
 }
 
 void life::go_on(const life_plan& next) {
@@ -86,9 +119,12 @@ void life::forget() {
 
 void life::live_chapter() {
   arm();
-  world_->time().pass(plan_.size.span);
+  const auto proxy_span = proxies_ ? proxies_->arm() : base::duration{};
+  world_->time().pass(std::max<base::duration>(plan_.size.span, proxy_span));
   faults_.heal_all();
   points_.silence();
+  if (proxies_)
+    proxies_->recover();
   if (plan_.lasting)
     strike(*plan_.lasting);
   world_->time().pass(quiet);

@@ -3,6 +3,7 @@
 #include "chaos/life/observer.hpp"
 #include "chaos/life/other_people.hpp"
 #include "chaos/life/point_table.hpp"
+#include "chaos/life/proxy_operator.hpp"
 #include "chaos/life/users.hpp"
 #include "chaos/life/world.hpp"
 #include "chaos/life/world_faults.hpp"
@@ -12,6 +13,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace cafnode::chaos {
@@ -44,6 +46,9 @@ public:
   /// Everything that users and operators saw, at rest.
   [[nodiscard]] testimony told() const { return observer_.told(); }
 
+  /// Nothing if the world has no proxies.
+  [[nodiscard]] proxy_findings check_proxies(const exchange_story& exchange) const;
+
   /// A hash over what was logged and told; equal for equal lives.
   [[nodiscard]] std::uint64_t fingerprint();
 
@@ -52,6 +57,7 @@ private:
   void arm();
   void strike(const fault_order& fault);
   void look_again();
+  void start_proxies();
 
   life_plan plan_;
   point_table points_;
@@ -60,6 +66,7 @@ private:
   other_people others_;
   world_faults faults_;
   observer observer_;
+  std::optional<proxy_operator> proxies_;
 };
 
 } // namespace cafnode::chaos

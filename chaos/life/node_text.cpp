@@ -20,6 +20,22 @@ conf::auth_config auth_of(std::size_t account) {
   return auth;
 }
 
+void use_proxies(const proxy_plan& plan, conf::egress_config& egress, conf::exchange_config& exchange) {
+  constexpr std::uint16_t socks_port = 1080;
+  const auto whole = [&egress](std::uint32_t share) { return share * 100 / egress.share_percent; };
+  exchange.rate.address_connections = whole(plan.share.sockets);
+  exchange.rate.address_per_second = whole(plan.share.per_second);
+  exchange.rate.address_burst = whole(plan.share.burst);
+  egress.check_every = plan.check_every;
+  for (const auto& each : plan.proxies) {
+    auto& proxy = egress.proxies.emplace_back();
+    proxy.id = each.id;
+    proxy.host = each.address;
+    proxy.port = static_cast<std::uint16_t>(socks_port + egress.proxies.size());
+    proxy.role = each.is_backup ? conf::proxy_role::backup : conf::proxy_role::primary;
+  }
+}
+
 } // namespace
 
 std::string account_name(std::size_t index) {
@@ -64,6 +80,8 @@ conf::node_config node_config_of(const world_plan& world, const node_plan& plan)
     exchange.connections.push_back(
         {std::string{pool_name}, account_name(0), auth_of(0), true, {}, world.pool->count, true, world.pool->rules});
   }
+  if (world.proxies)
+    use_proxies(*world.proxies, config.egress, exchange);
   if (!exchange.connections.empty())
     config.exchanges.push_back(std::move(exchange));
   return config;

@@ -9,11 +9,10 @@ namespace cafnode::chaos {
 lived live_through(const life_plan& plan) {
   life one{plan};
   one.run();
-  return {{read_audit(one.world().exchange().audit()), one.told()},
-          one.fingerprint(),
-          one.hits(),
-          one.points().mutant_reached(),
-          one.world().time().trail()};
+  auto exchange = read_audit(one.world().exchange().audit());
+  auto of_proxies = one.check_proxies(exchange);
+  return {{std::move(exchange), one.told()}, one.fingerprint(),          one.hits(),
+          one.points().mutant_reached(),     one.world().time().trail(), std::move(of_proxies)};
 }
 
 verdict verdict_on(const lived& life) {
@@ -23,6 +22,7 @@ verdict verdict_on(const lived& life) {
               life.hits,        exchange.orders.size(),      0};
   if (const auto filled = exchange.counts.find("order_filled"); filled != exchange.counts.end())
     out.fills = filled->second;
+  out.violations.insert(out.violations.end(), life.of_proxies.violations.begin(), life.of_proxies.violations.end());
   out.mutant_reached = life.mutant_reached;
   return out;
 }

@@ -3,6 +3,7 @@
 #include "chaos/judge/judge.hpp"
 #include "chaos/judge/planted_faults.hpp"
 #include "chaos/plan/life_plan.hpp"
+#include "chaos/proxies/proxy_checker.hpp"
 #include "chaos/world/life_trail.hpp"
 
 #include <cstddef>
@@ -19,6 +20,7 @@ struct lived {
   std::map<std::string, std::size_t, std::less<>> hits; // of faults, by type
   std::size_t mutant_reached = 0;                       // how often the product came to where the plan's mutant stands
   life_trail trail;
+  proxy_findings of_proxies{};
 };
 
 [[nodiscard]] lived live_through(const life_plan& plan);

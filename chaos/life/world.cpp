@@ -2,6 +2,7 @@
 
 #include "chaos/life/node_text.hpp"
 #include "chaos/network/virtual_network.hpp"
+#include "chaos/proxies/proxy_network.hpp"
 #include "runtime/base/invariant.hpp"
 
 #include <boost/json.hpp>
@@ -53,6 +54,8 @@ world::world(const world_plan& plan)
   if (cluster)
     network_ = std::make_unique<virtual_network>(
         node_names(plan_), way_map{node_regions(plan_), cluster->apart, cluster->seed}, time_.agenda());
+  if (plan_.proxies)
+    proxies_ = std::make_unique<proxy_network>(*plan_.proxies, exchange_, time_.agenda());
   for (const auto& node : plan_.nodes) {
     auto traits = traits_of(node);
     if (cluster)
@@ -60,6 +63,7 @@ world::world(const world_plan& plan)
     traits.cluster.log_scale = plan_.pool ? plan_.pool->log_scale : 1;
     computers_.push_back(std::make_unique<computer>(node_config_of(plan_, node), traits, exchange_, time_.agenda()));
     time_.add(*computers_.back());
+    computers_.back()->weather().proxies = proxies_.get();
     computers_.back()->start();
   }
 }

@@ -46,6 +46,9 @@ public:
   /// Null: the nodes are no cluster.
   [[nodiscard]] virtual_network* network() noexcept { return network_.get(); }
 
+  /// Null: the nodes dial directly.
+  [[nodiscard]] proxy_network* proxies() noexcept { return proxies_.get(); }
+
   [[nodiscard]] const world_plan& plan() const noexcept { return plan_; }
 
   /// Since the beginning, in microseconds: what the exchange's audit log calls `t_us`.
@@ -57,6 +60,7 @@ private:
   sim::virtual_exchange exchange_;
   exchange_party exchange_in_time_;
   std::unique_ptr<virtual_network> network_;
+  std::unique_ptr<proxy_network> proxies_;
   std::vector<std::unique_ptr<computer>> computers_;
 };
 

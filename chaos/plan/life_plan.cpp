@@ -120,6 +120,13 @@ life_plan plan_of(std::uint64_t seed, const life_size& size) {
   return plan;
 }
 
+void add_proxies(life_plan& plan) {
+  proxy_needs needs{plan.world.nodes.size(), plan.world.nodes.front().connections.size()};
+  for (const auto& each : plan.operations)
+    needs.requests.push_back(each.at);
+  plan.world.proxies = draw_proxies(plan.seed, needs);
+}
+
 std::string to_text(const life_plan& plan) {
   const auto& world = plan.world;
   auto text = fmt::format("seed {}: {} nodes, {} connections, {} operations and {} of others, {} faults, {} ms; "
@@ -129,6 +136,8 @@ std::string to_text(const life_plan& plan) {
                           world.travel_most.count(), world.orders_per_second, world.exchange_settings);
   if (world.cluster)
     text += fmt::format("  distances: {}\n", distance_words[static_cast<std::size_t>(world.cluster->apart)]);
+  if (world.proxies)
+    text += to_text(*world.proxies);
   for (const auto& fault : plan.faults)
     text += fmt::format("  {:>9} us  {}\n", fault.at.count(), to_text(fault.what));
   if (plan.lasting)

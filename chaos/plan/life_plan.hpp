@@ -40,6 +40,9 @@ struct life_plan {
 
 [[nodiscard]] life_plan plan_of(std::uint64_t seed, const life_size& size);
 
+/// Sends all its nodes through proxies, with faults of their own.
+void add_proxies(life_plan& plan);
+
 /// As text, a line for each thing, for people.
 [[nodiscard]] std::string to_text(const life_plan& plan);
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/plan/proxy_plan.hpp"
 #include "chaos/ways/distances.hpp"
 #include "conf/node_config.hpp"
 #include "runtime/base/turn_order.hpp"
@@ -79,6 +80,7 @@ struct world_plan {
   std::vector<node_plan> nodes{};
   std::optional<cluster_plan> cluster{}; // none: they know nothing of each other
   std::optional<pool_plan> pool{};
+  std::optional<proxy_plan> proxies{}; // none: nodes dial directly
 };
 
 [[nodiscard]] inline std::vector<std::string> node_names(const world_plan& plan) {

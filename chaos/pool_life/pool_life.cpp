@@ -4,9 +4,11 @@
 #include "actors/pool/pool_board.hpp"
 #include "chaos/life/point_table.hpp"
 #include "chaos/life/pool_desk.hpp"
+#include "chaos/life/proxy_operator.hpp"
 #include "chaos/life/world_faults.hpp"
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/pool_life/push_load.hpp"
+#include "chaos/proxies/proxy_network.hpp"
 #include "chaos/strategies/strategy_checker.hpp"
 #include "chaos/strategies/strategy_load.hpp"
 
@@ -41,6 +43,8 @@ public:
   pool_verdict run(bool tells) {
     if (!pass_until(60s, [this] { return is_at_rest(); }))
       blame("never_healthy", "the pool does not come up");
+    if (plan_.world.proxies)
+      start_proxies();
     if (!plan_.trading.strategies.empty())
       start_strategies();
     const auto begins = world_.time().now();
@@ -53,6 +57,8 @@ public:
       world_.time().agenda().at(begins + at, [this, &what = what] { strike(what); });
       ends = std::max(ends, begins + at + (what.lasts < 1min ? what.lasts : 0ms));
     }
+    if (proxies_)
+      ends = std::max(ends, begins + proxies_->arm());
     pass_until(1min, [&] { return world_.time().now() >= ends; });
     if (bound_)
       hold_to_bound();
@@ -60,9 +66,13 @@ public:
         1min, [&] { return !strategies_ || world_.time().now() >= begins + strategy_plan::span + (bound_ ? 5s : 0s); });
     faults_.heal_all();
     points_.silence();
+    if (proxies_)
+      proxies_->recover();
     if (pushes_)
       check_pushes();
     judge_at_rest();
+    if (proxies_)
+      check_proxy_rules();
     count_teeth();
     if (tells)
       tell();
@@ -73,6 +83,29 @@ private:
   void blame(const std::string& rule, std::string why) {
     if (std::ranges::count(verdict_.violations, rule, &violation::rule) == 0)
       verdict_.violations.push_back({rule, {}, world_.age_us(), std::move(why), {}});
+  }
+
+  void start_proxies() {
+    proxy_hooks hooks;
+    hooks.is_settled = [this] {
+      if (pushes_)
+        pushes_->look();
+      return is_at_rest();
+    };
+    hooks.ask = [this](const user_operation& wanted) { ask(wanted); };
+    hooks.announce = [this](const fault_order& what) { lines_.emplace(world_.age_us(), "FAULT " + to_text(what)); };
+    hooks.strike = [this, announce = hooks.announce](const fault_order& what) {
+      static_cast<void>(faults_.strike(what));
+      proxies_->note(what);
+      announce(what);
+    };
+    proxies_.emplace(world_, std::move(hooks)).rehearse();
+  }
+
+  void check_proxy_rules() {
+    auto found = proxies_->check(story_);
+    verdict_.violations.insert(verdict_.violations.end(), found.violations.begin(), found.violations.end());
+    verdict_.teeth.merge(found.hazards);
   }
 
   void start_strategies() {
@@ -158,6 +191,8 @@ private:
       outages_.emplace_back(now_us, now_us + (bound_ ? bound_->at_worst.live_again : base::duration{move_max}) / 1us);
     what.lasts = find_fault_kind(what.type)->course == course_of::once ? 0ms : what.lasts;
     const auto struck = faults_.strike(what);
+    if (proxies_)
+      proxies_->note(what);
     lines_.emplace(world_.age_us(), fmt::format("FAULT {} {} {} ms: {}{}", what.type, what.target, what.lasts.count(),
                                                 fmt::join(struck.hits, " "), struck.trouble));
   }
@@ -270,6 +305,9 @@ private:
   }
 
   void tell() {
+    if (proxies_)
+      for (const auto& dial : world_.proxies()->history().dials)
+        lines_.emplace(dial.from_us, to_text(dial));
     if (strategies_)
       for (const auto& each : strategies_->at_rest().lines)
         lines_.insert(each);
@@ -296,6 +334,7 @@ private:
   world_faults faults_;
   std::optional<strategy_load> strategies_;
   std::optional<push_load> pushes_;
+  std::optional<proxy_operator> proxies_;
   std::vector<std::pair<std::int64_t, std::int64_t>> outages_;
   std::vector<std::string> lost_;
   std::optional<pool::loss_bounds> bound_;

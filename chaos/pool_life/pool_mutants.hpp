@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/driver/mutant.hpp"
+#include "chaos/plan/proxy_plan.hpp"
 
 #include <array>
 
@@ -59,6 +60,9 @@ inline constexpr std::array pool_mutants{
                 "config_nack_passed"},
     pool_mutant{"config_not_caught_up", "control/rollout/follower.cpp",
                 "leaves a node that was away on its old version", "config_diverged"},
+    pool_mutant{"egress_claims_ignored", "actors/egress/share_ledger.cpp",
+                "takes the whole share of an address on each node", "egress_requests"}
+        .from_seed(proxy_seeds_from),
 };
 
 } // namespace cafnode::chaos

@@ -190,6 +190,15 @@ void add_pushes(pool_life_plan& plan) {
   }
 }
 
+/// Only storms get faults of proxies and tight budgets: the other moods have time bounds that assume neither.
+void add_pool_proxies(pool_life_plan& plan) {
+  proxy_needs needs{plan.world.nodes.size(), plan.world.pool->count + plan.pushes.size(),
+                    plan.mood != pool_mood::storm};
+  for (const auto& each : plan.operations)
+    needs.requests.push_back(each.at);
+  plan.world.proxies = draw_proxies(plan.seed, needs);
+}
+
 } // namespace
 
 pool_life_plan draw_pool_life(std::uint64_t seed) {
@@ -232,8 +241,10 @@ pool_life_plan draw_pool_life(std::uint64_t seed) {
     hold_up_edits(chance, plan);
   if (seed % 8 >= 6 || (seed >= strategy_seeds_from && seed < push_seeds_from))
     add_strategies(plan);
-  if (seed % 16 == 5 || seed >= push_seeds_from)
+  if (seed % 16 == 5 || (seed >= push_seeds_from && seed < proxy_seeds_from))
     add_pushes(plan);
+  if (has_proxies(seed))
+    add_pool_proxies(plan);
   return plan;
 }
 

@@ -31,8 +31,8 @@ struct pool_life_plan {
 
 /// Strategies trade in every run from this seed to the next constant, and in one in four elsewhere.
 inline constexpr std::uint64_t strategy_seeds_from = 10'000'000;
-/// Configurations are pushed in every run from this seed on, with strategies in one in four; below it in one in
-/// sixteen.
+/// Configurations are pushed in every run from this seed to proxy_seeds_from, with strategies in one in four;
+/// elsewhere in one in sixteen.
 inline constexpr std::uint64_t push_seeds_from = 20'000'000;
 
 /// Three or five nodes in two or three regions.

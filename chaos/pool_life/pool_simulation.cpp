@@ -3,6 +3,7 @@
 #include "chaos/pool_life/pool_life.hpp"
 #include "chaos/pool_life/pool_mutants.hpp"
 #include "chaos/pool_life/push_load.hpp"
+#include "chaos/proxies/proxy_checker.hpp"
 #include "chaos/strategies/strategy_checker.hpp"
 
 #include <fmt/format.h>
@@ -17,6 +18,7 @@ constexpr std::size_t request_list = 1;
 constexpr std::size_t strategy_list = 2;
 constexpr std::size_t change_list = 3;
 constexpr std::size_t push_list = 4;
+constexpr std::size_t proxy_list = 5;
 
 std::vector<std::string_view> all_teeth() {
   std::vector<std::string_view> all{pool_teeth.begin(), pool_teeth.end()};
@@ -34,6 +36,8 @@ std::string replay_text(const pool_life_plan& plan, const pool_verdict& found) {
                        world.pool->count, conf::word_of(rules.durability), conf::word_of(rules.strategy),
                        conf::word_of(rules.after_loss), conf::word_of(rules.cover), world.orders_per_second);
   }
+  if (plan.world.proxies)
+    text += to_text(*plan.world.proxies);
   text += found.story;
   for (const auto& each : found.violations)
     text += to_text(each);
@@ -58,6 +62,8 @@ driver::run_result pool_simulation::run(const driver::trial& wanted) {
   wanted.omitted.apply(strategy_list, plan.trading.steps);
   wanted.omitted.apply(change_list, plan.trading.changes);
   wanted.omitted.apply(push_list, plan.pushes);
+  if (plan.world.proxies)
+    wanted.omitted.apply(proxy_list, plan.world.proxies->faults);
   const bool is_replay = wanted.made_for == driver::purpose::replay;
   const auto found = live_pool(plan, is_replay);
   driver::run_result result{.fingerprint = found.fingerprint, .mutant_reached = found.mutant_reached};
@@ -72,20 +78,23 @@ driver::run_result pool_simulation::run(const driver::trial& wanted) {
 
 driver::step_lists pool_simulation::steps(const driver::trial& wanted) const {
   const auto plan = draw_pool_life(wanted.seed);
-  return {driver::all_steps(plan.faults.size()), driver::all_steps(plan.operations.size()),
-          driver::all_steps(plan.trading.steps.size()), driver::all_steps(plan.trading.changes.size()),
-          driver::all_steps(plan.pushes.size())};
+  return {driver::all_steps(plan.faults.size()),
+          driver::all_steps(plan.operations.size()),
+          driver::all_steps(plan.trading.steps.size()),
+          driver::all_steps(plan.trading.changes.size()),
+          driver::all_steps(plan.pushes.size()),
+          driver::all_steps(plan.world.proxies ? plan.world.proxies->faults.size() : 0)};
 }
 
 std::string pool_simulation::summary(const driver::sweep_totals& totals) const {
   auto text = fmt::format("{} lives of a pool:", totals.runs);
   for (const auto each : all_teeth())
     text += fmt::format(" {} {}", each, totals.count(each));
-  return text + "\n";
+  return text + "\n" + summarize_proxy_hazards(totals.counters);
 }
 
 std::vector<std::string> pool_simulation::problems(const driver::sweep_totals& totals) const {
-  std::vector<std::string> found;
+  auto found = missing_proxy_hazards(totals.counters);
   for (const auto each : all_teeth())
     if (totals.runs >= runs_for_every_danger && totals.count(each) == 0)
       found.push_back(fmt::format("{} never happened: that proves too little", each));

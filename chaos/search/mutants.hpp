@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/driver/mutant.hpp"
+#include "chaos/plan/proxy_plan.hpp"
 
 #include <array>
 
@@ -107,6 +108,22 @@ inline constexpr std::array mutants{
            "writes an order without asking for its lease", "outside_lease", 3},
     mutant{"valid_beyond_lease", "actors/session/gate/gate_core.cpp", "does not tie `valid_until` to the lease",
            "outside_lease", 3},
+    // Proxies.
+    mutant{"egress_falls_back_to_direct", "actors/session/client_path.cpp", "dials directly when it gets no proxy",
+           "egress_direct"}
+        .from_seed(proxy_seeds_from),
+    mutant{"egress_share_ignored", "actors/egress/address_budget.cpp", "opens sockets beyond its share of an address",
+           "egress_sockets"}
+        .from_seed(proxy_seeds_from),
+    mutant{"egress_requests_unmetered", "actors/egress/address_budget.cpp",
+           "sends requests beyond its share of an address", "egress_requests"}
+        .from_seed(proxy_seeds_from),
+    mutant{"egress_ban_evaded", "actors/egress/hold_table.cpp", "takes a banned connection to another address",
+           "egress_ban_evaded"}
+        .from_seed(proxy_seeds_from),
+    mutant{"egress_move_without_logout", "actors/session/exchange_client.cpp",
+           "closes a session that changes its proxy", "egress_move_cancelled"}
+        .from_seed(proxy_seeds_from),
 };
 
 } // namespace cafnode::chaos

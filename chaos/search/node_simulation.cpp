@@ -1,6 +1,7 @@
 #include "chaos/search/node_simulation.hpp"
 
 #include "chaos/life/life.hpp"
+#include "chaos/proxies/proxy_network.hpp"
 #include "chaos/search/life_line.hpp"
 #include "chaos/search/machine_guard.hpp"
 #include "chaos/search/mutants.hpp"
@@ -22,9 +23,15 @@ driver::run_result replay_plan(const life_plan& plan) {
   const auto told = one.told();
   verdict found;
   found.fingerprint = one.fingerprint();
-  found.violations = judge(read_audit(one.world().exchange().audit()), told).violations;
+  const auto exchange = read_audit(one.world().exchange().audit());
+  found.violations = judge(exchange, told).violations;
+  for (auto& each : one.check_proxies(exchange).violations)
+    found.violations.push_back(std::move(each));
   auto result = to_result(found);
   result.story = to_text(plan) + whole_story(one.world().exchange().audit(), told);
+  if (auto* proxies = one.world().proxies())
+    for (const auto& dial : proxies->history().dials)
+      result.story += to_text(dial) + "\n";
   for (const auto& each : result.violations)
     result.story += each.text;
   result.story += fmt::format("seed {}: fingerprint {:016x}, {} violations\n", plan.seed, found.fingerprint,
@@ -61,6 +68,8 @@ life_plan node_simulation::plan(const driver::trial& wanted) const {
   auto size = size_;
   size.nodes = std::max(size.nodes, wanted.nodes_min);
   auto whole = plan_of(wanted.seed, size);
+  if (has_proxies(wanted.seed))
+    add_proxies(whole);
   whole.mutant = wanted.mutant;
   return reduced(std::move(whole), wanted.omitted);
 }
@@ -74,6 +83,8 @@ driver::run_result node_simulation::run(const driver::trial& wanted) {
   auto found = verdict_on(life);
   auto result = to_result(found);
   if (wanted.made_for == driver::purpose::sweep) {
+    for (const auto& [name, count] : life.of_proxies.hazards)
+      result.counters.emplace(name, count);
     canary_.try_on(life.written);
     result.details =
         to_text(life_line{std::move(found), life.trail, {canary_.silent().begin(), canary_.silent().end()}});
@@ -99,11 +110,14 @@ std::string node_simulation::summary(const driver::sweep_totals& totals) const {
                           totals.repeated, collected_.orders, collected_.fills);
   for (const auto& [type, count] : collected_.hits)
     text += fmt::format(" {} {}", type, count);
-  return text + "\n" + collected_.found.to_text();
+  return text + "\n" + collected_.found.to_text() + summarize_proxy_hazards(totals.counters);
 }
 
-std::vector<std::string> node_simulation::problems(const driver::sweep_totals&) const {
-  return collected_.found.why_red();
+std::vector<std::string> node_simulation::problems(const driver::sweep_totals& totals) const {
+  auto found = collected_.found.why_red();
+  for (auto& each : missing_proxy_hazards(totals.counters))
+    found.push_back(std::move(each));
+  return found;
 }
 
 std::optional<std::string> node_simulation::difference(const driver::run_result& first,

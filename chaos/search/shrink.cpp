@@ -21,6 +21,7 @@ enum plan_list : std::uint8_t {
   order_flags,   // by the index of the request
   time_detail,   // by `timing`
   fault_lengths, // each step halves one fault
+  proxy_faults,
   plan_lists,
 };
 
@@ -58,6 +59,8 @@ void reduce_faults(life_plan& plan, const driver::omissions& omitted) {
   plan.faults = std::move(rest);
   if (omitted.has(lasting_fault, 0))
     plan.lasting.reset();
+  if (plan.world.proxies)
+    omitted.apply(proxy_faults, plan.world.proxies->faults);
 }
 
 void reduce_requests(life_plan& plan, const driver::omissions& omitted) {
@@ -98,6 +101,8 @@ void shorten(life_plan& plan, const driver::omissions& omitted) {
   look(plan.faults);
   look(plan.others);
   look(plan.operations);
+  if (plan.world.proxies)
+    look(plan.world.proxies->faults);
   if (omitted.has(time_detail, idle_end))
     plan.size.span = std::min(plan.size.span, std::chrono::ceil<std::chrono::milliseconds>(last) + 1s);
 }
@@ -111,6 +116,7 @@ driver::step_lists removable_steps(const life_plan& whole, const driver::omissio
   lists[user_requests] = driver::all_steps(whole.operations.size());
   lists[world_variety] = driver::all_steps(varieties);
   lists[time_detail] = driver::all_steps(timings);
+  lists[proxy_faults] = driver::all_steps(whole.world.proxies ? whole.world.proxies->faults.size() : 0);
   for (std::size_t fault = 0; fault < whole.faults.size(); ++fault) {
     if (!keeps_fault(whole, fault, omitted))
       continue;

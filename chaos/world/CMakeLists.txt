@@ -11,5 +11,6 @@ cafnode_module(chaos_world PRECOMPILED caf
           timeline.cpp told_log.cpp virtual_journal.cpp virtual_node.cpp pen_pal.cpp virtual_member.cpp
   DEPS cafnode::base cafnode::chaos_disk cafnode::chaos_judge cafnode::conf cafnode::config_store cafnode::control
        cafnode::faults cafnode::observe cafnode::session cafnode::store cafnode::virtual_time
-       cafnode::agent cafnode::pool cafnode::chaos_network cafnode::sim_virtual cafnode::service
+       cafnode::agent cafnode::pool cafnode::chaos_network cafnode::sim_virtual cafnode::service cafnode::chaos_proxies
+       cafnode::egress
   PRIVATE_DEPS SQLite::SQLite3 fmt::fmt)

@@ -1,6 +1,8 @@
 #include "chaos/world/memory_link.hpp"
 
+#include "chaos/proxies/proxy_network.hpp"
 #include "runtime/base/invariant.hpp"
+#include "runtime/net/proxy_options.hpp"
 
 #include <fmt/format.h>
 
@@ -20,16 +22,20 @@ constexpr int not_utf8 = 1007;
 } // namespace
 
 memory_link::memory_link(sim::virtual_exchange& exchange, sim::agenda& time, const link_weather& weather,
-                         net::dial_options options, net::link_limits limits, net::ws_link_handler& handler)
+                         net::dial_options options, net::link_limits limits, net::ws_link_handler& handler,
+                         dial_origin origin)
     : exchange_{exchange},
       time_{time},
       weather_{weather},
       options_{std::move(options)},
       limits_{limits},
       handler_{handler},
-      self_{std::make_shared<memory_link*>(this)} {}
+      self_{std::make_shared<memory_link*>(this)},
+      origin_{std::move(origin)} {}
 
-memory_link::~memory_link() = default;
+memory_link::~memory_link() {
+  note_closed();
+}
 
 // -- what a network does ----------------------------------------------------------------------------------------------
 
@@ -51,6 +57,7 @@ std::function<void()> memory_link::hold() {
 }
 
 void memory_link::sever() {
+  note_closed();
   phase_ = phase::closed;
   client_.reset();
 }
@@ -63,6 +70,10 @@ void memory_link::open() {
   CAFNODE_INVARIANT(phase_ == phase::idle, "a link was opened twice");
   phase_ = phase::dialing;
   later(options_.deadline, &memory_link::give_up_dial);
+  if (weather_.proxies != nullptr)
+    record_ = &weather_.proxies->begin_dial(origin_, options_.proxy ? options_.proxy->name : "");
+  if (options_.proxy)
+    return later(0ms, &memory_link::dial_proxy);
   if (weather_.nameless) {
     end_ = {net::close_cause::resolve_failed, 0, {}, options_.host + " has no address"};
     return later(0ms, &memory_link::tell_end);
@@ -88,6 +99,8 @@ bool memory_link::send(std::string_view text) {
     return false;
   if (weather_.tap)
     weather_.tap(text);
+  if (record_ != nullptr)
+    weather_.proxies->note_sent(*record_, text);
   if (queued_bytes() + text.size() <= limits_.queue_bytes_max && client_->send(std::string{text}))
     return true;
   phase_ = phase::closing;
@@ -128,8 +141,35 @@ void memory_link::later(base::duration wait, void (memory_link::*what)()) {
 void memory_link::dial() {
   if (phase_ != phase::dialing)
     return;
+  dialed_at_ = time_.now().steady;
   client_ = exchange_.connect(*this);
   client_->upgrade();
+}
+
+/// The proxy resolves the exchange's name, so a node without names gets through.
+void memory_link::dial_proxy() {
+  CAFNODE_INVARIANT(record_ != nullptr, "a proxy was dialed in a world without any");
+  if (phase_ != phase::dialing || weather_.hangs)
+    return;
+  if (weather_.refuses)
+    return end({net::close_cause::proxy_refused, 0, {}, fmt::format("{} cannot reach {}", record_->proxy, peer())});
+  auto tunnel = weather_.proxies->connect(*record_);
+  if (!tunnel)
+    return end(proxy_failure("refused the connection"));
+  dialed_at_ = time_.now().steady;
+  sim::client_events& events = *this;
+  client_ = std::make_unique<sim::memory_client>(std::move(*tunnel), record_->proxy, events);
+  client_->upgrade();
+}
+
+net::close_info memory_link::proxy_failure(std::string_view what) {
+  record_->proxy_failed = true;
+  return {net::close_cause::proxy_failed, 0, {}, fmt::format("{} {}", record_->proxy, what)};
+}
+
+void memory_link::note_closed() {
+  if (record_ != nullptr)
+    weather_.proxies->note_closed(*record_);
 }
 
 void memory_link::deliver() {
@@ -144,6 +184,8 @@ void memory_link::deliver() {
 }
 
 void memory_link::give_up_dial() {
+  if (phase_ == phase::dialing && options_.proxy && record_->session == 0)
+    return end(proxy_failure("did not answer in time"));
   if (phase_ == phase::dialing)
     end({net::close_cause::timed_out, 0, {}, fmt::format("{} did not answer in time", peer())});
 }
@@ -162,6 +204,7 @@ void memory_link::end(net::close_info why) {
   if (phase_ == phase::closed)
     return;
   phase_ = phase::closed;
+  note_closed();
   if (client_)
     client_->cut();
   handler_.on_link_closed(why);
@@ -175,6 +218,9 @@ void memory_link::on_answer(int status, std::string_view) {
                       {},
                       fmt::format("{} answered {}", peer(), status)};
   why.http_status = why.code;
+  why.retry_after = std::chrono::seconds{client_->retry_after_s()};
+  if (record_ != nullptr && phase_ == phase::dialing)
+    record_->ban_us = why.retry_after / 1us;
   end(std::move(why));
 }
 
@@ -182,6 +228,7 @@ void memory_link::on_open() {
   if (phase_ != phase::dialing)
     return;
   phase_ = phase::open;
+  upgrade_time_ = std::chrono::ceil<std::chrono::microseconds>(time_.now().steady - dialed_at_);
   handler_.on_link_open();
 }
 
@@ -204,6 +251,8 @@ void memory_link::on_end(int code, std::string_view reason) {
   end_ = {net::close_cause::by_peer, static_cast<std::uint16_t>(code), std::string{reason}, peer() + " closed"};
   if (code == no_close_frame)
     end_ = {net::close_cause::reset, 0, {}, peer() + " is gone"};
+  if (options_.proxy && record_->session == 0)
+    end_ = proxy_failure("closed the connection");
   if (code == protocol_broken || code == not_utf8)
     end_ = {net::close_cause::protocol_error, 0, {}, peer() + " broke the protocol"};
   is_over_ = true;

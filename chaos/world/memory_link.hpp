@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/proxies/proxy_history.hpp"
 #include "runtime/net/ws_link.hpp"
 #include "sim/virtual/agenda.hpp"
 #include "sim/virtual/virtual_exchange.hpp"
@@ -11,6 +12,8 @@
 
 namespace cafnode::chaos {
 
+class proxy_network;
+
 /// What befell dials and links from outside, for the links of one node.
 struct link_weather {
   bool nameless = false;                            // no name can be looked up
@@ -18,6 +21,7 @@ struct link_weather {
   bool hangs = false;                               // what a dial sends is swallowed
   bool sealed = false;                              // the process is gone: nothing is dialed any more
   std::function<void(std::string_view text)> tap{}; // sees all that is sent; may be empty
+  proxy_network* proxies = nullptr;                 // null: the world has none
 };
 
 /// A node's link to the virtual exchange: what Beast's link does, in memory. Calls to its handler come out of the
@@ -26,7 +30,8 @@ class memory_link final : public net::ws_link, private sim::client_events {
 public:
   /// All that is given by reference outlives the link.
   memory_link(sim::virtual_exchange& exchange, sim::agenda& time, const link_weather& weather,
-              net::dial_options options, net::link_limits limits, net::ws_link_handler& handler);
+              net::dial_options options, net::link_limits limits, net::ws_link_handler& handler,
+              dial_origin origin = {});
   ~memory_link() override;
 
   // -- what a network does --------------------------------------------------------------------------------------------
@@ -60,6 +65,8 @@ public:
 
   [[nodiscard]] std::uint64_t bytes_received() const noexcept override { return received_; }
 
+  [[nodiscard]] std::chrono::microseconds upgrade_time() const noexcept override { return upgrade_time_; }
+
 private:
   enum class phase : std::uint8_t { idle, dialing, open, closing, closed };
 
@@ -71,6 +78,9 @@ private:
 
   void later(base::duration wait, void (memory_link::*what)());
   void dial();
+  void dial_proxy();
+  [[nodiscard]] net::close_info proxy_failure(std::string_view what);
+  void note_closed();
   void deliver();
   void give_up_dial();
   void give_up_close();
@@ -93,6 +103,10 @@ private:
   std::size_t frame_bytes_ = 0;
   std::uint64_t received_ = 0;
   net::close_info end_;
+  dial_origin origin_;
+  dial_record* record_ = nullptr; // null: the world has no proxies, or it is not opened yet
+  base::time_point dialed_at_{};
+  std::chrono::microseconds upgrade_time_{};
 };
 
 } // namespace cafnode::chaos

@@ -23,6 +23,11 @@ void told_log::tell(control::config_news happened) {
   config.push_back(std::move(happened));
 }
 
+void told_log::tell(observe::event happened) {
+  happened.at = world_.now();
+  of_cluster.push_back(std::move(happened));
+}
+
 std::uint64_t told_log::ask(told_answer question) {
   question.asked_us = us(world_.now().steady);
   waiting_.emplace(++last_question_, std::move(question));

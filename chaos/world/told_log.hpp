@@ -24,6 +24,7 @@ public:
 
   void tell(session::notice happened);
   void tell(control::config_news happened);
+  void tell(observe::event happened);
 
   /// A user asks, and waits from now on. Gives the number of the question.
   std::uint64_t ask(told_answer question);

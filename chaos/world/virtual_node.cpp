@@ -1,6 +1,8 @@
 #include "chaos/world/virtual_node.hpp"
 
+#include "actors/egress/board.hpp"
 #include "actors/session/wanted.hpp"
+#include "chaos/proxies/proxy_network.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/cluster/links/actor_link.hpp"
 #include "runtime/process/tell.hpp"
@@ -33,6 +35,11 @@ public:
       told_->tell(happened);
   }
 
+  void publish(observe::event happened) {
+    if (told_ != nullptr)
+      told_->tell(std::move(happened));
+  }
+
   void shut() noexcept { told_ = nullptr; }
 
 private:
@@ -48,19 +55,14 @@ public:
 
   std::unique_ptr<net::ws_link> make_link(net::dial_options options, net::link_limits limits,
                                           net::ws_link_handler& handler) override {
-    auto made = make_side_link(std::move(options), limits, handler);
+    auto made = link_for(name_, std::move(options), limits, handler);
     node_.latest_[name_] = node_.links_.back();
     return made;
   }
 
   std::unique_ptr<net::ws_link> make_side_link(net::dial_options options, net::link_limits limits,
                                                net::ws_link_handler& handler) override {
-    auto& around = node_.around_;
-    auto made =
-        std::make_unique<memory_link>(around.exchange, around.io, around.weather, std::move(options), limits, handler);
-    std::erase_if(node_.links_, [](const auto& link) { return link.expired(); });
-    node_.links_.push_back(made->handle());
-    return made;
+    return link_for({}, std::move(options), limits, handler);
   }
 
   /// Deribit's machine asks nothing over HTTP: whoever does has to be given an exchange that answers.
@@ -71,6 +73,17 @@ public:
   }
 
 private:
+  std::unique_ptr<net::ws_link> link_for(std::string connection, net::dial_options options, net::link_limits limits,
+                                         net::ws_link_handler& handler) {
+    auto& around = node_.around_;
+    auto made =
+        std::make_unique<memory_link>(around.exchange, around.io, around.weather, std::move(options), limits, handler,
+                                      dial_origin{node_.config_.start.read.config.name, std::move(connection)});
+    std::erase_if(node_.links_, [](const auto& link) { return link.expired(); });
+    node_.links_.push_back(made->handle());
+    return made;
+  }
+
   virtual_node& node_;
   std::string name_;
 };
@@ -97,13 +110,23 @@ virtual_node::virtual_node(kept_config config, std::shared_ptr<orders::order_rec
   inputs.seed = birth.seed;
   inputs.records = std::move(orders);
   inputs.risk = std::make_shared<risk::risk_board>();
+  inputs.egress = std::make_shared<egress::board>(*inputs.clock, config_.start.read.config.name);
   if (around_.cluster.network != nullptr) {
     join(birth, inputs);
     inputs.master = member_->mastery();
   }
-  core_.emplace(world_.system(), control::node_parts{std::move(inputs), config_outside(), config_.start, &world_.home(),
+  core_.emplace(world_.system(), control::node_parts{std::move(inputs),
+                                                     config_outside(),
+                                                     config_.start,
+                                                     &world_.home(),
                                                      member_ ? member_->pool_board() : nullptr,
-                                                     member_ ? member_->cluster_board() : nullptr});
+                                                     member_ ? member_->cluster_board() : nullptr,
+                                                     {},
+                                                     [told = mouth_](observe::event happened, bool) {
+                                                       told->publish(std::move(happened));
+                                                     }});
+  if (member_ && member_->log() != nullptr)
+    core_->use_log(*member_->log(), member_->cluster_board());
   start_tree();
 }
 
@@ -155,6 +178,8 @@ virtual_node::~virtual_node() {
   for (const auto& link : links_)
     if (const auto open = link.lock())
       (*open)->sever();
+  if (around_.weather.proxies != nullptr)
+    around_.weather.proxies->note_process_end(config_.start.read.config.name);
   faults_->close();
   world_.end();
   around_.weather.sealed = false;

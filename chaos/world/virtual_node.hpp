@@ -51,6 +51,8 @@ public:
 
   [[nodiscard]] control::strategy_service& strategies() noexcept { return *core_->strategies(); }
 
+  [[nodiscard]] control::assembled_node& assembly() noexcept { return *core_; }
+
   /// The link that the connection opened last; null: there is none now.
   [[nodiscard]] memory_link* link_of(const std::string& connection);
 
