@@ -1,7 +1,7 @@
 # A network with distances and faults, between real processes on one machine.
 cafnode_module(chaos_shim PRECOMPILED net
-  HEADERS link_shim.hpp tcp_relay.hpp
-  SOURCES link_shim.cpp tcp_relay.cpp
+  HEADERS link_shim.hpp tcp_relay.hpp socks_fault.hpp proxy_shim.hpp socks_handshake.hpp socks_proxy.hpp
+  SOURCES link_shim.cpp tcp_relay.cpp proxy_shim.cpp socks_handshake.cpp socks_proxy.cpp
   DEPS cafnode::chaos_ways Boost::headers
   PRIVATE_DEPS cafnode::beats Threads::Threads)
 

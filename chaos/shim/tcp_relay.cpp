@@ -48,6 +48,12 @@ void tcp_relay::reset() {
   }
 }
 
+void tcp_relay::reset_dialer() {
+  error_code ignored; // it may be closed already
+  dialer().set_option(tcp::socket::linger{true, 0}, ignored);
+  dialer().close(ignored);
+}
+
 void tcp_relay::read(std::size_t end) {
   auto& own = ends_[end];
   if (own.has_ended || own.sent.size() >= chunks_max || std::exchange(own.is_reading, true))
@@ -77,7 +83,7 @@ void tcp_relay::carry(std::size_t end) {
   const auto& [due, bytes] = own.sent.front();
   if (ways_.is_given_up(dialed_, made_, now))
     return reset();
-  if (due > now || ways_.is_cut(way_of(end))) {
+  if (due > now || own.holds > 0 || ways_.is_cut(way_of(end))) {
     own.timer.expires_at(due > now ? due : now + tried_again);
     return own.timer.async_wait([self = shared_from_this(), end](const error_code& stopped) {
       if (!stopped)

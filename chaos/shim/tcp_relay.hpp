@@ -26,6 +26,17 @@ public:
 
   void strike(const way_fault& fault);
 
+  /// Both ends hear RST.
+  void reset();
+
+  /// Who has dialed hears RST. What it has sent is still carried, and only then its end.
+  void reset_dialer();
+
+  /// Keeps back what the dialer (0) or the other end (1) sends, until as many calls have released it.
+  void hold(std::size_t end, bool is_held) { ends_[end].holds += is_held ? 1 : -1; }
+
+  [[nodiscard]] tcp::socket& dialer() noexcept { return ends_[0].socket; }
+
 private:
   struct side {
     explicit side(tcp::socket own) : socket{std::move(own)}, timer{socket.get_executor()} {}
@@ -34,6 +45,7 @@ private:
     boost::asio::steady_timer timer;
     std::array<char, 16'384> bytes{};
     std::deque<std::pair<base::time_point, std::string>> sent; // by this side, and on its way; empty: its end
+    int holds = 0;
     bool is_reading = false;
     bool has_ended = false;
     bool is_swallowed = false;
@@ -44,7 +56,6 @@ private:
   void read(std::size_t end);
   void send(std::size_t end, std::string bytes);
   void carry(std::size_t end);
-  void reset();
 
   way_map& ways_;
   way dialed_;
