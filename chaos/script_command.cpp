@@ -88,10 +88,13 @@ std::string params_text(const fault_kind& kind) {
   return text;
 }
 
-constexpr std::array<std::string_view, 5> aim_titles{
-    "actors; target: the end of a path, c1/order_gate", "nodes; target: a name, node-2, or none for all",
-    "connections; target: a name, c1", "the exchange; target: a connection whose account is meant, or none for all",
-    "links between nodes; target: node-1>node-2 one way, node-1+node-2 both, node-1 all of its"};
+constexpr std::array<std::string_view, 6> aim_titles{
+    "actors; target: the end of a path, c1/order_gate",
+    "nodes; target: a name, node-2, or none for all",
+    "connections; target: a name, c1",
+    "the exchange; target: a connection whose account is meant, or none for all",
+    "links between nodes; target: node-1>node-2 one way, node-1+node-2 both, node-1 all of its",
+    "proxies of the stage; target: proxy-1, active, random, a connection whose proxy is meant, or none for all"};
 
 std::string describe(const fault_kind& kind) {
   auto text = fmt::format("{}: {}\n  strikes {}\n  {}\n  runs {}\n", kind.type, kind.what,

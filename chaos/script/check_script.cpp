@@ -62,6 +62,9 @@ public:
     const auto* kind = find_fault_kind(one.what.type);
     if (kind == nullptr)
       return; // said already
+    if (kind->at == aim::proxy && there_.proxies.empty())
+      return refuse(one.where, fmt::format("{} needs proxies that this runner has started", kind->type),
+                    "add 'stage: {proxies: 3}', and run it on real processes without --addr or --node");
     if (!world_.empty() && !is_in(*kind, world_))
       sink_.add(fault_code::contradiction, one.where, {},
                 fmt::format("{} cannot be done {}", kind->type,
@@ -82,6 +85,7 @@ public:
     else if (struck.empty())
       blame(one.where, one.what.target,
             kind->at == aim::actor                           ? there_.actors
+            : kind->at == aim::proxy                         ? proxy_targets(there_)
             : kind->at == aim::node || kind->at == aim::link ? node_selectors()
                                                              : there_.connections);
   }
@@ -98,6 +102,8 @@ public:
     else if (one.subject == looks_at::event &&
              (one.name == "node_changed" || one.name == "role_changed" || one.name == "takeover"))
       there_.nodes.size() < 2 ? refuse_alone(one.where) : means(one.of, there_.nodes, means_connection);
+    else if (one.subject == looks_at::event && one.name.starts_with("egress_"))
+      check_egress_event(one);
     else if (one.subject == looks_at::event && !one.of.empty() && !one.name.starts_with("node_"))
       means(one.of, there_.actors, means_actor);
     else if (one.subject == looks_at::node)
@@ -123,6 +129,14 @@ private:
     for (const auto& each : there_.cluster)
       names.insert(names.end(), {each.region, "master", "hedge"});
     return names;
+  }
+
+  /// A running node may have proxies of its own, whose names are not known here.
+  void check_egress_event(const script_check& one) {
+    if (!there_.is_running && there_.proxies.empty())
+      refuse(one.where, fmt::format("{} never comes without proxies", one.name), "add 'stage: {proxies: 3}'");
+    else if (!one.of.empty())
+      refuse(one.where, fmt::format("{} is counted for all proxies together", one.name), "take 'of' out");
   }
 
   void check_view(const script_check& one) {
@@ -172,6 +186,9 @@ private:
 
 void check_script(const script& made, const layout& there, std::string_view world, conf::fault_sink& sink) {
   checker all{there, world, sink};
+  if (world == simulation && made.stage.proxies > 0)
+    sink.add(fault_code::contradiction, {}, "stage.proxies", "a script has proxies on real processes only",
+             "leave out --world simulation");
   each_fault(made, [&](const script_fault& one) { all.check(one); });
   each_check(made, [&](const script_check& one) { all.check(one); });
   for (const auto& one : made.workload.operations)
@@ -199,7 +216,7 @@ bool has_fault(const script& made, std::string_view type) {
 }
 
 bool runs_in(const script& made, std::string_view world) {
-  bool runs = true;
+  bool runs = made.stage.proxies == 0 || world != simulation;
   each_fault(made, [&](const script_fault& one) {
     const auto* kind = find_fault_kind(one.what.type);
     runs = runs && (kind == nullptr || is_in(*kind, world));

@@ -57,9 +57,26 @@ std::vector<std::string> struck_in_cluster(const fault_order& order, aim at, con
 
 } // namespace
 
+std::vector<std::string> proxy_names(const script_stage& stage) {
+  std::vector<std::string> names;
+  while (names.size() < stage.proxies)
+    names.push_back(fmt::format("proxy-{}", names.size() + 1));
+  return names;
+}
+
+std::vector<std::string> proxy_targets(const layout& there) {
+  auto names = there.proxies;
+  if (names.empty())
+    return names;
+  names.insert(names.end(), {"active", "random"});
+  names.insert(names.end(), there.connections.begin(), there.connections.end());
+  return names;
+}
+
 layout layout_of(const script_stage& stage) {
   layout there;
   there.nodes = node_names(plan_of(stage, 1));
+  there.proxies = proxy_names(stage);
   there.actors = stage.pool ? std::vector<std::string>{"cluster/pools/keeper"}
                             : std::vector<std::string>{"tokyo", std::string{exchange_path}};
   for (std::size_t i = 0; i < stage.connections; ++i) {
@@ -113,7 +130,7 @@ std::vector<std::string> struck_by(const fault_order& order, const layout& there
   const auto* kind = find_fault_kind(order.type);
   if (kind == nullptr)
     return {};
-  if (!there.cluster.empty())
+  if (!there.cluster.empty() && kind->at != aim::proxy)
     return struck_in_cluster(order, kind->at, there);
   switch (kind->at) {
   case aim::actor:
@@ -125,6 +142,10 @@ std::vector<std::string> struck_by(const fault_order& order, const layout& there
     return those(there.nodes, [&](const std::string& name) { return is_all(order.target) || order.target == name; });
   case aim::link:
     return names_of(ways_named(order.target, there.nodes), there.nodes);
+  case aim::proxy:
+    return is_all(order.target)
+               ? there.proxies
+               : those(proxy_targets(there), [&](const std::string& name) { return order.target == name; });
   case aim::connection:
   case aim::exchange:
     return those(there.connections,

@@ -15,9 +15,17 @@ struct layout {
   std::vector<std::string> nodes;
   std::vector<std::string> connections;
   std::vector<std::string> actors;
-  bool starts_again = true;         // a node that ended, because the runner or a service manager looks after it
-  std::vector<seen_node> cluster{}; // as in a sight
+  bool starts_again = true;           // a node that ended, because the runner or a service manager looks after it
+  std::vector<seen_node> cluster{};   // as in a sight
+  std::vector<std::string> proxies{}; // that the runner starts
+  bool is_running = false;            // it was seen, not planned
 };
+
+/// "proxy-1", "proxy-2", ...
+[[nodiscard]] std::vector<std::string> proxy_names(const script_stage& stage);
+
+/// What a fault on proxies may name: a proxy, "active", "random", or a connection whose proxy is meant.
+[[nodiscard]] std::vector<std::string> proxy_targets(const layout& there);
 
 /// What a stage of that size will have, in both worlds.
 [[nodiscard]] layout layout_of(const script_stage& stage);

@@ -5,6 +5,7 @@
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/script/course.hpp"
 #include "chaos/script/draw.hpp"
+#include "chaos/script/proxy_checks.hpp"
 
 #include <fmt/format.h>
 
@@ -133,6 +134,8 @@ void judge_run(stage& on, run_record& record, std::int64_t began_us, const play_
   if (auto none = judge_workload(told, all.at_us))
     record.checks.push_back(std::move(*none));
   const auto log = on.audit();
+  for (auto& each : check_proxy_use(log, on.proxies(), all.at_us))
+    record.checks.push_back(std::move(each));
   if (log.empty()) {
     all.result = finding::skipped;
     all.found = "the exchange's log is not known, or not all of it: --exchange fetches it, --audit reads its file";
@@ -207,7 +210,9 @@ layout layout_of(const sight& seen) {
 
 void play(script played, stage& on, run_record& record, const play_options& options) {
   const auto began_us = on.now_us();
-  const auto there = layout_of(on.look());
+  auto there = layout_of(on.look());
+  for (const auto& each : on.proxies())
+    there.proxies.push_back(each.name);
   if (!played.random.faults.empty())
     played.steps = draw_steps(played.random, played.seed, there);
   record.nodes = there.nodes;

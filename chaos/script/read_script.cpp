@@ -1,6 +1,7 @@
 #include "chaos/script/read_script.hpp"
 
 #include "chaos/script/map_reader.hpp"
+#include "chaos/script/proxy_checks.hpp"
 #include "chaos/script/read_check.hpp"
 #include "chaos/script/read_step.hpp"
 #include "conf/scalar.hpp"
@@ -24,6 +25,7 @@ constexpr std::string_view api_version = "caf-node/v1";
 constexpr std::string_view script_kind = "Chaos";
 constexpr std::uint64_t connections_max = 32;
 constexpr std::uint64_t nodes_max = 15;
+constexpr std::uint64_t stage_proxies_max = 32;
 constexpr std::uint64_t accounts_max = 5; // that exchange-sim has, unless told otherwise
 
 boost::json::value value_of(const document_node& scalar) {
@@ -67,9 +69,22 @@ conf::pool_config read_pool(const document_node& from, conf::fault_sink& sink) {
   return out;
 }
 
+void read_proxies(const map_reader& in, script_stage& into) {
+  std::uint64_t proxies = 0;
+  in.read("proxies", proxies, 0, stage_proxies_max);
+  into.proxies = proxies;
+  const auto each = default_share().sockets;
+  if (proxies > 0 && into.connections > proxies * each)
+    in.blame("proxies", fault_code::contradiction,
+             fmt::format("a proxy carries {} connections at most, and there are {}", each, into.connections),
+             fmt::format("write 'proxies: {}' or more", (into.connections + each - 1) / each));
+}
+
 script_stage read_stage(const document_node& from, conf::fault_sink& sink) {
-  const map_reader in{
-      from, "stage", sink, {"connections", "accounts", "exchange", "nodes", "distances", "placement", "pool"}};
+  const map_reader in{from,
+                      "stage",
+                      sink,
+                      {"connections", "accounts", "exchange", "nodes", "distances", "placement", "pool", "proxies"}};
   script_stage out;
   std::uint64_t connections = out.connections, accounts = out.accounts;
   in.read("connections", connections, 1, connections_max);
@@ -96,6 +111,7 @@ script_stage read_stage(const document_node& from, conf::fault_sink& sink) {
              "a pool is for three nodes or more, one account, and 15 connections at most");
   out.nodes = nodes;
   out.apart = distances_of(apart);
+  read_proxies(in, out);
   read_settings_of_exchange(in, out);
   return out;
 }

@@ -133,6 +133,7 @@ void adapt_to_remote(script& made, const layout& there, const remote_terms& term
 void check_remote(const script& made, layout there, const remote_terms& terms, conf::fault_sink& sink) {
   using conf::fault_code;
   there.starts_again = !terms.is_one_node;
+  there.is_running = true;
   check_script(made, there, "processes", sink);
   auto faults = faults_of(made);
   for (std::size_t drawn = 0; drawn < made.random.faults.size(); ++drawn)

@@ -101,6 +101,7 @@ struct script_stage {
   distances apart = distances::none;
   bool is_metro = false;                   // the first three nodes are in one region, and vote
   std::optional<conf::pool_config> pool{}; // the connections are those of a pool, on whichever nodes
+  std::size_t proxies = 0;                 // that all connections go through
 };
 
 struct steady_state {

@@ -92,6 +92,7 @@ object stage_schema() {
   return map_of({{"connections", scalar("how many")},
                  {"accounts", scalar("how many")},
                  {"nodes", scalar("how many")},
+                 {"proxies", scalar("how many")},
                  {"exchange", object{{"type", "object"}}},
                  {"distances", one_of(distance_words)},
                  {"placement", one_of(std::array{"spread", "metro"})},

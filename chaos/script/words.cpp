@@ -1,5 +1,6 @@
 #include "chaos/script/words.hpp"
 
+#include "actors/egress/views.hpp"
 #include "actors/session/notice.hpp"
 #include "runtime/observe/metric_names.hpp"
 #include "supervisors/words.hpp"
@@ -19,6 +20,7 @@ void add_all(std::vector<std::string_view>& words, Enum last, Name name_of) {
 
 std::vector<std::string_view> make_event_words() {
   std::vector<std::string_view> words(session::fact::kinds.begin(), session::fact::kinds.end());
+  words.insert(words.end(), egress::happened::kinds.begin(), egress::happened::kinds.end());
   add_all(words, supervision::transition::change_undone,
           [](supervision::transition value) { return supervision::to_string(value); });
   for (const std::string_view kind :

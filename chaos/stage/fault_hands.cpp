@@ -122,7 +122,7 @@ std::vector<exchange_lines::line> exchange_lines::all() const {
   if (!answer || !answer.value().is_array())
     return found;
   for (const auto& row : answer.value().get_array()) {
-    line one{number_in(row, "id"), text_in(row, "account"), number_in(row, "requests"), {}};
+    line one{number_in(row, "id"), text_in(row, "account"), number_in(row, "requests"), {}, text_in(row, "peer")};
     for (const auto& channel : list_in(row, "channels"))
       one.channels.emplace_back(channel.as_string());
     found.push_back(std::move(one));

@@ -77,6 +77,7 @@ public:
     std::string account;
     std::int64_t requests = 0; // that came over it
     std::vector<std::string> channels;
+    std::string peer{}; // where it comes from
   };
 
   /// `who` has all faults that begin here.

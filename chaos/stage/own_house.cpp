@@ -1,9 +1,11 @@
 #include "chaos/stage/own_house.hpp"
 
 #include "chaos/life/node_text.hpp"
+#include "chaos/script/layout.hpp"
 #include "chaos/script/stage_plan.hpp"
 #include "chaos/stage/json_caller.hpp"
 #include "chaos/stage/own_cluster.hpp"
+#include "chaos/stage/own_proxies.hpp"
 #include "conf/loader.hpp"
 
 #include <fmt/format.h>
@@ -88,7 +90,8 @@ std::string why_no_house(const std::filesystem::path& programs, const std::files
   return {};
 }
 
-std::string node_text(const house_plan& plan, std::uint16_t exchange_port, std::size_t place) {
+std::string node_text(const house_plan& plan, std::uint16_t exchange_port, std::size_t place,
+                      const std::vector<proxy_status>& proxies) {
   const auto world = plan_of(plan.stage, plan.seed);
   conf::loaded made;
   made.config = node_config_of(world, world.nodes[place]);
@@ -100,6 +103,7 @@ std::string node_text(const house_plan& plan, std::uint16_t exchange_port, std::
     each.url.port = exchange_port;
   if (world.cluster)
     put_behind_shim(made.config, place, plan.folder);
+  put_behind_proxies(made.config, proxies);
   if (plan.adjust)
     plan.adjust(made.config);
   return conf::print_config(made, false);
@@ -127,9 +131,22 @@ std::string own_house::start_exchange() {
   if (!is_up)
     return fmt::format("exchange-sim did not start: {}", last_words(log.string()));
   exchange_control_ = fmt::format("127.0.0.1:{}", control);
+  if (auto why = start_proxies(port); !why.empty())
+    return why;
+  const auto proxies = proxies_ ? proxies_->status() : std::vector<proxy_status>{};
   for (std::size_t place = 0; place < nodes_.size(); ++place)
-    if (auto why = write(file_of(plan_, place, "node", ".yaml"), node_text(plan_, port, place)); !why.empty())
+    if (auto why = write(file_of(plan_, place, "node", ".yaml"), node_text(plan_, port, place, proxies)); !why.empty())
       return why;
+  return {};
+}
+
+std::string own_house::start_proxies(std::uint16_t exchange_port) {
+  if (plan_.stage.proxies == 0)
+    return {};
+  auto opened = proxy_shim::open(proxy_names(plan_.stage), proxy_access(exchange_port));
+  if (!opened)
+    return opened.fault();
+  proxies_ = std::move(opened).value();
   return {};
 }
 

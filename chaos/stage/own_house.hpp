@@ -2,6 +2,7 @@
 
 #include "chaos/script/script.hpp"
 #include "chaos/shim/link_shim.hpp"
+#include "chaos/shim/proxy_shim.hpp"
 #include "chaos/stage/program.hpp"
 #include "runtime/base/result.hpp"
 
@@ -39,6 +40,9 @@ public:
   /// What is between the nodes; null: there is one only.
   [[nodiscard]] link_shim* shim() noexcept { return shim_.get(); }
 
+  /// What is between the nodes and the exchange; null: nothing.
+  [[nodiscard]] proxy_shim* proxies() noexcept { return proxies_.get(); }
+
   [[nodiscard]] std::filesystem::path audit_file() const { return plan_.folder / "audit.jsonl"; }
 
   [[nodiscard]] program& node_program(std::size_t place) noexcept { return nodes_[place]; }
@@ -50,12 +54,14 @@ private:
   explicit own_house(house_plan plan) : plan_{std::move(plan)}, nodes_(plan_.stage.nodes) {}
 
   [[nodiscard]] std::string start_exchange();
+  [[nodiscard]] std::string start_proxies(std::uint16_t exchange_port);
   [[nodiscard]] std::string start_shim();
   [[nodiscard]] std::string start_nodes();
 
   house_plan plan_;
   program exchange_;
   std::unique_ptr<link_shim> shim_;
+  std::unique_ptr<proxy_shim> proxies_;
   std::vector<program> nodes_; // end before what they talk to
   std::string exchange_control_;
 };
@@ -65,6 +71,7 @@ private:
 [[nodiscard]] std::string why_no_house(const std::filesystem::path& programs, const std::filesystem::path& where);
 
 /// The configuration of a node of ours.
-[[nodiscard]] std::string node_text(const house_plan& plan, std::uint16_t exchange_port, std::size_t place = 0);
+[[nodiscard]] std::string node_text(const house_plan& plan, std::uint16_t exchange_port, std::size_t place = 0,
+                                    const std::vector<proxy_status>& proxies = {});
 
 } // namespace cafnode::chaos

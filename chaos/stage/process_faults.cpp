@@ -1,9 +1,12 @@
 #include "chaos/life/node_text.hpp"
 #include "chaos/plan/catalogue.hpp"
+#include "chaos/plan/chance.hpp"
 #include "chaos/plan/link_faults.hpp"
+#include "chaos/script/proxy_checks.hpp"
 #include "chaos/script/stage_plan.hpp"
 #include "chaos/stage/line_finder.hpp"
 #include "chaos/stage/machine_time.hpp"
+#include "chaos/stage/own_proxies.hpp"
 #include "chaos/stage/process_stage.hpp"
 
 #include <fmt/format.h>
@@ -52,6 +55,8 @@ process_stage::begun process_stage::strike(const fault_order& order) {
     return order.type == "cut_link" || order.type == "hold_link" ? strike_lines(order) : strike_account(order);
   case aim::link:
     return strike_network(order);
+  case aim::proxy:
+    return strike_proxies(order);
   case aim::node:
     return order.type == "push_config" ? push_config(order) : strike_nodes(order);
   case aim::actor:
@@ -95,6 +100,26 @@ process_stage::begun process_stage::strike_network(const fault_order& order) {
   if (number == 0)
     return done;
   return keep(done, [shim, number] {
+    shim->heal(number);
+    return std::string{};
+  });
+}
+
+process_stage::begun process_stage::strike_proxies(const fault_order& order) {
+  auto target = order.target;
+  if (std::ranges::count(connections_, target) != 0)
+    if (const auto line = line_of(target))
+      target = host_of_peer(line->peer);
+  std::vector<std::string> sessions;
+  for (const auto& line : lines_->all())
+    if (!line.channels.empty()) // a health check subscribes to nothing
+      sessions.push_back(host_of_peer(line.peer));
+  auto chance = stream(options_.own->seed, "proxy", last_id_);
+  const begun_fault done{0, machine_us(), proxies_meant(target, proxies(), sessions, chance)};
+  if (done.hits.empty())
+    return base::failure{fmt::format("'{}' means no proxy now", order.target)};
+  auto* shim = house_->proxies();
+  return keep(done, [shim, number = shim->begin(done.hits, socks_fault_of(order), order.lasts)] {
     shim->heal(number);
     return std::string{};
   });

@@ -56,6 +56,10 @@ public:
 
   [[nodiscard]] std::string audit() override;
 
+  [[nodiscard]] std::vector<proxy_status> proxies() override {
+    return house_->proxies() != nullptr ? house_->proxies()->status() : std::vector<proxy_status>{};
+  }
+
 private:
   using begun = base::result<begun_fault, std::string>;
 
@@ -81,6 +85,7 @@ private:
   begun drain(staged_node& node, const fault_order& order);
   void end_drains();
   begun strike_network(const fault_order& order);
+  begun strike_proxies(const fault_order& order);
   begun strike_own_node(staged_node& node, const fault_order& order);
   begun push_config(const fault_order& order);
   begun move_connections(const fault_order& order);

@@ -4,6 +4,7 @@
 #include "chaos/plan/fault_order.hpp"
 #include "chaos/plan/user_operation.hpp"
 #include "chaos/pool/pool_judge.hpp"
+#include "chaos/shim/socks_fault.hpp"
 #include "runtime/base/result.hpp"
 
 #include <chrono>
@@ -99,6 +100,9 @@ public:
   [[nodiscard]] virtual std::optional<pool_testimony> told_of_pool() { return std::nullopt; }
 
   [[nodiscard]] virtual std::string audit() = 0;
+
+  /// Those that the runner has started.
+  [[nodiscard]] virtual std::vector<proxy_status> proxies() { return {}; }
 
   /// After `told_of_pool`: takes the orders of the pool's other users out of the exchange's log.
   virtual void drop_other_orders(exchange_story& exchange) const { static_cast<void>(exchange); }

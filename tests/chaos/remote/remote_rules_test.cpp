@@ -47,6 +47,10 @@ TEST_CASE("a run needs the first node, and each that its faults may reach") {
   CHECK(verdict_on("type: net_cut, target: a+b, for: 1s") == "a b");
 }
 
+TEST_CASE("the proxies of a running cluster take no faults") {
+  CHECK(verdict_on("type: kill_proxy, target: active") == "kill_proxy needs proxies that this runner has started");
+}
+
 TEST_CASE("with --node, a fault that names no node strikes only that one") {
   const remote_terms one_node{true, true, {"quotes"}};
   CHECK(verdict_on("type: disk_full", one_node) == "a");

@@ -1,5 +1,5 @@
 cafnode_test(chaos_script_tests PRECOMPILED caf
-  SOURCES course_test.cpp read_script_test.cpp run_again_test.cpp write_script_test.cpp
+  SOURCES course_test.cpp read_script_test.cpp run_again_test.cpp write_script_test.cpp proxy_checks_test.cpp
           "${PROJECT_SOURCE_DIR}/chaos/run_again.cpp"
   DEPS cafnode::chaos_script fmt::fmt LABELS unit)
 

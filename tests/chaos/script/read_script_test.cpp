@@ -204,6 +204,20 @@ SCENARIO("settings of the exchange are checked as the exchange itself would") {
   CHECK(says(read(with("stage: {exchange: {cod_dely_max_ms: 500}}\nsteps: [{wait: 1s}]")), "cod_dely_max_ms"));
 }
 
+SCENARIO("faults on proxies need a stage that has them, on real processes") {
+  const auto with_proxies = [](const std::string& step) {
+    return with("stage: {proxies: 2}\nsteps: [{" + step + "}]");
+  };
+  for (const std::string target : {"proxy-2", "active", "random", "c1", "all"})
+    CHECK(read(with_proxies("fault: {type: stall_proxy, target: " + target + "}")).faults == "");
+  CHECK(says(read(with_proxies("fault: {type: kill_proxy, target: proxy-3}")), "nothing here is called 'proxy-3'"));
+  CHECK(says(read(with_proxies("wait: 1s"), "simulation"), "proxies on real processes only"));
+  CHECK_FALSE(runs_in(*read(with_proxies("wait: 1s")).made, "simulation"));
+  CHECK(says(read(with_step("fault: {type: kill_proxy}")), "add 'stage: {proxies: 3}'"));
+  CHECK(says(read(with_step("expect: [{event: egress_changed, never_within: 1s}]")), "never comes without proxies"));
+  CHECK(says(read(with("stage: {proxies: 1, connections: 7}\nsteps: [{wait: 1s}]")), "write 'proxies: 2' or more"));
+}
+
 SCENARIO("every script that is shipped is a good one") {
   std::size_t found = 0;
   for (const auto& entry : std::filesystem::directory_iterator{test::source_tree() + "/conf/chaos"}) {

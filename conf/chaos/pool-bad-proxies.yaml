@@ -1,0 +1,30 @@
+apiVersion: caf-node/v1
+kind: Chaos
+name: pool-bad-proxies
+description: Three nodes share proxies that die, lag, deliver late and stall. Each order of the pool is there once.
+
+stage: {nodes: 3, connections: 4, distances: metro, proxies: 5, pool: {durability: quorum}}
+workload: {rate: 2/s}
+
+steps:
+  - wait: 3s
+  - id: killed
+    fault: {type: kill_proxy, target: active, for: 4s}
+    expect:
+      - {event: link_closed, within: 1s}
+      - {event: reconciled, within: 4s}
+  - wait: 2s
+  - id: lagging
+    fault: {type: lag_proxy, target: active, ms: 150, for: 5s}
+  - id: late
+    fault: {type: late_proxy, target: active, cut_after: 1s, for: 4s}
+    expect:
+      - {event: link_closed, within: 2s}
+      - {connection: all, is: live, within: 20s}
+  - wait: 2s
+  - id: stalled
+    fault: {type: stall_proxy, target: active, for: 12s}
+    expect:
+      - {event: egress_changed, within: 12s}
+      - {connection: all, is: live, within: 30s}
+  - wait: 2s
