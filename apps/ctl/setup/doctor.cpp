@@ -3,6 +3,7 @@
 #include "apps/ctl/setup/cluster_layout.hpp"
 #include "apps/ctl/setup/examined_host.hpp"
 #include "apps/ctl/setup/node_probe.hpp"
+#include "apps/ctl/setup/proxy_sample.hpp"
 #include "conf/loader.hpp"
 
 #include <fmt/format.h>
@@ -91,6 +92,21 @@ std::vector<std::string> other_seeds(const conf::cluster_config& cluster) {
   return seeds;
 }
 
+void plan_exchange_checks(const std::shared_ptr<const examined_host>& host, std::vector<planned_check>& checks) {
+  const proxy_sample sample{host->config};
+  auto notes = sample.faults();
+  for (const auto& exchange : host->config.exchanges) {
+    const auto routes = sample.routes_to(exchange);
+    if (routes.is_direct)
+      checks.push_back({"exchange", [host, &exchange] { return check_exchange(*host, exchange); }});
+    for (const auto& proxy : routes.proxies)
+      checks.push_back({"exchange", [host, &exchange, proxy] { return check_exchange(*host, exchange, proxy); }});
+    notes.insert(notes.end(), routes.notes.begin(), routes.notes.end());
+  }
+  if (!notes.empty())
+    checks.push_back({"egress", [notes] { return notes; }});
+}
+
 std::vector<planned_check> plan_checks(const std::shared_ptr<const examined_host>& host) {
   const auto on_host = [&host](findings (*check)(const examined_host&)) {
     return [host, check] { return check(*host); };
@@ -113,8 +129,7 @@ std::vector<planned_check> plan_checks(const std::shared_ptr<const examined_host
   if (links.size() < seeds.size() || std::ranges::any_of(links, [](const auto& link) { return link.state != "up"; }))
     for (const auto& seed : seeds)
       checks.push_back({"peers", [host, seed] { return check_peer(*host, seed); }});
-  for (const auto& exchange : host->config.exchanges)
-    checks.push_back({"exchange", [host, &exchange] { return check_exchange(*host, exchange); }});
+  plan_exchange_checks(host, checks);
   if (host->config.exchanges.empty())
     add_known({"exchange", verdict::ok, "none is configured yet, so none was dialed"});
   if (checks.size() > dials_max) {

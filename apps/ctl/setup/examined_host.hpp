@@ -20,7 +20,7 @@ struct running_node {
 
 /// What the checks of `cafctl doctor` look at.
 struct examined_host {
-  conf::node_config config; // the host's file, with the exchanges of the running node
+  conf::node_config config; // the host's file, with the exchanges and proxies of the running node
   std::string state_folder;
   std::optional<running_node> node;
   std::chrono::milliseconds timeout{}; // of each step that waits
@@ -28,7 +28,7 @@ struct examined_host {
 
 [[nodiscard]] base::wall_time wall_clock_now();
 
-// Each measures, and may block. None changes anything, logs in or sends a secret.
+// Each measures, and may block. None changes anything, logs in at an exchange or sends it a secret.
 
 [[nodiscard]] findings check_clock();
 [[nodiscard]] findings check_limits(const examined_host& host);
@@ -39,6 +39,8 @@ struct examined_host {
 /// Dials a seed, which is HOST:PORT.
 [[nodiscard]] findings check_peer(const examined_host& host, const std::string& seed);
 [[nodiscard]] findings check_exchange(const examined_host& host, const conf::exchange_config& exchange);
+[[nodiscard]] findings check_exchange(const examined_host& host, const conf::exchange_config& exchange,
+                                      const conf::proxy_config& through);
 
 [[nodiscard]] findings check_certificates(const examined_host& host);
 [[nodiscard]] findings check_secrets(const examined_host& host);

@@ -195,10 +195,14 @@ finding assess(const certificate_facts& certificate, base::wall_time now) {
 }
 
 findings assess(const exchange_facts& exchange) {
+  if (!exchange.error.empty() && !exchange.proxy.empty())
+    return {{"exchange", verdict::fail, fmt::format("{} through {}: {}", exchange.name, exchange.proxy, exchange.error),
+             "check the proxy's address, type and login, and that it may reach the exchange"}};
   if (!exchange.error.empty())
     return {{"exchange", verdict::fail, fmt::format("{}: {}", exchange.name, exchange.error),
              "check the exchange's url and url.ca_file, DNS and the firewall"}};
-  const auto it = fmt::format("{} at {}", exchange.name, exchange.endpoint);
+  const auto it = fmt::format("{} at {}{}", exchange.name, exchange.endpoint,
+                              exchange.proxy.empty() ? "" : " through " + exchange.proxy);
   if (!exchange.its_time)
     return {{"exchange", verdict::warn,
              fmt::format("{} answers with HTTP {}, and not with its time", it, exchange.status),

@@ -94,6 +94,7 @@ struct exchange_facts {
   int status = 0;
   base::wall_time asked{}, answered{};
   std::optional<base::wall_time> its_time{};
+  std::string proxy{}; // that it was asked through; empty: none
 };
 
 [[nodiscard]] finding assess(const clock_facts& clock);

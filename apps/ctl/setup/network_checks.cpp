@@ -1,8 +1,9 @@
+#include "actors/egress/proxy_dial.hpp"
 #include "apps/ctl/setup/examined_host.hpp"
 #include "apps/ctl/setup/host_list.hpp"
 #include "conf/endpoint_url.hpp"
 #include "runtime/base/descriptor.hpp"
-#include "runtime/net/http_client.hpp"
+#include "runtime/net/http_ask.hpp"
 #include "runtime/net/name_lookup.hpp"
 #include "runtime/net/tcp_listener.hpp"
 #include "runtime/net/tls_context.hpp"
@@ -14,6 +15,7 @@
 #include <fmt/format.h>
 
 #include <charconv>
+#include <cstdlib>
 #include <cstring>
 #include <netdb.h>
 
@@ -112,9 +114,39 @@ std::optional<base::wall_time> time_in(const std::string& body) {
   return base::wall_time{std::chrono::milliseconds{result->get_int64()}};
 }
 
-exchange_facts ask_time(const conf::exchange_config& exchange, std::chrono::milliseconds timeout) {
+using proxy_pointer = std::shared_ptr<const net::proxy_options>;
+
+net::http_outcome fetch_directly(const net::http_call& call) {
+  const auto answer = net::http_fetch(call);
+  if (!answer)
+    return base::failure{answer.fault()};
+  return net::http_reply_read{answer.value().status, answer.value().body};
+}
+
+net::http_outcome fetch_through(const proxy_pointer& proxy, const net::http_call& call) {
+  net::http_ask_options options;
+  options.where.host = call.host;
+  options.where.port = call.port;
+  options.where.tls = call.tls;
+  options.where.deadline = call.timeout;
+  options.where.proxy = proxy;
+  asio::io_context io;
+  net::http_outcome outcome = base::failure{net::http_failure{net::http_fault::broken, "the request was not made"}};
+  const auto request =
+      net::ask_http(io, std::move(options), call.question(), [&outcome, &io](net::http_outcome answer) {
+        outcome = std::move(answer);
+        io.stop();
+      });
+  io.run();
+  return outcome;
+}
+
+/// Directly if `proxy` is null.
+exchange_facts ask_time(const conf::exchange_config& exchange, std::chrono::milliseconds timeout,
+                        const proxy_pointer& proxy) {
   const auto& url = exchange.url;
   exchange_facts facts{exchange.name, endpoint(url.host, url.port), url.tls};
+  facts.proxy = proxy ? proxy->name : "";
   for (const auto& connection : exchange.connections)
     facts.signs_logins |= connection.auth.method == conf::auth_method::client_signature;
   net::http_call call;
@@ -131,7 +163,7 @@ exchange_facts ask_time(const conf::exchange_config& exchange, std::chrono::mill
     call.tls = context.value();
   }
   facts.asked = wall_clock_now();
-  const auto answer = net::http_fetch(call);
+  const auto answer = proxy ? fetch_through(proxy, call) : fetch_directly(call);
   facts.answered = wall_clock_now();
   if (answer) {
     facts.status = answer.value().status;
@@ -166,7 +198,21 @@ findings check_peer(const examined_host& host, const std::string& seed) {
 }
 
 findings check_exchange(const examined_host& host, const conf::exchange_config& exchange) {
-  return assess(ask_time(exchange, host.timeout));
+  return assess(ask_time(exchange, host.timeout, nullptr));
+}
+
+findings check_exchange(const examined_host& host, const conf::exchange_config& exchange,
+                        const conf::proxy_config& through) {
+  const auto proxy = egress::proxy_options_of(through);
+  if (proxy)
+    return assess(ask_time(exchange, host.timeout, proxy.value()));
+  const auto is_unset = [](const conf::secret_reference& of) {
+    return of.from == conf::secret_origin::env && std::getenv(of.name.c_str()) == nullptr;
+  };
+  if (is_unset(through.password) || is_unset(through.username.reference))
+    return {
+        {"egress", verdict::warn, proxy.fault(), "fine if the node's own environment has it; the proxy was not tried"}};
+  return {{"egress", verdict::fail, proxy.fault(), "the node cannot use this proxy until that is corrected"}};
 }
 
 } // namespace cafnode::setup

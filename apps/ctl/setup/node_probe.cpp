@@ -71,11 +71,17 @@ finding probe_node(examined_host& host) {
     return {"node", verdict::fail, fmt::format("{} runs, but does not answer at {}", name, host.node->socket),
             "check whether it is stopped or overloaded, and run this as its user"};
   host.node->links = links_of(host);
-  const auto in_force = conf::load_text("the running configuration", string_at(version, "/text"));
+  auto in_force = conf::load_text("the running configuration", string_at(version, "/text"));
+  // The node's environment may name a file of proxies that its text does not.
+  if (const auto file = string_at(ask_node(host, "/api/v1/egress"), "/file"); !file.empty()) {
+    conf::apply_overrides(in_force, {{"egress.file", file, conf::origin::env, "the running node"}});
+    host.config.egress.file = file;
+  }
   if (!in_force.usable())
     return {"node", verdict::warn, name + " runs a configuration that this cafctl cannot read",
             "the file's exchanges are checked instead; use the node's own cafctl"};
   host.config.exchanges = in_force.config.exchanges;
+  host.config.egress = in_force.config.egress;
   return {"node", verdict::ok, fmt::format("{} runs, at {}", name, host.node->socket)};
 }
 
