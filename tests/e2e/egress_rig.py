@@ -209,7 +209,8 @@ class Rig(ground):
 
     def proxy_of(self, name, by=TOKYO):
         """The proxy of a connection; none while it has none, or two."""
-        found = [self.proxies.get(key) for key, route in self.routes(by).items() if name in route["connections"]]
+        addresses = [route["address"] for route in self.routes(by).values() if name in route["connections"]]
+        found = [each for each in self.proxies.values() if each.address in addresses]
         return found[0] if len(found) == 1 else None
 
     def wait_for_state(self, state, *proxies, by=TOKYO):
