@@ -73,6 +73,8 @@ void egress_decoder::read_proxies(const document_node& list) {
   constexpr std::size_t warnings_max = 10; // more faults than the sink holds would be an error
   auto& proxies = into_->config.egress.proxies;
   std::map<std::string, std::string> identities; // by id, or by itself
+  for (const auto& each : proxies)               // `egress.proxies:` may stand beside `egress: {proxies: }`
+    identities.emplace(each.id, proxy_identity(each));
   std::size_t repeats = 0;
   for (std::size_t i = 0; i < list.items.size() && !sink_->full(); ++i) {
     const auto& entry = list.items[i];
@@ -96,6 +98,8 @@ void egress_decoder::read_groups(const document_node& list) {
   if (!is_list(list, std::string{proxy_groups_path}, proxy_groups_max))
     return;
   std::set<std::string> names;
+  for (const auto& each : into_->config.egress.groups)
+    names.insert(each.name);
   for (std::size_t i = 0; i < list.items.size() && !sink_->full(); ++i) {
     const auto& entry = list.items[i];
     const auto path = entry_path(entry, proxy_groups_path, i);

@@ -4,6 +4,7 @@
 #include "conf/egress_keys.hpp"
 #include "conf/proxy_lines.hpp"
 #include "conf/secret_source.hpp"
+#include "runtime/base/spelling.hpp"
 #include "runtime/base/volumes.hpp"
 
 #include <fmt/format.h>
@@ -59,8 +60,21 @@ document_node as_node_document(document_node root) {
   return whole;
 }
 
+/// JSON as editors keep it has tabs and lines of `//` comments, which are no YAML. Every value keeps its position.
+source as_plain_json(const source& from) {
+  std::string text;
+  for (std::uint32_t number = 1; number <= from.lines(); ++number)
+    text.append(base::trim_blanks(from.line(number)).starts_with("//") ? "" : from.line(number)).append("\n");
+  const auto first = base::trim_blanks(text).substr(0, 1);
+  if ((first != "{" && first != "[") || from.text().size() > document_bytes_max)
+    return from;
+  std::ranges::replace(text, '\t', ' ');
+  return {from.name(), std::move(text)};
+}
+
 /// The settings of the text over those of `settings`, and the lists of the text alone.
-loaded_egress read_section(const source& text, egress_config settings, const proxy_rules& rules) {
+loaded_egress read_section(const source& from, egress_config settings, const proxy_rules& rules) {
+  const auto text = as_plain_json(from);
   loaded read;
   read.config.egress = std::move(settings);
   read.config.egress.proxies.clear();

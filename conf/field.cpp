@@ -159,7 +159,7 @@ bool right_text(const reading& in, std::string_view text) {
 /// The host without brackets; none, and a fault, where a scheme or a port stands with it.
 std::optional<std::string> bare_host(const reading& in, std::string_view text) {
   const auto section = in.of.path.substr(0, in.of.path.rfind('.'));
-  const auto port = section == in.of.path ? std::string{"port"} : fmt::format("{}.port", section);
+  const auto port = section == in.of.path ? std::string{"the key port"} : fmt::format("{}.port", section);
   auto parts = split_host_port(base::trim_blanks(text));
   if (text.find("://") != std::string_view::npos)
     in.fail(fault_code::bad_value, in.node, "is a URL, not a host",

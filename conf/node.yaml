@@ -82,6 +82,10 @@ exchanges:
         credits: 50000
         per_second: 10000
       use_percent: 80
+      address:                    # of one IP address; see conf/egress.yaml
+        connections: 32
+        per_second: 20
+        burst: 100
     orders:
       in_flight_max: 8
       valid_for: 5s

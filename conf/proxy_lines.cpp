@@ -20,7 +20,8 @@ constexpr std::size_t line_warnings_max = 20;
 /// Up to a comment, which begins a word; three at most.
 std::vector<std::string_view> words_in(std::string_view line) {
   std::vector<std::string_view> words;
-  for (line = base::trim_blanks(line); !line.empty() && !line.starts_with('#') && words.size() < 3;) {
+  for (line = base::trim_blanks(line);
+       !line.empty() && !line.starts_with('#') && !line.starts_with("//") && words.size() < 3;) {
     words.push_back(line.substr(0, line.find_first_of(" \t")));
     line = base::trim_blanks(line.substr(words.back().size()));
   }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 
 namespace cafnode::conf {
@@ -35,12 +36,16 @@ std::string document_with(const key& of, const std::string* value) {
   values node{{"apiVersion", "caf-node/v1"}, {"kind", "Node"}};
   values exchange{{"name", "x"}, {"venue", "deribit"}, {"url.host", "h"}, {"url.port", "1"}, {"url.tls", "true"}};
   values connection{{"name", "c"}};
-  auto& in = of.in == scope::node ? node : of.in == scope::exchange ? exchange : connection;
+  values proxy{{"type", "https"}, {"host", "h"}, {"port", "1"}};
+  values group{{"name", "g"}, {"file", "f"}};
+  auto& in = *std::array{&node, &exchange, &connection, &proxy, &group}[static_cast<std::size_t>(of.in)];
   in.erase(std::string{of.path});
   if (value != nullptr)
     in[std::string{of.path}] = *value;
   exchange["connections"] = "[" + nested(connection) + "]";
   node["exchanges"] = "[" + nested(exchange) + "]";
+  if (of.in == scope::proxy || of.in == scope::proxy_group)
+    node[of.in == scope::proxy ? "egress.proxies" : "egress.groups"] = "[" + nested(in) + "]";
   return nested(node);
 }
 

@@ -40,14 +40,14 @@ SCENARIO("every key of an exchange and of a connection is in one of the numbers,
     auto exchange = some();
     auto connection = exchange.connections[0];
     const scopes of{nullptr, &exchange, &connection};
-    const bool left_out = key.path == "name" || key.path == "count" ||
-                          (key.in == scope::exchange && key.path.starts_with("auth.")) || key.in == scope::node;
+    const bool left_out =
+        key.path == "name" || key.path == "count" || (key.in == scope::exchange && key.path.starts_with("auth."));
     const auto sum = [&] {
       return key.in == scope::exchange ? fingerprint(exchange, key.effect) : fingerprint(connection, key.effect);
     };
-    const auto before = key.in == scope::node ? 0 : sum();
-    if (key.in == scope::node)
+    if (key.in != scope::exchange && key.in != scope::connection)
       continue;
+    const auto before = sum();
     std::visit(
         [](auto& value) {
           using type = std::remove_cvref_t<decltype(value)>;

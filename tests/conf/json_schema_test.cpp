@@ -47,7 +47,7 @@ bool is_beyond_schema(const key& of, const fault& found) {
 
 bool is_textual(const key& of) {
   return of.form == value_form::text || of.form == value_form::name || of.form == value_form::host ||
-         of.form == value_form::text_or_secret || of.form == value_form::text_list;
+         of.form == value_form::text_or_secret || of.form == value_form::text_list || of.form == value_form::id;
 }
 
 const std::vector<std::string> samples{"true",
@@ -134,7 +134,9 @@ SCENARIO("the schema takes and refuses each value as the loader does") {
       // The loader also takes numbers and switches in quotes, which an editor should not suggest.
       const bool is_quoted =
           sample.starts_with('\'') && (key.form == value_form::integer || key.form == value_form::boolean);
-      if (is_bare || is_quoted || key.form == value_form::location) // only the loader knows the places
+      // And one region without brackets.
+      const bool is_one_region = key.path == "regions" && !sample.starts_with('[');
+      if (is_bare || is_quoted || is_one_region || key.form == value_form::location) // only the loader knows the places
         continue;
       const auto text = document_with(key, &sample);
       const auto outcome = load_text("f.yaml", text);

@@ -47,7 +47,8 @@ std::vector<std::string> values_of(node_config config) {
   std::vector<std::string> all;
   REQUIRE(config.exchanges.size() == 1);
   REQUIRE(config.exchanges[0].connections.size() == 1);
-  const scopes objects{&config, &config.exchanges[0], &config.exchanges[0].connections[0]};
+  proxy_group_config group;
+  const scopes objects{&config, &config.exchanges[0], &config.exchanges[0].connections[0], &group.defaults, &group};
   for (const auto& each : schema())
     all.push_back(write_value(each.at(objects)));
   return all;
