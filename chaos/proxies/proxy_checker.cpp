@@ -20,6 +20,12 @@ bool overlaps_any(const std::vector<lossy_period>& periods, std::int64_t from_us
   return std::ranges::any_of(periods, [&](const auto& each) { return each.from_us <= to_us && from_us <= each.to_us; });
 }
 
+/// A pool's connection keeps its name from node to node, but each node has a probe of its own.
+bool is_same_connection(const dial_origin& one, const dial_origin& other) {
+  return !one.connection.empty() && one.connection == other.connection &&
+         (one.node == other.node || !one.connection.ends_with("-probe"));
+}
+
 class proxy_checker {
 public:
   proxy_checker(const proxy_history& history, const address_share& share, const exchange_story& exchange)
@@ -131,7 +137,7 @@ private:
         continue;
       if (dial.address == banned.address)
         report("egress_ban_ignored", dial.from_us, fmt::format("{}; before it: {}", to_text(dial), to_text(banned)));
-      else if (!banned.by.connection.empty() && dial.by.connection == banned.by.connection)
+      else if (is_same_connection(dial.by, banned.by))
         report("egress_ban_evaded", dial.from_us, fmt::format("{}; before it: {}", to_text(dial), to_text(banned)));
     }
   }

@@ -7,7 +7,7 @@ cafnode_test(chaos_tests POINTS PRECOMPILED caf
   SOURCES account_test.cpp config_text_test.cpp life_plan_test.cpp life_test.cpp life_trail_test.cpp
     memory_link_test.cpp point_table_test.cpp skewed_clock_test.cpp timeline_test.cpp virtual_disk_test.cpp
     virtual_journal_test.cpp world_test.cpp search/job_pool_test.cpp search/mutant_hunt_test.cpp
-    search/search_test.cpp search/shrink_test.cpp
+    search/search_test.cpp search/shrink_test.cpp proxy_checker_test.cpp proxy_network_test.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_life cafnode::chaos_search cafnode::chaos_world Boost::json fmt::fmt
   LABELS unit TIMEOUT 400)
 add_subdirectory(script)
@@ -60,6 +60,13 @@ endforeach()
 set_tests_properties(some_pools PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(lives_of_pools pool_mutants lives lives_of_clusters lives_of_three lives_of_logs long_life
   PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+# Every run from seed 30,000,000 has proxies.
+add_test(NAME some_proxies COMMAND caf-chaos sim --first 30000100 --seeds 30 --shrink 0)
+add_test(NAME some_pools_with_proxies COMMAND caf-chaos pools --first 30000020 --seeds 10)
+add_test(NAME many_proxies COMMAND caf-chaos sim --first 30000030 --seeds 500 --shrink 0)
+add_test(NAME many_pools_with_proxies COMMAND caf-chaos pools --first 30000000 --seeds 300)
+set_tests_properties(some_proxies some_pools_with_proxies PROPERTIES LABELS chaos TIMEOUT 600)
+set_tests_properties(many_proxies many_pools_with_proxies PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 foreach(placement IN ITEMS metro spread)
   add_test(NAME master_${placement}
     COMMAND caf-chaos run "${PROJECT_SOURCE_DIR}/conf/chaos/master-${placement}.yaml" --world simulation)
