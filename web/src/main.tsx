@@ -5,6 +5,7 @@ import "./style/parts.css";
 import "./style/tables.css";
 import "./style/details.css";
 import "./style/map.css";
+import "./style/proxies.css";
 import "./style/strategies.css";
 import {render} from "preact";
 import {redeemLink} from "./api/login";

@@ -16,6 +16,7 @@ const {halt, resume} = await load("actions/trading");
 const {Subscription} = await load("api/subscription");
 const {overlaps, placeCards, placePins, Room} = await load("map/layout");
 const {flatLens, globeLens} = await load("map/projection");
+const {activeText, describeProxies, toneOfProxies} = await load("map/proxy_text");
 const {causeOf, subjectOf, toneOfEvent} = await load("pages/event_text");
 const {haltsAround, keyState, toneOfUse, widestFirst} = await load("strategies/rules");
 const {failoversOf} = await load("pages/failover_steps");
@@ -191,4 +192,20 @@ test("running chaos runs come first, then the newest, up to a bound", () => {
 test("no step of an abandoned run is still running", () => {
   const states = ["done", "running", "waiting"].map((state) => stepState({state: "abandoned"}, {state}));
   assert.deepEqual(states, ["done", "abandoned", "skipped"]);
+});
+
+test("a line sums up the proxies that it does not name, and a ban is bad news", () => {
+  const shown = [
+    {id: "a", state: "banned", active: false},
+    {id: "b", state: "ready", active: true},
+  ];
+  const link = {proxies: 1000, ready: 999, active: 40, waiting: 1, serving: true, shown};
+  assert.equal(activeText(link), "b +39");
+  assert.equal(
+    describeProxies(link),
+    "999 of 1,000 proxies ready, a banned, b ready and active, 998 more, 1 connection waiting",
+  );
+  assert.deepEqual([toneOfProxies(link), toneOfProxies({...link, serving: false})], ["warn", "bad"]);
+  assert.equal(toneOfEvent({kind: "egress_banned", fields: {}}), "bad");
+  assert.equal(toneOfEvent({kind: "egress_changed", fields: {to: "ejected"}}), "bad");
 });

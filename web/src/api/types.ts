@@ -62,6 +62,19 @@ export interface ClusterNode {
     known_in_doubt: number;
   };
   alarm: {count: number; last: NodeEvent} | null;
+  egress?: ProxyCounts;
+}
+
+export interface ProxyCounts {
+  proxies: number;
+  ready: number;
+  active: number;
+  waiting: number;
+  serving: boolean;
+}
+
+export interface LinkProxies extends ProxyCounts {
+  shown: {id: string; state: string; active: boolean}[]; // a few: the active ones first, then those in trouble
 }
 
 export interface ExchangeLink {
@@ -69,6 +82,7 @@ export interface ExchangeLink {
   connections: number | null;
   live: number | null;
   round_trip_us: number | null;
+  egress?: LinkProxies;
 }
 
 export interface Exchange {

@@ -9,11 +9,14 @@ import {useCamera, useSize} from "./camera";
 import {boxStyle, Card, roleOf} from "./cards";
 import {type Box, curveBetween, pathOf, placeCards, type Placed, placeLabel, placePins, Room} from "./layout";
 import {flatLens, globeLens, type Lens, type Point} from "./projection";
+import {ProxyLabel} from "./proxies";
+import {describeProxies} from "./proxy_text";
 import {type Arc, arcsOf, type Marker, markersOf, nodeKey} from "./scene";
 
 const ALL_LABELLED_MAX = 10; // arcs; beyond it each card has its round trip from the selection, or the master
 const MOVE_SHOWN_MS = 2600;
 const LABEL_SIZE: Point = [58, 24];
+const PROXY_LABEL_SIZE: Point = [138, 40];
 
 interface Drawing {
   placed: Map<string, Placed>;
@@ -30,13 +33,10 @@ function draw(markers: Marker[], arcs: Arc[], lens: Lens, size: Point, cardSize:
     return from && to ? [{arc, curve: curveBetween(from, to, lens, arc.toExchange ? -0.13 : 0.15)}] : [];
   });
   placeCards(placed.values(), cardSize, room, curves.length <= ALL_LABELLED_MAX ? curves.map(({curve}) => curve) : []);
-  const drawn = curves.map(
-    ({arc, curve}) =>
-      [
-        arc.key,
-        {path: pathOf(curve), label: arcs.length <= ALL_LABELLED_MAX ? placeLabel(curve, LABEL_SIZE, room) : undefined},
-      ] as const,
-  );
+  const drawn = curves.map(({arc, curve}) => {
+    const labelSize = arc.proxies ? PROXY_LABEL_SIZE : arcs.length <= ALL_LABELLED_MAX ? LABEL_SIZE : undefined;
+    return [arc.key, {path: pathOf(curve), label: labelSize && placeLabel(curve, labelSize, room)}] as const;
+  });
   return {placed, arcs: new Map(drawn)};
 }
 
@@ -82,6 +82,23 @@ function Pin({marker, at: {site, pin, card}}: {marker: Marker; at: Placed}): VNo
   );
 }
 
+function ArcLabel({arc, box, isSelected}: {arc: Arc; box: Box; isSelected: boolean}): VNode {
+  const ends = [arc.from, arc.to].map((key) => key.replace(/^\w+:/, "")).join(" to ");
+  const proxies = arc.proxies && describeProxies(arc.proxies);
+  return (
+    <a
+      style={boxStyle(box)}
+      class={`arc-label ${arc.state}${arc.toExchange ? " to-exchange" : ""}${proxies ? " proxied" : ""}`}
+      href={linkHere({select: proxies ? arc.from : arc.toExchange ? arc.to : arc.key})}
+      aria-current={isSelected || undefined}
+      aria-label={proxies ? undefined : `${arc.label}, ${ends}`}
+      title={proxies && `${ends}: ${proxies}`}
+    >
+      {arc.proxies ? <ProxyLabel label={arc.label} of={arc.proxies} /> : arc.label}
+    </a>
+  );
+}
+
 function Legend({note}: {note: string}): VNode {
   return (
     <p class="legend">
@@ -119,7 +136,7 @@ export function Chart({dashboard, isGlobe, selected}: Props): VNode {
   );
   const drawing = useMemo(
     () => draw(markers, arcs, lens, size, isCompact ? [isCrowded ? 130 : 104, 40] : [176, 74]),
-    [lens, [...markers, ...arcs].map(({key}) => key).join()],
+    [lens, [...markers, ...arcs].map(({key}) => key).join(), arcs.map(({proxies}) => !proxies).join()],
   );
   const unnamed = markers.filter(({key}) => size[0] > 0 && !drawing.placed.get(key)?.card).length;
   const each = <Item extends {key: string}, At>(
@@ -169,19 +186,7 @@ export function Chart({dashboard, isGlobe, selected}: Props): VNode {
       {each(
         arcs,
         drawing.arcs,
-        (arc, {label}) =>
-          label && (
-            <a
-              key={arc.key}
-              style={boxStyle(label)}
-              class={`arc-label ${arc.state}${arc.toExchange ? " to-exchange" : ""}`}
-              href={linkHere({select: arc.toExchange ? arc.to : arc.key})}
-              aria-current={arc.key === selected || undefined}
-              aria-label={`${arc.label}, ${[arc.from, arc.to].map((key) => key.replace(/^\w+:/, "")).join(" to ")}`}
-            >
-              {arc.label}
-            </a>
-          ),
+        (arc, {label}) => label && <ArcLabel key={arc.key} arc={arc} box={label} isSelected={arc.key === selected} />,
       )}
       {moves.map(({name, from, to, orders, at}, place) => {
         const [start, end] = [drawing.placed.get(nodeKey(from)), drawing.placed.get(nodeKey(to))];

@@ -132,5 +132,7 @@ export function pathOf(curve: Curve): string {
 export function placeLabel(curve: Curve, size: Point, room: Room): Box | undefined {
   const candidates = [20, 17, 23, 14, 26, 11, 29, 8, 32].flatMap((step) => (curve[step] ? [curve[step]] : []));
   const free = candidates.map((point) => boxAt(point, size)).find((box) => room.isFree(box, 3));
-  return free ? room.take(free) : candidates[0] && room.takeNear(candidates[0], size, Math.PI / 2, 3, {reach: 72});
+  return free
+    ? room.take(free)
+    : candidates[0] && room.takeNear(candidates[0], size, Math.PI / 2, 3, {reach: Math.max(72, size[0])});
 }

@@ -1,12 +1,19 @@
 import type {VNode} from "preact";
-import type {ClusterNode, Exchange} from "../api/types";
-import {title} from "../format";
+import type {ClusterNode, Exchange, ExchangeLink} from "../api/types";
+import {title, UNKNOWN} from "../format";
 import {RoleBadge} from "../parts/badges";
 import {Panel} from "../parts/controls";
-import {DataTable} from "../parts/data_table";
+import {type Column, DataTable} from "../parts/data_table";
 import {linkHere} from "../route";
+import {readyText} from "./proxy_text";
 import {exchangeArc, nodeKey} from "./scene";
 import {linkCell, liveOf} from "./tables";
+
+const PROXIES: Column<ExchangeLink> = {
+  name: "Proxies",
+  kind: "number",
+  cell: ({egress}) => (egress ? readyText(egress) : UNKNOWN),
+};
 
 export function ExchangePanel({exchange}: {exchange: Exchange}): VNode {
   const where = exchange.location?.name ? ` in ${title(exchange.location.name)}` : "";
@@ -28,6 +35,7 @@ export function ExchangePanel({exchange}: {exchange: Exchange}): VNode {
           {name: "Node", cell: ({node}) => <a href={linkHere({select: nodeKey(node)})}>{node}</a>},
           {name: "Live", kind: "number", cell: liveOf},
           {name: "Round trip", kind: "number", cell: (link) => exchangeArc(exchange, link).label},
+          ...(exchange.links.some(({egress}) => egress) ? [PROXIES] : []),
         ]}
       />
       <p class="muted">The round trip is the mean of a node's latest heartbeats.</p>

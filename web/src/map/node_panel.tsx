@@ -10,6 +10,7 @@ import {Facts, Panel} from "../parts/controls";
 import {Problem, Problems} from "../parts/data_table";
 import {Plot} from "../parts/plot";
 import {linkTo} from "../route";
+import {ProxyTable} from "./proxies";
 import {liveOf, ordersOf} from "./tables";
 
 interface Props {
@@ -137,6 +138,7 @@ export function NodePanel({node, dashboard}: Props): VNode {
           ["Version", node.version],
         ]}
       />
+      {node.egress && <ProxyTable node={name} counts={node.egress} />}
       {isHeard(node) ? (
         <Plots key={name} name={name} />
       ) : (

@@ -1,5 +1,5 @@
 // What the map shows: a marker for each node and exchange, and an arc for each link. Pure.
-import type {ClusterNode, Dashboard, Exchange, ExchangeLink, Place} from "../api/types";
+import type {ClusterNode, Dashboard, Exchange, ExchangeLink, LinkProxies, Place} from "../api/types";
 import {latency} from "../format";
 
 export interface Marker {
@@ -16,6 +16,7 @@ export interface Arc {
   toExchange: boolean;
   state: "up" | "degraded" | "down" | "unknown";
   label: string;
+  proxies?: LinkProxies;
 }
 
 export const nodeKey = (name: string): string => `node:${name}`;
@@ -68,7 +69,15 @@ export function exchangeArc(exchange: Exchange, link: ExchangeLink): Arc {
             : "down";
   const label = state === "down" ? "✕ down" : state === "unknown" ? "unknown" : latency(link.round_trip_us);
   const to = exchangeKey(exchange.name);
-  return {key: `${to}+${link.node}`, from: nodeKey(link.node), to, toExchange: true, state, label};
+  return {
+    key: `${to}+${link.node}`,
+    from: nodeKey(link.node),
+    to,
+    toExchange: true,
+    state,
+    label,
+    proxies: link.egress,
+  };
 }
 
 export function arcsOf({nodes, exchanges}: Dashboard): Arc[] {

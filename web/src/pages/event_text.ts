@@ -1,10 +1,11 @@
 // Events as sentences. Pure.
 import type {NodeEvent} from "../api/types";
 import {counted, words} from "../format";
+import {toneOfProxy} from "../map/proxy_text";
 import {type Tone, toneOf} from "../parts/badges";
 import {scopeName, scopeTitle} from "../strategies/rules";
 
-const BAD = /lost|failed|failing|alarm|exceeded|given_up|in_doubt|refused|differs|stuck|exhausted|fenced|undone/;
+const BAD = /lost|failed|failing|alarm|exceeded|given_up|in_doubt|refused|differs|stuck|exhausted|fenced|undone|banned/;
 const WARN = /degraded|silent|missed|closed|ended|fault|stalled|circuit_opened|missing|restart_scheduled/;
 const GOOD = /recovered|replaced|moved|applied|restart_completed|order_again/;
 
@@ -34,6 +35,7 @@ export function causeOf(event: NodeEvent): string {
 export function toneOfEvent({kind, fields}: NodeEvent): Tone {
   if (kind === "lease_ended" && fields.orders_cancelled === 0) return "quiet";
   if (kind === "node_changed") return toneOf(String(fields.to));
+  if (kind === "egress_changed" && fields.to) return toneOfProxy(String(fields.to));
   if (kind === "role_changed") return fields.master === "none" ? "bad" : "good";
   return RULE_TONES[kind] ?? (BAD.test(kind) ? "bad" : WARN.test(kind) ? "warn" : GOOD.test(kind) ? "good" : "quiet");
 }
