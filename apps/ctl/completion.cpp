@@ -60,7 +60,7 @@ std::vector<offer> paths_below(const completion_point& here, const client& node)
 std::vector<offer> proxies_and_groups(const completion_point& here, const client& node) {
   const answer egress = node.get(fmt::format("/api/v1/egress?limit={}", offers_max));
   auto names = words_in(egress, "/proxies", "/id", "/state");
-  if (here.at.path.back()->name != "drain")
+  if (!here.at.path.back()->name.ends_with("drain"))
     for (auto& group : words_in(egress, "/groups", "/name", ""))
       names.push_back({std::move(group.word), "group"});
   return names;

@@ -115,15 +115,15 @@ private:
   std::vector<tracked> nodes_;
 };
 
-exit_code undo_drain(const options& chosen, const egress_request& request) {
-  const auto done = post_egress(chosen, "drain", request);
+} // namespace
+
+exit_code undrain_egress(const options& chosen, const egress_request& request) {
+  const auto done = post_egress(chosen, "drain", {.target = request.target, .is_undo = true});
   if (!done)
     return fail(chosen, done.fault());
   put(chosen.as_json ? json_line(done.value()) : fmt::format("{} is no longer drained\n", target_in(done.value())));
   return exit_code::ok;
 }
-
-} // namespace
 
 exit_code list_egress(const options& chosen, const egress_request& request) {
   return show_document(
@@ -184,7 +184,7 @@ exit_code rotate_egress(const options& chosen, const egress_request& request) {
 
 exit_code drain_egress(const options& chosen, const egress_request& request) {
   if (request.is_undo)
-    return undo_drain(chosen, request);
+    return undrain_egress(chosen, request);
   const auto before = read_egress(chosen);
   if (!before)
     return fail(chosen, before.fault());
@@ -212,7 +212,8 @@ exit_code drain_egress(const options& chosen, const egress_request& request) {
   if (auto* fields = outcome.if_object())
     (*fields)["missing"] = boost::json::array(silent.begin(), silent.end());
   put_outcome(chosen, outcome, "moves", moves_json(moves), text);
-  return is_empty ? exit_code::ok : end_unfinished(chosen, request, "connections are still on " + id);
+  return is_empty ? exit_code::ok
+                  : end_unfinished(chosen, request, "connections stay on " + id + " until another proxy can take them");
 }
 
 } // namespace cafnode::ctl

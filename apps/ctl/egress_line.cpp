@@ -30,6 +30,7 @@ void add_egress(CLI::App& app, line& said) {
                                 drain_egress, "The proxy", true);
   drain->add_flag("--undo", request->is_undo, "Put it back into use");
   drain->add_flag("--force", request->by_force, "Even if no other proxy of its group is ready");
+  add_command("undrain", "The same as `drain --undo`", undrain_egress, "The proxy", true);
   for (auto* command : {check, rotate, drain})
     command->add_option("--wait", request->wait, "How long to wait for the outcome; 0: not at all")
         ->check([](const std::string& text) { return is_zero_span(text) ? std::string{} : check_span(text); })

@@ -115,7 +115,7 @@ std::string group_notes(const value& egress, const look& how) {
     if (const auto trouble = text_at(group, "/trouble"); trouble != "-" && text_at(group, "/exchange") != "-")
       out +=
           egress_note(fmt::format("group {} cannot serve: {}", name, trouble),
-                      fmt::format("its connections wait; mend or add a proxy, then run `cafctl egress check {}`", name),
+                      fmt::format("new connections wait; mend or add a proxy, then run `cafctl egress check {}`", name),
                       tint::bad, how);
     if (const auto trouble = text_at(group, "/list_trouble"); trouble != "-" && lists.insert(name).second)
       out += egress_note(fmt::format("the list of group {} is not usable: {}", name, trouble),

@@ -59,7 +59,6 @@ std::string optional_target(body_fields& fields) {
 struct egress_command {
   std::string_view counted; // what its outcome counts
   std::function<egress::board::outcome(egress::board&, const std::string&)> run;
-  std::string hint{}; // if it is refused
 };
 
 void run_egress_command(const api_call& call, body_fields& fields, const std::string& wanted,
@@ -74,7 +73,7 @@ void run_egress_command(const api_call& call, body_fields& fields, const std::st
   if (!outcome && outcome.fault().is_unknown)
     return call.fail(found ? api_fault{404, "not_found", outcome.fault().text, {}} : found.fault());
   if (!outcome)
-    return call.fail({409, "refused", outcome.fault().text, command.hint});
+    return call.fail({409, "refused", outcome.fault().text, {}});
   json_writer out;
   out.open_object().field("target", target).field(command.counted, outcome.value());
   call.answer(std::move(out.field("at", call.views.clock->now().wall).close_object()).take());
@@ -114,9 +113,7 @@ void post_egress_drain(api_call& call) {
   const auto drain = [is_undo, by_force](egress::board& board, const std::string& id) {
     return board.drain(id, !is_undo, by_force);
   };
-  run_egress_command(call, fields, wanted,
-                     {"connections", drain,
-                      is_undo || by_force ? "" : "--force drains the last ready proxy too; its connections then wait"});
+  run_egress_command(call, fields, wanted, {"connections", drain});
 }
 
 } // namespace cafnode::control

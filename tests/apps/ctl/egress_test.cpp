@@ -63,7 +63,7 @@ SCENARIO("troubles stand below the list with what to do, a list's only once, and
                             R"([{"name":"g","exchange":"a","trouble":"all are down","list_trouble":"it hangs"},
           {"name":"g","exchange":"b","list_trouble":"it hangs"}])"),
                   {});
-  CHECK(mentions(text, "group g cannot serve: all are down\n  its connections wait"));
+  CHECK(mentions(text, "group g cannot serve: all are down\n  new connections wait"));
   CHECK(mentions(text, "p1: banned, 9s left: 429?[2J\n  its connections wait until the ban ends"));
   CHECK(mentions(text, "add 203.0.113.100 to the allow-list of the key of alpha"));
   CHECK(mentions(text, "it hangs"));
@@ -121,6 +121,7 @@ SCENARIO("check, rotate and drain stop waiting when their time is over, and say 
   }
   CHECK(run_egress(node, {"drain", "p1", "--wait", "0"}).out.starts_with("a is still on p1\np1 is draining"));
   CHECK(run_egress(node, {"drain", "p1", "--undo"}).out == "p1 is no longer drained\n");
+  CHECK(run_egress(node, {"undrain", "p1"}).status == 0);
   CHECK(node.heard().ends_with(R"({"target":"p1","undo":true})"));
   CHECK(run_egress(node, {"drain"}).status == 2);
 }
