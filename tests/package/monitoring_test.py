@@ -14,6 +14,7 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.append(str(HERE.parent / "e2e"))
+from egress_rig import proxied  # noqa: E402
 from real_cluster import ALL, ROOT, TOKYO, ground, regions  # noqa: E402
 from real_processes import exchange, expect, failed, wait_for  # noqa: E402
 
@@ -60,9 +61,20 @@ def missing_in(scrape, wanted):
         for line in samples))
 
 
+def scrape_with_a_proxy(binaries):
+    """Of a node whose file of proxies has one that needs no server."""
+    with proxied(binaries) as rig:
+        line = {"id": "line", "type": "direct", "source_address": "127.0.0.2"}
+        rig.egress["file"] = rig.write("proxies.json", [line])
+        rig.start()
+        rig.wait_until_live()
+        return rig.call(TOKYO, "GET", "/metrics")[1]
+
+
 def metrics(binaries):
     wanted = wanted_series()
     expect(len(wanted) > 30, f"only these were read from the files: {wanted}")
+    with_a_proxy = scrape_with_a_proxy(binaries)
     os.environ.update(regions.POOL_SECRET)
     with exchange(binaries) as market, ground(binaries, market) as cluster:
         cluster.plan.watcher_command(cluster.member(TOKYO), market.port, regions.POOL + "cluster: {lease: 400ms}\n")
@@ -77,7 +89,8 @@ def metrics(binaries):
         missing = []
 
         def all_exist():
-            missing[:] = missing_in("".join(cluster.call(name, "GET", "/metrics")[1] for name in ALL), wanted)
+            scrapes = [cluster.call(name, "GET", "/metrics")[1] for name in ALL]
+            missing[:] = missing_in("".join([with_a_proxy, *scrapes]), wanted)
             return not missing
         try:
             wait_for("every series exists", all_exist)
