@@ -25,6 +25,9 @@ set_tests_properties(chaos_command_line PROPERTIES LABELS unit TIMEOUT 120)
 add_test(NAME chaos_schema
   COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/script_schema.py" $<TARGET_FILE:caf-chaos>)
 set_tests_properties(chaos_schema PROPERTIES LABELS unit TIMEOUT 60)
+add_test(NAME chaos_proxy_checks
+  COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/proxy_checks.py" $<TARGET_FILE:caf-chaos>)
+set_tests_properties(chaos_proxy_checks PROPERTIES LABELS "e2e;full" TIMEOUT 240)
 
 add_test(NAME mutants COMMAND caf-chaos mutants)
 set_tests_properties(mutants PROPERTIES LABELS "chaos;full" TIMEOUT 900)

@@ -89,6 +89,7 @@ foreach(script IN LISTS chaos_scripts)
     set_tests_properties(script_${name} PROPERTIES LABELS "e2e;full" TIMEOUT 240)
   endif()
 endforeach()
+set_tests_properties(script_kill-proxies PROPERTIES LABELS e2e)
 
 add_test(NAME chaos_runner COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/chaos_runner.py"
                                    --bin $<TARGET_FILE_DIR:caf-chaos>)
