@@ -102,11 +102,10 @@ std::string egress_state::why_unwell() const {
     if (!set->has_ready())
       return set->why_none({});
     for (const auto& user : set->demand().users) {
+      // A node outside a pool's regions has no credits to try its key with.
       const auto is_refused = [&user](const auto& each) {
-        const auto login = each.second->logins.find(user.login);
-        return each.second->tier >= tier::suspect ||
-               (login != each.second->logins.end() &&
-                (!login->second.refusal.empty() || (!login->second.is_accepted && !user.entry->is_pool)));
+        const route& one = *each.second;
+        return one.tier >= tier::suspect || (user.entry->is_pool ? one.refuses(user.login) : !one.accepts(user.login));
       };
       if (!user.login.empty() && std::ranges::all_of(set->routes(), is_refused))
         return set->why_none({user.entry->name, key.second, key.first, user.login});

@@ -60,11 +60,15 @@ base::result<hold_table::number, no_way> hold_table::acquire(const way_request& 
   auto* set = routes_.find(request.group, request.exchange);
   if (set == nullptr)
     return wait(fmt::format("the proxies of the group {} are not known yet", request.group));
+  if (request.purpose == purpose::orders)
+    waiting_orders_.insert_or_assign(request.connection, std::pair{request, now});
+  else if (shortage_of(*set, now).value_or(-1) >= 0)
+    return wait(fmt::format("the last places of the group {} are kept for sessions with orders", request.group));
   if (set->is_settling(request.login, now))
     return wait(fmt::format("the proxies of the group {} are being checked", request.group));
   auto chosen = set->choose(request, tier::ejected, nullptr, now);
-  if (auto last = known.last.lock(); last && last->set == set && set->fits(*last, request, now) &&
-                                     (last->tier == tier::backup || (chosen && last->tier <= chosen->tier)))
+  if (auto last = known.last.lock();
+      last && last->set == set && set->fits(*last, request, now) && chosen && last->tier <= chosen->tier)
     chosen = std::move(last);
   if (!chosen || chosen->tier >= tier::backup)
     for (const auto& [id, one] : set->routes())
@@ -72,9 +76,41 @@ base::result<hold_table::number, no_way> hold_table::acquire(const way_request& 
         one->budget->ask_for_more(now);
   if (!chosen)
     return wait(set->why_none(request));
+  waiting_orders_.erase(request.connection);
   const auto made = add({std::move(chosen), request}, now);
   remember(known, holds_.at(made), "its last proxy could not serve it");
   return made;
+}
+
+std::optional<std::int64_t> hold_table::shortage_of(const route_set& set, base::time_point now) {
+  std::erase_if(waiting_orders_, [now](const auto& each) { return now - each.second.second >= waiting_shown; });
+  std::int64_t waiting = 0;
+  std::map<budget_id, std::int64_t> rooms;
+  for (const auto& [connection, asked] : waiting_orders_) {
+    const auto& request = asked.first;
+    if (routes_.find(request.group, request.exchange) != &set)
+      continue;
+    bool has_chance = false;
+    for (const auto& [id, one] : set.routes())
+      if (one->tier < tier::suspect && !one->refuses(request.login)) {
+        has_chance = true;
+        rooms[one->budget_name] = std::max<std::int64_t>(0, one->budget->room(now));
+      }
+    waiting += has_chance ? 1 : 0;
+  }
+  if (waiting == 0)
+    return std::nullopt;
+  for (const auto& [budget, room] : rooms)
+    waiting -= room;
+  return waiting;
+}
+
+bool hold_table::must_yield(number which, base::time_point now) {
+  const auto& held = holds_.at(which);
+  const auto& on = *held.on;
+  return held.request.purpose == purpose::market_data && on.tier < tier::suspect &&
+         shortage_of(*on.set, now).value_or(0) > 0 &&
+         std::ranges::any_of(waiting_orders_, [&on](const auto& each) { return !on.refuses(each.second.first.login); });
 }
 
 hold_table::number hold_table::add(hold made, base::time_point now) {
@@ -121,7 +157,7 @@ std::optional<hold_table::number> hold_table::successor(number of, base::time_po
     return std::nullopt;
   const auto& settings = routes_.plan().settings;
   auto planned = plan_rotation({held.on.get(), &held.request, now - held.since, is_asked}, *set, settings, now);
-  if (!planned)
+  if (!planned || (held.request.purpose != purpose::orders && shortage_of(*set, now).value_or(-1) >= 0))
     return std::nullopt;
   held.asked_until = {};
   held.advice_from = now + settings.cool_down;

@@ -46,6 +46,10 @@ public:
   [[nodiscard]] number begin_check(route_ptr on, purpose use, base::time_point now);
   [[nodiscard]] std::optional<number> successor(number of, base::time_point now);
   void took_over(number which, base::time_point now);
+
+  /// Whether this market data connection is to close, since a session with orders finds no place.
+  [[nodiscard]] bool must_yield(number which, base::time_point now);
+
   void release(number which, base::time_point now);
 
   /// Takes a socket and a request if the wait is zero.
@@ -87,6 +91,8 @@ private:
 
   [[nodiscard]] memory& memory_of(const way_request& request, base::time_point now);
   [[nodiscard]] std::string ban_to_wait_for(const memory& known, base::time_point now) const;
+  /// Sessions with orders that wait for this set, less its free places; none: none waits.
+  [[nodiscard]] std::optional<std::int64_t> shortage_of(const route_set& set, base::time_point now);
   [[nodiscard]] number add(hold made, base::time_point now);
   void remember(memory& known, const hold& held, const std::string& why);
   void pin_banned(base::time_point now);
@@ -97,7 +103,8 @@ private:
   std::string node_;
   number last_number_ = 0;
   std::map<number, hold> holds_;
-  std::map<std::string, memory> memories_; // by connection
+  std::map<std::string, memory> memories_;                                         // by connection
+  std::map<std::string, std::pair<way_request, base::time_point>> waiting_orders_; // likewise, with when it asked
   std::uint64_t bans_seen_ = 0;
   base::time_point forgets_at_{};
 };

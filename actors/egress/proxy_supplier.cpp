@@ -34,6 +34,14 @@ proxy_supplier::proxy_supplier(caf::actor_config& config, std::shared_ptr<const 
     : process_base{config, std::string{root_name} + "/supplier"}, inputs_{std::move(inputs)} {}
 
 caf::behavior proxy_supplier::behave() {
+  plan_ = inputs_->board->with([](const egress_state& state, base::moment) { return state.routes.plan(); });
+  for (const auto& [name, list] : plan_.lists) {
+    std::vector<conf::proxy_config> chosen;
+    for (const auto& each : plan_.proxies)
+      if (each->is_listed && each->config.group == name)
+        chosen.push_back(each->config);
+    lists_[name].choice().resume(std::move(chosen));
+  }
   tick();
   return {[](caf::unit_t) {}};
 }
@@ -71,7 +79,7 @@ bool proxy_supplier::read_section(bool is_new) {
 }
 
 bool proxy_supplier::replenish() {
-  if (lists_.empty())
+  if (lists_.empty() || !section_)
     return false;
   auto verdicts = inputs_->board->with([](const egress_state& state, base::moment) { return verdicts_of(state); });
   bool has_changed = false;

@@ -15,6 +15,12 @@ void replenisher::use(std::vector<conf::proxy_config> list) {
   std::erase_if(chosen_, [&ids](const std::string& id) { return !ids.contains(id); });
 }
 
+void replenisher::resume(std::vector<conf::proxy_config> chosen) {
+  list_ = std::move(chosen);
+  for (const auto& each : list_)
+    chosen_.push_back(each.id);
+}
+
 bool replenisher::choose(std::uint32_t size, std::size_t configured, const verdicts& verdict_of, base::time_point now) {
   const auto before = chosen_;
   std::erase_if(retired_, [now](const auto& each) { return each.second <= now; });

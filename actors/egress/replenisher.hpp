@@ -27,6 +27,9 @@ public:
   /// Those that are no longer on it are dropped.
   void use(std::vector<conf::proxy_config> list);
 
+  /// Goes on from what an earlier process had chosen, until there is a list.
+  void resume(std::vector<conf::proxy_config> chosen);
+
   /// `configured`: the group's own proxies that work. A size of 0 takes the whole list. A failing proxy stays until the
   /// list has another. True: the choice has changed.
   bool choose(std::uint32_t size, std::size_t configured, const verdicts& verdict_of, base::time_point now);

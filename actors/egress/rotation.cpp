@@ -6,7 +6,7 @@ namespace cafnode::egress {
 
 namespace {
 
-constexpr std::uint32_t nearly_spent_permille = 800;
+constexpr std::uint32_t nearly_spent_permille = 700; // the last quarter is kept for orders
 constexpr std::uint32_t ample_permille = 500;
 constexpr std::uint32_t as_good_percent = 70;
 

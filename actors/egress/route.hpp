@@ -55,6 +55,11 @@ struct route {
     const auto found = logins.find(login);
     return found != logins.end() && found->second.is_accepted;
   }
+
+  [[nodiscard]] bool refuses(std::string_view login) const {
+    const auto found = logins.find(login);
+    return found != logins.end() && !found->second.refusal.empty();
+  }
 };
 
 using route_ptr = std::shared_ptr<route>;

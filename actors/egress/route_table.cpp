@@ -42,8 +42,7 @@ entry_standing standing_of(const route_set& set, const group_user& user, const s
   std::size_t primaries = 0;
   for (const auto& [id, one] : set.routes()) {
     primaries += one->proxy->config.role == conf::proxy_role::primary ? 1U : 0U;
-    const auto login = one->logins.find(user.login);
-    if (one->tier > tier::suspect || (login != one->logins.end() && !login->second.refusal.empty()))
+    if (one->tier > tier::suspect || one->refuses(user.login))
       continue;
     ++ready;
     const auto& budget = *one->budget;

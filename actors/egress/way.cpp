@@ -46,6 +46,11 @@ std::shared_ptr<way> way::successor() {
   });
 }
 
+bool way::must_yield() {
+  return board_->with(
+      [this](egress_state& state, base::moment now) { return state.holds.must_yield(number_, now.steady); });
+}
+
 void way::took_over() {
   board_->with([this](egress_state& state, base::moment now) { state.holds.took_over(number_, now.steady); });
 }

@@ -53,6 +53,9 @@ public:
   /// second. Release the old way once the new one works, or the new one if it does not; the next advice then waits.
   [[nodiscard]] std::shared_ptr<way> successor();
 
+  /// Whether this market data connection is to close, and leave its place to a session with orders.
+  [[nodiscard]] bool must_yield();
+
   /// The connection now runs on this way, which `successor` gave.
   void took_over();
 

@@ -28,6 +28,9 @@ constexpr std::chrono::milliseconds failure_period{60'000};
 constexpr std::int64_t dials_at_once = 64;
 constexpr std::chrono::milliseconds dial_interval{4};
 
+// Proxies that die one after the other must not add up to a long back-off. The address's budget paces these dials.
+constexpr std::chrono::seconds proxied_healthy_after{1};
+
 constexpr std::string_view not_the_pools_id =
     "the client id is not that of its pool: `cafctl pool rotate` takes a key of "
     "the same account; for another one put the old id back, and cancel the orders first";
@@ -362,6 +365,8 @@ std::optional<supervision::supervisor_plan> depot::connection_plan(std::string_v
   const auto wanted = place->wanted->get();
   auto restarts = restarts_of(*wanted->exchange);
   restarts.seed = place->seed;
+  if (!place->context->outside.sockets->group().empty())
+    restarts.pacing.healthy_after = proxied_healthy_after;
   return session::connection_plan(place->context, session_config_of(*wanted), place->seat->home(), restarts,
                                   inputs_.events);
 }

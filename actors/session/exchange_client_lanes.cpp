@@ -84,6 +84,9 @@ void exchange_client::watch_path() {
     return;
   path_timer_ = after(path_looked_at, [this] {
     watch_path();
+    if (auto* way = path_.way(); way != nullptr && !stopping_ && way->must_yield())
+      return give_up(process::reason_code::peer_unavailable, "yielded", 0,
+                     "a session with orders needs its place at the proxy");
     if (!stopping_ && !standby_ && (context_->config.has_orders || !reader_) && path_.find_next())
       change_path();
   });

@@ -82,10 +82,9 @@ std::function<void(observe::event, bool)> node_sight::egress_teller(const conf::
     fields.push_back(observe::kv("cause", happened.cause));
     const bool is_error = is_alert && happened.kind != egress::happened::recovered;
     const bool is_warning = std::ranges::count(fields, observe::kv("to", "ejected")) != 0;
-    egress_log.write(is_error     ? observe::level::error
-                     : is_warning ? observe::level::warn
-                                  : observe::level::info,
-                     happened.kind, fields);
+    const auto level = is_error ? observe::level::error : is_warning ? observe::level::warn : observe::level::info;
+    if (observe::channel::enabled(level))
+      egress_log.write(level, happened.kind, std::move(fields));
     to->publish_beside_log(happened);
     if (!is_alert)
       return;

@@ -1,0 +1,226 @@
+#include "tests/actors/egress/egress_rig.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace cafnode::egress {
+
+TEST_CASE("a proxy serves only after its check, and a key only after its login") {
+  egress_rig rig{1};
+  rig.apply();
+  rig.pass(10s);
+  CHECK(says(rig.refusal("alpha"), "p1 is being checked"));
+  rig.state().routes.passed(rig.route_of("p1"), 2ms, rig.now());
+  CHECK(rig.take("feed", purpose::market_data)->proxy_id() == "p1");
+  CHECK(says(rig.refusal("alpha"), "waits for a check with this key"));
+  const auto due = rig.state().checks.due(rig.now());
+  REQUIRE(due.at(0).user.login == "key");
+  rig.state().checks.logged_in(due.at(0), {}, rig.now());
+  CHECK(rig.refusal("alpha") == "it has p1");
+}
+
+TEST_CASE("a key that is refused through one proxy uses the others, raises one alert and is tried ever more rarely") {
+  egress_rig rig{2};
+  rig.start();
+  rig.route_of("p1").logins.clear();
+  int tries = 0;
+  for (int second = 0; second < 100; ++second) {
+    for (const auto& each : rig.state().checks.due(rig.now()))
+      if (each.user.entry) {
+        ++tries;
+        rig.state().checks.logged_in(each, {"13021 forbidden", true}, rig.now());
+      }
+    rig.pass(1s);
+  }
+  CHECK(tries == 3);
+  CHECK(rig.events() == std::vector<std::string>{"egress_banned!"});
+  CHECK(rig.refusal("alpha") == "it has p2");
+  CHECK(rig.proxies->view().routes.at(0).logins_refused == std::vector<std::string>{"alpha"});
+}
+
+TEST_CASE("connections spread evenly, and no address gets more than a fifth of the limit") {
+  egress_rig rig;
+  rig.start();
+  std::vector<std::shared_ptr<way>> ways;
+  std::multiset<std::string> used;
+  for (int each = 0; each < 18; ++each) {
+    used.insert(ways.emplace_back(rig.take(fmt::format("c{}", each)))->proxy_id());
+    CHECK(used.count(ways.back()->proxy_id()) == static_cast<std::size_t>(each / 3 + 1));
+  }
+  CHECK(says(rig.refusal("more"), "is full: this node may have 6 sockets"));
+  CHECK(rig.proxies->view().groups.at(0).waiting == 1);
+}
+
+TEST_CASE("proxies of one outgoing address share its budget") {
+  egress_rig rig{2};
+  rig.configs[0].address = rig.configs[1].address = "192.0.2.7";
+  rig.start();
+  std::vector<std::shared_ptr<way>> ways;
+  ways.reserve(6);
+  for (int each = 0; each < 6; ++each)
+    ways.push_back(rig.take(fmt::format("c{}", each)));
+  CHECK(says(rig.refusal("more"), "6 sockets from 192.0.2.7"));
+}
+
+TEST_CASE("market data leaves its place to a session with orders") {
+  egress_rig rig{1};
+  rig.start();
+  std::vector<std::shared_ptr<way>> feeds;
+  feeds.reserve(6);
+  for (int each = 0; each < 6; ++each)
+    feeds.push_back(rig.take(fmt::format("feed-{}", each), purpose::market_data));
+  CHECK(!feeds[5]->must_yield());
+  CHECK(says(rig.refusal("alpha"), "is full"));
+  CHECK(feeds[5]->must_yield());
+  feeds.pop_back();
+  CHECK_MESSAGE(!feeds[4]->must_yield(), "one place is enough");
+  CHECK(!rig.proxies->acquire(egress_rig::request("feed-5", purpose::market_data)));
+  CHECK(rig.refusal("alpha") == "it has p1");
+}
+
+TEST_CASE("a backup serves only when no primary can") {
+  egress_rig rig{2};
+  rig.configs[0].role = conf::proxy_role::backup;
+  rig.start();
+  std::vector<std::shared_ptr<way>> ways;
+  for (int each = 0; each < 6; ++each)
+    CHECK(ways.emplace_back(rig.take(fmt::format("c{}", each)))->proxy_id() == "p2");
+  CHECK(rig.refusal("more") == "it has p1");
+  ways.clear();
+  CHECK(rig.refusal("other") == "it has p2");
+  rig.fail("p2", 1);
+  CHECK(rig.refusal("other") == "it has p1");
+}
+
+TEST_CASE("a connection keeps its proxy over a reconnect, unless the proxy has failed") {
+  egress_rig rig;
+  rig.start();
+  auto way = rig.take("alpha");
+  const auto first = way->proxy_id();
+  auto socket = rig.dial(*way);
+  socket->peer->handler.on_link_open();
+  socket->end(net::close_cause::reset);
+  way = nullptr;
+  socket = nullptr;
+  way = rig.take("alpha");
+  CHECK(way->proxy_id() == first);
+  rig.dial(*way)->end(net::close_cause::proxy_failed);
+  way = nullptr;
+  CHECK(rig.take("alpha")->proxy_id() != first);
+  CHECK(rig.events() == std::vector<std::string>{"egress_rotated"});
+}
+
+TEST_CASE("an ejected proxy returns after two passes and a cool-down that doubles") {
+  egress_rig rig{2};
+  rig.start();
+  auto& one = rig.route_of("p1");
+  for (const auto cool_down : {10s, 20s, 40s}) {
+    rig.fail("p1", 2);
+    rig.pass(cool_down - 1s);
+    rig.state().routes.passed(one, 2ms, rig.now());
+    rig.state().routes.passed(one, 2ms, rig.now());
+    CHECK(one.state == proxy_state::ejected);
+    rig.pass(1s);
+    rig.state().routes.passed(one, 2ms, rig.now());
+    CHECK(one.state == proxy_state::ready);
+  }
+}
+
+TEST_CASE("when every proxy fails that is an alert, they are still tried, and none waits for a cool-down") {
+  egress_rig rig{1};
+  rig.start();
+  rig.fail("p1", 2);
+  rig.pass(1s);
+  rig.pass(1s);
+  CHECK(rig.refusal("alpha") == "it has p1");
+  rig.state().routes.passed(rig.route_of("p1"), 2ms, rig.now());
+  rig.state().routes.passed(rig.route_of("p1"), 2ms, rig.now());
+  rig.pass(100ms);
+  CHECK(rig.events() ==
+        std::vector<std::string>{"egress_changed", "egress_exhausted!", "egress_changed", "egress_recovered!"});
+}
+
+TEST_CASE("market data rotates on time, and a session with orders stays") {
+  egress_rig rig;
+  rig.start();
+  const auto feed = rig.take("feed", purpose::market_data);
+  const auto orders = rig.take("alpha");
+  rig.pass(29s);
+  CHECK(!feed->successor());
+  rig.pass(1s);
+  const auto next = feed->successor();
+  REQUIRE(next);
+  CHECK(next->proxy_id() != feed->proxy_id());
+  rig.pass(9s);
+  CHECK_MESSAGE(!feed->successor(), "a rotation that came to nothing waits for the cool-down");
+  rig.pass(1h);
+  CHECK(!orders->successor());
+}
+
+TEST_CASE("market data leaves before the budget is spent") {
+  egress_rig rig{2};
+  rig.start();
+  const auto feed = rig.take("feed", purpose::market_data);
+  rig.pass(10s);
+  CHECK(!feed->successor());
+  while (feed->take_request())
+    CHECK(rig.route_of(feed->proxy_id()).budget->requests_used_permille(rig.now()) < 1000);
+  CHECK(feed->successor());
+}
+
+TEST_CASE("a session with orders leaves a proxy that is slow, failing, drained or removed") {
+  egress_rig rig{2};
+  rig.start();
+  const auto way = rig.take("alpha");
+  REQUIRE(way->proxy_id() == "p1");
+  rig.pass(10s);
+  SUBCASE("slow") {
+    way->measured(200ms);
+    rig.pass(1s);
+    CHECK_MESSAGE(!way->successor(), "once is not slow");
+    way->measured(200ms);
+  }
+  SUBCASE("failing") {
+    rig.fail("p1", 1);
+    CHECK(!way->successor());
+    rig.fail("p1", 1);
+  }
+  SUBCASE("drained") {
+    CHECK(rig.proxies->drain("p1", true, false).value() == 1);
+    CHECK(says(rig.proxies->drain("p2", true, false).fault().text, "no other proxy"));
+  }
+  SUBCASE("removed") {
+    rig.configs.erase(rig.configs.begin());
+    rig.apply();
+    CHECK(rig.proxies->view().routes.at(0).state == proxy_state::removed);
+  }
+  rig.pass(100ms);
+  const auto next = way->successor();
+  REQUIRE(next);
+  CHECK(next->proxy_id() == "p2");
+}
+
+TEST_CASE("checks come every five seconds, at most 64 at once") {
+  egress_rig rig{100};
+  rig.start();
+  CHECK(rig.state().checks.due(rig.now()).size() == check_schedule::under_way_max);
+  rig.state().checks.abandon();
+  for (int tick = 0; tick < 600; ++tick) {
+    for (const auto& each : rig.state().checks.due(rig.now()))
+      rig.state().checks.checked(*each.on, rig.now());
+    rig.pass(100ms);
+  }
+  CHECK(rig.route_of("p99").checks >= 12);
+  CHECK(rig.route_of("p99").checks <= 14);
+}
+
+TEST_CASE("events that nobody takes are bounded") {
+  event_queue events;
+  for (std::size_t each = 0; each < event_queue::events_max + 5; ++each)
+    events.add(happened::changed, "p1", std::to_string(each), {});
+  const auto kept = events.take();
+  CHECK(kept.size() == event_queue::events_max);
+  CHECK(kept.front().event.cause == "5");
+}
+
+} // namespace cafnode::egress

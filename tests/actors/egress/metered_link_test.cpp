@@ -1,0 +1,89 @@
+#include "tests/actors/egress/egress_rig.hpp"
+
+namespace cafnode::egress {
+
+TEST_CASE("a link goes through its proxy, and messages without a login keep to a fifth of the limit, in order") {
+  egress_rig rig{1};
+  rig.start();
+  const auto socket = rig.dial(*rig.take("feed", purpose::market_data));
+  CHECK(socket->peer->options.proxy->name == "p1");
+  socket->peer->handler.on_link_open();
+  socket->peer->handler.on_link_frame();
+  for (int each = 0; each < 100; ++each)
+    CHECK(socket->link->send(std::to_string(each)));
+  CHECK(socket->peer->sent.size() == 14); // and the dial; a quarter of 20 is kept for orders
+  CHECK(socket->link->queued_bytes() > 0);
+  rig.pass(10s);
+  CHECK(socket->peer->sent.size() == 54);
+  CHECK(socket->peer->sent.back() == "53");
+  CHECK_MESSAGE(rig.dial(*rig.take("alpha"), true)->peer->is_dialed, "orders do not wait behind them");
+}
+
+TEST_CASE("after its login a session is not charged, so no cancel waits for the address") {
+  egress_rig rig{1};
+  rig.start();
+  const auto socket = rig.dial(*rig.take("alpha"), true);
+  socket->peer->handler.on_link_open();
+  socket->link->send("login");
+  socket->peer->handler.on_link_frame();
+  for (int each = 0; each < 100; ++each)
+    socket->link->send("cancel");
+  CHECK(socket->peer->sent.size() == 101);
+  CHECK(rig.route_of("p1").requests == 2);
+}
+
+TEST_CASE("a proxy's own limit lowers the budget, which is empty when the process starts") {
+  egress_rig rig{1};
+  rig.configs[0].max_rate_limit_per_second = 5;
+  rig.apply();
+  auto& budget = *rig.route_of("p1").budget;
+  CHECK(budget.take_request(purpose::orders, rig.now()) == 1s);
+  CHECK(rig.proxies->view().routes.at(0).requests_per_minute_max == 60);
+}
+
+TEST_CASE("what waits for the budget is bounded") {
+  egress_rig rig{1};
+  rig.start();
+  const auto socket = rig.dial(*rig.take("feed", purpose::market_data), false, {1000, 100});
+  socket->peer->handler.on_link_open();
+  int taken = 0;
+  while (socket->link->send("0123456789"))
+    ++taken;
+  CHECK(taken == 24);
+  CHECK(!socket->closed);
+  rig.pass(1ms);
+  CHECK(socket->closed.value_or(net::close_info{}).cause == net::close_cause::queue_full);
+}
+
+TEST_CASE("a second socket of a connection takes no place that another connection holds, and gives up in time") {
+  egress_rig rig{1};
+  rig.exchange.rate.address_connections = 10;
+  rig.start();
+  const auto first = rig.take("alpha");
+  const auto second = rig.take("bravo");
+  const auto main = rig.dial(*first);
+  const auto side = rig.dial(*first);
+  rig.pass(11s);
+  CHECK(!side->peer->is_dialed);
+  CHECK(says(side->closed.value_or(net::close_info{}).detail, "as many sockets as its budget allows"));
+  CHECK(rig.route_of("p1").health.failures() == 0);
+  CHECK(rig.dial(*second)->peer->is_dialed);
+}
+
+TEST_CASE("a socket that fell silent counts until the exchange has missed its heartbeat") {
+  egress_rig rig{1};
+  rig.exchange.rate.address_connections = 5;
+  rig.start();
+  {
+    const auto way = rig.take("alpha");
+    const auto socket = rig.dial(*way);
+    socket->peer->handler.on_link_open();
+    way->fell_silent("nothing came");
+  }
+  rig.pass(29s);
+  CHECK(says(rig.refusal("alpha"), "no proxy"));
+  rig.pass(1s);
+  CHECK(rig.refusal("alpha") == "it has p1");
+}
+
+} // namespace cafnode::egress
