@@ -19,3 +19,10 @@ if(CAFNODE_PAGE AND CAFNODE_NODE AND CAFNODE_NPM)
   set_tests_properties(egress_page PROPERTIES LABELS e2e TIMEOUT 200 SKIP_RETURN_CODE 77
     ENVIRONMENT "NODE=${CAFNODE_NODE};CAFNODE_SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots")
 endif()
+
+set(market_rotation ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/market_rotation.py"
+                    --bin $<TARGET_FILE_DIR:caf-node>)
+add_test(NAME market_group_change COMMAND ${market_rotation} --only it_follows_its_group_without_a_gap)
+add_test(NAME market_rotation COMMAND ${market_rotation})
+set_tests_properties(market_group_change market_rotation PROPERTIES LABELS e2e TIMEOUT 400 SKIP_RETURN_CODE 77)
+set_tests_properties(market_rotation PROPERTIES LABELS "e2e;full")

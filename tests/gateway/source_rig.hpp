@@ -136,7 +136,8 @@ struct source_rig final : base::clock_source {
   void pass(base::duration span) {
     for (const auto end = at + span; at < end; at += 10ms) {
       const auto trade = fmt::format(
-          R"({{"jsonrpc":"2.0","method":"subscription","params":{{"channel":"trades.X.100ms","data":[{{"trade_seq":{0},)"
+          R"({{"jsonrpc":"2.0","method":"subscription","params":{{"channel":"trades.X.100ms",)"
+          R"("data":[{{"trade_seq":{0},)"
           R"("trade_id":"{0}","instrument_name":"X","direction":"buy","price":1,"amount":1,"timestamp":1}}]}}}})",
           ++traded);
       for (auto* each : links)
