@@ -23,8 +23,8 @@ steps:
       - {connection: all, is: live, within: 20s}
   - wait: 2s
   - id: stalled
-    fault: {type: stall_proxy, target: active, for: 12s}
+    fault: {type: stall_proxy, target: active, for: 15s}
     expect:
-      - {event: egress_changed, within: 12s}
+      - {event: egress_rotated, within: 15s}
       - {connection: all, is: live, within: 30s}
   - wait: 2s
