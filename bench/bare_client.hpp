@@ -19,6 +19,16 @@ public:
   /// Connects `count` sockets to `path`. Before `run`.
   void connect(const std::string& path, std::size_t count);
 
+  struct socks_login {
+    std::string address;
+    std::uint16_t port = 0;
+    std::string username;
+    std::string password;
+  };
+
+  /// Connects one socket to `path` through a SOCKS5 proxy. Before `run`.
+  void connect(const std::string& path, const socks_login& proxy);
+
   /// Starts the thread.
   void run();
 

@@ -164,6 +164,18 @@ void add_gateway(CLI::App& app, gateway_options* options, std::function<report()
   gateway->callback([options, &bench] { bench = [options] { return run_gateway(*options); }; });
 }
 
+void add_egress(CLI::App& app, egress_options* options, std::function<report()>& bench) {
+  auto* egress = app.add_subcommand("egress", "Heartbeats through a proxy, the loss of one, and the choice among many");
+  egress->add_option("--case", options->cases, "All unless said")
+      ->delimiter(',')
+      ->check(CLI::IsMember(egress_options{}.cases));
+  egress->add_option("--rounds", options->rounds, "Of heartbeat and of choose")
+      ->check(CLI::Range(1, 1'000'000))
+      ->capture_default_str();
+  egress->add_option("--kills", options->kills, "Of proxy_killed")->check(CLI::Range(1, 1'000))->capture_default_str();
+  egress->callback([options, &bench] { bench = [options] { return run_egress(*options); }; });
+}
+
 void add_heartbeat(CLI::App& app, run_sizes& sizes, std::function<report()>& bench) {
   auto* heartbeat = app.add_subcommand("heartbeat", "test_request in to public/test out, beside bare Beast");
   heartbeat->add_option("--rounds", sizes.heartbeat_rounds, "Questions to each, in a drawn order")
@@ -234,6 +246,7 @@ int run(int argc, char** argv) {
   add_pools(app, &sizes.pools, bench);
   add_dashboard(app, &sizes.dashboard, bench);
   add_gateway(app, &sizes.gateway, bench);
+  add_egress(app, &sizes.egress, bench);
 
   try {
     app.parse(argc, argv);

@@ -3,6 +3,7 @@
 #include <openssl/evp.h>
 #include <openssl/sha.h>
 
+#include <arpa/inet.h>
 #include <array>
 #include <cerrno>
 #include <cstdint>
@@ -60,7 +61,11 @@ int listen_on_loopback(std::uint16_t& port) {
 
 order_wire::order_wire(int listener) {
   wait_for(listener, "a connection");
-  socket_ = ::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC);
+  sockaddr_in from{};
+  socklen_t size = sizeof from;
+  socket_ = ::accept4(listener, reinterpret_cast<sockaddr*>(&from), &size, SOCK_CLOEXEC);
+  std::array<char, INET_ADDRSTRLEN> address{};
+  peer_ = ::inet_ntop(AF_INET, &from.sin_addr, address.data(), address.size());
   const int on = 1;
   ::setsockopt(socket_, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
   while (in_.find(head_end) == std::string::npos)

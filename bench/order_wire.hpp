@@ -36,6 +36,9 @@ public:
   /// What the upgrade asked for.
   [[nodiscard]] const std::string& path() const noexcept { return path_; }
 
+  /// The address that it comes from.
+  [[nodiscard]] const std::string& peer() const noexcept { return peer_; }
+
   [[nodiscard]] int descriptor() const noexcept { return socket_; }
 
 private:
@@ -46,6 +49,7 @@ private:
 
   int socket_ = -1;
   std::string path_;
+  std::string peer_;
   std::string in_;
   std::size_t done_ = 0; // bytes of it
   std::string text_;

@@ -26,6 +26,8 @@ run_sizes short_sizes() {
   sizes.dashboard = {40, 18'000};
   sizes.gateway.rounds = 4000;
   sizes.gateway.blocks = 25;
+  sizes.egress.rounds = 10'000;
+  sizes.egress.kills = 12;
   return sizes;
 }
 

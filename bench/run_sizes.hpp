@@ -5,6 +5,7 @@
 #include "bench/connections_bench.hpp"
 #include "bench/dashboard_bench.hpp"
 #include "bench/decode_bench.hpp"
+#include "bench/egress_bench.hpp"
 #include "bench/failover_bench.hpp"
 #include "bench/gateway_bench.hpp"
 #include "bench/orders_bench.hpp"
@@ -29,6 +30,7 @@ struct run_sizes {
   pools_options pools;
   dashboard_options dashboard;
   gateway_options gateway;
+  egress_options egress;
 };
 
 /// The defaults, with which each benchmark ends within a minute on two free cores.

@@ -70,7 +70,7 @@ std::optional<double> time_answer(order_wire& probe) {
 } // namespace
 
 struct stub_exchange::machinery {
-  machinery() {
+  explicit machinery(bool logs_in) : ours_logs_in{logs_in} {
     watch(EPOLL_CTL_ADD, listener.get());
     serving = std::jthread{[this](const std::stop_token& end) { serve(end); }};
   }
@@ -106,7 +106,8 @@ struct stub_exchange::machinery {
   }
 
   void welcome(const std::shared_ptr<order_wire>& newcomer) {
-    if (newcomer->path() == "/probe/ours" && !ours_probe)
+    peers.insert(newcomer->peer());
+    if (newcomer->path() == "/probe/ours" && !ours_probe && !ours_logs_in)
       ours_probe = newcomer;
     if (newcomer->path() == "/probe/beast" && !beast_probe)
       beast_probe = newcomer;
@@ -124,6 +125,8 @@ struct stub_exchange::machinery {
     while (const auto request = wire->try_read()) {
       if (wire->path() == "/load" && asks_for("/subscribe\"", *request))
         loads.push_back(wire);
+      if (wire->path() == "/probe/ours" && !ours_probe && asks_for("get_open_orders", *request))
+        ours_probe = wire;
       wire->write(reply_to(*request));
     }
   }
@@ -154,6 +157,8 @@ struct stub_exchange::machinery {
     return loads.size();
   }
 
+  bool ours_logs_in;
+  std::set<std::string> peers;
   std::uint16_t port = 0;
   base::descriptor listener{listen_on_loopback(port)};
   base::descriptor events{::epoll_create1(EPOLL_CLOEXEC)};
@@ -168,12 +173,17 @@ struct stub_exchange::machinery {
   std::jthread serving; // last: it uses all of the above
 };
 
-stub_exchange::stub_exchange() : machinery_{std::make_unique<machinery>()} {}
+stub_exchange::stub_exchange(bool ours_logs_in) : machinery_{std::make_unique<machinery>(ours_logs_in)} {}
 
 stub_exchange::~stub_exchange() = default;
 
 std::uint16_t stub_exchange::port() const noexcept {
   return machinery_->port;
+}
+
+std::set<std::string> stub_exchange::peers() const {
+  const std::lock_guard guard{machinery_->mutex};
+  return machinery_->peers;
 }
 
 bool stub_exchange::wait_for(std::size_t loads) {

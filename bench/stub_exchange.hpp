@@ -3,6 +3,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <set>
+#include <string>
 #include <vector>
 
 namespace cafnode::bench {
@@ -15,12 +17,16 @@ namespace cafnode::bench {
 ///   /load                       gets ten ticker frames per second, once it has subscribed (or at once with /load/bare)
 class stub_exchange {
 public:
-  stub_exchange();
+  /// With `ours_logs_in`, our probe is the first connection that lists its open orders: health checks come before it.
+  explicit stub_exchange(bool ours_logs_in = false);
   ~stub_exchange();
   stub_exchange(const stub_exchange&) = delete;
   stub_exchange& operator=(const stub_exchange&) = delete;
 
   [[nodiscard]] std::uint16_t port() const noexcept;
+
+  /// The addresses that connections have come from.
+  [[nodiscard]] std::set<std::string> peers() const;
 
   /// Waits until both probes and `loads` load connections are there. False: they were not within a minute.
   [[nodiscard]] bool wait_for(std::size_t loads);

@@ -44,6 +44,17 @@ class BenchProgram(unittest.TestCase):
         self.assertEqual(report["trusted"], not report["notes"])
         self.assertIn("] loaded, control\n", done.stderr)
 
+    def test_egress_gives_its_figures(self):
+        done = run("egress", "--rounds", "200", "--kills", "2")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        cases = {each["case"]: each for each in json.loads(done.stdout)["cases"]}
+        self.assertEqual(list(cases), ["heartbeat", "proxy_killed", "choose", "control"])
+        self.assertGreater(cases["heartbeat"]["ratio"]["beast"]["p50"], 0)
+        self.assertGreater(cases["proxy_killed"]["ours"]["live_p99_ms"], 0)
+        self.assertGreaterEqual(cases["proxy_killed"]["ours"]["connections_moved"], 2)
+        self.assertEqual(cases["proxy_killed"]["ours"]["orders_lost"], 0)
+        self.assertGreater(cases["choose"]["ours"]["p50_us"], 0)
+
     def test_frames_that_give_no_event_fail_the_run(self):
         frame = json.loads((FRAMES / "book_change_2.json").read_text())  # a change without its snapshot is passed over
         (self.folder / "ticker_perpetual.json").write_text(json.dumps(frame))
