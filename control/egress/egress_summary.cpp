@@ -20,7 +20,8 @@ int rank_of_route(const egress::route_view& route) {
     return 0;
   if (route.state == proxy_state::banned || route.state == proxy_state::refused || !route.logins_refused.empty())
     return 1;
-  return route.state == proxy_state::ready || route.state == proxy_state::checking ? 3 : 2;
+  const bool is_new = route.state == proxy_state::checking && route.cause.empty();
+  return route.state == proxy_state::ready || is_new ? 3 : 2;
 }
 
 void add_route_troubles(std::vector<std::string>& all, const egress::route_view& route) {

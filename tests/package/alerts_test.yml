@@ -298,7 +298,7 @@ tests:
             exp_annotations: {summary: "deribit refuses a key through a proxy of a."}
   - interval: 1m
     input_series:
-      - series: caf_node_egress_connections{job="caf-node",instance="a",exchange="deribit",group="default",role="backup"}
+      - series: caf_node_egress_connections{job="caf-node",instance="a",group="default",role="backup"}
         values: 0 2x10
     alert_rule_test:
       - {eval_time: 5m, alertname: CafNodeOnBackupProxies}
@@ -309,7 +309,7 @@ tests:
             exp_annotations: {summary: "a uses backup proxies of the group default."}
   - interval: 1m
     input_series:
-      - series: caf_node_proxy_budget_used_ratio{job="caf-node",instance="a",exchange="deribit",group="default",proxy="p1"}
+      - series: caf_node_proxy_budget_used_ratio{job="caf-node",instance="a",proxy="p1"}
         values: 0.9 0.95x10
     alert_rule_test:
       - {eval_time: 5m, alertname: CafNodeProxyBudgetLow}

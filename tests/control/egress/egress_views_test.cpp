@@ -56,6 +56,9 @@ SCENARIO("a limit keeps the active proxies and those in trouble, in their order"
   CHECK(body.at_pointer("/proxies/1/state") == "banned");
   CHECK(body.at_pointer("/proxies/2/id") == "p999");
   CHECK(body.at_pointer("/proxies/2/active") == true);
+  view.routes[700].state = view.routes[800].state = proxy_state::checking;
+  view.routes[800].cause = "connection refused";
+  CHECK(control::notable_routes(view, 3).at(1)->id == "p800");
 }
 
 SCENARIO("a line of the map counts a thousand proxies and names a few; one without proxies has nothing") {

@@ -16,7 +16,7 @@ import {type Arc, arcsOf, type Marker, markersOf, nodeKey} from "./scene";
 const ALL_LABELLED_MAX = 10; // arcs; beyond it each card has its round trip from the selection, or the master
 const MOVE_SHOWN_MS = 2600;
 const LABEL_SIZE: Point = [58, 24];
-const PROXY_LABEL_SIZE: Point = [138, 40];
+const PROXY_LABEL_SIZE: Point = [160, 40];
 
 interface Drawing {
   placed: Map<string, Placed>;

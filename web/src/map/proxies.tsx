@@ -35,7 +35,7 @@ export function ProxyLabel({label, of}: {label: string; of: LinkProxies}): VNode
   return (
     <>
       <span>
-        {label} <span class={toneOfProxies(of)}>{readyText(of)}</span>
+        {label} · <span class={toneOfProxies(of)}>{readyText(of)}</span>
       </span>
       <span class="proxy-dots">
         {of.shown.map(({id, state, active}) => (
@@ -93,6 +93,8 @@ const COLUMNS: Column<ProxyRow>[] = [
 /** A node's proxies, as `cafctl egress ls` has them. */
 export function ProxyTable({node, counts}: {node: string; counts: ProxyCounts}): VNode {
   const view = useView<ProxyRow, {total: number}>({view: "egress", node, query: {limit: String(ROWS_MAX)}});
+  const total = view.head?.total ?? 0;
+  const isPartial = total > view.rows.length;
   const unwell = view.rows.filter(({state, cause}) => state !== "ready" && cause !== "").slice(0, CAUSES_MAX);
   return (
     <div class="proxies">
@@ -103,20 +105,20 @@ export function ProxyTable({node, counts}: {node: string; counts: ProxyCounts}):
       <DataTable
         label="Proxies"
         columns={COLUMNS}
-        rows={view.rows}
+        rows={isPartial ? [...view.rows].sort((a, b) => b.connections.length - a.connections.length) : view.rows}
         rowKey={({exchange, id}) => `${exchange}/${id}`}
         sources={[view]}
         empty="Its groups have no proxy."
       />
-      {view.head && view.head.total > view.rows.length && (
+      {isPartial && (
         <p class="muted">
-          {view.rows.length} of {count(view.head.total)}, with the active and the failing ones.{" "}
-          <code>cafctl egress ls</code> has all.
+          {view.rows.length} of {count(total)}, with the active and the failing ones. <code>cafctl egress ls</code> has
+          all.
         </p>
       )}
       {unwell.map(({exchange, id, cause}) => (
         <p key={`${exchange}/${id}`} class="muted">
-          {id}: {cause}
+          {cause.startsWith(`proxy ${id} `) ? cause : `${id}: ${cause}`}
         </p>
       ))}
     </div>

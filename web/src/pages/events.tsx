@@ -11,7 +11,7 @@ import {parameter} from "../route";
 import {causeOf, isAboutRules, subjectOf, toneOfEvent} from "./event_text";
 
 const ROUTINE =
-  /^(order_changed|fill_seen|phase_changed|reconciled|egress_rotated|child_(add|start[ei]|ready|stop|delet)|supervisor_st)/;
+  /^((order|phase)_changed|fill_seen|reconciled|egress_rotated|child_(add|start[ei]|ready|stop|delet)|supervisor_st)/;
 const TOLD_BY_ALL = /^(connection_|replace|pool_|cover_|orders_given_up)/; // every node reads them from the log
 const SUPERVISOR_FIELDS = ["supervisor", "strategy", "children", "window_ms", "restarts_allowed", "child", "type"];
 
