@@ -160,6 +160,9 @@ def more_connections_than_room_wait(binaries, _):
         rig.start()
         wait_for("the addresses are full", lambda: len(subscribers(rig, TICKER)) >= 2 * (SOCKETS_MAX - 2))
         wait_for("the others wait", lambda: rig.get("/egress")["groups"][0]["waiting"] > SOCKETS_MAX)
+        rig.place("finds-room")
+        rig.proxy_of("orders").kill()
+        wait_for("market data gives way, and the order is restored", lambda: len(rig.market.log("order_placed")) == 2)
 
 
 def a_ban_is_waited_out_on_its_address(binaries, _):
