@@ -16,6 +16,10 @@ constexpr std::chrono::seconds asks_for{3};
 constexpr std::chrono::milliseconds no_share_wait{250};
 constexpr std::chrono::hours refill_max{1};
 
+bool ignores_share() noexcept {
+  return CAFNODE_MUTANT(egress_share_ignored);
+}
+
 } // namespace
 
 budget_id budget_of(budget_scope scope, std::string_view exchange_host, std::string_view name) noexcept {
@@ -60,7 +64,7 @@ base::duration address_budget::take_request(purpose use, base::time_point now) n
 }
 
 std::int64_t address_budget::room(base::time_point now) const noexcept {
-  if (CAFNODE_MUTANT(egress_share_ignored))
+  if (ignores_share())
     return 1;
   const auto held =
       std::ranges::count_if(closing_, [now](const auto& each) { return each.is_long && each.until > now; });
@@ -68,7 +72,7 @@ std::int64_t address_budget::room(base::time_point now) const noexcept {
 }
 
 bool address_budget::has_socket(bool is_side, base::time_point now) const noexcept {
-  return (sockets(now) < part_.sockets && (!is_side || room(now) > side_)) || CAFNODE_MUTANT(egress_share_ignored);
+  return (sockets(now) < part_.sockets && (!is_side || room(now) > side_)) || ignores_share();
 }
 
 void address_budget::open_socket(bool is_side) noexcept {

@@ -139,7 +139,9 @@ std::string ban_table::written(base::moment now) const {
     made.drains.push_back({proxy, each.since_ms, each.is_drained});
   for (const auto& [budget, each] : bans_) {
     const auto left = std::chrono::ceil<milliseconds>(each.until - now.steady).count();
-    made.bans.push_back({budget, each.since_ms, base::to_unix_ms(now.wall) + left, each.count, each.status});
+    // `since_ms` may come from a clock that is ahead, and readers count from it then.
+    const auto from_ms = left > 0 ? std::max(each.since_ms, base::to_unix_ms(now.wall)) : base::to_unix_ms(now.wall);
+    made.bans.push_back({budget, each.since_ms, from_ms + left, each.count, each.status});
     if (left > 0)
       made.bans.back().waiting.assign(each.waiting.begin(), each.waiting.end());
   }

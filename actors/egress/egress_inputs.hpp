@@ -10,6 +10,7 @@
 #include "runtime/process/tell.hpp"
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -24,6 +25,7 @@ struct log_access {
   struct members {
     share_ledger::node_names heard;
     share_ledger::node_names forgotten;
+    std::map<std::string, base::duration, std::less<>> ahead; // their wall clocks, where measured
   };
 
   using on_changes = std::function<void(std::optional<consensus::changes>)>;

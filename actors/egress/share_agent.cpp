@@ -19,6 +19,13 @@ std::string key_of(std::string_view prefix, const std::string& node) {
   return std::string{prefix} + node;
 }
 
+/// A node writes the ends of its bans by its own wall clock.
+base::moment by_clock_of(std::string_view node, const log_access::members& members, base::moment now) {
+  if (const auto found = members.ahead.find(node); found != members.ahead.end())
+    now.wall += std::chrono::duration_cast<base::wall_time::duration>(found->second);
+  return now;
+}
+
 } // namespace
 
 share_agent::share_agent(caf::actor_config& config, std::shared_ptr<const egress_inputs> inputs, std::uint64_t run)
@@ -44,6 +51,7 @@ void share_agent::on_changes(const std::optional<consensus::changes>& page) {
     read_timer_ = after(agent_tick, [this] { read_on(); });
     return;
   }
+  const auto members = inputs_->log->look();
   inputs_->board->with([&](egress_state& state, base::moment at) {
     if (page->has_gap && !is_scanning_) {
       state.shares->start_over();
@@ -64,7 +72,7 @@ void share_agent::on_changes(const std::optional<consensus::changes>& page) {
         state.shares->saw(each.key.substr(claims_prefix.size()), each.bytes ? read_claims(*each.bytes) : std::nullopt,
                           each.revision);
       else if (each.key.starts_with(bans_prefix) && each.bytes)
-        state.bans.merge(*each.bytes, at);
+        state.bans.merge(*each.bytes, by_clock_of(each.key.substr(bans_prefix.size()), members, at));
       if (each.key == key_of(bans_prefix, inputs_->node))
         bans_logged_ = each.bytes == bans_written_.second ? bans_written_.first : 0;
     }

@@ -33,6 +33,9 @@ egress::log_access access_to(cluster::log_desk& log, std::shared_ptr<const clust
     for (const auto& row : view->rows)
       if (row.is_self || cluster::is_heard(row.state))
         found.heard.insert(row.about.node);
+    for (const auto& link : view->links)
+      if (link.clock_ahead_us)
+        found.ahead[link.node] = std::chrono::microseconds{*link.clock_ahead_us};
     for (const auto& gone : view->forgotten)
       if (view->find(gone.node) == nullptr)
         found.forgotten.insert(gone.node);
