@@ -24,6 +24,8 @@ public:
     const auto planned = plan(small);
     if (!small.mutant.empty())
       return to_text(planned) + "no script: a script cannot switch a mutant on\n";
+    if (planned.world.proxies)
+      return to_text(planned) + "no script: a simulated script has no proxies\n";
     const auto script = life_script(planned, rule);
     const auto path = std::exchange(script_file_, {});
     const auto trouble = path.empty() ? std::string{} : write_file(path, script);
