@@ -5,6 +5,7 @@
 #include "apps/node/backup_service.hpp"
 #include "apps/node/cluster_part.hpp"
 #include "apps/node/config_desk.hpp"
+#include "apps/node/egress_events.hpp"
 #include "apps/node/end_limit.hpp"
 #include "apps/node/gateway_part.hpp"
 #include "apps/node/order_archive.hpp"
@@ -16,7 +17,6 @@
 #include "runtime/host/signals.hpp"
 #include "runtime/observe/log.hpp"
 
-#include <atomic>
 #include <cstdio>
 
 namespace cafnode::node {
@@ -164,7 +164,7 @@ bool running_node::assemble() {
                     sight_->pools,
                     nodes_,
                     [told = sight_->told](observe::event happened) { tell_rule_news(*told, std::move(happened)); },
-                    sight_->egress_teller(config_)});
+                    egress_publisher(sight_->told, config_)});
   tell_left_behind(*records_, base::to_unix_ms(clock_.now().wall));
   return true;
 }

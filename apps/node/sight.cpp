@@ -4,7 +4,6 @@
 #include "actors/orders/order_records.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/risk/risk_board.hpp"
-#include "apps/node/alert_sink.hpp"
 #include "apps/node/machine_watch.hpp"
 #include "control/cluster/cluster_metrics.hpp"
 #include "control/egress/egress_metrics.hpp"
@@ -13,12 +12,10 @@
 #include "control/telemetry/tree_metrics.hpp"
 #include "runtime/net/dial_service.hpp"
 #include "runtime/observe/event_log.hpp"
-#include "runtime/observe/log.hpp"
 #include "runtime/observe/metric_names.hpp"
 #include "runtime/observe/process_metrics.hpp"
 #include "web/embedded_page.hpp"
 
-#include <string>
 #include <unistd.h>
 #include <utility>
 
@@ -72,27 +69,6 @@ node_sight::node_sight(const conf::node_config& config, const base::clock_source
                       [from = risk] { return static_cast<double>(from->rules()->halts().size()); });
   metrics.add_reading(observe::metric::strategy_leases, {},
                       [from = risk] { return static_cast<double>(from->rules()->leases().size()); });
-}
-
-std::function<void(observe::event, bool)> node_sight::egress_teller(const conf::node_config& config) const {
-  static const observe::channel egress_log{"egress"};
-  return [to = told, node = config.name, where = config.alerts,
-          alerts = std::shared_ptr<alert_sink>{}](observe::event happened, bool is_alert) mutable {
-    auto fields = happened.fields;
-    fields.push_back(observe::kv("cause", happened.cause));
-    const bool is_error = is_alert && happened.kind != egress::happened::recovered;
-    const bool is_warning = std::ranges::count(fields, observe::kv("to", "ejected")) != 0;
-    const auto level = is_error ? observe::level::error : is_warning ? observe::level::warn : observe::level::info;
-    if (observe::channel::enabled(level))
-      egress_log.write(level, happened.kind, std::move(fields));
-    to->publish_beside_log(happened);
-    if (!is_alert)
-      return;
-    if (!alerts) // its threads cost a node without proxies nothing
-      alerts = std::make_shared<alert_sink>(where);
-    happened.fields.push_back(observe::kv("told_by", node));
-    alerts->raise(happened);
-  };
 }
 
 void node_sight::look_at(std::shared_ptr<faults::fault_desk> desk) {

@@ -34,9 +34,6 @@ struct node_sight {
   void look_at(const std::shared_ptr<const cluster::cluster_board>& nodes,
                const std::shared_ptr<const cluster::master_board>& master);
 
-  /// What logs and publishes the events of proxies, and raises their alerts. For one thread.
-  [[nodiscard]] std::function<void(observe::event, bool is_alert)> egress_teller(const conf::node_config& config) const;
-
   observe::registry metrics;
   std::shared_ptr<control::node_stage_cell> stage;
   std::shared_ptr<session::board> board;
