@@ -6,6 +6,7 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
 
+#include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
