@@ -4,6 +4,7 @@
 #include "control/egress/egress_summary.hpp"
 
 #include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
 #include <doctest/doctest.h>
 
 using namespace cafnode;
