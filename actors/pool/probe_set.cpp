@@ -22,6 +22,14 @@ session::wanted_connection probe_for(const pool_offer& offer) {
           sum(conf::apply_effect::live)};
 }
 
+/// A session's own round trip includes its wait for the address's budget; that of its proxy does not.
+std::optional<std::chrono::microseconds> proxy_round_trip(const egress::board& proxies, const std::string& connection) {
+  for (const auto& route : proxies.view().routes)
+    if (route.latency_us != 0 && std::ranges::count(route.connections, connection) != 0)
+      return std::chrono::microseconds{route.latency_us};
+  return std::nullopt;
+}
+
 } // namespace
 
 void probe_set::follow_offers() {
@@ -62,15 +70,18 @@ std::vector<reach> probe_set::reaches() {
     auto& way = one.way;
     if (one.record->view().phase != session::phase::live)
       continue;
-    if (const auto trip = one.trips.take(*one.record)) {
+    const auto& proxies = at_.inputs.depot.egress;
+    const bool is_proxied =
+        proxies && !proxies->group_of(one.wanted.exchange->egress, one.wanted.entry->egress).empty();
+    if (auto trip = one.trips.take(*one.record)) {
+      if (is_proxied)
+        trip = proxy_round_trip(*proxies, one.wanted.name).value_or(*trip);
       const std::int64_t us = std::clamp<std::int64_t>(trip->count(), 1, 1'000'000);
       const std::int64_t mean = way.round_trip_us == 0 ? us : way.round_trip_us;
       way.jitter_us = static_cast<std::uint32_t>((3 * way.jitter_us + std::abs(us - mean)) / 4);
       way.round_trip_us = static_cast<std::uint32_t>((7 * mean + us) / 8);
     }
-    const auto& proxies = at_.inputs.depot.egress;
-    const bool is_proxied =
-        proxies && !proxies->group_of(one.wanted.exchange->egress, one.wanted.entry->egress).empty();
+
     one.trips.probe(at_.self, *one.record, is_proxied ? proxied_probe_every : probe_every);
     if (way.round_trip_us != 0)
       all.push_back(way);

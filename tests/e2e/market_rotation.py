@@ -186,6 +186,9 @@ async def a_pool_avoids_a_node_without_a_proxy(binaries):
             rig.start(name)
         says(rig, TOKYO, "pool ls", "healthy")
         says(rig, TOKYO, "pool explain quotes", f"{FRANKFURT} has no proxy that is ready")
+        nodes = json.loads(rig.ctl("pool explain quotes -o json"))["nodes"]
+        latencies = [each["factors"][0]["measured"] for each in nodes if each["connections"]]
+        expect(max(latencies) < 200_000, f"a probe's wait for the budget, 250 ms or more, is no latency: {latencies}")
         secret = json.loads(rig.ctl("key create reader --read-only -o json"))["secret"]
         reader = await Socket.open(f"ws://127.0.0.1:{ports[TOKYO]}/v1", "reader", secret)
         await reader.call("account.balances")
