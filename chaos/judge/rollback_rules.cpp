@@ -73,6 +73,14 @@ bool is_restored_knowingly(const case_file& all, const rollback& by, std::string
   });
 }
 
+/// Whether its user cancelled it after the copy was taken. Its order may never have reached the exchange.
+bool lacks_cancel(const case_file& all, const rollback& by, std::string_view label) {
+  return std::ranges::any_of(all.told().answers, [&](const told_answer& each) {
+    return each.act == user_act::cancel && intent_of_label(each.label) == intent_of_label(label) &&
+           each.asked_us > by.copied_us && each.asked_us < by.put_back_us;
+  });
+}
+
 bool is_excused(const case_file& all, const rollback& by, std::string_view rule, const finding& found) {
   const auto is_its = [&](const logged_order& order) {
     return intent_of_label(order.label) == intent_of_label(found.label);
@@ -88,7 +96,8 @@ bool is_excused(const case_file& all, const rollback& by, std::string_view rule,
            any_order(all, [&](const auto& order) { return is_hidden(order) && !order.filled.is_zero(); });
   if (any_order(all, [&](const logged_order& order) { return is_its(order) && is_hidden(order); }))
     return true;
-  if (!any_order(all, [&](const logged_order& order) { return is_its(order) && is_before(order); }))
+  if (!any_order(all, [&](const logged_order& order) { return is_its(order) && is_before(order); }) &&
+      !lacks_cancel(all, by, found.label))
     return false;
   if (rule == "restored_unwanted") // the cancel of a lost order leaves no trace at the exchange
     return !is_restored_knowingly(all, by, found.label);

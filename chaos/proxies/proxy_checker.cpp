@@ -15,7 +15,8 @@ namespace {
 
 constexpr std::int64_t ban_saved_us = log_second;      // by then a ban is on the node's disk
 constexpr std::int64_t ban_spread_us = 3 * log_second; // and, in a healthy cluster, on the other nodes
-constexpr std::int64_t clock_error_us = 200'000;       // of their measure of its wall clock
+// Other nodes measure its clock, and take bans whose ends are within a second of each other for one.
+constexpr std::int64_t ban_slack_us = 1'200'000;
 
 bool overlaps_any(const std::vector<lossy_period>& periods, std::int64_t from_us, std::int64_t to_us) {
   return std::ranges::any_of(periods, [&](const auto& each) { return each.from_us <= to_us && from_us <= each.to_us; });
@@ -122,7 +123,7 @@ private:
   [[nodiscard]] bool knows_ban(const dial_record& banned, const dial_record& dial) const {
     const auto heard_us = banned.to_us;
     if (dial.by.node != banned.by.node)
-      return dial.from_us > heard_us + ban_spread_us && dial.from_us < heard_us + banned.ban_us - clock_error_us &&
+      return dial.from_us > heard_us + ban_spread_us && dial.from_us < heard_us + banned.ban_us - ban_slack_us &&
              !overlaps_any(history_.cluster_faults, heard_us - ban_spread_us, dial.from_us);
     const auto ended_us = process_end_after(banned.by.node, heard_us);
     return dial.from_us < ended_us ||

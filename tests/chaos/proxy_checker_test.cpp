@@ -92,7 +92,7 @@ TEST_CASE("a ban binds whoever must know of it") {
   SUBCASE("other nodes of a healthy cluster, a little later") {
     run.dial("node-2", "", 1, 3, 4);
     CHECK(run.broken().empty());
-    run.dial("node-2", "", 1, 6, 7);
+    run.dial("node-2", "", 1, 5, 6).from_us += 1;
     CHECK(run.broken() == "egress_ban_ignored");
   }
 }
