@@ -45,14 +45,14 @@ public:
   /// Empty lists: the node has no proxies.
   [[nodiscard]] egress_view view() const;
 
-  /// Has them checked now, refused keys included; see route_view::is_check_due. A banned address is not dialed.
+  /// Has them checked now, with every key; see route_view::is_check_due. A banned address is not dialed.
   [[nodiscard]] outcome check(std::string_view target);
 
   /// Market data connections there change their proxy now, where another can take them.
   [[nodiscard]] outcome rotate(std::string_view target);
 
-  /// All connections leave one proxy, on every node, until `is_drained` is false again. It outlasts restarts. Refused
-  /// without `by_force` if no other proxy of its group is ready.
+  /// Connections leave one proxy where they can, on every node, until `is_drained` is false again. It outlasts
+  /// restarts. Refused without `by_force` if no other proxy of its group is ready.
   [[nodiscard]] outcome drain(std::string_view id, bool is_drained, bool by_force);
 
   // -- pools ----------------------------------------------------------------------------------------------------------

@@ -50,24 +50,31 @@ std::vector<due_check> check_schedule::due(base::time_point now) {
       all.push_back({one, set->demand().exchange, {}, one->health.has_passed() ? purpose::other : purpose::orders});
     }
   }
-  std::erase_if(keys_,
-                [now](const auto& each) { return !each.second.is_busy && now - each.second.next > login_refusal_max; });
+  std::erase_if(keys_, [this](const auto& each) {
+    return !each.second.is_busy && std::ranges::none_of(routes_.plan().demands, [&each](const demand& wanted) {
+      return std::ranges::count(wanted.users, each.first, &group_user::login) != 0;
+    });
+  });
   return all;
 }
 
 void check_schedule::add_login(route_set& set, const group_user& user, std::vector<due_check>& all,
                                base::time_point now) {
-  const auto turn = keys_.find(user.login);
-  if (turn != keys_.end() && (turn->second.is_busy || now < turn->second.next))
+  auto& turn = keys_[user.login];
+  if (turn.is_busy)
+    return;
+  auto& mark = turn.secret_marks.try_emplace(user.entry->name, user.secret_mark).first->second;
+  const bool has_new_secret = std::exchange(mark, user.secret_mark) != user.secret_mark;
+  if (now < turn.next && !has_new_secret)
     return;
   route_ptr best;
   for (const auto& [id, one] : set.routes()) {
     if (one->tier >= tier::suspect || (best && best->tier <= one->tier))
       continue;
     auto& login = one->logins[user.login];
-    if (std::exchange(login.secret_mark, user.secret_mark) != user.secret_mark)
+    if (has_new_secret)
       login.retry_at = {};
-    if (login.is_accepted || now < login.retry_at)
+    if (!login.is_due && (login.is_accepted || now < login.retry_at))
       continue;
     if (one->budget->has_socket(true, now))
       best = one;
@@ -76,7 +83,7 @@ void check_schedule::add_login(route_set& set, const group_user& user, std::vect
   }
   if (!best)
     return;
-  keys_[user.login].is_busy = true;
+  turn.is_busy = true;
   ++under_way_;
   all.push_back({std::move(best), set.demand().exchange, user, purpose::orders});
 }
@@ -112,21 +119,41 @@ void check_schedule::logged_in(const due_check& check, const login_result& resul
   if (on.set != nullptr)
     on.set->began_checks(check.user.login, now);
   if (result.failure.empty()) {
-    login = {true, true, {}, 0, {}, login.secret_mark};
+    login = {true, true};
     turn.refusals = 0;
   } else if (!result.is_refused) {
+    login.is_due = false;
     login.retry_at = now + login_unreached;
   } else {
-    login.retry_at = now + doubled(first_login_refusal, login.refusals++, login_refusal_max);
-    turn.next = now + doubled(first_key_pause, turn.refusals++, key_pause_max);
-    const auto& address = conf::outgoing_address(on.proxy->config);
-    if (std::exchange(login.refusal, result.failure).empty())
-      events_.add(
-          happened::banned, on.id(),
-          fmt::format("{} refuses the key of {} from the address {}; is that on the key's list? {}", on.exchange,
-                      check.user.entry->name, address, result.failure),
-          {observe::kv("proxy", on.id()), observe::kv("exchange", on.exchange), observe::kv("address", address)}, true);
+    refuse(on, check.user, result.failure, now);
   }
+}
+
+void check_schedule::refuse(route& on, const group_user& user, const std::string& why, base::time_point now) {
+  auto& turn = keys_[user.login];
+  auto& login = on.logins[user.login];
+  const bool was_asked = std::exchange(login.is_due, false);
+  login.is_accepted = false;
+  login.retry_at = now + doubled(first_login_refusal, login.refusals++, login_refusal_max);
+  turn.next = now + doubled(first_key_pause, was_asked ? 0 : turn.refusals++, key_pause_max);
+  const auto& address = conf::outgoing_address(on.proxy->config);
+  if (std::exchange(login.refusal, why).empty())
+    events_.add(
+        happened::banned, on.id(),
+        fmt::format("{} refuses the key of {} from the address {}; is the key right, and that address on its list? {}",
+                    on.exchange, user.entry->name, address, why),
+        {observe::kv("proxy", on.id()), observe::kv("exchange", on.exchange), observe::kv("address", address)}, true);
+}
+
+void check_schedule::session_refused(route& on, const std::string& login, const std::string& why,
+                                     base::time_point now) {
+  if (on.set == nullptr || !on.accepts(login))
+    return;
+  const auto& users = on.set->demand().users;
+  for (const auto& [id, one] : on.set->routes())
+    one->logins[login].is_accepted = false;
+  if (const auto user = std::ranges::find(users, login, &group_user::login); user != users.end())
+    refuse(on, *user, why, now);
 }
 
 void check_schedule::abandon() {
@@ -140,11 +167,10 @@ void check_schedule::abandon() {
 void check_schedule::hurry(route& on) {
   on.check_at = {};
   on.is_check_due = true;
-  for (auto& [key, login] : on.logins)
-    if (!login.is_accepted) {
-      login.retry_at = {};
-      keys_[key].next = {};
-    }
+  for (auto& [key, login] : on.logins) {
+    login.is_due = true;
+    keys_[key].next = {};
+  }
 }
 
 } // namespace cafnode::egress

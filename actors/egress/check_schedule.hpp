@@ -43,17 +43,24 @@ public:
 
   void abandon();
 
-  /// An operator wants it checked now, with the keys that were refused.
+  /// A session's login was refused where a check had passed. The key or its list has changed, so it is checked anew
+  /// through every proxy before any session uses it.
+  void session_refused(route& on, const std::string& login, const std::string& why, base::time_point now);
+
+  /// An operator wants it checked now, with every key.
   void hurry(route& on);
 
 private:
   struct key_turn {
     bool is_busy = false;
     base::time_point next{};
-    std::uint32_t refusals = 0; // in a row, through any proxy
+    std::uint32_t refusals = 0;                          // in a row, through any proxy
+    std::map<std::string, std::uint64_t> secret_marks{}; // by entry
   };
 
   void add_login(route_set& set, const group_user& user, std::vector<due_check>& all, base::time_point now);
+
+  void refuse(route& on, const group_user& user, const std::string& why, base::time_point now);
 
   route_table& routes_;
   event_queue& events_;

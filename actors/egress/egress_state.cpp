@@ -51,8 +51,7 @@ void add_state(route_view& made, const route& one, const ban_table& bans, base::
         made.logins_refused.push_back(user.entry->name);
       if (made.cause.empty())
         made.cause = login->second.refusal;
-      made.is_check_due |= !login->second.refusal.empty() && login->second.retry_at == base::time_point{} &&
-                           one.tier < tier::suspect && one.budget->room(now) > 0;
+      made.is_check_due |= login->second.is_due && one.tier < tier::suspect && one.budget->room(now) > 0;
     }
 }
 
@@ -88,6 +87,7 @@ bool has_egress(const conf::node_config& config) {
 void egress_state::want(const conf::node_config& config) {
   wanted = std::make_shared<const conf::node_config>(config);
   ++generation;
+  last_hold_before_ = holds.all().empty() ? 0 : holds.all().rbegin()->first;
 }
 
 void egress_state::save_bans(base::moment now) {
@@ -112,6 +112,20 @@ std::string egress_state::why_unwell() const {
     }
   }
   return {};
+}
+
+std::string egress_state::why_not_moved(const std::string& connection, std::string_view group, bool is_live) const {
+  bool is_there = group.empty();
+  for (const auto& [number, held] : holds.all()) {
+    if (held.request.connection != connection)
+      continue;
+    if (held.on->set == nullptr || held.request.group != group)
+      return connection + " is still on the proxy " + held.on->id();
+    if (!is_live && number > last_hold_before_)
+      return connection + " is not live on the proxy " + held.on->id() + " yet";
+    is_there = true;
+  }
+  return is_there || !is_live ? "" : connection + " still dials directly";
 }
 
 egress_view egress_state::view(base::time_point now) const {

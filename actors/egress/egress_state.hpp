@@ -25,6 +25,10 @@ public:
   /// Why the configuration that was wanted last does not work yet; empty: each group in use has a working proxy.
   [[nodiscard]] std::string why_unwell() const;
 
+  /// Why this connection is not where the configuration wants it yet; empty: it is, or it was down before. `group` is
+  /// empty if it is to dial directly.
+  [[nodiscard]] std::string why_not_moved(const std::string& connection, std::string_view group, bool is_live) const;
+
   [[nodiscard]] egress_view view(base::time_point now) const;
 
   /// Hands the bans to `save` if they have changed. Before anybody acts on a new ban.
@@ -42,6 +46,7 @@ public:
 
 private:
   std::uint64_t bans_saved_ = 0;
+  hold_table::number last_hold_before_ = 0; // the latest configuration
 };
 
 /// Whether a node with this configuration has anything to do with proxies.

@@ -15,7 +15,7 @@ constexpr std::chrono::seconds rerun_after{5}; // when the command failed, or it
 
 void group_list::use(conf::proxy_group_config group) {
   group_ = std::move(group);
-  mark_.reset();
+  file_ = {};
   command_.reset();
   ran_at_.reset();
 }
@@ -36,10 +36,8 @@ bool group_list::take(conf::proxy_list list) {
 }
 
 bool group_list::refresh(base::time_point now) {
-  if (!group_.file.empty()) {
-    const auto mark = mark_of(group_.file);
-    return std::exchange(mark_, mark) != mark && take(conf::read_proxy_list(group_));
-  }
+  if (!group_.file.empty())
+    return file_.has_changed(group_.file, now) && take(conf::read_proxy_list(group_));
   const auto pause =
       trouble().empty() ? group_.refresh_every : std::min<std::chrono::milliseconds>(group_.refresh_every, rerun_after);
   if (!command_ && (!ran_at_ || now - *ran_at_ >= pause))

@@ -33,7 +33,7 @@ private:
 
   conf::proxy_group_config group_;
   replenisher choice_;
-  std::optional<file_mark> mark_;
+  file_watch file_;
   std::unique_ptr<list_command> command_;
   std::optional<base::time_point> ran_at_;
   std::string trouble_;

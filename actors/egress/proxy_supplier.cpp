@@ -63,8 +63,7 @@ void proxy_supplier::tick() {
 }
 
 bool proxy_supplier::read_section(bool is_new) {
-  const auto mark = mark_of(node_->egress.file);
-  if (std::exchange(mark_, mark) == mark && !is_new)
+  if (!file_.has_changed(node_->egress.file, now().steady) && !is_new)
     return false;
   auto read = conf::load_egress(node_->egress);
   file_trouble_ = conf::has_errors(read.faults) ? conf::sum_up(read.faults) : "";
@@ -110,8 +109,13 @@ void proxy_supplier::publish() {
     if (!file_trouble_.empty() && file_trouble_ != before.file_trouble)
       state.events.add(happened::list_failed, "file", file_trouble_ + "; its last good content stays in force", {},
                        true);
+    if (file_trouble_.empty() && !before.file_trouble.empty())
+      state.events.add(happened::recovered, "file", "the file of proxies is in force again", {}, true);
     for (const auto& [name, list] : plan_.lists)
-      if (!list.trouble.empty() && list.trouble != before.lists[name].trouble)
+      if (list.trouble.empty() && !before.lists[name].trouble.empty())
+        state.events.add(happened::recovered, name, "the list of the group " + name + " is of use again",
+                         {observe::kv("group", name)}, true);
+      else if (!list.trouble.empty() && list.trouble != before.lists[name].trouble)
         state.events.add(happened::list_failed, name, "the group " + name + ": " + list.trouble,
                          {observe::kv("group", name)}, true);
     state.routes.use(plan_, at.steady);

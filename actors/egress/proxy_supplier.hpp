@@ -34,7 +34,7 @@ private:
   process::timer timer_;
   std::shared_ptr<const conf::node_config> node_;
   std::uint64_t generation_ = 0;
-  file_mark mark_{};
+  file_watch file_;
   std::optional<conf::egress_config> section_; // with its file; none: that was never usable
   std::string file_trouble_;
   std::map<std::string, group_list> lists_;

@@ -17,10 +17,10 @@ class route_set;
 struct login_state {
   bool is_accepted = false;
   bool was_tried = false;
+  bool is_due = false;   // an operator wants it tried again
   std::string refusal{}; // empty: none
   std::uint32_t refusals = 0;
   base::time_point retry_at{};
-  std::uint64_t secret_mark = 0;
 };
 
 /// The order in which proxies are taken; within a tier the score decides.

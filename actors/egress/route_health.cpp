@@ -7,7 +7,6 @@ namespace cafnode::egress {
 
 namespace {
 
-constexpr std::uint32_t failures_to_eject = 2;
 constexpr std::uint32_t passes_to_return = 2;
 constexpr std::uint32_t doublings_max = 10;
 constexpr std::chrono::minutes ejections_forgotten{10};

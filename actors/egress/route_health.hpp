@@ -15,6 +15,7 @@ namespace cafnode::egress {
 class route_health {
 public:
   static constexpr std::chrono::minutes cool_down_max{5};
+  static constexpr std::uint32_t failures_to_eject = 2;
 
   /// `has_others`: another proxy can serve. If none can, the exchange may be what fails, and no cool-down applies.
   void passed(base::duration round_trip, bool has_others, base::time_point now);

@@ -17,7 +17,7 @@ constexpr std::int64_t connection_cost = 50; // of the score: connections spread
 
 tier tier_of(const route& one) {
   const bool is_primary = one.proxy->config.role == conf::proxy_role::primary;
-  if (one.state == proxy_state::ejected)
+  if (one.state == proxy_state::ejected && one.health.has_passed())
     return tier::ejected;
   if (one.state != proxy_state::ready && one.state != proxy_state::slow)
     return tier::unusable;
@@ -38,7 +38,7 @@ std::string hindrance_of(const route& one, const way_request& request) {
   const auto login = one.logins.find(request.login);
   if (!one.proxy->fault.empty())
     return "cannot be used: " + one.proxy->fault;
-  if (one.state == proxy_state::checking && !one.health.cause().empty())
+  if (!one.health.has_passed() && !one.health.cause().empty())
     return "has not passed a check: " + one.health.cause();
   if (one.state == proxy_state::checking && (part.sockets == 0 || part.permille == 0))
     return "waits for this node's share of its address, which the cluster's log gives";
@@ -92,8 +92,11 @@ proxy_state route_set::state_of(const route& one, base::time_point now) const {
     return banned->is_refusal() ? proxy_state::refused : proxy_state::banned;
   if (bans_.is_drained(one.id()))
     return proxy_state::draining;
-  if (!one.health.has_passed() || !one.proxy->dial)
+  if (!one.proxy->dial)
     return proxy_state::checking;
+  if (!one.health.has_passed())
+    return one.health.failures_in_row() < route_health::failures_to_eject ? proxy_state::checking
+                                                                          : proxy_state::ejected;
   if (one.health.is_ejected())
     return proxy_state::ejected;
   return one.health.is_slow() ? proxy_state::slow : proxy_state::ready;

@@ -162,10 +162,6 @@ void route_table::passed(route& one, base::duration round_trip, base::time_point
 void route_table::failed(route& one, std::string why, bool is_own, base::time_point now) {
   if (one.set == nullptr)
     return;
-  if (!one.health.has_passed() && why != one.health.cause() && one.health.failures() < 3)
-    events_.add(happened::changed, one.id(), "its check failed: " + why,
-                {kv("proxy", one.id()), kv("exchange", one.exchange), kv("from", to_string(one.state)),
-                 kv("to", to_string(one.state))});
   one.health.failed(std::move(why), is_own, plan_.settings.cool_down, one.set->has_ready(&one), now);
   if (one.health.failures_in_row() == 1)
     one.check_at = std::min(one.check_at, now + recheck_after);

@@ -68,6 +68,19 @@ void way::fell_silent(std::string why) {
       [&](egress_state& state, base::moment now) { state.holds.fell_silent(number_, std::move(why), now.steady); });
 }
 
+void way::login_refused(const std::string& why) {
+  board_->with([&](egress_state& state, base::moment now) {
+    const auto& held = state.holds.all().at(number_);
+    state.checks.session_refused(*held.on, held.request.login, why, now.steady);
+  });
+}
+
+bool way::is_failing() const {
+  return board_->with([this](const egress_state& state, base::moment) {
+    return state.holds.all().at(number_).on->health.is_ejected();
+  });
+}
+
 void way::over_rate(std::chrono::milliseconds retry_after) {
   constexpr std::uint16_t too_many_requests = 429;
   board_->with([&](egress_state& state, base::moment now) {

@@ -65,6 +65,12 @@ public:
   /// The connection fell silent, which its link cannot know. The far side may stay open for a while.
   void fell_silent(std::string why);
 
+  /// The exchange refused this session's login. It gets a way again once a check with its key has passed.
+  void login_refused(const std::string& why);
+
+  /// Whether its proxy is ejected, so that the connection is about to be lost anyway.
+  [[nodiscard]] bool is_failing() const;
+
   /// The exchange said that a session without a login has sent too much: the address is banned for a while.
   void over_rate(std::chrono::milliseconds retry_after);
 

@@ -2,6 +2,7 @@
 
 #include "runtime/base/points.hpp"
 
+#include <algorithm>
 #include <functional>
 #include <utility>
 
@@ -10,6 +11,14 @@ namespace cafnode::session {
 namespace {
 
 constexpr std::uint32_t replacements_max = 3; // then the supervisor's back-off applies
+
+/// Whether a move would cancel orders, since they are to end with their session.
+bool ends_orders(const session_context& context) {
+  return context.orders->read([](const auto& book) {
+    return std::ranges::any_of(
+        book.live(), [](const auto& each) { return each.second.asked.after_loss == orders::after_loss::cancel; });
+  });
+}
 
 } // namespace
 
@@ -61,6 +70,8 @@ bool client_path::find_next() {
   } else if (auto found = context_.outside.sockets->acquire(std::move(group))) {
     next_ = std::move(found).value();
   }
+  if (next_ && ends_orders(context_) && !(way_ && way_->is_failing()))
+    next_.reset();
   return next_.has_value();
 }
 

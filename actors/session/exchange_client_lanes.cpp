@@ -63,8 +63,9 @@ bool exchange_client::has_path() {
     return true;
   context_->spending.forget_ask(now().steady);
   context_->spending.end_turn(now().steady);
-  if (context_->outside.record->view().cause != lacks->why)
-    context_->outside.record->set_phase(phase::idle, now(), lacks->why);
+  if (const auto shown = context_->outside.record->view(); shown.cause != lacks->why)
+    context_->outside.record->set_phase(
+        phase::idle, shown.phase == phase::idle && !shown.cause.empty() ? shown.since : now(), lacks->why);
   turn_timer_ = after(lacks->retry_in, [this] { wait_for_turn(); });
   return false;
 }

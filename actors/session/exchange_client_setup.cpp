@@ -46,6 +46,11 @@ std::string exchange_client::retry_now() const {
 
 /// The exchange said no for good. Gives the text for a person, with what to do.
 std::string exchange_client::refused(std::string_view text) {
+  if (auto* way = path_.way();
+      way != nullptr && context_->config.has_orders && phase_.current() == phase::authenticating) {
+    way->login_refused(std::string{text}); // perhaps for its address alone, which must not hold up the whole key
+    return fmt::format("{}; it waits for a proxy through which the key is accepted", text);
+  }
   auto& logins = context_->outside.logins;
   auto& hold = logins && phase_.current() == phase::authenticating ? *logins : context_->refusals;
   const auto at = now();

@@ -7,6 +7,7 @@
 #include "actors/session/from_config.hpp"
 #include "actors/session/login_check.hpp"
 #include "actors/session/messages.hpp"
+#include "conf/egress_source.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/log_desk.hpp"
 #include "runtime/process/control.hpp"
@@ -79,6 +80,19 @@ decltype(egress::egress_inputs::check_login) login_checks(caf::actor_system& sys
         },
         {}, std::move(through));
   };
+}
+
+/// None: it is a pool's probe, or of no entry any more.
+std::optional<std::string> group_of(const conf::node_config& config, const session::connection_record& connection) {
+  const auto exchange = std::ranges::find(config.exchanges, connection.exchange(), &conf::exchange_config::name);
+  if (exchange == config.exchanges.end())
+    return std::nullopt;
+  const std::string_view name = connection.name();
+  const auto stem = name.substr(0, name.find_last_not_of("0123456789"));
+  for (const auto& entry : exchange->connections)
+    if (entry.count > 1 || entry.is_pool ? entry.name == stem : entry.name == name)
+      return conf::egress_group(config.egress, exchange->egress, entry.egress);
+  return std::nullopt;
 }
 
 decltype(egress::egress_inputs::target_of) check_targets() {
@@ -179,7 +193,21 @@ void egress_part::stop() {
 }
 
 std::string egress_part::why_unwell() const {
-  return board()->with([](const egress::egress_state& state, base::moment) { return state.why_unwell(); });
+  const auto records = in_.sessions.board->all();
+  std::vector<bool> are_live;
+  are_live.reserve(records.size());
+  for (const auto& each : records)
+    are_live.push_back(each->view().phase == session::phase::live);
+  return board()->with([&](const egress::egress_state& state, base::moment) {
+    auto why = state.why_unwell();
+    for (std::size_t at = 0; at < records.size() && why.empty(); ++at)
+      if (const auto group = group_of(*state.wanted, *records[at])) {
+        why = state.why_not_moved(records[at]->name(), *group, are_live[at]);
+        if (!why.empty() && are_live[at])
+          why += ": no proxy has room, or a move would cancel orders with after_loss: cancel";
+      }
+    return why;
+  });
 }
 
 } // namespace cafnode::control

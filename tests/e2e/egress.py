@@ -81,6 +81,42 @@ def a_key_uses_only_the_addresses_on_its_list(binaries, _):
         wait_for("the refusal is shown", lambda: rig.routes()["socks5-11"]["logins_refused"] == ["orders"])
 
 
+def a_changed_allow_list_stops_the_key_on_that_address_only(binaries, _):
+    with proxied(binaries, "socks5", "http") as rig:
+        first = start_with_an_order(rig)
+        other, = (each for each in rig.proxies.values() if each is not first)
+        wait_for("both have the key", lambda: all(each["logins_accepted"] for each in rig.routes().values()))
+        rig.market.tell("POST", "/keys", account="sim-key", client_id="sim-key", client_secret="sim-secret",
+                        addresses=[other.address])
+        rig.ctl("conn close orders")
+        wait_for("the session is on the listed address", lambda: subscribers(rig, "user.orders") == [other.address])
+        wait_for("its order is restored", lambda: len(rig.market.log("order_placed")) == 2)
+        expect(rig.routes()[first.id]["logins_refused"] == ["orders"] and rig.events("egress_banned"), "it is told")
+
+
+def a_drain_waits_for_orders_that_a_move_would_cancel(binaries, _):
+    with proxied(binaries, "socks5", "http") as rig:
+        drained = start_with_an_order(rig)
+        rig.ctl("order place --id brief orders buy 10 BTC-PERPETUAL --price 49000 --after-loss cancel")
+        before = rig.market.book()
+        wait_for("both have the key", lambda: all(each["logins_accepted"] for each in rig.routes().values()))
+        rig.ctl(f"egress drain {drained.id} --wait 3s", code=7)
+        expect(rig.market.book() == before and subscribers(rig, "user.orders") == [drained.address], "it has stayed")
+        rig.ctl("order cancel orders brief")
+        wait_for("it moves then", lambda: subscribers(rig, "user.orders") not in ([], [drained.address]))
+        expect(rig.market.book() == before[:1], "and keeps its other order")
+
+
+def a_push_ends_only_once_connections_have_moved(binaries, _):
+    with proxied(binaries, "socks5") as rig:
+        start_with_an_order(rig)
+        before, new = rig.market.book(), rig.add_proxy("http")
+        rig.egress["proxies"][:] = [new.entry()]
+        rig.ctl(f"config apply {rig.write('next.yaml', rig.config)}")
+        expect(rig.routes()[new.id]["connections"].count("orders") == 1, "the session is on the new proxy")
+        expect(rig.connection("orders")["phase"] == "live" and rig.market.book() == before, "live, with its order")
+
+
 def a_killed_proxy_loses_no_order(binaries, _):
     with proxied(binaries, *KINDS, tls=True) as rig:
         start_with_an_order(rig)
@@ -291,4 +327,6 @@ if __name__ == "__main__":
                      without_a_proxy_nothing_goes_directly, a_wrong_password_is_named_and_never_shown,
                      more_connections_than_room_wait, a_ban_is_waited_out_on_its_address, proxies_change_live,
                      a_group_is_replenished_from_a_file, a_group_is_replenished_from_a_command,
-                     a_command_that_hangs_is_ended, a_cluster_shares_each_address])
+                     a_command_that_hangs_is_ended, a_cluster_shares_each_address,
+                     a_changed_allow_list_stops_the_key_on_that_address_only,
+                     a_drain_waits_for_orders_that_a_move_would_cancel, a_push_ends_only_once_connections_have_moved])

@@ -38,6 +38,56 @@ TEST_CASE("a key that is refused through one proxy uses the others, raises one a
   CHECK(rig.proxies->view().routes.at(0).logins_refused == std::vector<std::string>{"alpha"});
 }
 
+TEST_CASE("after a session's login is refused, its key is checked anew, and only an accepted proxy carries it") {
+  egress_rig rig{2};
+  rig.start();
+  rig.take("alpha")->login_refused("13004");
+  CHECK(rig.events() == std::vector<std::string>{"egress_banned!"});
+  CHECK(says(rig.refusal("bravo"), "13004"));
+  rig.pass(1s);
+  const auto due = rig.state().checks.due(rig.now());
+  REQUIRE(due.at(0).user.entry);
+  rig.state().checks.logged_in(due.at(0), {}, rig.now());
+  rig.pass(3s);
+  CHECK(rig.refusal("alpha") == "it has p2");
+}
+
+TEST_CASE("an operator's check logs in again where the key was accepted") {
+  egress_rig rig{1};
+  rig.start();
+  REQUIRE(rig.proxies->check("p1").has_value());
+  const auto due = rig.state().checks.due(rig.now());
+  REQUIRE(due.size() == 2);
+  rig.state().checks.checked(*due[1].on, rig.now());
+  CHECK(rig.proxies->view().routes.at(0).is_check_due);
+  rig.state().checks.logged_in(due[0], {"13004", true}, rig.now());
+  CHECK(!rig.proxies->view().routes.at(0).is_check_due);
+  CHECK(says(rig.refusal("alpha"), "13004"));
+}
+
+TEST_CASE("a proxy that has never passed is ejected like any other, but is no last resort") {
+  egress_rig rig{1};
+  rig.apply();
+  rig.fail("p1", 2);
+  CHECK(rig.route_of("p1").state == proxy_state::ejected);
+  CHECK(says(rig.refusal("alpha"), "has not passed a check: refused"));
+}
+
+TEST_CASE("a change of the configuration is well only once its connections are live where it wants them") {
+  egress_rig rig{2};
+  rig.start();
+  CHECK(rig.state().why_not_moved("bravo", "default", true) == "bravo still dials directly");
+  CHECK(rig.state().why_not_moved("bravo", "default", false).empty());
+  auto way = rig.take("alpha");
+  rig.state().want({});
+  rig.configs.erase(rig.configs.begin());
+  rig.apply();
+  CHECK(rig.state().why_not_moved("alpha", "default", true) == "alpha is still on the proxy p1");
+  way = way->successor();
+  CHECK(rig.state().why_not_moved("alpha", "default", false) == "alpha is not live on the proxy p2 yet");
+  CHECK(rig.state().why_not_moved("alpha", "default", true).empty());
+}
+
 TEST_CASE("connections spread evenly, and no address gets more than a fifth of the limit") {
   egress_rig rig;
   rig.start();
