@@ -20,6 +20,7 @@ namespace {
 
 constexpr std::size_t proxied_connections = 15;
 constexpr std::size_t orders_per_connection = 2;
+constexpr std::size_t kills_per_node = 12; // a proxy's cool-down doubles with each ejection
 
 /// A real node whose connections have resting orders, behind the proxies of a chaos stage.
 class proxied_node {
@@ -107,7 +108,7 @@ private:
     };
     const auto is_live = [](const chaos::seen_connection& each) { return each.phase == "live"; };
     const auto rested_us = stage_->now_us() + 2'000'000;
-    require(wait_until(6min,
+    require(wait_until(3min,
                        [&] {
                          const auto view = ask("GET", "/api/v1/egress");
                          const auto seen = stage_->look();
@@ -152,15 +153,17 @@ private:
 } // namespace
 
 bench_case proxy_kill_case(std::size_t kills) {
-  proxied_node node;
   std::vector<double> times_us;
   std::size_t lost = 0;
-  for (std::size_t kill = 0; kill < kills; ++kill) {
-    progress("kills", kill, kills);
-    std::ranges::copy(node.kill_busiest_proxy(), std::back_inserter(times_us));
-    lost += node.count_lost_orders();
+  for (std::size_t kill = 0; kill < kills;) {
+    proxied_node node;
+    for (const auto end = std::min(kills, kill + kills_per_node); kill < end; ++kill) {
+      progress("kills", kill, kills);
+      std::ranges::copy(node.kill_busiest_proxy(), std::back_inserter(times_us));
+      lost += node.count_lost_orders();
+    }
+    node.check_addresses();
   }
-  node.check_addresses();
   const auto spread = percentiles(times_us);
   const auto ms = [&spread](const char* name) { return *find_figure(spread, name) / 1000; };
   return {"proxy_killed",
