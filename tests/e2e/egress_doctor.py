@@ -6,8 +6,8 @@ import subprocess
 from unittest import mock
 
 from egress_rig import expect_no_password, proxied, skip_without_proxies
-from real_cluster import TOKYO
-from real_processes import check, expect
+from real_cluster import TOKYO, free_ports
+from real_processes import check, expect, wait_for
 
 
 def doctor(rig, *wanted, **variables):
@@ -51,6 +51,28 @@ def the_running_nodes_file_of_proxies_is_used(binaries, _):
         doctor(rig, reached(rig, proxy))
 
 
+def a_banned_address_is_not_dialed_and_failing_proxies_are_named(binaries, _):
+    with proxied(binaries, "socks5", "http") as rig:
+        banned, good = rig.proxies.values()
+        broken = [f"broken-{number}" for number in range(5)]
+        port = free_ports(1)[0]
+        rig.egress["proxies"] += [good.entry(id=name, port=port, address="127.0.0.99") for name in broken]
+        del rig.connections[1]
+        rig.start()
+        rig.config["control"] = {"socket": str(rig.folder / f"{TOKYO}.sock")}
+        rig.wait_for_state("ready", banned, good)
+        rig.wait_until_live()
+        wait_for("the broken ones fail", lambda: all(rig.routes()[name]["failures"] for name in broken))
+        rig.market.tell("POST", "/faults", type="refuse_upgrade", count=1,
+                        params={"status": 429, "address": banned.address, "retry_after_s": 120})
+        rig.wait_for_state("banned", banned)
+        dials = rig.market.addresses()[banned.address]["total_connections"]
+        doctor(rig, f"warn egress: deribit: the address {banned.address} of {banned.id} is banned", reached(rig, good),
+               *(f"warn egress: deribit: {name} fails on the running node" for name in broken))
+        expect(rig.market.addresses()[banned.address]["total_connections"] == dials, "the banned address was used")
+
+
 if __name__ == "__main__":
     skip_without_proxies()
-    check("egress_doctor", [each_proxy_is_tried_and_a_failure_names_it, the_running_nodes_file_of_proxies_is_used])
+    check("egress_doctor", [each_proxy_is_tried_and_a_failure_names_it, the_running_nodes_file_of_proxies_is_used,
+                            a_banned_address_is_not_dialed_and_failing_proxies_are_named])

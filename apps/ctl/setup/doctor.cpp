@@ -93,7 +93,7 @@ std::vector<std::string> other_seeds(const conf::cluster_config& cluster) {
 }
 
 void plan_exchange_checks(const std::shared_ptr<const examined_host>& host, std::vector<planned_check>& checks) {
-  const proxy_sample sample{host->config};
+  const proxy_sample sample{host->config, host->node ? host->node->proxies : std::vector<proxy_facts>{}};
   auto notes = sample.faults();
   for (const auto& exchange : host->config.exchanges) {
     const auto routes = sample.routes_to(exchange);

@@ -16,6 +16,7 @@ struct running_node {
   uid_t user = 0;
   std::string socket;
   std::vector<link_facts> links{};
+  std::vector<proxy_facts> proxies{};
 };
 
 /// What the checks of `cafctl doctor` look at.

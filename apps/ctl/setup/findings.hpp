@@ -55,6 +55,16 @@ struct link_facts {
   bool heartbeats_by_tcp = false;
 };
 
+/// How the running node sees one of its proxies at one exchange.
+struct proxy_facts {
+  std::string id;
+  std::string exchange;
+  std::string address; // outgoing
+  std::string state;
+  std::string cause{};       // of the state, or of the latest failure
+  std::string refused_key{}; // a connection whose key is refused through it
+};
+
 struct limit_facts {
   bool of_node = false; // of the running node; else of this shell
   std::uint64_t files_max = 0;

@@ -54,6 +54,17 @@ std::vector<link_facts> links_of(const examined_host& host) {
   return links;
 }
 
+std::vector<proxy_facts> proxies_in(const boost::json::value& egress) {
+  boost::json::error_code none;
+  const auto* rows = egress.find_pointer("/proxies", none);
+  std::vector<proxy_facts> proxies;
+  if (rows != nullptr && rows->is_array())
+    for (const auto& row : rows->get_array())
+      proxies.push_back({string_at(row, "/id"), string_at(row, "/exchange"), string_at(row, "/address"),
+                         string_at(row, "/state"), string_at(row, "/cause"), string_at(row, "/logins_refused/0")});
+  return proxies;
+}
+
 } // namespace
 
 finding probe_node(examined_host& host) {
@@ -71,9 +82,11 @@ finding probe_node(examined_host& host) {
     return {"node", verdict::fail, fmt::format("{} runs, but does not answer at {}", name, host.node->socket),
             "check whether it is stopped or overloaded, and run this as its user"};
   host.node->links = links_of(host);
+  const auto egress = ask_node(host, "/api/v1/egress");
+  host.node->proxies = proxies_in(egress);
   auto in_force = conf::load_text("the running configuration", string_at(version, "/text"));
   // The node's environment may name a file of proxies that its text does not.
-  if (const auto file = string_at(ask_node(host, "/api/v1/egress"), "/file"); !file.empty()) {
+  if (const auto file = string_at(egress, "/file"); !file.empty()) {
     conf::apply_overrides(in_force, {{"egress.file", file, conf::origin::env, "the running node"}});
     host.config.egress.file = file;
   }
