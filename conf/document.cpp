@@ -319,8 +319,11 @@ std::optional<document_node> parse_document(const source& from, fault_sink& sink
   } catch (const stop_reading&) {
     return std::nullopt;
   } catch (const YAML::Exception& error) {
-    sink.add(fault_code::syntax, position_of(error.mark, 1), {}, "this is not YAML" + said_of(error.msg),
-             "check the indentation, colons and quotes here and in the line above");
+    const bool is_json = from.name().ends_with(".json");
+    sink.add(fault_code::syntax, position_of(error.mark, 1), {},
+             (is_json ? "this is not JSON" : "this is not YAML") + said_of(error.msg),
+             is_json ? "check the commas, brackets and quotes here and in the line above"
+                     : "check the indentation, colons and quotes here and in the line above");
     return std::nullopt;
   } catch (const std::exception&) {
     // What it says may quote the file, and the file may hold what should have been a reference to a secret.

@@ -43,6 +43,10 @@ void note_unknown_key(scope in, const document_member& member, const std::string
   if (meant.empty() && (name.size() > name_max || member.value.kind == node_kind::null))
     sink.add(fault_code::unknown_key, member.at, path, "unknown key in " + path,
              "put a value that has a comma in quotes");
+  else if (name == meant && name.size() < member.key.size())
+    sink.add(fault_code::unknown_key, member.at, fmt::format("{}.{}", path, name),
+             fmt::format("the key '{}' in {} runs into its value", name, path),
+             "between a key and its value there are ':' and a blank");
   else
     sink.add(fault_code::unknown_key, member.at, fmt::format("{}.{}", path, name),
              fmt::format("unknown key '{}' in {}", printable(name), path),

@@ -1,6 +1,7 @@
 #include "conf/proxy_url.hpp"
 
 #include "conf/endpoint_url.hpp"
+#include "conf/loopback.hpp"
 #include "runtime/base/spelling.hpp"
 
 #include <algorithm>
@@ -72,6 +73,15 @@ proxy_url split_login_first(std::string_view text) {
   return parts;
 }
 
+/// HOST:PORT@USER:PASSWORD. Read the other way round, it would show the login as a host and a port.
+bool has_host_before_login(const proxy_url& parts, bool has_scheme) {
+  constexpr std::size_t port_digits_max = 5;
+  if (!is_digits(parts.password) || parts.password.size() > port_digits_max)
+    return false;
+  const bool is_bare_word = parts.host.find_first_of(".:") == std::string::npos && parts.host != "localhost";
+  return is_address(parts.username) || (!has_scheme && is_bare_word && parts.username.find('.') != std::string::npos);
+}
+
 } // namespace
 
 base::result<proxy_url, std::string> split_proxy_url(std::string_view text) {
@@ -84,7 +94,10 @@ base::result<proxy_url, std::string> split_proxy_url(std::string_view text) {
   if (has_scheme && known == usual_ports.end())
     return base::failure{std::string{"does not begin with socks5://, http:// or https://"}};
   text.remove_prefix(has_scheme ? colon + separator.size() : 0);
-  auto parts = split_login_last(text, has_scheme).value_or(split_login_first(text));
+  const auto login_last = split_login_last(text, has_scheme);
+  auto parts = login_last.value_or(split_login_first(text));
+  if (!login_last && has_host_before_login(parts, has_scheme))
+    return base::failure{std::string{"seems to have its host before the '@', where the login belongs"}};
   if (parts.host.empty())
     return base::failure{std::string{"has no host"}};
   if ((parts.host + parts.port).find_first_of("/?# ") != std::string::npos)

@@ -25,7 +25,7 @@ void add_config(CLI::App& app, line& said) {
   CLI::App* validate = add(
       *config, "validate", "Say all that is wrong with a file, without a node; ends with 78 when there are errors",
       [](const line& with) { return validate_config(with.config.file, with.chosen.as_json); }, said);
-  validate->add_option("FILE", said.config.file, "The YAML file")->required()->check(check_text);
+  validate->add_option("FILE", said.config.file, "A configuration, or proxies")->required()->check(check_text);
   add_offline(*validate, said);
   CLI::App* schema = add(
       *config, "schema", "Print the JSON Schema of the configuration, for editors",

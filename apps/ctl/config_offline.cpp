@@ -4,19 +4,63 @@
 #include "apps/ctl/output.hpp"
 #include "conf/cluster_document.hpp"
 #include "conf/egress_check.hpp"
+#include "conf/egress_source.hpp"
 #include "conf/loader.hpp"
 #include "conf/schema.hpp"
+#include "runtime/base/spelling.hpp"
+
+#include <algorithm>
 
 namespace cafnode::ctl {
 
+namespace {
+
+/// Whether YAML or JSON has this key anywhere. It need not be well formed.
+bool has_key_named(const conf::source& text, const std::string& key) {
+  for (std::uint32_t number = 1; number <= text.lines(); ++number) {
+    const auto line = base::trim_blanks(text.line(number));
+    if (line.starts_with('#') || line.starts_with("//"))
+      continue;
+    if (line.find(key + ":") != std::string_view::npos || line.find('"' + key + '"') != std::string_view::npos)
+      return true;
+  }
+  return false;
+}
+
+/// Whether the file is meant as one that `egress.file` names.
+bool is_file_of_proxies(const conf::source& text) {
+  const auto has = [&text](const char* key) { return has_key_named(text, key); };
+  if (has("apiVersion") || has("exchanges"))
+    return false;
+  if (has("proxies") || has("groups") || has("host"))
+    return true;
+  conf::egress_config section;
+  section.file = text.name();
+  const auto read = conf::load_egress(section);
+  return std::ranges::count(read.faults, conf::fault_code::secret_literal, &conf::fault::code) != 0 ||
+         std::ranges::any_of(read.config.proxies, [](const auto& each) { return each.port != 0; }) ||
+         text.text().find("://") != std::string::npos;
+}
+
+} // namespace
+
 exit_code validate_config(const std::string& file, bool as_json) {
-  auto read = conf::load_file(file);
+  const auto text = conf::read_text_file(file);
+  const bool is_of_proxies = text && is_file_of_proxies({file, text.value()});
+  conf::loaded read;
+  if (is_of_proxies)
+    read.config.egress.file = file;
+  else
+    read = conf::load_file(file);
   conf::check_egress_files(read, true); // those of a cluster are on its hosts
-  if (auto text = conf::read_text_file(file))
-    if (const conf::cluster_document document{file, std::move(text).value()}; document.has_cluster_kind())
+  if (text)
+    if (const conf::cluster_document document{file, text.value()}; document.has_cluster_kind())
       read.faults = document.check();
   if (as_json)
     put(conf::faults_to_json(read.faults) + "\n");
+  else if (is_of_proxies)
+    put(conf::format_faults(read.faults) + file + (read.usable() ? ": ok" : ": not usable") +
+        " as a file of proxies\n");
   else
     put(conf::format_faults(read.faults) + (read.usable() ? file + ": ok\n" : ""));
   return read.usable() ? exit_code::ok : exit_code::bad_config;

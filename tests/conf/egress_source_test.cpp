@@ -82,6 +82,14 @@ SCENARIO("bad and repeated lines are left out with a warning that shows nothing 
   CHECK(faults_to_json(list.faults).find("hunter2") == std::string::npos);
 }
 
+SCENARIO("a line with its host before the @ is left out, so that its login is not shown as a host") {
+  const auto list = listed("192.0.2.1:1080@user:9876\np.test:1080@user:9876\nhttp://john.doe:123@proxy:1\n");
+  REQUIRE(list.proxies.size() == 1);
+  CHECK(list.proxies[0].host == "proxy");
+  CHECK(list.faults.size() == 2);
+  CHECK(faults_to_json(list.faults).find("9876") == std::string::npos);
+}
+
 SCENARIO("a list without a usable proxy cannot be used, unless it says that it is empty") {
   for (const auto* text : {"", "# nothing\n", "<html>Too many requests</html>\n", "{\"error\": \"quota\"}", "[{"})
     CHECK_MESSAGE(has_errors(listed(text).faults), text);

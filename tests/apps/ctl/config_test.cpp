@@ -104,6 +104,32 @@ SCENARIO("a file that cannot be read is told as a fault of its own") {
   CHECK(cafctl({"config", "validate", ""}).status == 2);
 }
 
+SCENARIO("a file of proxies is validated as one, in each of its forms, and no password is shown") {
+  const folder at;
+  const auto validate = [&at](const std::string& name, const std::string& text, bool is_private = true) {
+    const auto file = at.write(name, text);
+    fs::permissions(file, static_cast<fs::perms>(is_private ? 0600 : 0644));
+    const auto run = cafctl({"config", "validate", file});
+    CHECK(run.out.find("SEKRET") == std::string::npos);
+    CHECK(run.out.ends_with(run.status == 0 ? ": ok as a file of proxies\n" : ": not usable as a file of proxies\n"));
+    return run;
+  };
+  for (const std::string text : {"proxies:\n- {url: 'http://p.test:1', username: u, password: SEKRET}\n",
+                                 "egress: {proxies: ['http://u:SEKRET@p.test:1']}", "p.test:1:u:SEKRET\n",
+                                 "// mine\n[\n\t\"socks5://u:SEKRET@p.test:1\"\n]"}) {
+    CAPTURE(text);
+    CHECK(validate("proxies", text).status == 0);
+    CHECK(validate("proxies", text, false).status == 78);
+  }
+  const auto joined = validate("p.yaml", "- {host: p.test, port: 1, username: u, password:SEKRET}\n");
+  CHECK(joined.status == 78);
+  CHECK(joined.out.find("':' and a blank") != std::string::npos);
+  CHECK(validate("p.json", R"({"proxies": [{"host": "p.test" "port": 1}]})").out.find("this is not JSON") !=
+        std::string::npos);
+  CHECK(cafctl({"config", "validate", at.write("node.yaml", exchange)}).out.find("apiVersion is missing") !=
+        std::string::npos);
+}
+
 SCENARIO("the schema is printed without a node") {
   const auto run = cafctl({"config", "schema"});
   CHECK(run.status == 0);
