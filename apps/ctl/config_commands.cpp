@@ -81,9 +81,25 @@ void warn_of_cluster(const options& chosen) {
         "cafctl: this is about one node alone, and the cluster has a configuration: add --cluster for all\n");
 }
 
+/// The node's own version; 0: it is not known, or not needed.
+std::int64_t running_version(const options& chosen) {
+  const answer status = chosen.as_json ? answer{value{}} : client{chosen.where, chosen.timeout}.get("/api/v1/config");
+  return status ? count_at(status.value(), "/version") : 0;
+}
+
+/// The note on proxies for what has changed since a version.
+std::string egress_note_since(const options& chosen, bool cluster, std::int64_t version) {
+  if (version <= 0)
+    return {};
+  const answer changes =
+      client{chosen.where, chosen.timeout}.get(config_path(cluster, fmt::format("/diff?from={}", version)));
+  return changes ? egress_change_text(changes.value()) : "";
+}
+
 exit_code send_to_cluster(const options& chosen, target where, const apply_options& how, std::string body) {
   const last_words at_interrupt{"cafctl: the change goes on: cafctl config status --cluster\n"};
   auto with = patient(chosen);
+  const auto own_version = running_version(chosen);
   answer done = client{with.where, with.timeout}.change("POST", where.add("wait_ms", "1000").text(), std::move(body));
   if (chosen.timeout == options{}.timeout) // the longest that a stage may take
     with.timeout += 2 * parse_span(how.healthy_within).value_or(std::chrono::seconds{30});
@@ -92,6 +108,11 @@ exit_code send_to_cluster(const options& chosen, target where, const apply_optio
   if (!done)
     return fail(chosen, done.fault());
   put(chosen.as_json ? json_line(done.value()) : cluster_report_text(done.value()));
+  if (!chosen.as_json && text_at(done.value(), "/result") != "unchanged") {
+    // The cluster's first version has none before it, and a section may concern other nodes alone.
+    const auto note = egress_note_since(chosen, false, own_version);
+    put(note.empty() ? egress_note_since(chosen, true, count_at(done.value(), "/version") - 1) : note);
+  }
   return exit_code::ok;
 }
 
@@ -104,6 +125,7 @@ exit_code send(const options& chosen, target where, const apply_options& how, st
   if (how.cluster)
     return send_to_cluster(chosen, std::move(where), how, std::move(body));
   warn_of_cluster(chosen);
+  const auto own_version = running_version(chosen);
   const auto with = patient(chosen);
   const last_words at_interrupt{"cafctl: the change goes on: cafctl config status\n"};
   const answer done = client{with.where, with.timeout}.change("POST", where.text(), std::move(body));
@@ -111,6 +133,7 @@ exit_code send(const options& chosen, target where, const apply_options& how, st
     return fail(chosen, done.fault());
   put(chosen.as_json ? json_line(done.value()) : config_report_text(done.value()));
   if (!chosen.as_json) {
+    put(egress_note_since(chosen, false, own_version));
     const answer status = client{chosen.where, chosen.timeout}.get("/api/v1/config");
     put(status ? config_waiting_text(status.value(), chosen.how)
                : "whether some of it waits for a restart: cafctl config status\n");

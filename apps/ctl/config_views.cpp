@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 
 namespace cafnode::ctl {
@@ -163,6 +164,31 @@ std::string planned_pools_text(const value& plan, const look& how) {
   return out;
 }
 
+/// Also below a section of a cluster's configuration: "regions.tokyo.egress.file".
+bool is_egress_path(std::string_view path) {
+  const bool is_in_section = path.starts_with("regions.") || path.starts_with("nodes.");
+  return path.starts_with("egress.") || path.ends_with(".egress") ||
+         (is_in_section && path.find(".egress.") != std::string_view::npos);
+}
+
+bool has_egress_change(const boost::json::array& changes) {
+  return std::ranges::any_of(changes, [](const value& each) { return is_egress_path(text_at(each, "/path")); });
+}
+
+/// The changes of connections and pools are in their reasons, as "PATH: BEFORE -> AFTER".
+bool plans_egress_change(const value& plan) {
+  for (const char* list : {"/children", "/pools"})
+    for (const value& each : list_at(plan, list))
+      for (const value& reason : list_at(each, "/why"))
+        if (const auto line = text_at(reason, ""); is_egress_path(line.substr(0, line.find(':'))))
+          return true;
+  return has_egress_change(list_at(plan, "/node_changes"));
+}
+
+constexpr const char* egress_change_note =
+    "connections may change their proxy; sessions with orders do so by a planned move, after which "
+    "cancel-on-disconnect does not cover their orders\n";
+
 } // namespace
 
 std::string config_status_text(const value& status, const look& how) {
@@ -212,6 +238,8 @@ std::string config_plan_text(const value& plan, const std::string& file, const l
       "interrupts {} ({} live) with {}, {} in doubt\n",
       counted(count_at(plan, "/disruption/connections"), "connection"), count_at(plan, "/disruption/live"),
       counted(count_at(plan, "/disruption/orders_open"), "open order"), count_at(plan, "/disruption/orders_in_doubt"));
+  if (plans_egress_change(plan))
+    out += egress_change_note;
   return out + fmt::format("do it: cafctl config apply {} --node {} --index {} \\\n           --hash {}\n", file,
                            text_at(plan, "/node"), text_at(plan, "/index"), text_at(plan, "/hash"));
 }
@@ -229,6 +257,10 @@ std::string config_report_text(const value& report) {
                      count_at(report, "/connections/restarted"), count_at(report, "/connections/changed"),
                      count_at(report, "/connections/unchanged")) +
          pools;
+}
+
+std::string egress_change_text(const value& changes) {
+  return has_egress_change(list_at(changes, "/changes")) ? egress_change_note : "";
 }
 
 std::string config_history_text(const value& history, const look& how) {

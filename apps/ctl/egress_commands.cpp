@@ -60,11 +60,13 @@ void put_outcome(const options& chosen, value begun, std::string_view key, const
 }
 
 /// Who did not ask to wait is not told that the wait is over.
-exit_code end_unfinished(const options& chosen, const egress_request& request, const std::string& what) {
+exit_code end_unfinished(const options& chosen, const egress_request& request, const std::string& what,
+                         const std::string& causes = {}) {
   if (is_zero_span(request.wait))
     return exit_code::ok;
   return fail(chosen, {exit_code::timed_out, "timed_out", fmt::format("after {}, {}", request.wait, what),
-                       "the node goes on; `cafctl egress ls` shows how far it is, and --wait waits longer"});
+                       causes + (causes.empty() ? "the" : ". The") +
+                           " node goes on; `cafctl egress ls` shows how far it is, and --wait waits longer"});
 }
 
 /// Where the connections of some nodes were before a command.
@@ -214,7 +216,10 @@ exit_code drain_egress(const options& chosen, const egress_request& request) {
     (*fields)["missing"] = boost::json::array(silent.begin(), silent.end());
   put_outcome(chosen, outcome, "moves", moves_json(moves), text);
   return is_empty ? exit_code::ok
-                  : end_unfinished(chosen, request, "connections stay on " + id + " until another proxy can take them");
+                  : end_unfinished(
+                        chosen, request, "connections are still on " + id,
+                        "either no other proxy has room, or a session has orders with `after_loss: cancel`, which a "
+                        "move would cancel (`cafctl conn close` or `cafctl conn move --force` does it anyway)");
 }
 
 } // namespace cafnode::ctl

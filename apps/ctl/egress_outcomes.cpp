@@ -19,7 +19,7 @@ std::string route_key(const value& proxy) {
   return text_at(proxy, "/exchange") + "/" + text_at(proxy, "/id");
 }
 
-std::pair<check_result, std::string> judge_check(const value& proxy, std::int64_t failures_before) {
+std::pair<check_result, std::string> judge_check(const value& proxy, const value& before) {
   const auto state = text_at(proxy, "/state");
   const auto cause = text_at(proxy, "/cause");
   if (text_at(proxy, "/exchange") == "-")
@@ -30,10 +30,13 @@ std::pair<check_result, std::string> judge_check(const value& proxy, std::int64_
     return {check_result::pending, "no result yet"};
   if (state == "banned" || state == "refused")
     return {check_result::failed, fmt::format("its address is {}: {}", state, cause)};
-  if (count_at(proxy, "/failures") > failures_before)
+  if (count_at(proxy, "/failures") > count_at(before, "/failures"))
     return {check_result::failed, cause};
   if (const auto& refused = list_at(proxy, "/logins_refused"); !refused.empty())
     return {check_result::failed, fmt::format("the key of {} is refused through it", text_at(refused.front(), ""))};
+  if (count_at(proxy, "/checks") == count_at(before, "/checks") &&
+      count_at(proxy, "/sockets") >= count_at(proxy, "/sockets_max"))
+    return {check_result::skipped, "not dialed: its address has no free socket; it is " + state};
   return {check_result::passed,
           "latency " + micro_text(count_at(proxy, "/latency_us")) + (state == "ready" ? "" : "; still " + state)};
 }
@@ -45,13 +48,13 @@ value text_or_null(const std::string& text) {
 } // namespace
 
 std::vector<proxy_check> check_results(const value& before, const value& now) {
-  std::map<std::string, std::int64_t> failures;
+  std::map<std::string, const value*> earlier;
   for (const value& proxy : list_at(before, "/proxies"))
-    failures[route_key(proxy)] = count_at(proxy, "/failures");
+    earlier[route_key(proxy)] = &proxy;
   std::vector<proxy_check> checks;
   for (const value& proxy : list_at(now, "/proxies"))
-    if (const auto known = failures.find(route_key(proxy)); known != failures.end()) {
-      auto [result, detail] = judge_check(proxy, known->second);
+    if (const auto known = earlier.find(route_key(proxy)); known != earlier.end()) {
+      auto [result, detail] = judge_check(proxy, *known->second);
       const auto exchange = text_at(proxy, "/exchange");
       checks.push_back({text_at(proxy, "/id"), exchange == "-" ? "" : exchange, result, std::move(detail)});
     }

@@ -68,7 +68,7 @@ std::string proxy_advice(const value& proxy) {
   if (state == "unused")
     return fmt::format("nothing on this node uses group {}, so it is not checked", text_at(proxy, "/group"));
   if (!list_at(proxy, "/logins_refused").empty())
-    return fmt::format("add {} to the allow-list of the key of {}, then run `cafctl egress check {}`",
+    return fmt::format("add {} to the allow-list of the key of {}, then run `cafctl egress check {}` on each node",
                        text_at(proxy, "/address"), names_at(proxy, "/logins_refused"), text_at(proxy, "/id"));
   return {};
 }
@@ -113,13 +113,15 @@ std::string group_notes(const value& egress, const look& how) {
     const auto name = text_at(group, "/name");
     out += group_line(group);
     if (const auto trouble = text_at(group, "/trouble"); trouble != "-" && text_at(group, "/exchange") != "-")
-      out +=
-          egress_note(fmt::format("group {} cannot serve: {}", name, trouble),
-                      fmt::format("new connections wait; mend or add a proxy, then run `cafctl egress check {}`", name),
-                      tint::bad, how);
+      out += egress_note(
+          trouble.starts_with("no proxy of the group ") ? trouble
+                                                        : fmt::format("group {} cannot serve: {}", name, trouble),
+          fmt::format("new connections wait; mend or add a proxy, then run `cafctl egress check {}`", name), tint::bad,
+          how);
     if (const auto trouble = text_at(group, "/list_trouble"); trouble != "-" && lists.insert(name).second)
-      out += egress_note(fmt::format("the list of group {} is not usable: {}", name, trouble),
-                         "the group keeps the proxies that it has; mend its file or command", tint::warn, how);
+      out +=
+          egress_note(fmt::format("the list of group {} needs attention: {}", name, trouble),
+                      "the group goes on with the proxies that it can use; mend its file or command", tint::warn, how);
   }
   if (const auto trouble = text_at(egress, "/file_trouble"); trouble != "-")
     out += egress_note("the file of proxies is not usable: " + trouble,

@@ -204,6 +204,8 @@ std::string status_text(const value& status, const value& connections, const loo
   if (find(status, "/egress") != nullptr)
     out += fmt::format("proxies      {} of {} ready, {} active\n", text_at(status, "/egress/ready"),
                        text_at(status, "/egress/proxies"), text_at(status, "/egress/active"));
+  if (const auto failing = count_at(status, "/egress/failing"); failing > 0)
+    out += tinted(fmt::format("             {} failing: cafctl egress ls", failing), tint::warn, how) + "\n";
   if (const auto cluster = cluster_text(status); !cluster.empty())
     out += "cluster      " +
            tinted(cluster, alarm_if(count_at(status, "/cluster/up") < count_at(status, "/cluster/nodes")), how) + "\n";

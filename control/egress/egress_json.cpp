@@ -80,7 +80,7 @@ void write_egress_counts(json_writer& out, const egress::egress_view& view, std:
     return;
 
   struct standing {
-    bool is_ready = true, is_active = false;
+    bool is_ready = true, is_active = false, is_failing = false;
   };
 
   std::map<std::string_view, standing> proxies; // one that serves several exchanges counts once
@@ -90,11 +90,14 @@ void write_egress_counts(json_writer& out, const egress::egress_view& view, std:
     auto& proxy = proxies[route->id];
     proxy.is_ready = proxy.is_ready && route->state == egress::proxy_state::ready;
     proxy.is_active = proxy.is_active || !route->connections.empty();
+    proxy.is_failing = proxy.is_failing || route->state == egress::proxy_state::ejected ||
+                       (route->state == egress::proxy_state::checking && !route->cause.empty());
   }
   out.key("egress").open_object().field("proxies", proxies.size());
   out.field("ready", std::ranges::count_if(proxies, [](const auto& each) { return each.second.is_ready; }));
   out.field("active", std::ranges::count_if(proxies, [](const auto& each) { return each.second.is_active; }));
   out.field("waiting", waiting).field("serving", is_serving);
+  out.field("failing", std::ranges::count_if(proxies, [](const auto& each) { return each.second.is_failing; }));
   if (exchange)
     write_notable_proxies(out, view, *exchange);
   out.close_object();

@@ -35,7 +35,7 @@ base::result<std::string, api_fault> find_egress_target(const egress::egress_vie
   const auto typed = shown(wanted);
   const auto near = conf::nearest(typed, names);
   return base::failure{
-      api_fault{404, "not_found", fmt::format("there is no proxy or group '{}'", typed),
+      api_fault{404, "not_found", fmt::format("there is no proxy or group '{}' on this node", typed),
                 near.empty() ? "`cafctl egress ls` shows all" : fmt::format("did you mean {}?", near)}};
 }
 

@@ -24,6 +24,12 @@ int rank_of_route(const egress::route_view& route) {
   return route.state == proxy_state::ready || is_new ? 3 : 2;
 }
 
+/// A group's trouble without the words that only say that it cannot serve.
+std::string_view causes_of(const egress::group_view& group) {
+  const auto opening = fmt::format("no proxy of the group {} can serve: ", group.name);
+  return std::string_view{group.trouble}.substr(group.trouble.starts_with(opening) ? opening.size() : 0);
+}
+
 void add_route_troubles(std::vector<std::string>& all, const egress::route_view& route) {
   if (route.state == egress::proxy_state::banned || route.state == egress::proxy_state::refused)
     all.push_back(fmt::format("{} has {} the address {} of proxy {}{}{}", route.exchange, to_string(route.state),
@@ -61,13 +67,13 @@ std::vector<std::string> egress_troubles(const egress::egress_view& view) {
   std::vector<std::string> all;
   for (const auto& group : view.groups)
     if (!group.trouble.empty() && !group.exchange.empty())
-      all.push_back(fmt::format("proxy group {} cannot serve {}: {}", group.name, group.exchange, group.trouble));
+      all.push_back(fmt::format("proxy group {} cannot serve {}: {}", group.name, group.exchange, causes_of(group)));
   if (!view.file_trouble.empty())
     all.push_back("the file of proxies is not usable: " + view.file_trouble);
   std::set<std::string_view> reported; // a group has a row for each exchange, and one list
   for (const auto& group : view.groups)
     if (!group.list_trouble.empty() && reported.insert(group.name).second)
-      all.push_back(fmt::format("the list of proxy group {} is not usable: {}", group.name, group.list_trouble));
+      all.push_back(fmt::format("the list of proxy group {} needs attention: {}", group.name, group.list_trouble));
   for (const auto& route : view.routes)
     add_route_troubles(all, route);
   if (const auto count = all.size(); count > egress_troubles_max) {

@@ -10,6 +10,8 @@ from egress_rig import SKIPPED, Exchange, Rig, expect_no_password, proxied, skip
 from real_cluster import ALL, ROOT, TOKYO
 from real_processes import check, expect, wait_for
 
+MOVE_NOTE = "connections may change their proxy"
+
 
 def expect_said(rig, line, words, code=0, by=TOKYO):
     said = rig.ctl(line, code, by)
@@ -40,9 +42,14 @@ def commands_say_what_happened(binaries, _):
         expect_said(rig, "conn show orders", f"proxy {other.id}")
         expect_said(rig, f"egress drain {other.id}", "--force", 6)
         expect_said(rig, f"egress drain {first.id} --undo", "no longer drained")
+        rig.egress["rotate_every"] = "5m"
+        for command in ("plan", "apply"):
+            expect_said(rig, f"config {command} {rig.write('next.yaml', rig.config)}", MOVE_NOTE)
         first.kill()
         results = {each["id"]: each["result"] for each in json.loads(rig.ctl("egress check -o json", 1))["checks"]}
         expect(results == {first.id: "failed", other.id: "passed"}, f"the checks gave {results}")
+        wait_for("the status counts it", lambda: "1 failing" in rig.ask(TOKYO, "status")[1])
+        expect_said(rig, "status", "1 failing: cafctl egress ls")
         other.kill()
         wait_for("the status says so", lambda: "proxy group default cannot serve" in rig.ask(TOKYO, "status")[1])
 
@@ -56,6 +63,9 @@ def a_drain_is_followed_on_every_node(binaries, _):
         first = rig.proxy_of("prices", far)
         expect_said(rig, f"egress drain {first.id} --wait 40s", f"prices on {far} moved from {first.id}")
         expect(not any(rig.routes(name)[first.id]["active"] for name in ALL), "a node still uses the drained proxy")
+        rig.egress["rotate_every"] = "5m"
+        for command in ("plan", "apply"):
+            expect_said(rig, f"config {command} {rig.write('next.yaml', rig.config)} --cluster", MOVE_NOTE)
 
 
 def the_page_shows_another_nodes_proxies(binaries, _):

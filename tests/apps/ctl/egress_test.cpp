@@ -1,3 +1,4 @@
+#include "apps/ctl/config_views.hpp"
 #include "apps/ctl/egress_outcomes.hpp"
 #include "apps/ctl/egress_views.hpp"
 #include "tests/apps/ctl/fake_node.hpp"
@@ -93,6 +94,8 @@ SCENARIO("a check fails by a new failure, a ban or a refused key, and not by an 
   CHECK(result(R"({"failures":4})") == check_result::failed);
   CHECK(result(R"({"state":"banned"})") == check_result::failed);
   CHECK(result(R"({"logins_refused":["a"]})") == check_result::failed);
+  CHECK(result(R"({"sockets":6})") == check_result::skipped);
+  CHECK(result(R"({"sockets":6,"checks":10})") == check_result::passed);
   CHECK(result(R"({"check_due":true})") == check_result::pending);
   const auto unused = egress_of({proxy_row("p", R"({"exchange":""})")});
   CHECK(check_results(unused, unused).at(0).result == check_result::skipped);
@@ -120,6 +123,9 @@ SCENARIO("check, rotate and drain stop waiting when their time is over, and say 
     CHECK(run_egress(node, {command, "p1", "--wait", "0"}).status == 0);
   }
   CHECK(run_egress(node, {"drain", "p1", "--wait", "0"}).out.starts_with("a is still on p1\np1 is draining"));
+  const auto causes = run_egress(node, {"drain", "p1", "--wait", "150ms"}).err;
+  CHECK(mentions(causes, "room"));
+  CHECK(mentions(causes, "after_loss"));
   CHECK(run_egress(node, {"drain", "p1", "--undo"}).out == "p1 is no longer drained\n");
   CHECK(run_egress(node, {"undrain", "p1"}).status == 0);
   CHECK(node.heard().ends_with(R"({"target":"p1","undo":true})"));
@@ -136,4 +142,17 @@ SCENARIO("a shell is offered proxies and groups, but no group to drain") {
   };
   CHECK(offers("check") == "p1\tready\ng\tgroup\n");
   CHECK(offers("drain") == "p1\tready\n");
+}
+
+SCENARIO("a plan and a diff tell what a change of proxies does to sessions, and only then") {
+  const auto is_noted = [](const std::string& members) {
+    return mentions(config_plan_text(boost::json::parse(R"({"changes":true,)" + members + "}"), "node.yaml", {}),
+                    "connections may change their proxy");
+  };
+  CHECK(is_noted(R"("node_changes":[{"path":"egress.proxies.p1","kind":"added"}])"));
+  CHECK(is_noted(R"("children":[{"why":["exchanges.x.egress: none -> default"]}])"));
+  CHECK(is_noted(R"("pools":[{"why":["exchanges.x.connections.q.egress: a -> b"]}])"));
+  CHECK_FALSE(is_noted(R"("node_changes":[{"path":"log.level"}],"pools":[{"why":["a.b: c -> d.egress"]}])"));
+  CHECK_FALSE(egress_change_text(boost::json::parse(R"({"changes":[{"path":"nodes.n.egress.file"}]})")).empty());
+  CHECK(egress_change_text(boost::json::parse(R"({"changes":[{"path":"log.level"}]})")).empty());
 }

@@ -65,6 +65,7 @@ SCENARIO("a proxy or a group is found in any case, and a misspelt name gets the 
   CHECK(one->at("/proxies/0/endpoint") == "west.example:1080");
   CHECK(one->at("/proxies/0/state") == "ready");
   CHECK(rig.ask("GET", "/api/v1/egress/wesst")->at("/error/hint") == "did you mean west?");
+  CHECK(rig.ask("GET", "/api/v1/egress/wesst")->at("/error/message").ends_with("'wesst' on this node"));
   CHECK(rig.post("drain", R"({"target":"wesst"})")->at("/error/hint") == "did you mean west?");
 }
 
@@ -88,7 +89,7 @@ SCENARIO("the last ready proxy is drained only by force, which the status report
   CHECK(rig.ask("GET", "/api/v1/status")->at("/why/0").starts_with("proxy group default cannot serve deribit"));
   CHECK(rig.post("drain", R"({"target":"west","undo":true})")->response.status == 200);
   CHECK(rig.ask("GET", "/api/v1/status")->at("/egress") ==
-        R"({"proxies":2,"ready":1,"active":0,"waiting":0,"serving":true})");
+        R"({"proxies":2,"ready":1,"active":0,"waiting":0,"serving":true,"failing":0})");
 }
 
 SCENARIO("a connection names its proxy, and each scrape reads the board") {

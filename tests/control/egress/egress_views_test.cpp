@@ -95,14 +95,25 @@ SCENARIO("the status names groups that cannot serve, lists and bans, in a few li
   view.routes[1].state = proxy_state::banned;
   view.routes[2].logins_refused = {"alpha"};
   CHECK(control::egress_troubles(view) ==
-        std::vector<std::string>{
-            "proxy group g cannot serve deribit: none is ready", "the file of proxies is not usable: it is gone",
-            "the list of proxy group g is not usable: it hangs", "deribit has banned the address 10.0.0.1 of proxy p1",
-            "deribit refuses the key of alpha through proxy p2"});
+        std::vector<std::string>{"proxy group g cannot serve deribit: none is ready",
+                                 "the file of proxies is not usable: it is gone",
+                                 "the list of proxy group g needs attention: it hangs",
+                                 "deribit has banned the address 10.0.0.1 of proxy p1",
+                                 "deribit refuses the key of alpha through proxy p2"});
   for (auto& route : view.routes)
     route.state = proxy_state::refused;
   CHECK(control::egress_troubles(view).size() == 8);
   CHECK(control::egress_troubles(view).back().starts_with("and 17 more"));
+}
+
+SCENARIO("proxies that fail are counted, and new ones are not; a group says once that it cannot serve") {
+  auto view = ready_proxies(4);
+  view.routes[0].state = proxy_state::ejected;
+  view.routes[1].state = view.routes[2].state = proxy_state::checking;
+  view.routes[1].cause = "connection refused";
+  CHECK(counts_json(view, std::nullopt).ends_with(R"("serving":true,"failing":2}})"));
+  view.groups[0].trouble = "no proxy of the group g can serve: p0 fails";
+  CHECK(control::egress_troubles(view) == std::vector<std::string>{"proxy group g cannot serve deribit: p0 fails"});
 }
 
 SCENARIO("a proxy's series follow its state, and go when it goes") {
