@@ -44,8 +44,8 @@ void share_agent::read_on() {
                           *this, [this](const std::optional<consensus::changes>& page) { on_changes(page); }));
 }
 
-/// A scan from the beginning takes several pages in a large log, and each but the first counts as after a gap. It is
-/// complete with the first page that brings nothing.
+/// A scan from the beginning takes several pages in a large log, and each but the first counts as after a gap. Claims
+/// are written only after it, so the watch shows them behind all that was there before.
 void share_agent::on_changes(const std::optional<consensus::changes>& page) {
   if (!page) {
     read_timer_ = after(agent_tick, [this] { read_on(); });
@@ -60,7 +60,7 @@ void share_agent::on_changes(const std::optional<consensus::changes>& page) {
       is_scanning_ = true;
       return;
     }
-    is_scanning_ = is_scanning_ && (page->has_gap || !page->values.empty());
+    is_scanning_ = is_scanning_ && (page->has_gap || resume_ == 0) && page->resume != 0;
     resume_ = page->resume;
     for (const auto& each : page->values) {
       written_at_.erase(each.key);

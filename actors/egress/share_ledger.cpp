@@ -66,8 +66,9 @@ std::optional<node_claims> read_claims(std::string_view bytes) {
 
 void share_ledger::saw(const std::string& node, std::optional<node_claims> claims, std::uint64_t revision) {
   if (node == node_ && std::exchange(own_revision_, revision) != revision) {
-    is_settled_ = claims && claims->run == run_;
-    if (!is_settled_) // the others may have taken it
+    const bool is_own = claims && claims->run == run_;
+    is_settled_ = is_own && is_complete_;
+    if (!is_own) // the others may have taken it
       granted_.clear();
   }
   if (claims)
@@ -79,6 +80,7 @@ void share_ledger::saw(const std::string& node, std::optional<node_claims> claim
 void share_ledger::start_over() {
   logged_.clear();
   is_complete_ = false;
+  is_settled_ = false;
 }
 
 claim share_ledger::divide_one(const budget_use& use, share& granted) const {
@@ -109,7 +111,7 @@ claim share_ledger::divide_one(const budget_use& use, share& granted) const {
   const share fair{fair_sockets(heard, left_of(use.sockets_max, fixed_sockets), use.budget),
                    left_of(whole_permille, fixed_permille) / static_cast<std::uint32_t>(heard.size())};
   const share free{left_of(use.sockets_max, sockets), left_of(whole_permille, permille)};
-  if (is_settled_ && is_complete_)
+  if (is_settled_)
     granted = {std::max(granted.sockets, std::min(own.sockets, free.sockets)),
                std::max(granted.permille, std::min(own.permille, free.permille))};
   granted = {std::min(granted.sockets, fair.sockets), std::min(granted.permille, fair.permille)};
