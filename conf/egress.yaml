@@ -26,6 +26,7 @@ exchanges:
   - name: deribit
     venue: deribit
     url: {host: 127.0.0.1, port: 9443, tls: false}
+    egress: default                   # so that it never dials directly, even without any proxy
     auth:
       client_id: {from: env, name: CAF_DERIBIT_CLIENT_ID}
       client_secret: {from: env, name: CAF_DERIBIT_CLIENT_SECRET}

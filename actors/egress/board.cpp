@@ -99,4 +99,12 @@ std::optional<node_standing> board::standing(std::string_view node, std::string_
   return state_->shares ? state_->shares->standing(node, entry) : std::nullopt;
 }
 
+std::optional<std::chrono::microseconds> board::round_trip(const std::string& group,
+                                                           const std::string& exchange) const {
+  const std::lock_guard guard{mutex_};
+  const auto* set = state_->routes.find(group, exchange);
+  const auto* best = set != nullptr ? set->best_ready() : nullptr;
+  return best != nullptr ? std::optional{std::chrono::microseconds{best->health.latency_us()}} : std::nullopt;
+}
+
 } // namespace cafnode::egress

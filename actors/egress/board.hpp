@@ -60,6 +60,10 @@ public:
   /// Of any node of the cluster, for the connection entry of that name; none: it uses no proxies for it.
   [[nodiscard]] std::optional<node_standing> standing(std::string_view node, std::string_view entry) const;
 
+  /// To that exchange through the best working proxy of the group; none: none works.
+  [[nodiscard]] std::optional<std::chrono::microseconds> round_trip(const std::string& group,
+                                                                    const std::string& exchange) const;
+
   /// For this folder's own classes: gives what `how` makes of the state and the time, under the lock.
   template<class How>
   auto with(How how) const {

@@ -37,7 +37,7 @@ std::vector<due_check> check_schedule::due(base::time_point now) {
     for (const auto& [id, one] : set->routes()) {
       if (one->is_being_checked || now < one->check_at || under_way_ >= under_way_max)
         continue;
-      const bool is_in_doubt = one->tier >= tier::suspect;
+      const bool is_in_doubt = one->tier >= tier::suspect || one->checks < one->checks_needed;
       if (is_barred(*one) || !one->budget->has_socket(true, now)) {
         if (is_in_doubt && !is_barred(*one))
           one->budget->ask_for_more(now);
@@ -98,7 +98,9 @@ void check_schedule::checked(route& on, base::time_point now) {
   // Up to a tenth early, so that checks drift apart.
   const auto usual = every - every / 1000 * static_cast<std::int64_t>(chance_.next() % 100);
   const auto soon = doubled(first_recheck, failures - 1, usual) / 2;
-  on.check_at = now + (failures == 1 || (failures > 1 && !on.health.has_passed() && failures < 4) ? soon : usual);
+  on.check_at = on.checks < on.checks_needed
+                    ? now
+                    : now + (failures == 1 || (failures > 1 && !on.health.has_passed() && failures < 4) ? soon : usual);
 }
 
 void check_schedule::postpone(const due_check& check, base::time_point now) {

@@ -101,6 +101,11 @@ std::string egress_state::why_unwell() const {
   for (const auto& [key, set] : routes.sets()) {
     if (!set->has_ready())
       return set->why_none({});
+    const auto is_confirmed = [](const auto& each) {
+      return each.second->tier < tier::suspect && each.second->checks >= each.second->checks_needed;
+    };
+    if (std::ranges::none_of(set->routes(), is_confirmed))
+      return "no proxy of the group " + key.first + " has passed a check with its new login";
     for (const auto& user : set->demand().users) {
       // A node outside a pool's regions has no credits to try its key with.
       const auto is_refused = [&user](const auto& each) {

@@ -13,6 +13,13 @@ constexpr std::chrono::seconds rerun_after{5}; // when the command failed, or it
 
 } // namespace
 
+std::string entries_left_out(const std::vector<conf::fault>& warnings) {
+  return warnings.empty() ? ""
+                          : fmt::format("{} {}, the first in line {}: {}", warnings.size(),
+                                        warnings.size() == 1 ? "warning" : "warnings", warnings.front().line,
+                                        warnings.front().message);
+}
+
 void group_list::use(conf::proxy_group_config group) {
   group_ = std::move(group);
   file_ = {};
@@ -26,11 +33,8 @@ bool group_list::take(conf::proxy_list list) {
     trouble_ = conf::sum_up(list.faults);
     return false;
   }
-  // A duplicate costs nothing, and providers repeat themselves.
-  std::erase_if(list.faults, [](const conf::fault& each) { return each.code == conf::fault_code::not_unique; });
-  trouble_ = list.faults.empty() ? ""
-                                 : fmt::format("{} of its entries cannot be used; line {}: {}", list.faults.size(),
-                                               list.faults.front().line, list.faults.front().message);
+  trouble_.clear();
+  left_out_ = entries_left_out(list.faults);
   choice_.use(std::move(list.proxies));
   return true;
 }

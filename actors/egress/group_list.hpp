@@ -11,6 +11,9 @@
 
 namespace cafnode::egress {
 
+/// Sums up the warnings of a list that is in force; empty: there are none.
+[[nodiscard]] std::string entries_left_out(const std::vector<conf::fault>& warnings);
+
 /// The list of one group: reads its file when that changes, or runs its command now and then. The last good list stays
 /// in force.
 class group_list {
@@ -28,6 +31,8 @@ public:
   /// Empty: none.
   [[nodiscard]] std::string trouble() const;
 
+  [[nodiscard]] const std::string& left_out() const noexcept { return left_out_; }
+
 private:
   bool take(conf::proxy_list list);
 
@@ -37,6 +42,7 @@ private:
   std::unique_ptr<list_command> command_;
   std::optional<base::time_point> ran_at_;
   std::string trouble_;
+  std::string left_out_;
   bool was_read_ = false;
 };
 

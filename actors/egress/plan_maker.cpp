@@ -93,11 +93,12 @@ std::optional<std::string> why_not(const conf::node_config& config) {
     for (const auto& each : plan.proxies)
       if (each->config.group == wanted.group && !each->dial)
         return each->fault;
-    if (std::ranges::count(section.config.proxies, wanted.group, &conf::proxy_config::group) == 0 &&
+    const auto is_its = [&wanted](const auto& each) { return each->config.group == wanted.group; };
+    if (std::ranges::none_of(plan.proxies, is_its) &&
         std::ranges::count(section.config.groups, wanted.group, &conf::proxy_group_config::name) == 0)
-      return fmt::format("exchanges.{} uses the proxies of the group {}, and there is no such group: name another one "
-                         "in `egress`, or write `egress: none` to dial directly",
-                         wanted.exchange->name, wanted.group);
+      return fmt::format("exchanges.{} uses the group {}, which has no proxy for the region {}: add one, name another "
+                         "group in `egress`, or write `egress: none` to dial directly",
+                         wanted.exchange->name, wanted.group, config.region);
   }
   return std::nullopt;
 }

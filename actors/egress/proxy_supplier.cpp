@@ -69,6 +69,7 @@ bool proxy_supplier::read_section(bool is_new) {
   file_trouble_ = conf::has_errors(read.faults) ? conf::sum_up(read.faults) : "";
   if (!file_trouble_.empty())
     return true;
+  tell_left_out({}, entries_left_out(read.faults));
   section_ = std::move(read.config);
   auto before = std::exchange(lists_, {});
   for (const auto& group : section_->groups)
@@ -84,6 +85,7 @@ bool proxy_supplier::replenish() {
   bool has_changed = false;
   for (auto& [name, list] : lists_) {
     has_changed = list.refresh(now().steady) || has_changed;
+    tell_left_out(name, list.left_out());
     const auto configured =
         std::ranges::count_if(section_->proxies, [&, &group = name](const conf::proxy_config& each) {
           return each.group == group && serves_region(each, node_->region) && !verdicts[each.id].is_failing;
@@ -120,6 +122,17 @@ void proxy_supplier::publish() {
                          {observe::kv("group", name)}, true);
     state.routes.use(plan_, at.steady);
   });
+}
+
+void proxy_supplier::tell_left_out(const std::string& list, const std::string& text) {
+  if (left_out_[list] == text)
+    return;
+  left_out_[list] = text;
+  if (!text.empty())
+    inputs_->board->with([&](egress_state& state, base::moment) {
+      state.events.add(happened::list_failed, list.empty() ? "file" : list, "the rest is in force, but it has " + text,
+                       {});
+    });
 }
 
 void proxy_supplier::on_end(const caf::error& /*reason*/) {

@@ -29,6 +29,7 @@ private:
   bool read_section(bool is_new);
   bool replenish();
   void publish();
+  void tell_left_out(const std::string& list, const std::string& text);
 
   std::shared_ptr<const egress_inputs> inputs_;
   process::timer timer_;
@@ -38,6 +39,7 @@ private:
   std::optional<conf::egress_config> section_; // with its file; none: that was never usable
   std::string file_trouble_;
   std::map<std::string, group_list> lists_;
+  std::map<std::string, std::string> left_out_; // what was told last, by group; the file has the empty name
   plan_maker maker_;
   egress_plan plan_;
   base::time_point secrets_due_{};

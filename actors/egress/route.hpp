@@ -39,6 +39,7 @@ struct route {
   std::multiset<std::string> connections{};
   std::uint64_t requests = 0;
   std::uint64_t checks = 0;
+  std::uint64_t checks_needed = 0; // until one has used the credentials of now
 
   base::time_point check_at{};
   bool is_being_checked = false;

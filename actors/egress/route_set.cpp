@@ -152,17 +152,17 @@ route_ptr route_set::choose(const way_request& request, tier worst, const route*
   return nullptr;
 }
 
-bool route_set::has_ready(const route* except) const {
+const route* route_set::best_ready(const route* except) const {
   for (const auto& [at, one] : ranking_)
     if (one.get() != except)
-      return one->tier < tier::suspect;
-  return false;
+      return one->tier < tier::suspect ? one.get() : nullptr;
+  return nullptr;
 }
 
 std::string route_set::why_none(const way_request& request) const {
   constexpr std::size_t named_max = 3;
   if (routes_.empty())
-    return fmt::format("the group {} has no proxy for this node's region", demand_.group);
+    return fmt::format("the group {} has no proxy that this node may use", demand_.group);
   auto text = fmt::format("no proxy of the group {} can serve", demand_.group);
   std::size_t named = 0;
   for (const auto& [at, one] : ranking_) {

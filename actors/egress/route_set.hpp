@@ -41,7 +41,10 @@ public:
   [[nodiscard]] bool fits(const route& one, const way_request& request, base::time_point now) const;
 
   /// Whether a proxy other than `except` works.
-  [[nodiscard]] bool has_ready(const route* except = nullptr) const;
+  [[nodiscard]] bool has_ready(const route* except = nullptr) const { return best_ready(except) != nullptr; }
+
+  /// Null: none works.
+  [[nodiscard]] const route* best_ready(const route* except = nullptr) const;
 
   /// Why no proxy works, or why none takes this request; a sentence for a person.
   [[nodiscard]] std::string why_none(const way_request& request) const;

@@ -15,6 +15,7 @@ using observe::kv;
 
 constexpr std::chrono::seconds first_checks_max{10}; // before a group that has never served is called exhausted
 constexpr std::chrono::seconds outage_min{1};
+constexpr std::chrono::minutes removed_kept{2};
 constexpr std::chrono::milliseconds recheck_after{500};
 constexpr std::int64_t burst_seconds = 5; // of a proxy's own limit
 constexpr std::uint32_t standing_room_max = 64;
@@ -60,7 +61,7 @@ entry_standing standing_of(const route_set& set, const group_user& user, const s
 
 } // namespace
 
-std::map<std::string, route_ptr> route_table::routes_for(const demand& wanted, const route_set& before,
+std::map<std::string, route_ptr> route_table::routes_for(const demand& wanted,
                                                          std::map<budget_id, address_limits>& limits) {
   const auto& exchange = *wanted.exchange;
   const auto host = fmt::format("{}:{}", exchange.url.host, exchange.url.port);
@@ -74,20 +75,23 @@ std::map<std::string, route_ptr> route_table::routes_for(const demand& wanted, c
     auto& least = limits.try_emplace(name, own).first->second;
     least = {std::min(least.sockets, own.sockets), std::min(least.burst_milli, own.burst_milli),
              std::min(least.per_second_milli, own.per_second_milli)};
-    const auto known = before.routes().find(each->config.id);
-    const bool stays = known != before.routes().end() && known->second->budget_name == name &&
-                       leads_to_same(known->second->proxy->config, each->config);
-    auto one = stays ? known->second : std::make_shared<route>(route{each, exchange.name, name, nullptr});
-    if (!has_same_login(*one->proxy, *each))
+    auto& one = known_[{{wanted.group, exchange.name}, each->config.id}].first;
+    if (!one || one->budget_name != name || !leads_to_same(one->proxy->config, each->config))
+      one = std::make_shared<route>(route{each, exchange.name, name, nullptr});
+    if (one->proxy != each && !has_same_login(*one->proxy, *each)) {
       one->check_at = {};
+      one->checks_needed = one->checks + (one->is_being_checked ? 2 : 1);
+    }
     one->proxy = each;
-    routes.emplace(each->config.id, std::move(one));
+    routes.emplace(each->config.id, one);
   }
   return routes;
 }
 
 void route_table::use(egress_plan plan, base::time_point now) {
   plan_ = std::move(plan);
+  for (auto& [key, known] : known_)
+    known.second = known.first->set != nullptr ? now : known.second;
   auto before = std::exchange(sets_, {});
   std::map<budget_id, address_limits> limits;
   std::vector<std::map<std::string, route_ptr>> routes;
@@ -96,7 +100,7 @@ void route_table::use(egress_plan plan, base::time_point now) {
     auto& set = sets_[key] = std::move(before[key]);
     if (!set)
       set = std::make_unique<route_set>(bans_, [this](const route& one, proxy_state was) { tell_state(one, was); });
-    routes.push_back(routes_for(wanted, *set, limits));
+    routes.push_back(routes_for(wanted, limits));
   }
   for (const auto& [name, limit] : limits) {
     auto& budget = budgets_[name];
@@ -116,6 +120,10 @@ void route_table::use(egress_plan plan, base::time_point now) {
 
 void route_table::tick(base::time_point now) {
   bans_.forget_old(now);
+  std::erase_if(known_, [now](const auto& each) {
+    const auto& [one, wanted_at] = each.second;
+    return one->set == nullptr && one->connections.empty() && now - wanted_at > removed_kept;
+  });
   // Not while it remembers anything: its address may come back.
   std::erase_if(budgets_, [now](const auto& each) {
     const auto& budget = *each.second;

@@ -54,7 +54,7 @@ private:
     bool is_told = false;
   };
 
-  [[nodiscard]] std::map<std::string, route_ptr> routes_for(const demand& wanted, const route_set& before,
+  [[nodiscard]] std::map<std::string, route_ptr> routes_for(const demand& wanted,
                                                             std::map<budget_id, address_limits>& limits);
   void tell_state(const route& one, proxy_state before);
   void watch_outage(const set_key& key, const route_set& set, base::time_point now);
@@ -67,6 +67,10 @@ private:
   std::map<budget_id, std::shared_ptr<address_budget>> budgets_;
   std::map<set_key, std::unique_ptr<route_set>> sets_;
   std::map<set_key, outage> outages_;
+
+  /// Every route, by set and id, with when a plan last had it. A removed one is kept for a while, so that a change
+  /// which is undone finds it as it was, with its connections.
+  std::map<std::pair<set_key, std::string>, std::pair<route_ptr, base::time_point>> known_;
 };
 
 } // namespace cafnode::egress

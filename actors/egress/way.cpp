@@ -57,8 +57,12 @@ void way::took_over() {
 
 void way::measured(base::duration round_trip) {
   board_->with([&](egress_state& state, base::moment now) {
-    // The time may include a wait for the budget, which is not the proxy's.
-    if (state.holds.all().at(number_).held_back_at + round_trip < now.steady)
+    const auto& held = state.holds.all().at(number_);
+    const auto& on = *held.on;
+    // An open socket says nothing of a proxy that refuses new ones, and a wait for the budget is not the proxy's.
+    const bool awaits_dial =
+        on.health.failures_in_row() > 0 && on.health.is_own_fault() && on.budget->room(now.steady) > 0;
+    if (!awaits_dial && held.held_back_at + round_trip < now.steady)
       state.holds.passed(number_, round_trip, now.steady);
   });
 }

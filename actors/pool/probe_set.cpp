@@ -22,14 +22,6 @@ session::wanted_connection probe_for(const pool_offer& offer) {
           sum(conf::apply_effect::live)};
 }
 
-/// A session's own round trip includes its wait for the address's budget; that of its proxy does not.
-std::optional<std::chrono::microseconds> proxy_round_trip(const egress::board& proxies, const std::string& connection) {
-  for (const auto& route : proxies.view().routes)
-    if (route.latency_us != 0 && std::ranges::count(route.connections, connection) != 0)
-      return std::chrono::microseconds{route.latency_us};
-  return std::nullopt;
-}
-
 } // namespace
 
 void probe_set::follow_offers() {
@@ -68,21 +60,25 @@ std::vector<reach> probe_set::reaches() {
   std::vector<reach> all;
   for (auto& [exchange, one] : probes_) {
     auto& way = one.way;
-    if (one.record->view().phase != session::phase::live)
-      continue;
+    const bool is_live = one.record->view().phase == session::phase::live;
     const auto& proxies = at_.inputs.depot.egress;
-    const bool is_proxied =
-        proxies && !proxies->group_of(one.wanted.exchange->egress, one.wanted.entry->egress).empty();
-    if (auto trip = one.trips.take(*one.record)) {
-      if (is_proxied)
-        trip = proxy_round_trip(*proxies, one.wanted.name).value_or(*trip);
+    const auto group = proxies ? proxies->group_of(one.wanted.exchange->egress, one.wanted.entry->egress) : "";
+    // A proxied probe's own round trip includes its wait for the budget, and it may wait for a ban of one address.
+    const auto checked = group.empty() ? std::nullopt : proxies->round_trip(group, exchange);
+    if (!is_live && !checked)
+      continue;
+    auto trip = is_live ? one.trips.take(*one.record) : std::nullopt;
+    if (checked && (trip || way.round_trip_us == 0))
+      trip = checked;
+    if (trip) {
       const std::int64_t us = std::clamp<std::int64_t>(trip->count(), 1, 1'000'000);
       const std::int64_t mean = way.round_trip_us == 0 ? us : way.round_trip_us;
       way.jitter_us = static_cast<std::uint32_t>((3 * way.jitter_us + std::abs(us - mean)) / 4);
       way.round_trip_us = static_cast<std::uint32_t>((7 * mean + us) / 8);
     }
 
-    one.trips.probe(at_.self, *one.record, is_proxied ? proxied_probe_every : probe_every);
+    if (is_live)
+      one.trips.probe(at_.self, *one.record, group.empty() ? probe_every : proxied_probe_every);
     if (way.round_trip_us != 0)
       all.push_back(way);
   }

@@ -104,10 +104,10 @@ void exchange_client::change_path() {
   }
   path_.leave_next();
   is_moving_ = true;
-  if (resumed_)
-    on_stop(process::make_reason(process::reason_code::peer_unavailable, why));
-  else
-    give_up(process::reason_code::peer_unavailable, "proxy_changed", 0, why);
+  if (!resumed_)
+    return give_up(process::reason_code::peer_unavailable, "proxy_changed", 0, why);
+  context_->outside.record->set_closed({"proxy_changed", 0, why, now()});
+  on_stop(process::make_reason(process::reason_code::peer_unavailable, why));
 }
 
 void exchange_client::settle_standby() {

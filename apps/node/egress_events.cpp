@@ -16,7 +16,8 @@ std::function<void(observe::event, bool)> egress_publisher(std::shared_ptr<contr
     auto fields = happened.fields;
     fields.push_back(observe::kv("cause", happened.cause));
     const bool is_error = is_alert && happened.kind != egress::happened::recovered;
-    const bool is_warning = std::ranges::count(fields, observe::kv("to", "ejected")) != 0;
+    const bool is_warning =
+        happened.kind == egress::happened::list_failed || std::ranges::count(fields, observe::kv("to", "ejected")) != 0;
     const auto level = is_error ? observe::level::error : is_warning ? observe::level::warn : observe::level::info;
     if (observe::channel::enabled(level))
       egress_log.write(level, happened.kind, std::move(fields));

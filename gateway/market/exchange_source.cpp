@@ -11,8 +11,7 @@ using namespace std::chrono_literals;
 
 constexpr auto idle_max = 60s;
 constexpr auto successor_gap = 500ms;
-constexpr auto wrong_group_max = 5s; // then it is closed, though nothing replaces it
-constexpr auto proxy_wait_max = 1s;  // before it asks again
+constexpr auto proxy_wait_max = 1s; // before it asks again
 constexpr base::backoff_config dial_pauses{100ms, 5s, 50};
 
 void append_answers(read_answers& to, read_answers more) {
@@ -98,7 +97,6 @@ void exchange_source::dial() {
   if (!made)
     return pause_after(made.fault());
   current_ = std::move(made).value();
-  in_group_at_ = loop_.now();
 }
 
 void exchange_source::pause_after(const connection_failure& failure) {
@@ -126,9 +124,7 @@ void exchange_source::look_for_successor() {
   const auto now = loop_.now();
   successor_from_ = now + successor_gap;
   const bool is_in_group = dialer_.is_in_group(*current_);
-  if (is_in_group)
-    in_group_at_ = now;
-  else if (!is_live_ || now - in_group_at_ > wrong_group_max)
+  if (!is_in_group && !is_live_) // a live one stays until it has a successor: the change may be undone
     return current_->fail("its group of proxies has changed");
   if (!is_live_ || retiring_)
     return;
@@ -169,7 +165,6 @@ void exchange_source::go_on_with_handover() {
 
 void exchange_source::switch_over() {
   retiring_ = std::exchange(current_, std::move(successor_));
-  in_group_at_ = loop_.now();
   if (current_->way() && retiring_->way() && current_->way()->group() == retiring_->way()->group())
     current_->way()->took_over();
   auto held = handover_->take_held();

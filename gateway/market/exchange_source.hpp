@@ -74,7 +74,6 @@ private:
   bool is_live_ = false;
   bool is_broken_ = false; // the failure of `current_` has been taken
   base::time_point needed_at_{};
-  base::time_point in_group_at_{}; // when `current_` was last seen to use the configured group
   base::time_point down_since_{};
   base::time_point dial_from_{};
   base::time_point successor_from_{};

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Real nodes reach the simulator through real proxies. After each part, its log shows that no address has passed a
 fifth of its limits, and that none was the node's own."""
+import concurrent.futures
 import json
 import os
 import pathlib
@@ -320,6 +321,55 @@ def a_cluster_shares_each_address(binaries, _):
         expect(not rig.market.ask("/labels_used_twice"), "no order was placed twice")
 
 
+def a_refused_probe_leaves_its_node_eligible(binaries, _):
+    with proxied(binaries, "socks5", "http", is_cluster=True) as rig:
+        rig.connections[:] = [{"name": "quotes", "count": 1, "pool": {"lost_after": "2s"}}]
+        for name in ALL:
+            rig.start(name)
+        rig.wait_for_state("ready", *rig.proxies.values())
+        wait_for("the probe is live", lambda: rig.connection("quotes-probe")["phase"] == "live")
+        refused = wait_for("it has a proxy", lambda: rig.proxy_of("quotes-probe"))
+        rig.market.tell("POST", "/faults", type="refuse_upgrade", params={"status": 403, "address": refused.address})
+        rig.ctl("conn close quotes-probe")
+        wait_for("the probe waits", lambda: "refuses the address" in json.dumps(rig.connection("quotes-probe")))
+
+        def checks():
+            return sum(each["checks"] for each in rig.routes().values())
+        enough = checks() + 3
+        wait_for("the node has reported since", lambda: checks() >= enough)
+        expect("does not reach" not in rig.ctl("pool explain quotes"), "the other proxy reaches the exchange")
+
+
+def a_push_with_a_wrong_password_is_undone(binaries, _):
+    with proxied(binaries, "socks5") as rig:
+        start_with_an_order(rig)
+        before = rig.market.book()
+        rig.egress["proxies"][0]["password"] = {"from": "file", "path": rig.write("wrong", "not-the-password")}
+        code, said = rig.ask(TOKYO, "config", "apply", rig.write("next.yaml", rig.config), "--healthy-within", "3s")
+        expect(code != 0 and "socks5-11" in said, f"it is undone, and names the proxy: {said}")
+        rig.wait_for_state("ready", *rig.proxies.values())
+        expect(rig.market.book() == before, "the order has stayed")
+
+
+def shares_are_given_in_a_large_log(binaries, _):
+    """Reading it takes several pages, and it no longer has all that was replaced."""
+    with proxied(binaries, "socks5", is_cluster=True) as rig:
+        rig.connections[:] = [{"name": "prices", **PRICES}]
+        del rig.config["egress"], rig.exchange["auth"]
+        rig.config["exchanges"] = []
+        for name in ALL:
+            rig.start(name)
+
+        def put(number):
+            target = f"/api/v1/log/value?key=user/{number}"
+            wait_for("the log takes a value", lambda: rig.post(TOKYO, target, {"value": "x"}) == 200)
+        with concurrent.futures.ThreadPoolExecutor(16) as writers:
+            list(writers.map(put, [*range(2500), *[2499] * 1200]))
+        rig.config.update(egress=rig.egress, exchanges=[rig.exchange])
+        rig.ctl(f"config apply {rig.write('next.yaml', rig.config)}")
+        expect(rig.routes()["socks5-11"]["sockets_max"] == SOCKETS_MAX, "the only node that uses it has all of it")
+
+
 if __name__ == "__main__":
     skip_without_proxies()
     check("egress", [every_kind_carries_orders_and_prices, every_kind_works_without_tls, a_killed_proxy_loses_no_order,
@@ -328,5 +378,6 @@ if __name__ == "__main__":
                      more_connections_than_room_wait, a_ban_is_waited_out_on_its_address, proxies_change_live,
                      a_group_is_replenished_from_a_file, a_group_is_replenished_from_a_command,
                      a_command_that_hangs_is_ended, a_cluster_shares_each_address,
-                     a_changed_allow_list_stops_the_key_on_that_address_only,
-                     a_drain_waits_for_orders_that_a_move_would_cancel, a_push_ends_only_once_connections_have_moved])
+                     a_changed_allow_list_stops_the_key_on_that_address_only, a_refused_probe_leaves_its_node_eligible,
+                     a_drain_waits_for_orders_that_a_move_would_cancel, a_push_ends_only_once_connections_have_moved,
+                     a_push_with_a_wrong_password_is_undone, shares_are_given_in_a_large_log])

@@ -93,15 +93,15 @@ SCENARIO("a source follows its group to none and back without a gap") {
   check_no_gap(rig);
 }
 
-SCENARIO("a direct connection ends soon after a group applies, even if that has no proxy") {
+SCENARIO("a live connection stays while its new group has no proxy, and nothing more is dialed directly") {
   source_rig rig;
   rig.use_group("none");
   rig.pass(1s);
   rig.use_group("default");
   rig.pass(20s);
-  CHECK(rig.paths().empty());
+  CHECK(rig.paths().size() == 1);
   CHECK(rig.dialed == std::vector<std::string>{"direct"});
-  CHECK(rig.stale_marks == 1);
+  CHECK(rig.stale_marks == 0);
 }
 
 SCENARIO("reads beyond the address's budget are refused in time, and cost no market data") {

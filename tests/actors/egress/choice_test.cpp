@@ -250,6 +250,21 @@ TEST_CASE("a session with orders leaves a proxy that is slow, failing, drained o
   CHECK(next->proxy_id() == "p2");
 }
 
+TEST_CASE("a removal that is undone finds the proxy as it was, and moves nothing") {
+  egress_rig rig{2};
+  rig.start();
+  const auto way = rig.take("alpha");
+  const auto configs = std::exchange(rig.configs, {});
+  rig.apply();
+  rig.pass(30s);
+  CHECK(!rig.proxies->round_trip("default", "deribit"));
+  rig.configs = configs;
+  rig.apply();
+  CHECK(!way->successor());
+  CHECK(rig.proxies->view().routes.size() == 2);
+  CHECK(rig.proxies->round_trip("default", "deribit") == 2ms);
+}
+
 TEST_CASE("checks come every five seconds, at most 64 at once") {
   egress_rig rig{100};
   rig.start();
