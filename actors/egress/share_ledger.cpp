@@ -45,7 +45,7 @@ std::uint32_t left_of(std::uint32_t whole, std::uint64_t taken) {
 /// Max-min fair: first what each wants, then the rest, so that a failover finds room without asking. Ties go round by
 /// the budget's id.
 std::uint32_t fair_sockets(std::vector<claimant> all, std::uint32_t sockets, budget_id budget) {
-  std::ranges::rotate(all, all.begin() + static_cast<std::ptrdiff_t>(budget % all.size()));
+  std::rotate(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(budget % all.size()), all.end());
   for (; sockets > 0; --sockets)
     ++std::ranges::min_element(all, {}, [](const claimant& each) {
         return std::pair{each.given >= each.wanted, each.given};

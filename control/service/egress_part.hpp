@@ -12,7 +12,7 @@
 
 namespace cafnode::cluster {
 class cluster_board;
-class log_desk;
+class log_desk; // NOLINT(cppcoreguidelines-virtual-class-destructor): it is final
 } // namespace cafnode::cluster
 
 namespace cafnode::pool {
