@@ -93,7 +93,10 @@ void check_schedule::checked(route& on, base::time_point now) {
   ++on.checks;
   on.is_being_checked = false;
   on.is_check_due = false;
-  const base::duration every = routes_.plan().settings.check_every;
+  // A small budget is not spent on checks: they get a quarter of it at most.
+  const auto per_second_micro = on.budget->limits().per_second_milli * on.budget->part().permille;
+  const std::chrono::milliseconds affordable{per_second_micro == 0 ? 0 : 4'000'000'000 / per_second_micro};
+  const base::duration every = std::max(routes_.plan().settings.check_every, affordable);
   const auto failures = on.health.failures_in_row();
   // Up to a tenth early, so that checks drift apart.
   const auto usual = every - every / 1000 * static_cast<std::int64_t>(chance_.next() % 100);

@@ -20,6 +20,13 @@ constexpr std::chrono::seconds waiting_shown{3};
 constexpr std::chrono::seconds rotation_asked_for{10};
 constexpr std::chrono::minutes connections_remembered{15}; // longer than any back-off
 
+/// A login has a deadline, so its dial waits until the requests that follow it are there, too.
+bool can_pay_login(const address_budget& budget, base::time_point now) {
+  constexpr std::int64_t login_milli = 3'000;
+  const auto used = budget.requests_used_permille(now);
+  return used == 0 || budget.limits().burst_milli * budget.part().permille * (1000 - used) / 1'000'000 >= login_milli;
+}
+
 } // namespace
 
 hold_table::memory& hold_table::memory_of(const way_request& request, base::time_point now) {
@@ -198,6 +205,10 @@ socket_grant hold_table::open_socket(number which, base::time_point now) {
       budget.ask_for_more(now);
     return {socket_wait, is_side, "its address has as many sockets as its budget allows"};
   }
+  const bool logs_in =
+      held.request.purpose == purpose::orders && (held.is_check ? held.on->health.has_passed() : !is_side);
+  if (logs_in && !can_pay_login(budget, now))
+    return {socket_wait, is_side, "its address's budget of requests is spent"};
   if (const auto wait = take_request(which, now); wait > base::duration::zero())
     return {wait, is_side, "its address's budget of requests is spent"};
   budget.open_socket(is_side);

@@ -2,6 +2,7 @@
 
 #include "actors/egress/egress_state.hpp"
 #include "actors/egress/proxy_dial.hpp"
+#include "conf/egress_check.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -67,6 +68,11 @@ bool proxy_supplier::read_section(bool is_new) {
     return false;
   auto read = conf::load_egress(node_->egress);
   file_trouble_ = conf::has_errors(read.faults) ? conf::sum_up(read.faults) : "";
+  if (file_trouble_.empty() && section_ && !node_->egress.file.empty()) { // as a start would
+    conf::loaded whole{*node_, {}, {}};
+    conf::check_egress_files(whole, false);
+    file_trouble_ = whole.usable() ? "" : conf::sum_up(whole.faults);
+  }
   if (!file_trouble_.empty())
     return true;
   tell_left_out({}, entries_left_out(read.faults));

@@ -17,14 +17,17 @@ constexpr std::chrono::seconds first_checks_max{10}; // before a group that has 
 constexpr std::chrono::seconds outage_min{1};
 constexpr std::chrono::minutes removed_kept{2};
 constexpr std::chrono::milliseconds recheck_after{500};
-constexpr std::int64_t burst_seconds = 5; // of a proxy's own limit
+constexpr std::int64_t burst_seconds = 5;           // of a proxy's own limit
+constexpr std::int64_t own_burst_milli_min = 9'000; // a login on each of three nodes
 constexpr std::uint32_t standing_room_max = 64;
 
 address_limits limits_of(const conf::rate_config& rate, const conf::proxy_config& proxy, std::uint32_t percent) {
   const std::int64_t own = proxy.max_rate_limit_per_second;
   const auto per_second = own == 0 ? rate.address_per_second : std::min<std::int64_t>(own, rate.address_per_second);
-  const auto burst = own == 0 ? rate.address_burst : std::min<std::int64_t>(own * burst_seconds, rate.address_burst);
-  return {rate.address_connections * percent / 100, burst * percent * 10, per_second * percent * 10};
+  auto burst_milli = std::int64_t{rate.address_burst} * percent * 10;
+  if (own != 0)
+    burst_milli = std::min(burst_milli, std::max(own * burst_seconds * percent * 10, own_burst_milli_min));
+  return {rate.address_connections * percent / 100, burst_milli, per_second * percent * 10};
 }
 
 bool leads_to_same(const conf::proxy_config& one, const conf::proxy_config& other) {

@@ -239,6 +239,8 @@ def proxies_change_live(binaries, _):
         rig.write("proxies.json", '{"proxies": [')
         wait_for("the broken file is named", lambda: "proxies.json" in rig.get("/egress")["file_trouble"])
         expect(rig.proxy_of("orders") is first, "the last good content stays in force")
+        rig.write("proxies.json", {"share_percent": 2, "proxies": [first.entry()]})
+        wait_for("what no start would take is refused", lambda: "socket" in rig.get("/egress")["file_trouble"])
         rig.write("proxies.json", "\ufeff" + json.dumps({"proxies": [second.entry()]}, indent=1).replace("\n", "\r\n"))
         wait_for("the first proxy is gone", lambda: list(rig.routes()) == [second.id])
         wait_for("the session has moved", lambda: subscribers(rig, "user.orders") == [second.address])

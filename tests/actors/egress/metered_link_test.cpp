@@ -41,6 +41,22 @@ TEST_CASE("a proxy's own limit lowers the budget, which is empty when the proces
   CHECK(rig.proxies->view().routes.at(0).requests_per_minute_max == 60);
 }
 
+TEST_CASE("under a very low limit a login is dialed only when it can be sent at once, and checks grow rare") {
+  egress_rig rig{1};
+  rig.configs[0].max_rate_limit_per_second = 1;
+  rig.start();
+  const auto socket = rig.dial(*rig.take("alpha"), true);
+  CHECK(!socket->peer->is_dialed);
+  rig.pass(6s);
+  REQUIRE(socket->peer->is_dialed);
+  socket->peer->handler.on_link_open();
+  socket->link->send("heartbeats");
+  socket->link->send("login");
+  CHECK(socket->peer->sent.size() == 2);
+  rig.state().checks.checked(*rig.state().checks.due(rig.now()).at(0).on, rig.now());
+  CHECK(rig.route_of("p1").check_at > rig.now() + 17s);
+}
+
 TEST_CASE("what waits for the budget is bounded") {
   egress_rig rig{1};
   rig.start();
