@@ -13,8 +13,8 @@ namespace {
 
 std::string generated_id(const proxy_config& proxy, std::size_t digits) {
   std::uint64_t sum = 0;
-  for (const unsigned char byte : proxy_identity(proxy))
-    sum = joined(sum, byte);
+  for (const char byte : proxy_identity(proxy))
+    sum = joined(sum, static_cast<unsigned char>(byte));
   return fmt::format("{}-{:.{}}", proxy.group, fmt::format("{:016x}", sum), digits);
 }
 
