@@ -5,7 +5,6 @@ import concurrent.futures
 import contextlib
 import itertools
 import json
-import signal
 import time
 import urllib.error
 import urllib.request
@@ -164,9 +163,9 @@ async def it_follows_its_group_without_a_gap(binaries):
         reader = await start(rig)
         for group, address in (("one", first.address), ("two", second.address), ("none", OWN_ADDRESS)):
             rig.exchange["egress"] = group
-            old = [each["connection"] for each in market.log("subscribed") if BOOK in each["channels"]][-1]
-            rig.write(f"{TOKYO}.yaml", rig.config)
-            rig.processes[TOKYO].send_signal(signal.SIGHUP)
+            *_, old = await eventually("the exchange's log has the subscription", lambda: [
+                each["connection"] for each in market.log("subscribed") if BOOK in each["channels"]])
+            await asyncio.to_thread(rig.ctl, f"config apply {rig.write('next.yaml', rig.config)}")
             await eventually("the old connection ends",
                              lambda: old in [each["connection"] for each in market.log("closed")])
             await eventually(f"it uses {group}", lambda: sources(market)[-1] == address)
