@@ -81,6 +81,14 @@ bool lacks_cancel(const case_file& all, const rollback& by, std::string_view lab
   });
 }
 
+/// Whether the copy may have the plan of an order of this connection that was then refused, and never sent.
+bool lacks_refusal(const case_file& all, const rollback& by, std::string_view label) {
+  return std::ranges::any_of(all.told().answers, [&](const told_answer& each) {
+    return each.act == user_act::place && each.outcome == "refused" && each.connection == connection_of_label(label) &&
+           each.asked_us <= by.copied_us && each.at_us > by.copied_us && each.at_us < by.put_back_us;
+  });
+}
+
 bool is_excused(const case_file& all, const rollback& by, std::string_view rule, const finding& found) {
   const auto is_its = [&](const logged_order& order) {
     return intent_of_label(order.label) == intent_of_label(found.label);
@@ -94,6 +102,8 @@ bool is_excused(const case_file& all, const rollback& by, std::string_view rule,
   if (rule == "position_alarm")
     return found.at_us > by.put_back_us &&
            any_order(all, [&](const auto& order) { return is_hidden(order) && !order.filled.is_zero(); });
+  if (rule == "placed_unasked" && found.at_us > by.put_back_us && lacks_refusal(all, by, found.label))
+    return !is_restored_knowingly(all, by, found.label); // such a refusal leaves no trace at the exchange
   if (any_order(all, [&](const logged_order& order) { return is_its(order) && is_hidden(order); }))
     return true;
   if (!any_order(all, [&](const logged_order& order) { return is_its(order) && is_before(order); }) &&

@@ -88,6 +88,7 @@ void proxy_operator::rehearse_drain() {
   wait(drain_max, [&] { return std::ranges::count(open_sessions(), planned.proxy, &dial_record::proxy) == 0; });
   world_.time().pass(1s); // longer than cancel-on-disconnect takes
   planned.to_us = world_.age_us();
+  planned.may_wait = hooks_.has_session_orders && hooks_.has_session_orders();
   undrain(planned.proxy);
   network_.history().drains.push_back(std::move(planned));
 }

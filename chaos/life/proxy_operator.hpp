@@ -18,6 +18,7 @@ struct proxy_hooks {
   std::function<void(const user_operation&)> ask;   // as a user
   std::function<void(const fault_order&)> strike;   // a fault of the catalogue
   std::function<void(const fault_order&)> announce; // the operator has struck a fault of its own
+  std::function<bool()> has_session_orders;         // some were to end with their session; may be empty
 };
 
 /// Carries out a run's proxy_plan: faults of proxies, bans by the exchange, and drains.

@@ -93,6 +93,11 @@ private:
       return is_at_rest();
     };
     hooks.ask = [this](const user_operation& wanted) { ask(wanted); };
+    hooks.has_session_orders = [this] {
+      return std::ranges::any_of(desk_.orders(), [this](const pool_order& each) {
+        return each.after_loss.value_or(world_.plan().pool->rules.after_loss) == conf::pool_loss::cancel;
+      });
+    };
     hooks.announce = [this](const fault_order& what) { lines_.emplace(world_.age_us(), "FAULT " + to_text(what)); };
     hooks.strike = [this, announce = hooks.announce](const fault_order& what) {
       static_cast<void>(faults_.strike(what));

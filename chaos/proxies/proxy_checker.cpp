@@ -148,7 +148,7 @@ private:
     for (const auto& dial : history_.dials) {
       if (dial.proxy != drain.proxy || dial.by.connection.empty() || !dial.is_open_at(drain.from_us))
         continue;
-      if (dial.is_open_at(drain.to_us))
+      if (dial.is_open_at(drain.to_us) && !drain.may_wait)
         report("egress_drain_ignored", drain.to_us, "a drained proxy still carries " + to_text(dial));
       for (const auto& [id, order] : exchange_.orders) {
         if (order.connection != dial.session || !order.lived_at(drain.from_us))

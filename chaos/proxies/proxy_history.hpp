@@ -40,6 +40,7 @@ struct planned_drain {
   std::string proxy;
   std::int64_t from_us = 0;
   std::int64_t to_us = 0;
+  bool may_wait = false; // for orders that a move would cancel
 };
 
 /// A time in which a node may forget what it has just heard, or has not heard it from the others yet.

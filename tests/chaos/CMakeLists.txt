@@ -44,6 +44,7 @@ add_test(NAME fill_at_zero COMMAND caf-chaos sim --replay 7003703)
 
 # A cancel that a rollback lost, of an order that a proxy had kept from the exchange.
 add_test(NAME cancel_rolled_back COMMAND caf-chaos sim --replay 30000426)
+add_test(NAME refusal_rolled_back COMMAND caf-chaos sim --replay 30000497)
 
 # A remembered address leads to one who has stolen the name of a node that is linked.
 add_test(NAME impostor_dialed COMMAND caf-chaos members --replay 122584)
