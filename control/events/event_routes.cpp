@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::uint64_t events_default = 100;
 constexpr std::uint64_t events_max = 10'000;
-constexpr std::size_t kinds_max = 256; // the page names nearly every kind that there is
+constexpr std::size_t kinds_max = 256;     // the page names nearly every kind that there is
 constexpr std::size_t kind_shown_max = 40; // bytes of one that is not there
 
 reading<event_filter> read_filter(const net::http_request& request) {
