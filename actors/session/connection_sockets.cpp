@@ -8,6 +8,25 @@
 
 namespace cafnode::session {
 
+namespace {
+
+std::unique_ptr<net::ws_link> make_socket(const wanted_cell::content& now, connection_seat& seat,
+                                          const socket_path& path, const venues::lane_spec& lane,
+                                          net::ws_link_handler& handler, bool is_reader) {
+  const auto& sizes = now.wanted->exchange->limits;
+  const net::link_limits limits{is_reader ? sizes.instruments_bytes_max : sizes.frame_bytes_max,
+                                sizes.send_queue_bytes_max};
+  auto dial = dial_options_of(*now.wanted->exchange, lane);
+  dial.tls_from = now.trust;
+  const auto make = std::bind_front(is_reader ? &connection_seat::make_side_link : &connection_seat::make_link, &seat);
+  if (!path.way)
+    return make(std::move(dial), limits, handler);
+  const bool logs_in = !is_reader && now.wanted->entry->auth.method != conf::auth_method::none;
+  return path.way->make_link({make, path.after}, std::move(dial), limits, handler, logs_in);
+}
+
+} // namespace
+
 std::string connection_sockets::group() const {
   const auto wanted = cell_->get();
   return board_ ? board_->group_of(wanted->exchange->egress, wanted->entry->egress) : "";
@@ -31,28 +50,12 @@ base::result<std::shared_ptr<egress::way>, egress::no_way> connection_sockets::a
 
 std::unique_ptr<net::ws_link> connection_sockets::link(const socket_path& path, const venues::lane_spec& lane,
                                                        net::ws_link_handler& handler) const {
-  const auto now = cell_->all();
-  const auto& exchange = *now.wanted->exchange;
-  auto dial = dial_options_of(exchange, lane);
-  dial.tls_from = now.trust;
-  const net::link_limits limits{exchange.limits.frame_bytes_max, exchange.limits.send_queue_bytes_max};
-  if (!path.way)
-    return seat_.make_link(std::move(dial), limits, handler);
-  return path.way->make_link({std::bind_front(&connection_seat::make_link, &seat_), path.after}, std::move(dial),
-                             limits, handler, now.wanted->entry->auth.method != conf::auth_method::none);
+  return make_socket(cell_->all(), seat_, path, lane, handler, false);
 }
 
 std::unique_ptr<net::ws_link> connection_sockets::reader_link(const socket_path& path, const venues::lane_spec& lane,
                                                               net::ws_link_handler& handler) const {
-  const auto now = cell_->all();
-  const auto& exchange = *now.wanted->exchange;
-  auto dial = dial_options_of(exchange, lane);
-  dial.tls_from = now.trust;
-  const net::link_limits limits{exchange.limits.instruments_bytes_max, exchange.limits.send_queue_bytes_max};
-  if (!path.way)
-    return seat_.make_side_link(std::move(dial), limits, handler);
-  return path.way->make_link({std::bind_front(&connection_seat::make_side_link, &seat_), path.after}, std::move(dial),
-                             limits, handler, false);
+  return make_socket(cell_->all(), seat_, path, lane, handler, true);
 }
 
 std::unique_ptr<net::http_ask> connection_sockets::call(const socket_path& path, const venues::http_request& request,
