@@ -101,7 +101,7 @@ void exchange_client::on_gone(const link_gone& gone) {
   if (!links_)
     return;
   const auto& info = gone.info;
-  if (info.cause >= net::close_cause::proxy_failed && redial())
+  if ((info.cause == net::close_cause::proxy_failed || info.cause == net::close_cause::proxy_refused) && redial())
     return;
   const bool was_last = links_.closed(gone.lane);
   count_unanswered(info.cause == net::close_cause::by_peer && machine_->ends_for_heartbeat(info.code));
