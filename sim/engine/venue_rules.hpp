@@ -1,0 +1,43 @@
+#pragma once
+
+#include "sim/engine/instrument.hpp"
+#include "sim/engine/order.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace cafnode::sim {
+
+/// What has a counter of its own for order ids and trade ids.
+enum class id_scope : std::uint8_t {
+  exchange,
+  currency,  // of settlement
+  instrument // so two instruments have the same order ids
+};
+
+/// When an account may use a label again; otherwise the order is refused with `duplicate_label`.
+enum class label_reuse : std::uint8_t {
+  always,
+  once_closed,
+  once_forgotten // closed for `order_retention`, or dropped by `order_store::forget_closed`
+};
+
+/// What a dialect tells the engine about its exchange.
+struct venue_rules {
+  /// Makes an id of a counter that starts at 1.
+  using id_format = std::function<std::string(const instrument&, std::uint64_t)>;
+
+  /// Names must be unique; where two share a symbol, set `instrument::symbol` and `instrument::category`. The market
+  /// follows BTC for an `index` that starts with "btc", and ETH for any other.
+  std::vector<instrument> instruments;
+  id_scope ids = id_scope::exchange;
+  id_format order_id{}; // empty: the number
+  id_format trade_id{};
+  std::function<std::string(const instrument&, const order&, std::uint64_t)> trigger_id{}; // empty: as `order_id`
+  label_reuse labels = label_reuse::always;
+  bool cancels_crossing_post_only = false; // takes such an order and cancels it; false: refuses it, or moves its price
+};
+
+} // namespace cafnode::sim
