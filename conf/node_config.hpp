@@ -19,7 +19,7 @@ enum class log_level : std::uint8_t { trace = 0, debug = 1, info = 2, warn = 3, 
 enum class placement : std::uint8_t { spread = 0, metro = 1 };
 enum class log_format : std::uint8_t { automatic = 0, json = 1, text = 2 };
 
-enum class venue : std::uint8_t { deribit = 0 };
+enum class venue : std::uint8_t { deribit = 0, bybit = 1 };
 
 /// How a session proves who it is; `none` sees public data only.
 enum class auth_method : std::uint8_t { client_credentials = 0, client_signature = 1, none = 2 };
@@ -52,12 +52,22 @@ struct auth_config {
   friend bool operator==(const auth_config&, const auth_config&) = default;
 };
 
+/// A socket or the REST API that is elsewhere than its exchange's `url` says.
+struct host_override {
+  std::string name; // of a lane, or "rest"
+  std::string host;
+  std::uint16_t port = 0; // 0: that of the `url`
+
+  friend bool operator==(const host_override&, const host_override&) = default;
+};
+
 struct endpoint_config {
   std::string host = "127.0.0.1";
   std::uint16_t port = 9443;
   std::string path = "/ws/api/v2";
   bool tls = false;
   std::string ca_file; // PEM; empty: the system's trust store
+  std::vector<host_override> hosts{};
 };
 
 /// The silence limit of a file that sets none.
@@ -105,7 +115,8 @@ struct order_config {
   order_durability durability = order_durability::local;
   /// Counted from a loss. Deribit announces its release maintenance as 15 to 30 minutes; the rest is for an overrun.
   std::chrono::milliseconds restore_within = std::chrono::minutes{45};
-  bool exclusive_account = false; // nothing but this node or cluster trades on the account
+  bool exclusive_account = false;         // nothing but this node or cluster trades on the account
+  std::chrono::milliseconds query_lag{0}; // how far the exchange's queries may be behind its book; 0: as its venue says
 };
 
 /// More than `intensity` crashes of our own within `period` end the connection's supervisor. An unreachable exchange
@@ -124,6 +135,14 @@ struct limits_config {
 /// What only Deribit knows.
 struct deribit_config {
   std::string scope; // of a login; empty: all that its key may
+};
+
+enum class bybit_category : std::uint8_t { linear = 0, inverse = 1, spot = 2 };
+
+/// What only Bybit knows.
+struct bybit_config {
+  bybit_category category = bybit_category::linear;
+  std::vector<std::string> settle_coins = {"USDT", "USDC"}; // of the linear contracts that it trades
 };
 
 enum class pool_balance : std::uint8_t { regions = 0, nodes = 1, none = 2 };
@@ -178,6 +197,7 @@ struct exchange_config {
   std::vector<connection_config> connections;
   std::string location{}; // on the map; empty: the venue's site
   std::string egress{};   // the group of proxies that it uses, or no_egress; empty: default_egress if there is one
+  bybit_config bybit{};
 };
 
 inline constexpr std::string_view socket_off = "off";
@@ -326,6 +346,7 @@ struct node_config {
 [[nodiscard]] const std::vector<std::string_view>& words_of(pool_wait) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(proxy_type) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(proxy_role) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(bybit_category) noexcept;
 
 template<class Choice>
 [[nodiscard]] std::string_view word_of(Choice value) noexcept {

@@ -2,6 +2,7 @@
 
 #include "actors/orders/command.hpp"
 #include "actors/orders/intent.hpp"
+#include "actors/venues/proof_rules.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -45,18 +46,7 @@ struct evidence {
   bool sought_trades = false;      // those of this order were asked for, whatever came of that
 };
 
-struct proof_rules {
-  /// Queries of the exchange may lag behind its book by so much.
-  std::int64_t lag_max_ms = 2000;
-  /// An order that the exchange has once spoken of is given up only so long after its last news: queries that lag by
-  /// more than the above were seen.
-  std::int64_t forget_margin_ms = 60'000;
-  /// For so long an order without a fence may still be on its way.
-  std::int64_t unfenced_ms = 60'000;
-  /// After that an exchange finds a closed order by its label no longer, and after this a trade.
-  std::int64_t closed_kept_ms = 25 * 60'000;
-  std::int64_t trades_kept_ms = 23 * 3'600'000;
-};
+using venues::proof_rules;
 
 /// What has to be done next for an intent.
 struct step {

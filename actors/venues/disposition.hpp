@@ -17,6 +17,7 @@ enum class disposition : std::uint8_t {
   gone = 7,           // the order it spoke of is over or was never there: reconcile
   back_off = 8,       // the budget is gone, and the session with it
   our_bug = 9,        // the request was malformed
+  duplicate = 10,     // an order with this label is there, or was: find it
 };
 
 [[nodiscard]] std::string_view to_string(disposition value) noexcept;

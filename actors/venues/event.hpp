@@ -3,6 +3,7 @@
 #include "actors/venues/disposition.hpp"
 #include "actors/venues/instrument.hpp"
 #include "actors/venues/order.hpp"
+#include "actors/venues/rate_rule.hpp"
 #include "actors/venues/refusal_reason.hpp"
 #include "runtime/base/time.hpp"
 
@@ -136,6 +137,19 @@ struct order_updated {
   order_report order;
 };
 
+/// An edit that was acknowledged has failed, and the order is as it was.
+struct edit_failed {
+  std::string label; // of the order
+  int code = 0;
+  std::string text{};
+  refusal_reason reason = refusal_reason::exchange_refused;
+};
+
+/// The exchange will end this connection soon. What is under way is finished, and a new one is dialed.
+struct connection_ending {
+  std::string text;
+};
+
 struct filled {
   fill_report fill;
 };
@@ -227,7 +241,8 @@ using event = std::variant<stage_reached, test_requested, heartbeat_seen, heartb
                            order_accepted, request_failed, cancel_counted, orders_listed, fills_listed,
                            positions_listed, order_updated, filled, position_changed, ticker, book_changed, book_gap,
                            public_trade, raw_notification, platform_changed, protocol_fault, upkeep_failed,
-                           order_acknowledged, instruments_listed, all_cancelled, balances_listed, read_answered>;
+                           order_acknowledged, instruments_listed, all_cancelled, balances_listed, read_answered,
+                           edit_failed, connection_ending, rate_reported>;
 
 [[nodiscard]] std::string_view to_string(stage value) noexcept;
 [[nodiscard]] std::string_view to_string(fault_kind value) noexcept;

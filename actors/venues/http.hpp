@@ -11,8 +11,8 @@
 
 namespace cafnode::venues {
 
-/// An HTTP request that a machine needs beside its sockets: a listen key, the renewal of one. Not for orders: their
-/// place in the budget and their doubts belong to the gate.
+/// An HTTP request that a machine needs beside its sockets: a query, a listen key. It goes over a kept connection, and
+/// is written once at most.
 struct http_request {
   request_id request = 0; // comes back with the answer; of the machine's choice, and of none that is under way
   std::string host = {};  // empty: as configured
@@ -25,7 +25,7 @@ struct http_request {
 };
 
 /// Of one connection, at a time.
-inline constexpr std::size_t http_requests_max = 4;
+inline constexpr std::size_t http_requests_max = 8;
 
 /// What came of it.
 struct http_answer {
@@ -35,6 +35,7 @@ struct http_answer {
   std::chrono::milliseconds retry_after{0}; // the exchange asked not to be asked again before; or 0
   std::string fault = {};                   // for a person
   bool sent = true;                         // the exchange may have got the request
+  std::vector<std::pair<std::string, std::string>> headers = {}; // names in lower case; never trusted
 };
 
 } // namespace cafnode::venues

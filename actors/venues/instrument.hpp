@@ -35,8 +35,9 @@ struct instrument_rules {
   base::decimal contract;       // what one contract is worth, in the same unit
   std::int64_t expires_ms = 0;  // Unix time after which it takes no order; 0: never
   instrument_state state = instrument_state::open;
-  bool is_spread = false;  // its price is a difference: it may be zero or below
-  bool is_inverse = false; // its amounts are in the quote currency
+  bool is_spread = false;    // its price is a difference: it may be zero or below
+  bool is_inverse = false;   // its amounts are in the quote currency
+  base::decimal value_min{}; // of an order, in the quote currency
 
   friend bool operator==(const instrument_rules&, const instrument_rules&) = default;
 };

@@ -21,6 +21,7 @@ enum class give_up : std::uint8_t {
   unavailable, // the exchange is silent, busy or broken: dial again after a back-off
   refused,     // it says no for good: wrong credentials, forbidden
   over_rate,   // it says that the account's budget is spent: as unavailable, and the budget is empty
+  banned,      // it refuses this outgoing address: nothing may leave from there for `retry_after`
 };
 
 /// Where an exchange counts a request.
@@ -148,20 +149,43 @@ public:
   // `pending_max` requests wait or the session is not resumed.
   virtual request_id place(const order_request& order, base::moment now, outbox& out) = 0;
   virtual request_id edit(const edit_request& change, base::moment now, outbox& out) = 0;
-  virtual request_id cancel(std::string_view order_id, base::moment now, outbox& out) = 0;
-  virtual request_id cancel_by_label(std::string_view label, base::moment now, outbox& out) = 0;
+
+  // The session names an order by instrument and id. Where the id is enough, a machine may define `cancel`,
+  // `query_order` and `list_fills_of_order` instead of these three.
+  virtual request_id cancel_order(const order_ref& order, base::moment now, outbox& out) {
+    return cancel(order.order_id, now, out);
+  }
+
+  virtual request_id look_up_order(const order_ref& order, base::moment now, outbox& out) {
+    return query_order(order.order_id, now, out);
+  }
+
+  virtual request_id list_order_fills(const order_ref& order, bool is_old, base::moment now, outbox& out) {
+    return list_fills_of_order(order.order_id, is_old, now, out);
+  }
+
+  virtual request_id cancel(std::string_view /*order_id*/, base::moment, outbox&) { return 0; }
+
+  virtual request_id cancel_by_label(std::string_view /*label*/, base::moment, outbox&) { return 0; }
 
   /// Cancels every order of the account, whoever placed it; of one instrument, unless that is empty. 0 also where an
   /// exchange has no mass cancel.
   virtual request_id cancel_all(std::string_view, base::moment, outbox&) { return 0; }
 
+  /// All of them: where the exchange has pages, the answer comes after the last one, or is `request_failed`.
   virtual request_id list_open_orders(base::moment now, outbox& out) = 0;
-  virtual request_id query_order(std::string_view order_id, base::moment now, outbox& out) = 0;
+
+  virtual request_id query_order(std::string_view /*order_id*/, base::moment, outbox&) { return 0; }
+
   /// `instrument` tells the currency that the exchange wants beside the label.
   virtual request_id query_label(std::string_view label, std::string_view instrument, base::moment now,
                                  outbox& out) = 0;
+
   /// `is_old`: the order is over for so long that an exchange may have it in its history only.
-  virtual request_id list_fills_of_order(std::string_view order_id, bool is_old, base::moment now, outbox& out) = 0;
+  virtual request_id list_fills_of_order(std::string_view /*order_id*/, bool /*is_old*/, base::moment, outbox&) {
+    return 0;
+  }
+
   /// One page, the oldest first, from that time on by the exchange's clock; the next begins at `next_ms()`.
   virtual request_id list_fills_since(std::string_view instrument, std::int64_t since_ms, base::moment now,
                                       outbox& out) = 0;
@@ -189,6 +213,9 @@ public:
 
   /// Logs out: the exchange closes without an answer, and keeps the orders even with cancel-on-disconnect.
   virtual void log_out(base::moment now, outbox& out) = 0;
+
+  /// False: there is no logout, and the owner closes the sockets instead.
+  [[nodiscard]] virtual bool has_logout() const noexcept { return true; }
 
   /// The link is gone: every request without an answer fails with disposition unknown. Last call.
   virtual void abandon(base::moment now, outbox& out) = 0;

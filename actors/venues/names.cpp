@@ -24,6 +24,8 @@ std::string_view to_string(disposition value) noexcept {
     return "back_off";
   case disposition::our_bug:
     return "our_bug";
+  case disposition::duplicate:
+    return "duplicate";
   }
   return "?";
 }

@@ -1,9 +1,11 @@
 #pragma once
 
+#include "actors/venues/cancel_cause.hpp"
 #include "runtime/base/decimal.hpp"
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace cafnode::venues {
@@ -38,6 +40,17 @@ struct edit_request {
   bool post_only = false;
   bool reduce_only = false;
   std::int64_t valid_until_ms = 0;
+  std::string instrument{};
+  venues::side side = side::buy;
+  std::string label{};
+  bool keeps_amount = false; // `amount` is what the order has already
+};
+
+/// Names an order at any exchange: some count their ids per instrument. A view.
+struct order_ref {
+  std::string_view instrument;
+  std::string_view order_id;
+  std::string_view label; // may be empty
 };
 
 /// Fields that a report can lack: the exchange left them out, or they could not be read. Bits of `lacks`.
@@ -65,7 +78,7 @@ struct order_report {
   decimal amount;
   decimal filled;
   decimal average_price;     // rounded to eight places; zero without fills
-  std::string cancel_reason; // "cancel_on_disconnect", ...; empty unless cancelled
+  std::string cancel_reason; // the word of a cancel_cause, or the exchange's own; empty unless it was ended
   std::int64_t created_ms = 0;
   std::int64_t updated_ms = 0;
   bool replaced = false;
@@ -73,6 +86,8 @@ struct order_report {
   bool reduce_only = false;
   std::uint16_t lacks = 0; // report_field
   bool is_leg = false;     // the exchange made it to execute a combination, whose label it carries; not stored
+
+  [[nodiscard]] cancel_cause cause() const noexcept { return cancel_cause_of(cancel_reason); }
 };
 
 /// The market at the time of a trade. Zero where the exchange does not say.

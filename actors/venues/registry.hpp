@@ -2,6 +2,7 @@
 
 #include "actors/venues/label_rules.hpp"
 #include "actors/venues/machine.hpp"
+#include "actors/venues/proof_rules.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -15,7 +16,7 @@ namespace cafnode::venues {
 /// Who begins an exchange of heartbeats.
 enum class keep_alive : std::uint8_t {
   answers, // the exchange asks by `test_requested`, and must get `machine::answer_heartbeat`
-  asks,    // the machine does, from `tick`, once a heartbeat interval; the exchange asks nothing
+  asks,    // the exchange asks nothing: once a heartbeat interval the machine pings, or emits `test_requested` for that
 };
 
 enum class market_feed : std::uint8_t { ticker, book, trades };
@@ -26,6 +27,24 @@ struct account_query {
   std::string_view params;
   /// The account's ID in the answer; empty: it has none.
   std::string (*id_in)(std::string_view result) = nullptr;
+};
+
+/// How orders behave at an exchange. The defaults are Deribit's.
+struct order_traits {
+  bool end_with_connection = true; // cancel-on-disconnect takes the orders of one connection, and no others
+  bool has_day_orders = true;
+  bool only_acknowledges = false;  // what a request did is told by the stream alone
+  bool signs_deadline = false;     // `valid_until` goes out as a window from now: once it is over, nothing is sent
+  bool polled_per_account = false; // the open orders are dear: one connection asks for all of its account
+};
+
+/// Round trips and pages that the bounds of a takeover count with. The defaults are Deribit's.
+struct takeover_costs {
+  std::int64_t setup_trips = 9;          // from the dial to the first page of open orders
+  std::int64_t open_orders_per_page = 0; // 0: all come at once
+  std::int64_t closed_orders_per_page = 1000;
+  std::int64_t setup_queries = 3;   // of a reconciliation that finds nothing in doubt
+  std::int64_t lookup_requests = 1; // to find one order, at most
 };
 
 /// What others must know of a venue, so that none of them names one.
@@ -40,6 +59,12 @@ struct venue {
   /// The name of a channel for `machine_config::channels`. `is_raw`: every update at once, which may need a login.
   std::string (*channel_of)(market_feed feed, std::string_view instrument, bool is_raw) = nullptr;
   account_query account{};
+  proof_rules proof{};
+  order_traits orders{};
+  std::span<const rate_rule> rate_rules{};
+  address_rules address{};
+  takeover_costs takeover{};
+  bool has_public_socket = false; // market data comes on a socket of its own, and never needs a login
 };
 
 /// All that this program speaks, each name once.

@@ -1,0 +1,26 @@
+#pragma once
+
+#include <cstdint>
+
+namespace cafnode::venues {
+
+/// What an exchange's answers prove of an order that they do not name. The defaults are Deribit's.
+struct proof_rules {
+  /// Queries of the exchange may lag behind its book by so much.
+  std::int64_t lag_max_ms = 2000;
+  /// An order that the exchange has once spoken of is given up only so long after its last news: queries that lag by
+  /// more than the above were seen.
+  std::int64_t forget_margin_ms = 60'000;
+  /// For so long an order without a fence may still be on its way.
+  std::int64_t unfenced_ms = 60'000;
+  /// After that an exchange finds a closed order by its label no longer, and after this a trade.
+  std::int64_t closed_kept_ms = std::int64_t{25} * 60'000;
+  std::int64_t trades_kept_ms = std::int64_t{23} * 3'600'000;
+  /// The time in an answer is when its content was read. If not, an answer counts from when it was asked for.
+  bool answers_are_dated = true;
+  /// The exchange refuses a label that it has had, also after the order's end. An order that was proven absent is then
+  /// sent again under its old label, so that a wrong proof cannot double it.
+  bool remembers_labels = false;
+};
+
+} // namespace cafnode::venues

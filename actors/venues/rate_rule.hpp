@@ -1,0 +1,45 @@
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+
+namespace cafnode::venues {
+
+/// The requests for orders that an exchange may count apart. Bits of `rate_rule::endpoints`.
+enum endpoint : std::uint8_t {
+  endpoint_place = 1,
+  endpoint_edit = 2,
+  endpoint_cancel = 4,
+  endpoint_cancel_all = 8,
+};
+
+/// A limit of an account beside its credit pools: so many requests within any window of that length.
+struct rate_rule {
+  std::uint8_t endpoints = 0; // that are counted together
+  bool per_instrument = false;
+  std::int64_t limit = 0; // 0 in a venue's row: `rate.matching_per_second` for each second of the window
+  std::chrono::milliseconds window{1000};
+
+  friend bool operator==(const rate_rule&, const rate_rule&) = default;
+};
+
+/// What the exchange says of the limit that it has just counted a request against.
+struct rate_reported {
+  venues::endpoint endpoint = endpoint_place;
+  std::string instrument{};   // of that request; may be empty where no rule is per instrument
+  std::int64_t limit = 0;     // 0: it did not say
+  std::int64_t remaining = 0; // of the account, in the present window
+};
+
+/// What an exchange allows one outgoing address, whichever accounts use it.
+struct address_rules {
+  std::int64_t http_requests = 0; // within any `http_window`; 0: no limit is known
+  std::chrono::seconds http_window{1};
+  std::int64_t dials = 0; // of sockets, within any `dial_window`; likewise
+  std::chrono::seconds dial_window{1};
+  std::uint16_t ban_status = 0;     // of HTTP, also in answer to an upgrade; 0: none of its own
+  std::chrono::seconds ban_lasts{}; // at least, from the last request
+};
+
+} // namespace cafnode::venues

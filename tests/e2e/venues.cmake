@@ -1,0 +1,1 @@
+# Tests of the venues beside Deribit, and of all venues together.
