@@ -1,5 +1,6 @@
 #include "actors/venues/registry.hpp"
 
+#include "actors/venues/bybit/venue.hpp"
 #include "actors/venues/deribit/account_id.hpp"
 #include "actors/venues/deribit/make_machine.hpp"
 #include "actors/venues/deribit/rules.hpp"
@@ -26,6 +27,7 @@ constexpr std::array venues_known{
           deribit::day_ends_at,
           &deribit_channel,
           {"private/get_account_summaries", R"({"extended":true})", &deribit::account_id_in}},
+    bybit::row,
 };
 
 } // namespace
