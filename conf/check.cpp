@@ -5,6 +5,8 @@
 #include "conf/loopback.hpp"
 #include "conf/pool_check.hpp"
 #include "conf/scalar.hpp"
+#include "conf/venue_check.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
 
@@ -17,7 +19,6 @@ namespace cafnode::conf {
 namespace {
 
 constexpr std::size_t connections_total_max = 10'000;
-constexpr std::size_t per_address_max = 32; // Deribit: docs.deribit.com, connection management best practices
 
 bool is_loopback(std::string_view host) {
   return is_loopback_address(host) || host == "localhost" || host == "ip6-localhost";
@@ -40,8 +41,9 @@ public:
     for (const auto& exchange : config.exchanges)
       if (!sink_->has_any_error()) // else the counts may not be what was meant
         check_per_address(exchange, config.egress, "exchanges." + exchange.name);
-    for (auto& fault : sink_->has_any_error() ? std::vector<conf::fault>{} : check_egress_use(config))
-      add(fault.code, fault.path, std::move(fault.message), std::move(fault.hint), fault.severity);
+    for (const auto check : {&check_egress_use, &check_shared_limits, &check_raw_market_data})
+      if (!sink_->has_any_error())
+        add_all(check(config));
   }
 
 private:
@@ -66,10 +68,16 @@ private:
     sink_->add(code, at, path, std::move(message), std::move(hint), level);
   }
 
+  void add_all(std::vector<fault> faults) {
+    for (auto& each : faults)
+      add(each.code, each.path, std::move(each.message), std::move(each.hint), each.severity);
+  }
+
   void check_exchange(const exchange_config& exchange, const std::string& path) {
     if (!exchange_names_.insert(exchange.name).second)
       add(fault_code::not_unique, path, fmt::format("a second exchange is called '{}'", exchange.name),
           "names are unique");
+    add_all(check_venue(exchange, path, *where_));
     check_times(exchange, path);
     check_url(exchange, path);
     check_connections(exchange, path);
@@ -80,14 +88,17 @@ private:
   void check_per_address(const exchange_config& exchange, const egress_config& egress, const std::string& path) {
     auto& total = per_address_[fmt::format("{}:{}", exchange.url.host, exchange.url.port)];
     const auto before = total;
+    const auto& venue = profile_of(exchange.venue);
+    const auto per_address_max = venue.sockets_per_address;
     for (const auto& each : exchange.connections)
       if (egress_group(egress, exchange.egress, each.egress).empty())
-        total += each.is_pool ? std::min(each.count, each.pool.node_max) : each.count;
+        total += (each.is_pool ? std::min(each.count, each.pool.node_max) : each.count) *
+                 (each.auth.method == auth_method::none ? 1 : venue.sockets_per_login);
     if (before < per_address_max && total >= per_address_max)
       add(fault_code::out_of_range, path + ".connections",
-          fmt::format("{} connections, and one more while the instruments are read, exceed the {} that Deribit takes "
+          fmt::format("{} connections, and one more while the instruments are read, exceed the {} that {} takes "
                       "from one IP address: the rest is refused with HTTP 429",
-                      total, per_address_max),
+                      total, per_address_max, venue.title),
           "lower the counts, or spread them over nodes with addresses of their own", severity::warning);
   }
 
@@ -112,7 +123,8 @@ private:
     if (!exchange.url.tls && !exchange.url.ca_file.empty())
       add(fault_code::contradiction, path + ".url.ca_file", path + ".url.ca_file is of no use without TLS",
           "set tls: true, or leave ca_file out");
-    if (!exchange.url.tls && !is_loopback(exchange.url.host))
+    const auto is_remote = [](const host_override& each) { return !is_loopback(each.host); };
+    if (!exchange.url.tls && (!is_loopback(exchange.url.host) || std::ranges::any_of(exchange.url.hosts, is_remote)))
       add(fault_code::insecure, path + ".url.tls",
           path + ".url.tls: credentials and orders would cross the network in clear", "set tls: true",
           severity::warning);

@@ -23,7 +23,7 @@ void copy_value(const key& which, node_config& from, node_config& into) {
       [source = which.at({&from, nullptr, nullptr})]<class Field>(Field target) {
         if constexpr (std::is_pointer_v<Field>)
           *target = *std::get<Field>(source);
-        else
+        else if constexpr (std::is_same_v<Field, size_field>) // no key of the node is an endpoint
           *target.bytes = *std::get<Field>(source).bytes;
       },
       which.at({&into, nullptr, nullptr}));

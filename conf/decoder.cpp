@@ -5,6 +5,8 @@
 #include "conf/endpoint_url.hpp"
 #include "conf/field.hpp"
 #include "conf/scalar.hpp"
+#include "conf/venue_keys.hpp"
+#include "conf/venue_profile.hpp"
 #include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
@@ -146,7 +148,10 @@ private:
       sink_->mark_broken(path);
     where_[path] = member.value.at;
     into_->origins[path] = origin::file;
-    read_field(key, key.at(to.objects), member.value, path, *sink_);
+    const auto ranged = to.in == scope::exchange ? key_at(to.objects.exchange->venue, key) : key;
+    read_field(ranged, key.at(to.objects), member.value, path, *sink_);
+    if (const auto tls = key.form == value_form::endpoint ? scheme_has_tls(member.value.text) : std::nullopt)
+      schemes_.emplace_back(path, *tls);
   }
 
   void read_section(const document_member& member, target& to, const std::string& relative, const std::string& path) {
@@ -178,7 +183,7 @@ private:
                                                                          {"url.tls", url.tls ? "true" : "false"},
                                                                          {"url.path", url.path}}};
     for (const auto& [name, text] : parts) {
-      if (name == "url.path" && text.empty())
+      if (name == "url.path" && (text.empty() || (text == "/" && !refusal_of(*to.objects.exchange, name).empty())))
         continue;
       if (const auto* twice = find_member(map, name))
         sink_->add(fault_code::duplicate_key, twice->at, joined(to.path, name),
@@ -223,6 +228,15 @@ private:
         sink_->add(fault_code::unknown_key, member.at, joined(to.path, member.key),
                    fmt::format("{} is a section of the venue {}", joined(to.path, member.key), member.key),
                    fmt::format("the venue here is {}: leave the section out", venue));
+  }
+
+  /// All hosts of an exchange are dialled with TLS, or none is.
+  void note_schemes(bool has_tls) {
+    for (const auto& [path, tls] : std::exchange(schemes_, {}))
+      if (tls != has_tls && !sink_->has(path))
+        sink_->add(fault_code::contradiction, where_[path], path,
+                   fmt::format("{} is {} TLS, and the url is not", path, tls ? "with" : "without"),
+                   "use TLS for all hosts of an exchange, or for none");
   }
 
   /// Reads the list of the scope below `to`; each entry that is a map goes to `take`.
@@ -272,8 +286,12 @@ private:
   }
 
   void read_exchange(const document_node& map, exchange_config& exchange, std::string path) {
+    if (const auto* named = find_member(map, "venue")) // its defaults and ranges hold for all keys
+      if (const auto index = find_word(named->value.text, words_of(venue{})))
+        exchange = default_exchange(static_cast<venue>(*index));
     target to{scope::exchange, {&into_->config, &exchange, nullptr}, std::move(path), {}, nullptr};
     read_map(map, to, "");
+    note_schemes(exchange.url.tls);
     note_missing(map, to);
     if (to.seen.contains("venue"))
       note_foreign(map, to, word_of(exchange.venue));
@@ -288,6 +306,7 @@ private:
   void read_connection(const document_node& map, exchange_config& exchange, connection_config& connection,
                        std::string path) {
     target to{scope::connection, {&into_->config, &exchange, &connection}, std::move(path), {}, nullptr};
+    connection.auth.method = default_exchange(exchange.venue).auth.method;
     read_map(map, to, "");
     note_missing(map, to);
     connection.is_pool = find_member(map, "pool") != nullptr ||
@@ -301,6 +320,7 @@ private:
   fault_sink* sink_;
   positions where_;
   egress_decoder egress_;
+  std::vector<std::pair<std::string, bool>> schemes_; // of the exchange being read: path, and whether with TLS
 };
 
 } // namespace

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <array>
 #include <type_traits>
 
@@ -57,6 +58,14 @@ struct value_writer {
   std::string operator()(const std::vector<std::string>* value) const { return write_list(*value); }
 
   std::string operator()(const secret_reference* value) const { return write_reference(*value); }
+
+  std::string operator()(endpoint_field value) const {
+    const auto set = std::ranges::find(*value.hosts, value.name, &host_override::name);
+    if (set == value.hosts->end())
+      return "none";
+    const auto host = set->host.find(':') == std::string::npos ? set->host : "[" + set->host + "]";
+    return write_text(set->port == 0 ? host : fmt::format("{}:{}", host, set->port));
+  }
 
   std::string operator()(const text_source* value) const {
     return value->literal.empty() ? write_reference(value->reference) : write_text(value->literal);
@@ -143,7 +152,7 @@ Any value may be in quotes. Flags and variables take the same forms.
 | host | `test.deribit.com`, `10.0.0.7`, `::1` | `host:443` (the port has its own key) |
 
 An exchange's `url` is either a section or one text: `url: wss://test.deribit.com/ws/api/v2`. The port defaults to 443,
-or 80 with `ws://`. Beside that form, write the CA file as `url.ca_file: FILE`.
+or 80 with `ws://`. Beside that form, write the other keys as in `url.ca_file: FILE`.
 
 Anchors, aliases, tags, tabs in the indentation, control characters, and duplicate or unknown keys are rejected.
 
@@ -189,7 +198,7 @@ std::string write_value(const field& value) {
 }
 
 std::string_view describe_form(value_form form) noexcept {
-  constexpr std::array<std::string_view, 13> names{"true or false",
+  constexpr std::array<std::string_view, 14> names{"true or false",
                                                    "a whole number",
                                                    "a duration",
                                                    "a size",
@@ -201,7 +210,8 @@ std::string_view describe_form(value_form form) noexcept {
                                                    "a reference",
                                                    "a text or a reference",
                                                    "a place",
-                                                   "an id"};
+                                                   "an id",
+                                                   "a host"};
   return names[static_cast<std::size_t>(form)];
 }
 
@@ -224,6 +234,8 @@ std::string describe_range(const key& key) {
     return "1 to 64 letters, digits and . _ -";
   case value_form::host:
     return "a host name or an address";
+  case value_form::endpoint:
+    return "HOST or HOST:PORT";
   case value_form::location:
     return "a city, a cloud region, or latitude and longitude";
   case value_form::choice:

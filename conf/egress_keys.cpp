@@ -36,13 +36,13 @@ constexpr std::array egress_keys{
 
   key{scope::exchange, "rate.address.connections", value_form::integer, 1, 100'000, live, operate, false,
       [](const scopes& o) -> field { return &o.exchange->rate.address_connections; },
-      "Sockets that the exchange allows one IP address."},
+      "Sockets that the exchange allows one IP address. Bybit: 500."},
   key{scope::exchange, "rate.address.per_second", value_form::integer, 1, 100'000, live, operate, false,
       [](const scopes& o) -> field { return &o.exchange->rate.address_per_second; },
-      "Requests without a login that it allows one address per second."},
+      "Requests without a login that it allows one address per second. Bybit: 60."},
   key{scope::exchange, "rate.address.burst", value_form::integer, 1, 100'000, live, operate, false,
       [](const scopes& o) -> field { return &o.exchange->rate.address_burst; },
-      "The same in one burst."},
+      "The same in one burst. Bybit: 300."},
   key{scope::exchange, "egress", value_form::name, 1, 32, live, owner, false,
       [](const scopes& o) -> field { return &o.exchange->egress; },
       "The group of proxies to connect through, or `none`.", "`default`, if there is one"},
@@ -122,7 +122,8 @@ bool can_be_default(std::string_view path) noexcept {
   return std::ranges::find(paths, path) != paths.end();
 }
 
-/// Behind the last key of its section, or else of its scope.
+} // namespace
+
 void insert_key(std::vector<key>& all, const key& added) {
   const auto section = added.path.substr(0, added.path.find('.') + 1); // empty for a key in no section
   auto last = std::find_if(all.rbegin(), all.rend(),
@@ -131,8 +132,6 @@ void insert_key(std::vector<key>& all, const key& added) {
     last = std::find_if(all.rbegin(), all.rend(), [&](const key& each) { return each.in <= added.in; });
   all.insert(last.base(), added);
 }
-
-} // namespace
 
 std::vector<key> with_egress_keys(std::span<const key> others) {
   std::vector<key> all{others.begin(), others.end()};

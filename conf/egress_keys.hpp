@@ -26,4 +26,7 @@ inline constexpr std::size_t proxy_groups_max = 64;
   return {.proxy = &group.defaults, .proxy_group = &group};
 }
 
+/// Behind the last key of its section, or else of its scope.
+void insert_key(std::vector<key>& all, const key& added);
+
 } // namespace cafnode::conf

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "conf/node_config.hpp"
 #include "runtime/base/result.hpp"
 
 #include <string>
@@ -21,5 +22,12 @@ struct url_parts {
 /// Splits `wss://HOST[:PORT][/PATH]` or `ws://...`; the port is 443 or 80 by default. The error is the rest of a
 /// sentence, and never repeats the URL, which may hold a password.
 [[nodiscard]] base::result<url_parts, std::string> split_websocket_url(std::string_view text);
+
+/// Reads `HOST[:PORT]`, or a URL of HTTP or WebSocket without a path, whose port is 443 or 80 by default. The error is
+/// the rest of a sentence. The name is left empty.
+[[nodiscard]] base::result<host_override, std::string> parse_endpoint(std::string_view text);
+
+/// Whether the scheme that the text begins with means TLS; none: it has no scheme that is known.
+[[nodiscard]] std::optional<bool> scheme_has_tls(std::string_view text);
 
 } // namespace cafnode::conf

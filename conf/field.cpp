@@ -137,6 +137,18 @@ void read(const reading& in, size_field into) {
     *into.bytes = *value;
 }
 
+void read(const reading& in, endpoint_field into) {
+  const auto* text = plain_scalar(in);
+  if (text == nullptr)
+    return;
+  const auto parsed = parse_endpoint(*text);
+  if (const auto* value = parsed_or_fail(in, parsed)) {
+    std::erase_if(*into.hosts, [&into](const host_override& each) { return each.name == into.name; });
+    into.hosts->push_back({std::string{into.name}, value->host, value->port});
+    std::ranges::sort(*into.hosts, {}, &host_override::name);
+  }
+}
+
 bool is_id(std::string_view text) {
   const auto is_allowed = [](unsigned char c) { return (is_host_character(c) && c != ':') || c == '_'; };
   return !text.empty() && text.size() <= 64 && text.find_first_of("._-") != 0 && std::ranges::all_of(text, is_allowed);
@@ -263,6 +275,9 @@ void read(const reading& in, std::vector<std::string>* into) {
     if (text == nullptr)
       continue;
     auto entry = in.of.path.ends_with("regions") ? normalize_name(*text) : *text;
+    if (in.of.path.ends_with("coins"))
+      std::ranges::transform(entry, entry.begin(),
+                             [](char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; });
     if (!is_channel(entry))
       in.fail(fault_code::bad_value, item, "has an entry that is no channel name",
               "letters, digits and . _ - : { }, at most 128");

@@ -93,6 +93,8 @@ std::string default_json(const key& key, const field& value) {
 constexpr std::string_view name_pattern = "^[A-Za-z0-9][A-Za-z0-9-]{0,31}$";
 constexpr std::string_view id_pattern = "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$";
 constexpr std::string_view host_pattern = R"(^([0-9A-Za-z.-]{1,253}|\[?[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*\]?)$)";
+constexpr std::string_view endpoint_pattern = R"(^([A-Za-z]{2,5}://)?([0-9A-Za-z.-]{1,253}|)"
+                                              R"(\[?[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*\]?)(:[0-9]{1,5})?/?$)";
 constexpr std::string_view channel_pattern = "^[0-9A-Za-z._:{}-]{1,128}$";
 constexpr std::string_view line_pattern = "^[^\\n]*$";
 constexpr std::string_view duration_pattern =
@@ -138,6 +140,8 @@ void write_form(object_writer& to, const key& key, const field& value) {
     return write_pattern(to, id_pattern);
   case value_form::host:
     return write_pattern(to, host_pattern);
+  case value_form::endpoint:
+    return write_pattern(to, endpoint_pattern);
   case value_form::choice:
     return to.member("enum", words_of_field(value));
   case value_form::text_list:

@@ -5,6 +5,7 @@
 #include "conf/egress_check.hpp"
 #include "conf/field.hpp"
 #include "conf/variables.hpp"
+#include "conf/venue_check.hpp"
 #include "runtime/base/descriptor.hpp"
 #include "runtime/base/result.hpp"
 
@@ -159,6 +160,13 @@ void apply_overrides(loaded& into, const std::vector<override_value>& values) {
     std::erase_if(into.faults, [](const fault& old) {
       return is_about_group_use(old) || (old.severity == severity::warning && old.path.ends_with(".connections"));
     });
+  if (const auto* setter = setter_of(values, "gateway.raw_market_data")) {
+    std::erase_if(into.faults, [setter](const fault& old) {
+      return old.path == setter->path && old.code == fault_code::contradiction;
+    });
+    for (auto& found : check_raw_market_data(into.config))
+      into.faults.emplace_back(std::move(found)).file = setter->label;
+  }
   check_again(into, values);
 }
 

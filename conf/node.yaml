@@ -50,7 +50,7 @@ drain_timeout: 10s         # a stop takes no longer
 
 exchanges:
   - name: deribit
-    venue: deribit
+    venue: deribit         # or bybit: see bybit-test.yaml
     # location: london     # on the map; the venue's site unless set
     url:
       host: 127.0.0.1
@@ -93,6 +93,7 @@ exchanges:
       durability: local
       restore_within: 45m
       exclusive_account: false   # true: nothing else trades on the account
+      # query_lag: 2s            # how far its queries may be behind its book
     restart:               # our own crashes; an exchange that cannot be reached never counts
       intensity: 5
       period: 60s

@@ -71,7 +71,12 @@ const std::vector<std::string_view>& words_of(log_format) noexcept {
 }
 
 const std::vector<std::string_view>& words_of(venue) noexcept {
-  static const std::vector<std::string_view> words{"deribit"};
+  static const std::vector<std::string_view> words{"deribit", "bybit"};
+  return words;
+}
+
+const std::vector<std::string_view>& words_of(bybit_category) noexcept {
+  static const std::vector<std::string_view> words{"linear", "inverse", "spot"};
   return words;
 }
 

@@ -2,6 +2,7 @@
 
 #include "conf/scalar.hpp"
 #include "conf/secret_source.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
 
@@ -22,7 +23,8 @@ struct listed_entry {
 /// As far as a file can tell.
 bool is_one_account(const listed_entry& one, const listed_entry& other) {
   const bool is_one_place =
-      one.exchange.url.host == other.exchange.url.host && one.exchange.url.port == other.exchange.url.port;
+      one.exchange.url.host == other.exchange.url.host && one.exchange.url.port == other.exchange.url.port &&
+      market_of(one.exchange) == market_of(other.exchange); // markets divide the limits by rate.use_percent
   return is_one_place && other.entry.auth.method != auth_method::none &&
          (one.entry.auth.client_id == other.entry.auth.client_id ||
           (&one.exchange == &other.exchange && one.entry.account == other.entry.account));

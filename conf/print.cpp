@@ -1,5 +1,6 @@
 #include "conf/egress_keys.hpp"
 #include "conf/loader.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
 
@@ -78,8 +79,13 @@ private:
       return false;
     if (key.in == scope::connection && key.path.starts_with("pool.") && !objects.connection->is_pool)
       return false;
-    if (key.in == scope::exchange && is_foreign(key.path, word_of(objects.exchange->venue)))
+    if (key.in == scope::exchange &&
+        (is_foreign(key.path, word_of(objects.exchange->venue)) || !refusal_of(*objects.exchange, key.path).empty()))
       return false;
+    if (key.path == "orders.query_lag")
+      return objects.exchange->orders.query_lag.count() != 0;
+    if (key.form == value_form::endpoint)
+      return write_value(key.at(objects)) != "none";
     if (key.in == scope::proxy && key.path == "port")
       return objects.proxy->port != 0;
     if (key.in == scope::node && key.path.starts_with("egress.") && objects.node->egress.file.empty() &&

@@ -1,8 +1,8 @@
 #include "conf/schema.hpp"
 
 #include "conf/egress_keys.hpp"
+#include "conf/venue_keys.hpp"
 
-#include <algorithm>
 #include <array>
 
 namespace cafnode::conf {
@@ -101,7 +101,8 @@ constexpr std::array keys{
       "The most WebSockets at the gateway. As many HTTP clients are served beside them."},
   key{node, "gateway.raw_market_data", form::boolean, 0, 0, restart_node, owner, false,
       [](in o) -> field { return &o.node->gateway.raw_market_data; },
-      "Take every market update at once, not batches of 100 ms. This logs in, and spends the account's credits."},
+      "Take every market update at once, not batches of 100 ms. This logs in, and spends the account's credits. "
+      "Deribit only."},
   key{node, "cluster.identity", form::text, 1, 4096, restart_node, owner, false,
       [](in o) -> field { return &o.node->cluster.identity; },
       "Private file with the node's certificate and key, from `cafctl tls cert create`. Setting it puts the node in "
@@ -191,7 +192,7 @@ constexpr std::array keys{
       "Port to connect to."},
   key{venue_, "url.path", form::text, 1, 1024, restart_child, owner, false,
       [](in o) -> field { return &o.exchange->url.path; },
-      "Path of the WebSocket upgrade."},
+      "Path of the WebSocket upgrade. Not for Bybit."},
   key{venue_, "url.tls", form::boolean, 0, 0, restart_child, owner, true,
       [](in o) -> field { return &o.exchange->url.tls; },
       "Whether to use TLS. Turn it off only for a simulator."},
@@ -200,7 +201,8 @@ constexpr std::array keys{
       "PEM file with the CA certificates to trust. Requires TLS.", "the system's trust store"},
   key{venue_, "auth.method", form::choice, 0, 0, restart_child, owner, false,
       [](in o) -> field { return &o.exchange->auth.method; },
-      "How sessions log in. `client_signature` never sends the secret; `none` gets public data only."},
+      "How sessions log in. `client_signature` never sends the secret; `none` gets public data only. "
+      "Bybit has only these two, and the first as its default."},
   key{venue_, "auth.client_id", form::text_or_secret, 1, 256, restart_child, owner, false,
       [](in o) -> field { return &o.exchange->auth.client_id; },
       id_doc, "none"},
@@ -209,7 +211,7 @@ constexpr std::array keys{
       secret_doc, "none"},
   key{venue_, "heartbeat.interval", form::duration, 10 * s, 60 * s, restart_child, operate, false,
       [](in o) -> field { return &o.exchange->heartbeat.interval; },
-      "Heartbeat interval requested from the exchange, in whole seconds."},
+      "Time between heartbeats, in whole seconds. Bybit: 1s to 20s."},
   key{venue_, "heartbeat.answer_deadline", form::duration, 10 * ms, 60 * s, live, operate, false,
       [](in o) -> field { return &o.exchange->heartbeat.answer_deadline; },
       "A test request not answered within this time counts as missed. Must be shorter than the interval."},
@@ -232,19 +234,21 @@ constexpr std::array keys{
   key{venue_, "cancel_on_disconnect", form::boolean, 0, 0, restart_child, operate, false,
       [](in o) -> field { return &o.exchange->cancel_on_disconnect; },
       "Whether the exchange cancels a connection's orders when it breaks. Setting it needs the scope "
-      "`account:read_write`. With `false`, a key without that scope keeps the account's own setting."},
+      "`account:read_write`. With `false`, a key without that scope keeps the account's own setting. Bybit: "
+      "`false` by default; `true` means DCP, and nothing trades unless the account has it."},
   key{venue_, "rate.matching.per_second", form::integer, 1, 100'000, live, operate, false,
       [](in o) -> field { return &o.exchange->rate.matching_per_second; },
-      "Order requests per second that the account may send. The default is Deribit's lowest tier."},
+      "Order requests per second that the account may send. The default is Deribit's lowest tier. Bybit: 10, "
+      "for each of place, amend, cancel and cancel-all."},
   key{venue_, "rate.matching.burst", form::integer, 1, 100'000, live, operate, false,
       [](in o) -> field { return &o.exchange->rate.matching_burst; },
-      "Order requests that may be sent in one burst."},
+      "Order requests that may be sent in one burst. Not for Bybit."},
   key{venue_, "rate.other.credits", form::integer, 1, 100'000'000, live, operate, false,
       [](in o) -> field { return &o.exchange->rate.other_credits; },
-      "Size of the credit pool for all other requests."},
+      "Size of the credit pool for all other requests; a query costs 500. Bybit: 16000."},
   key{venue_, "rate.other.per_second", form::integer, 1, 100'000'000, live, operate, false,
       [](in o) -> field { return &o.exchange->rate.other_per_second; },
-      "Credits refilled per second."},
+      "Credits refilled per second. Bybit: 9000."},
   key{venue_, "rate.use_percent", form::integer, 1, 100, live, operate, false,
       [](in o) -> field { return &o.exchange->rate.use_percent; },
       "Share of these rate limits that the node uses; the rest is left for other clients of the account."},
@@ -310,7 +314,8 @@ constexpr std::array keys{
       secret_doc, "the exchange's `auth`"},
   key{conn, "channels", form::text_list, 0, 500, live, operate, false,
       [](in o) -> field { return &o.connection->channels; },
-      "Channels to subscribe to, by the venue's names. The session adds its own order and trade channels."},
+      "Channels to subscribe to, by the venue's names. The session adds its own order and trade channels. "
+      "Bybit: only without a login."},
   key{conn, "count", form::integer, 1, 10'000, live, operate, false, [](in o) -> field { return &o.connection->count; },
       "Number of connections of this entry. More than one are named name-1, name-2 and so on."},
   key{conn, "pool.regions", form::text_list, 0, 15, live, operate, false,
@@ -366,21 +371,8 @@ constexpr std::array keys{
 } // namespace
 
 std::span<const key> schema() noexcept {
-  static const auto all = with_egress_keys(keys);
+  static const auto all = with_egress_keys(with_venue_keys(keys));
   return all;
-}
-
-std::string_view section_venue(std::string_view path) noexcept {
-  const auto section = path.substr(0, path.find('.'));
-  const auto& venues = words_of(venue{});
-  return section.size() < path.size() && std::find(venues.begin(), venues.end(), section) != venues.end()
-             ? section
-             : std::string_view{};
-}
-
-bool is_foreign(std::string_view path, std::string_view venue) noexcept {
-  const auto of = section_venue(path);
-  return !of.empty() && of != venue;
 }
 
 std::string_view to_string(apply_effect effect) noexcept {

@@ -53,6 +53,7 @@ enum class value_form : std::uint8_t {
   text_or_secret,
   location, // see places.hpp
   id,       // 1 to 64 letters, digits, `.`, `_` and `-`; the case is kept
+  endpoint, // HOST[:PORT], also as a URL without a path
 };
 
 /// A byte count among the fields, so that it reads and prints with its unit.
@@ -60,12 +61,18 @@ struct size_field {
   std::uint64_t* bytes;
 };
 
+/// The host of one lane, or of REST, among the fields.
+struct endpoint_field {
+  std::vector<host_override>* hosts;
+  std::string_view name;
+};
+
 /// Where a key's value lives in the configuration.
-using field =
-    std::variant<bool*, std::uint16_t*, std::uint32_t*, std::uint64_t*, std::chrono::milliseconds*, size_field,
-                 std::string*, log_level*, log_format*, venue*, auth_method*, order_durability*, placement*,
-                 pool_balance*, pool_strategy*, pool_durability*, pool_loss*, pool_cover*, pool_wait*,
-                 std::vector<std::string>*, secret_reference*, text_source*, proxy_type*, proxy_role*>;
+using field = std::variant<bool*, std::uint16_t*, std::uint32_t*, std::uint64_t*, std::chrono::milliseconds*,
+                           size_field, std::string*, log_level*, log_format*, venue*, auth_method*, order_durability*,
+                           placement*, pool_balance*, pool_strategy*, pool_durability*, pool_loss*, pool_cover*,
+                           pool_wait*, std::vector<std::string>*, secret_reference*, text_source*, proxy_type*,
+                           proxy_role*, bybit_category*, endpoint_field>;
 
 /// The objects that keys are looked up in; those that a key does not belong to may be null.
 struct scopes {

@@ -53,6 +53,8 @@ SCENARIO("every key of an exchange and of a connection is in one of the numbers,
           using type = std::remove_cvref_t<decltype(value)>;
           if constexpr (std::is_same_v<type, size_field>)
             *value.bytes += 1;
+          else if constexpr (std::is_same_v<type, endpoint_field>)
+            value.hosts->push_back({std::string{value.name}, "x", 0});
           else if constexpr (std::is_same_v<type, bool*>)
             *value = !*value;
           else if constexpr (std::is_same_v<type, std::string*>)
@@ -71,8 +73,7 @@ SCENARIO("every key of an exchange and of a connection is in one of the numbers,
             *value += 1;
         },
         *std::make_unique<field>(key.at(of)));
-    if (key.path == "venue")
-      continue; // there is one
+
     CHECK((sum() != before) == !left_out);
   }
 }
