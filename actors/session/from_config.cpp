@@ -2,6 +2,7 @@
 
 #include "actors/session/tenure.hpp"
 #include "conf/secret_source.hpp"
+#include "conf/venue_profile.hpp"
 #include "runtime/base/invariant.hpp"
 
 #include <fmt/format.h>
@@ -24,11 +25,33 @@ venues::auth_method auth_of(conf::auth_method method) {
   return venues::auth_method::none;
 }
 
-net::dial_options dial_to(const conf::exchange_config& exchange, const std::string& host, std::uint16_t port) {
+net::dial_options dial_to(const conf::host_override& configured, const std::string& host, std::uint16_t port) {
   net::dial_options dial;
-  dial.host = host.empty() ? exchange.url.host : host;
-  dial.port = port == 0 ? exchange.url.port : port;
+  dial.host = host.empty() ? configured.host : host;
+  dial.port = port == 0 ? configured.port : port;
   return dial;
+}
+
+/// Wide enough not to bind before the rules do, also with its reserve for cancels.
+base::token_bucket_config bucket_above(const std::vector<venues::rate_rule>& rules) {
+  base::token_bucket_config bucket{0, 0};
+  for (const auto& rule : rules) {
+    bucket.pool += 2 * rule.limit;
+    bucket.per_second += (rule.limit * 1000 + rule.window.count() - 1) / rule.window.count();
+  }
+  return bucket;
+}
+
+venues::bybit_category category_of(conf::bybit_category category) {
+  switch (category) {
+  case conf::bybit_category::linear:
+    return venues::bybit_category::linear;
+  case conf::bybit_category::inverse:
+    return venues::bybit_category::inverse;
+  case conf::bybit_category::spot:
+    return venues::bybit_category::spot;
+  }
+  return venues::bybit_category::linear;
 }
 
 } // namespace
@@ -37,6 +60,15 @@ const venues::venue& venue_of(const conf::exchange_config& exchange) {
   const auto* known = venues::find_venue(conf::words_of(exchange.venue).at(static_cast<std::size_t>(exchange.venue)));
   CAFNODE_INVARIANT(known != nullptr, "a configuration may name an exchange that is not in the registry");
   return *known;
+}
+
+venues::proof_rules proof_rules_of(const conf::exchange_config& exchange) {
+  auto rules = venue_of(exchange).proof;
+  if (const auto lag = exchange.orders.query_lag.count(); lag > 0) {
+    rules.lag_max_ms = lag;
+    rules.forget_margin_ms = std::max(rules.forget_margin_ms, 2 * rules.lag_max_ms);
+  }
+  return rules;
 }
 
 session_config session_config_of(const wanted_connection& wanted) {
@@ -51,6 +83,8 @@ session_config session_config_of(const wanted_connection& wanted) {
   session.heartbeat = {exchange.heartbeat.answer_deadline, exchange.heartbeat.silence_limit,
                        exchange.heartbeat.interval, venue.keep_alive == venues::keep_alive::answers};
   session.labels = venue.labels;
+  session.traits = venue.orders;
+  session.address = venue.address;
   session.system = wanted.node;
   session.ledger = fmt::format("{}/{}#{:x}", exchange.name, wanted.name, wanted.identity);
   if (session.has_orders)
@@ -58,6 +92,7 @@ session_config session_config_of(const wanted_connection& wanted) {
   session.instruments_bytes_max = exchange.limits.instruments_bytes_max;
   session.query_credits = venue.query_credits;
   session.care.day_ends_at = venue.day_ends_at;
+  session.care.proof = proof_rules_of(exchange);
   session.gate.in_flight_max = exchange.orders.in_flight_max;
   session.gate.valid_for = exchange.orders.valid_for;
   session.gate.waits_for_disk = exchange.orders.durability == conf::order_durability::local;
@@ -88,6 +123,7 @@ venues::machine_config machine_config_of(const wanted_connection& wanted) {
   machine.answer_deadline = live.answer_deadline;
   machine.query_deadline = live.query_deadline;
   machine.own.deribit.scope = exchange.deribit.scope;
+  machine.own.bybit = {category_of(exchange.bybit.category), exchange.bybit.settle_coins};
   return machine;
 }
 
@@ -108,14 +144,19 @@ base::result<venues::machine_config, std::string> with_login(venues::machine_con
 
 rate_limits rate_limits_of(const conf::exchange_config& exchange) {
   const auto& rate = exchange.rate;
-  const auto part = [&](std::uint32_t whole) {
-    return std::max<std::int64_t>(1, std::int64_t{whole} * rate.use_percent / 100);
-  };
+  const auto part = [&](std::int64_t whole) { return std::max<std::int64_t>(1, whole * rate.use_percent / 100); };
   rate_limits limits;
   limits.matching = {part(rate.matching_burst), part(rate.matching_per_second)};
   limits.other = {part(rate.other_credits), part(rate.other_per_second)};
   // The exchange gives credits of both kinds back at one pace.
   limits.subscribe = {venue_of(exchange).subscribe_credits * rate.use_percent / 100, limits.other.per_second};
+  for (auto rule : venue_of(exchange).rate_rules) {
+    const auto whole = rule.limit > 0 ? rule.limit : rate.matching_per_second * rule.window.count() / 1000;
+    rule.limit = part(whole);
+    limits.rules.push_back(rule);
+  }
+  if (!limits.rules.empty())
+    limits.matching = bucket_above(limits.rules);
   return limits;
 }
 
@@ -129,14 +170,14 @@ connection_restarts restarts_of(const conf::exchange_config& exchange) {
 }
 
 net::dial_options dial_options_of(const conf::exchange_config& exchange, const venues::lane_spec& lane) {
-  auto dial = dial_to(exchange, lane.host, lane.port);
+  auto dial = dial_to(conf::endpoint_of(exchange, lane.name), lane.host, lane.port);
   dial.path = lane.path.empty() ? exchange.url.path : lane.path;
   dial.deadline = exchange.connect.deadline;
   return dial;
 }
 
 net::dial_options dial_options_of(const conf::exchange_config& exchange, const venues::http_request& request) {
-  auto dial = dial_to(exchange, request.host, request.port);
+  auto dial = dial_to(conf::endpoint_of(exchange, conf::rest_endpoint), request.host, request.port);
   dial.deadline = request.deadline;
   return dial;
 }

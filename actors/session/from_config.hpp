@@ -17,6 +17,9 @@ namespace cafnode::session {
 /// What speaks to this exchange.
 [[nodiscard]] const venues::venue& venue_of(const conf::exchange_config& exchange);
 
+/// Those of its venue, with `orders.query_lag` laid over them.
+[[nodiscard]] venues::proof_rules proof_rules_of(const conf::exchange_config& exchange);
+
 [[nodiscard]] session_config session_config_of(const wanted_connection& wanted);
 
 /// Without credentials.

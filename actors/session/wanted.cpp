@@ -1,6 +1,7 @@
 #include "actors/session/wanted.hpp"
 
 #include "conf/fingerprint.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
 
@@ -33,6 +34,8 @@ std::uint64_t identity_of(const conf::exchange_config& exchange, const conf::con
        {std::string_view{exchange.url.host}, std::string_view{exchange.url.path}, std::string_view{entry.account},
         std::string_view{id.literal}, std::string_view{id.reference.name}})
     sum = conf::joined(sum, sum_of(text));
+  if (const auto market = conf::market_of(exchange); !market.empty())
+    sum = conf::joined(sum, sum_of(market));
   sum = conf::joined(sum, exchange.url.port);
   sum = conf::joined(sum, static_cast<std::uint64_t>(id.reference.from));
   return conf::joined(sum, static_cast<std::uint64_t>(entry.auth.method == conf::auth_method::none));
