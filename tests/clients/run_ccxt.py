@@ -22,29 +22,29 @@ def skip(why):
     sys.exit(1 if os.environ.get("CAFNODE_REQUIRE_CLIENTS") == "1" else SKIPPED)
 
 
-def install(folder):
-    """Puts the pinned ccxt into `folder` unless it is there."""
+def install(folder, packages):
+    """Puts the pinned packages into `folder` unless they are there."""
     stamp = folder / "installed"
-    if stamp.exists() and stamp.read_text() == CCXT:
+    if stamp.exists() and stamp.read_text() == packages:
         return
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "package.json").write_text('{"private": true}\n')
-    command = ["npm", "install", CCXT, "--no-audit", "--no-fund", "--ignore-scripts", "--no-package-lock"]
+    command = ["npm", "install", *packages.split(), "--no-audit", "--no-fund", "--ignore-scripts", "--no-package-lock"]
     try:
         done = subprocess.run(command, cwd=folder, capture_output=True, text=True, timeout=180)
     except subprocess.TimeoutExpired:
-        skip(f"npm did not deliver {CCXT} within 180 s")
+        skip(f"npm did not deliver {packages} within 180 s")
     if done.returncode != 0:
-        skip(f"npm cannot install {CCXT}: {done.stderr.strip()[-400:]}")
-    stamp.write_text(CCXT)
+        skip(f"npm cannot install {packages}: {done.stderr.strip()[-400:]}")
+    stamp.write_text(packages)
 
 
-def provide(folder):
+def provide(folder, packages=CCXT):
     """Ends as skipped unless ccxt can run from `folder`."""
     for tool in ("node", "npm"):
         if shutil.which(tool) is None:
             skip(f"there is no {tool}")
-    install(folder)
+    install(folder, packages)
 
 
 def start(simulator, extra):
