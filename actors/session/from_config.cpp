@@ -64,10 +64,8 @@ const venues::venue& venue_of(const conf::exchange_config& exchange) {
 
 venues::proof_rules proof_rules_of(const conf::exchange_config& exchange) {
   auto rules = venue_of(exchange).proof;
-  if (const auto lag = exchange.orders.query_lag.count(); lag > 0) {
+  if (const auto lag = exchange.orders.query_lag.count(); lag > 0)
     rules.lag_max_ms = lag;
-    rules.forget_margin_ms = std::max(rules.forget_margin_ms, 2 * rules.lag_max_ms);
-  }
   return rules;
 }
 
@@ -112,6 +110,10 @@ venues::live_settings live_settings_of(const wanted_connection& wanted) {
   return {wanted.entry->channels, deadline, std::max(deadline, query_deadline_min)};
 }
 
+venues::venue_settings venue_settings_of(const conf::exchange_config& exchange) {
+  return {{exchange.deribit.scope}, {category_of(exchange.bybit.category), exchange.bybit.settle_coins}};
+}
+
 venues::machine_config machine_config_of(const wanted_connection& wanted) {
   const auto& exchange = *wanted.exchange;
   auto live = live_settings_of(wanted);
@@ -122,8 +124,7 @@ venues::machine_config machine_config_of(const wanted_connection& wanted) {
   machine.channels = std::move(live.channels);
   machine.answer_deadline = live.answer_deadline;
   machine.query_deadline = live.query_deadline;
-  machine.own.deribit.scope = exchange.deribit.scope;
-  machine.own.bybit = {category_of(exchange.bybit.category), exchange.bybit.settle_coins};
+  machine.own = venue_settings_of(exchange);
   return machine;
 }
 

@@ -22,6 +22,8 @@ namespace cafnode::session {
 
 [[nodiscard]] session_config session_config_of(const wanted_connection& wanted);
 
+[[nodiscard]] venues::venue_settings venue_settings_of(const conf::exchange_config& exchange);
+
 /// Without credentials.
 [[nodiscard]] venues::machine_config machine_config_of(const wanted_connection& wanted);
 
