@@ -9,6 +9,8 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace boost::asio {
 
@@ -18,11 +20,14 @@ class io_context;
 
 namespace cafnode::net {
 
+inline constexpr std::size_t reply_headers_max = 128;
+
 /// What an HTTP server answered.
 struct http_reply_read {
   int status = 0;
   std::string body;
   std::chrono::milliseconds retry_after{0}; // it asked not to be asked again before (Retry-After); or 0
+  std::vector<std::pair<std::string, std::string>> headers{}; // names in lower case; the first `reply_headers_max`
 };
 
 /// One HTTP request on an I/O thread, over a connection of its own. Its end drops the request at once and silently.
@@ -35,6 +40,8 @@ struct http_ask_options {
   dial_options where; // its deadline is for the answer too; its path is not used
   std::size_t answer_bytes_max = std::size_t{1} << 20U;
   std::function<bool()> may_write; // looked at right before the request is written; empty: it may
+  /// Called before each dial. What it gives is held until that socket closes; null: no dial, and the request fails.
+  std::function<std::shared_ptr<void>()> reserve_socket{};
 };
 
 using http_outcome = base::result<http_reply_read, http_failure>;

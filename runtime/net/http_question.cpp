@@ -31,8 +31,12 @@ bool is_forged(const http_question& question) noexcept {
 }
 
 std::string request_text(const http_question& question, std::string_view host_field) {
-  auto text = fmt::format("{} {} HTTP/1.1\r\nHost: {}\r\nUser-Agent: caf-node\r\nConnection: close\r\n",
-                          question.method, question.target, host_field);
+  return request_text(question, host_field, false);
+}
+
+std::string request_text(const http_question& question, std::string_view host_field, bool keeps_connection) {
+  auto text = fmt::format("{} {} HTTP/1.1\r\nHost: {}\r\nUser-Agent: caf-node\r\nConnection: {}\r\n", question.method,
+                          question.target, host_field, keeps_connection ? "keep-alive" : "close");
   for (const auto& [name, value] : question.headers)
     text += fmt::format("{}: {}\r\n", name, value);
   if (!question.body.empty() || question.method != "GET")

@@ -25,4 +25,8 @@ struct http_question {
 /// The request as it goes over the line, HTTP/1.1, for a connection of its own.
 [[nodiscard]] std::string request_text(const http_question& question, std::string_view host_field);
 
+/// The same, for a connection that may be kept.
+[[nodiscard]] std::string request_text(const http_question& question, std::string_view host_field,
+                                       bool keeps_connection);
+
 } // namespace cafnode::net
