@@ -58,8 +58,8 @@ owner owner_of(const venues::fill_report& trade, const ledger& book) {
       return owner::others;
     return book.legs().has(trade) ? owner::ledger : owner::will_be_ledger;
   }
-  const auto& name = trade.label.empty() ? trade.order_id : trade.label;
-  const auto one = book.find(number_at_exchange(book, name));
+  const auto one = book.find(trade.label.empty() ? book.number_of_order(trade.instrument, trade.order_id)
+                                                 : number_at_exchange(book, trade.label));
   if (!one && book.has_forgotten(trade.label))
     return owner::ledger;
   if (!one)
@@ -151,6 +151,13 @@ own_positions account_positions::own() const {
 
 // -- comparing --------------------------------------------------------------------------------------------------------
 
+base::duration account_positions::use_lag(std::chrono::milliseconds lag) {
+  const std::lock_guard guard{mutex_};
+  const auto slack = std::max<std::chrono::milliseconds>(pause, lag + std::chrono::seconds{1});
+  check_.use_slack(slack.count());
+  return pause_ = slack;
+}
+
 void account_positions::hurry(base::time_point now) {
   const std::lock_guard guard{mutex_};
   due_ = std::min(due_, now);
@@ -165,7 +172,7 @@ void account_positions::rest(base::time_point now) {
 
 std::optional<question> account_positions::next(comparer who, base::time_point now) {
   const std::lock_guard guard{mutex_};
-  if (who_ != who && stage_ != stage::rests && now - touched_ < turn_max)
+  if (who_ != who && stage_ != stage::rests && now - touched_ < turn_max + pause_ - pause)
     return std::nullopt;
   if (who_ != who || is_asked_) // who was asked for it will not say it any more
     stage_ = stage::rests;
@@ -181,7 +188,7 @@ std::optional<question> account_positions::next(comparer who, base::time_point n
   }
   question asked;
   if (stage_ == stage::has_begun) {
-    if (now - touched_ < pause)
+    if (now - touched_ < pause_)
       return std::nullopt;
     asked.kind = question_kind::positions;
   } else {

@@ -49,6 +49,9 @@ public:
 
   using comparer = const void*; // names a connection
 
+  /// The exchange's queries may lag by so much. Gives the pause that follows from it, `pause` at least.
+  base::duration use_lag(std::chrono::milliseconds lag);
+
   /// A connection is live again: whatever happened meanwhile is looked at soon.
   void hurry(base::time_point now);
 
@@ -99,6 +102,7 @@ private:
 
   comparer who_ = nullptr; // compares, or did so last
   base::time_point touched_{};
+  base::duration pause_ = pause;
   stage stage_ = stage::rests;
   bool is_asked_ = false; // the exchange
   base::time_point due_{};

@@ -21,6 +21,15 @@ struct answer_worth {
 [[nodiscard]] answer_worth worth_of(const question& asked, const venues::orders_listed& answer);
 [[nodiscard]] answer_worth worth_of(const venues::fills_listed& answer);
 
+/// The time from which an answer counts: a slow one may have been read long before it came. `said_ms` is the time that
+/// it carries, or 0.
+[[nodiscard]] inline std::int64_t evidence_ms(std::int64_t said_ms, std::int64_t asked_ms,
+                                              const proof_rules& rules) noexcept {
+  if (said_ms == 0 || (!rules.answers_are_dated && asked_ms < said_ms))
+    return asked_ms;
+  return said_ms;
+}
+
 /// Adds what an answer at that time proves of the order that it was asked for.
 void add_evidence(evidence& known, const question& asked, const answer_worth& worth, std::int64_t at_ms);
 

@@ -23,8 +23,10 @@ void fields(Archive& all, place& of) {
 template<class Archive>
 void fields(Archive& all, place_again& of) {
   all(of.intent, of.at_ms, of.valid_until_ms);
-  if (has_tail(all, of.evidence.has_value()))
+  if (has_tail(all, of.evidence.has_value() || of.keeps_label))
     all(of.evidence);
+  if (has_tail(all, of.keeps_label))
+    all(of.keeps_label);
 }
 
 template<class Archive>

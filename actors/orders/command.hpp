@@ -28,12 +28,16 @@ struct place {
   std::optional<risk_evidence> evidence{};
 };
 
+/// The format in which `place_again::keeps_label` may be written.
+inline constexpr std::uint32_t same_label_format = 5;
+
 /// The remainder of an intent is placed again.
 struct place_again {
   std::uint64_t intent = 0;
   std::int64_t at_ms = 0;
   std::int64_t valid_until_ms = 0;
   std::optional<risk_evidence> evidence{};
+  bool keeps_label = false; // the latest attempt was proven absent, and is itself sent again
 };
 
 /// The request for an order never left.

@@ -134,7 +134,7 @@ std::uint64_t ended_shelf::number_of_id(std::string_view id) const {
   return one && one->id == id ? one->number : 0;
 }
 
-std::uint64_t ended_shelf::number_of_order(std::string_view order_id) const {
+std::uint64_t ended_shelf::number_of_order(std::string_view order_id, std::string_view instrument) const {
   // Orders of others are asked for by the dozen: nothing is read unless these letters stand somewhere.
   std::size_t seen = 0;
   bool is_there = false;
@@ -148,8 +148,8 @@ std::uint64_t ended_shelf::number_of_order(std::string_view order_id) const {
   std::size_t left = seen;
   for_latest_packed([&](std::string_view packed) {
     if (const auto one = packed.find(order_id) == std::string_view::npos ? std::nullopt : unpacked(packed))
-      if (std::any_of(one->attempts.begin(), one->attempts.end(),
-                      [&](const attempt& each) { return each.report.order_id == order_id; }))
+      if (is_on(*one, instrument) && std::any_of(one->attempts.begin(), one->attempts.end(),
+                                                 [&](const attempt& each) { return each.report.order_id == order_id; }))
         number = one->number;
     return number == 0 && --left > 0;
   });

@@ -32,7 +32,7 @@ public:
   [[nodiscard]] std::uint64_t number_of_id(std::string_view id) const;
 
   /// The latest of whose orders one has this id of the exchange's; 0: none. Looks through the latest few only.
-  [[nodiscard]] std::uint64_t number_of_order(std::string_view order_id) const;
+  [[nodiscard]] std::uint64_t number_of_order(std::string_view order_id, std::string_view instrument = {}) const;
 
   [[nodiscard]] std::size_t size() const noexcept { return count_; }
 

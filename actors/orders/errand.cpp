@@ -77,7 +77,7 @@ step never_placed(const attempt& which) {
 }
 
 /// How to find out what became of an order in doubt.
-step find_out(const attempt& which, const evidence& known, const proof_rules& rules) {
+step find_out(const attempt& which, const evidence& known, const proof_rules& rules, std::int64_t extra_lag) {
   const auto look_up = which.is_known() ? kind::by_id : kind::by_label;
   if (!which.is_known() && known.listed_ms > 0 && CAFNODE_MUTANT(absent_by_one_answer))
     return conclude(which, command::absent{which.report.label});
@@ -89,8 +89,11 @@ step find_out(const attempt& which, const evidence& known, const proof_rules& ru
   if (is_used_up(which))
     return conclude(which, command::forgotten{which.report.label});
   if (which.clear_from_ms > 0) // it is there; only its terms are in doubt
-    return ask(which, look_up, which.clear_from_ms);
+    return ask(which, look_up, which.clear_from_ms + extra_lag);
   const auto from = proof_ms(which, known, rules);
+  const bool has_label = !which.is_known() && which.refusal.starts_with(label_taken_note);
+  if (has_label && known.looked_up_ms < from + rules.closed_kept_ms) // the exchange has said that it is there
+    return ask(which, look_up);
   // What is there may be found any time; what was never heard of, once it can come no more.
   if (known.looked_up_ms < from)
     return ask(which, look_up, which.is_known() ? next_look_ms(which, known) : from);
@@ -105,7 +108,8 @@ step find_out(const attempt& which, const evidence& known, const proof_rules& ru
     return trades;
   }
   if (!which.is_known())
-    return never_placed(which);
+    return has_label ? conclude(which, command::refused{which.report.label, which.refusal, false})
+                     : never_placed(which);
   if (has_old_trades(which, known.traded_ms, rules) && known.old_traded_ms < from)
     return old(ask(which, kind::fills_of_order, from), true);
   return conclude(which, command::forgotten{which.report.label});
@@ -178,7 +182,7 @@ std::optional<step> next_step(const intent& one, const evidence& known, const pr
     }
   for (const auto& each : one.attempts) {
     if (each.standing == standing::in_doubt)
-      return find_out(each, known, more_patient(one, each, rules));
+      return find_out(each, known, more_patient(one, each, rules), extra_lag_ms(rules));
     if (is_filled_and_open(each)) // the news of its end was lost
       return ask(each, kind::by_id);
     if (each.is_known() && each.lacks_trades() && !CAFNODE_MUTANT(missing_fills_not_asked))

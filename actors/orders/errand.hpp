@@ -48,6 +48,12 @@ struct evidence {
 
 using venues::proof_rules;
 
+/// Ledgers reckon with Deribit's lag, since every node has to replay them alike. Where queries lag by this much more,
+/// a ledger is told that an answer is older by as much.
+[[nodiscard]] constexpr std::int64_t extra_lag_ms(const proof_rules& rules) noexcept {
+  return rules.lag_max_ms > proof_rules{}.lag_max_ms ? rules.lag_max_ms - proof_rules{}.lag_max_ms : 0;
+}
+
 /// What has to be done next for an intent.
 struct step {
   enum class act : std::uint8_t { ask, cancel, place_again, conclude };

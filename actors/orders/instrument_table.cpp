@@ -81,7 +81,10 @@ std::optional<std::string> instrument_table::why_not(const checked_order& order,
     return wrong;
   if (auto wrong = wrong_amount(*rules, order.amount))
     return wrong;
-  return order.price ? wrong_price(*rules, *order.price) : std::nullopt;
+  if (auto wrong = order.price ? wrong_price(*rules, *order.price) : std::nullopt)
+    return wrong;
+  return order.price && !order.stands && !order.reduces ? wrong_value(*rules, order.amount, *order.price)
+                                                        : std::nullopt;
 }
 
 const instrument_rules* instrument_table::find(std::string_view instrument) const noexcept {

@@ -19,6 +19,7 @@ struct checked_order {
   base::decimal amount;
   std::optional<base::decimal> price = {}; // none: whatever the market gives
   bool stands = false;                     // it changes an order that is there, and so is its instrument
+  bool reduces = false;                    // reduce-only: whether it may be worth very little, the exchange decides
 };
 
 [[nodiscard]] checked_order checked(const venues::order_request& order);

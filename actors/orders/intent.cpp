@@ -14,7 +14,8 @@ bool was_lost(const attempt& which) noexcept {
   const bool is_first = which.number == 1; // its user was told that nothing happened
   switch (which.ending) {
   case ending::told:
-    return which.report.state == venues::order_state::cancelled && which.report.cancel_reason == "cancel_on_disconnect";
+    return which.report.state == venues::order_state::cancelled &&
+           which.report.cause() == venues::cancel_cause::connection_lost;
   case ending::refused:
     return which.may_again && !is_first;
   case ending::unsent:

@@ -61,6 +61,9 @@ struct pending_edit {
   std::int64_t valid_until_ms = 0;
 };
 
+/// Begins the `refusal` of an attempt whose label the exchange has already: it is there, whatever queries say.
+inline constexpr std::string_view label_taken_note = "the exchange has this label: ";
+
 /// One order at the exchange, or one that was to be there.
 struct attempt {
   std::uint32_t number = 1;
@@ -74,7 +77,7 @@ struct attempt {
   std::int64_t clear_from_ms = 0;   // only an answer from then on says what it is; 0: any word does
   decimal traded;                   // by the fills that are known
   bool trades_lost = false;         // the exchange does not tell the rest of its fills any more
-  bool may_again = false;           // it was refused for now, not for good
+  bool may_again = false;           // it was refused for now, not for good; or it is sent again under its label
   venues::order_report report;      // what the exchange last said; before that, what was asked for
   std::string refusal;              // in the exchange's words
 
@@ -143,6 +146,11 @@ inline constexpr char key_sign = '@';
 
 /// How much of it can still trade, counting a pending edit that raises its amount.
 [[nodiscard]] decimal open_amount(const intent& one);
+
+/// Whether it may be of this instrument: either name may be unknown, and empty.
+[[nodiscard]] inline bool is_on(const intent& one, std::string_view instrument) noexcept {
+  return instrument.empty() || one.asked.instrument.empty() || one.asked.instrument == instrument;
+}
 
 /// Whether an order in this state is over.
 [[nodiscard]] bool is_over(venues::order_state state) noexcept;

@@ -31,6 +31,20 @@ void end_unplaced(attempt& which, ending by) {
   which.report.state = venues::order_state::rejected;
 }
 
+/// Its time of planning stays: what was sent then may still turn up.
+void send_again(intent& one, std::int64_t valid_until_ms) {
+  auto& which = *attempt_in(one, one.latest().number);
+  auto terms = one.asked;
+  terms.amount = one.remainder();
+  terms.price = one.price;
+  which.report = not_yet_seen(terms, which.report.label);
+  which.standing = standing::asked;
+  which.ending = ending::none;
+  which.valid_until_ms = valid_until_ms;
+  which.may_again = true;
+  which.refusal.clear();
+}
+
 void doubt(attempt& which, std::int64_t lag_ms) {
   which.standing = standing::in_doubt;
   // Whether the change happened is open until it can happen no more.
@@ -100,7 +114,10 @@ applied ledger::apply(const command::place_again& what) {
   auto done = change(what.intent, [&](intent& one) {
     if (!wants_again(one))
       return false;
-    plan(one, what.at_ms, what.valid_until_ms);
+    if (what.keeps_label && one.latest().ending == ending::absent)
+      send_again(one, what.valid_until_ms);
+    else
+      plan(one, what.at_ms, what.valid_until_ms);
     label = one.latest().report.label;
     return true;
   });
@@ -114,7 +131,7 @@ applied ledger::apply(const command::unsent& what) {
   return change_attempt(what.label, [](attempt& which) {
     if (which.is_over() || which.is_known())
       return false;
-    end_unplaced(which, ending::unsent);
+    end_unplaced(which, which.may_again ? ending::absent : ending::unsent);
     return true;
   });
 }
@@ -129,7 +146,7 @@ applied ledger::apply(const command::refused& what) {
       doubt(which, limits_.lag_max_ms);
       return true;
     }
-    end_unplaced(which, ending::refused);
+    end_unplaced(which, which.may_again && what.may_again ? ending::absent : ending::refused);
     which.may_again = what.may_again;
     return true;
   });
@@ -293,6 +310,10 @@ std::uint64_t ledger::number_of(std::string_view name) const {
   if (const auto order = order_ids_.find(name); order != order_ids_.end())
     return order->second.intent;
   return name.empty() ? 0 : ended_.number_of_order(name);
+}
+
+std::uint64_t ledger::number_of_order(std::string_view instrument, std::string_view order_id) const {
+  return locate({}, order_id, instrument).intent;
 }
 
 std::optional<intent> ledger::find_unnamed(std::string_view id) const {

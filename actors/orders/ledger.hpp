@@ -104,6 +104,9 @@ public:
   /// The number of the intent that has this user's id, which is not empty; 0: none.
   [[nodiscard]] std::uint64_t number_of_id(std::string_view id) const;
 
+  /// The number of the intent that has an order with this id of the exchange's on that instrument; 0: none.
+  [[nodiscard]] std::uint64_t number_of_order(std::string_view instrument, std::string_view order_id) const;
+
   /// The order that was found with the mark of this user's id, and has no name yet.
   [[nodiscard]] std::optional<intent> find_unnamed(std::string_view id) const;
 
@@ -155,7 +158,7 @@ private:
   };
 
   [[nodiscard]] place_of locate(std::string_view label) const;
-  [[nodiscard]] place_of locate(std::string_view label, std::string_view order_id) const;
+  [[nodiscard]] place_of locate(std::string_view label, std::string_view order_id, std::string_view instrument) const;
 
   /// Changes an intent, settled or not, and sees to what follows. `how` says whether it did change it.
   template<class How>
@@ -184,9 +187,9 @@ private:
   edit_history edits_;
   leg_book legs_;
   exposure_book exposures_;
-  std::map<std::string, std::uint64_t, std::less<>> ids_;  // of users, of the unsettled
-  std::map<std::string, place_of, std::less<>> order_ids_; // of the exchange, of the unsettled
-  std::map<std::string, decimal, std::less<>> positions_;  // bounded by what an exchange lists
+  std::map<std::string, std::uint64_t, std::less<>> ids_;       // of users, of the unsettled
+  std::multimap<std::string, place_of, std::less<>> order_ids_; // of the unsettled; some count per instrument
+  std::map<std::string, decimal, std::less<>> positions_;       // bounded by what an exchange lists
   std::vector<std::uint64_t> touched_;
   std::size_t open_ = 0;
   std::size_t in_doubt_ = 0;

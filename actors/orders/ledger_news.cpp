@@ -123,13 +123,15 @@ ledger::place_of ledger::locate(std::string_view label) const {
   return {is_own ? parts->intent : stray_number(*parts), parts->attempt};
 }
 
-ledger::place_of ledger::locate(std::string_view label, std::string_view order_id) const {
+ledger::place_of ledger::locate(std::string_view label, std::string_view order_id, std::string_view instrument) const {
   if (!label.empty())
     return locate(label);
-  const auto found = order_ids_.find(order_id);
-  if (found != order_ids_.end() || order_id.empty())
-    return order_id.empty() ? place_of{} : found->second;
-  const auto number = ended_.number_of_order(order_id);
+  if (order_id.empty())
+    return {};
+  for (auto [at, end] = order_ids_.equal_range(order_id); at != end; ++at)
+    if (is_on(live_.at(at->second.intent), instrument))
+      return at->second;
+  const auto number = ended_.number_of_order(order_id, instrument);
   return {number, number == 0 ? 0 : ended_.find(number)->latest().number};
 }
 
@@ -190,7 +192,7 @@ bool ledger::hear(intent& one, attempt& which, const command::reported& what, ap
 
 applied ledger::apply(const command::reported& what) {
   const auto& report = what.report;
-  const auto at = locate(report.label, report.order_id);
+  const auto at = locate(report.label, report.order_id, report.instrument);
   if (at.intent == 0)
     return {};
   applied done;
@@ -286,7 +288,7 @@ std::optional<told_fill> ledger::add_fill(intent& one, attempt& which, const ven
 
 applied ledger::apply(const command::traded& what) {
   const auto& fill = what.fill;
-  const auto at = locate(fill.label, fill.order_id);
+  const auto at = locate(fill.label, fill.order_id, fill.instrument);
   // What cannot be read is no fill yet: the exchange is asked for it again.
   if (at.intent == 0 || (fill.lacks & venues::field_amount) != 0)
     return {};

@@ -18,9 +18,11 @@ void ledger::count(const intent& one, bool adds) {
 }
 
 void ledger::remember_ids(const intent& one) {
+  const auto is_its = [&one](const auto& each) { return each.second.intent == one.number; };
   for (const auto& each : one.attempts)
-    if (each.is_known() && !order_ids_.contains(each.report.order_id))
-      order_ids_.emplace(each.report.order_id, place_of{one.number, each.number});
+    if (const auto [first, end] = order_ids_.equal_range(each.report.order_id);
+        each.is_known() && std::none_of(first, end, is_its))
+      order_ids_.emplace_hint(end, each.report.order_id, place_of{one.number, each.number});
   if (!one.id.empty() && !ids_.contains(one.id))
     ids_.emplace(one.id, one.number);
 }
@@ -29,7 +31,8 @@ void ledger::shelve(std::uint64_t number) {
   const auto found = live_.find(number);
   const auto& one = found->second;
   for (const auto& each : one.attempts)
-    order_ids_.erase(each.report.order_id);
+    for (auto [at, end] = order_ids_.equal_range(each.report.order_id); at != end;)
+      at = at->second.intent == number ? order_ids_.erase(at) : std::next(at);
   if (!one.id.empty())
     ids_.erase(one.id);
   ended_.put(one);

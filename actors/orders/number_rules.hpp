@@ -14,4 +14,8 @@ namespace cafnode::orders {
 [[nodiscard]] std::optional<std::string> wrong_price(const venues::instrument_rules& rules, base::decimal price);
 [[nodiscard]] std::optional<std::string> wrong_amount(const venues::instrument_rules& rules, base::decimal amount);
 
+/// Likewise for an order that is worth less than the instrument takes.
+[[nodiscard]] std::optional<std::string> wrong_value(const venues::instrument_rules& rules, base::decimal amount,
+                                                     base::decimal price);
+
 } // namespace cafnode::orders

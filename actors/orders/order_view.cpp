@@ -33,13 +33,15 @@ std::string word_of_note(const std::string& note) {
 void explain_end(order_view& view, const intent& one) {
   const auto& latest = one.latest();
   const bool is_cancelled = view.status == order_status::cancelled;
-  const bool was_lost = latest.report.cancel_reason == "cancel_on_disconnect" || !latest.is_known();
+  const bool was_lost = latest.report.cause() == venues::cancel_cause::connection_lost || !latest.is_known();
   view.text = one.note.empty() ? latest.refusal : one.note;
   if (auto word = word_of_note(one.note); !word.empty()) {
     view.text.erase(0, word.size() + 2);
     view.reason = std::move(word);
   } else if (!is_cancelled) {
-    view.reason = latest.refusal.empty() ? "not_sent" : "exchange_refused";
+    view.reason = latest.report.cause() == venues::cancel_cause::post_only ? "would_cross"
+                  : latest.refusal.empty() && !latest.is_known()           ? "not_sent"
+                                                                           : "exchange_refused";
   } else if (!one.is_wanted && one.note.empty() && (!was_lost || one.asked.after_loss == after_loss::restore)) {
     view.reason = "user_request";
   } else {

@@ -40,19 +40,19 @@ struct run {
 
 /// The trades that make up a change from one comparison to the next. Those close to either may belong to it or not.
 std::optional<run> find_run(const std::vector<unknown_trade>& trades, decimal change, std::int64_t from_ms,
-                            std::int64_t to_ms) {
+                            std::int64_t to_ms, std::int64_t slack_ms) {
   std::map<decimal, std::size_t> begins; // by what all trades before add up to
   decimal sum;
   bool may_begin = true;
   for (std::size_t i = 0; i <= trades.size(); ++i) {
     if (may_begin)
       begins.emplace(sum, i);
-    const bool may_end = i == trades.size() || trades[i].at_ms >= to_ms - position_check::slack_ms;
+    const bool may_end = i == trades.size() || trades[i].at_ms >= to_ms - slack_ms;
     if (const auto begin = begins.find(sum - change); may_end && begin != begins.end())
       return run{begin->second, i};
     if (i == trades.size())
       break;
-    may_begin = may_begin && trades[i].at_ms <= from_ms + position_check::slack_ms;
+    may_begin = may_begin && trades[i].at_ms <= from_ms + slack_ms;
     sum = sum + trades[i].change;
   }
   return std::nullopt;
@@ -109,7 +109,7 @@ void position_check::compare(const own_positions& before, const listed_positions
 
 std::int64_t position_check::trades_from_ms(std::string_view instrument) const {
   const auto found = lines_.find(instrument);
-  return found == lines_.end() ? listed_ms_ : std::max<std::int64_t>(0, found->second.agreed_ms - slack_ms);
+  return found == lines_.end() ? listed_ms_ : std::max<std::int64_t>(0, found->second.agreed_ms - slack_ms_);
 }
 
 position_finding position_check::explain(const std::string& instrument, std::vector<unknown_trade> trades,
@@ -124,7 +124,7 @@ position_finding position_check::explain(const std::string& instrument, std::vec
   std::stable_sort(trades.begin(), trades.end(),
                    [](const unknown_trade& one, const unknown_trade& other) { return one.at_ms < other.at_ms; });
   const auto change = of.exchange - of.ours - of.beside;
-  const auto made = find_run(trades, change, of.agreed_ms, listed_ms_);
+  const auto made = find_run(trades, change, of.agreed_ms, listed_ms_, slack_ms_);
   const auto later = std::find_if(trades.begin(), trades.end(),
                                   [&of](const unknown_trade& each) { return each.at_ms > of.agreed_ms; });
   const auto part = made.value_or(run{static_cast<std::size_t>(later - trades.begin()), trades.size()});

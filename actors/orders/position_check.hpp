@@ -63,6 +63,9 @@ public:
   /// its figures or not.
   static constexpr std::int64_t slack_ms = 3000;
 
+  /// For an exchange whose queries lag by more.
+  void use_slack(std::int64_t ms) noexcept { slack_ms_ = ms; }
+
   struct line {
     base::decimal exchange;     // as it was last listed
     base::decimal ours;         // at that time
@@ -108,6 +111,7 @@ private:
   std::map<std::string, line, std::less<>> lines_; // bounded by what an exchange lists
   std::vector<std::string> doubted_;
   std::int64_t listed_ms_ = 0;
+  std::int64_t slack_ms_ = slack_ms;
   bool changed_ = false;
 };
 

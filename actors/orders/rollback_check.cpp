@@ -39,7 +39,7 @@ rollback_check::rollback_check(const ledger& book, const rollback_facts& facts)
     return ++ended < ended_orders_read;
   });
   since_ms_ = (since_ms_ != 0 ? since_ms_ : book.birth_ms()) - slack_ms;
-  reads_trades_ = facts.now_ms - since_ms_ > proof_rules{}.closed_kept_ms;
+  reads_trades_ = facts.now_ms - since_ms_ > facts.closed_kept_ms;
   busy.merge(idle);
   for (const auto& each : busy)
     add_instrument(each);

@@ -18,6 +18,7 @@ struct rollback_facts {
   /// Orders that left ahead of their records prove a rollback only if they are younger than this.
   std::int64_t ahead_until_ms = std::numeric_limits<std::int64_t>::max();
   bool is_known = false; // it was rolled back, and has placed nothing since
+  std::int64_t closed_kept_ms = proof_rules{}.closed_kept_ms;
 };
 
 /// Finds out whether a ledger is an old copy, by looking at the exchange for labels that it never gave out. It asks for

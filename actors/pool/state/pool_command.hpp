@@ -15,7 +15,7 @@ namespace cafnode::pool {
 inline constexpr std::chrono::milliseconds node_lease{3000};
 
 /// The newest format of the pools' entries and checkpoints that this build reads. See pool_tables::format.
-inline constexpr std::uint32_t newest_format = 4;
+inline constexpr std::uint32_t newest_format = 5;
 /// From this one on, pools change while their nodes run.
 inline constexpr std::uint32_t live_change_format = 4;
 

@@ -88,7 +88,9 @@ void pool_state::take(const command::record& what) {
   }
   if (const auto* again = std::get_if<orders::command::place_again>(&wanted); again != nullptr && !done.changed)
     if (const auto one = book.find(again->intent))
-      kept.refused = book.labels().write({row->traits.birth_ms, one->number, 0, one->latest().number + 1});
+      kept.refused = again->keeps_label
+                         ? one->latest().report.label
+                         : book.labels().write({row->traits.birth_ms, one->number, 0, one->latest().number + 1});
   if (done.fill)
     count_fill(*row, std::move(*done.fill));
 }
