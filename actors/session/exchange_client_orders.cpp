@@ -6,6 +6,17 @@
 // The side of the client that faces the order gate.
 namespace cafnode::session {
 
+namespace {
+
+bool has_expired(const order_command& command, std::int64_t exchange_ms) {
+  const auto* order = std::get_if<venues::order_request>(&command.what);
+  const auto* edit = std::get_if<venues::edit_request>(&command.what);
+  const auto valid_until_ms = order != nullptr ? order->valid_until_ms : edit != nullptr ? edit->valid_until_ms : 0;
+  return valid_until_ms != 0 && valid_until_ms <= exchange_ms;
+}
+
+} // namespace
+
 void exchange_client::on_gate_up(const caf::actor& gate) {
   if (gate == gate_)
     return;
@@ -60,7 +71,9 @@ void exchange_client::on_command(const order_command& command) {
   const bool may = links_ && resumed_ && !stopping_ && (is_query || phase_.current() == phase::live);
   epoch_ = CAFNODE_MUTANT(lease_unchecked) ? 0 : command.epoch;
   const bool is_deposed = epoch_ != 0 && !permit_.holds(epoch_); // so that it is refused, and not left in doubt
-  const auto request = may && !is_deposed && !CAFNODE_MAYBE("client.machine_full") ? submit(command) : 0;
+  const auto exchange_ms = is_query || context_->config.traits.signs_deadline ? context_->exchange.ms(now()) : 0;
+  const bool is_expired = has_expired(command, exchange_ms);
+  const auto request = may && !is_deposed && !is_expired && !CAFNODE_MAYBE("client.machine_full") ? submit(command) : 0;
   epoch_ = 0;
   const auto cost = is_query ? venues::credits{0, context_->config.query_credits, 0} : venues::credits{1, 0, 0};
   context_->spending.handed_on(cost, request != 0, now().steady);
@@ -69,12 +82,14 @@ void exchange_client::on_command(const order_command& command) {
     context_->notify(fact::upkeep_failed{{}}, now(),
                      "an order was stopped before the socket: this node's lease has run out");
   if (request == 0) {
-    tell_gate({command.token, not_sent{is_deposed ? "this node's lease has run out"
-                                       : may      ? "too many requests wait for their answers"
-                                                  : "the connection is not live"}});
+    tell_gate({command.token, not_sent{is_deposed   ? "this node's lease has run out"
+                                       : is_expired ? "its deadline passed before it could leave"
+                                       : may        ? "too many requests wait for their answers"
+                                                    : "the connection is not live",
+                                       is_expired}});
     return;
   }
-  tokens_.emplace(request, command.token);
+  tokens_.emplace(request, gate_request{command.token, exchange_ms});
   arm_tick();
 }
 
@@ -92,7 +107,7 @@ venues::request_id exchange_client::submit(const order_command& command) {
     }
 
     venues::request_id operator()(const cancel_by_id& cancel) const {
-      return self.machine_->cancel(cancel.order_id, self.now(), self);
+      return self.machine_->cancel_order({cancel.instrument, cancel.order_id, cancel.label}, self.now(), self);
     }
 
     venues::request_id operator()(const cancel_everything& cancel) const {
@@ -116,9 +131,10 @@ venues::request_id exchange_client::submit(const orders::question& question) {
   case question_kind::by_label:
     return machine_->query_label(question.label, question.instrument, now(), *this);
   case question_kind::by_id:
-    return machine_->query_order(question.order_id, now(), *this);
+    return machine_->look_up_order({question.instrument, question.order_id, question.label}, now(), *this);
   case question_kind::fills_of_order:
-    return machine_->list_fills_of_order(question.order_id, question.is_old, now(), *this);
+    return machine_->list_order_fills({question.instrument, question.order_id, question.label}, question.is_old, now(),
+                                      *this);
   case question_kind::fills_since:
     return machine_->list_fills_since(question.instrument, question.since_ms, now(), *this);
   case question_kind::positions:
@@ -141,6 +157,11 @@ void exchange_client::handle(const venues::read_answered& answer) {
   const auto& [asked, request] = account_request_;
   if (auto id = answer.request == asked ? request.query.id_in(answer.result) : std::string{}; !id.empty())
     request.done(std::move(id));
+}
+
+void exchange_client::handle(const venues::rate_reported& told) {
+  if (const auto& budget = context_->spending.budget())
+    budget->correct(told, now().steady);
 }
 
 void exchange_client::tell_gate(order_news news) {

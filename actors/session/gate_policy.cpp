@@ -42,22 +42,36 @@ void gate_policy::use(gate_limits limits) {
   CAFNODE_INVARIANT(limits.in_flight_max > 0, "a gate that lets nothing through");
 }
 
-gate_verdict gate_policy::admit_order(bool live, base::time_point now) {
+bool gate_policy::has_slot(const charge& what, base::time_point now, base::time_point& free_at) {
+  const auto& budget = spending_->budget();
+  const auto slot = budget && what.endpoint != 0 ? budget->take_slot(what, now) : rate_budget::slot_answer{};
+  if (slot.is_taken)
+    slot_ = rate_slot{budget, what};
+  free_at = now + slot.wait;
+  return slot.wait == base::duration{};
+}
+
+gate_verdict gate_policy::admit_order(bool live, base::time_point now, const charge& what) {
   if (!live)
     return gate_verdict::not_live;
   if (in_flight_ >= limits_.in_flight_max)
     return gate_verdict::too_many_asked;
-  if (CAFNODE_MAYBE("gate.order_budget_spent") || !spending_->take_order(now))
+  if (CAFNODE_MAYBE("gate.order_budget_spent") || !has_slot(what, now, order_slot_at_) || !spending_->take_order(now)) {
+    slot_.unsent(now);
     return gate_verdict::over_rate;
+  }
   ++in_flight_;
   return gate_verdict::pass;
 }
 
-gate_verdict gate_policy::admit_cancel(bool live, base::time_point now) {
+gate_verdict gate_policy::admit_cancel(bool live, base::time_point now, const charge& what) {
   if (!live)
     return gate_verdict::not_live;
-  if (CAFNODE_MAYBE("gate.cancel_budget_spent") || !spending_->take_cancel(now))
+  if (CAFNODE_MAYBE("gate.cancel_budget_spent") || !has_slot(what, now, cancel_slot_at_) ||
+      !spending_->take_cancel(now)) {
+    slot_.unsent(now);
     return gate_verdict::over_rate;
+  }
   ++in_flight_;
   return gate_verdict::pass;
 }
@@ -72,14 +86,15 @@ base::duration gate_policy::query_wait(std::int64_t credits, base::time_point no
 }
 
 base::duration gate_policy::order_wait(base::time_point now) const {
-  return std::clamp<base::duration>(spending_->order_wait(now), wait_min, wait_max);
+  return std::clamp<base::duration>(std::max(spending_->order_wait(now), order_slot_at_ - now), wait_min, wait_max);
 }
 
 base::duration gate_policy::cancel_wait(base::time_point now) const {
-  return std::clamp<base::duration>(spending_->cancel_wait(now), wait_min, wait_max);
+  return std::clamp<base::duration>(std::max(spending_->cancel_wait(now), cancel_slot_at_ - now), wait_min, wait_max);
 }
 
 void gate_policy::unsent(base::time_point now) {
+  slot_.unsent(now);
   spending_->handed_on({1, 0, 0}, false, now);
   answered();
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/session/rate_slot.hpp"
 #include "actors/session/spender.hpp"
 #include "conf/node_config.hpp"
 #include "runtime/base/time.hpp"
@@ -42,10 +43,13 @@ public:
   void use(gate_limits limits);
 
   /// A new order or an edit: leaves the reserve alone.
-  gate_verdict admit_order(bool live, base::time_point now);
+  gate_verdict admit_order(bool live, base::time_point now, const charge& what = {});
 
   /// A cancel: may use the reserve, and passes whatever waits for an answer.
-  gate_verdict admit_cancel(bool live, base::time_point now);
+  gate_verdict admit_cancel(bool live, base::time_point now, const charge& what = {});
+
+  /// The slot of the request that was admitted last, for whoever sends it.
+  [[nodiscard]] rate_slot take_slot() noexcept { return std::move(slot_); }
 
   /// A query that costs `credits`: may use the reserve.
   gate_verdict admit_query(std::int64_t credits, base::time_point now);
@@ -76,9 +80,15 @@ public:
   [[nodiscard]] std::size_t in_flight() const noexcept { return in_flight_; }
 
 private:
+  /// False: the endpoint has no room before `free_at`.
+  [[nodiscard]] bool has_slot(const charge& what, base::time_point now, base::time_point& free_at);
+
   gate_limits limits_;
   spender* spending_; // never null
   std::size_t in_flight_ = 0;
+  rate_slot slot_;
+  base::time_point order_slot_at_{};
+  base::time_point cancel_slot_at_{};
 };
 
 } // namespace cafnode::session

@@ -46,6 +46,7 @@ struct link_gone {
 /// What came of an HTTP request of the machine. The client to itself.
 struct http_answered {
   venues::http_answer answer;
+  std::uint32_t set = 0; // see lane_links::set
 };
 
 // -- heartbeats
@@ -103,6 +104,8 @@ struct orders_allowed {
 
 struct cancel_by_id {
   std::string order_id;
+  std::string instrument{};
+  std::string label{};
 };
 
 /// The exchange's mass cancel: every order of the account, also those of others.
@@ -120,6 +123,7 @@ struct order_command {
 /// The client did not send a command: nothing reached the exchange.
 struct not_sent {
   std::string why;
+  bool is_expired = false;
 };
 
 /// What the exchange says of orders. Client to gate; token 0: news that nobody asked for.
@@ -127,7 +131,7 @@ struct order_news {
   std::uint64_t token = 0;
   std::variant<not_sent, venues::order_accepted, venues::order_acknowledged, venues::request_failed,
                venues::orders_listed, venues::fills_listed, venues::positions_listed, venues::order_updated,
-               venues::filled, venues::all_cancelled>
+               venues::filled, venues::all_cancelled, venues::edit_failed>
       what;
 };
 

@@ -91,6 +91,8 @@ void order_gate::on_news(const order_news& news) {
   const bool was_asked_for =
       news.token != 0 && (is.in_flight.take(news) || is.reconciler.take(news) || is.cancels.take(news) ||
                           is.positions.take(news) || is.sweeper.take(news));
+  if (const auto* failed = std::get_if<venues::edit_failed>(&news.what))
+    is.in_flight.take(*failed);
   if (!was_asked_for)
     is.reconciler.take_unasked(news);
   is.in_flight.settle_reported();
@@ -170,13 +172,19 @@ void order_gate::refresh_counters() {
 }
 
 void order_gate::end_if_idle() {
-  if (stopping_ && parts_->in_flight.empty() && parts_->barrier.empty())
+  if (stopping_ && parts_->in_flight.empty() && parts_->barrier.empty() &&
+      (!parts_->core.is_live || parts_->cancels.empty()))
     stop(*stopping_);
 }
 
 void order_gate::on_stop(const caf::error& reason) {
   parts_->admission.close();
-  allow(false);
+  // Where closing the socket cancels nothing, the gate stays open for these cancels.
+  if (!context_->config.traits.end_with_connection && parts_->core.is_live &&
+      parts_->cancels.cancel_session_orders() != 0)
+    attend();
+  else
+    allow(false);
   stopping_ = reason;
   drain_timer_ = after(context_->config.drain_max, [this] { stop(*stopping_); });
   end_if_idle();

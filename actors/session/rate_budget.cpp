@@ -24,6 +24,8 @@ rate_budget::rate_budget(rate_limits limits, base::time_point now)
       other_{limits.other, now},
       subscribe_{limits.subscribe, now} {
   CAFNODE_INVARIANT(limits.reserve_percent >= 0 && limits.reserve_percent < 100, "the reserve is 0 to 99 %");
+  endpoints_.use(limits.rules);
+  endpoints_.share(share_, now);
 }
 
 void rate_budget::go_on(const std::optional<refills>& left, std::function<void(const refills&)> keep,
@@ -52,7 +54,10 @@ void rate_budget::use(rate_limits limits, base::time_point now) {
   CAFNODE_INVARIANT(limits.reserve_percent >= 0 && limits.reserve_percent < 100, "the reserve is 0 to 99 %");
   const std::lock_guard guard{mutex_};
   const auto at = latest(now);
-  whole_ = limits;
+  if (limits.rules.empty())
+    limits.rules = whole_.rules;
+  endpoints_.use(limits.rules);
+  whole_ = std::move(limits);
   resize(share_, at);
 }
 
@@ -77,6 +82,7 @@ void rate_budget::hold_share(std::uint32_t share, base::time_point until, std::u
 void rate_budget::resize(std::uint32_t share, base::time_point now) const {
   share_ = share;
   limits_ = pools_of(whole_, share);
+  endpoints_.share(share, now);
   matching_.resize(limits_.matching, now, std::max(share, 1U));
   other_.resize(limits_.other, now, std::max(share, 1U));
   subscribe_.resize(limits_.subscribe, now, std::max(share, 1U));
@@ -101,6 +107,32 @@ bool rate_budget::take_cancel(base::time_point now) {
   const bool taken = matching_.take(1, latest(now));
   note_spent(latest_);
   return taken;
+}
+
+rate_budget::slot_answer rate_budget::take_slot(const charge& what, base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  if (!endpoints_.counts(what))
+    return {};
+  const auto wait = endpoints_.wait_for(what, latest(now));
+  if (wait == base::duration{})
+    endpoints_.take(what);
+  return {wait == base::duration{}, wait};
+}
+
+void rate_budget::free_slot(const charge& what, bool was_sent, base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  was_sent ? endpoints_.answered(what, latest(now)) : endpoints_.unsent(what);
+}
+
+void rate_budget::correct(const venues::rate_reported& told, base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  endpoints_.correct(told, latest(now));
+}
+
+void rate_budget::use_rules(std::vector<venues::rate_rule> rules) {
+  const std::lock_guard guard{mutex_};
+  endpoints_.use(rules);
+  whole_.rules = std::move(rules);
 }
 
 bool rate_budget::take_query(std::int64_t credits, base::time_point now) {
@@ -233,7 +265,9 @@ base::duration rate_budget::restore_time(std::int64_t query_credits) const {
   constexpr std::chrono::seconds travel{1}; // there and back for the last ones, and the set-up
   const std::lock_guard guard{mutex_};
   const auto asking = std::chrono::milliseconds{1000 * (orders_ + 1) * query_credits / limits_.other.per_second};
-  const auto placing = std::chrono::milliseconds{1000 * (orders_ + reserve()) / limits_.matching.per_second};
+  const auto ruled = endpoint_budget::per_kilosecond(whole_.rules, venues::endpoint_place);
+  const auto placing = std::chrono::milliseconds{std::max(1000 * (orders_ + reserve()) / limits_.matching.per_second,
+                                                          ruled != 0 ? 1'000'000 * orders_ / ruled : 0)};
   return orders_ == 0 ? base::duration{} : base::duration{travel + (asking + placing) * 1000 / std::max(share_, 1U)};
 }
 

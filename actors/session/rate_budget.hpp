@@ -1,6 +1,8 @@
 #pragma once
 
 #include "actors/session/credit_pool.hpp"
+#include "actors/session/endpoint_budget.hpp"
+#include "actors/session/open_order_poll.hpp"
 #include "actors/session/setup_queue.hpp"
 #include "actors/session/spent_note.hpp"
 #include "actors/venues/machine.hpp"
@@ -16,10 +18,11 @@ namespace cafnode::session {
 
 /// What an account may ask of its exchange, less what is left to others: rate_limits_of gives it.
 struct rate_limits {
-  base::token_bucket_config matching{};  // requests that change orders
-  base::token_bucket_config other{};     // credits, for everything else
-  std::int64_t reserve_percent = 20;     // of `matching`, kept for cancels
-  base::token_bucket_config subscribe{}; // credits, for subscriptions
+  base::token_bucket_config matching{};   // requests that change orders
+  base::token_bucket_config other{};      // credits, for everything else
+  std::int64_t reserve_percent = 20;      // of `matching`, kept for cancels
+  base::token_bucket_config subscribe{};  // credits, for subscriptions
+  std::vector<venues::rate_rule> rules{}; // beside `matching`; a node has them from its configuration, not from the log
 };
 
 /// What is left of a share of an account, in thousandths, when it has run out: enough to cancel with.
@@ -55,6 +58,19 @@ public:
 
   /// One request that cancels: may use the reserve.
   bool take_cancel(base::time_point now);
+
+  /// Takes a slot of the rules that count this request, if there are any: see endpoint_budget.
+  struct slot_answer {
+    bool is_taken = false;
+    base::duration wait{}; // above zero: there is none now
+  };
+
+  [[nodiscard]] slot_answer take_slot(const charge& what, base::time_point now);
+  void free_slot(const charge& what, bool was_sent, base::time_point now);
+  void correct(const venues::rate_reported& told, base::time_point now);
+  void use_rules(std::vector<venues::rate_rule> rules);
+
+  [[nodiscard]] open_order_poll& polls() noexcept { return polls_; }
 
   /// A query that costs `credits`.
   bool take_query(std::int64_t credits, base::time_point now);
@@ -135,6 +151,8 @@ private:
   mutable credit_pool matching_;
   mutable credit_pool other_;
   mutable credit_pool subscribe_;
+  mutable endpoint_budget endpoints_;
+  open_order_poll polls_;
   setup_queue queue_;
   spent_note spent_;
   std::function<void(const refills&)> keep_; // empty: nobody wants to know

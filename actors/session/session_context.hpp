@@ -12,6 +12,7 @@
 #include "actors/session/notice.hpp"
 #include "actors/session/tenure.hpp"
 #include "actors/venues/machine.hpp"
+#include "actors/venues/registry.hpp"
 #include "runtime/base/result.hpp"
 
 #include <caf/actor.hpp>
@@ -58,6 +59,8 @@ struct session_config {
   std::int64_t query_credits = 500; // what the exchange charges for a query
   venues::label_rules labels;
   std::uint64_t instruments_bytes_max = conf::limits_config{}.instruments_bytes_max; // of one part of the list
+  venues::order_traits traits{};
+  venues::address_rules address{};
 };
 
 /// What the configuration says of a connection now.

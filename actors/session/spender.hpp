@@ -25,6 +25,9 @@ public:
   spender(const spender&) = delete;
   spender& operator=(const spender&) = delete;
 
+  /// Null: it has none.
+  [[nodiscard]] const std::shared_ptr<rate_budget>& budget() const noexcept { return budget_; }
+
   // -- orders and queries --------------------------------------------------------------------------------------------
 
   bool take_order(base::time_point now);

@@ -154,8 +154,10 @@ void admission_queue::review(std::uint64_t intent) {
   auto* edit = edits_.find(intent);
   if (edit == nullptr)
     return;
-  if (is_editable(intent) && core_.context.outside.tenure && has_terms(*core_.find_live(intent), *edit)) {
-    // A pool repeats an edit after a takeover: that must not cost the new owner a credit.
+  // A pool repeats an edit after a takeover: that must not cost the new owner a credit. And no stream tells of an edit
+  // that changes nothing.
+  const bool skips_idle_edits = core_.context.outside.tenure || core_.context.config.traits.only_acknowledges;
+  if (is_editable(intent) && skips_idle_edits && has_terms(*core_.find_live(intent), *edit)) {
     auto answer = outcome_of(*core_.find_live(intent), {}, outcome::done);
     answer.text = "the order has these terms";
     edits_.take(intent)->answer(answer);
@@ -191,10 +193,16 @@ gate_verdict admission_queue::admit(const turn& next, base::time_point at) {
   const auto& tenure = core_.context.outside.tenure;
   if (!core_.may_decide() || (tenure && !tenure->records->is_synced(tenure->stranger)))
     return gate_verdict::not_master;
+  if (is_closed_)
+    return gate_verdict::not_live;
   const auto lost = core_.care.due(orders::lane::orders);
   if (core_.is_live && (!cancels_.empty() || (lost && *lost <= at)))
     return gate_verdict::over_rate;
-  const auto verdict = core_.policy.admit_order(core_.is_live, at);
+  const auto* order = std::get_if<new_order>(&next);
+  const auto verdict = core_.policy.admit_order(
+      core_.is_live, at,
+      order != nullptr ? charge{venues::endpoint_place, order->wanted.instrument}
+                       : core_.charge_of(venues::endpoint_edit, std::get<std::uint64_t>(next)));
   // Cancels and lost orders have taken the room that it had when it came.
   return verdict == gate_verdict::too_many_asked ? gate_verdict::over_rate : verdict;
 }
@@ -381,6 +389,10 @@ void admission_queue::send(std::uint64_t intent) {
   change.post_only = one.asked.post_only && !CAFNODE_MUTANT(edit_drops_post_only);
   change.reduce_only = one.asked.reduce_only;
   change.valid_until_ms = core_.valid_until_ms(core_.now());
+  change.instrument = one.asked.instrument;
+  change.side = one.asked.side;
+  change.label = which.report.label;
+  change.keeps_amount = change.amount == which.report.amount;
   const auto label = which.report.label;
   core_.apply(orders::command::edit{label, {change.amount, change.price, change.valid_until_ms}, cleared.evidence});
   cleared = {};

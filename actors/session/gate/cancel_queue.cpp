@@ -76,6 +76,18 @@ std::size_t cancel_queue::cancel_matching(const cancel_orders& wanted) {
   return matching.size();
 }
 
+std::size_t cancel_queue::cancel_session_orders() {
+  std::vector<std::uint64_t> ending;
+  for (const auto& [number, one] : core_.book().live())
+    if (one.asked.after_loss == orders::after_loss::cancel && orders::may_live(one))
+      ending.push_back(number);
+  for (const auto number : ending) {
+    core_.apply(orders::command::unwanted{number, {}});
+    enqueue(number);
+  }
+  return ending.size();
+}
+
 bool cancel_queue::waits_for_mass_cancel(base::time_point at) {
   if (awaits_mass_cancel())
     return true;
@@ -85,10 +97,12 @@ bool cancel_queue::waits_for_mass_cancel(base::time_point at) {
   }
   if (mass_->is_answered) {
     timer_ = core_.self.after(mass_->until - at, core_.attend);
-  } else if (core_.policy.admit_cancel(true, at) != gate_verdict::pass) {
+  } else if (core_.policy.admit_cancel(true, at, {venues::endpoint_cancel_all, mass_->instrument}) !=
+             gate_verdict::pass) {
     timer_ = core_.self.after(core_.policy.cancel_wait(at), core_.attend);
   } else {
     mass_->token = core_.next_token();
+    mass_->slot = core_.policy.take_slot();
     mass_->shown = core_.context.outside.record->show_waiting(std::string{mass_cancel_name});
     core_.send({mass_->token, cancel_everything{mass_->instrument}});
   }
@@ -120,7 +134,8 @@ void cancel_queue::serve() {
       return;
     if (is_due && !has_room())
       return; // an answer makes room
-    if (is_due && core_.policy.admit_cancel(true, at) != gate_verdict::pass) {
+    if (is_due &&
+        core_.policy.admit_cancel(true, at, core_.charge_of(venues::endpoint_cancel, intent)) != gate_verdict::pass) {
       timer_ = core_.self.after(core_.policy.cancel_wait(at), core_.attend);
       return;
     }
@@ -136,7 +151,8 @@ void cancel_queue::serve() {
 }
 
 void cancel_queue::send(orders::errand task, bool by_user) {
-  order_command command{0, cancel_by_id{task.what.order_id}};
+  const std::string instrument{core_.charge_of(venues::endpoint_cancel, task.intent).instrument};
+  order_command command{0, cancel_by_id{task.what.order_id, instrument, task.what.label}};
   // In a pool this gate may have a successor already, whose orders are not this one's to cancel unless a user says so.
   const bool waits = !by_user && core_.context.outside.tenure;
   in_flight_table::request request{in_flight_table::kind::cancel, task.what.label, task.intent, waits, {}};
@@ -159,6 +175,7 @@ bool cancel_queue::take(const order_news& news) {
   if (failed != nullptr && failed->disposition == venues::disposition::unknown)
     core_.context.notify(fact::order_alarm{}, core_.now(),
                          "a mass cancel got no answer: the exchange may still carry it out, also on new orders");
+  mass_->slot.answered(at);
   mass_->is_answered = true;
   mass_->shown = nullptr;
   mass_->until = std::holds_alternative<venues::all_cancelled>(news.what) ? at + mass_reports_wait_max : at;

@@ -22,6 +22,9 @@ public:
   /// Cancels all matching orders that may live or be placed again, and gives their number.
   std::size_t cancel_matching(const cancel_orders& wanted);
 
+  /// Cancels the orders that are to end with their session, and gives their number.
+  std::size_t cancel_session_orders();
+
   /// Sends a cancel that the policy has admitted. `by_user`: it need not wait for the log of a pool.
   void send(orders::errand task, bool by_user);
   /// Whether the cap on cancels in flight leaves room for another.
@@ -50,6 +53,7 @@ private:
     std::uint64_t token = 0;  // 0: it has not left
     bool is_answered = false;
     std::shared_ptr<void> shown{}; // on the board, until it is answered
+    rate_slot slot{};
   };
 
   [[nodiscard]] bool awaits_mass_cancel() const noexcept { return mass_ && mass_->token != 0 && !mass_->is_answered; }

@@ -20,6 +20,11 @@ const orders::intent* gate_core::find_live(std::uint64_t intent) const {
   return found == book().live().end() ? nullptr : &found->second;
 }
 
+charge gate_core::charge_of(venues::endpoint what, std::uint64_t intent) const {
+  const auto* one = find_live(intent);
+  return {what, one != nullptr ? std::string_view{one->asked.instrument} : std::string_view{}};
+}
+
 void gate_core::send(order_command command) const {
   process::tell(self, context.client, std::move(command));
 }

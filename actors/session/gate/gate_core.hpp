@@ -26,6 +26,9 @@ public:
 
   [[nodiscard]] std::uint64_t next_token() const { return ++context.last_token; }
 
+  /// What a request for this order is counted as. Valid until the ledger changes.
+  [[nodiscard]] charge charge_of(venues::endpoint what, std::uint64_t intent) const;
+
   /// Hands a request to the client.
   void send(order_command command) const;
 

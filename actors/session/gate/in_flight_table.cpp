@@ -34,8 +34,8 @@ bool is_outdated(const orders::attempt* edited, const venues::order_report& answ
 
 /// Whether the exchange has ended the order because of an edit: a post-only order would have traded.
 bool is_cancelled_by_edit(const venues::order_report& order) {
-  return order.state == venues::order_state::cancelled && order.cancel_reason != "cancel_on_disconnect" &&
-         order.cancel_reason != "user_request";
+  return order.state == venues::order_state::cancelled && order.cause() != venues::cancel_cause::connection_lost &&
+         order.cause() != venues::cancel_cause::user;
 }
 
 /// The log's verdict on the request `at`. Taking it drops those of earlier records, so they are put back for edits that
@@ -74,7 +74,9 @@ void in_flight_table::send(request what, order_command command) {
   const bool waits = what.waits_for_commit;
   by_order_.emplace(what.kind, what.intent);
   cancels_ += what.kind == kind::cancel ? 1 : 0;
-  open_.emplace(command.token, entry{std::move(what)}).first->second.record = core_.context.orders->latest_record();
+  auto& added = open_.emplace(command.token, entry{std::move(what)}).first->second;
+  added.record = core_.context.orders->latest_record();
+  added.slot = core_.policy.take_slot();
   if (!waits)
     return leave(std::move(command), nullptr);
   barrier_.after(
@@ -130,6 +132,8 @@ bool in_flight_table::take(const order_news& news) {
   if (at == open_.end())
     return false;
   const auto& what = at->second.what;
+  if (!std::holds_alternative<not_sent>(news.what))
+    at->second.slot.answered(core_.now().steady);
   if (const auto* taken = std::get_if<venues::order_acknowledged>(&news.what)) {
     if (what.kind == kind::place)
       core_.apply(orders::command::acknowledged{what.label, taken->order_id});
@@ -137,6 +141,7 @@ bool in_flight_table::take(const order_news& news) {
   } else if (const auto* unsent = std::get_if<not_sent>(&news.what)) {
     const auto reason = !core_.is_live                                     ? refusal_reason::not_live
                         : what.kind != kind::cancel && !core_.may_decide() ? refusal_reason::not_master
+                        : unsent->is_expired                               ? refusal_reason::expired
                                                                            : refusal_reason::too_many_requests;
     settle_unsent(remove(at), reason, unsent->why);
   } else if (const auto* accepted = std::get_if<venues::order_accepted>(&news.what)) {
@@ -154,6 +159,14 @@ bool in_flight_table::take(const order_news& news) {
   return true;
 }
 
+void in_flight_table::take(const venues::edit_failed& failed) {
+  const auto at = std::ranges::find_if(open_, [&failed](const auto& each) {
+    return each.second.what.kind == kind::edit && each.second.left && each.second.what.label == failed.label;
+  });
+  if (at != open_.end())
+    settle_failed(remove(at), {0, failed.code, disposition::reject, failed.text, false, failed.reason});
+}
+
 /// An exchange may cancel a post-only order whose edit would cross, and say so only in its stream.
 bool in_flight_table::may_have_cancelled(const request& what, const venues::request_failed& failed) const {
   const auto* one = core_.find_live(what.intent);
@@ -164,7 +177,7 @@ bool in_flight_table::may_have_cancelled(const request& what, const venues::requ
 void in_flight_table::finish(entry& one, order_outcome answer) {
   const bool is_edit = one.what.kind == kind::edit;
   if (is_edit && answer.outcome != outcome::done && orders::is_over(answer.order.state) &&
-      (answer.outcome == outcome::refused || answer.order.cancel_reason.starts_with("edit_"))) {
+      (answer.outcome == outcome::refused || answer.order.cause() == venues::cancel_cause::edit)) {
     const bool was_lost_race = answer.code != 0 && answer.reason == refusal_reason::order_in_doubt;
     tell_order_gone(answer);
     if (is_cancelled_by_edit(answer.order) && !was_lost_race)
@@ -176,6 +189,7 @@ void in_flight_table::finish(entry& one, order_outcome answer) {
 }
 
 void in_flight_table::settle_unsent(entry one, refusal_reason reason, const std::string& why) {
+  one.slot.unsent(core_.now().steady);
   if (one.what.kind == kind::place)
     core_.apply(orders::command::unsent{one.what.label});
   else if (one.what.kind == kind::edit)
@@ -221,7 +235,9 @@ void in_flight_table::settle_failed(entry one, const venues::request_failed& fai
   const bool is_place = what.kind == kind::place;
   if (failed.disposition == disposition::back_off)
     core_.policy.drain(core_.now().steady);
-  const bool unknown = failed.disposition == disposition::unknown && !CAFNODE_MUTANT(unknown_is_refused);
+  const bool is_duplicate = failed.disposition == disposition::duplicate && !CAFNODE_MUTANT(duplicate_is_refused);
+  const bool unknown =
+      is_duplicate || (failed.disposition == disposition::unknown && !CAFNODE_MUTANT(unknown_is_refused));
   // An edit or a cancel that met no open order: what became of it has to be asked.
   const bool lost_race = failed.disposition == disposition::gone && !is_place;
   const auto* sent = book.find_attempt(what.label);
@@ -311,7 +327,8 @@ std::optional<order_outcome> in_flight_table::reported(const entry& one) const {
       answer.outcome = outcome::refused;
     } else if (what.kind == kind::place && answer.order.state == venues::order_state::rejected) {
       answer.outcome = outcome::refused;
-      answer.reason = refusal_reason::exchange_refused;
+      answer.reason = answer.order.cause() == venues::cancel_cause::post_only ? refusal_reason::would_cross
+                                                                              : refusal_reason::exchange_refused;
       answer.text = fmt::format("the exchange took the request; the order is over{}{}",
                                 answer.order.cancel_reason.empty() ? "" : ": ", answer.order.cancel_reason);
     }

@@ -30,6 +30,9 @@ public:
 
   /// False: this is no answer to a request of this table.
   bool take(const order_news& news);
+  /// The edit under way of that order has failed.
+  void take(const venues::edit_failed& failed);
+
   /// Ends the requests that were only acknowledged, and whose effect the exchange has reported since.
   void settle_reported();
   /// The connection is over: what was only acknowledged is in doubt.
@@ -54,6 +57,7 @@ private:
     std::optional<venues::request_failed> refusal{}; // of an edit that may have cancelled the order
     process::timer report_timer{};
     std::uint64_t record = 0; // that plans it
+    rate_slot slot{};
   };
 
   using table = std::map<std::uint64_t, entry>;

@@ -60,6 +60,13 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
       is_bygone(report.label))
     return false;
   const auto* before = core_.book().find_attempt(report.label);
+  // What has rested was not rejected on arrival: an edit has made it cross.
+  if (before != nullptr && before->report.state == venues::order_state::open && before->edit &&
+      report.state == venues::order_state::rejected) {
+    report.state = venues::order_state::cancelled;
+    report.cancel_reason = venues::to_string(venues::cancel_cause::edit);
+  }
+  asked_ms -= asked_ms != 0 ? orders::extra_lag_ms(core_.context.config.care.proof) : 0;
   const auto settled_ms = report.updated_ms + orders::ledger_limits{}.lag_max_ms;
   const auto tie = before != nullptr && asked_ms < settled_ms ? echoes_.judge(*before, report, answers_edit)
                                                               : edit_echoes::verdict::no_tie;
@@ -119,8 +126,14 @@ void ledger_writer::doubt(const std::string& label, const std::string& why) {
 }
 
 void ledger_writer::note_error(const std::string& label, const venues::request_failed& failed) {
+  const bool is_duplicate = failed.disposition == venues::disposition::duplicate;
+  const auto text = std::string{is_duplicate ? orders::label_taken_note : ""} + failed.text.substr(0, 200);
   if (failed.code != 0 && core_.context.writes_format(2))
-    core_.apply(orders::command::errored{label, failed.text.substr(0, 200)});
+    core_.apply(orders::command::errored{label, text});
+  if (is_duplicate)
+    core_.context.notify(fact::order_alarm{label, {}}, core_.now(),
+                         "the exchange has this order although its queries denied it, and refused a second one: they "
+                         "lag by more than orders.query_lag");
 }
 
 void ledger_writer::tell_refused_query(const std::string& label, const venues::request_failed& failed) const {

@@ -94,6 +94,8 @@ refusal_reason reason_of(const venues::request_failed& failed) noexcept {
   switch (failed.disposition) {
   case disposition::unknown:
     return refusal_reason::no_answer;
+  case disposition::duplicate:
+    return refusal_reason::order_in_doubt;
   case disposition::back_off:
     return refusal_reason::over_budget;
   case disposition::pause:

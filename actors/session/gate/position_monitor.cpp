@@ -61,10 +61,12 @@ void position_monitor::compare() {
   const bool may_ask = core_.is_live && token_ == 0 && core_.context.spending.can_spare(credits, at);
   if (core_.context.positions == nullptr || !may_ask)
     return;
+  const auto pause =
+      core_.context.positions->use_lag(std::chrono::milliseconds{core_.context.config.care.proof.lag_max_ms});
   const auto question = core_.context.positions->next(&core_.context, at);
   if (!question) {
     if (core_.context.positions->is_at_it(&core_.context))
-      timer_ = core_.self.after(orders::account_positions::pause, [this] { compare(); });
+      timer_ = core_.self.after(pause, [this] { compare(); });
     return;
   }
   if (refusals_.wait(*question, at) != base::duration{} || core_.policy.admit_query(credits, at) != gate_verdict::pass)

@@ -1,6 +1,7 @@
 #include "actors/session/gate/reconciler.hpp"
 
 #include "actors/orders/instrument_book.hpp"
+#include "actors/orders/number_rules.hpp"
 #include "actors/orders/order_names.hpp"
 #include "actors/orders/restore_rules.hpp"
 #include "actors/session/gate/request_check.hpp"
@@ -46,6 +47,12 @@ bool should_have_been_streamed(const gate_core& core, const venues::order_report
   const bool is_same = was.state == report.state && was.filled == report.filled && was.amount == report.amount &&
                        was.price == report.price;
   return !is_same && !core.care.is_unheard(core.book().number_of(report.label));
+}
+
+bool keeps_label(const gate_core& core, const orders::intent* lost) {
+  return lost != nullptr && lost->latest().ending == orders::ending::absent &&
+         core.context.config.care.proof.remembers_labels &&
+         core.context.writes_format(orders::command::same_label_format) && !CAFNODE_MUTANT(absent_gets_new_label);
 }
 
 bool is_past_its_day(const gate_core& core, const orders::intent& one, const base::moment& at) {
@@ -146,7 +153,8 @@ void reconciler::cancel_unwanted() {
     if (!task)
       return;
     const auto at = core_.now().steady;
-    if (core_.policy.admit_cancel(true, at) != gate_verdict::pass)
+    if (core_.policy.admit_cancel(true, at, core_.charge_of(venues::endpoint_cancel, task->intent)) !=
+        gate_verdict::pass)
       return core_.care.put_back(*task, at + core_.policy.cancel_wait(at));
     cancels_.send(std::move(*task), false);
   }
@@ -165,12 +173,24 @@ bool reconciler::is_lost_for_long(const orders::intent& one) const {
   return age_ms > risk_.restore_within(one).count();
 }
 
+bool reconciler::is_too_small(const orders::intent& one) const {
+  const auto& instruments = core_.context.outside.instruments;
+  const auto table = instruments && !one.filled.is_zero() ? instruments->table() : nullptr;
+  const auto* rules = table ? table->find(one.asked.instrument) : nullptr;
+  const auto* edit = edits_.find(one.number);
+  const auto left = (edit != nullptr ? edit->amount.value_or(one.amount) : one.amount) - one.filled;
+  const auto price = edit != nullptr ? edit->price.value_or(one.price) : one.price;
+  return rules != nullptr && left > base::decimal{} && !one.asked.reduce_only &&
+         (left < rules->amount_min || orders::wrong_value(*rules, left, price));
+}
+
 const char* reconciler::why_not_again(const orders::intent& one, const base::moment& at) const {
   return is_past_its_day(core_, one, at) ? "a loss took this day order, and its day is over"
          : is_lost_for_long(one)         ? "it was lost too long ago to be placed again"
          : rollback_.is_from_before(one)
              ? "it is from a backup or a copy of the state, and may have been cancelled since"
-             : nullptr;
+         : is_too_small(one) ? "a loss took it, and what is left of it is less than the exchange takes"
+                             : nullptr;
 }
 
 void reconciler::place_lost() {
@@ -200,7 +220,8 @@ void reconciler::place_lost() {
       continue;
     }
     const bool held = context.outside.record->orders_held() || !context.orders->records().trouble().empty();
-    if (held || core_.policy.admit_order(true, at.steady) != gate_verdict::pass)
+    if (held || core_.policy.admit_order(true, at.steady, core_.charge_of(venues::endpoint_place, task->intent)) !=
+                    gate_verdict::pass)
       return core_.care.put_back(*task, at.steady + core_.policy.order_wait(at.steady));
     place_again(std::move(*task), at);
   }
@@ -235,8 +256,8 @@ void reconciler::place_again(orders::errand task, const base::moment& at) {
     core_.policy.unsent(at.steady);
     return refuse_restore(task, *cleared.refusal, std::move(edit));
   }
-  const auto taken = core_.apply(
-      orders::command::place_again{intent, base::to_unix_ms(at.wall), core_.valid_until_ms(at), cleared.evidence});
+  const auto taken = core_.apply(orders::command::place_again{
+      intent, base::to_unix_ms(at.wall), core_.valid_until_ms(at), cleared.evidence, keeps_label(core_, lost)});
   cleared = {};
   const auto* one = core_.find_live(intent);
   if (!taken.changed || one == nullptr) {
@@ -285,6 +306,8 @@ void reconciler::answered(const orders::errand& asked, const order_news& news) {
   orders::answer_worth worth;
   if (const auto* orders = std::get_if<venues::orders_listed>(&news.what)) {
     listed(asked, *orders);
+    if (auto* poll = asked.what.ask.kind == orders::question_kind::open_orders ? shared_poll() : nullptr)
+      poll->publish(core_.context.outside.logins.get(), std::make_shared<const venues::orders_listed>(*orders));
     worth = orders::worth_of(asked.what.ask, *orders);
   } else if (const auto* fills = std::get_if<venues::fills_listed>(&news.what)) {
     for (const auto& fill : fills->fills)
@@ -312,6 +335,7 @@ void reconciler::answered(const orders::errand& asked, const order_news& news) {
 void reconciler::listed(const orders::errand& asked, const venues::orders_listed& orders) {
   const bool is_list = asked.what.ask.kind == orders::question_kind::open_orders;
   foreign_ = is_list ? 0 : foreign_;
+  listed_ms_ = is_list ? orders.exchange_ms : listed_ms_;
   for (auto report : orders.orders) {
     if ((report.lacks & venues::field_label) != 0 && !is_list &&
         asked.what.ask.kind != orders::question_kind::closed_orders)
@@ -337,16 +361,21 @@ void reconciler::listed(const orders::errand& asked, const venues::orders_listed
 void reconciler::doubt_unlisted(const venues::orders_listed& orders) {
   const auto at_ms = orders.exchange_ms != 0 ? orders.exchange_ms : base::to_unix_ms(core_.now().wall);
   const auto settled_before_ms = at_ms - core_.context.config.care.proof.lag_max_ms;
-  std::vector<std::string_view> open;
+  std::vector<std::pair<std::string_view, std::string_view>> open; // by id and instrument
   open.reserve(orders.orders.size());
   for (const auto& listed : orders.orders)
-    open.push_back(listed.order_id);
+    open.emplace_back(listed.order_id, listed.instrument);
   std::sort(open.begin(), open.end());
+  const auto is_listed = [&open](const venues::order_report& known) {
+    return std::ranges::binary_search(
+               open, std::pair<std::string_view, std::string_view>{known.order_id, known.instrument}) ||
+           std::ranges::binary_search(open, std::pair<std::string_view, std::string_view>{known.order_id, {}});
+  };
   std::vector<std::string> missing;
   for (const auto& [number, one] : core_.book().live())
     for (const auto& each : one.attempts)
       if (each.standing == orders::standing::open && each.is_known() && each.report.updated_ms < settled_before_ms &&
-          !std::binary_search(open.begin(), open.end(), std::string_view{each.report.order_id}))
+          !is_listed(each.report))
         missing.push_back(each.report.label);
   for (const auto& label : missing)
     writer_.doubt(label, "the exchange does not list it among the open orders");
@@ -367,6 +396,13 @@ void reconciler::take_unasked(const order_news& news) {
     writer_.learn(accepted->order, "answer to an earlier gate");
 }
 
+/// Null: each connection asks by itself.
+open_order_poll* reconciler::shared_poll() const {
+  const auto& outside = core_.context.outside;
+  return core_.context.config.traits.polled_per_account && outside.budget && outside.logins ? &outside.budget->polls()
+                                                                                            : nullptr;
+}
+
 bool reconciler::check_stream() {
   const auto& context = core_.context;
   const auto at = core_.now().steady;
@@ -376,9 +412,15 @@ bool reconciler::check_stream() {
     process::tell(core_.self, context.client, private_stream_muted{text, std::exchange(stream_doubted_, true)});
     return false;
   }
-  if (core_.book().open_count() == 0 || CAFNODE_MUTANT(stream_trusted) ||
-      !context.spending.can_spare(context.config.query_credits, at))
+  if (core_.book().open_count() == 0 || CAFNODE_MUTANT(stream_trusted))
     return false;
+  auto* poll = shared_poll();
+  const auto* login = context.outside.logins.get();
+  const auto shared = poll != nullptr ? poll->newer_than(login, listed_ms_) : nullptr;
+  if (shared)
+    listed({}, *shared);
+  if (!context.spending.can_spare(context.config.query_credits, at) || (poll != nullptr && !poll->take_turn(login, at)))
+    return shared != nullptr;
   core_.care.list_again(at);
   return true;
 }

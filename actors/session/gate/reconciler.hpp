@@ -30,7 +30,7 @@ public:
   /// What the stream tells, and answers to an earlier gate.
   void take_unasked(const order_news& news);
 
-  /// Checks that the stream keeps nothing to itself. True: the open orders are to be asked for.
+  /// Checks that the stream keeps nothing to itself. True: there is work.
   [[nodiscard]] bool check_stream();
 
   [[nodiscard]] bool is_announced() const noexcept { return announced_; }
@@ -43,11 +43,13 @@ private:
   void place_again(orders::errand task, const base::moment& at);
   [[nodiscard]] std::optional<waiting_edit> amend(std::uint64_t intent);
   [[nodiscard]] bool is_lost_for_long(const orders::intent& one) const;
+  [[nodiscard]] bool is_too_small(const orders::intent& one) const;
   /// Null: nothing speaks against placing it again.
   [[nodiscard]] const char* why_not_again(const orders::intent& one, const base::moment& at) const;
   void on_placed_again(const orders::errand& task, const std::string& label, order_outcome answer, waiting_edit& edit);
   void answered(const orders::errand& asked, const order_news& news);
   void listed(const orders::errand& asked, const venues::orders_listed& orders);
+  [[nodiscard]] open_order_poll* shared_poll() const;
   void doubt_unlisted(const venues::orders_listed& orders);
 
   gate_core& core_;
@@ -61,6 +63,7 @@ private:
   std::map<std::uint64_t, orders::errand> asked_; // by token; bounded by care_limits::under_way_max
   std::vector<std::uint64_t> doubted_before_;     // orders, when the connection began
   std::size_t foreign_ = 0;                       // orders of others in the latest list
+  std::int64_t listed_ms_ = 0;                    // of the latest list, by the exchange's clock
   stream_watch stream_;
   bool stream_doubted_ = false; // found muted, and it has not spoken since
   process::timer timer_;

@@ -15,7 +15,8 @@ refusal_reason broken_rule(const session_context& context, const std::string& in
   const auto table = context.outside.instruments ? context.outside.instruments->table() : nullptr;
   const auto* rules = table ? table->find(instrument) : nullptr;
   const auto is_told = [&text](const std::optional<std::string>& wrong) { return wrong && text.starts_with(*wrong); };
-  if (amount <= base::decimal{} || (rules != nullptr && is_told(orders::wrong_amount(*rules, amount))))
+  if (amount <= base::decimal{} || (rules != nullptr && (is_told(orders::wrong_amount(*rules, amount)) ||
+                                                         is_told(orders::wrong_value(*rules, amount, price)))))
     return refusal_reason::bad_amount;
   if (rules == nullptr)
     return table ? refusal_reason::unknown_instrument : refusal_reason::bad_request;
@@ -26,6 +27,8 @@ refusal_reason broken_rule(const session_context& context, const std::string& in
 
 std::optional<order_outcome> check_request(const session_context& context, const place_order& wanted,
                                            base::moment now) {
+  if (wanted.tif == venues::time_in_force::good_til_day && !context.config.traits.has_day_orders)
+    return refusal_of(refusal_reason::bad_request, "this exchange has no good-til-day orders: nothing was sent");
   const auto wrong = why_not(context, wanted, now);
   if (!wrong)
     return std::nullopt;

@@ -21,6 +21,7 @@ constexpr std::int64_t block_slack_ms = 10'000; // the exchange's clock may step
 
 orders::rollback_facts rollback_checker::facts() const {
   orders::rollback_facts known{core_.context.exchange.ms(core_.now())};
+  known.closed_kept_ms = core_.context.config.care.proof.closed_kept_ms;
   if (const auto& tenure = core_.context.outside.tenure) {
     known.planned = tenure->planned;
     known.is_known = tenure->given_up != 0 && tenure->given_up >= tenure->planned;

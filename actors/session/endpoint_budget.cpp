@@ -1,0 +1,112 @@
+#include "actors/session/endpoint_budget.hpp"
+
+#include "runtime/base/points.hpp"
+
+#include <algorithm>
+
+namespace cafnode::session {
+
+namespace {
+
+/// The exchange's window may be a little longer by our clock.
+constexpr std::chrono::milliseconds window_margin{10};
+
+void drop_free(std::deque<base::time_point>& free_at, base::time_point now) {
+  while (!free_at.empty() && free_at.front() <= now)
+    free_at.pop_front();
+}
+
+} // namespace
+
+template<class Act>
+void endpoint_budget::for_each(const charge& what, Act act) {
+  for (auto& each : rules_)
+    if ((each.rule.endpoints & what.endpoint) != 0)
+      act(each, each.windows[std::string{each.rule.per_instrument ? what.instrument : std::string_view{}}]);
+}
+
+void endpoint_budget::use(std::vector<venues::rate_rule> rules) {
+  rules_.resize(rules.size());
+  for (std::size_t i = 0; i < rules.size(); ++i) {
+    if (rules_[i].rule.endpoints != rules[i].endpoints || rules_[i].rule.per_instrument != rules[i].per_instrument)
+      rules_[i] = {};
+    rules_[i].rule = rules[i];
+  }
+}
+
+void endpoint_budget::share(std::uint32_t permille, base::time_point now) {
+  if (permille > share_) {
+    const auto is_settled = [&](const rule_state& each) { return now >= grown_at_ + each.rule.window; };
+    share_before_ = std::ranges::all_of(rules_, is_settled) ? share_ : share_before_;
+    grown_at_ = now;
+  }
+  share_ = permille;
+  share_before_ = std::min(share_before_, share_);
+}
+
+bool endpoint_budget::counts(const charge& what) const noexcept {
+  return std::ranges::any_of(rules_,
+                             [&](const rule_state& each) { return (each.rule.endpoints & what.endpoint) != 0; });
+}
+
+std::int64_t endpoint_budget::slots(const rule_state& of, base::time_point now) const noexcept {
+  const auto limit = of.told_limit != 0 ? std::min(of.rule.limit, of.told_limit) : of.rule.limit;
+  return std::max<std::int64_t>(1, limit * (now < grown_at_ + of.rule.window ? share_before_ : share_) / 1000);
+}
+
+base::duration endpoint_budget::wait_for(const charge& what, base::time_point now) {
+  base::duration longest{};
+  for_each(what, [&](const rule_state& rule, window& held) {
+    drop_free(held.free_at, now);
+    const auto over = held.unanswered + std::ssize(held.free_at) - slots(rule, now);
+    if (over < 0 || CAFNODE_MUTANT(endpoint_limit_ignored))
+      return;
+    auto free = over < std::ssize(held.free_at) ? held.free_at[static_cast<std::size_t>(over)] : now + rule.rule.window;
+    if (const auto grows = grown_at_ + rule.rule.window; now < grows)
+      free = std::min(free, grows);
+    longest = std::max(longest, free - now);
+  });
+  return longest;
+}
+
+void endpoint_budget::take(const charge& what) {
+  for_each(what, [](const rule_state&, window& held) { ++held.unanswered; });
+}
+
+void endpoint_budget::unsent(const charge& what) {
+  for_each(what, [](const rule_state&, window& held) { held.unanswered -= held.unanswered > 0 ? 1 : 0; });
+}
+
+void endpoint_budget::answered(const charge& what, base::time_point now) {
+  unsent(what);
+  for_each(what, [now](const rule_state& rule, window& held) {
+    held.free_at.push_back(now + rule.rule.window + window_margin);
+  });
+  for (auto& each : rules_)
+    std::erase_if(each.windows, [now](const auto& one) {
+      return one.second.unanswered == 0 && (one.second.free_at.empty() || one.second.free_at.back() <= now);
+    });
+}
+
+void endpoint_budget::correct(const venues::rate_reported& told, base::time_point now) {
+  bool is_first = true; // the narrowest rule comes first, and is the one that an exchange speaks of
+  for_each({told.endpoint, told.instrument}, [&](rule_state& rule, window& held) {
+    if (!std::exchange(is_first, false))
+      return;
+    rule.told_limit = told.limit > 0 ? told.limit : rule.told_limit;
+    drop_free(held.free_at, now);
+    const auto free = slots(rule, now) - held.unanswered - std::ssize(held.free_at);
+    for (auto used = free - std::max<std::int64_t>(told.remaining, 0); used > 0; --used)
+      held.free_at.push_back(now + rule.rule.window + window_margin);
+  });
+}
+
+std::int64_t endpoint_budget::per_kilosecond(const std::vector<venues::rate_rule>& rules, venues::endpoint what) {
+  std::int64_t least = 0;
+  for (const auto& each : rules)
+    if (const auto rate = each.limit * 1'000'000 / each.window.count(); (each.endpoints & what) != 0)
+      least = least == 0 ? rate : std::min(least, rate);
+  return least;
+}
+
+} // namespace cafnode::session

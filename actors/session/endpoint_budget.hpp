@@ -1,0 +1,73 @@
+#pragma once
+
+#include "actors/venues/rate_rule.hpp"
+#include "runtime/base/time.hpp"
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace cafnode::session {
+
+/// What a request is counted as. A view.
+struct charge {
+  std::uint8_t endpoint = 0; // a venues::endpoint; 0: no rule counts it
+  std::string_view instrument{};
+};
+
+/// Keeps an account within limits of the kind "so many in any window", per endpoint and per instrument. The exchange
+/// counts a request when it arrives, which is some time before its answer: so a request holds its slot until one window
+/// after the answer. Pure; time is an argument and must not run backwards.
+class endpoint_budget {
+public:
+  /// Other rules from now on. Slots that are held stay so if the rules count the same things.
+  void use(std::vector<venues::rate_rule> rules);
+
+  /// This node's part of each limit, in thousandths; one slot at least. What a share grows by is there one window
+  /// later, since another node or process may just have used it.
+  void share(std::uint32_t permille, base::time_point now);
+
+  [[nodiscard]] bool counts(const charge& what) const noexcept;
+
+  /// The shortest time after which there is a slot; zero: now.
+  [[nodiscard]] base::duration wait_for(const charge& what, base::time_point now);
+
+  void take(const charge& what);
+  void answered(const charge& what, base::time_point now);
+  void unsent(const charge& what);
+
+  /// Lowers a limit that the exchange says is lower, and gives up the slots that others of the account have used.
+  void correct(const venues::rate_reported& told, base::time_point now);
+
+  /// How many of these the whole account may send in 1,000 s; 0: no rule counts them.
+  [[nodiscard]] static std::int64_t per_kilosecond(const std::vector<venues::rate_rule>& rules, venues::endpoint what);
+
+private:
+  struct window {
+    std::int64_t unanswered = 0;
+    std::deque<base::time_point> free_at; // of the slots of answered requests, in order; bounded by the limit
+  };
+
+  struct rule_state {
+    venues::rate_rule rule;
+    std::int64_t told_limit = 0;                        // 0: the exchange has not said
+    std::map<std::string, window, std::less<>> windows; // by instrument, or one; those that hold nothing are dropped
+  };
+
+  [[nodiscard]] std::int64_t slots(const rule_state& of, base::time_point now) const noexcept;
+
+  /// Calls `act(rule, window)` for each rule that counts the request.
+  template<class Act>
+  void for_each(const charge& what, Act act);
+
+  std::vector<rule_state> rules_;
+  std::uint32_t share_ = 0;
+  std::uint32_t share_before_ = 0; // counts until one window after `grown_at_`
+  base::time_point grown_at_{};
+};
+
+} // namespace cafnode::session

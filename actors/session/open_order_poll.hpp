@@ -1,0 +1,57 @@
+#pragma once
+
+#include "actors/venues/event.hpp"
+#include "runtime/base/time.hpp"
+
+#include <map>
+#include <memory>
+#include <mutex>
+
+namespace cafnode::session {
+
+/// Lets one connection ask for the open orders in the place of all that log in with its key, where that list is dear.
+/// Any thread.
+class open_order_poll {
+public:
+  using key = const void*; // names a login
+  using listing = std::shared_ptr<const venues::orders_listed>;
+
+  /// A little less than the time between two looks of a gate.
+  static constexpr std::chrono::milliseconds every{4500};
+
+  /// True: it is this caller's turn to ask.
+  [[nodiscard]] bool take_turn(key login, base::time_point now) {
+    const std::lock_guard guard{mutex_};
+    std::erase_if(polls_, [now](const auto& each) { return now - each.second.asked > 4 * every; });
+    const auto [poll, is_new] = polls_.try_emplace(login);
+    if (!is_new && now - poll->second.asked < every)
+      return false;
+    poll->second.asked = now;
+    return true;
+  }
+
+  void publish(key login, listing answer) {
+    const std::lock_guard guard{mutex_};
+    if (const auto poll = polls_.find(login); poll != polls_.end())
+      poll->second.latest = std::move(answer);
+  }
+
+  /// Null: there is none that was asked for after that time, by the exchange's clock.
+  [[nodiscard]] listing newer_than(key login, std::int64_t exchange_ms) const {
+    const std::lock_guard guard{mutex_};
+    const auto poll = polls_.find(login);
+    const auto latest = poll != polls_.end() ? poll->second.latest : nullptr;
+    return latest && latest->exchange_ms > exchange_ms ? latest : nullptr;
+  }
+
+private:
+  struct state {
+    base::time_point asked{};
+    listing latest;
+  };
+
+  mutable std::mutex mutex_;
+  std::map<key, state> polls_; // of the keys that have asked lately
+};
+
+} // namespace cafnode::session

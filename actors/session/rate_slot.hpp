@@ -1,0 +1,50 @@
+#pragma once
+
+#include "actors/session/rate_budget.hpp"
+
+#include <memory>
+#include <string>
+#include <utility>
+
+namespace cafnode::session {
+
+/// The slot that one request holds in its account's endpoint_budget. If it ends unsettled, the request counts as sent.
+class rate_slot {
+public:
+  rate_slot() = default;
+
+  /// For a slot that was just taken.
+  rate_slot(std::shared_ptr<rate_budget> budget, const charge& what)
+      : budget_{std::move(budget)}, endpoint_{what.endpoint}, instrument_{what.instrument} {}
+
+  rate_slot(rate_slot&&) noexcept = default;
+  rate_slot(const rate_slot&) = delete;
+  rate_slot& operator=(const rate_slot&) = delete;
+
+  rate_slot& operator=(rate_slot&& other) noexcept {
+    std::swap(budget_, other.budget_);
+    std::swap(endpoint_, other.endpoint_);
+    std::swap(instrument_, other.instrument_);
+    return *this;
+  }
+
+  ~rate_slot() { answered({}); }
+
+  /// The exchange has counted the request, or never will.
+  void answered(base::time_point now) {
+    if (const auto budget = std::exchange(budget_, nullptr))
+      budget->free_slot({endpoint_, instrument_}, true, now);
+  }
+
+  void unsent(base::time_point now) {
+    if (const auto budget = std::exchange(budget_, nullptr))
+      budget->free_slot({endpoint_, instrument_}, false, now);
+  }
+
+private:
+  std::shared_ptr<rate_budget> budget_; // null: it holds none
+  std::uint8_t endpoint_ = 0;
+  std::string instrument_;
+};
+
+} // namespace cafnode::session

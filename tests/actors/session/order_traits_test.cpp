@@ -1,0 +1,106 @@
+// The gate at an exchange that only acknowledges requests, and whose orders outlive their connection.
+#include "tests/actors/session/order_steps.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::test {
+
+namespace {
+
+using namespace std::chrono_literals;
+using session::refusal_reason;
+
+struct acknowledging_world : session_world {
+  acknowledging_world() : session_world{config()} {
+    context->outside.budget->use_rules(
+        {{venues::endpoint_place, false, 2, 1s}, {venues::endpoint_cancel, false, 2, 1s}});
+    go_live();
+  }
+
+  static session::session_config config() {
+    auto made = standard();
+    made.traits = {false, false, true, true, true};
+    made.care.proof.remembers_labels = true;
+    return made;
+  }
+
+  /// Has an order rest, and an edit of it acknowledged.
+  auto edit_one() {
+    label = rest_one(*this);
+    auto answer = ask_gate(session::edit_order{label, std::nullopt, decimal::from_raw(49'000 * decimal::one)});
+    peer_says(venues::order_acknowledged{request("edit"), "o1"});
+    REQUIRE_FALSE(answer->has_value());
+    return answer;
+  }
+
+  std::string label;
+};
+
+} // namespace
+
+SCENARIO("an edit names its order in full, and may fail after it was acknowledged") {
+  acknowledging_world at;
+  const auto answer = at.edit_one();
+  const auto sent = at.machine().edited.back();
+  CHECK((sent.instrument == "BTC-PERPETUAL" && sent.label == at.label && sent.keeps_amount));
+  at.peer_says(venues::edit_failed{at.label, 7, "out of range", refusal_reason::price_out_of_range});
+  CHECK(answer->value().outcome == outcome::refused);
+  CHECK(answer->value().reason == refusal_reason::price_out_of_range);
+  CHECK(at.known(at.label).value().standing == orders::standing::open);
+  CHECK_FALSE(at.known(at.label).value().edit);
+}
+
+SCENARIO("a post-only order that would cross is refused on arrival, and cancelled if an edit did it") {
+  acknowledging_world at;
+  const auto crosses = [&at](const std::string& label) {
+    auto said = report(label, order_state::rejected);
+    said.cancel_reason = venues::to_string(venues::cancel_cause::post_only);
+    said.updated_ms = 2;
+    at.peer_says(venues::order_updated{said});
+  };
+  WHEN("it arrives") {
+    const auto answer = at.ask_gate(wanted());
+    at.peer_says(venues::order_acknowledged{at.request("place"), "o1"});
+    crosses(at.machine().placed.back().label);
+    CHECK(answer->value().outcome == outcome::refused);
+    CHECK(answer->value().reason == refusal_reason::would_cross);
+  }
+  WHEN("it is edited") {
+    const auto answer = at.edit_one();
+    crosses(at.label);
+    CHECK(answer->value().reason == refusal_reason::cancelled);
+    CHECK(answer->value().order.cause() == venues::cancel_cause::edit);
+  }
+}
+
+SCENARIO("a duplicate label means that the order is there") {
+  acknowledging_world at;
+  const auto answer = at.ask_gate(wanted());
+  at.peer_says(venues::request_failed{at.request("place"), 9, venues::disposition::duplicate, "duplicate"});
+  CHECK(answer->value().outcome == outcome::in_doubt);
+  CHECK(at.book().doubt_count() == 1);
+  CHECK(at.notices->count("order_alarm") == 1);
+}
+
+SCENARIO("orders wait for their endpoint's window, and a cancel does not wait for it") {
+  acknowledging_world at;
+  const auto first = rest_one(at);
+  at.ask_gate(wanted());
+  at.peer_says(venues::order_acknowledged{at.request("place"), "o2"});
+  at.ask_gate(wanted());
+  at.ask_gate(session::cancel_order{first});
+  CHECK(at.machine().placed.size() == 2);
+  CHECK(at.request("cancel") != 0);
+  at.world.pass(1100ms);
+  CHECK(at.machine().placed.size() == 3);
+}
+
+SCENARIO("a day order is refused where the exchange has none") {
+  acknowledging_world at;
+  auto order = wanted();
+  order.tif = venues::time_in_force::good_til_day;
+  CHECK(at.ask_gate(order)->value().reason == refusal_reason::bad_request);
+  CHECK(at.machine().placed.empty());
+}
+
+} // namespace cafnode::test
