@@ -4,6 +4,7 @@
 #include "actors/session/account_request.hpp"
 #include "actors/session/from_config.hpp"
 #include "actors/session/rate_budget.hpp"
+#include "conf/venue_profile.hpp"
 #include "runtime/process/tell.hpp"
 
 #include <fmt/format.h>
@@ -17,6 +18,11 @@ namespace {
 constexpr std::chrono::seconds ask_pause_min{1};
 constexpr std::chrono::minutes ask_pause_max{10};
 constexpr std::chrono::seconds proof_within{5};
+
+/// Another market of one account has other orders: no pool may change over to it as if by a new key.
+std::string in_market(std::string account, std::string_view market) {
+  return account.empty() || market.empty() ? std::move(account) : fmt::format("{} ({})", account, market);
+}
 
 } // namespace
 
@@ -47,7 +53,8 @@ void key_checker::log_in(check& one) {
   }
   one.process = session::start_login_check(
       at_.self.system(), at_.inputs.depot.seats(offer.spec.name + "-login"), offer.each, offer.client_id,
-      [this, &one, post = at_.post](session::login_outcome outcome) {
+      [this, &one, post = at_.post, market = conf::market_of(*offer.each.exchange)](session::login_outcome outcome) {
+        outcome.account = in_market(std::move(outcome.account), market);
         post([this, &one, outcome = std::move(outcome)] { judge(one, outcome); });
       },
       at_.inputs.depot.egress);
@@ -102,9 +109,9 @@ void key_checker::tick() {
     if (at_.tables().accounts.contains(identity) || !at_.tables().connections.at(name).said.is_proven ||
         query.method.empty() || !at_.why_not_format_4().empty() || !asked.insert(identity).second)
       continue;
-    const auto note = [this, identity](const std::string& account) {
+    const auto note = [this, identity, market = conf::market_of(one.exchange())](const std::string& account) {
       if (!at_.tables().accounts.contains(identity) && at_.why_not_format_4().empty())
-        at_.out.push(command::key_proof{identity, account});
+        at_.out.push(command::key_proof{identity, in_market(account, market)});
     };
     process::tell(at_.self, one.record->client(),
                   session::account_request{query, [note, post = at_.post](std::string account) {

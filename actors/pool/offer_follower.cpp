@@ -66,9 +66,11 @@ void offer_follower::take(std::vector<pool_offer> offers) {
   const auto guard = at_.inputs.board->changing();
   at_.picture.offered.clear();
   at_.picture.restore_within.clear();
+  at_.picture.venues.clear();
   for (const auto& each : at_.offers) {
     at_.picture.offered.push_back(each.spec.name);
     at_.picture.restore_within[each.spec.name] = each.each.exchange->orders.restore_within;
+    at_.picture.venues[each.spec.name] = venue_terms_of(each);
   }
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/pool/plan/lookout.hpp"
+#include "actors/pool/plan/venue_terms.hpp"
 #include "actors/pool/state/pool_state.hpp"
 
 #include <mutex>
@@ -24,8 +25,14 @@ struct pool_picture {
   by_name<std::chrono::milliseconds> restore_within{};                   // of the pools that this node offers
   by_name<std::shared_ptr<const orders::instrument_book>> instruments{}; // by exchange
   by_name<std::shared_ptr<session::rate_budget>> budgets{};              // this node's quotas, by account
+  by_name<venue_terms> venues{};                                         // of the pools that this node offers
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return state.tables(); }
+
+  [[nodiscard]] venue_terms terms_of(std::string_view pool) const {
+    const auto found = venues.find(pool);
+    return found != venues.end() ? found->second : venue_terms{};
+  }
 
   /// Whether that is a pool or one of its connections, or will be once the log is read.
   [[nodiscard]] bool knows(std::string_view name) const {

@@ -5,6 +5,7 @@
 #include "actors/session/from_config.hpp"
 #include "conf/fingerprint.hpp"
 #include "conf/pool_check.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
 
@@ -14,7 +15,8 @@ namespace {
 
 /// The identity leaves out the address: each region may have its own way to the exchange.
 pool_offer with_id(pool_offer offer, std::string client_id) {
-  offer.spec.identity = sum_of(fmt::format("{} {}", conf::word_of(offer.each.exchange->venue), client_id));
+  offer.spec.identity = sum_of(fmt::format("{}{} {}", conf::word_of(offer.each.exchange->venue),
+                                           conf::market_of(*offer.each.exchange), client_id));
   offer.spec.version = 0;
   offer.spec.version = sum_of(written(command::define{offer.spec}));
   offer.client_id = std::move(client_id);
@@ -71,8 +73,8 @@ bool has_same_login(const pool_offer& one, const pool_offer& other) {
   const auto login = [](const pool_offer& of) {
     const auto& exchange = *of.each.exchange;
     const auto& url = exchange.url;
-    return std::tie(of.each.entry->auth, exchange.venue, url.host, url.port, url.path, url.tls, url.ca_file,
-                    exchange.deribit.scope, exchange.cancel_on_disconnect);
+    return std::tie(of.each.entry->auth, exchange.venue, url.host, url.port, url.path, url.tls, url.ca_file, url.hosts,
+                    exchange.deribit.scope, exchange.bybit.category, exchange.cancel_on_disconnect);
   };
   return login(one) == login(other);
 }
@@ -102,6 +104,12 @@ base::result<std::vector<pool_offer>, std::string> offers_of(const conf::node_co
       !faults.empty())
     return base::failure{faults.front().message + "; " + faults.front().hint};
   return all;
+}
+
+venue_terms venue_terms_of(const pool_offer& offer) {
+  const auto& venue = session::venue_of(*offer.each.exchange);
+  return {session::proof_rules_of(*offer.each.exchange).lag_max_ms, venue.takeover, !venue.orders.end_with_connection,
+          session::endpoint_budget::per_kilosecond(offer.spec.limits.rules, venues::endpoint_place)};
 }
 
 } // namespace cafnode::pool

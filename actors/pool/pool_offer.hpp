@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/pool/plan/venue_terms.hpp"
 #include "actors/pool/state/pool_spec.hpp"
 #include "actors/session/wanted.hpp"
 #include "runtime/base/result.hpp"
@@ -29,5 +30,7 @@ struct pool_offer {
 /// replaced in place is no part of a change of something else.
 [[nodiscard]] std::vector<pool_offer> with_ids_of(std::vector<pool_offer> offers,
                                                   const std::vector<pool_offer>& running);
+
+[[nodiscard]] venue_terms venue_terms_of(const pool_offer& offer);
 
 } // namespace cafnode::pool

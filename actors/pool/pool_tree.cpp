@@ -37,6 +37,7 @@ supervision::child_spec pools_child(process::home& where, pool_inputs inputs) {
   for (const auto& each : inputs.offers) {
     nothing_yet->offered.push_back(each.spec.name);
     nothing_yet->restore_within[each.spec.name] = each.each.exchange->orders.restore_within;
+    nothing_yet->venues[each.spec.name] = venue_terms_of(each);
   }
   inputs.board->show(nothing_yet);
   inputs.board->offers().want(inputs.offers);

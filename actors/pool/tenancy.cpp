@@ -67,8 +67,9 @@ void tenancy::follow_offers() {
   auto guard = at_.inputs.board->changing();
   std::erase_if(at_.picture.budgets, is_unused);
   for (const auto& each : at_.offers)
-    at_.picture.budgets.try_emplace(each.spec.account,
-                                    std::make_shared<session::rate_budget>(each.spec.limits, at_.now()));
+    at_.picture.budgets
+        .try_emplace(each.spec.account, std::make_shared<session::rate_budget>(each.spec.limits, at_.now()))
+        .first->second->use_rules(each.spec.limits.rules);
   hold_shares();
   guard.unlock();
   limits_from_.clear();

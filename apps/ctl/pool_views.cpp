@@ -72,11 +72,14 @@ std::string adopted_text(const value& pool, const look& how) {
   for (const value& each : list_at(pool, "/connections"))
     if (const auto count = count_at(each, "/adopted"); count != 0)
       out += fmt::format("{} {} of {}", out.empty() ? "" : ",", count, text_at(each, "/name"));
-  return out.empty() ? out : tinted("Adopted, so under no cancel-on-disconnect:" + out, tint::warn, how) + "\n";
+  return out.empty() || is_so(pool, "/orders_outlive_node")
+             ? ""
+             : tinted("Adopted, so under no cancel-on-disconnect:" + out, tint::warn, how) + "\n";
 }
 
 std::string losses_text(const value& pool, const look& how) {
-  table rows{{{"IF LOST"}, {"PROVEN", align::right}, {"LIVE AGAIN", align::right}, {"AT WORST"}}};
+  const bool adopts = is_so(pool, "/orders_outlive_node");
+  table rows{{{"IF LOST"}, {"PROVEN", align::right}, {adopts ? "ADOPTED" : "LIVE AGAIN", align::right}, {"AT WORST"}}};
   for (const value& each : list_at(pool, "/losses")) {
     const auto why = text_at(each, "/why_not");
     const auto span = [&](const char* pointer) {
@@ -91,6 +94,11 @@ std::string losses_text(const value& pool, const look& how) {
   return list_at(pool, "/losses").empty()
              ? ""
              : "\n" + rows.text(how) +
+                   tinted(
+                       adopts
+                           ? "A lost node's orders go on resting and trading until its connections have a new owner.\n"
+                           : "",
+                       tint::warn, how) +
                    tinted("At worst: no credits are left, and a request was on its way.", tint::dim, how) + "\n";
 }
 

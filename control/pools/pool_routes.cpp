@@ -151,6 +151,7 @@ void write_pool(json_writer& out, const node_views& views, const pool_picture& p
     out.value(each);
   out.close_array();
   write_members(out, picture, pool);
+  out.field("orders_outlive_node", picture.terms_of(pool.name).adopts);
   write_losses(out, losses);
   write_candidates(out, picture, pool);
   out.close_object();

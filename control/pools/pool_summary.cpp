@@ -64,7 +64,8 @@ std::vector<foreseen_loss> losses_of(const pool::pool_picture& picture, const po
     for (const auto& each : log.seats)
       majority += !each.sits.votes() ? 0 : each.is_heard && std::ranges::count(lost, each.sits.node) == 0 ? 1 : -1;
     auto& one = all.emplace_back(foreseen_loss{what.first, what.second});
-    one.bounds = majority > 0 ? pool::bounds_of(picture.state, picture.seen, pool, lost) : std::nullopt;
+    one.bounds = majority > 0 ? pool::bounds_of(picture.state, picture.seen, pool, lost, picture.terms_of(pool.name))
+                              : std::nullopt;
     one.why_not = one.bounds     ? ""
                   : majority > 0 ? "no other node could take its connections"
                                  : "there would be no master";
@@ -111,8 +112,8 @@ std::vector<std::string> warnings_of(const pool::pool_picture& picture, const po
   const auto slowest = std::ranges::max_element(losses, {}, [](const foreseen_loss& each) {
     return each.bounds.value_or(pool::loss_bounds{}).at_worst.live_again;
   });
-  if (limit != nullptr && limit->count() != 0 && slowest != losses.end() && slowest->bounds &&
-      slowest->bounds->at_worst.live_again > *limit)
+  if (limit != nullptr && limit->count() != 0 && !picture.terms_of(pool.name).adopts && slowest != losses.end() &&
+      slowest->bounds && slowest->bounds->at_worst.live_again > *limit)
     all.push_back(fmt::format("if {} {} is lost, placing its orders again takes {} s, at worst {} s, but "
                               "orders.restore_within gives them up after {} s: raise it, or keep fewer orders there",
                               slowest->of, slowest->name, seconds(slowest->bounds->at_rest.live_again),

@@ -1,6 +1,7 @@
 # What is decided about pools; pure.
 cafnode_module(pool_plan
-  HEADERS coordinator.hpp distribution.hpp fitness.hpp hysteresis.hpp lookout.hpp loss_bounds.hpp node_selector.hpp
+  HEADERS venue_terms.hpp
+          coordinator.hpp distribution.hpp fitness.hpp hysteresis.hpp lookout.hpp loss_bounds.hpp node_selector.hpp
     peak_ewma.hpp proof_progress.hpp return_wait.hpp shares.hpp
   SOURCES distribution.cpp fitness.cpp lookout.cpp loss_bounds.cpp node_selector.cpp shares.cpp
   POINTS coordinator.cpp

@@ -10,11 +10,9 @@ namespace {
 
 using std::chrono::microseconds;
 
-constexpr std::int64_t setup_trips = 9; // TCP, TLS, upgrade, login, heartbeats, cancel-on-disconnect, channels, list
 constexpr std::int64_t asked_at_once = 8;
 constexpr std::chrono::milliseconds own_work{30};
-constexpr std::int64_t orders_of_page = 1'000; // of an instrument's closed orders, at Deribit
-constexpr microseconds work_of_row{200};       // of such a page
+constexpr microseconds work_of_row{200}; // of a page of orders
 
 /// The orders of lost connections, and how they are proven.
 struct proof_load {
@@ -29,7 +27,7 @@ struct proof_load {
   }
 };
 
-proof_load load_of(const orders::ledger& book) {
+proof_load load_of(const orders::ledger& book, std::int64_t orders_of_page) {
   std::map<std::string_view, std::int64_t> by_instrument;
   for (const auto& [number, one] : book.live())
     ++by_instrument[one.asked.instrument];
@@ -49,14 +47,15 @@ struct inheritance {
 };
 
 /// The time that the credits take, from full pools or from empty ones.
-loss_bound paid(const pool_spec& pool, std::uint32_t share, const inheritance& gets, bool is_at_rest) {
+loss_bound paid(const pool_spec& pool, std::uint32_t share, const inheritance& gets, bool is_at_rest,
+                const venue_terms& terms) {
   const auto own = session::pools_of(pool.limits, share);
   const auto wait = [&](const base::token_bucket_config& of, std::int64_t cost) {
     const auto missing = std::max<std::int64_t>(0, cost - (is_at_rest ? of.pool : 0));
     return microseconds{missing * 1'000'000'000 / (of.per_second * std::max(share, 1U))};
   };
-  const auto questions =
-      3 * gets.connections + gets.load.pages + (is_at_rest ? gets.load.lookups : 3 * gets.load.orders);
+  const auto questions = terms.costs.setup_queries * gets.connections + gets.load.pages +
+                         (is_at_rest ? gets.load.lookups : 3 * gets.load.orders) * terms.costs.lookup_requests;
   const auto proven = wait(own.subscribe, gets.connections * pool.setup.subscribe) +
                       wait(own.other, gets.connections * pool.setup.other + questions * pool.query_credits);
   const auto later_share = std::max({gets.later_share, share, 1U});
@@ -64,7 +63,9 @@ loss_bound paid(const pool_spec& pool, std::uint32_t share, const inheritance& g
     return std::min(all, gets.later + (all - gets.later) * std::max(share, 1U) / later_share);
   };
   const auto reserve = session::pools_of(pool.limits, later_share).matching.pool * own.reserve_percent / 100;
-  return {sooner(proven), sooner(proven + wait(own.matching, gets.load.orders + reserve))};
+  const auto ruled = terms.places_per_kilosecond * std::max(share, 1U);
+  const microseconds by_rule{ruled != 0 ? gets.load.orders * 1'000'000'000'000 / ruled : 0};
+  return {sooner(proven), sooner(proven + std::max(wait(own.matching, gets.load.orders + reserve), by_rule))};
 }
 
 /// At least: other pools of the account may bring the heir more.
@@ -81,6 +82,24 @@ std::uint32_t share_after(const pool_tables& tables, const pool_spec& pool, cons
   return whole * parts_for(nodes.find(heir)->connections, connections, takers) / (2 * connections * takers);
 }
 
+/// How many pages the open orders of the pool's account fill beyond the first. Each new session reads them all.
+std::int64_t more_open_pages(const pool_state& state, const pool_spec& pool, std::int64_t orders_of_page) {
+  std::size_t open = 0;
+  for (const auto& [name, row] : state.tables().connections)
+    if (state.tables().spec_of(row).account == pool.account)
+      open += state.ledger(name)->read([](const orders::ledger& book) { return book.live().size(); });
+  return orders_of_page != 0 ? static_cast<std::int64_t>(open) / orders_of_page : 0;
+}
+
+/// What a new owner has to prove where the orders go on resting: nothing of those that it finds open, and at worst of
+/// as many as can have been on their way.
+inheritance adopted(inheritance gets, std::int64_t more_pages, bool is_at_rest) {
+  const std::int64_t on_their_way = conf::order_config{}.in_flight_max * gets.connections;
+  const auto unheard = is_at_rest ? 0 : std::min(on_their_way, gets.load.orders + 1);
+  gets.load = {unheard, more_pages * gets.connections, unheard};
+  return gets;
+}
+
 void raise(loss_bound& bound, const loss_bound& credits, microseconds asking, microseconds placing) {
   bound.proven = std::max(bound.proven, asking + credits.proven);
   bound.live_again = std::max(bound.live_again, asking + placing + credits.live_again);
@@ -89,7 +108,7 @@ void raise(loss_bound& bound, const loss_bound& credits, microseconds asking, mi
 } // namespace
 
 std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& seen, const pool_spec& pool,
-                                     const std::vector<std::string>& lost) {
+                                     const std::vector<std::string>& lost, const venue_terms& terms) {
   const auto& tables = state.tables();
   node_selector nodes{tables, seen, pool};
   for (const auto& each : lost)
@@ -97,7 +116,8 @@ std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& see
   std::vector<proof_load> loads; // of the whole account: its other pools pay from the same shares
   for (const auto& [name, row] : tables.connections)
     if (tables.spec_of(row).account == pool.account && std::ranges::count(lost, row.node) != 0) {
-      loads.push_back(state.ledger(name)->read(load_of));
+      loads.push_back(state.ledger(name)->read(
+          [&terms](const orders::ledger& book) { return load_of(book, terms.costs.closed_orders_per_page); }));
       nodes.add(row.node, row.pool == pool.name ? -1 : 0);
     }
   std::ranges::sort(loads, std::greater{}, &proof_load::orders);
@@ -112,9 +132,10 @@ std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& see
   }
   loss_bounds worst;
   const auto waves = static_cast<std::int64_t>((loads.size() + coordinator::starts_max - 1) / coordinator::starts_max);
-  const std::chrono::milliseconds lag{orders::proof_rules{}.lag_max_ms};
+  const std::chrono::milliseconds lag{terms.lag_max_ms};
   const auto unheard = node_lease + conf::cluster_config{}.order_way +
                        lag * (pool.rules.durability == conf::pool_durability::local ? 2 : 1);
+  const auto more_pages = more_open_pages(state, pool, terms.costs.open_orders_per_page);
   for (auto& [name, gets] : heirs) {
     const auto& node = tables.nodes.at(name);
     const auto& way = *node.reach_of(pool.exchange);
@@ -122,18 +143,21 @@ std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& see
         lease{node.said.master_lease_us};
     const auto commit = std::max(2 * voters, microseconds{node.said.commit_us}) + lease / 5;
     const auto notice = std::max<microseconds>(pool.rules.lost_after + voters, lease + voters * 7 / 2) + 2 * pool_tick;
-    const auto& load = gets.load;
-    const auto rounds = 1 + load.orders / asked_at_once;
-    const auto asking = [&](std::int64_t lookups) {
-      return notice + (2 * waves - 1) * commit +
-             (waves * setup_trips + 1 + load.pages + lookups / asked_at_once) * trip + own_work +
-             (load.orders - load.lookups) * work_of_row;
-    };
-    const auto placing = rounds * (commit * (pool.rules.durability == conf::pool_durability::global ? 3 : 1) + trip);
+    const auto round = commit * (pool.rules.durability == conf::pool_durability::global ? 3 : 1) + trip;
     gets.later_share = share_after(tables, pool, nodes, name, lost);
     gets.later = node_lease + 2 * commit;
-    raise(worst.at_rest, paid(pool, node.share_of(pool.account), gets, true), asking(load.lookups), placing);
-    raise(worst.at_worst, paid(pool, node.share_of(pool.account), gets, false), asking(load.orders) + unheard, placing);
+    const auto rows = terms.adopts ? gets.load.orders : gets.load.orders - gets.load.lookups;
+    for (const bool is_at_rest : {true, false}) {
+      const auto proves = terms.adopts ? adopted(gets, more_pages, is_at_rest) : gets;
+      const auto& load = proves.load;
+      const auto lookups = (is_at_rest ? load.lookups : load.orders) * terms.costs.lookup_requests;
+      const auto trips =
+          waves * terms.costs.setup_trips + 1 + (terms.adopts ? more_pages : load.pages) + lookups / asked_at_once;
+      const auto asking = notice + (2 * waves - 1) * commit + trips * trip + own_work + rows * work_of_row;
+      raise(is_at_rest ? worst.at_rest : worst.at_worst,
+            paid(pool, node.share_of(pool.account), proves, is_at_rest, terms), is_at_rest ? asking : asking + unheard,
+            (1 + load.orders / asked_at_once) * round);
+    }
   }
   return worst;
 }

@@ -1,11 +1,13 @@
 #pragma once
 
 #include "actors/pool/plan/lookout.hpp"
+#include "actors/pool/plan/venue_terms.hpp"
 #include "actors/pool/state/pool_state.hpp"
 
 namespace cafnode::pool {
 
-/// From a loss until it is known what became of each order, and until those that are wanted live again.
+/// From a loss until it is known what became of each order, and until those that are wanted live again: placed
+/// again, or adopted and open to changes.
 struct loss_bound {
   std::chrono::microseconds proven{};
   std::chrono::microseconds live_again{};
@@ -20,6 +22,6 @@ struct loss_bounds {
 /// placed as the coordinator would, and paid from the shares that their heirs have. docs/pools.md has the formula.
 /// None: nobody could take them. Pure.
 [[nodiscard]] std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& seen, const pool_spec& pool,
-                                                   const std::vector<std::string>& lost);
+                                                   const std::vector<std::string>& lost, const venue_terms& terms = {});
 
 } // namespace cafnode::pool

@@ -140,6 +140,23 @@ SCENARIO("a connection whose block was lost is swept before it is retired") {
   CHECK((rig.row("q-4").node.empty() && !rig.row("q-4").has_other_ids));
 }
 
+SCENARIO("where orders outlive their node, the stated time is that of adopting them") {
+  pool_rig rig;
+  rig.spec.count = 2;
+  rig.join({"a1", "b1"});
+  rig.pass(2s);
+  for (int i = 0; i < 120; ++i)
+    rig.write("q-1", pool_rig::order(std::to_string(i)));
+  const auto bounds = [&rig](const venue_terms& terms) {
+    return bounds_of(rig.state, rig.seen, rig.spec, {"a1"}, terms).value();
+  };
+  const venue_terms adopting{10'000, {9, 50}, true, 8'000};
+  CHECK(bounds({}).at_rest.live_again > 10s);
+  CHECK(bounds(adopting).at_rest.live_again < 500ms);
+  CHECK(bounds(adopting).at_rest.proven > bounds({10'000, {9, 0}, true, 8'000}).at_rest.proven); // two more pages
+  CHECK(bounds(adopting).at_worst.proven > 13s);                                                 // a lease and the lag
+}
+
 SCENARIO("the stated time grows by what the heir's share pays for an order") {
   pool_rig rig;
   rig.spec.count = 2;

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "actors/venues/registry.hpp"
+
+#include <cstdint>
+
+namespace cafnode::pool {
+
+/// What the bounds of a takeover need of a pool's exchange. A node has it from its own configuration; the defaults are
+/// Deribit's.
+struct venue_terms {
+  std::int64_t lag_max_ms = venues::proof_rules{}.lag_max_ms;
+  venues::takeover_costs costs{};
+  bool adopts = false;                    // the orders of a lost node go on resting
+  std::int64_t places_per_kilosecond = 0; // of the account, by a rule beside its credits; 0: there is none
+};
+
+} // namespace cafnode::pool
