@@ -1,13 +1,14 @@
 add_subdirectory(line)
-add_subdirectory(market)
-add_subdirectory(deribit)
+add_subdirectory(engine)
+add_subdirectory(host)
+add_subdirectory(dialects)
 add_subdirectory(wire)
 add_subdirectory(virtual)
 
-# The exchange over sockets: the rooms joined.
+# The exchange over sockets.
 cafnode_module(sim_server PRECOMPILED net
   HEADERS audit_buffer.hpp audit_file.hpp control_port.hpp control_token.hpp exchange_server.hpp
   SOURCES audit_buffer.cpp audit_file.cpp control_port.cpp control_token.cpp exchange_server.cpp
-  DEPS cafnode::base cafnode::sim_deribit cafnode::sim_wire Threads::Threads)
+  DEPS cafnode::base cafnode::sim_dialects cafnode::sim_host cafnode::sim_wire Threads::Threads)
 
-cafnode_program(exchange-sim INSTALL node SOURCES sim_main.cpp DEPS cafnode::sim_server cafnode::sim_market)
+cafnode_program(exchange-sim INSTALL node SOURCES sim_main.cpp DEPS cafnode::sim_server)

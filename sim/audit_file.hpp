@@ -1,7 +1,7 @@
 #pragma once
 
 #include "runtime/base/result.hpp"
-#include "sim/deribit/audit_log.hpp"
+#include "sim/host/audit_log.hpp"
 
 #include <atomic>
 #include <condition_variable>

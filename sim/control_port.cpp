@@ -1,6 +1,6 @@
 #include "sim/control_port.hpp"
 
-#include "sim/deribit/rpc_text.hpp"
+#include "sim/host/json_params.hpp"
 #include "sim/wire/socket_line.hpp"
 
 #include <charconv>

@@ -2,7 +2,7 @@
 
 #include "runtime/base/secret.hpp"
 #include "sim/audit_buffer.hpp"
-#include "sim/deribit/exchange_front.hpp"
+#include "sim/host/exchange_front.hpp"
 #include "sim/line/line.hpp"
 #include "sim/wire/listener.hpp"
 #include "sim/wire/tls_identity.hpp"

@@ -1,5 +1,6 @@
 #include "sim/exchange_server.hpp"
 
+#include "sim/dialects/venues.hpp"
 #include "sim/wire/socket_line.hpp"
 
 #include <fmt/format.h>
@@ -10,23 +11,21 @@ namespace cafnode::sim {
 
 namespace asio = boost::asio;
 
-base::result<std::unique_ptr<exchange_server>, start_fault> exchange_server::open(asio::io_context& io,
-                                                                                  server_options options,
-                                                                                  const base::clock_source& clock,
-                                                                                  audit_log& audit, exchange& market) {
-  auto made = std::make_unique<exchange_server>(io, options, clock, audit, market);
+base::result<std::unique_ptr<exchange_server>, start_fault>
+exchange_server::open(asio::io_context& io, server_options options, const base::clock_source& clock, audit_log& audit) {
+  auto made = std::make_unique<exchange_server>(io, options, clock, audit);
   if (auto fault = made->start(options, audit))
     return base::failure{std::move(*fault)};
   return made;
 }
 
 exchange_server::exchange_server(asio::io_context& io, server_options options, const base::clock_source& clock,
-                                 audit_log& audit, exchange& market)
+                                 audit_log& audit)
     : io_{io},
       clock_{clock},
       tls_{std::move(options.tls)},
       timer_{io},
-      front_{std::move(options.front), clock, *this, audit, market},
+      front_{venue_named(options.venue), std::move(options.front), {}, clock, *this, audit},
       control_{front_} {}
 
 exchange_server::~exchange_server() {

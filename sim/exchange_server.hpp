@@ -3,7 +3,7 @@
 #include "runtime/base/result.hpp"
 #include "runtime/base/time.hpp"
 #include "sim/control_port.hpp"
-#include "sim/deribit/exchange_front.hpp"
+#include "sim/host/exchange_front.hpp"
 #include "sim/wire/listener.hpp"
 #include "sim/wire/tls_identity.hpp"
 
@@ -24,6 +24,7 @@ struct server_options {
   tls_server tls;                            // null: plain
   front_options front;
   control_options control{};
+  std::string venue = "deribit"; // one that `find_venue` knows
 };
 
 /// Why the server could not start.
@@ -36,14 +37,13 @@ struct start_fault {
 /// of `io`.
 class exchange_server final : private alarm {
 public:
-  /// `io`, `clock`, `audit` and `market` have to outlive it.
+  /// `io`, `clock` and `audit` have to outlive it.
   [[nodiscard]] static base::result<std::unique_ptr<exchange_server>, start_fault>
-  open(boost::asio::io_context& io, server_options options, const base::clock_source& clock, audit_log& audit,
-       exchange& market);
+  open(boost::asio::io_context& io, server_options options, const base::clock_source& clock, audit_log& audit);
 
   /// Made by `open`.
   exchange_server(boost::asio::io_context& io, server_options options, const base::clock_source& clock,
-                  audit_log& audit, exchange& market);
+                  audit_log& audit);
   ~exchange_server() override;
 
   [[nodiscard]] std::uint16_t port() const noexcept { return port_; }

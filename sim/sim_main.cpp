@@ -2,9 +2,9 @@
 #include "runtime/base/standard_output.hpp"
 #include "sim/audit_file.hpp"
 #include "sim/control_token.hpp"
-#include "sim/deribit/rpc_text.hpp"
+#include "sim/dialects/venues.hpp"
 #include "sim/exchange_server.hpp"
-#include "sim/market/make_exchange.hpp"
+#include "sim/host/json_params.hpp"
 
 #include <CLI/CLI.hpp>
 #include <boost/asio/io_context.hpp>
@@ -36,6 +36,7 @@ public:
 };
 
 struct arguments {
+  std::string venue = "deribit";
   std::string address = "127.0.0.1";
   std::uint16_t port = 9443;
   std::uint16_t control_port = 9444;
@@ -54,10 +55,12 @@ struct arguments {
   std::vector<std::string> set;
   bool print_settings = false;
   bool explain_settings = false;
+  bool list_faults = false;
 };
 
 struct configuration {
-  sim::settings rules;
+  const sim::venue* venue = nullptr;
+  std::unique_ptr<sim::host_settings> rules;
   std::vector<sim::fault_spec> script;
 };
 
@@ -89,7 +92,7 @@ base::result<boost::json::value, std::string> read_file(const std::string& path)
 }
 
 /// Appends the faults of a JSON list. Empty when done, otherwise what is wrong and where.
-std::string add_script(const boost::json::value& list, std::string_view where, std::vector<sim::fault_spec>& script) {
+std::string add_script(const boost::json::value& list, std::string_view where, configuration& into) {
   if (!list.is_array())
     return fmt::format("{}: faults must be a list", where);
   std::size_t number = 0;
@@ -97,10 +100,10 @@ std::string add_script(const boost::json::value& list, std::string_view where, s
     ++number;
     if (!one.is_object())
       return fmt::format("{}: fault {} is not an object", where, number);
-    auto spec = sim::read_fault(one.get_object());
+    auto spec = sim::read_fault(one.get_object(), into.venue->faults);
     if (!spec)
       return fmt::format("{}: fault {}: {}", where, number, spec.fault());
-    script.push_back(std::move(spec).value());
+    into.script.push_back(std::move(spec).value());
   }
   return {};
 }
@@ -113,12 +116,10 @@ std::string add_config(const std::string& path, configuration& into) {
     return fmt::format("'{}' must hold an object with 'settings' and 'faults'", path);
   for (const auto& [key, value] : file.value().get_object()) {
     if (key == "settings" && value.is_object()) {
-      auto read = sim::read_settings(value.get_object(), into.rules);
-      if (!read)
-        return fmt::format("{}: {}", path, read.fault());
-      into.rules = std::move(read).value();
+      if (const auto why = sim::change_settings(*into.rules, value.get_object()))
+        return fmt::format("{}: {}", path, *why);
     } else if (key == "faults") {
-      if (std::string fault = add_script(value, path, into.script); !fault.empty())
+      if (std::string fault = add_script(value, path, into); !fault.empty())
         return fault;
     } else {
       return fmt::format("{}: unknown or misshapen '{}'; known are 'settings' (an object) and 'faults' (a list)", path,
@@ -137,15 +138,11 @@ std::string add_set(const std::string& pair, configuration& into) {
   const bool is_quoted = text.starts_with('"');
   if (auto typed = sim::parse_json(text); typed && (is_quoted || !typed->is_string())) // 1.5 stays the text it is
     value = std::move(*typed);
-  auto read = sim::read_settings({{pair.substr(0, equals), std::move(value)}}, into.rules);
-  if (!read)
-    return read.fault();
-  into.rules = std::move(read).value();
-  return {};
+  return sim::change_settings(*into.rules, {{pair.substr(0, equals), std::move(value)}}).value_or("");
 }
 
-base::result<configuration, std::string> configure(const arguments& given) {
-  configuration chosen;
+base::result<configuration, std::string> configure(const arguments& given, const sim::venue& venue) {
+  configuration chosen{&venue, venue.make_settings(), {}};
   std::string fault;
   if (!given.config.empty())
     fault = add_config(given.config, chosen);
@@ -154,7 +151,7 @@ base::result<configuration, std::string> configure(const arguments& given) {
       fault = add_set(pair, chosen);
   if (fault.empty() && !given.faults.empty()) {
     auto file = read_file(given.faults);
-    fault = file ? add_script(file.value(), given.faults, chosen.script) : file.fault();
+    fault = file ? add_script(file.value(), given.faults, chosen) : file.fault();
   }
   if (!fault.empty())
     return faulty{std::move(fault)};
@@ -216,11 +213,12 @@ void raise_descriptor_limit() {
   }
 }
 
-void announce(const arguments& given, const sim::exchange_server& server, const sim::tls_files& files) {
+void announce(const arguments& given, const sim::venue& venue, const sim::exchange_server& server,
+              const sim::tls_files& files) {
   const bool any = given.address == "0.0.0.0" || given.address == "::";
   const std::string host = any || given.tls ? "localhost" : given.address;
-  fmt::print("websocket  {}://{}:{}/ws/api/v2\n", given.tls ? "wss" : "ws", host, server.port());
-  fmt::print("http       {}://{}:{}/api/v2\n", given.tls ? "https" : "http", host, server.port());
+  fmt::print("websocket  {}://{}:{}{}\n", given.tls ? "wss" : "ws", host, server.port(), venue.socket_path);
+  fmt::print("http       {}://{}:{}{}\n", given.tls ? "https" : "http", host, server.port(), venue.http_path);
   if (server.control_port() != 0)
     fmt::print("control    {}://{}:{}/\n", given.control_tls ? "https" : "http", given.control_address,
                server.control_port());
@@ -286,18 +284,17 @@ int serve(const arguments& given, const configuration& chosen, const sim::contro
   if (!given.no_control)
     options.control_port = given.control_port;
   options.front.seed = given.seed;
-  options.front.rules = chosen.rules;
+  options.venue = chosen.venue->name;
+  options.front.settings =
+      sim::parse_json(sim::print_values(*chosen.rules)).value_or(boost::json::object{}).as_object();
   options.front.script = chosen.script;
   options.front.logs_address_peaks = true;
 
   boost::asio::io_context io{1};
-  sim::exchange_options market_options;
-  market_options.seed = given.seed;
-  const auto market = sim::make_exchange(market_options, audit, clock.now());
-  auto server = sim::exchange_server::open(io, std::move(options), clock, audit, *market);
+  auto server = sim::exchange_server::open(io, std::move(options), clock, audit);
   if (!server)
     return complain(server.fault().port_in_use ? exit_temporary : exit_config, server.fault().text);
-  announce(given, *server.value(), files);
+  announce(given, *chosen.venue, *server.value(), files);
   boost::asio::signal_set signals{io, SIGINT, SIGTERM};
   signals.async_wait([&io, &server](boost::system::error_code, int) {
     server.value()->stop();
@@ -309,6 +306,7 @@ int serve(const arguments& given, const configuration& chosen, const sim::contro
 
 void add_options(CLI::App& app, arguments& given) {
   app.set_version_flag("--version", "exchange-sim " CAFNODE_VERSION);
+  app.add_option("--venue", given.venue, "the exchange to simulate: " + sim::venue_names())->capture_default_str();
   app.add_option("--port", given.port, "WebSocket and HTTP; 0 takes any free port")->capture_default_str();
   app.add_option("--control-port", given.control_port, "control API; 0 takes any free port")->capture_default_str();
   app.add_option("--control-address", given.control_address,
@@ -329,11 +327,19 @@ void add_options(CLI::App& app, arguments& given) {
   app.add_option("--audit", given.audit, "append what happens to this file, as JSON lines");
   app.add_option("--seed", given.seed, "seed of the market and of all chance")->capture_default_str();
   app.add_flag("--print-settings", given.print_settings, "print the settings as JSON and end");
-  app.add_flag("--explain-settings", given.explain_settings, "print what each setting does and end");
+  app.add_flag("--explain-settings", given.explain_settings, "print what each setting of the venue does and end");
+  app.add_flag("--list-faults", given.list_faults, "print the faults that the venue has and end");
+}
+
+std::string fault_names(const sim::venue& venue) {
+  std::string lines;
+  for (const auto type : venue.faults)
+    lines.append(name_of(type)).push_back('\n');
+  return lines;
 }
 
 int run(int argc, char** argv) {
-  CLI::App app{"A simulator of the Deribit exchange: JSON-RPC over WebSocket and HTTP, with faults on demand."};
+  CLI::App app{"A simulator of an exchange, over WebSocket and HTTP, with faults on demand."};
   arguments given;
   add_options(app, given);
   try {
@@ -346,15 +352,20 @@ int run(int argc, char** argv) {
     static_cast<void>(app.exit(fault));
     return exit_usage;
   }
+  const auto venue = sim::find_venue(given.venue);
+  if (!venue)
+    return complain(exit_usage, venue.fault());
   if (given.explain_settings)
-    return print(sim::explain_settings());
+    return print(sim::explain_values(*venue.value()->make_settings()));
+  if (given.list_faults)
+    return print(fault_names(*venue.value()));
   if (!given.tls && !(given.certificate.empty() && given.key.empty()))
     return complain(exit_config, "--cert and --key are of no use without TLS: add --tls, or leave them out");
-  const auto chosen = configure(given);
+  const auto chosen = configure(given, *venue.value());
   if (!chosen)
     return complain(exit_config, chosen.fault());
   if (given.print_settings)
-    return print(sim::print_settings(chosen.value().rules));
+    return print(sim::print_values(*chosen.value().rules));
   const auto control = control_access(given);
   if (!control)
     return complain(exit_config, control.fault());

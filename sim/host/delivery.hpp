@@ -60,7 +60,8 @@ struct order_request_record {
   std::optional<std::int64_t> deadline_ms{}; // Unix time after which the exchange is to refuse it
 };
 
-/// Logs `order_requested`, where requests are logged. Empty fields are left out.
+/// Logs `order_requested`, where requests are logged. Empty fields are left out. To be called from within
+/// `dialect::on_message` or `on_call`: `message` counts the texts of the connection.
 void note_order_request(host_services& host, const request_tag& request, const order_request_record& asked);
 
 } // namespace cafnode::sim

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -7,13 +8,15 @@
 
 namespace cafnode::sim {
 
+using http_headers = std::vector<std::pair<std::string, std::string>>;
+
 /// One HTTP request, taken apart. Header names are lower case.
 struct http_call {
   std::string method; // "GET"
   std::string target; // "/api/v2/public/test?x=1", as it was sent
   std::string path;   // before the question mark
   std::string query;  // behind it
-  std::vector<std::pair<std::string, std::string>> headers;
+  http_headers headers;
   std::string body;
   bool keep_alive = true;
 
@@ -27,6 +30,11 @@ struct http_call {
   /// and a name of its own can be made to mean 127.0.0.1.
   [[nodiscard]] bool is_for_loopback() const;
 };
+
+/// The header Retry-After; none for 0 seconds.
+[[nodiscard]] inline http_headers retry_after(std::int64_t seconds) {
+  return seconds > 0 ? http_headers{{"Retry-After", std::to_string(seconds)}} : http_headers{};
+}
 
 /// ASCII letters in lower case, as names of HTTP are compared.
 [[nodiscard]] std::string lower_case(std::string_view text);

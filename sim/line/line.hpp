@@ -87,8 +87,8 @@ public:
 
   [[nodiscard]] virtual std::uint64_t frames_sent() const noexcept = 0;
 
-  /// Answers the HTTP request that is being served.
-  virtual void respond(int status, std::string_view body) = 0;
+  /// Answers the HTTP request that is being served. The body is JSON unless `headers` has a Content-Type.
+  virtual void respond(int status, std::string_view body, const http_headers& headers = {}) = 0;
 
   /// Answers it by becoming a line of frames.
   virtual void upgrade(const http_call& call) = 0;

@@ -2,7 +2,7 @@
 
 #include "runtime/base/invariant.hpp"
 #include "runtime/base/time.hpp"
-#include "sim/deribit/task_queue.hpp"
+#include "sim/host/task_queue.hpp"
 
 #include <functional>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sim/deribit/audit_log.hpp"
+#include "sim/host/audit_log.hpp"
 
 #include <string>
 

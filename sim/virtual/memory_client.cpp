@@ -32,10 +32,10 @@ void memory_client::call(http_call what) {
   link_.up->put(std::move(asked));
 }
 
-void memory_client::upgrade() {
+void memory_client::upgrade(std::string target) {
   http_call asked;
   asked.method = "GET";
-  asked.aim_at("/ws/api/v2");
+  asked.aim_at(std::move(target));
   asked.headers = {{"host", "localhost"}, {"upgrade", "websocket"}, {"sec-websocket-key", "of no use here"}};
   call(std::move(asked));
 }
@@ -67,6 +67,7 @@ void memory_client::take(parcel what) {
   switch (what.what) {
   case parcel::kind::answer:
     retry_after_s_ = what.retry_after_s;
+    headers_ = std::move(what.headers);
     return events_.on_answer(what.code, *what.text);
   case parcel::kind::upgraded:
     phase_ = phase::frames;

@@ -42,9 +42,12 @@ public:
   /// The header Retry-After of the last answer; 0 without one.
   [[nodiscard]] std::int64_t retry_after_s() const noexcept { return retry_after_s_; }
 
+  /// The headers that the dialect gave the last answer; names in lower case.
+  [[nodiscard]] const http_headers& headers() const noexcept { return headers_; }
+
   /// Asks for something over HTTP, or for an upgrade.
   void call(http_call what);
-  void upgrade();
+  void upgrade(std::string target = "/ws/api/v2");
 
   /// False, and nothing sent: it is not open, or 4 MiB are under way already.
   bool send(std::string text);
@@ -80,6 +83,7 @@ private:
   client_events& events_;
   phase phase_ = phase::http;
   std::int64_t retry_after_s_ = 0;
+  http_headers headers_;
   bool answers_close_ = true;
   bool is_lost_ = false; // in half a frame
 };

@@ -2,6 +2,7 @@
 
 #include "runtime/base/json_text.hpp"
 
+#include <charconv>
 #include <utility>
 
 namespace cafnode::sim {
@@ -82,12 +83,18 @@ void memory_line::take_close(const parcel& what) {
   end({what.code, what.text ? *what.text : "", "client"});
 }
 
-void memory_line::respond(int status, std::string_view body) {
+void memory_line::respond(int status, std::string_view body, const http_headers& headers) {
   if (phase_ != phase::http || !busy_)
     return;
   const auto self = shared_from_this();
   busy_ = false;
-  put({parcel::kind::answer, status, {}, make_frame(std::string{body}), {}, retry_after_s_});
+  parcel answer{parcel::kind::answer, status, {}, make_frame(std::string{body})};
+  for (const auto& [name, value] : headers) {
+    answer.headers.emplace_back(lower_case(name), value);
+    if (answer.headers.back().first == "retry-after")
+      std::from_chars(value.data(), value.data() + value.size(), answer.retry_after_s);
+  }
+  put(std::move(answer));
   if (!keep_alive_)
     return end({1006, "", "server"});
   if (phase_ != phase::http || calls_.empty())
@@ -107,9 +114,8 @@ void memory_line::upgrade(const http_call& call) {
 }
 
 void memory_line::refuse(int status, std::int64_t retry_after_s) {
-  retry_after_s_ = retry_after_s;
   keep_alive_ = false;
-  respond(status, "{}");
+  respond(status, "{}", retry_after(retry_after_s));
 }
 
 void memory_line::send(frame_text text, bool flush_now) {

@@ -39,7 +39,7 @@ public:
 
   [[nodiscard]] std::uint64_t frames_sent() const noexcept override { return frames_sent_; }
 
-  void respond(int status, std::string_view body) override;
+  void respond(int status, std::string_view body, const http_headers& headers = {}) override;
   void upgrade(const http_call& call) override;
   void refuse(int status, std::int64_t retry_after_s = 0) override;
   void send(frame_text text, bool flush_now = true) override;
@@ -76,7 +76,6 @@ private:
   bool spoken_ = false;
   bool busy_ = false; // an HTTP request is being served
   bool keep_alive_ = true;
-  std::int64_t retry_after_s_ = 0;
   std::deque<http_call> calls_;
   close_report pending_close_;
   std::uint64_t frames_sent_ = 0;

@@ -23,6 +23,7 @@ struct parcel {
   frame_text text{};               // text, body or reason; may be null
   std::optional<http_call> call{}; // call
   std::int64_t retry_after_s = 0;  // answer
+  http_headers headers{};          // answer; names in lower case
 
   /// As long as it would be on a wire, about.
   [[nodiscard]] std::size_t bytes() const noexcept;

@@ -1,7 +1,5 @@
 #include "sim/virtual/virtual_exchange.hpp"
 
-#include "sim/market/make_exchange.hpp"
-
 #include <fmt/format.h>
 
 #include <utility>
@@ -12,14 +10,6 @@ namespace {
 
 constexpr std::uint64_t lines_stream = 0x6c696e6573; // so that chance of the lines is not that of the front
 
-std::unique_ptr<exchange> own_market(const virtual_options& options, audit_sink& audit) {
-  if (options.market != nullptr)
-    return nullptr;
-  auto own = options.own;
-  own.seed = options.front.seed;
-  return make_exchange(own, audit, options.start);
-}
-
 } // namespace
 
 virtual_exchange::virtual_exchange(virtual_options options)
@@ -27,9 +17,7 @@ virtual_exchange::virtual_exchange(virtual_options options)
       audit_{agenda_, &audit_text_},
       travel_{options.travel},
       chance_{options.front.seed ^ lines_stream},
-      own_market_{own_market(options, audit_)},
-      front_{std::move(options.front), agenda_, *this, audit_,
-             options.market != nullptr ? *options.market : *own_market_} {
+      front_{venue_named(options.venue), std::move(options.front), std::move(options.own), agenda_, *this, audit_} {
   audit_.record("started", {{"port", 0}, {"control_port", 0}, {"tls", false}});
   front_.start();
 }

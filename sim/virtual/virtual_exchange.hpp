@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sim/deribit/exchange_front.hpp"
-#include "sim/market/options.hpp"
+#include "sim/dialects/venues.hpp"
+#include "sim/host/exchange_front.hpp"
 #include "sim/virtual/agenda.hpp"
 #include "sim/virtual/audit_text.hpp"
 #include "sim/virtual/memory_client.hpp"
@@ -20,8 +20,8 @@ struct virtual_options {
                      base::wall_time{std::chrono::seconds{1'767'225'600}}}; // 2026-01-01
   travel_time travel{std::chrono::microseconds{100}, std::chrono::milliseconds{20}};
 
-  exchange* market = nullptr; // behind the front, and outlives it; null: the simulator's own
-  exchange_options own{};     // of that one; its seed is the one of `front`
+  exchange_options own{};        // of the engine; its seed is the one of `front`
+  std::string venue = "deribit"; // one that `find_venue` knows
 };
 
 /// The client's end of a connection that the exchange has accepted.
@@ -79,7 +79,6 @@ private:
   audit_log audit_;
   travel_time travel_;
   base::rng chance_; // of the lines
-  std::unique_ptr<exchange> own_market_;
   base::time_point front_due_ = base::time_point::max();
   exchange_front front_;
   std::uint32_t next_port_ = 40'000;

@@ -58,11 +58,19 @@ http_call http_reader::take() {
   return call;
 }
 
-std::string write_http(int status, std::string_view body, bool keep_alive, std::int64_t retry_after_s) {
-  const std::string retry_after = retry_after_s > 0 ? fmt::format("Retry-After: {}\r\n", retry_after_s) : "";
-  return fmt::format("HTTP/1.1 {} {}\r\nServer: exchange-sim\r\nContent-Type: application/json\r\n"
+std::string write_http(int status, std::string_view body, bool keep_alive, const http_headers& headers) {
+  std::string type = "application/json";
+  std::string others;
+  for (const auto& [name, value] : headers) {
+    const std::string first_line = value.substr(0, value.find_first_of("\r\n")); // a value may echo a client's text
+    if (lower_case(name) == "content-type")
+      type = first_line;
+    else
+      others += fmt::format("{}: {}\r\n", name, first_line);
+  }
+  return fmt::format("HTTP/1.1 {} {}\r\nServer: exchange-sim\r\nContent-Type: {}\r\n"
                      "Content-Length: {}\r\nConnection: {}\r\n{}\r\n{}",
-                     status, reason_of(status), body.size(), keep_alive ? "keep-alive" : "close", retry_after, body);
+                     status, reason_of(status), type, body.size(), keep_alive ? "keep-alive" : "close", others, body);
 }
 
 } // namespace cafnode::sim

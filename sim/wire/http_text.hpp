@@ -34,8 +34,8 @@ private:
   std::unique_ptr<parser> parser_;
 };
 
-/// An answer whose body is JSON.
+/// An answer. Its body is JSON unless `headers` has a Content-Type.
 [[nodiscard]] std::string write_http(int status, std::string_view body, bool keep_alive,
-                                     std::int64_t retry_after_s = 0);
+                                     const http_headers& headers = {});
 
 } // namespace cafnode::sim

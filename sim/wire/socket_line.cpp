@@ -264,12 +264,12 @@ void socket_line::forget_written(std::size_t bytes) {
   }
 }
 
-void socket_line::respond(int status, std::string_view body) {
+void socket_line::respond(int status, std::string_view body, const http_headers& headers) {
   if (phase_ != phase::http || !busy_)
     return;
   const auto self = shared_from_this();
   busy_ = false;
-  put({make_frame(write_http(status, body, keep_alive_, retry_after_s_))}, false);
+  put({make_frame(write_http(status, body, keep_alive_, headers))}, false);
   if (phase_ == phase::closed)
     return; // too slow for it
   if (!keep_alive_) {
@@ -291,9 +291,8 @@ void socket_line::upgrade(const http_call& call) {
 }
 
 void socket_line::refuse(int status, std::int64_t retry_after_s) {
-  retry_after_s_ = retry_after_s;
   keep_alive_ = false;
-  respond(status, "{}");
+  respond(status, "{}", retry_after(retry_after_s));
 }
 
 void socket_line::close(int code, std::string_view reason, std::string_view by) {

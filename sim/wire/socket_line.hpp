@@ -37,7 +37,7 @@ public:
 
   [[nodiscard]] std::uint64_t frames_sent() const noexcept override { return frames_sent_; }
 
-  void respond(int status, std::string_view body) override;
+  void respond(int status, std::string_view body, const http_headers& headers = {}) override;
   void upgrade(const http_call& call) override;
   void refuse(int status, std::int64_t retry_after_s = 0) override;
   void send(frame_text text, bool flush_now = true) override;
@@ -92,7 +92,6 @@ private:
   bool serving_ = false; // requests are being taken from the input
   bool resting_ = false; // served its share: goes on, and reads on, in a later turn, when there is room to write
   bool keep_alive_ = true;
-  std::int64_t retry_after_s_ = 0;
   bool close_after_flush_ = false;
   close_report pending_close_;
   std::string input_; // HTTP bytes that wait for the rest

@@ -1,4 +1,4 @@
-foreach(folder IN ITEMS market wire deribit virtual)
+foreach(folder IN ITEMS engine host market wire deribit dialects/bybit virtual)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
     add_subdirectory(${folder})
   endif()

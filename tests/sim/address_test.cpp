@@ -1,5 +1,5 @@
-#include "sim/deribit/address_table.hpp"
-#include "sim/deribit/rpc_text.hpp"
+#include "sim/dialects/deribit/rpc_text.hpp"
+#include "sim/host/address_table.hpp"
 #include "tests/sim/memory_bench.hpp"
 #include "tests/sim/socket_bench.hpp"
 
@@ -62,7 +62,7 @@ TEST_CASE("peaks are in the audit log only where they are asked for") {
     CAPTURE(wanted);
     still_exchange market;
     virtual_options options;
-    options.market = &market;
+    options.front.make_dialect = deribit_over(market);
     options.front.logs_address_peaks = wanted;
     virtual_exchange world{options};
 

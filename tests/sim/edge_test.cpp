@@ -1,5 +1,5 @@
-#include "sim/deribit/rpc_text.hpp"
-#include "sim/deribit/settings.hpp"
+#include "sim/dialects/deribit/rpc_text.hpp"
+#include "sim/dialects/deribit/settings.hpp"
 #include "tests/sim/socket_bench.hpp"
 
 #include <boost/json/array.hpp>

@@ -1,4 +1,4 @@
-#include "sim/deribit/rpc_text.hpp"
+#include "sim/dialects/deribit/rpc_text.hpp"
 #include "tests/sim/memory_bench.hpp"
 #include "tests/sim/socket_bench.hpp"
 

@@ -1,5 +1,5 @@
-#include "sim/deribit/rpc_text.hpp"
-#include "sim/deribit/signature.hpp"
+#include "sim/dialects/deribit/rpc_text.hpp"
+#include "sim/host/signature.hpp"
 #include "tests/sim/memory_bench.hpp"
 #include "tests/sim/socket_bench.hpp"
 

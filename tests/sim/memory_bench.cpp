@@ -1,6 +1,6 @@
 #include "tests/sim/memory_bench.hpp"
 
-#include "sim/deribit/rpc_text.hpp"
+#include "sim/dialects/deribit/rpc_text.hpp"
 
 #include <stdexcept>
 #include <utility>
@@ -11,8 +11,8 @@ namespace {
 
 virtual_options options_of(settings rules, exchange& market) {
   virtual_options chosen;
-  chosen.front.rules = std::move(rules);
-  chosen.market = &market;
+  chosen.front.settings = parse_json(print_settings(std::move(rules))).value().as_object();
+  chosen.front.make_dialect = deribit_over(market);
   return chosen;
 }
 

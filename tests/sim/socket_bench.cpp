@@ -1,6 +1,6 @@
 #include "tests/sim/socket_bench.hpp"
 
-#include "sim/deribit/rpc_text.hpp"
+#include "sim/dialects/deribit/rpc_text.hpp"
 #include "sim/virtual/audit_text.hpp"
 
 #include <boost/asio/connect.hpp>
@@ -41,8 +41,9 @@ struct socket_bench::parts {
 socket_bench::socket_bench(settings rules) : parts_{std::make_unique<parts>(clock)} {
   server_options options;
   options.control_port = 0;
-  options.front.rules = std::move(rules);
-  auto made = exchange_server::open(parts_->io, std::move(options), clock, parts_->audit, market);
+  options.front.settings = parse_json(print_settings(std::move(rules))).value().as_object();
+  options.front.make_dialect = deribit_over(market);
+  auto made = exchange_server::open(parts_->io, std::move(options), clock, parts_->audit);
   if (!made)
     throw std::runtime_error{made.fault().text};
   parts_->server = std::move(made).value();

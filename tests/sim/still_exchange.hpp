@@ -1,6 +1,9 @@
 #pragma once
 
-#include "sim/market/exchange.hpp"
+#include "sim/dialects/deribit/exchange.hpp"
+#include "sim/dialects/deribit/rpc_text.hpp"
+#include "sim/dialects/deribit/settings.hpp"
+#include "sim/dialects/deribit/venue.hpp"
 
 #include <cstdint>
 #include <map>
@@ -53,8 +56,8 @@ public:
     return channel.starts_with("book.") ? R"({"type":"snapshot","change_id":1})" : "";
   }
 
-  std::size_t cancel_owned_by(std::uint64_t connection, std::string_view reason, base::moment) override {
-    cancels.push_back(std::string{reason});
+  std::size_t cancel_owned_by(std::uint64_t connection, cancel_reason reason, base::moment) override {
+    cancels.push_back(std::string{name_of(reason)});
     return std::erase_if(orders, [connection](const resting& one) { return one.connection == connection; });
   }
 

@@ -1,12 +1,12 @@
-#include "sim/deribit/account_registry.hpp"
-#include "sim/deribit/credit_ledger.hpp"
-#include "sim/deribit/fault_table.hpp"
-#include "sim/deribit/matching_queue.hpp"
-#include "sim/deribit/query_text.hpp"
-#include "sim/deribit/rpc_text.hpp"
-#include "sim/deribit/settings.hpp"
-#include "sim/deribit/signature.hpp"
-#include "sim/deribit/subscription_table.hpp"
+#include "sim/dialects/deribit/account_registry.hpp"
+#include "sim/dialects/deribit/credit_ledger.hpp"
+#include "sim/dialects/deribit/matching_queue.hpp"
+#include "sim/dialects/deribit/rpc_text.hpp"
+#include "sim/dialects/deribit/settings.hpp"
+#include "sim/host/fault_table.hpp"
+#include "sim/host/query_text.hpp"
+#include "sim/host/signature.hpp"
+#include "sim/host/subscription_table.hpp"
 
 #include <doctest/doctest.h>
 
@@ -20,10 +20,15 @@ namespace {
 
 constexpr base::moment start{};
 
+key_table one_key() {
+  key_table keys;
+  keys.add({"one", "key-1", base::secret{"secret-1"}});
+  return keys;
+}
+
 account_registry registry_of(const settings& rules) {
-  account_registry registry{rules, 7};
-  registry.add({"one", "key-1", base::secret{"secret-1"}});
-  return registry;
+  static const key_table keys = one_key();
+  return {rules, keys, 7};
 }
 
 json::object credentials(std::string_view secret = "secret-1", std::string_view scope = "") {
@@ -40,17 +45,19 @@ TEST_CASE("the documented signature vector is what we compute") {
 
 TEST_CASE("an account gets more keys, and a revoked one logs nobody in") {
   const settings rules;
-  auto registry = registry_of(rules);
-  registry.add({"two", "key-2", base::secret{"secret-2"}});
-  CHECK(registry.put_key({"nobody", "key-3", base::secret{"x"}}));
-  CHECK(registry.put_key({"one", "key-2", base::secret{"x"}}));
-  REQUIRE_FALSE(registry.put_key({"one", "key-3", base::secret{"secret-3"}}));
+  auto keys = one_key();
+  account_registry registry{rules, keys, 7};
+  keys.add({"two", "key-2", base::secret{"secret-2"}});
+  CHECK(keys.put({"nobody", "key-3", base::secret{"x"}}));
+  CHECK(keys.put({"one", "key-2", base::secret{"x"}}));
+  REQUIRE_FALSE(keys.put({"one", "key-3", base::secret{"secret-3"}}));
   CHECK(registry.check_secret("key-3", "secret-3", start.steady).value().account == "one");
   const auto token = registry.authenticate(credentials(), 5, start).value().access_token;
-  CHECK((registry.revoke_key("key-1") && !registry.revoke_key("key-1")));
+  CHECK((keys.revoke("key-1") && !keys.revoke("key-1")));
+  registry.revoke_tokens_of("key-1");
   CHECK(registry.find(token, 5, start.steady) == nullptr);
   CHECK_FALSE(registry.authenticate(credentials(), 5, start));
-  REQUIRE_FALSE(registry.put_key({"one", "key-1", base::secret{"new"}}));
+  REQUIRE_FALSE(keys.put({"one", "key-1", base::secret{"new"}}));
   CHECK((!registry.authenticate(credentials(), 5, start) && registry.authenticate(credentials("new"), 5, start)));
 }
 

@@ -1,4 +1,4 @@
-#include "sim/deribit/session_clock.hpp"
+#include "sim/dialects/deribit/session_clock.hpp"
 
 #include <doctest/doctest.h>
 

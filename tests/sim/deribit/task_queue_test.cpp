@@ -1,4 +1,4 @@
-#include "sim/deribit/task_queue.hpp"
+#include "sim/host/task_queue.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "sim/market/exact_json.hpp"
+#include "sim/host/exact_json.hpp"
 
 #include <doctest/doctest.h>
 

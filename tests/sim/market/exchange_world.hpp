@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sim/market/exact_json.hpp"
-#include "sim/market/inspection.hpp"
-#include "sim/market/make_exchange.hpp"
+#include "sim/dialects/deribit/inspection.hpp"
+#include "sim/dialects/deribit/make_exchange.hpp"
+#include "sim/host/exact_json.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "sim/market/tape.hpp"
+#include "sim/engine/tape.hpp"
 #include "tests/sim/market/exchange_world.hpp"
 
 using namespace cafnode;
@@ -26,14 +26,14 @@ SCENARIO("a lost connection takes the orders that it created, and no others") {
   const auto mine = world.good("private/get_open_orders_by_label", R"({"currency":"BTC","label":"mine"})");
   world.good("private/edit", by_id(text_at(mine.as_array().at(0), "order_id"), R"(,"amount":20)"), "alice", 8);
 
-  CHECK(world.venue->cancel_owned_by(7, "cancel_on_disconnect", world.now) == 2);
+  CHECK(world.venue->cancel_owned_by(7, sim::cancel_reason::disconnect, world.now) == 2);
   CHECK(open_count(world) == 2);
   CHECK(text_at(world.good("private/get_order_state", by_id(other)), "order_state") == "open");
   CHECK(text_at(world.good("private/get_order_state", by_id(http)), "order_state") == "open");
   const auto gone = world.good("private/get_order_state_by_label", R"({"currency":"BTC","label":"mine"})").as_array();
   REQUIRE(gone.size() == 2);
   CHECK(text_at(gone[0], "cancel_reason") == "cancel_on_disconnect");
-  CHECK(world.venue->cancel_owned_by(7, "cancel_on_disconnect", world.now) == 0);
+  CHECK(world.venue->cancel_owned_by(7, sim::cancel_reason::disconnect, world.now) == 0);
 }
 
 SCENARIO("a label does not make an order unique, and the exchange tells who used one twice") {
@@ -232,7 +232,7 @@ SCENARIO("the audit says whose request changed an order, nobody's when the excha
   CHECK(text_at(world.audit.lines.back().second, "connection") == "1");
   world.good("private/edit", R"({"order_id":")" + second + R"(","amount":20,"price":50000})", "alice", 8);
   CHECK(text_at(world.audit.lines.back().second, "by") == "8");
-  world.venue->cancel_owned_by(1, "cancel_on_disconnect", world.now);
+  world.venue->cancel_owned_by(1, sim::cancel_reason::disconnect, world.now);
   CHECK_FALSE(world.audit.lines.back().second.contains("by"));
 }
 

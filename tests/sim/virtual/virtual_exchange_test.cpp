@@ -1,4 +1,4 @@
-#include "sim/deribit/rpc_text.hpp"
+#include "sim/dialects/deribit/rpc_text.hpp"
 #include "sim/virtual/virtual_exchange.hpp"
 #include "tests/sim/bench_types.hpp"
 
@@ -109,7 +109,7 @@ fault_spec fault_at(std::int64_t at_ms, std::string_view text) {
 story live(std::uint64_t seed) {
   virtual_options options;
   options.front.seed = seed;
-  options.front.rules.shuffle_ms = 30;
+  options.front.settings["shuffle_ms"] = 30;
   options.front.script = {fault_at(3'000, R"({"type":"delay","for_ms":4000,"params":{"ms":250}})"),
                           fault_at(9'000, R"({"type":"drop_acks","count":3})"),
                           fault_at(12'000, R"({"type":"reorder_events","for_ms":3000})"),

@@ -1,0 +1,7 @@
+add_subdirectory(bybit)
+add_subdirectory(deribit)
+
+cafnode_module(sim_dialects
+  HEADERS venues.hpp
+  SOURCES venues.cpp
+  DEPS cafnode::base cafnode::sim_host cafnode::sim_deribit)

@@ -1,0 +1,92 @@
+#include "sim/engine/engine.hpp"
+
+#include <utility>
+
+namespace cafnode::sim {
+
+engine::engine(exchange_options options, venue_rules rules, matching_listener& listener, order_recorder& recorder)
+    : options_{std::move(options)},
+      rules_{std::move(rules)},
+      listings_{rules_.instruments, options_},
+      orders_{options_, rules_.ids == id_scope::instrument},
+      ledger_{options_, listings_.instruments()},
+      matching_{options_, rules_, listings_, orders_, ledger_, listener, recorder},
+      entry_{options_, rules_, listings_, orders_, ledger_, matching_, recorder},
+      flow_{options_, listings_, matching_} {}
+
+void engine::step(base::moment now) {
+  flow_.step(now);
+  entry_.watch(now);
+}
+
+check_result engine::check(const order_request& asked, base::moment now) {
+  order_request copy = asked;
+  return entry_.check(copy, now);
+}
+
+check_result engine::check_edit(const order& changing, const edit_request& asked, base::moment now) {
+  return entry_.check_edit(changing, asked, now);
+}
+
+order_result engine::place(order_request asked, base::moment now) {
+  matching_.serve(asked.connection);
+  auto outcome = entry_.place(std::move(asked), now);
+  matching_.serve(std::nullopt);
+  return outcome;
+}
+
+order_result engine::edit(order& changing, const edit_request& asked, std::uint64_t by, base::moment now) {
+  matching_.serve(by);
+  auto outcome = entry_.edit(changing, asked, now);
+  matching_.serve(std::nullopt);
+  return outcome;
+}
+
+void engine::cancel(order& open, std::uint64_t by, base::moment now) {
+  matching_.serve(by);
+  matching_.cancel(open, cancel_reason::requested, now);
+  matching_.serve(std::nullopt);
+}
+
+std::vector<order_report> engine::open_orders() {
+  std::vector<order_report> all;
+  for (const order* each : orders_.all_live())
+    all.push_back({each->id, each->account, each->label, listings_.at(each->on).what.shown_name(), each->connection,
+                   each->amount, each->filled});
+  return all;
+}
+
+std::vector<label_report> engine::labels_used_twice() {
+  std::vector<label_report> all;
+  for (const auto& [key, uses] : orders_.reused_labels())
+    all.push_back({key.first, key.second, uses});
+  return all;
+}
+
+bool engine::fill_order(const std::string& order_id, decimal amount, base::moment now) {
+  order* const found = find_controlled(order_id);
+  if (found == nullptr || found->state != order_state::open)
+    return false;
+  matching_.fill_resting(*found, amount.is_zero() ? found->left() : amount, now);
+  return true;
+}
+
+bool engine::cancel_order(const std::string& order_id, std::string_view reason, base::moment now) {
+  order* const found = find_controlled(order_id);
+  if (found == nullptr || !found->is_live())
+    return false;
+  found->cancel_note = reason;
+  matching_.cancel(*found, cancel_reason::by_exchange, now);
+  return true;
+}
+
+order* engine::find_controlled(const std::string& order_id) {
+  if (rules_.ids != id_scope::instrument)
+    return orders_.find(order_id);
+  for (order* each : orders_.all_live())
+    if (order_id == each->id + "@" + listings_.at(each->on).what.shown_name())
+      return each;
+  return nullptr;
+}
+
+} // namespace cafnode::sim

@@ -1,0 +1,76 @@
+#pragma once
+
+#include "sim/engine/number.hpp"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace cafnode::sim {
+
+enum class instrument_kind : std::uint8_t { future, option, spot, future_combo };
+
+/// How money follows from price and amount.
+enum class pay_style : std::uint8_t {
+  inverse, // amount in USD, profit in coin: amount * (1/entry - 1/exit)
+  linear,  // amount in base coin, profit in the settlement currency: amount * (exit - entry)
+  spot,    // coins change hands
+};
+
+/// Above this price the tick is another.
+struct tick_step {
+  decimal above;
+  decimal tick;
+};
+
+/// One side of a future spread.
+struct spread_leg {
+  std::string instrument;
+  bool is_bought = false; // by who buys the spread
+};
+
+/// One instrument. Amounts are USD for inverse futures, else base coin.
+struct instrument {
+  std::string name;
+  std::string symbol;   // in the audit log, where two instruments share one; empty: the name
+  std::string category; // tells those two apart there
+
+  std::int64_t id = 0;
+  instrument_kind kind = instrument_kind::future;
+  pay_style style = pay_style::linear;
+  std::string base;
+  std::string quote;
+  std::string counter;
+  std::string settlement; // the currency it is listed under, and that fees are taken in
+  std::string period;     // perpetual, month, ...; empty for spot
+  std::string index;
+  decimal tick;
+  std::vector<tick_step> tick_steps;
+  decimal contract;
+  decimal min_amount;
+  decimal amount_step; // amounts are multiples of it
+  decimal max_amount;  // of one order
+  decimal maker_fee;
+  decimal taker_fee;
+  int leverage = 1;
+  std::int64_t created_ms = 0;
+  std::int64_t expires_ms = 0;
+  decimal strike;               // options
+  bool call = false;            // options
+  std::int64_t basis_ppm = 0;   // of a future over its index
+  std::vector<spread_leg> legs; // of a spread, whose price is the bought leg's less the sold leg's
+
+  [[nodiscard]] const std::string& shown_name() const { return symbol.empty() ? name : symbol; }
+
+  [[nodiscard]] decimal tick_at(decimal price) const;
+
+  /// What trades is the difference of two prices: it may be zero or below.
+  [[nodiscard]] bool is_spread() const { return kind == instrument_kind::future_combo; }
+
+  [[nodiscard]] decimal contracts_of(decimal amount) const { return divide(amount, contract); }
+};
+
+[[nodiscard]] std::string_view name_of(instrument_kind kind);
+
+} // namespace cafnode::sim

@@ -1,0 +1,212 @@
+#include "sim/engine/matching.hpp"
+
+#include <algorithm>
+
+namespace cafnode::sim {
+
+namespace {
+
+std::string counter_of(id_scope scope, const instrument& on) {
+  if (scope == id_scope::exchange)
+    return {};
+  return scope == id_scope::currency ? on.settlement : on.name;
+}
+
+std::string id_of(const venue_rules::id_format& format, const instrument& on, std::uint64_t count) {
+  return format ? format(on, count) : std::to_string(count);
+}
+
+} // namespace
+
+matching::matching(const exchange_options& options, const venue_rules& rules, listings& floor, order_store& orders,
+                   ledger& accounts, matching_listener& listener, order_recorder& recorder)
+    : options_{options},
+      rules_{rules},
+      floor_{floor},
+      orders_{orders},
+      accounts_{accounts},
+      listener_{listener},
+      recorder_{recorder} {}
+
+void matching::take(order& taker, decimal limit, base::moment now) {
+  auto& at = floor_.at(taker.on);
+  while (!taker.left().is_zero()) {
+    order* const maker = at.book.first_against(taker.direction, limit);
+    if (maker == nullptr)
+      return;
+    const bool own = !taker.account.empty() && maker->account == taker.account;
+    if (own && options_.self_trades == self_trade_mode::cancel_maker)
+      cancel(*maker, cancel_reason::self_trade, now);
+    else
+      fill(taker, *maker, std::min(taker.left(), maker->left()), now);
+  }
+}
+
+void matching::rest(order& maker) {
+  floor_.at(maker.on).book.add(maker);
+}
+
+void matching::cancel(order& closing, cancel_reason reason, base::moment now, bool in_book) {
+  if (in_book && closing.state == order_state::open)
+    floor_.at(closing.on).book.remove(closing);
+  if (closing.account.empty()) {
+    closing.state = order_state::cancelled;
+    return;
+  }
+  orders_.about_to_change(closing, now);
+  closing.state = order_state::cancelled;
+  closing.cancelled_for = reason;
+  closing.updated_ms = base::to_unix_ms(now.wall);
+  release_margin(closing);
+  announce(order_event::cancelled, closing);
+  orders_.retire(closing, now);
+}
+
+void matching::fill_resting(order& maker, decimal amount, base::moment now) {
+  order nobody;
+  nobody.on = maker.on;
+  nobody.direction = opposite(maker.direction);
+  nobody.amount = amount;
+  fill(nobody, maker, std::min(amount, maker.left()), now);
+}
+
+void matching::hold_margin(order& opening, decimal margin) {
+  auto& held = accounts_.of(opening.account)->wallets[accounts_.margin_currency(opening.on, opening.direction)].held;
+  opening.reserved = saturating_add(opening.reserved, margin);
+  held = saturating_add(held, margin);
+}
+
+void matching::release_margin(order& closing) {
+  hold_margin(closing, -closing.reserved);
+}
+
+void matching::announce(order_event event, const order& changed) {
+  recorder_.on_change(event, changed, floor_.at(changed.on).what, served_);
+  listener_.on_order(changed);
+}
+
+const std::deque<user_trade>& matching::user_trades(const std::string& account) {
+  static const std::deque<user_trade> none;
+  const auto found = user_trades_.find(account);
+  return found == user_trades_.end() ? none : found->second.kept;
+}
+
+std::uint64_t matching::user_trades_made(const std::string& account) const {
+  const auto found = user_trades_.find(account);
+  return found == user_trades_.end() ? 0 : found->second.made;
+}
+
+std::string matching::next_order_id(const instrument& on) {
+  return id_of(rules_.order_id, on, ++order_numbers_[counter_of(rules_.ids, on)]);
+}
+
+std::string matching::next_trigger_id(const instrument& on, const order& waiting) {
+  return rules_.trigger_id ? rules_.trigger_id(on, waiting, ++triggers_) : next_order_id(on);
+}
+
+void matching::fill(order& taker, order& maker, decimal amount, base::moment now) {
+  auto& at = floor_.at(maker.on);
+  const auto price = maker.price;
+  at.book.reduce(maker, amount);
+  apply(maker, amount, price, now);
+  apply(taker, amount, price, now);
+  if (maker.left().is_zero())
+    at.book.remove(maker);
+  const bool self_trade = !taker.account.empty() && taker.account == maker.account;
+  const auto made = make_trade(at, taker.direction, amount, price, now);
+  listener_.on_trade(made);
+  trade_legs(taker, maker, made, now);
+  book_side(taker, made, false, self_trade, now);
+  book_side(maker, made, true, self_trade, now);
+}
+
+void matching::apply(order& of, decimal amount, decimal price, base::moment now) {
+  if (!of.account.empty()) {
+    orders_.about_to_change(of, now);
+    hold_margin(of,
+                -decimal::from_raw(static_cast<std::int64_t>(share(of.reserved.raw(), amount.raw(), of.left().raw()))));
+  }
+  of.filled = of.filled + amount;
+  of.cost += cost_of(floor_.at(of.on).what, amount, price);
+  of.updated_ms = base::to_unix_ms(now.wall);
+  if (of.left().is_zero())
+    of.state = order_state::filled;
+}
+
+trade matching::make_trade(listing& at, side direction, decimal amount, decimal price, base::moment now) {
+  if (price > at.last)
+    at.tick_direction = 0;
+  else if (price < at.last)
+    at.tick_direction = 2;
+  else
+    at.tick_direction = at.tick_direction < 2 ? 1 : 3;
+  trade made;
+  made.number = ++trade_numbers_[counter_of(rules_.ids, at.what)];
+  made.id = id_of(rules_.trade_id, at.what, made.number);
+  made.seq = ++at.trade_seq;
+  made.on = at.number;
+  made.direction = direction;
+  made.price = price;
+  made.amount = amount;
+  made.mark_price = at.mark;
+  made.index_price = at.index;
+  made.tick_direction = at.tick_direction;
+  made.at_ms = base::to_unix_ms(now.wall);
+  at.record(made);
+  return made;
+}
+
+void matching::book_side(order& of, const trade& made, bool maker, bool self_trade, base::moment now) {
+  if (of.account.empty())
+    return;
+  const auto booked = accounts_.book(*accounts_.of(of.account), of.on, of.direction, made.amount, made.price, maker);
+  user_trade mine{made,       of.account,    of.id, of.label,     of.original_type, of.direction, of.type, of.state,
+                  booked.fee, booked.profit, maker, of.post_only, of.reduce_only,   self_trade,   of.mmp};
+  keep(mine);
+  recorder_.on_fill(mine, of, floor_.at(of.on).what);
+  listener_.on_order(of);
+  listener_.on_user_trade(mine);
+  if (of.state == order_state::filled)
+    orders_.retire(of, now);
+}
+
+/// A trade of a spread is a trade of each leg, too. The sold leg goes at its mark.
+void matching::trade_legs(const order& taker, const order& maker, const trade& spread, base::moment now) {
+  const auto& legs = floor_.at(spread.on).what.legs;
+  for (const auto& leg : legs) {
+    const auto& sold = *floor_.find(std::ranges::find(legs, false, &spread_leg::is_bought)->instrument);
+    const auto price = floor_to(sold.mark, sold.what.tick) + (leg.is_bought ? spread.price : decimal{});
+    const auto direction = leg.is_bought ? taker.direction : maker.direction;
+    const auto made = make_trade(*floor_.find(leg.instrument), direction, spread.amount, price, now);
+    listener_.on_trade(made);
+    book_leg(taker, made, spread, leg.is_bought, false);
+    book_leg(maker, made, spread, leg.is_bought, true);
+  }
+}
+
+/// A leg has the label of the spread's order and an order id of its own.
+void matching::book_leg(const order& of, const trade& leg, const trade& spread, bool is_bought, bool maker) {
+  if (of.account.empty())
+    return;
+  const auto& what = floor_.at(leg.on).what;
+  const auto direction = is_bought ? of.direction : opposite(of.direction);
+  const auto booked = accounts_.book(*accounts_.of(of.account), leg.on, direction, leg.amount, leg.price, maker);
+  user_trade mine{leg,       of.account,        next_order_id(what), of.label,   {},
+                  direction, order_type::limit, order_state::filled, booked.fee, booked.profit,
+                  maker};
+  mine.combo_id = floor_.at(spread.on).what.name;
+  mine.combo_trade_id = spread.id;
+  keep(mine);
+  recorder_.on_leg(mine, what);
+  listener_.on_user_trade(mine);
+}
+
+void matching::keep(const user_trade& made) {
+  auto& [kept, count] = user_trades_[made.account];
+  ++count;
+  kept.push_back(made);
+  while (kept.size() > options_.trades_max)
+    kept.pop_front();
+}
+
+} // namespace cafnode::sim

@@ -1,0 +1,88 @@
+#include "sim/host/order_audit.hpp"
+
+#include "sim/engine/order_entry.hpp"
+
+#include <array>
+
+namespace cafnode::sim {
+
+namespace {
+
+void write(audit_sink& audit, std::string_view kind, boost::json::object fields, const instrument& on) {
+  if (!on.category.empty())
+    fields["category"] = on.category;
+  audit.record(kind, fields);
+}
+
+boost::json::object audit_fields(const order& of, const instrument& on) {
+  boost::json::object fields{{"order_id", of.id},
+                             {"label", of.label},
+                             {"account", of.account},
+                             {"connection", of.connection},
+                             {"instrument", on.shown_name()},
+                             {"side", name_of(of.direction)},
+                             {"type", name_of(of.type)},
+                             {"price", of.price.to_string()},
+                             {"amount", of.amount.to_string()},
+                             {"filled", of.filled.to_string()},
+                             {"state", name_of(of.state)}};
+  if (of.post_only)
+    fields["post_only"] = true;
+  if (of.reduce_only)
+    fields["reduce_only"] = true;
+  return fields;
+}
+
+} // namespace
+
+void order_audit::on_change(order_event event, const order& changed, const instrument& on,
+                            std::optional<std::uint64_t> by) {
+  constexpr std::array<std::string_view, 4> kinds{"order_placed", "order_triggered", "order_edited", "order_cancelled"};
+  auto fields = audit_fields(changed, on);
+  if (event == order_event::cancelled && !reason_text(changed).empty())
+    fields["reason"] = reason_text(changed);
+  if (by && (event == order_event::cancelled || event == order_event::edited))
+    fields["by"] = *by;
+  write(audit_, kinds.at(static_cast<std::size_t>(event)), std::move(fields), on);
+}
+
+void order_audit::on_fill(const user_trade& made, const order& of, const instrument& on) {
+  auto fields = audit_fields(of, on);
+  fields["trade_id"] = made.what.id;
+  fields["trade_seq"] = made.what.seq;
+  fields["fill_price"] = made.what.price.to_string();
+  fields["fill_amount"] = made.what.amount.to_string();
+  fields["liquidity"] = made.maker ? "M" : "T";
+  write(audit_, "order_filled", std::move(fields), on);
+}
+
+void order_audit::on_leg(const user_trade& made, const instrument& on) {
+  write(audit_, "leg_traded",
+        {{"trade_id", made.what.id},
+         {"combo_trade_id", made.combo_trade_id},
+         {"label", made.label},
+         {"account", made.account},
+         {"instrument", on.shown_name()},
+         {"side", name_of(made.direction)},
+         {"fill_price", made.what.price.to_string()},
+         {"fill_amount", made.what.amount.to_string()}},
+        on);
+}
+
+void order_audit::on_refusal(const order_request& asked, const refusal& why) {
+  const refusal_words said = words_(why);
+  write(audit_, "order_rejected",
+        {{"label", asked.label},
+         {"account", asked.account},
+         {"connection", asked.connection},
+         {"instrument", asked.at->what.shown_name()},
+         {"side", name_of(asked.direction)},
+         {"type", name_of(asked.type)},
+         {"price", asked.price.to_string()},
+         {"amount", asked.amount.to_string()},
+         {"code", said.code},
+         {"reason", said.reason}},
+        asked.at->what);
+}
+
+} // namespace cafnode::sim

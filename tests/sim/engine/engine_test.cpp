@@ -1,0 +1,168 @@
+#include "sim/engine/engine.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::sim {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+instrument linear(std::string name) {
+  instrument made;
+  made.name = std::move(name);
+  made.settlement = "USDT";
+  made.index = "btc";
+  made.tick = made.contract = made.min_amount = made.amount_step = whole(1);
+  made.max_amount = whole(10);
+  made.leverage = 10;
+  return made;
+}
+
+exchange_options still() {
+  exchange_options options;
+  options.market_tick_ms = 0;
+  return options;
+}
+
+venue_rules with_instruments(venue_rules rules) {
+  rules.instruments = {linear("A"), linear("B")};
+  return rules;
+}
+
+struct engine_rig final : matching_listener, order_recorder {
+  explicit engine_rig(venue_rules rules) : market{still(), with_instruments(std::move(rules)), *this, *this} {}
+
+  void on_order(const order& /*changed*/) override {}
+
+  void on_trade(const trade& /*made*/) override { ++trades; }
+
+  void on_user_trade(const user_trade& /*made*/) override {}
+
+  void on_change(order_event event, const order& /*changed*/, const instrument& /*on*/,
+                 std::optional<std::uint64_t> /*by*/) override {
+    events.push_back(event);
+  }
+
+  void on_fill(const user_trade& /*made*/, const order& /*of*/, const instrument& /*on*/) override {}
+
+  void on_leg(const user_trade& /*made*/, const instrument& /*on*/) override {}
+
+  void on_refusal(const order_request& /*asked*/, const refusal& /*why*/) override { ++refusals; }
+
+  order_request bid(std::string label = "", std::size_t on = 0) {
+    order_request asked;
+    asked.account = "alice";
+    asked.at = &market.instruments().at(on);
+    asked.amount = whole(2);
+    asked.price = whole(60'000);
+    asked.label = std::move(label);
+    return asked;
+  }
+
+  order& rest(const order_request& asked) {
+    const auto outcome = market.place(asked, now);
+    REQUIRE(outcome);
+    return *market.orders().find(outcome.value().placed->id, asked.at->number);
+  }
+
+  bool refuses(const order_request& asked, refusal_kind kind) {
+    const auto why = market.check(asked, now);
+    return why && why->kind == kind;
+  }
+
+  base::moment now{base::time_point{1h}, base::wall_time{1h}};
+  std::vector<order_event> events;
+  int trades = 0;
+  int refusals = 0;
+  engine market;
+};
+
+} // namespace
+
+TEST_CASE("a check tells what the engine would refuse, and leaves no trace") {
+  engine_rig rig{{}};
+  auto large = rig.bid();
+  large.amount = whole(11);
+  CHECK(rig.refuses(large, refusal_kind::amount_too_high));
+  CHECK_FALSE(rig.market.check(rig.bid(), rig.now));
+  CHECK((rig.events.empty() && rig.refusals == 0 && rig.market.open_orders().empty()));
+  CHECK(rig.market.place(large, rig.now).fault().limit == whole(10));
+  CHECK(rig.refusals == 1);
+}
+
+TEST_CASE("an order keeps the id that was reserved for it while others overtake it") {
+  engine_rig rig{{}};
+  auto held = rig.bid();
+  held.id = rig.market.reserve_order_id(*held.at);
+  CHECK(rig.rest(rig.bid()).id == "2");
+  CHECK(rig.rest(held).id == "1");
+}
+
+TEST_CASE("a label is free again when the venue says") {
+  for (const auto rule : {label_reuse::always, label_reuse::once_closed, label_reuse::once_forgotten}) {
+    venue_rules rules;
+    rules.labels = rule;
+    engine_rig rig{rules};
+    const auto is_taken = [&rig] { return rig.refuses(rig.bid("x"), refusal_kind::duplicate_label); };
+    order& first = rig.rest(rig.bid("x"));
+    CHECK(is_taken() == (rule != label_reuse::always));
+    rig.market.cancel(first, 1, rig.now);
+    CHECK(is_taken() == (rule == label_reuse::once_forgotten));
+    rig.now.steady += 31min;
+    CHECK_FALSE(is_taken());
+  }
+}
+
+TEST_CASE("forgetting drops closed orders and frees their labels, and the reuse is still counted") {
+  venue_rules rules;
+  rules.labels = label_reuse::once_forgotten;
+  engine_rig rig{rules};
+  rig.market.cancel(rig.rest(rig.bid("x")), 1, rig.now);
+  rig.rest(rig.bid("y"));
+  rig.market.orders().forget_closed("bob");
+  CHECK(rig.market.orders().find("1") != nullptr);
+  rig.market.orders().forget_closed("");
+  CHECK(rig.market.orders().find("1") == nullptr);
+  CHECK(rig.refuses(rig.bid("y"), refusal_kind::duplicate_label));
+  rig.rest(rig.bid("x"));
+  CHECK(rig.market.labels_used_twice().size() == 1);
+}
+
+TEST_CASE("two instruments can have one order id") {
+  venue_rules rules;
+  rules.ids = id_scope::instrument;
+  engine_rig rig{rules};
+  const order& first = rig.rest(rig.bid("", 0));
+  const order& second = rig.rest(rig.bid("", 1));
+  CHECK(first.id == second.id);
+  CHECK_FALSE(rig.market.cancel_order("1", "risk", rig.now));
+  CHECK(rig.market.cancel_order("1@B", "risk", rig.now));
+  CHECK(first.is_live());
+  CHECK(reason_text(second) == "risk");
+}
+
+TEST_CASE("a post-only order that would trade is taken and then cancelled, where the venue does so") {
+  venue_rules rules;
+  rules.cancels_crossing_post_only = true;
+  engine_rig rig{rules};
+  auto ask = rig.bid();
+  ask.account = "bob";
+  ask.direction = side::sell;
+  rig.rest(ask);
+  auto maker = rig.bid();
+  maker.post_only = true;
+  CHECK(rig.rest(maker).cancelled_for == cancel_reason::post_only);
+  CHECK(rig.events == std::vector{order_event::placed, order_event::placed, order_event::cancelled});
+
+  maker.price = whole(59'999);
+  order& resting = rig.rest(maker);
+  edit_request crossing;
+  crossing.price = whole(60'000);
+  CHECK_FALSE(rig.market.check_edit(resting, crossing, rig.now));
+  CHECK(rig.market.edit(resting, crossing, 1, rig.now));
+  CHECK(resting.cancelled_for == cancel_reason::edit_post_only);
+  CHECK(rig.trades == 0);
+}
+
+} // namespace cafnode::sim
