@@ -1,7 +1,7 @@
 #pragma once
 
 #include "chaos/plan/fault_order.hpp"
-#include "sim/deribit/control_api.hpp"
+#include "sim/host/control_api.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -2,7 +2,7 @@
 
 #include "actors/session/order_messages.hpp"
 #include "chaos/life/prices.hpp"
-#include "sim/market/instrument.hpp"
+#include "sim/dialects/deribit/instruments.hpp"
 
 #include <algorithm>
 #include <array>

@@ -23,11 +23,9 @@ sim::virtual_options exchange_options_of(const world_plan& plan) {
   options.start = world::beginning;
   options.front.seed = plan.exchange_seed;
   options.travel = {plan.travel_least, plan.travel_most};
-  auto rules = sim::read_settings(boost::json::parse(plan.exchange_settings).as_object());
-  CAFNODE_INVARIANT(rules.has_value(), "a plan has settings that the simulator refuses");
-  options.front.rules = std::move(rules).value();
-  options.front.rules.matching_per_second = plan.orders_per_second;
-  options.front.rules.matching_burst = plan.orders_burst;
+  options.front.settings = boost::json::parse(plan.exchange_settings).as_object();
+  options.front.settings["matching_per_second"] = std::int64_t{plan.orders_per_second};
+  options.front.settings["matching_burst"] = std::int64_t{plan.orders_burst};
   options.own.levels = market_levels;
   options.own.market_tick_ms = market_tick_ms;
   options.own.closed_orders_max = plan.exchange_remembers;

@@ -1,7 +1,7 @@
 #include "chaos/proxies/proxy_checker.hpp"
 
 #include "chaos/judge/labels.hpp"
-#include "sim/deribit/address_table.hpp"
+#include "sim/host/address_table.hpp"
 
 #include <fmt/format.h>
 

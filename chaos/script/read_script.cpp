@@ -6,7 +6,7 @@
 #include "chaos/script/read_step.hpp"
 #include "conf/scalar.hpp"
 #include "runtime/base/spelling.hpp"
-#include "sim/deribit/settings.hpp"
+#include "sim/dialects/deribit/settings.hpp"
 
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
