@@ -1,6 +1,7 @@
 #include "sim/dialects/venues.hpp"
 
 #include "runtime/base/invariant.hpp"
+#include "sim/dialects/bybit/venue.hpp"
 #include "sim/dialects/deribit/venue.hpp"
 
 #include <vector>
@@ -10,7 +11,7 @@ namespace cafnode::sim {
 namespace {
 
 std::vector<const venue*> all_venues() {
-  return {&describe_deribit()};
+  return {&describe_deribit(), &bybit::describe()};
 }
 
 } // namespace

@@ -1,0 +1,154 @@
+#include "sim/dialects/bybit/encode_account.hpp"
+
+#include "runtime/base/rng.hpp"
+#include "sim/engine/number.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::sim::bybit {
+
+namespace {
+
+constexpr std::int64_t leverage = 10;
+
+std::string_view side_of(const order_row& row) {
+  return row.is_buy ? "Buy" : "Sell";
+}
+
+std::string_view type_of(const order_row& row) {
+  return row.is_market ? "Market" : "Limit";
+}
+
+std::string encode_coin(const coin_row& row) {
+  const decimal equity = saturating_add(row.balance, row.unrealized);
+  return fmt::format(
+      R"({{"coin":"{}","equity":"{}","usdValue":"{}","walletBalance":"{}","availableToWithdraw":"",)"
+      R"("availableToBorrow":"","borrowAmount":"0","accruedInterest":"0","totalOrderIM":"{}",)"
+      R"("totalPositionIM":"{}","totalPositionMM":"0","unrealisedPnl":"{}","cumRealisedPnl":"0","bonus":"0",)"
+      R"("collateralSwitch":true,"marginCollateral":true,"locked":"0","spotHedgingQty":"0","spotBorrow":"0"}})",
+      row.coin, equity.to_string(), multiply(equity, row.usd_price).to_string(), row.balance.to_string(),
+      row.order_margin.to_string(), row.position_margin.to_string(), row.unrealized.to_string());
+}
+
+} // namespace
+
+decimal value_of(const symbol_row& on, decimal qty, decimal price) {
+  return on.group == category::inverse ? divide(qty, price) : multiply(qty, price);
+}
+
+std::string padded(decimal value, decimal step) {
+  std::size_t places = decimal::places;
+  for (std::int64_t raw = step.raw(); places > 0 && raw % 10 == 0; raw /= 10)
+    --places;
+  std::string text = value.to_string();
+  const std::size_t point = text.find('.');
+  const std::size_t shown = point == std::string::npos ? 0 : text.size() - point - 1;
+  if (shown < places)
+    text.append(shown == 0 ? "." : "").append(places - shown, '0');
+  return text;
+}
+
+std::string uuid_of(std::uint64_t number) {
+  base::rng mix{number}; // its first output is a bijection of the seed
+  const std::uint64_t unique = mix.next();
+  const std::uint64_t more = mix.next();
+  return fmt::format("{:08x}-{:04x}-4{:03x}-8{:03x}-{:04x}{:08x}", unique >> 32U, more & 0xffffU,
+                     (more >> 16U) & 0xfffU, (more >> 28U) & 0xfffU, more >> 48U, unique & 0xffffffffU);
+}
+
+std::string encode_order(const order_row& row, medium over) {
+  const symbol_row& on = *row.on;
+  const std::string own =
+      over == medium::rest
+          ? R"("isLeverage":"")"
+          : fmt::format(
+                R"("category":"{}","closedPnl":"{}","feeCurrency":"","rpiTakerAccess":false,"rpiMatchedQty":"0")",
+                name_of(on.group), row.profit.to_string());
+  const std::string fees = row.filled.is_zero() ? "" : fmt::format(R"("{}":"{}")", on.settle, row.fee.to_string());
+  return fmt::format(
+      R"({{{},"symbol":"{}","orderId":"{}","orderLinkId":"{}","blockTradeId":"","side":"{}","positionIdx":{},)"
+      R"("orderStatus":"{}","cancelType":"{}","rejectReason":"{}","timeInForce":"{}","price":"{}","qty":"{}",)"
+      R"("avgPrice":"{}","leavesQty":"{}","leavesValue":"{}","cumExecQty":"{}","cumExecValue":"{}",)"
+      R"("cumExecFee":"{}","orderType":"{}","stopOrderType":"","orderIv":"","triggerPrice":"","takeProfit":"",)"
+      R"("stopLoss":"","tpTriggerBy":"","slTriggerBy":"","triggerDirection":0,"triggerBy":"",)"
+      R"("lastPriceOnCreated":"","reduceOnly":{},"closeOnTrigger":false,"smpType":"None","smpGroup":0,)"
+      R"("smpOrderId":"","tpslMode":"","tpLimitPrice":"","slLimitPrice":"","placeType":"","createdTime":"{}",)"
+      R"("updatedTime":"{}","cumFeeDetail":{{{}}}}})",
+      own, on.symbol, row.id, row.label, side_of(row), row.position_idx, row.status, row.cancel_type, row.reject_reason,
+      row.time_in_force, padded(row.price, on.tick), padded(row.qty, on.qty_step),
+      row.filled.is_zero() ? "" : row.average.to_string(), row.leaves().to_string(),
+      value_of(on, row.leaves(), row.price).to_string(), row.filled.to_string(), row.filled_value.to_string(),
+      row.fee.to_string(), type_of(row), row.reduce_only, row.created_ms, row.updated_ms, fees);
+}
+
+std::string encode_execution(const execution_row& row, medium over) {
+  const order_row& of = row.order;
+  const std::string own =
+      over == medium::rest
+          ? R"("extraFees":"")"
+          : fmt::format(
+                R"("category":"{}","execPnl":"{}","isLeverage":"0","marketUnit":"","createType":"CreateByUser",)"
+                R"("extraFees":[])",
+                name_of(of.on->group), row.profit.to_string());
+  return fmt::format(
+      R"({{{},"symbol":"{}","closedSize":"{}","execFee":"{}","execId":"{}","execPrice":"{}","execQty":"{}",)"
+      R"("execType":"{}","execValue":"{}","feeRate":"{}","tradeIv":"","markIv":"","blockTradeId":"",)"
+      R"("markPrice":"{}","indexPrice":"","underlyingPrice":"","leavesQty":"{}","orderId":"{}",)"
+      R"("orderLinkId":"{}","orderPrice":"{}","orderQty":"{}","orderType":"{}","stopOrderType":"UNKNOWN",)"
+      R"("side":"{}","execTime":"{}","isMaker":{},"seq":{},"feeCurrency":"{}"}})",
+      own, of.on->symbol, row.closed.to_string(), row.fee.to_string(), row.id, row.price.to_string(),
+      row.qty.to_string(), row.type, value_of(*of.on, row.qty, row.price).to_string(), row.fee_rate.to_string(),
+      row.mark.to_string(), of.leaves().to_string(), of.id, of.label, of.price.to_string(), of.qty.to_string(),
+      row.type == "Trade" ? type_of(of) : "UNKNOWN", side_of(of), row.at_ms, row.is_maker, row.seq, of.on->settle);
+}
+
+std::string encode_position(const position_row& row, medium over) {
+  const symbol_row& on = *row.on;
+  const decimal value = value_of(on, absolute(row.size), row.entry);
+  const decimal rise = saturating_add(value_of(on, row.size, row.mark), -value_of(on, row.size, row.entry));
+  const std::string margin = scale(value, 1, leverage).to_string();
+  const std::string own = over == medium::rest ? fmt::format(R"("avgPrice":"{}")", row.entry.to_string())
+                                               : fmt::format(R"("category":"{}","entryPrice":"{}")", name_of(on.group),
+                                                             row.entry.to_string());
+  const std::string_view held = row.size > decimal{} ? "Buy" : "Sell";
+  return fmt::format(
+      R"({{{},"positionIdx":{},"tradeMode":0,"riskId":1,"riskLimitValue":"2000000","symbol":"{}","side":"{}",)"
+      R"("size":"{}","leverage":"{}","breakEvenPrice":"","positionValue":"{}","positionBalance":"0",)"
+      R"("markPrice":"{}","positionIM":"{}","positionIMByMp":"{}","positionMM":"0","positionMMByMp":"0",)"
+      R"("takeProfit":"0","stopLoss":"0","trailingStop":"0","unrealisedPnl":"{}","curRealisedPnl":"{}",)"
+      R"("cumRealisedPnl":"{}","sessionAvgPrice":"","createdTime":"{}","updatedTime":"{}","tpslMode":"Full",)"
+      R"("liqPrice":"","bustPrice":"","positionStatus":"Normal","adlRankIndicator":0,"autoAddMargin":0,)"
+      R"("leverageSysUpdatedTime":"","mmrSysUpdatedTime":"","seq":{},"isReduceOnly":false}})",
+      own, row.position_idx, on.symbol, row.size.is_zero() ? "" : held, absolute(row.size).to_string(), leverage,
+      value.to_string(), row.mark.to_string(), margin, margin,
+      (on.group == category::inverse ? -rise : rise).to_string(), row.realized.to_string(), row.realized.to_string(),
+      row.updated_ms, row.updated_ms, row.seq);
+}
+
+std::string encode_wallet(std::span<const coin_row> coins) {
+  decimal balance;
+  decimal unrealized;
+  decimal margin;
+  std::string list;
+  for (const coin_row& each : coins) {
+    balance = saturating_add(balance, multiply(each.balance, each.usd_price));
+    unrealized = saturating_add(unrealized, multiply(each.unrealized, each.usd_price));
+    margin = saturating_add(margin, multiply(saturating_add(each.order_margin, each.position_margin), each.usd_price));
+    list.append(list.empty() ? "" : ",").append(encode_coin(each));
+  }
+  const decimal equity = saturating_add(balance, unrealized);
+  return fmt::format(
+      R"({{"accountType":"UNIFIED","accountIMRate":"0","accountIMRateByMp":"0","accountMMRate":"0",)"
+      R"("accountMMRateByMp":"0","accountLTV":"0","totalEquity":"{}","totalWalletBalance":"{}",)"
+      R"("totalMarginBalance":"{}","totalAvailableBalance":"{}","totalPerpUPL":"{}","totalInitialMargin":"{}",)"
+      R"("totalInitialMarginByMp":"{}","totalMaintenanceMargin":"0","totalMaintenanceMarginByMp":"0",)"
+      R"("coin":[{}]}})",
+      equity.to_string(), balance.to_string(), equity.to_string(), saturating_add(equity, -margin).to_string(),
+      unrealized.to_string(), margin.to_string(), margin.to_string(), list);
+}
+
+std::string encode_order_ids(std::string_view id, std::string_view label) {
+  return fmt::format(R"({{"orderId":"{}","orderLinkId":"{}"}})", id, label);
+}
+
+} // namespace cafnode::sim::bybit

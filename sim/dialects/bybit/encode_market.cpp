@@ -1,0 +1,124 @@
+#include "sim/dialects/bybit/encode_market.hpp"
+
+#include "sim/dialects/bybit/encode_account.hpp"
+#include "sim/engine/number.hpp"
+
+#include <fmt/format.h>
+
+#include <functional>
+
+namespace cafnode::sim::bybit {
+
+namespace {
+
+template<class Better>
+std::vector<book_level> changed_levels(const std::vector<book_level>& before, const std::vector<book_level>& after,
+                                       Better better) {
+  std::vector<book_level> changed;
+  auto old = before.begin();
+  for (const book_level& level : after) {
+    for (; old != before.end() && better(old->price, level.price); ++old)
+      changed.push_back({old->price, {}});
+    const bool was_there = old != before.end() && old->price == level.price;
+    if (!was_there || old->size != level.size)
+      changed.push_back(level);
+    old += was_there ? 1 : 0;
+  }
+  for (; old != before.end(); ++old)
+    changed.push_back({old->price, {}});
+  return changed;
+}
+
+std::string encode_levels(const symbol_row& on, const std::vector<book_level>& levels) {
+  std::string text;
+  for (const auto& [price, size] : levels)
+    fmt::format_to(std::back_inserter(text), R"({}["{}","{}"])", text.empty() ? "" : ",", padded(price, on.tick),
+                   size.is_zero() ? "0" : padded(size, on.qty_step));
+  return text;
+}
+
+std::string encode_spot_instrument(const symbol_row& on) {
+  const std::string most = on.qty_max.to_string();
+  return fmt::format(
+      R"({{"symbolId":{},"symbol":"{}","baseCoin":"{}","quoteCoin":"{}","innovation":"0","status":"Trading",)"
+      R"("marginTrading":"none","stTag":"0","lotSizeFilter":{{"basePrecision":"{}",)"
+      R"("quotePrecision":"0.0000001","minOrderQty":"{}","maxOrderQty":"{}","minOrderAmt":"{}",)"
+      R"("maxOrderAmt":"8000000","maxLimitOrderQty":"{}","maxMarketOrderQty":"{}",)"
+      R"("postOnlyMaxLimitOrderSize":"{}"}},"priceFilter":{{"tickSize":"{}"}},"riskParameters":{{)"
+      R"("priceLimitRatioX":"0.015","priceLimitRatioY":"0.015"}},"symbolType":""}})",
+      on.number + 1, on.symbol, on.base, on.quote, on.qty_step.to_string(), on.qty_step.to_string(), most,
+      on.value_min.to_string(), most, most, most, on.tick.to_string());
+}
+
+} // namespace
+
+book_view changes_between(const book_view& before, const book_view& after) {
+  return {changed_levels(before.bids, after.bids, std::greater<>{}),
+          changed_levels(before.asks, after.asks, std::less<>{})};
+}
+
+std::string encode_book(const symbol_row& on, const book_view& book, std::uint64_t update, std::uint64_t seq) {
+  return fmt::format(R"("s":"{}","b":[{}],"a":[{}],"u":{},"seq":{})", on.symbol, encode_levels(on, book.bids),
+                     encode_levels(on, book.asks), update, seq);
+}
+
+ticker_fields fields_of(const ticker_row& row, bool with_best_prices) {
+  const auto price = [&row](decimal value) { return padded(value, row.on->tick); };
+  ticker_fields fields{{"lastPrice", price(row.last)},
+                       {"prevPrice24h", price(row.open)},
+                       {"price24hPcnt", divide(row.last - row.open, row.open).to_string()},
+                       {"highPrice24h", price(row.high)},
+                       {"lowPrice24h", price(row.low)},
+                       {"turnover24h", row.turnover.to_string()},
+                       {"volume24h", row.volume.to_string()}};
+  if (row.on->group == category::spot)
+    fields.emplace_back("usdIndexPrice", price(row.index));
+  else
+    fields.insert(fields.end(), {{"markPrice", price(row.mark)},
+                                 {"indexPrice", price(row.index)},
+                                 {"prevPrice1h", price(row.open)},
+                                 {"openInterest", "0"},
+                                 {"openInterestValue", "0"},
+                                 {"fundingIntervalHour", "8"},
+                                 {"fundingCap", "0.005"},
+                                 {"fundingRate", row.funding_rate.to_string()},
+                                 {"nextFundingTime", std::to_string(row.next_funding_ms)},
+                                 {"preOpenPrice", ""},
+                                 {"preQty", ""},
+                                 {"curPreListingPhase", ""}});
+  if (with_best_prices)
+    fields.insert(fields.end(), {{"bid1Price", price(row.bid.price)},
+                                 {"bid1Size", row.bid.size.to_string()},
+                                 {"ask1Price", price(row.ask.price)},
+                                 {"ask1Size", row.ask.size.to_string()}});
+  return fields;
+}
+
+std::string encode_ticker(const symbol_row& on, const ticker_fields& fields, const ticker_fields& before) {
+  std::string text = fmt::format(R"({{"symbol":"{}")", on.symbol);
+  for (std::size_t i = 0; i < fields.size(); ++i)
+    if (i >= before.size() || before[i] != fields[i])
+      fmt::format_to(std::back_inserter(text), R"(,"{}":"{}")", fields[i].first, fields[i].second);
+  return text + '}';
+}
+
+std::string encode_instrument(const symbol_row& on) {
+  if (on.group == category::spot)
+    return encode_spot_instrument(on);
+  const std::string tick = padded(on.tick, decimal::from_raw(decimal::one / 100));
+  const std::string most = padded(on.qty_max, on.qty_step);
+  return fmt::format(
+      R"({{"symbol":"{}","symbolId":{},"contractType":"{}Perpetual","status":"Trading","baseCoin":"{}",)"
+      R"("quoteCoin":"{}","launchTime":"1585526400000","deliveryTime":"0","deliveryFeeRate":"",)"
+      R"("priceScale":"2","leverageFilter":{{"minLeverage":"1","maxLeverage":"100.00","leverageStep":"0.01"}},)"
+      R"("priceFilter":{{"minPrice":"{}","maxPrice":"1999999.00","tickSize":"{}"}},"lotSizeFilter":{{)"
+      R"("maxOrderQty":"{}","minOrderQty":"{}","qtyStep":"{}","postOnlyMaxOrderQty":"{}","maxMktOrderQty":"{}",)"
+      R"("minNotionalValue":"{}"}},"unifiedMarginTrade":true,"fundingInterval":480,"settleCoin":"{}",)"
+      R"("copyTrading":"none","upperFundingRate":"0.005","lowerFundingRate":"-0.005","isPreListing":false,)"
+      R"("preListingInfo":null,"riskParameters":{{"priceLimitRatioX":"0.015","priceLimitRatioY":"0.015"}},)"
+      R"("symbolType":""}})",
+      on.symbol, on.number + 1, on.group == category::linear ? "Linear" : "Inverse", on.base, on.quote, tick, tick,
+      most, on.qty_step.to_string(), on.qty_step.to_string(), most, most, on.value_min.to_string(), on.settle);
+}
+
+} // namespace cafnode::sim::bybit

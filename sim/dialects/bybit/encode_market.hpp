@@ -1,0 +1,36 @@
+#pragma once
+
+#include "sim/dialects/bybit/rows.hpp"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace cafnode::sim::bybit {
+
+/// The best levels of a book, best first.
+struct book_view {
+  std::vector<book_level> bids;
+  std::vector<book_level> asks;
+
+  [[nodiscard]] bool empty() const { return bids.empty() && asks.empty(); }
+};
+
+/// The levels that turn `before` into `after`; one that is gone has size zero.
+[[nodiscard]] book_view changes_between(const book_view& before, const book_view& after);
+
+/// The members `s`, `b`, `a`, `u` and `seq`, without braces.
+[[nodiscard]] std::string encode_book(const symbol_row& on, const book_view& book, std::uint64_t update,
+                                      std::uint64_t seq);
+
+/// A ticker's keys and values, always in one order. The spot stream has no best prices.
+using ticker_fields = std::vector<std::pair<std::string_view, std::string>>;
+[[nodiscard]] ticker_fields fields_of(const ticker_row& row, bool with_best_prices);
+
+/// One JSON object with the symbol and the fields that differ from `before`, which may be empty.
+[[nodiscard]] std::string encode_ticker(const symbol_row& on, const ticker_fields& fields,
+                                        const ticker_fields& before = {});
+
+[[nodiscard]] std::string encode_instrument(const symbol_row& on);
+
+} // namespace cafnode::sim::bybit

@@ -1,0 +1,326 @@
+#include "sim/dialects/bybit/order_gateway.hpp"
+
+#include "sim/dialects/bybit/encode_account.hpp"
+#include "sim/dialects/bybit/engine_terms.hpp"
+#include "sim/dialects/bybit/order_params.hpp"
+#include "sim/dialects/bybit/private_streams.hpp"
+
+namespace cafnode::sim::bybit {
+
+namespace {
+
+std::uint64_t socket_of(const request_tag& tag) {
+  return tag.over_http ? 0 : tag.connection;
+}
+
+/// A parameter for the audit log: whatever is wrong with it is found later.
+std::string logged(const params& given, std::string_view name) {
+  const auto* found = given.find(name);
+  return found != nullptr && found->is_string() ? std::string{std::string_view{found->get_string()}.substr(0, 64)} : "";
+}
+
+std::string_view audit_op(std::string_view method) {
+  if (method == "order.create" || method == "order.amend")
+    return method == "order.create" ? "place" : "edit";
+  return method == "order.cancel" ? "cancel" : "cancel_all";
+}
+
+status check_value(const symbol_row& on, decimal qty, decimal price) {
+  if ((on.group == category::inverse ? qty : multiply(qty, price)) >= on.value_min)
+    return {};
+  return {on.group == category::spot ? 170140 : 110094,
+          "Order does not meet minimum order value " + on.value_min.to_string() + on.quote};
+}
+
+status status_on(const symbol_row& on, refusal why) {
+  why.is_spot = on.group == category::spot;
+  return status_of(why);
+}
+
+bool would_trade(const listing& at, const order& open, decimal price) {
+  return at.book.first_against(open.direction, price) != nullptr;
+}
+
+} // namespace
+
+void order_gateway::serve(client& from, order_call call) {
+  const std::string label = logged(call.given, "orderLinkId");
+  note_order_request(host_, call.tag,
+                     {audit_op(call.tag.method), logged(call.given, "symbol"), label, logged(call.given, "orderId"),
+                      call.timestamp_ms + call.window_ms});
+  admission admitted{access_.check_window(call.timestamp_ms, call.window_ms)};
+  if (admitted.outcome.failed())
+    host_.audit.record("request_expired", {{"connection", socket_of(call.tag)},
+                                           {"account", call.tag.account},
+                                           {"method", call.tag.method},
+                                           {"label", label}});
+  else
+    admitted = access_.admit(from, call.tag, logged(call.given, "category") == "spot");
+  if (admitted.outcome.failed())
+    return call.answer(from, admitted, "{}");
+  decision decided = decide(call);
+  admitted.outcome = decided.outcome;
+  if (!admitted.outcome.failed())
+    return pass_on(call, admitted, std::move(decided));
+  deliver_reply(host_, call.tag, [answer = call.answer, admitted](client& to) { answer(to, admitted, "{}"); });
+}
+
+order_gateway::decision order_gateway::decide(order_call& call) {
+  if (call.tag.method == "order.create")
+    return create(call);
+  if (call.tag.method == "order.cancel-all")
+    return cancel_all(call);
+  const auto named = find_target(call);
+  if (!named)
+    return {named.fault()};
+  decision decided = call.tag.method == "order.amend" ? amend(call, named.value()) : cancel(call, named.value());
+  if (decided.outcome.failed())
+    return decided;
+  decided.result = encode_order_ids(named.value().row.id, named.value().row.label);
+  decided.execute = [before = named.value().under_way, work = std::move(decided.execute)] {
+    const auto taken = before.lock();
+    if (!taken || taken->has_arrived)
+      work();
+    else if (taken->followers.size() < followers_max)
+      taken->followers.push_back(work);
+  };
+  return decided;
+}
+
+void order_gateway::pass_on(const order_call& call, const admission& admitted, decision decided) {
+  const auto is_answered = std::make_shared<bool>(false);
+  const auto answer_with = [this, &call, is_answered](const admission& outcome, const std::string& result) {
+    return [this, tag = call.tag, answer = call.answer, outcome, result, is_answered] {
+      *is_answered = true;
+      deliver_reply(host_, tag, [answer, outcome, result](client& to) { answer(to, outcome, result); });
+    };
+  };
+  const auto in_turn = [this, &call, is_answered](std::function<void()> work) {
+    return [this, account = call.tag.account, is_answered, work = std::move(work)] {
+      run_in_turn(account, !*is_answered, work);
+    };
+  };
+  admission unknown{{10000, "Server Timeout"}, admitted.limit};
+  const auto* fault = host_.faults.look(fault_type::unknown_outcome, call.tag.connection, call.tag.account);
+  if (fault != nullptr && fault->number("code", host_.chance.chance(1, 2) ? 10000 : 10016) == 10016)
+    unknown.outcome = {10016, "Internal server error"};
+  order_steps steps{in_turn(std::move(decided.execute)), answer_with(admitted, decided.result),
+                    answer_with(unknown, "{}")};
+  if (decided.fail_late)
+    steps.fail_late = in_turn(std::move(decided.fail_late));
+  pass_to_engine(host_, call.tag, std::move(steps));
+}
+
+/// The engine takes an account's requests in the order in which they reach it.
+void order_gateway::run_in_turn(const std::string& account, bool at_once, std::function<void()> work) {
+  account_queue& queue = queues_[account];
+  const base::time_point now = host_.now().steady;
+  const std::chrono::microseconds delay{at_once ? 0 : host_.chance.between(0, options_.engine_delay_ms * 1'000)};
+  auto task = [this, &queue, work = std::move(work)] {
+    --queue.waiting;
+    work();
+    publish_private(host_, exchange_);
+  };
+  if (++queue.waiting == 1 && delay.count() == 0)
+    return task();
+  queue.last_due = std::max(queue.last_due, now + delay);
+  host_.at(queue.last_due, std::move(task));
+}
+
+order_gateway::decision order_gateway::create(order_call& call) {
+  const symbol_row* on = read_symbol(call.given, exchange_);
+  if (on == nullptr)
+    return {call.given.mistake()};
+  listing& at = exchange_.listing_of(*on);
+  order_row row = read_new_order(call.given, *on, at.mark);
+  if (call.given.mistake().failed())
+    return {call.given.mistake()};
+  if (on->group == category::spot)
+    row.position_idx = 0;
+  order_request asked = request_of(row, at);
+  asked.account = call.tag.account;
+  asked.connection = socket_of(call.tag);
+  if (status refused = check_new(asked, row); refused.failed())
+    return {std::move(refused)};
+  if (options_.engine_checks_window)
+    asked.valid_until_ms = call.timestamp_ms + call.window_ms;
+  asked.id = row.id = exchange_.core().reserve_order_id(at);
+  const auto taken = std::make_shared<in_flight>(in_flight{row});
+  queues_[asked.account].orders.push_back(taken);
+  return {{}, encode_order_ids(row.id, row.label), [this, asked, taken] { arrive(asked, *taken); }};
+}
+
+status order_gateway::check_new(const order_request& asked, const order_row& row) {
+  const symbol_row& on = *row.on;
+  const account_records& records = exchange_.state_of(asked.account).records;
+  const int idx = row.position_idx;
+  if (exchange_.is_hedged(asked.account, on) ? idx != 1 && idx != 2 : idx != 0)
+    return {10001, "position idx not match position mode"};
+  std::int64_t open = records.open_count(on);
+  bool is_used = is_label_used(asked.account, row.label);
+  for (const auto& each : under_way(asked.account)) {
+    open += each->row.on == &on ? 1 : 0;
+    is_used = is_used || (!row.label.empty() && each->row.label == row.label);
+  }
+  if (is_used && options_.gateway_checks_label)
+    return exchange_.refuse(asked, {refusal_kind::duplicate_label});
+  if (open >= options_.open_orders_max)
+    return exchange_.refuse(asked, {refusal_kind::too_many_orders, whole(options_.open_orders_max)});
+  const bool closes_side = idx != 0 && (idx == 2) == row.is_buy;
+  if (closes_side && absolute(records.position(on, idx, base::time_point::max()).size) < row.qty)
+    return exchange_.refuse(asked, {refusal_kind::nothing_to_reduce});
+  if (const auto why = exchange_.core().check(asked, host_.now()))
+    return exchange_.refuse(asked, *why);
+  status low = row.reduce_only ? status{} : check_value(on, row.qty, row.is_market ? asked.at->mark : row.price);
+  if (low.failed())
+    exchange_.log_refusal(asked, low);
+  return low;
+}
+
+void order_gateway::arrive(const order_request& asked, in_flight& taken) {
+  taken.has_arrived = true;
+  if (is_label_used(asked.account, asked.label)) {
+    exchange_.refuse(asked, {refusal_kind::duplicate_label});
+    exchange_.reject(asked.account, taken.row, "EC_DuplicatedClOrdID");
+  } else {
+    exchange_.place(asked, taken.row);
+  }
+  for (const auto& follower : std::exchange(taken.followers, {})) {
+    publish_private(host_, exchange_);
+    follower();
+  }
+}
+
+std::vector<std::shared_ptr<order_gateway::in_flight>> order_gateway::under_way(const std::string& account) {
+  std::vector<std::shared_ptr<in_flight>> all;
+  auto& orders = queues_[account].orders;
+  std::erase_if(orders, [](const auto& each) { return each.expired() || each.lock()->has_arrived; });
+  for (const auto& each : orders)
+    all.push_back(each.lock());
+  return all;
+}
+
+bool order_gateway::is_label_used(const std::string& account, const std::string& label) {
+  const account_state& state = exchange_.state_of(account);
+  const order_record* known = state.records.with_label(label);
+  if (known == nullptr || known->row.latest().is_open())
+    return known != nullptr;
+  const base::time_point closed = known->row.changed_at();
+  return closed > state.labels_freed &&
+         host_.now().steady - closed < std::chrono::milliseconds{options_.label_memory_ms};
+}
+
+base::result<order_gateway::target, status> order_gateway::find_target(order_call& call) {
+  const symbol_row* on = read_symbol(call.given, exchange_);
+  const std::string_view id = call.given.text("orderId");
+  const std::string_view label = call.given.text("orderLinkId");
+  if (id.empty() && label.empty())
+    call.given.refuse("orderId or orderLinkId is required");
+  if (call.given.mistake().failed())
+    return base::failure{call.given.mistake()};
+  const account_records& records = exchange_.state_of(call.tag.account).records;
+  const order_record* known = id.empty() ? records.with_label(label) : records.with_id(*on, id);
+  if (known != nullptr && known->row.latest().is_open() && known->row.latest().on == on)
+    return target{known->row.latest()};
+  if (options_.cancel_follows_orders)
+    for (const auto& each : under_way(call.tag.account))
+      if (each->row.on == on && (id.empty() ? each->row.label == label : each->row.id == id)) {
+        if (each->followers.size() >= followers_max)
+          return base::failure{status{110079, "The order is processing and can not be operated"}};
+        return target{each->row, each};
+      }
+  return base::failure{status_on(*on, {refusal_kind::order_closed})};
+}
+
+order_gateway::decision order_gateway::amend(order_call& call, const target& named) {
+  const order_row& row = named.row;
+  edit_request asked;
+  asked.amount = call.given.number("qty");
+  asked.price = call.given.number("price");
+  if (call.given.mistake().failed())
+    return {call.given.mistake()};
+  edit_request total = asked;
+  if (asked.amount && !options_.amend_qty_includes_fills)
+    total.amount = saturating_add(*asked.amount, row.filled);
+  const decimal qty = total.amount.value_or(row.qty);
+  const decimal price = total.price.value_or(row.price);
+  if (qty == row.qty && price == row.price && queues_[call.tag.account].waiting == 0)
+    return {{10001, "The order remains unchanged as the parameters entered match the existing ones."}};
+  if (const order* open = in_engine(row))
+    if (const auto why = exchange_.core().check_edit(*open, total, host_.now());
+        why && why->kind != refusal_kind::post_only_would_trade)
+      return {status_on(*row.on, *why)};
+  if (status low = check_value(*row.on, qty, price); low.failed() && !row.reduce_only)
+    return {std::move(low)};
+  if (options_.engine_checks_window)
+    asked.valid_until_ms = call.timestamp_ms + call.window_ms;
+  return {{},
+          {},
+          [this, tag = call.tag, row, asked] { amend_now(tag, row, asked); },
+          [this, account = call.tag.account, row] { push_unchanged(account, row, "EC_Others"); }};
+}
+
+void order_gateway::amend_now(const request_tag& by, const order_row& row, edit_request asked) {
+  order* open = in_engine(row);
+  if (open == nullptr || !open->is_live())
+    return push_unchanged(by.account, row, "EC_OrigClOrdIDDoesNotExist");
+  if (asked.amount && !options_.amend_qty_includes_fills)
+    asked.amount = saturating_add(*asked.amount, open->filled);
+  if (!options_.crossing_amend_cancels && open->post_only &&
+      would_trade(exchange_.listing_of(*row.on), *open, asked.price.value_or(open->price)))
+    return push_unchanged(by.account, row, "EC_PostOnlyWillTakeLiquidity");
+  if (!exchange_.core().edit(*open, asked, socket_of(by), host_.now()))
+    push_unchanged(by.account, row, "EC_Others");
+}
+
+void order_gateway::push_unchanged(const std::string& account, const order_row& row, std::string_view reason) {
+  const order_record* known = exchange_.state_of(account).records.with_id(*row.on, row.id);
+  if (known == nullptr || !options_.failed_amend_is_told)
+    return;
+  order_row told = known->row.latest();
+  told.reject_reason = reason;
+  told.updated_ms = now_ms(host_);
+  exchange_.push(account, std::move(told));
+}
+
+order_gateway::decision order_gateway::cancel(const order_call& call, const target& named) {
+  return {{}, {}, [this, tag = call.tag, row = named.row] {
+            if (order* open = in_engine(row); open != nullptr && open->is_live())
+              return exchange_.core().cancel(*open, socket_of(tag), host_.now());
+            const order_record* known = exchange_.state_of(tag.account).records.with_id(*row.on, row.id);
+            if (known == nullptr || known->row.latest().status != "Filled" || !options_.double_filled)
+              return;
+            order_row again = known->row.latest();
+            again.cancel_type = "CancelByUser";
+            again.reject_reason = "EC_OrigClOrdIDDoesNotExist";
+            again.updated_ms = now_ms(host_);
+            exchange_.push(tag.account, std::move(again));
+          }};
+}
+
+/// Only of the orders that are in the book now, and of at most 500 contracts.
+order_gateway::decision order_gateway::cancel_all(order_call& call) {
+  const symbol_filter filter = read_filter(call.given, exchange_);
+  const bool is_spot = filter.group == category::spot;
+  if (filter.is_empty() && !is_spot)
+    call.given.refuse("symbol, baseCoin or settleCoin is required");
+  if (call.given.mistake().failed())
+    return {call.given.mistake()};
+  std::vector<order_row> chosen;
+  std::string list;
+  for (const order* each : exchange_.core().orders().live(call.tag.account)) {
+    const symbol_row& on = exchange_.symbols()[each->on];
+    if (!filter.takes(on) || (!is_spot && chosen.size() == 500))
+      continue;
+    chosen.push_back({.on = &on, .id = each->id});
+    list.append(list.empty() ? "" : ",").append(encode_order_ids(each->id, each->label));
+  }
+  return {
+      {}, R"({"list":[)" + list + R"(],"success":"1"})", [this, by = socket_of(call.tag), chosen = std::move(chosen)] {
+        for (const order_row& each : chosen)
+          if (order* open = in_engine(each); open != nullptr && open->is_live())
+            exchange_.core().cancel(*open, by, host_.now());
+      }};
+}
+
+} // namespace cafnode::sim::bybit

@@ -1,0 +1,137 @@
+#pragma once
+
+#include "runtime/base/decimal.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace cafnode::sim::bybit {
+
+using base::decimal;
+
+enum class category : std::uint8_t { linear, inverse, spot };
+
+[[nodiscard]] constexpr std::string_view name_of(category of) {
+  return of == category::linear ? "linear" : of == category::inverse ? "inverse" : "spot";
+}
+
+[[nodiscard]] constexpr std::optional<category> category_named(std::string_view name) {
+  for (const category each : {category::linear, category::inverse, category::spot})
+    if (name_of(each) == name)
+      return each;
+  return std::nullopt;
+}
+
+/// One listed symbol. Quantities are in USD for inverse contracts, else in the base coin.
+struct symbol_row {
+  category group = category::linear;
+  std::string symbol{};
+  std::string base{};
+  std::string quote{};
+  std::string settle{};
+  decimal tick{};
+  decimal qty_step{}; // also the least quantity
+  decimal qty_max{};
+  decimal value_min{};    // of an order, in the quote coin
+  std::size_t number = 0; // the engine's index
+};
+
+/// An order in Bybit's words. The views point to literals; the label holds only letters, digits, '-' and '_'.
+struct order_row {
+  const symbol_row* on = nullptr;
+  std::string id{};
+  std::string label{};
+  bool is_buy = true;
+  bool is_market = false;
+  bool reduce_only = false;
+  int position_idx = 0;
+  std::string_view time_in_force = "GTC";
+  std::string_view status = "New";
+  std::string_view cancel_type = "UNKNOWN";
+  std::string_view reject_reason = "EC_NoError";
+  decimal price{};
+  decimal qty{};
+  decimal filled{};
+  decimal filled_value{};
+  decimal average{};
+  decimal fee{};
+  decimal profit{};
+  std::int64_t created_ms = 0;
+  std::int64_t updated_ms = 0;
+
+  [[nodiscard]] bool is_open() const { return status == "New" || status == "PartiallyFilled"; }
+
+  [[nodiscard]] decimal leaves() const { return is_open() ? qty - filled : decimal{}; }
+};
+
+/// A trade, or a funding payment, which looks like a fill of the whole position.
+struct execution_row {
+  order_row order{}; // as it was right after
+  std::string id{};
+  std::string_view type = "Trade";
+  decimal price{};
+  decimal qty{};
+  decimal fee{};
+  decimal fee_rate{};
+  decimal profit{};
+  decimal closed{};
+  decimal mark{};
+  bool is_maker = false;
+  std::int64_t at_ms = 0;
+  std::uint64_t seq = 0;
+};
+
+struct position_row {
+  const symbol_row* on = nullptr;
+  int position_idx = 0; // 0 in one-way mode; 1 and 2 are the long and the short side of hedge mode
+  decimal size{};       // below zero when short
+  decimal entry{};
+  decimal mark{};
+  decimal realized{};
+  std::int64_t updated_ms = 0;
+  std::uint64_t seq = 0;
+};
+
+struct coin_row {
+  std::string coin{};
+  decimal balance{};
+  decimal unrealized{};
+  decimal order_margin{};
+  decimal position_margin{};
+  decimal usd_price{};
+};
+
+struct book_level {
+  decimal price{};
+  decimal size{};
+
+  friend bool operator==(const book_level&, const book_level&) = default;
+};
+
+struct ticker_row {
+  const symbol_row* on = nullptr;
+  decimal last{};
+  decimal mark{};
+  decimal index{};
+  decimal open{};
+  decimal high{};
+  decimal low{};
+  decimal volume{};
+  decimal turnover{};
+  book_level bid{};
+  book_level ask{};
+  decimal funding_rate{};
+  std::int64_t next_funding_ms = 0;
+};
+
+/// A `retCode` with its `retMsg`; 0 is success.
+struct status {
+  int code = 0;
+  std::string message = "OK";
+
+  [[nodiscard]] bool failed() const { return code != 0; }
+};
+
+} // namespace cafnode::sim::bybit
