@@ -20,13 +20,14 @@ enum class cancel_cause : std::uint8_t {
   reduce_only,     // no position is left to reduce
   self_trade,
   liquidation,
-  expired, // its instrument was settled or delisted
+  expired,         // its instrument was settled or delisted
+  duplicate_label, // this is no order of ours, but the refusal of a second one under the label
 };
 
-inline constexpr auto cancel_words =
-    std::to_array<std::string_view>({"", "other", "user_request", "cancel_on_disconnect", "post_only", "edit_rejected",
-                                     "not_filled", "reduce_only", "self_trade", "liquidation", "expired"});
-static_assert(cancel_words.size() == static_cast<std::size_t>(cancel_cause::expired) + 1);
+inline constexpr auto cancel_words = std::to_array<std::string_view>(
+    {"", "other", "user_request", "cancel_on_disconnect", "post_only", "edit_rejected", "not_filled", "reduce_only",
+     "self_trade", "liquidation", "expired", "duplicate_label"});
+static_assert(cancel_words.size() == static_cast<std::size_t>(cancel_cause::duplicate_label) + 1);
 
 [[nodiscard]] constexpr std::string_view to_string(cancel_cause cause) noexcept {
   return cancel_words[static_cast<std::size_t>(cause)];

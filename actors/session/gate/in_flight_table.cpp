@@ -135,7 +135,9 @@ bool in_flight_table::take(const order_news& news) {
   if (!std::holds_alternative<not_sent>(news.what))
     at->second.slot.answered(core_.now().steady);
   if (const auto* taken = std::get_if<venues::order_acknowledged>(&news.what)) {
-    if (what.kind == kind::place)
+    // Of an order that is sent again under its label, the first one may be what lives: only a report tells the id.
+    if (const auto* sent = core_.book().find_attempt(what.label);
+        what.kind == kind::place && (sent == nullptr || !sent->may_again))
       core_.apply(orders::command::acknowledged{what.label, taken->order_id});
     await_report(at);
   } else if (const auto* unsent = std::get_if<not_sent>(&news.what)) {

@@ -60,6 +60,13 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
       is_bygone(report.label))
     return false;
   const auto* before = core_.book().find_attempt(report.label);
+  if (report.cause() == venues::cancel_cause::duplicate_label) {
+    if (before != nullptr && !before->is_known() && !before->refusal.starts_with(orders::label_taken_note)) {
+      note_error(report.label, {0, -1, venues::disposition::duplicate, "it rejected a second order"});
+      doubt(report.label, "the exchange has an order under this label already");
+    }
+    return false;
+  }
   // What has rested was not rejected on arrival: an edit has made it cross.
   if (before != nullptr && before->report.state == venues::order_state::open && before->edit &&
       report.state == venues::order_state::rejected) {
