@@ -1,7 +1,7 @@
 cafnode_test(pool_tests
-  SOURCES claims_test.cpp coordinator_test.cpp distribution_test.cpp drawn_entries_test.cpp
+  SOURCES banned_node_test.cpp claims_test.cpp coordinator_test.cpp distribution_test.cpp drawn_entries_test.cpp
     fitness_test.cpp pool_config_test.cpp pool_state_test.cpp queue_rescue_test.cpp recovery_test.cpp
     rollback_test.cpp
     edits_and_cancels_test.cpp format_2_test.cpp format_3_test.cpp order_stream_test.cpp pool_risk_test.cpp
-    format_4_test.cpp live_change_test.cpp pool_planner_test.cpp
+    format_4_test.cpp format_5_test.cpp live_change_test.cpp pool_planner_test.cpp
   DEPS cafnode::consensus cafnode::control cafnode::pool LABELS unit)
