@@ -35,8 +35,12 @@ CONTROL = "control"
 WEB = "web"
 GATEWAY = "gateway"
 LINE = "sim/line"
-MARKET = "sim/market"
-DERIBIT = "sim/deribit"
+ENGINE = "sim/engine"
+SIM_HOST = "sim/host"
+DIALECTS = "sim/dialects"
+DERIBIT = "sim/dialects/deribit"
+BYBIT = "sim/dialects/bybit"
+SIMULATED = {LINE, ENGINE, SIM_HOST, DIALECTS, DERIBIT, BYBIT}
 WIRE = "sim/wire"
 VIRTUAL_SIM = "sim/virtual"
 WAYS = "chaos/ways"
@@ -75,17 +79,20 @@ EDGES = {
              CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB, RISK, GATEWAY, EGRESS},
     # What a user of the installed library has.
     EXAMPLES: {BASE, PROCESS, VIRTUAL, SUPERVISORS},
-    # The simulator writes its own encoders: it would prove nothing if it shared the node's. What Deribit does and what
-    # carries bytes meet at a line, and neither knows the other.
+    # The simulator writes its own encoders: it would prove nothing if it shared the node's. What an exchange does and
+    # what carries bytes meet at a line, and neither knows the other. Engine and host know no dialect.
     LINE: {BASE},
-    MARKET: {BASE},
-    DERIBIT: {BASE, LINE, MARKET},
+    ENGINE: {BASE},
+    SIM_HOST: {BASE, LINE, ENGINE},
+    DERIBIT: {BASE, LINE, ENGINE, SIM_HOST},
+    BYBIT: {BASE, LINE, ENGINE, SIM_HOST},
+    DIALECTS: {BASE, *SIMULATED} - {DIALECTS},
     WIRE: {BASE, LINE},
-    VIRTUAL_SIM: {BASE, LINE, MARKET, DERIBIT},
-    "sim": {BASE, LINE, MARKET, DERIBIT, WIRE},
+    VIRTUAL_SIM: {BASE, LINE, ENGINE, SIM_HOST, DIALECTS},
+    "sim": {BASE, LINE, ENGINE, SIM_HOST, DIALECTS, WIRE},
     # A node and an exchange in one virtual time: what is real in each, and nothing of the programs around them.
     "chaos": {BASE, TERMINAL, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
-              NET, IDENTITY, CONSENSUS, CLUSTER, SESSION, CONTROL, LINE, MARKET, DERIBIT, VIRTUAL_SIM, SHIM, WAYS,
+              NET, IDENTITY, CONSENSUS, CLUSTER, SESSION, CONTROL, *SIMULATED, VIRTUAL_SIM, SHIM, WAYS,
               POOL, RISK, EGRESS, "apps"},
     # What a network does to what it carries, and the same for real sockets.
     WAYS: {BASE},
@@ -100,21 +107,21 @@ ALONE = {EXAMPLES}  # projects of their own: they include their own headers as t
 WALLS = {
     "Beast": (r"boost/beast", {NET, WIRE, "bench"}),
     "Asio": (r"boost/asio", {NET, CLUSTER, HOST, CONTROL, SESSION, "apps", WIRE, "sim", SHIM, "bench"}),
-    "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", MARKET, DERIBIT, VIRTUAL_SIM, "sim", "chaos", "bench",
-                                   GATEWAY}),
+    "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", SIM_HOST, DIALECTS, DERIBIT, BYBIT, VIRTUAL_SIM, "sim",
+                                   "chaos", "bench", GATEWAY}),
     "CAF": (r"caf/", {PROCESS, VIRTUAL, SUPERVISORS, FAULTS, CLUSTER, HOST, SESSION, CONTROL, EXAMPLES, "apps", "chaos",
                       POOL, "bench", GATEWAY, EGRESS}),
     "yaml-cpp": (r"yaml-cpp/", {CONF}),
     "spdlog": (r"spdlog/", {OBSERVE}),
     "prometheus-cpp": (r"prometheus/", {OBSERVE}),
     "c-ares": (r"ares\.h", {NET}),
-    "OpenSSL": (r"openssl/", {VENUES, IDENTITY, CLUSTER, NET, CONFIG_STORE, DERIBIT, WIRE, "bench"}),
+    "OpenSSL": (r"openssl/", {VENUES, IDENTITY, CLUSTER, NET, CONFIG_STORE, SIM_HOST, DERIBIT, BYBIT, WIRE, "bench"}),
     "SQLite": (r"sqlite3\.h", {CONFIG_STORE, "chaos"}), # there it gets a disk in memory
     "CLI11": (r"CLI/", {"apps", "sim", "chaos", "bench"}),
     "doctest": (r"doctest/", set()),
     # Whole lives of an exchange run in one thread, in virtual time.
     "threads and sockets": (r"(thread|mutex|condition_variable|future|sys/socket\.h)$",
-                            set(EDGES) - {LINE, MARKET, DERIBIT, VIRTUAL_SIM}),
+                            set(EDGES) - {*SIMULATED, VIRTUAL_SIM}),
 }
 
 # program -> the libraries that it must not reach although its folder may

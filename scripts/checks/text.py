@@ -14,7 +14,7 @@ WRAPPED_SUFFIXES = {".cpp", ".hpp", ".py", ".sh", ".cmake", ".yaml", ".yml", ".j
                     ".css"}
 CLOCK_PLACES = ("runtime/process/timer_thread.cpp", "runtime/host/", "runtime/net/", "sim/", "bench/", "apps/", "e2e/",
                 "chaos/stage/", "chaos/shim/")
-CLOCKLESS_PLACES = ("sim/line/", "sim/market/", "sim/deribit/", "sim/virtual/")
+CLOCKLESS_PLACES = ("sim/line/", "sim/engine/", "sim/host/", "sim/dialects/", "sim/virtual/")
 
 # Written in two halves, so that this file does not hold what it forbids.
 LATER = "TO" "DO|FIX" "ME|XX" "X"
