@@ -6,7 +6,8 @@ cafnode_module(venues
     deribit/refusal_reasons.hpp registry.hpp request_ledger.hpp settings.hpp
     deribit/auth.hpp deribit/decode.hpp deribit/encode.hpp deribit/errors.hpp deribit/make_machine.hpp
     deribit/rules.hpp deribit/subscription_table.hpp deribit/account_id.hpp
-    bybit/venue.hpp
+    bybit/venue.hpp rest/clock_offset.hpp rest/pager.hpp rest/ping_watch.hpp rest/query_string.hpp
+    rest/request_queue.hpp rest/signature.hpp
     wire/exact_number.hpp wire/json_text.hpp
   SOURCES
     fault_meter.cpp names.cpp registry.cpp request_ledger.cpp
@@ -15,7 +16,12 @@ cafnode_module(venues
     deribit/decode_session.cpp deribit/encode.cpp deribit/errors.cpp deribit/machine.cpp
     deribit/machine_channels.cpp deribit/machine_handshake.cpp deribit/machine_news.cpp deribit/machine_requests.cpp
     deribit/rules.cpp deribit/subscription_table.cpp deribit/account_id.cpp
-    bybit/machine.cpp bybit/venue.cpp
+    bybit/account_news.cpp bybit/connection.cpp bybit/decode_frame.cpp bybit/decode_market.cpp bybit/decode_rest.cpp
+    bybit/encode.cpp bybit/handshake.cpp bybit/machine.cpp bybit/market_news.cpp bybit/mass_cancel.cpp
+    bybit/rest_client.cpp bybit/subscriptions.cpp bybit/venue.cpp rest/pager.cpp rest/ping_watch.cpp
+    rest/request_queue.cpp rest/signature.cpp
     wire/exact_number.cpp wire/json_index.cpp wire/json_reader.cpp wire/json_text.cpp
+  POINTS
+    bybit/decode_account.cpp bybit/errors.cpp bybit/order_requests.cpp bybit/paged_list.cpp bybit/queries.cpp
   DEPS cafnode::base
   PRIVATE_DEPS simdjson::simdjson OpenSSL::Crypto)

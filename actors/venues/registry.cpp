@@ -27,7 +27,7 @@ constexpr std::array venues_known{
           deribit::day_ends_at,
           &deribit_channel,
           {"private/get_account_summaries", R"({"extended":true})", &deribit::account_id_in}},
-    bybit::row,
+    bybit::registry_row,
 };
 
 } // namespace

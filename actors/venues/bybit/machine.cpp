@@ -1,48 +1,282 @@
+#include "actors/venues/bybit/account_news.hpp"
+#include "actors/venues/bybit/handshake.hpp"
+#include "actors/venues/bybit/market_news.hpp"
+#include "actors/venues/bybit/order_requests.hpp"
+#include "actors/venues/bybit/queries.hpp"
 #include "actors/venues/bybit/venue.hpp"
+#include "actors/venues/rest/ping_watch.hpp"
+#include "runtime/base/invariant.hpp"
+
+#include <algorithm>
 
 namespace cafnode::bybit {
 
 namespace {
-using namespace venues;
 
-class refusing_machine final : public machine {
+constexpr std::chrono::seconds ping_interval_max{20}; // as Bybit advises
+constexpr std::chrono::seconds pong_patience_min{5};
+
+/// Marks the thread's scratch memory as in use.
+class scratch_use {
 public:
-  void open(base::moment, outbox& out) override {
-    out.close(give_up::refused, "Bybit's protocol is not spoken yet", {});
+  scratch_use() {
+    CAFNODE_INVARIANT(!memory.is_in_use, "a frame was received from inside an outbox call");
+    memory.is_in_use = true;
   }
 
-  void receive(lane, std::string_view, base::moment, outbox&) override {}
+  scratch_use(const scratch_use&) = delete;
+  scratch_use& operator=(const scratch_use&) = delete;
 
-  [[nodiscard]] std::optional<base::time_point> next_due() const override { return {}; }
+  ~scratch_use() { memory.is_in_use = false; }
 
-  void tick(base::moment, outbox&) override {}
-
-  void answer_heartbeat(base::moment, outbox&) override {}
-
-  request_id place(const order_request&, base::moment, outbox&) override { return 0; }
-
-  request_id edit(const edit_request&, base::moment, outbox&) override { return 0; }
-
-  request_id list_open_orders(base::moment, outbox&) override { return 0; }
-
-  request_id query_label(std::string_view, std::string_view, base::moment, outbox&) override { return 0; }
-
-  request_id list_fills_since(std::string_view, std::int64_t, base::moment, outbox&) override { return 0; }
-
-  request_id list_closed_orders(std::string_view, bool, base::moment, outbox&) override { return 0; }
-
-  request_id list_positions(base::moment, outbox&) override { return 0; }
-
-  void log_out(base::moment, outbox&) override {}
-
-  void abandon(base::moment, outbox&) override {}
-
-  [[nodiscard]] std::size_t pending() const noexcept override { return 0; }
+  scratch& memory = thread_scratch();
 };
+
+std::vector<venues::lane_spec> lanes_of(const connection& link) {
+  if (!link.has_login())
+    return {{.name = "public", .path = "/v5/public/" + std::string{word_of(link.category())}}};
+  std::vector<venues::lane_spec> all{{.name = "private", .path = "/v5/private"}};
+  if (link.trades())
+    all.push_back({.name = "trade", .path = "/v5/trade"});
+  return all;
+}
+
+/// Hands each call and each frame to the part whose work it is, and keeps the lanes alive.
+class bybit_machine final : public venues::machine {
+public:
+  using request_id = venues::request_id;
+
+  explicit bybit_machine(venues::machine_config config) : link_{std::move(config)}, lanes_{lanes_of(link_)} {}
+
+  [[nodiscard]] std::vector<venues::lane_spec> lanes() const override { return lanes_; }
+
+  void open(base::moment now, venues::outbox& out) override {
+    CAFNODE_INVARIANT(!asked_ping_at_, "a machine was opened twice");
+    link_.enter(now, out);
+    asked_ping_at_ = now.steady;
+    if (link_.has_login())
+      return handshake_.start();
+    out.emit(venues::stage_reached{venues::stage::authenticating});
+    out.emit(venues::stage_reached{venues::stage::subscribing});
+    topics_.want(link_.config().channels);
+  }
+
+  void answered(const venues::http_answer& answer, base::moment now, venues::outbox& out) override {
+    if (!enter(now, out))
+      return;
+    const scratch_use use;
+    rest_.answered(answer);
+  }
+
+  void receive(venues::lane from, std::string_view text, base::moment now, venues::outbox& out) override {
+    if (!enter(now, out) || from >= lanes_.size())
+      return;
+    const scratch_use use;
+    auto& frame = use.memory.frame;
+    if (const auto fault = decode_frame(use.memory.in, text, frame)) {
+      link_.complain(*fault);
+      return lose_market_news(link_, topics_, frame.head.topic);
+    }
+    if (frame.head.kind == topic_kind::none)
+      on_answer(from, frame.head);
+    else if (link_.trades())
+      tell_account_news(link_, frame);
+    else
+      tell_market_news(link_, topics_, frame);
+    link_.tell_notes(use.memory.in);
+  }
+
+  [[nodiscard]] std::optional<base::time_point> next_due() const override {
+    if (!asked_ping_at_ || link_.is_over())
+      return std::nullopt;
+    const auto due = sooner(ping_due(), pings_.next_due());
+    if (!link_.has_login())
+      return sooner(due, sooner(rest_.next_due(), topics_.next_due()));
+    return sooner(sooner(due, handshake_.next_due()),
+                  sooner(sooner(rest_.next_due(), queries_.next_due()), orders_.next_due()));
+  }
+
+  void tick(base::moment now, venues::outbox& out) override {
+    if (!enter(now, out))
+      return;
+    if (const auto silent = pings_.silent_lane(now.steady))
+      return link_.give_up(venues::give_up::unavailable, "the " + lanes_[*silent].name + " lane does not answer pings");
+    handshake_.tick();
+    topics_.tick();
+    rest_.tick();
+    queries_.tick();
+    if (orders_.tick())
+      ping(trade_lane); // is it the answer that was lost, or the lane?
+    if (link_.is_over() || now.steady < ping_due())
+      return;
+    asked_ping_at_ = now.steady;
+    out.emit(venues::test_requested{});
+  }
+
+  void change(const venues::live_settings& settings, base::moment now, venues::outbox& out) override {
+    if (!enter(now, out))
+      return;
+    link_.set_deadlines(settings);
+    orders_.take_deadlines();
+    if (!link_.has_login())
+      topics_.want(settings.channels);
+    else if (!settings.channels.empty())
+      out.emit(venues::subscription_missing{settings.channels});
+  }
+
+  void answer_heartbeat(base::moment now, venues::outbox& out) override {
+    if (enter(now, out))
+      for (std::size_t i = 0; i < lanes_.size(); ++i)
+        ping(static_cast<venues::lane>(i));
+  }
+
+  request_id place(const venues::order_request& order, base::moment now, venues::outbox& out) override {
+    return may_trade(now, out) ? orders_.place(order) : 0;
+  }
+
+  request_id edit(const venues::edit_request& change, base::moment now, venues::outbox& out) override {
+    return may_trade(now, out) ? orders_.amend(change) : 0;
+  }
+
+  request_id cancel_order(const venues::order_ref& order, base::moment now, venues::outbox& out) override {
+    return may_trade(now, out) ? orders_.cancel(order) : 0;
+  }
+
+  request_id cancel_all(std::string_view instrument, base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.cancel_all(instrument) : 0;
+  }
+
+  request_id list_open_orders(base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.open_orders() : 0;
+  }
+
+  request_id look_up_order(const venues::order_ref& order, base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.look_up(order) : 0;
+  }
+
+  request_id query_label(std::string_view label, std::string_view instrument, base::moment now,
+                         venues::outbox& out) override {
+    return may_query(now, out) ? queries_.look_up({instrument, {}, label}) : 0;
+  }
+
+  request_id list_order_fills(const venues::order_ref& order, bool, base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.fills_of(order) : 0;
+  }
+
+  request_id list_fills_since(std::string_view instrument, std::int64_t since_ms, base::moment now,
+                              venues::outbox& out) override {
+    return may_query(now, out) ? queries_.fills_since(instrument, since_ms) : 0;
+  }
+
+  request_id list_closed_orders(std::string_view instrument, bool, base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.closed_orders(instrument, 0) : 0;
+  }
+
+  request_id list_more_closed_orders(std::string_view instrument, std::size_t offset, base::moment now,
+                                     venues::outbox& out) override {
+    return may_query(now, out) ? queries_.closed_orders(instrument, offset) : 0;
+  }
+
+  request_id list_positions(base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.positions() : 0;
+  }
+
+  request_id list_balances(base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.balances() : 0;
+  }
+
+  request_id list_instruments(std::string_view, base::moment now, venues::outbox& out) override {
+    return may_read(now, out) ? queries_.instruments() : 0;
+  }
+
+  request_id read(std::string_view method, std::string_view params, base::moment now, venues::outbox& out) override {
+    return may_read(now, out) ? queries_.read(method, params) : 0;
+  }
+
+  void log_out(base::moment, venues::outbox&) override {}
+
+  [[nodiscard]] bool has_logout() const noexcept override { return false; }
+
+  void abandon(base::moment now, venues::outbox& out) override {
+    link_.enter(now, out);
+    link_.end();
+    orders_.abandon();
+    queries_.abandon();
+  }
+
+  [[nodiscard]] venues::credits setup_cost() const override { return {.other = handshake_.requests() * query_credits}; }
+
+  [[nodiscard]] std::int64_t take_exchange_ms() noexcept override { return link_.take_heard_ms(); }
+
+  [[nodiscard]] venues::traffic traffic() const noexcept override {
+    auto sum = queries_.traffic();
+    sum.sent.matching += orders_.traffic().sent.matching;
+    sum.answered.matching += orders_.traffic().answered.matching;
+    sum.sent.other += rest_.asked() * query_credits;
+    sum.answered.other += rest_.settled() * query_credits;
+    return sum;
+  }
+
+  [[nodiscard]] std::size_t pending() const noexcept override { return orders_.pending() + queries_.pending(); }
+
+private:
+  /// False before `open` and after the end.
+  bool enter(base::moment now, venues::outbox& out) {
+    link_.enter(now, out);
+    return asked_ping_at_ && !link_.is_over();
+  }
+
+  bool may_read(base::moment now, venues::outbox& out) {
+    return enter(now, out) && (handshake_.is_done() || topics_.is_resumed());
+  }
+
+  bool may_query(base::moment now, venues::outbox& out) { return enter(now, out) && handshake_.is_done(); }
+
+  bool may_trade(base::moment now, venues::outbox& out) { return may_query(now, out) && link_.trades(); }
+
+  void on_answer(venues::lane from, const frame_head& head) {
+    if (head.is_pong()) {
+      if (const auto took = pings_.ponged(from, link_.now().steady))
+        link_.out().emit(venues::heartbeat_acknowledged{*took});
+    } else if (head.op == "auth") {
+      handshake_.on_login(from, head);
+    } else if (from == trade_lane) {
+      orders_.on_answer(head);
+    } else if (head.op == "subscribe" || head.op == "unsubscribe") {
+      link_.has_login() ? handshake_.on_subscribed(head) : topics_.on_answer(head);
+    } else {
+      link_.complain({fault_kind::unknown_message, "a frame with the op '" + std::string{head.op.substr(0, 40)} +
+                                                       "': " + std::string{head.message.substr(0, 100)}});
+    }
+  }
+
+  void ping(venues::lane on) {
+    pings_.pinged(on, link_.now().steady, std::max<base::duration>(link_.config().query_deadline, pong_patience_min));
+    link_.send(on, ping_frame);
+  }
+
+  /// With DCP, pings are what keeps the orders alive.
+  [[nodiscard]] base::time_point ping_due() const {
+    const base::duration window = handshake_.dcp_window();
+    const base::duration interval = std::min(link_.config().heartbeat_interval, ping_interval_max);
+    return *asked_ping_at_ + (window.count() == 0 ? interval : std::min(interval, window / 3));
+  }
+
+  connection link_;
+  std::vector<venues::lane_spec> lanes_;
+  venues::rest::ping_watch pings_{lanes_.size()};
+  rest_client rest_{link_};
+  handshake handshake_{rest_};
+  order_requests orders_{rest_};
+  queries queries_{rest_};
+  subscriptions topics_{link_};
+  std::optional<base::time_point> asked_ping_at_; // nothing before `open`
+};
+
 } // namespace
 
-std::unique_ptr<venues::machine> make_machine(venues::machine_config) {
-  return std::make_unique<refusing_machine>();
+std::unique_ptr<venues::machine> make_machine(venues::machine_config config) {
+  return std::make_unique<bybit_machine>(std::move(config));
 }
 
 } // namespace cafnode::bybit

@@ -30,7 +30,7 @@ inline constexpr std::array<venues::rate_rule, 4> rate_rules{{{.endpoints = venu
                                                               {.endpoints = venues::endpoint_cancel_all}}};
 
 /// Bybit's row in the registry.
-inline constexpr venues::venue row{
+inline constexpr venues::venue registry_row{
     .name = "bybit",
     .make = &make_machine,
     .subscribe_credits = 30'000, // Bybit does not count subscriptions, so they cost nothing of this
@@ -57,8 +57,8 @@ inline constexpr venues::venue row{
                 .ban_status = 403,
                 .ban_lasts = std::chrono::minutes{10}},
     // Trips: the sockets (4), the time over a new REST connection (4), the login (1), the subscription beside the
-    // checks of the account (4 on a new REST connection), and the first page (1).
-    .takeover = {.setup_trips = 14,
+    // checks of the account (4 on a new REST connection), the first page (1), and the empty one that ends a list (1).
+    .takeover = {.setup_trips = 15,
                  .open_orders_per_page = 50,
                  .closed_orders_per_page = 50,
                  .setup_queries = 5,

@@ -1,0 +1,279 @@
+#include "actors/venues/bybit/decode_account.hpp"
+
+#include "runtime/base/points.hpp"
+
+#include <array>
+
+namespace cafnode::bybit {
+
+namespace {
+
+using venues::cancel_cause;
+using venues::order_state;
+
+constexpr key_set<19> order_keys{"order",
+                                 9,
+                                 {"orderId", "orderLinkId", "symbol", "side", "orderStatus", "price", "qty",
+                                  "cumExecQty", "updatedTime", "createdTime", "avgPrice", "orderType", "timeInForce",
+                                  "reduceOnly", "cancelType", "rejectReason", "positionIdx", "category", "marketUnit"}};
+constexpr std::array<std::uint16_t, 9> order_fields{
+    venues::field_id,    venues::field_label,  venues::field_instrument, venues::field_side,   venues::field_state,
+    venues::field_price, venues::field_amount, venues::field_filled,     venues::field_updated};
+
+constexpr key_set<16> execution_keys{"execution",
+                                     9,
+                                     {"execId", "orderId", "symbol", "execTime", "execType", "side", "execPrice",
+                                      "execQty", "orderLinkId", "execFee", "feeCurrency", "isMaker", "seq", "category",
+                                      "markPrice", "indexPrice"}};
+
+constexpr key_set<7> position_keys{
+    "position", 3, {"symbol", "side", "size", "avgPrice", "entryPrice", "positionIdx", "category"}};
+
+/// What is needed of an order beside its report, to tell why it ended.
+struct order_words {
+  std::string_view time_in_force, cancel_type, unit;
+};
+
+bool read_order_state(reader& in, order_state& to) {
+  const auto word = quoted(in);
+  to = word == "New" || word == "PartiallyFilled"                                          ? order_state::open
+       : word == "Filled"                                                                  ? order_state::filled
+       : word == "Cancelled" || word == "PartiallyFilledCanceled" || word == "Deactivated" ? order_state::cancelled
+       : word == "Rejected"                                                                ? order_state::rejected
+       : word == "Untriggered"                                                             ? order_state::untriggered
+       : word == "Triggered"                                                               ? order_state::triggered
+                                                                                           : order_state::unknown;
+  return to != order_state::unknown
+             ? step_over(in)
+             : in.fail(fault_kind::unknown_word, "is no state of an order", "orderStatus", in.token());
+}
+
+bool read_hedged(reader& in, std::string_view key, bool& to) {
+  std::int64_t index = 0;
+  const bool read = in.token() == "0" || read_whole(in, key, index);
+  to = index != 0;
+  return read;
+}
+
+bool read_order_field(reader& in, std::size_t key, std::string_view name, order_row& row, order_words& words) {
+  auto& to = row.order;
+  switch (key) {
+  case 0:
+    return in.text(name, to.order_id);
+  case 1:
+    return in.text(name, to.label);
+  case 2:
+    return in.text(name, to.instrument);
+  case 3:
+    return read_side(in, name, to.side);
+  case 4:
+    return read_order_state(in, to.state);
+  case 5:
+    return read_exact_or_blank(in, name, to.price);
+  case 6:
+    return read_exact(in, name, to.amount);
+  case 7:
+    return read_exact_or_blank(in, name, to.filled);
+  case 8:
+    return read_whole(in, name, to.updated_ms);
+  case 9:
+    return read_whole(in, name, to.created_ms);
+  case 10:
+    return read_rounded(in, name, to.average_price);
+  case 11:
+    to.kind = quoted(in) == "Limit" ? venues::order_kind::limit : venues::order_kind::market;
+    return true;
+  case 12:
+    return read_word(in, name, words.time_in_force);
+  case 13:
+    return in.flag(name, to.reduce_only);
+  case 14:
+    return read_word(in, name, words.cancel_type);
+  case 15:
+    return read_word(in, name, row.reject_reason);
+  case 16:
+    return read_hedged(in, name, row.is_hedged);
+  case 17:
+    return read_word(in, name, row.category);
+  default:
+    return read_word(in, name, words.unit);
+  }
+}
+
+cancel_cause cause_of(const order_row& row, const order_words& words) {
+  const auto type = words.cancel_type;
+  const auto reason = row.reject_reason;
+  if (reason == "EC_PostOnlyWillTakeLiquidity")
+    return cancel_cause::post_only;
+  if (reason == "EC_DuplicatedClOrdID")
+    return cancel_cause::duplicate_label;
+  if (type == "CancelByDCP")
+    return CAFNODE_MUTANT(bybit_dcp_is_user) ? cancel_cause::user : cancel_cause::connection_lost;
+  if (type == "CancelBySmp" || reason.ends_with("BySelfMatch"))
+    return cancel_cause::self_trade;
+  if (reason == "EC_NoImmediateQtyToFill" || reason == "EC_NoEnoughQtyToFill" || reason == "EC_CancelForNoFullFill")
+    return cancel_cause::not_filled;
+  if (type == "CancelByReduceOnly")
+    return cancel_cause::reduce_only;
+  if (type.ends_with("Liq") || type.ends_with("Adl"))
+    return cancel_cause::liquidation;
+  if (type == "CancelBySettle" || type == "CancelByDelivery")
+    return cancel_cause::expired;
+  const bool has_type = !type.empty() && type != "UNKNOWN";
+  if (type == "CancelByUser" || (!has_type && reason == "EC_PerCancelRequest"))
+    return cancel_cause::user;
+  const bool was_not_to_rest = words.time_in_force == "IOC" || words.time_in_force == "FOK";
+  return !has_type && was_not_to_rest && row.order.state == order_state::cancelled ? cancel_cause::not_filled
+                                                                                   : cancel_cause::other;
+}
+
+/// Bybit tells a failed amend or cancel, and a second order under a label, by a report with a `rejectReason`.
+void interpret(order_row& row, const order_words& words) {
+  auto& order = row.order;
+  const auto reason = row.reject_reason;
+  const bool has_reason = !reason.empty() && reason != "EC_NoError";
+  order.post_only = words.time_in_force == "PostOnly";
+  if (words.unit == "quoteCoin" && order.kind == venues::order_kind::market) {
+    order.amount = {};
+    order.lacks |= venues::field_amount;
+  }
+  row.edit_failed = order.state == order_state::open && has_reason && reason != "EC_CancelReplaceOrder";
+  if (order.state == order_state::rejected) {
+    row.edit_failed =
+        reason == "EC_OrigClOrdIDDoesNotExist" || reason == "EC_TooLateToCancel" || reason == "EC_OrderNotExist";
+    row.is_state = !row.edit_failed;
+  } else if (order.state != order_state::cancelled) {
+    return;
+  }
+  const auto cause = cause_of(row, words);
+  if (cause == cancel_cause::post_only && order.filled.is_zero())
+    order.state = order_state::rejected;
+  const auto own_word = words.cancel_type.starts_with("Cancel") ? words.cancel_type : has_reason ? reason : "other";
+  order.cancel_reason = cause == cancel_cause::other ? own_word.substr(0, 64) : to_string(cause);
+}
+
+bool read_execution_kind(reader& in, execution_kind& to) {
+  const auto word = quoted(in);
+  if (word == "Trade")
+    to = execution_kind::trade;
+  else if (word == "Funding")
+    to = CAFNODE_MUTANT(bybit_funding_is_fill) ? execution_kind::trade : execution_kind::funding;
+  else if (word == "BustTrade" || word == "AdlTrade" || word == "Delivery" || word == "Settle" ||
+           word == "BlockTrade" || word == "MovePosition" || word == "FutureSpread")
+    to = execution_kind::position_change;
+  else
+    return in.fail(fault_kind::unknown_word, "is no known kind of execution", "execType", in.token());
+  return true;
+}
+
+bool read_execution_field(reader& in, std::size_t key, std::string_view name, execution_row& row) {
+  auto& to = row.fill;
+  switch (key) {
+  case 0:
+    return in.text(name, to.trade_id);
+  case 1:
+    return in.text(name, to.order_id);
+  case 2:
+    return in.text(name, to.instrument);
+  case 3:
+    return in.whole(name, to.at_ms);
+  case 4:
+    return read_execution_kind(in, row.kind);
+  case 5:
+    return read_side(in, name, to.side);
+  case 6:
+    return read_exact(in, name, to.price);
+  case 7:
+    return read_exact(in, name, to.amount);
+  case 8:
+    return in.text(name, to.label);
+  case 9:
+    return read_rounded(in, name, to.fee);
+  case 10:
+    return in.is_null() || in.text(name, to.fee_currency);
+  case 11:
+    return in.flag(name, to.maker);
+  case 12:
+    return is_blank(in) || in.whole(name, to.trade_seq);
+  case 13:
+    return read_word(in, name, row.category);
+  case 14:
+    return read_rounded(in, name, to.market.mark_price);
+  default:
+    return read_rounded(in, name, to.market.index_price);
+  }
+}
+
+} // namespace
+
+bool read_row(reader& in, order_row& to) {
+  order_words words;
+  const bool read = in.walk_bearing(
+      order_keys, [&](std::size_t key, std::string_view name) { return read_order_field(in, key, name, to, words); },
+      [&](std::size_t key) {
+        if (key < order_fields.size())
+          to.order.lacks |= order_fields[key];
+      });
+  if (!read)
+    return false;
+  if (to.order.order_id.empty() && to.order.label.empty())
+    return in.fail(fault_kind::wrong_shape, "has neither an id nor a label", "order");
+  interpret(to, words);
+  return true;
+}
+
+bool read_row(reader& in, execution_row& to) {
+  bool is_usable = true;
+  const bool read = in.walk_bearing(
+      execution_keys, [&](std::size_t key, std::string_view name) { return read_execution_field(in, key, name, to); },
+      [&](std::size_t key) {
+        constexpr std::array<std::uint16_t, 3> fields{venues::field_side, venues::field_price, venues::field_amount};
+        is_usable = is_usable && key > 3;
+        if (key >= 5 && key <= 7)
+          to.fill.lacks |= fields[key - 5];
+      });
+  if (read && to.kind == execution_kind::position_change)
+    to.fill.label.clear();
+  return read && ((is_usable && !to.fill.trade_id.empty()) ||
+                  in.fail(fault_kind::wrong_shape, "cannot be identified", "execution"));
+}
+
+bool read_row(reader& in, position_row& to) {
+  std::string_view side;
+  auto& position = to.position;
+  const bool read = in.walk(position_keys, [&](std::size_t key, std::string_view name) {
+    switch (key) {
+    case 0:
+      return in.text(name, position.instrument);
+    case 1:
+      return read_word(in, name, side);
+    case 2:
+      return read_exact(in, name, position.size);
+    case 3:
+    case 4:
+      return read_rounded(in, name, position.average_price);
+    case 5:
+      return read_hedged(in, name, to.is_hedged);
+    default:
+      return read_word(in, name, to.category);
+    }
+  });
+  if (!read || position.size.is_zero())
+    return read;
+  if (position.size < base::decimal{} || (side != "Buy" && side != "Sell"))
+    return in.fail(fault_kind::unknown_word, "is neither long nor short", "position", side);
+  if (side == "Sell")
+    position.size = -position.size;
+  return true;
+}
+
+void complete_fee_currency(venues::fill_report& fill, venues::bybit_category category) {
+  if (!fill.fee_currency.empty() || category == venues::bybit_category::spot)
+    return;
+  if (category == venues::bybit_category::inverse)
+    fill.fee_currency = fill.instrument.substr(0, fill.instrument.rfind("USD"));
+  else
+    fill.fee_currency = fill.instrument.find("USDT") != std::string::npos ? "USDT" : "USDC";
+}
+
+} // namespace cafnode::bybit

@@ -1,0 +1,152 @@
+#include "actors/venues/bybit/encode.hpp"
+
+#include "actors/venues/bybit/fields.hpp"
+#include "actors/venues/rest/query_string.hpp"
+#include "actors/venues/rest/signature.hpp"
+#include "runtime/base/json_text.hpp"
+
+namespace cafnode::bybit {
+
+namespace {
+
+void add_text(std::string& to, std::string_view key, std::string_view value) {
+  to.append(",\"").append(key).append("\":");
+  base::append_json_string(to, value);
+}
+
+std::string begin_trade_frame(const trade_request& head, std::string_view op, std::string_view symbol) {
+  std::string frame;
+  frame.reserve(384);
+  frame.append(R"({"reqId":")").append(std::to_string(head.id));
+  frame.append(R"(","header":{"X-BAPI-TIMESTAMP":")").append(std::to_string(head.window.timestamp_ms));
+  frame.append(R"(","X-BAPI-RECV-WINDOW":")").append(std::to_string(head.window.window_ms));
+  frame.append(R"("},"op":")").append(op).append(R"(","args":[{"category":")").append(word_of(head.category)) += '"';
+  add_text(frame, "symbol", symbol);
+  return frame;
+}
+
+void name_order(std::string& frame, std::string_view order_id, std::string_view label) {
+  add_text(frame, order_id.empty() ? "orderLinkId" : "orderId", order_id.empty() ? label : order_id);
+}
+
+std::string_view time_in_force_of(const venues::order_request& order) {
+  if (order.kind == venues::order_kind::market || order.tif == venues::time_in_force::immediate_or_cancel)
+    return "IOC";
+  return order.post_only ? "PostOnly" : order.tif == venues::time_in_force::fill_or_kill ? "FOK" : "GTC";
+}
+
+} // namespace
+
+std::string write_login(const venues::machine_config& config, std::int64_t expires_ms) {
+  const auto expires = std::to_string(expires_ms);
+  return R"({"op":"auth","args":[)" + base::json_string(config.client_id) + "," + expires + ",\"" +
+         venues::rest::hmac_sha256_hex(config.client_secret, "GET/realtime" + expires) + "\"]}";
+}
+
+std::string write_topics(std::string_view op, venues::request_id id, std::span<const std::string> topics) {
+  auto frame = R"({"req_id":")" + std::to_string(id) + '"';
+  add_text(frame, "op", op);
+  frame += R"(,"args":[)";
+  for (const auto& topic : topics) {
+    if (frame.back() != '[')
+      frame += ',';
+    base::append_json_string(frame, topic);
+  }
+  return frame += "]}";
+}
+
+std::string write_place(const trade_request& head, const venues::order_request& order) {
+  const bool is_limit = order.kind == venues::order_kind::limit;
+  auto frame = begin_trade_frame(head, "order.create", order.instrument);
+  add_text(frame, "side", order.side == venues::side::buy ? "Buy" : "Sell");
+  add_text(frame, "orderType", is_limit ? "Limit" : "Market");
+  add_text(frame, "qty", order.amount.to_string());
+  if (is_limit)
+    add_text(frame, "price", order.price.to_string());
+  add_text(frame, "timeInForce", time_in_force_of(order));
+  add_text(frame, "orderLinkId", order.label);
+  if (head.category != venues::bybit_category::spot)
+    frame.append(R"(,"positionIdx":0,"reduceOnly":)").append(order.reduce_only ? "true" : "false");
+  else if (!is_limit)
+    add_text(frame, "marketUnit", "baseCoin"); // else a purchase counts in the quote coin
+  frame += "}]}";
+  return frame;
+}
+
+std::string write_amend(const trade_request& head, const venues::edit_request& change) {
+  auto frame = begin_trade_frame(head, "order.amend", change.instrument);
+  name_order(frame, change.order_id, change.label);
+  if (!change.keeps_amount)
+    add_text(frame, "qty", change.amount.to_string());
+  add_text(frame, "price", change.price.to_string());
+  frame += "}]}";
+  return frame;
+}
+
+std::string write_cancel(const trade_request& head, const venues::order_ref& order) {
+  auto frame = begin_trade_frame(head, "order.cancel", order.instrument);
+  name_order(frame, order.order_id, order.label);
+  frame += "}]}";
+  return frame;
+}
+
+std::string_view unsupported_in(const venues::order_request& order, venues::bybit_category category) {
+  const bool is_market = order.kind == venues::order_kind::market;
+  if (order.tif == venues::time_in_force::good_til_day)
+    return "Bybit has no good-til-day orders";
+  if (order.reduce_only && category == venues::bybit_category::spot)
+    return "Bybit has no reduce-only orders on spot";
+  if (order.post_only && (is_market || order.tif != venues::time_in_force::good_til_cancelled))
+    return "a post-only order at Bybit is a limit order that is good til cancelled";
+  if (is_market && order.tif == venues::time_in_force::fill_or_kill)
+    return "Bybit has no fill-or-kill market orders";
+  return {};
+}
+
+std::string write_cancel_all(venues::bybit_category category, std::string_view key, std::string_view value) {
+  auto body = R"({"category":)" + base::json_string(word_of(category));
+  if (!key.empty())
+    add_text(body, key, value);
+  return body += '}';
+}
+
+venues::http_request write_http(const venues::rest::call& what, const venues::machine_config& config,
+                                receive_window window) {
+  venues::http_request request;
+  request.target = what.query.empty() ? what.path : what.path + '?' + what.query;
+  if (!what.body.empty()) {
+    request.method = "POST";
+    request.body = what.body;
+    request.headers.emplace_back("Content-Type", "application/json");
+  }
+  if (!what.is_signed)
+    return request;
+  const auto timestamp = std::to_string(window.timestamp_ms);
+  const auto span = std::to_string(window.window_ms);
+  const auto text = timestamp + config.client_id + span + (what.body.empty() ? what.query : what.body);
+  request.headers.insert(request.headers.end(),
+                         {{"X-BAPI-API-KEY", config.client_id},
+                          {"X-BAPI-TIMESTAMP", timestamp},
+                          {"X-BAPI-RECV-WINDOW", span},
+                          {"X-BAPI-SIGN", venues::rest::hmac_sha256_hex(config.client_secret, text)}});
+  return request;
+}
+
+std::optional<std::string> query_of(std::string_view json_object) {
+  const auto padded = std::string{json_object} + std::string(64, ' ');
+  reader in;
+  if (!in.start({padded.data(), json_object.size()}) || !in.expect('{', "params"))
+    return std::nullopt;
+  std::string query;
+  for (std::string_view key, value;;) {
+    const auto found = in.next_key(query.empty(), "params", key);
+    if (found != reader::step::key)
+      return found == reader::step::end ? std::optional{query} : std::nullopt;
+    const char first = in.peek();
+    if (first == '{' || first == '[' || !(first == '"' ? in.text(key, value) : in.raw(value)))
+      return std::nullopt;
+    venues::rest::add_parameter(query, key, value);
+  }
+}
+
+} // namespace cafnode::bybit

@@ -1,0 +1,173 @@
+#include "actors/venues/bybit/handshake.hpp"
+
+#include "actors/venues/bybit/encode.hpp"
+#include "actors/venues/bybit/errors.hpp"
+#include "actors/venues/bybit/paged_list.hpp"
+
+#include <algorithm>
+
+namespace cafnode::bybit {
+
+namespace {
+
+constexpr std::int64_t login_valid_ms = 30'000;
+constexpr std::chrono::seconds last_look{1}; // a process that was stopped reads its sockets first
+constexpr const char* dcp_path = "/v5/account/query-dcp-info";
+constexpr const char* dcp_advice = "cancel_on_disconnect needs Disconnect Cancel Protection (DCP), which Bybit grants "
+                                   "to institutional accounts on request; without it, set cancel_on_disconnect: false";
+
+} // namespace
+
+void handshake::start() {
+  if (!link_.config().channels.empty())
+    return link_.give_up(venues::give_up::refused, "Bybit serves channels on connections without a login only");
+  link_.out().emit(venues::stage_reached{venues::stage::authenticating});
+  rest_.ask(time_call(), [this](const rest_outcome& answer) {
+    if (answer.exchange_ms != 0)
+      return log_in();
+    link_.give_up(venues::give_up::unavailable,
+                  answer.failure ? answer.failure->text : "/v5/market/time: the answer has no time");
+  });
+}
+
+void handshake::log_in() {
+  step_ = step::login;
+  lanes_waiting_ = link_.trades() ? 3U : 1U;
+  await_frames();
+  const auto frame = write_login(link_.config(), link_.exchange_ms() + login_valid_ms);
+  link_.send(private_lane, frame);
+  if (link_.trades())
+    link_.send(trade_lane, frame);
+}
+
+void handshake::on_login(venues::lane from, const frame_head& head) {
+  if (step_ != step::login)
+    return;
+  if (!head.is_ok() && head.code != code_logged_in_already) {
+    const std::string what = from == trade_lane ? "the login of the trade lane" : "the login of the private lane";
+    if (head.code)
+      return fail(failure_of(what, *head.code, head.message));
+    return link_.give_up(venues::give_up::refused, what + ": " + std::string{head.message.substr(0, 160)} +
+                                                       "; check client_id, client_secret, the key's allow-list, and "
+                                                       "that the key is of this site (testnet or not)");
+  }
+  lanes_waiting_ &= ~(1U << from);
+  if (lanes_waiting_ != 0)
+    return;
+  step_ = step::subscription;
+  due_.reset();
+  link_.out().emit(venues::stage_reached{venues::stage::subscribing});
+  if (link_.trades())
+    subscribe();
+  finish_if_done();
+}
+
+/// The mode is set per symbol or coin, and Bybit lists a symbol without a position only when asked for it by name. So
+/// these are the positions that are held, and the main contract of the category.
+std::vector<std::string> handshake::position_queries() const {
+  if (link_.category() == venues::bybit_category::spot)
+    return {};
+  auto all = queries_for(link_, {}, "limit=200");
+  const auto& coins = link_.config().own.bybit.settle_coins;
+  const bool has_usdt = std::find(coins.begin(), coins.end(), "USDT") != coins.end();
+  const auto* main = link_.category() == venues::bybit_category::inverse ? "BTCUSD" : has_usdt ? "BTCUSDT" : "BTCPERP";
+  all.push_back(queries_for(link_, main, "limit=200").front());
+  return all;
+}
+
+std::int64_t handshake::requests() const {
+  if (!link_.trades())
+    return link_.has_login() ? 1 : 0;
+  return 1 + static_cast<std::int64_t>(position_queries().size()) + (link_.config().cancel_on_disconnect ? 1 : 0);
+}
+
+void handshake::subscribe() {
+  const bool is_spot = link_.category() == venues::bybit_category::spot;
+  const std::string category{word_of(link_.category())};
+  std::vector<std::string> topics{"order." + category, "execution." + category};
+  if (!is_spot)
+    topics.push_back("position." + category);
+  if (link_.config().cancel_on_disconnect) {
+    topics.emplace_back(is_spot ? "dcp.spot" : "dcp.future");
+    ++checks_left_;
+    rest_.ask({dcp_path}, [this](const rest_outcome& answer) { on_dcp_info(answer); });
+  }
+  lanes_waiting_ = 1;
+  await_frames();
+  link_.send(private_lane, write_topics("subscribe", 1, topics));
+  for (auto& query : position_queries()) {
+    ++checks_left_;
+    const bool names_symbol = query.find("symbol=") != std::string::npos;
+    // The list itself refuses a row in hedge mode. One page tells enough.
+    read_list<venues::position_report>(
+        rest_, {.path = "/v5/position/list", .queries = {std::move(query)}, .rows_enough = 1},
+        [this, names_symbol](const list_outcome<venues::position_report>& list) {
+          if (list.failure && !(names_symbol && list.failure->breaks_a_rule)) // a site need not list that contract
+            return fail(*list.failure);
+          --checks_left_;
+          finish_if_done();
+        });
+  }
+}
+
+void handshake::on_dcp_info(const rest_outcome& answer) {
+  if (answer.failure) {
+    auto failure = *answer.failure;
+    failure.text.append("; ").append(dcp_advice);
+    return fail(failure);
+  }
+  std::int64_t seconds = 0;
+  const std::string product = link_.category() == venues::bybit_category::spot ? "SPOT" : "DERIVATIVES";
+  if (!read_dcp_window(*answer.result, product, seconds))
+    return fail(rest_.unreadable(dcp_path, *answer.result));
+  if (seconds == 0)
+    return link_.give_up(venues::give_up::refused, "DCP is not on for " + product + ": " + dcp_advice);
+  dcp_window_ = std::chrono::seconds{seconds};
+  --checks_left_;
+  finish_if_done();
+}
+
+void handshake::on_subscribed(const frame_head& head) {
+  if (step_ != step::subscription)
+    return;
+  if (!head.is_ok()) {
+    const auto text = "the subscription of the private lane: " + std::string{head.message.substr(0, 160)};
+    const bool is_dcp = link_.config().cancel_on_disconnect && head.message.find("dcp") != std::string_view::npos;
+    return link_.give_up(is_dcp ? venues::give_up::refused : venues::give_up::unavailable,
+                         is_dcp ? text + "; " + dcp_advice : text);
+  }
+  lanes_waiting_ = 0;
+  due_.reset();
+  finish_if_done();
+}
+
+void handshake::fail(const venues::request_failed& failure) {
+  using enum venues::disposition;
+  const bool for_good = failure.disposition == fatal || failure.disposition == reject || failure.disposition == our_bug;
+  link_.give_up(for_good ? venues::give_up::refused : venues::give_up::unavailable, failure.text);
+}
+
+void handshake::await_frames() {
+  due_ = link_.now().steady + link_.config().query_deadline;
+  is_last_look_ = false;
+}
+
+void handshake::finish_if_done() {
+  if (lanes_waiting_ != 0 || checks_left_ != 0 || link_.is_over())
+    return;
+  step_ = step::done;
+  link_.out().emit(venues::stage_reached{venues::stage::resumed});
+}
+
+void handshake::tick() {
+  if (!due_ || link_.now().steady < *due_)
+    return;
+  due_ = link_.now().steady + last_look;
+  if (std::exchange(is_last_look_, true))
+    link_.give_up(venues::give_up::unavailable,
+                  std::string{"no answer to the "} + (step_ == step::login ? "login" : "subscription") + " of the " +
+                      ((lanes_waiting_ & 1U) != 0 ? "private" : "trade") + " lane within " +
+                      std::to_string(link_.config().query_deadline.count()) + " ms");
+}
+
+} // namespace cafnode::bybit

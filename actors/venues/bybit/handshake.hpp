@@ -1,0 +1,54 @@
+#pragma once
+
+#include "actors/venues/bybit/rest_client.hpp"
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace cafnode::bybit {
+
+/// The way of a connection with a login from `open` to `resumed`, in three round trips: the exchange's time; the login
+/// of each lane; the subscription beside the checks of the account.
+class handshake {
+public:
+  explicit handshake(rest_client& rest) : rest_{rest}, link_{rest.link()} {}
+
+  void start();
+  void on_login(venues::lane from, const frame_head& head);
+  void on_subscribed(const frame_head& head);
+  void tick();
+
+  [[nodiscard]] std::optional<base::time_point> next_due() const noexcept { return due_; }
+
+  [[nodiscard]] bool is_done() const noexcept { return step_ == step::done; }
+
+  /// After so long without a ping Bybit cancels the orders; zero: never.
+  [[nodiscard]] std::chrono::seconds dcp_window() const noexcept { return dcp_window_; }
+
+  /// How many REST requests it takes.
+  [[nodiscard]] std::int64_t requests() const;
+
+private:
+  enum class step : std::uint8_t { time, login, subscription, done };
+
+  void log_in();
+  void subscribe();
+  [[nodiscard]] std::vector<std::string> position_queries() const;
+  void on_dcp_info(const rest_outcome& answer);
+  void fail(const venues::request_failed& failure);
+  void await_frames();
+  void finish_if_done();
+
+  rest_client& rest_;
+  connection& link_;
+  step step_ = step::time;
+  unsigned lanes_waiting_ = 0; // one bit for each
+  std::size_t checks_left_ = 0;
+  std::optional<base::time_point> due_;
+  bool is_last_look_ = false;
+  std::chrono::seconds dcp_window_{0};
+};
+
+} // namespace cafnode::bybit

@@ -1,0 +1,29 @@
+#include "actors/venues/rest/pager.hpp"
+
+#include <utility>
+
+namespace cafnode::venues::rest {
+
+pager::pager(std::size_t pages_max, std::string_view first_cursor) : pages_left_{pages_max} {
+  cursors_.emplace(first_cursor);
+}
+
+bool pager::is_new(std::string_view row_key) {
+  const bool added = rows_.emplace(row_key).second;
+  has_news_ = has_news_ || added;
+  return added;
+}
+
+pager::verdict pager::turn(std::string_view cursor) {
+  idle_pages_ = std::exchange(has_news_, false) ? 0 : idle_pages_ + 1;
+  if (cursor.empty())
+    return verdict::done;
+  if (!cursors_.emplace(cursor).second || idle_pages_ > idle_pages_max)
+    return verdict::repeats;
+  if (pages_left_ <= 1)
+    return verdict::too_long;
+  --pages_left_;
+  return verdict::more;
+}
+
+} // namespace cafnode::venues::rest
