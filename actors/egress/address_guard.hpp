@@ -43,6 +43,11 @@ public:
   /// Why nothing can be dialed now and until when, and how soon to ask again; none: go ahead.
   [[nodiscard]] std::optional<no_way> hindrance() const;
 
+  [[nodiscard]] bool is_banned() const;
+
+  /// The exchange has told of a ban in another way than by an HTTP status; 0: it did not say for how long.
+  void banned(base::duration retry_after) const;
+
   /// The link that `make` gives, which is called at once. Its dial waits some seconds for the budget; if it may not
   /// dial, it closes with the reason and `at_home`.
   [[nodiscard]] std::unique_ptr<net::ws_link> link(timers after, const link_maker& make,

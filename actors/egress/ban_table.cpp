@@ -34,11 +34,12 @@ struct stored_drain {
   bool is_drained = false;
 };
 
-/// Format 1. Later ones append.
+/// Later formats append. Format 2 is written only where it has something to add.
 struct stored_bans {
   std::uint32_t format = 1;
   std::vector<stored_ban> bans{};
   std::vector<stored_drain> drains{};
+  std::string by_rule{}; // format 2
 };
 
 template<class Archive>
@@ -54,6 +55,8 @@ void fields(Archive& all, stored_drain& of) {
 template<class Archive>
 void fields(Archive& all, stored_bans& of) {
   all(of.format, of.bans, of.drains);
+  if (of.format >= 2)
+    all(of.by_rule);
 }
 
 std::int64_t later_than(std::int64_t since_ms, base::moment now) {
@@ -81,7 +84,7 @@ bool ban_table::add(budget_id budget, std::uint16_t status, base::duration retry
 }
 
 void ban_table::lift(budget_id budget, base::moment now) {
-  if (find(budget, now.steady) == nullptr)
+  if (const auto found = bans_.find(budget); found == bans_.end() || found->second.until <= now.steady)
     return;
   auto& known = bans_.at(budget);
   known.until = now.steady;
@@ -90,19 +93,23 @@ void ban_table::lift(budget_id budget, base::moment now) {
 }
 
 const ban* ban_table::find(budget_id budget, base::time_point now) const {
+  if (const auto* ruled = by_rule_.latest(budget); ruled != nullptr && ruled->runs_at(now))
+    return ruled;
   const auto found = bans_.find(budget);
   return found != bans_.end() && found->second.until > now ? &found->second : nullptr;
 }
 
 void ban_table::add_waiting(budget_id budget, const std::string& connection, base::time_point now) {
-  if (const auto* known = find(budget, now); known != nullptr && known->waiting.size() < ban_waiting_max)
+  by_rule_.add_waiting(budget, connection, now);
+  if (const auto* known = find(budget, now);
+      known != nullptr && !known->is_by_rule && known->waiting.size() < ban_waiting_max)
     version_ += bans_.at(budget).waiting.insert(connection).second ? 1U : 0U;
 }
 
 budget_id ban_table::awaited_by(std::string_view connection, base::time_point now) const {
   const auto found = std::ranges::find_if(
       bans_, [&](const auto& each) { return each.second.until > now && each.second.waiting.contains(connection); });
-  return found == bans_.end() ? 0 : found->first;
+  return found == bans_.end() ? by_rule_.awaited_by(connection, now) : found->first;
 }
 
 bool ban_table::set_drained(const std::string& proxy, bool is_drained, base::moment now) {
@@ -130,11 +137,14 @@ bool ban_table::is_drained(std::string_view proxy) const {
 }
 
 void ban_table::forget_old(base::time_point now) {
+  by_rule_.forget_old(now);
   std::erase_if(bans_, [now](const auto& each) { return now - each.second.until > bans_remembered; });
 }
 
 std::string ban_table::written(base::moment now) const {
   stored_bans made;
+  made.by_rule = by_rule_.written(now);
+  made.format = made.by_rule.empty() ? 1 : 2;
   for (const auto& [proxy, each] : drains_)
     made.drains.push_back({proxy, each.since_ms, each.is_drained});
   for (const auto& [budget, each] : bans_) {
@@ -148,7 +158,7 @@ std::string ban_table::written(base::moment now) const {
   std::ranges::stable_sort(made.bans, {}, [](const auto& each) {
     return std::pair{each.waiting.empty(), -each.until_ms};
   });
-  std::size_t bytes = 0;
+  std::size_t bytes = made.by_rule.size();
   for (const auto& each : made.drains)
     bytes += each.proxy.size() + stored_drain_bytes;
   std::erase_if(made.bans, [&bytes](const stored_ban& each) {
@@ -181,7 +191,7 @@ bool ban_table::merge(std::string_view bytes, base::moment now) {
       ++version_;
     }
   trim_drains();
-  return true;
+  return read->by_rule.empty() || by_rule_.merge(read->by_rule, now);
 }
 
 /// Two nodes may hear a ban at once. A later ban never shortens an earlier one; only a refusal can be lifted.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/egress/address_budget.hpp"
+#include "actors/egress/venue_bans.hpp"
 
 #include <map>
 #include <set>
@@ -9,18 +10,6 @@
 #include <vector>
 
 namespace cafnode::egress {
-
-/// An exchange has told an address to stay away.
-struct ban {
-  std::int64_t since_ms = 0; // Unix time; of two versions the later one counts
-  base::time_point until{};
-  std::uint32_t count = 0;                      // in a row
-  std::uint16_t status = 0;                     // of HTTP
-  std::set<std::string, std::less<>> waiting{}; // connections that were there, and take no other address meanwhile
-
-  /// The exchange does not serve the address at all, rather than for a while.
-  [[nodiscard]] bool is_refusal() const noexcept { return status == 403 || status == 451; }
-};
 
 /// Whether an answer to an upgrade is a ban or a refusal.
 [[nodiscard]] constexpr bool is_ban_status(std::uint16_t status) noexcept {
@@ -64,7 +53,12 @@ public:
   bool merge(std::string_view bytes, base::moment now);
 
   /// Grows with each change.
-  [[nodiscard]] std::uint64_t version() const noexcept { return version_; }
+  [[nodiscard]] std::uint64_t version() const noexcept { return version_ + by_rule_.version(); }
+
+  /// These are part of what `find`, `awaited_by` and `written` give.
+  [[nodiscard]] venue_bans& by_rule() noexcept { return by_rule_; }
+
+  [[nodiscard]] const venue_bans& by_rule() const noexcept { return by_rule_; }
 
 private:
   struct drain {
@@ -77,6 +71,7 @@ private:
 
   std::map<budget_id, ban> bans_;
   std::map<std::string, drain, std::less<>> drains_;
+  venue_bans by_rule_;
   std::uint64_t version_ = 1;
 };
 

@@ -94,6 +94,18 @@ board::outcome board::drain(std::string_view id, bool is_drained, bool by_force)
   });
 }
 
+std::size_t board::lift(std::string_view target) {
+  return with([target](egress_state& state, base::moment now) {
+    std::size_t lifted = 0;
+    for (const auto& each : state.ruled_addresses())
+      if (target.empty() || target == each.exchange || target == each.proxy)
+        lifted += state.addresses.lift(each, now) ? 1U : 0U;
+    state.routes.tick(now.steady);
+    state.save_bans(now);
+    return lifted;
+  });
+}
+
 std::optional<node_standing> board::standing(std::string_view node, std::string_view entry) const {
   const std::lock_guard guard{mutex_};
   return state_->shares ? state_->shares->standing(node, entry) : std::nullopt;

@@ -55,6 +55,10 @@ public:
   /// restarts. Refused without `by_force` if no other proxy of its group is ready.
   [[nodiscard]] outcome drain(std::string_view id, bool is_drained, bool by_force);
 
+  /// Ends the bans that exchanges have imposed by their own rules, on every node; one connection then tries first. The
+  /// target is an exchange or a proxy. Gives how many there were.
+  [[nodiscard]] std::size_t lift(std::string_view target);
+
   // -- pools ----------------------------------------------------------------------------------------------------------
 
   /// Of any node of the cluster, for the connection entry of that name; none: it uses no proxies for it.

@@ -22,6 +22,16 @@ base::duration doubled(base::duration first, std::uint32_t times, base::duration
   return std::min(first * (1U << std::min(times, 10U)), most);
 }
 
+/// Between the checks of one route, so that all checks from its address take a quarter of this node's dials.
+base::duration dial_gap(const route& on, const route_table& routes) {
+  const auto dials_milli = on.rules.dials * routes.plan().settings.share_percent * on.budget->part().permille / 100;
+  if (dials_milli == 0)
+    return {};
+  const auto sharers =
+      std::ranges::count(routes.routes_of({}), on.budget_name, [](const route_ptr& each) { return each->budget_name; });
+  return std::chrono::milliseconds{on.rules.dial_window} * 4'000 * sharers / dials_milli;
+}
+
 bool is_barred(const route& one) {
   return !one.proxy->dial || one.state == proxy_state::banned || one.state == proxy_state::refused;
 }
@@ -96,7 +106,7 @@ void check_schedule::checked(route& on, base::time_point now) {
   // A small budget is not spent on checks: they get a quarter of it at most.
   const auto per_second_micro = on.budget->limits().per_second_milli * on.budget->part().permille;
   const std::chrono::milliseconds affordable{per_second_micro == 0 ? 0 : 4'000'000'000 / per_second_micro};
-  const base::duration every = std::max(routes_.plan().settings.check_every, affordable);
+  const auto every = std::max<base::duration>({routes_.plan().settings.check_every, affordable, dial_gap(on, routes_)});
   const auto failures = on.health.failures_in_row();
   // Up to a tenth early, so that checks drift apart.
   const auto usual = every - every / 1000 * static_cast<std::int64_t>(chance_.next() % 100);

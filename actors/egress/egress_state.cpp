@@ -35,7 +35,8 @@ void add_state(route_view& made, const route& one, const ban_table& bans, base::
   };
   made.state = one.state;
   if (const auto* banned = bans.find(one.budget_name, now)) {
-    made.cause = "the exchange answered with status " + std::to_string(banned->status);
+    made.cause = banned->is_by_rule ? "the exchange has banned it " + terms_of(*banned)
+                                    : "the exchange answered with status " + std::to_string(banned->status);
     made.left_ms = ms_until(banned->until);
   } else if (made.cause.empty() && (one.health.failures_in_row() > 0 || one.state == proxy_state::ejected)) {
     made.cause = one.health.cause();
@@ -93,6 +94,38 @@ void egress_state::want(const conf::node_config& config) {
 void egress_state::save_bans(base::moment now) {
   if (std::exchange(bans_saved_, bans.version()) != bans.version() && save)
     save(bans.written(now));
+}
+
+std::vector<outgoing_address> egress_state::ruled_addresses() const {
+  std::vector<outgoing_address> all;
+  for (const auto& exchange : wanted->exchanges)
+    if (has_any(rules_of(exchange)))
+      all.push_back(direct_address(exchange, *wanted, node));
+  for (const auto& [key, set] : routes.sets())
+    for (const auto& [id, one] : set->routes())
+      if (has_any(one->rules))
+        all.push_back(proxy_address(*set->demand().exchange, *one, routes.plan().settings.share_percent));
+  return all;
+}
+
+void egress_state::add_banned_pools(node_claims& claims, base::time_point now) const {
+  for (const auto& exchange : wanted->exchanges)
+    for (const auto& entry : exchange.connections) {
+      if (!entry.is_pool || !has_any(rules_of(exchange)))
+        continue;
+      const auto group = conf::egress_group(wanted->egress, exchange.egress, entry.egress);
+      const auto* set = routes.find(group, exchange.name);
+      const auto is_closed = [&](const auto& each) {
+        return addresses.is_closed(proxy_address(exchange, *each.second, 0), now);
+      };
+      if (group.empty() ? !addresses.is_closed(direct_address(exchange, *wanted, node), now)
+                        : set == nullptr || std::ranges::none_of(set->routes(), is_closed))
+        continue;
+      if (group.empty()) // no way out is ready, as a master of any release understands it
+        claims.standings.push_back({entry.name});
+      claims.banned.push_back(entry.name);
+      claims.format = 2;
+    }
 }
 
 std::string egress_state::why_unwell() const {
@@ -161,6 +194,9 @@ egress_view egress_state::view(base::time_point now) const {
   for (const auto& each : plan.proxies)
     if (!used.contains(each->config.group))
       made.routes.push_back(proxy_view(*each));
+  for (const auto& each : ruled_addresses())
+    if (auto running = addresses.view(each, now))
+      made.bans.push_back(std::move(*running));
   std::ranges::stable_sort(made.routes, {},
                            [](const route_view& each) { return std::tie(each.group, each.exchange, each.id); });
   return made;

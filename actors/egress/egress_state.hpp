@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/egress/address_table.hpp"
 #include "actors/egress/check_schedule.hpp"
 #include "actors/egress/hold_table.hpp"
 
@@ -13,8 +14,8 @@ namespace cafnode::egress {
 /// All that a node knows of its proxies. Pure; the board guards it.
 class egress_state {
 public:
-  egress_state(std::string node, base::time_point begun)
-      : routes{bans, events, begun}, holds{routes, bans, events, std::move(node)} {}
+  egress_state(std::string name, base::time_point begun)
+      : node{std::move(name)}, routes{bans, events, begun}, holds{routes, bans, events, node} {}
 
   egress_state(const egress_state&) = delete;
   egress_state& operator=(const egress_state&) = delete;
@@ -31,9 +32,16 @@ public:
 
   [[nodiscard]] egress_view view(base::time_point now) const;
 
+  /// All that this node may dial from to exchanges with address rules: direct, and each proxy.
+  [[nodiscard]] std::vector<outgoing_address> ruled_addresses() const;
+
+  /// Adds the pools whose connections have to wait for a ban on this node.
+  void add_banned_pools(node_claims& claims, base::time_point now) const;
+
   /// Hands the bans to `save` if they have changed. Before anybody acts on a new ban.
   void save_bans(base::moment now);
 
+  const std::string node;
   std::shared_ptr<const conf::node_config> wanted = std::make_shared<conf::node_config>();
   std::uint64_t generation = 0;
   ban_table bans;
@@ -41,6 +49,7 @@ public:
   route_table routes;
   hold_table holds;
   check_schedule checks{routes, events};
+  address_table addresses{bans.by_rule(), events};
   std::optional<share_ledger> shares;          // none: the node is in no cluster
   std::function<void(std::string bytes)> save; // does not wait; may be empty
 

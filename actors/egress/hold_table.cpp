@@ -49,6 +49,9 @@ std::string hold_table::ban_to_wait_for(const memory& known, base::time_point no
       all, [&](const route_ptr& each) { return each->budget_name == budget && !bans_.is_drained(each->id()); });
   if (banned->is_refusal() && at == all.end() && routes_.plan().generation != 0)
     return {};
+  if (banned->is_by_rule)
+    return fmt::format("the exchange has banned the address of {} {}",
+                       at == all.end() ? "its last proxy" : "the proxy " + (*at)->id(), terms_of(*banned));
   return fmt::format(
       "the exchange {} the address of {} with status {}: it is tried again in {} s, and no other is taken",
       banned->is_refusal() ? "refuses" : "has banned", at == all.end() ? "its last proxy" : "the proxy " + (*at)->id(),
@@ -225,6 +228,8 @@ void hold_table::close_socket(number which, bool is_side, bool was_open, const n
   if (how == nullptr || how->at_home || how->cause == by_us || how->cause == by_peer)
     return;
   if (how->cause == upgrade_refused) {
+    if (how->http_status == on.rules.ban_status && on.rules.ban_status != 0) // the address_guard records it
+      return;
     if (is_ban_status(how->http_status))
       banned(which, how->http_status, how->retry_after, now);
     else if (!on.health.has_passed()) // else the exchange is busy, which says nothing against the proxy

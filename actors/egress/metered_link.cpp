@@ -154,7 +154,7 @@ private:
   }
 
   void on_link_frame() override {
-    is_charged_ = !in_.logs_in;
+    is_charged_ = in_.counts_messages && !in_.logs_in;
     if (!is_over_)
       handler_.on_link_frame();
   }
@@ -183,7 +183,7 @@ private:
   std::deque<held_message> held_;
   std::size_t held_bytes_ = 0;
   bool is_open_ = false;
-  bool is_charged_ = true;
+  bool is_charged_ = in_.counts_messages;
   bool is_closing_ = false;
   bool is_over_ = false;
   std::unique_ptr<net::ws_link> link_;

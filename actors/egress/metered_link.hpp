@@ -14,6 +14,7 @@ struct metered_link_inputs {
   net::dial_options options; // with the proxy
   net::link_limits limits;
   bool logs_in = false;
+  bool counts_messages = true; // an exchange with address rules counts dials and HTTP requests only
 };
 
 /// A link that dials and sends only as its address's budget allows, and reports how it fares. Every socket through a

@@ -3,6 +3,7 @@
 #include "actors/egress/address_budget.hpp"
 #include "actors/egress/egress_plan.hpp"
 #include "actors/egress/route_health.hpp"
+#include "actors/venues/rate_rule.hpp"
 
 #include <map>
 #include <memory>
@@ -32,7 +33,8 @@ struct route {
   std::string exchange;
   budget_id budget_name = 0;
   std::shared_ptr<address_budget> budget;
-  route_set* set = nullptr; // null: removed
+  route_set* set = nullptr;      // null: removed
+  venues::address_rules rules{}; // of its exchange
 
   route_health health{};
   std::map<std::string, login_state, std::less<>> logins{}; // by client id

@@ -1,5 +1,6 @@
 #include "actors/egress/route_table.hpp"
 
+#include "actors/egress/outgoing_address.hpp"
 #include "conf/egress_source.hpp"
 
 #include <fmt/format.h>
@@ -86,6 +87,7 @@ std::map<std::string, route_ptr> route_table::routes_for(const demand& wanted,
       one->checks_needed = one->checks + (one->is_being_checked ? 2 : 1);
     }
     one->proxy = each;
+    one->rules = rules_of(exchange);
     routes.emplace(each->config.id, one);
   }
   return routes;

@@ -1,6 +1,7 @@
 #include "actors/egress/share_agent.hpp"
 
 #include "actors/egress/egress_state.hpp"
+#include "runtime/base/points.hpp"
 
 #include <utility>
 
@@ -71,12 +72,14 @@ void share_agent::on_changes(const std::optional<consensus::changes>& page) {
       if (each.key.starts_with(claims_prefix))
         state.shares->saw(each.key.substr(claims_prefix.size()), each.bytes ? read_claims(*each.bytes) : std::nullopt,
                           each.revision);
-      else if (each.key.starts_with(bans_prefix) && each.bytes)
+      else if (each.key.starts_with(bans_prefix) && each.bytes && !CAFNODE_MUTANT(ban_not_shared))
         state.bans.merge(*each.bytes, by_clock_of(each.key.substr(bans_prefix.size()), members, at));
       if (each.key == key_of(bans_prefix, inputs_->node))
         bans_logged_ = each.bytes == bans_written_.second ? bans_written_.first : 0;
     }
     state.shares->set_complete(!is_scanning_);
+    if (!is_scanning_)
+      state.addresses.await_log({});
     state.save_bans(at);
   });
   read_on();
@@ -105,7 +108,8 @@ void share_agent::tick() {
   std::optional<std::string> claims;
   bool writes_bans = false;
   inputs_->board->with([&](egress_state& state, base::moment at) {
-    const auto wanted = state.routes.share_out(*state.shares, members.heard, at.steady);
+    auto wanted = state.routes.share_out(*state.shares, members.heard, at.steady);
+    state.add_banned_pools(wanted, at.steady);
     if (!state.shares->is_logged(wanted) && may_write(claims_key)) {
       state.shares->propose();
       claims = written(wanted);

@@ -21,6 +21,8 @@ void fields(Archive& all, entry_standing& of) {
 template<class Archive>
 void fields(Archive& all, node_claims& of) {
   all(of.format, of.run, of.claims, of.standings);
+  if (of.format >= 2)
+    all(of.banned);
 }
 
 namespace {
@@ -156,7 +158,7 @@ std::optional<node_standing> share_ledger::standing(std::string_view node, std::
   if (const auto claims = logged_.find(node); claims != logged_.end())
     for (const auto& each : claims->second.standings)
       if (each.entry == entry)
-        return node_standing{each.ready_permille, each.room};
+        return node_standing{each.ready_permille, each.room, std::ranges::count(claims->second.banned, entry) != 0};
   return std::nullopt;
 }
 

@@ -28,12 +28,13 @@ struct entry_standing {
   friend bool operator==(const entry_standing&, const entry_standing&) = default;
 };
 
-/// What one node has in the log. Format 1; later ones append.
+/// What one node has in the log. Later formats append; 2 is written only where it has something to add.
 struct node_claims {
   std::uint32_t format = 1;
   std::uint64_t run = 0;       // of the process that wrote it
   std::vector<claim> claims{}; // by budget
   std::vector<entry_standing> standings{};
+  std::vector<std::string> banned{}; // format 2: entries whose connections wait for a ban there
 
   friend bool operator==(const node_claims&, const node_claims&) = default;
 };

@@ -85,18 +85,31 @@ struct group_view {
   std::string list_trouble; // of its file or command; empty: none
 };
 
+/// An exchange has banned an address of this node by its own rules.
+struct ban_view {
+  std::string exchange;
+  std::string address;
+  std::string proxy; // empty: direct
+  std::uint16_t status = 0;
+  std::int64_t left_ms = 0;
+  std::int64_t until_ms = 0; // Unix time
+  std::string cause;         // all of that in a sentence
+};
+
 struct egress_view {
   std::uint32_t share_percent = 0;
   std::string file;
   std::string file_trouble; // the last good content stays in force
   std::vector<group_view> groups;
   std::vector<route_view> routes; // by group, exchange and id
+  std::vector<ban_view> bans{};
 };
 
 /// What a node says of its proxies for one exchange and group, for the placement of pools.
 struct node_standing {
   std::uint32_t ready_permille = 1000; // of those proxies
   std::uint32_t room = 0;              // more connections that they could take
+  bool is_banned = false;              // an address of these, or its direct one: connections wait there
 };
 
 namespace happened {

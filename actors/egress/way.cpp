@@ -29,14 +29,34 @@ way::~way() {
 std::unique_ptr<net::ws_link> way::make_link(link_tools tools, net::dial_options options, net::link_limits limits,
                                              net::ws_link_handler& handler, bool logs_in) {
   options.proxy = proxy_;
-  return make_metered_link({shared_from_this(), board_, number_, std::move(tools), std::move(options), limits, logs_in},
-                           handler);
+  const bool counts_messages = board_->with(
+      [this](const egress_state& state, base::moment) { return !has_any(state.holds.all().at(number_).on->rules); });
+  return make_metered_link(
+      {shared_from_this(), board_, number_, std::move(tools), std::move(options), limits, logs_in, counts_messages},
+      handler);
 }
 
 bool way::take_request() {
   return board_->with([this](egress_state& state, base::moment now) {
     return state.holds.take_request(number_, now.steady) == base::duration::zero();
   });
+}
+
+std::shared_ptr<void> way::reserve_socket() {
+  auto budget = board_->with([this](egress_state& state, base::moment now) -> std::shared_ptr<address_budget> {
+    const auto& own = state.holds.all().at(number_).on->budget;
+    if (!own->has_socket(true, now.steady)) {
+      own->ask_for_more(now.steady);
+      return nullptr;
+    }
+    own->open_socket(true);
+    return own;
+  });
+  if (!budget)
+    return nullptr;
+  return {budget.get(), [owner = board_, budget](void*) {
+            owner->with([&budget](egress_state&, base::moment now) { budget->close_socket(true, false, now.steady); });
+          }};
 }
 
 std::shared_ptr<way> way::successor() {

@@ -49,6 +49,9 @@ public:
   /// Charges a request that no link carries. False: it may not be made now.
   [[nodiscard]] bool take_request();
 
+  /// Counts a socket for HTTP requests at the address until the result is dropped. Null: there is no room for it.
+  [[nodiscard]] std::shared_ptr<void> reserve_socket();
+
   /// The proxy to change to, if this connection should change now and there is one; else null. Ask once or twice a
   /// second. Release the old way once the new one works, or the new one if it does not; the next advice then waits.
   [[nodiscard]] std::shared_ptr<way> successor();
@@ -75,6 +78,8 @@ public:
   void over_rate(std::chrono::milliseconds retry_after);
 
 private:
+  friend class address_guard;
+
   std::shared_ptr<board> board_;
   std::uint64_t number_;
   std::string proxy_id_;

@@ -35,6 +35,12 @@ bool client_path::may_change() const {
 }
 
 std::optional<egress::no_way> client_path::acquire() {
+  if (auto lacks = acquire_way())
+    return lacks;
+  return guard_on(way_).hindrance();
+}
+
+std::optional<egress::no_way> client_path::acquire_way() {
   if (context_.next_way) {
     way_ = std::exchange(context_.next_way, nullptr);
     way_->took_over();
@@ -70,7 +76,7 @@ bool client_path::find_next() {
   } else if (auto found = context_.outside.sockets->acquire(std::move(group))) {
     next_ = std::move(found).value();
   }
-  if (next_ && ends_orders(context_) && !(way_ && way_->is_failing()))
+  if (next_ && ((ends_orders(context_) && !(way_ && way_->is_failing())) || guard_on(*next_).hindrance()))
     next_.reset();
   return next_.has_value();
 }
@@ -90,24 +96,58 @@ void client_path::release() {
   next_.reset();
 }
 
+egress::address_guard client_path::guard_on(const std::shared_ptr<egress::way>& way) const {
+  const auto& sockets = context_.outside.sockets;
+  if (!sockets)
+    return {};
+  return {sockets->board(), *sockets->wanted()->exchange, way,
+          context_.config.has_orders ? egress::purpose::orders : egress::purpose::other};
+}
+
+link_maker client_path::guarded(const std::shared_ptr<egress::way>& way, link_maker make) {
+  auto guard = guard_on(way);
+  if (!guard.is_active() || !make)
+    return make;
+  return [guard = std::move(guard), after = timers_.lend(), make = std::move(make)](const venues::lane_spec& lane,
+                                                                                    net::ws_link_handler& handler) {
+    return guard.link(
+        after, [&](net::ws_link_handler& inner) { return make(lane, inner); }, handler);
+  };
+}
+
 link_maker client_path::links_on(const std::shared_ptr<egress::way>& way) {
   if (!way)
-    return context_.outside.make_link;
-  return std::bind_front(&connection_sockets::link, context_.outside.sockets, socket_path{way, timers_.lend()});
+    return guarded(way, context_.outside.make_link);
+  return guarded(
+      way, std::bind_front(&connection_sockets::link, context_.outside.sockets, socket_path{way, timers_.lend()}));
 }
 
 link_maker client_path::reader_links() {
   if (!way_)
-    return context_.outside.make_reader_link;
-  return std::bind_front(&connection_sockets::reader_link, context_.outside.sockets, socket_path{way_, timers_.lend()});
+    return guarded(way_, context_.outside.make_reader_link);
+  return guarded(way_, std::bind_front(&connection_sockets::reader_link, context_.outside.sockets,
+                                       socket_path{way_, timers_.lend()}));
 }
 
-call_maker client_path::calls() {
-  if (!way_)
-    return context_.outside.make_call;
-  if (!way_->take_request())
+call_maker client_path::calls_on(const std::shared_ptr<egress::way>& way, bool is_reader) {
+  const auto& sockets = context_.outside.sockets;
+  auto guard = guard_on(way);
+  if (way && !guard.is_active() && !way->take_request())
     return {};
-  return std::bind_front(&connection_sockets::call, context_.outside.sockets, socket_path{way_, {}});
+  socket_path path{way};
+  if (way)
+    path.reserve_socket = [way] { return way->reserve_socket(); };
+  call_maker make = context_.outside.make_call;
+  if (sockets && (way || is_reader))
+    make = std::bind_front(is_reader ? &connection_sockets::reader_call : &connection_sockets::call, sockets,
+                           std::move(path));
+  if (!guard.is_active() || !make)
+    return make;
+  return [guard = std::move(guard), after = timers_.lend(),
+          make = std::move(make)](const venues::http_request& request, std::function<bool()> may_write,
+                                  egress::address_guard::on_outcome done) {
+    return guard.ask(after, std::bind_front(make, request), std::move(may_write), std::move(done));
+  };
 }
 
 } // namespace cafnode::session

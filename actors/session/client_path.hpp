@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/egress/address_guard.hpp"
 #include "actors/egress/link_timers.hpp"
 #include "actors/session/connection_sockets.hpp"
 
@@ -16,7 +17,8 @@ public:
   /// Both outlive it.
   client_path(process::process_base& client, session_context& context) : context_{context}, timers_{client} {}
 
-  /// Sees to a way where one is needed. Nothing may be dialed unless this gives none.
+  /// Sees to a way where one is needed, and asks whether its address is banned or out of dials. Nothing may be dialed
+  /// unless this gives none.
   [[nodiscard]] std::optional<egress::no_way> acquire();
 
   /// After a dial that the proxy has failed. True: another proxy is ready.
@@ -47,8 +49,19 @@ public:
 
   [[nodiscard]] link_maker reader_links();
 
-  /// Empty while the address's budget has no request to spare.
-  [[nodiscard]] call_maker calls();
+  /// Empty while the address's budget has no request to spare. With address rules a request waits or fails instead.
+  [[nodiscard]] call_maker calls() { return calls_on(way_, false); }
+
+  [[nodiscard]] call_maker next_calls() { return calls_on(*next_, false); }
+
+  [[nodiscard]] call_maker reader_calls() { return calls_on(way_, true); }
+
+  [[nodiscard]] bool is_banned() const { return guard_on(way_).is_banned(); }
+
+  /// For a ban that the exchange tells in a message. One in an HTTP status is recorded without this.
+  void banned(std::chrono::milliseconds retry_after) const { guard_on(way_).banned(retry_after); }
+
+  void next_banned(std::chrono::milliseconds retry_after) const { guard_on(next_.value_or(way_)).banned(retry_after); }
 
   /// Null: direct.
   [[nodiscard]] egress::way* way() const noexcept { return way_.get(); }
@@ -56,6 +69,10 @@ public:
 private:
   [[nodiscard]] std::string wanted_group() const;
   [[nodiscard]] link_maker links_on(const std::shared_ptr<egress::way>& way);
+  [[nodiscard]] link_maker guarded(const std::shared_ptr<egress::way>& way, link_maker make);
+  [[nodiscard]] call_maker calls_on(const std::shared_ptr<egress::way>& way, bool is_reader);
+  [[nodiscard]] egress::address_guard guard_on(const std::shared_ptr<egress::way>& way) const;
+  [[nodiscard]] std::optional<egress::no_way> acquire_way();
 
   session_context& context_;
   egress::link_timers timers_;

@@ -8,6 +8,7 @@
 #include "actors/session/login_check.hpp"
 #include "actors/session/messages.hpp"
 #include "conf/egress_source.hpp"
+#include "runtime/base/points.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/log_desk.hpp"
 #include "runtime/process/control.hpp"
@@ -20,6 +21,7 @@ namespace cafnode::control {
 namespace {
 
 constexpr std::string_view bans_note = "egress bans";
+constexpr std::chrono::seconds log_awaited{3}; // a node without a quorum still dials
 constexpr std::int64_t queries_of_a_login = 3; // itself, cancel-on-disconnect, and which account it is
 
 egress::log_access access_to(cluster::log_desk& log, std::shared_ptr<const cluster::cluster_board> nodes) {
@@ -119,10 +121,11 @@ egress_part::egress_part(caf::actor_system& system, egress_part_inputs inputs, c
     : system_{system}, in_{std::move(inputs)} {
   const auto& records = in_.sessions.records;
   const auto kept = records ? records->note(bans_note) : "";
-  is_needed_ = egress::has_egress(config) || (!kept.empty() && in_.pools);
+  is_needed_ = egress::has_egress(config) || egress::has_address_rules(config) || (!kept.empty() && in_.pools);
   board()->with([&](egress::egress_state& state, base::moment now) {
     state.want(config);
-    state.bans.merge(kept, now);
+    if (!CAFNODE_MUTANT(ban_forgotten_at_restart))
+      state.bans.merge(kept, now);
     if (in_.pools)
       state.routes.join_cluster();
     if (records)
@@ -159,7 +162,7 @@ void egress_part::want(const conf::node_config& config) {
       if (const auto client = record->client())
         process::tell_anonymous(client, session::settings_changed{});
   const std::lock_guard guard{mutex_};
-  is_needed_ = is_needed_ || egress::has_egress(config);
+  is_needed_ = is_needed_ || egress::has_egress(config) || egress::has_address_rules(config);
   start_if_needed();
 }
 
@@ -177,8 +180,11 @@ void egress_part::start_if_needed() {
   made.target_of = check_targets();
   made.check_login = login_checks(system_, in_, seat_);
   made.tell = in_.tell ? in_.tell : [](const observe::event&, bool) {};
-  if (log_ != nullptr)
+  if (log_ != nullptr) {
     made.log = access_to(*log_, nodes_);
+    board()->with(
+        [](egress::egress_state& state, base::moment now) { state.addresses.await_log(now.steady + log_awaited); });
+  }
   const auto outcome =
       supervision::start_supervisor(system_, nullptr, egress_tree(std::move(made), in_.sessions.events));
   if (const auto* started = std::get_if<supervision::started>(&outcome))

@@ -31,8 +31,8 @@ struct egress_part_inputs {
   std::function<void(observe::event, bool is_alert)> tell; // may be empty
 };
 
-/// Gives the proxies their configuration, and runs their supervisor tree from the moment that the node has any. Any
-/// thread.
+/// Gives the proxies their configuration, and runs their supervisor tree from the moment that the node has any, or
+/// an exchange that bans addresses. Any thread.
 class egress_part {
 public:
   /// Reads the bans that an earlier process has left. `system` outlives it.

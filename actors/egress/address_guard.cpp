@@ -1,0 +1,288 @@
+#include "actors/egress/address_guard.hpp"
+
+#include "actors/egress/board.hpp"
+#include "actors/egress/egress_state.hpp"
+#include "actors/egress/way.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace cafnode::egress {
+
+/// What the copies of a guard, its links and its requests share.
+struct guarded_address {
+  std::shared_ptr<board> owner;
+  std::shared_ptr<way> through; // null: direct
+  std::uint64_t hold = 0;
+  outgoing_address from;
+  egress::purpose purpose = purpose::other;
+
+  [[nodiscard]] address_use use(const egress_state& state, bool is_dial) const {
+    return {is_dial, purpose, through ? state.holds.all().at(hold).on->budget->part().permille : 1000};
+  }
+
+  [[nodiscard]] std::optional<ban_view> running_ban() const {
+    return owner->with(
+        [this](const egress_state& state, base::moment now) { return state.addresses.view(from, now.steady); });
+  }
+
+  void banned(base::duration retry_after) const {
+    owner->with([&](egress_state& state, base::moment now) {
+      state.addresses.banned(from, retry_after, now);
+      state.routes.tick(now.steady);
+      state.holds.tick(now.steady);
+      state.save_bans(now);
+    });
+  }
+};
+
+namespace {
+
+constexpr std::chrono::seconds guarded_dial_wait{10};
+constexpr std::chrono::seconds guarded_request_wait{2};     // it is signed already
+constexpr std::chrono::milliseconds guard_asked_again{250}; // a ban may be lifted
+
+/// One dial or request, from its wait for the address to the exchange's answer.
+class passage {
+public:
+  passage(std::shared_ptr<const guarded_address> at, address_guard::timers after, bool is_dial)
+      : at_{std::move(at)}, after_{std::move(after)}, is_dial_{is_dial} {}
+
+  passage(const passage&) = delete;
+  passage& operator=(const passage&) = delete;
+
+  ~passage() { answered(0); }
+
+  /// Calls one of the two, unless it is abandoned before; `refuse` never from inside this call.
+  void begin(std::function<void()> leave, std::function<void(const std::string&)> refuse) {
+    leave_ = std::move(leave);
+    refuse_ = std::move(refuse);
+    try_to_leave();
+  }
+
+  void abandon() { alive_ = std::make_shared<bool>(true); }
+
+  void later(base::duration wait, std::function<void()> what) {
+    after_(wait, [alive = std::weak_ptr{alive_}, what = std::move(what)] {
+      if (!alive.expired())
+        what();
+    });
+  }
+
+  /// 0: there was no answer. Gives whether it is a ban.
+  bool answered(int status, base::duration retry_after = {}) {
+    const bool is_ban = status != 0 && status == at_->from.rules.ban_status;
+    if (is_ban)
+      at_->banned(retry_after);
+    if (std::exchange(is_first_try_, false))
+      at_->owner->with([&](egress_state& state, base::moment now) {
+        state.addresses.end_first_try(at_->from, status != 0 && !is_ban, now.steady);
+      });
+    return is_ban;
+  }
+
+  [[nodiscard]] const guarded_address& at() const noexcept { return *at_; }
+
+private:
+  std::optional<hold_up> take(egress_state& state, base::time_point now) {
+    const auto use = at_->use(state, is_dial_);
+    if (auto held = state.addresses.hindrance(at_->from, use, now))
+      return held;
+    if (at_->through && !is_dial_) // its link pays for a dial
+      if (const auto wait = state.holds.take_request(at_->hold, now); wait > base::duration::zero())
+        return hold_up{"the budget of requests of the proxy " + at_->from.proxy + " is spent", wait};
+    is_first_try_ = state.addresses.take(at_->from, use, now);
+    return std::nullopt;
+  }
+
+  void try_to_leave() {
+    const auto held =
+        at_->owner->with([this](egress_state& state, base::moment now) { return take(state, now.steady); });
+    if (!held)
+      return leave_();
+    waited_ += held->wait;
+    if (held->is_ban || waited_ > (is_dial_ ? guarded_dial_wait : guarded_request_wait))
+      later({}, [refuse = refuse_, why = held->why] { refuse(why); });
+    else
+      later(held->wait, [this] { try_to_leave(); });
+  }
+
+  std::shared_ptr<const guarded_address> at_;
+  address_guard::timers after_;
+  bool is_dial_;
+  bool is_first_try_ = false;
+  base::duration waited_{};
+  std::function<void()> leave_;
+  std::function<void(const std::string&)> refuse_;
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+};
+
+class guarded_link final : public net::ws_link, private net::ws_link_handler {
+public:
+  guarded_link(std::shared_ptr<const guarded_address> at, address_guard::timers after,
+               const address_guard::link_maker& make, net::ws_link_handler& handler)
+      : passage_{std::move(at), std::move(after), true}, handler_{handler}, link_{make(*this)} {}
+
+  void open() override {
+    passage_.begin(
+        [this] {
+          is_dialed_ = true;
+          link_->open();
+        },
+        [this](const std::string& why) {
+          end({net::close_cause::timed_out, 0, {}, "not dialed: " + why, 0, {}, true});
+        });
+  }
+
+  void close(std::uint16_t code, std::string_view reason) override {
+    if (is_dialed_)
+      return link_->close(code, reason);
+    passage_.abandon();
+    passage_.later({}, [this] { end({net::close_cause::by_us, 0, {}, "closed by us before the link was open"}); });
+  }
+
+  void proven() override { link_->proven(); }
+
+  void acquit() override { link_->acquit(); }
+
+  void read_next() override { link_->read_next(); }
+
+  [[nodiscard]] std::string_view frame() const noexcept override { return link_->frame(); }
+
+  bool send(std::string_view text) override { return link_->send(text); }
+
+  bool send_marked(std::string_view text, std::uint64_t mark) override { return link_->send_marked(text, mark); }
+
+  [[nodiscard]] std::string peer() const override { return link_->peer(); }
+
+  [[nodiscard]] std::size_t queued_bytes() const noexcept override { return link_->queued_bytes(); }
+
+  [[nodiscard]] std::chrono::microseconds upgrade_time() const noexcept override { return link_->upgrade_time(); }
+
+  [[nodiscard]] std::uint64_t bytes_received() const noexcept override { return link_->bytes_received(); }
+
+private:
+  void on_link_open() override {
+    constexpr int switching_protocols = 101;
+    passage_.answered(switching_protocols);
+    handler_.on_link_open();
+  }
+
+  void on_link_frame() override { handler_.on_link_frame(); }
+
+  void on_link_ping() override { handler_.on_link_ping(); }
+
+  bool may_write(std::uint64_t mark) override { return handler_.may_write(mark); }
+
+  void on_link_closed(const net::close_info& info) override {
+    auto told = info;
+    if (passage_.answered(info.http_status, info.retry_after))
+      if (const auto running = passage_.at().running_ban()) {
+        told.detail = running->cause;
+        told.retry_after = {}; // the ban is the wait, and may be lifted
+      }
+    end(told);
+  }
+
+  void end(const net::close_info& info) {
+    if (!std::exchange(is_over_, true))
+      handler_.on_link_closed(info);
+  }
+
+  passage passage_;
+  net::ws_link_handler& handler_;
+  bool is_dialed_ = false;
+  bool is_over_ = false;
+  std::unique_ptr<net::ws_link> link_;
+};
+
+class guarded_ask final : public net::http_ask {
+public:
+  guarded_ask(std::shared_ptr<const guarded_address> at, address_guard::timers after, address_guard::ask_maker make,
+              std::function<bool()> may_write, address_guard::on_outcome done)
+      : passage_{std::move(at), std::move(after), false},
+        make_{std::move(make)},
+        may_write_{std::move(may_write)},
+        done_{std::move(done)} {
+    passage_.begin([this] { leave(); }, [this](const std::string& why) { end(not_sent(why)); });
+  }
+
+private:
+  static net::http_outcome not_sent(const std::string& why) {
+    return base::failure{net::http_failure{net::http_fault::unreachable, "not asked: " + why, false}};
+  }
+
+  void leave() {
+    ask_ = make_([this] { return !passage_.at().running_ban() && (!may_write_ || may_write_()); },
+                 [this](net::http_outcome outcome) { end(std::move(outcome)); });
+  }
+
+  /// `done_` may drop this request.
+  void end(net::http_outcome outcome) {
+    if (outcome)
+      passage_.answered(outcome.value().status, outcome.value().retry_after);
+    else
+      passage_.answered(0);
+    std::exchange(done_, nullptr)(std::move(outcome));
+  }
+
+  passage passage_;
+  address_guard::ask_maker make_;
+  std::function<bool()> may_write_;
+  address_guard::on_outcome done_;
+  std::unique_ptr<net::http_ask> ask_;
+};
+
+} // namespace
+
+address_guard::address_guard(std::shared_ptr<board> owner, const conf::exchange_config& exchange,
+                             std::shared_ptr<way> through, purpose use) {
+  if (through)
+    owner = through->board_;
+  if (!owner || !has_any(rules_of(exchange)))
+    return;
+  const auto hold = through ? through->number_ : 0;
+  auto from = owner->with([&](const egress_state& state, base::moment) {
+    return through ? proxy_address(exchange, *state.holds.all().at(hold).on, state.routes.plan().settings.share_percent)
+                   : direct_address(exchange, *state.wanted, state.node);
+  });
+  address_ = std::make_shared<const guarded_address>(
+      guarded_address{std::move(owner), std::move(through), hold, std::move(from), use});
+}
+
+std::optional<no_way> address_guard::hindrance() const {
+  if (!address_)
+    return std::nullopt;
+  auto held = address_->owner->with([this](const egress_state& state, base::moment now) {
+    return state.addresses.hindrance(address_->from, address_->use(state, true), now.steady);
+  });
+  if (!held)
+    return std::nullopt;
+  return no_way{std::move(held->why), std::min<base::duration>(held->wait, guard_asked_again)};
+}
+
+bool address_guard::is_banned() const {
+  return address_ && address_->running_ban();
+}
+
+void address_guard::banned(base::duration retry_after) const {
+  if (address_)
+    address_->banned(retry_after);
+}
+
+std::unique_ptr<net::ws_link> address_guard::link(timers after, const link_maker& make,
+                                                  net::ws_link_handler& handler) const {
+  if (!address_)
+    return make(handler);
+  return std::make_unique<guarded_link>(address_, std::move(after), make, handler);
+}
+
+std::unique_ptr<net::http_ask> address_guard::ask(timers after, ask_maker make, std::function<bool()> may_write,
+                                                  on_outcome done) const {
+  if (!address_)
+    return make(std::move(may_write), std::move(done));
+  return std::make_unique<guarded_ask>(address_, std::move(after), std::move(make), std::move(may_write),
+                                       std::move(done));
+}
+
+} // namespace cafnode::egress

@@ -1,0 +1,147 @@
+#include "actors/egress/address_table.hpp"
+
+#include "runtime/base/points.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::egress {
+
+namespace {
+
+constexpr std::chrono::milliseconds look_again{50};
+constexpr std::chrono::seconds first_try_awaited{30};
+
+struct window_rule {
+  std::int64_t limit = 0;
+  base::duration length{};
+};
+
+window_rule window_of(const venues::address_rules& rules, address_use use) {
+  return use.is_dial ? window_rule{rules.dials, rules.dial_window}
+                     : window_rule{rules.http_requests, rules.http_window};
+}
+
+std::string address_text(const outgoing_address& from) {
+  return "the address " + from.address + (from.proxy.empty() ? "" : " of the proxy " + from.proxy);
+}
+
+void tell_of(event_queue& events, std::string_view kind, const outgoing_address& from, std::string cause,
+             observe::field_list more = {}) {
+  observe::field_list fields{observe::kv("proxy", from.proxy), observe::kv("exchange", from.exchange),
+                             observe::kv("address", from.address)};
+  fields.insert(fields.end(), more.begin(), more.end());
+  events.add(kind, from.proxy.empty() ? "direct" : from.proxy, std::move(cause), std::move(fields), true);
+}
+
+} // namespace
+
+std::optional<ban_view> address_table::view(const outgoing_address& from, base::time_point now) const {
+  const venue_ban* last = nullptr;
+  for (const auto name : from.names)
+    if (const auto* one = bans_.latest(name);
+        one != nullptr && one->runs_at(now) && (last == nullptr || one->until > last->until))
+      last = one;
+  if (last == nullptr)
+    return std::nullopt;
+  return ban_view{from.exchange,
+                  from.address,
+                  from.proxy,
+                  last->status,
+                  std::chrono::ceil<std::chrono::milliseconds>(last->until - now).count(),
+                  last->until_ms,
+                  fmt::format("{} has banned {} {}", from.exchange, address_text(from), terms_of(*last))};
+}
+
+std::optional<hold_up> address_table::hindrance(const outgoing_address& from, address_use use,
+                                                base::time_point now) const {
+  if (now < log_awaited_until_)
+    return hold_up{"the cluster's log is read first: another node may know of a ban", look_again};
+  if (!CAFNODE_MUTANT(ban_knocked_at)) {
+    if (auto running = view(from, now))
+      return hold_up{std::move(running->cause), std::chrono::milliseconds{running->left_ms}, true};
+    for (const auto name : from.names)
+      if (const auto* over = bans_.latest(name);
+          over != nullptr && (now < over->tries_from || over->tried == first_try::under_way))
+        return hold_up{fmt::format("the ban of {} is over, and one connection tries first", address_text(from)),
+                       look_again};
+  }
+  return over_budget(from, use, now);
+}
+
+std::optional<hold_up> address_table::over_budget(const outgoing_address& from, address_use use,
+                                                  base::time_point now) const {
+  const auto rule = window_of(from.rules, use);
+  const auto found = windows_.find({use.is_dial ? from.dials : from.requests, use.is_dial});
+  if (found == windows_.end() || CAFNODE_MUTANT(address_budget_ignored))
+    return std::nullopt;
+  const auto all = std::max<std::int64_t>(1, rule.limit * from.percent * use.permille / 100'000);
+  const auto allowed = static_cast<std::size_t>(use.purpose == purpose::orders ? all : all - all / 4);
+  const auto& ends = found->second;
+  if (ends.size() < allowed || ends[ends.size() - allowed] <= now)
+    return std::nullopt;
+  return hold_up{fmt::format("{} has used its budget at {}: {} {} in {} s", address_text(from), from.exchange, allowed,
+                             use.is_dial ? "dials" : "requests", rule.length / std::chrono::seconds{1}),
+                 ends[ends.size() - allowed] - now};
+}
+
+bool address_table::take(const outgoing_address& from, address_use use, base::time_point now) {
+  if (now >= sweeps_at_) {
+    sweeps_at_ = now + std::chrono::minutes{1};
+    std::erase_if(windows_, [now](const auto& each) { return each.second.back() <= now; });
+  }
+  if (const auto rule = window_of(from.rules, use); rule.limit != 0) {
+    auto& ends = windows_[{use.is_dial ? from.dials : from.requests, use.is_dial}];
+    ends.erase(ends.begin(), std::ranges::upper_bound(ends, now));
+    ends.push_back(now + rule.length + rule.length / 10); // the exchange counts arrivals, which may bunch
+  }
+  const bool is_first = std::ranges::any_of(from.names, [this](budget_id name) {
+    const auto* over = bans_.latest(name);
+    return over != nullptr && over->tried == first_try::due;
+  });
+  for (const auto name : from.names)
+    bans_.set_tried(name, first_try::under_way, now);
+  return is_first;
+}
+
+void address_table::end_first_try(const outgoing_address& from, bool has_passed, base::time_point now) {
+  bool is_news = false;
+  for (const auto name : from.names)
+    if (const auto* over = bans_.latest(name); over != nullptr && over->tried == first_try::under_way) {
+      is_news = is_news || now < over->tries_from + first_try_awaited;
+      bans_.set_tried(name, has_passed ? first_try::passed : first_try::due, now);
+    }
+  if (has_passed && is_news)
+    tell_of(events_, happened::recovered, from, fmt::format("{} serves {} again", from.exchange, address_text(from)));
+}
+
+void address_table::banned(const outgoing_address& from, base::duration retry_after, base::moment now) {
+  const bool is_new = !view(from, now.steady);
+  for (const auto name : from.names)
+    bans_.add(name, from.rules, retry_after, now);
+  if (auto running = view(from, now.steady); running && is_new)
+    tell_of(events_, happened::banned, from, std::move(running->cause),
+            {observe::kv("status", running->status), observe::kv("retry_in_ms", running->left_ms)});
+}
+
+bool address_table::lift(const outgoing_address& from, base::moment now) {
+  bool was_banned = false;
+  for (const auto name : from.names)
+    was_banned = bans_.lift(name, now) || was_banned;
+  if (was_banned)
+    events_.add(happened::changed, from.proxy.empty() ? "direct" : from.proxy,
+                fmt::format("an operator has lifted the ban of {}", address_text(from)),
+                {observe::kv("proxy", from.proxy), observe::kv("exchange", from.exchange),
+                 observe::kv("from", "banned"), observe::kv("to", "checking")});
+  return was_banned;
+}
+
+bool address_table::is_closed(const outgoing_address& from, base::time_point now) const {
+  return std::ranges::any_of(from.names, [this, now](budget_id name) {
+    const auto* known = bans_.latest(name);
+    return known != nullptr && known->tried != first_try::passed && now < known->tries_from + first_try_awaited;
+  });
+}
+
+} // namespace cafnode::egress

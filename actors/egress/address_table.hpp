@@ -1,0 +1,73 @@
+#pragma once
+
+#include "actors/egress/event_queue.hpp"
+#include "actors/egress/outgoing_address.hpp"
+#include "actors/egress/venue_bans.hpp"
+#include "actors/egress/views.hpp"
+
+#include <deque>
+#include <map>
+#include <optional>
+
+namespace cafnode::egress {
+
+/// What is to leave an address.
+struct address_use {
+  bool is_dial = false; // of a socket; else an HTTP request
+  egress::purpose purpose = purpose::other;
+  std::uint32_t permille = 1000; // this node's part of an address that nodes divide
+};
+
+/// Why it may not leave now.
+struct hold_up {
+  std::string why;
+  base::duration wait{};
+  bool is_ban = false;
+};
+
+/// Decides what may leave the addresses of a node to exchanges with address rules: nothing during a ban, one request
+/// after it, and then as many within each window as the rules allow. A quarter of them is kept for sessions with
+/// orders. Pure.
+class address_table {
+public:
+  /// Both outlive it.
+  address_table(venue_bans& bans, event_queue& events) : bans_{bans}, events_{events} {}
+
+  /// Nothing leaves before that time, since the cluster's log may have a ban; a time that is past ends the wait.
+  void await_log(base::time_point until) noexcept { log_awaited_until_ = until; }
+
+  /// None: it may leave, and `take` has to follow if it does.
+  [[nodiscard]] std::optional<hold_up> hindrance(const outgoing_address& from, address_use use,
+                                                 base::time_point now) const;
+
+  /// Counts it. True: it is the first after a ban, and others wait for `end_first_try`.
+  [[nodiscard]] bool take(const outgoing_address& from, address_use use, base::time_point now);
+
+  /// `has_passed`: the exchange has answered it with something other than a ban.
+  void end_first_try(const outgoing_address& from, bool has_passed, base::time_point now);
+
+  void banned(const outgoing_address& from, base::duration retry_after, base::moment now);
+
+  /// False: it is not banned.
+  bool lift(const outgoing_address& from, base::moment now);
+
+  /// None: it is not banned.
+  [[nodiscard]] std::optional<ban_view> view(const outgoing_address& from, base::time_point now) const;
+
+  /// Whether it is banned, or has not been tried in the half minute since.
+  [[nodiscard]] bool is_closed(const outgoing_address& from, base::time_point now) const;
+
+private:
+  using window_key = std::pair<budget_id, bool>; // and whether it counts dials
+
+  [[nodiscard]] std::optional<hold_up> over_budget(const outgoing_address& from, address_use use,
+                                                   base::time_point now) const;
+
+  venue_bans& bans_;
+  event_queue& events_;
+  std::map<window_key, std::deque<base::time_point>> windows_; // when each use stops counting; at most its limit
+  base::time_point log_awaited_until_{};
+  base::time_point sweeps_at_{};
+};
+
+} // namespace cafnode::egress
