@@ -32,6 +32,12 @@ bool is_removed(const pool_state& state, const pool_spec& pool) {
          (tables.format() >= live_change_format && std::ranges::none_of(tables.nodes, has_it));
 }
 
+/// A ban is waited out where it is: a move would take the connection to another address.
+bool waits_for_ban(const lookout& seen, const connection_row& row) {
+  const auto* last = row_of(seen.nodes.at(row.node).banned_at, row.pool);
+  return last != nullptr && seen.now - *last < start_max && !CAFNODE_MUTANT(ban_walked_round);
+}
+
 /// Why a connection has to change hands; none: it has not.
 std::optional<command::assign> need_of(const pool_state& state, const lookout& seen, const std::string& name,
                                        const connection_row& row) {
@@ -64,7 +70,7 @@ std::optional<command::assign> need_of(const pool_state& state, const lookout& s
     return need(move_cause::drained, fmt::format("{} {}", row.node, why), true);
   const auto patience =
       (node->reach_of(pool.exchange) != nullptr ? start_max : dark_max) * (1U << std::min(sight.vain_moves, 5U));
-  if (!row.said.is_live && seen.now - sight.active_at() >= patience)
+  if (!row.said.is_live && seen.now - sight.active_at() >= patience && !waits_for_ban(seen, row))
     return need(move_cause::failed, fmt::format("it does not become live on {}: {}", row.node, row.said.trouble), true);
   return std::nullopt;
 }
@@ -199,7 +205,8 @@ void coordinator::rebalance(round& now, const pool_spec& pool) {
   by_name<std::pair<std::size_t, std::string>> lightest;
   for (const auto& [name, row] : now.tables.connections)
     if (row.pool == pool.name && row.takes_orders() && row.cause != move_cause::asked &&
-        now.seen.nodes.contains(row.node) && orders_bound_to(now.state, name) == 0 && !is_restoring(now.state, name)) {
+        now.seen.nodes.contains(row.node) && !waits_for_ban(now.seen, row) && orders_bound_to(now.state, name) == 0 &&
+        !is_restoring(now.state, name)) {
       const std::pair load{now.state.ledger(name)->live_count(), name};
       auto& least = lightest.try_emplace(row.node, load).first->second;
       least = std::min(least, load);

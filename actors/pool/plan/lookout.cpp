@@ -71,6 +71,10 @@ void lookout::look_at_proxies(
     for (const auto& [pool, row] : tables.pools)
       if (const auto said = standing(name, pool))
         seen.proxies.emplace(pool, *said);
+    std::erase_if(seen.banned_at, [&tables](const auto& each) { return !tables.pools.contains(each.first); });
+    for (const auto& [pool, said] : seen.proxies)
+      if (said.is_banned)
+        seen.banned_at[pool] = now;
   }
 }
 

@@ -46,6 +46,7 @@ struct lookout {
     by_name<noise> noises;                  // by pool
     by_name<setback> setbacks;              // likewise
     by_name<egress::node_standing> proxies; // likewise; none: it uses no proxies for that pool
+    by_name<base::time_point> banned_at;    // likewise: when its connections last had to wait for a ban
   };
 
   struct connection_sight {

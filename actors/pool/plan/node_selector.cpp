@@ -14,7 +14,7 @@ std::string_view veto_of(const pool_tables& tables, const node_row& node, const 
   if (const auto why = why_unwelcome(tables, node, pool); !why.empty())
     return why;
   if (const auto* proxies = row_of(seen.proxies, pool.name); proxies != nullptr && proxies->ready_permille == 0)
-    return "has no proxy that is ready";
+    return proxies->is_banned ? "is banned by the exchange" : "has no proxy that is ready";
   if (node.reach_of(pool.exchange) == nullptr)
     return "does not reach the exchange";
   return node.said.memory_permille >= memory_full ? "has no memory left" : "";
