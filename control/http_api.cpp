@@ -56,6 +56,7 @@ constexpr std::array routes{
     route{"POST", "/api/v1/egress/check", "", false, scope::operate, change, post_egress_check, with_body},
     route{"POST", "/api/v1/egress/rotate", "", false, scope::operate, change, post_egress_rotate, with_body},
     route{"POST", "/api/v1/egress/drain", "", false, scope::operate, change, post_egress_drain, with_body},
+    route{"POST", "/api/v1/egress/lift", "", false, scope::operate, change, post_egress_lift, with_body},
     route{"GET", "/api/v1/events", "", false, scope::read, " limit since kind follow ", get_events},
     route{"GET", "/api/v1/events/kinds", "", false, scope::read, " ", get_event_kinds},
     route{"GET", "/api/v1/orders", "", false, scope::read,

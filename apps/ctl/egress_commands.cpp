@@ -128,6 +128,16 @@ exit_code undrain_egress(const options& chosen, const egress_request& request) {
   return exit_code::ok;
 }
 
+exit_code lift_egress(const options& chosen, const egress_request& request) {
+  const auto done = post_egress(chosen, "lift", request);
+  if (!done)
+    return fail(chosen, done.fault());
+  put(chosen.as_json
+          ? json_line(done.value())
+          : "the ban is lifted, and one connection tries; if the exchange still refuses it, the wait begins anew\n");
+  return exit_code::ok;
+}
+
 exit_code list_egress(const options& chosen, const egress_request& request) {
   return show_document(
       chosen, [&](const client&) { return read_egress(chosen, request.target); }, egress_text);

@@ -16,6 +16,7 @@ struct egress_request {
 [[nodiscard]] exit_code list_egress(const options& chosen, const egress_request& request);
 [[nodiscard]] exit_code show_egress(const options& chosen, const egress_request& request);
 [[nodiscard]] exit_code undrain_egress(const options& chosen, const egress_request& request);
+[[nodiscard]] exit_code lift_egress(const options& chosen, const egress_request& request);
 
 // Each waits for the outcome, and ends with `timed_out` if that is not complete in time.
 

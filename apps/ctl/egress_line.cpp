@@ -31,6 +31,11 @@ void add_egress(CLI::App& app, line& said) {
   drain->add_flag("--undo", request->is_undo, "Put it back into use");
   drain->add_flag("--force", request->by_force, "Even if no other proxy of its group is ready");
   add_command("undrain", "The same as `drain --undo`", undrain_egress, "The proxy", true);
+  add(
+      *egress, "lift", "End the wait for a banned address, on every node",
+      [request](const line& with) { return lift_egress(with.chosen, *request); }, said)
+      ->add_option("NAME", request->target, "An exchange or a proxy; by default all")
+      ->check(check_text);
   for (auto* command : {check, rotate, drain})
     command->add_option("--wait", request->wait, "How long to wait for the outcome; 0: not at all")
         ->check([](const std::string& text) { return is_zero_span(text) ? std::string{} : check_span(text); })

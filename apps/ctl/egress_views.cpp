@@ -96,6 +96,15 @@ std::string proxy_notes(const value& egress, const look& how) {
              : out + fmt::format("and {} more: `cafctl egress show ID` has the cause\n", count - proxy_notes_max);
 }
 
+/// A proxy's ban is among the notes on proxies.
+std::string direct_ban_notes(const value& egress, const look& how) {
+  std::string out;
+  for (const value& ban : list_at(egress, "/bans"))
+    if (text_at(ban, "/proxy") == "-")
+      out += egress_note(text_at(ban, "/cause"), span_text(count_at(ban, "/left_ms")) + " left", tint::bad, how);
+  return out;
+}
+
 std::string group_line(const value& group) {
   const auto at = [&group](const char* pointer) { return text_at(group, pointer); };
   if (at("/exchange") == "-")
@@ -196,7 +205,7 @@ std::string proxy_details(const value& proxy, const std::string& share_percent, 
 } // namespace
 
 std::string egress_text(const value& egress, const look& how) {
-  const auto notes = group_notes(egress, how) + proxy_notes(egress, how);
+  const auto notes = direct_ban_notes(egress, how) + group_notes(egress, how) + proxy_notes(egress, how);
   if (!list_at(egress, "/proxies").empty())
     return proxy_table(egress, how) + "\n" + notes;
   return notes.empty() ? "this node has no proxies: the section `egress` or PROXY_CONFIG_FILE gives it some\n" : notes;

@@ -44,6 +44,12 @@ void write_proxy_group(json_writer& out, const egress::group_view& group) {
   out.close_object();
 }
 
+void write_address_ban(json_writer& out, const egress::ban_view& ban) {
+  out.open_object().field("exchange", ban.exchange).field("address", ban.address).field("proxy", ban.proxy);
+  out.field("status", std::uint32_t{ban.status}).field("left_ms", ban.left_ms);
+  out.field("until", base::wall_time{std::chrono::milliseconds{ban.until_ms}}).field("cause", ban.cause).close_object();
+}
+
 void write_notable_proxies(json_writer& out, const egress::egress_view& view, std::string_view exchange) {
   out.key("shown").open_array();
   for (const auto* route : notable_routes(view, proxies_on_map_max, exchange)) {
@@ -61,6 +67,9 @@ std::string egress_json(const egress::egress_view& view, std::size_t limit) {
   out.field("file_trouble", view.file_trouble).key("groups").open_array();
   for (const auto& group : view.groups)
     write_proxy_group(out, group);
+  out.close_array().key("bans").open_array();
+  for (const auto& ban : view.bans)
+    write_address_ban(out, ban);
   out.close_array().field("total", view.routes.size()).key("proxies").open_array();
   for (const auto* route : notable_routes(view, limit))
     write_proxy(out, *route);

@@ -46,6 +46,9 @@ void narrow_to(egress::egress_view& view, const std::string& target) {
   const std::string group = is_proxy ? proxy->group : target;
   std::erase_if(view.routes, [&](const auto& each) { return (is_proxy ? each.id : each.group) != target; });
   std::erase_if(view.groups, [&](const auto& each) { return each.name != group; });
+  std::erase_if(view.bans, [&](const auto& each) {
+    return std::ranges::count(view.routes, each.proxy, &egress::route_view::id) == 0;
+  });
 }
 
 body_fields egress_body(const api_call& call) {
@@ -103,6 +106,23 @@ void post_egress_check(api_call& call) {
 void post_egress_rotate(api_call& call) {
   auto fields = egress_body(call);
   run_egress_command(call, fields, optional_target(fields), {"connections", &egress::board::rotate});
+}
+
+void post_egress_lift(api_call& call) {
+  auto fields = egress_body(call);
+  const auto target = optional_target(fields);
+  if (const auto fault = fields.finish())
+    return call.fail(*fault);
+  const auto lifted = call.views.egress ? call.views.egress->lift(target) : std::size_t{0};
+  if (lifted == 0)
+    return call.fail({404, "not_found",
+                      target.empty()
+                          ? "this node has no ban to lift"
+                          : fmt::format("this node has no ban to lift at an exchange or proxy '{}'", shown(target)),
+                      "`cafctl egress ls` shows its bans, and --node NODE asks another node"});
+  json_writer out;
+  out.open_object().field("target", target).field("lifted", lifted);
+  call.answer(std::move(out.field("at", call.views.clock->now().wall).close_object()).take());
 }
 
 void post_egress_drain(api_call& call) {

@@ -11,5 +11,6 @@ void get_egress(api_call& call);
 void post_egress_check(api_call& call);
 void post_egress_rotate(api_call& call);
 void post_egress_drain(api_call& call);
+void post_egress_lift(api_call& call);
 
 } // namespace cafnode::control

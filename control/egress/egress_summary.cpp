@@ -30,8 +30,11 @@ std::string_view causes_of(const egress::group_view& group) {
   return std::string_view{group.trouble}.substr(group.trouble.starts_with(opening) ? opening.size() : 0);
 }
 
-void add_route_troubles(std::vector<std::string>& all, const egress::route_view& route) {
-  if (route.state == egress::proxy_state::banned || route.state == egress::proxy_state::refused)
+void add_route_troubles(std::vector<std::string>& all, const egress::route_view& route,
+                        const egress::egress_view& view) {
+  const bool is_told = std::ranges::any_of(
+      view.bans, [&route](const auto& ban) { return ban.proxy == route.id && ban.exchange == route.exchange; });
+  if (!is_told && (route.state == egress::proxy_state::banned || route.state == egress::proxy_state::refused))
     all.push_back(fmt::format("{} has {} the address {} of proxy {}{}{}", route.exchange, to_string(route.state),
                               route.address, route.id, route.cause.empty() ? "" : ": ", route.cause));
   if (!route.logins_refused.empty())
@@ -65,6 +68,8 @@ std::vector<const egress::route_view*> notable_routes(const egress::egress_view&
 
 std::vector<std::string> egress_troubles(const egress::egress_view& view) {
   std::vector<std::string> all;
+  for (const auto& ban : view.bans)
+    all.push_back(ban.cause);
   for (const auto& group : view.groups)
     if (!group.trouble.empty() && !group.exchange.empty())
       all.push_back(fmt::format("proxy group {} cannot serve {}: {}", group.name, group.exchange, causes_of(group)));
@@ -75,7 +80,7 @@ std::vector<std::string> egress_troubles(const egress::egress_view& view) {
     if (!group.list_trouble.empty() && reported.insert(group.name).second)
       all.push_back(fmt::format("the list of proxy group {} needs attention: {}", group.name, group.list_trouble));
   for (const auto& route : view.routes)
-    add_route_troubles(all, route);
+    add_route_troubles(all, route, view);
   if (const auto count = all.size(); count > egress_troubles_max) {
     all.resize(egress_troubles_max - 1);
     all.push_back(fmt::format("and {} more about proxies: see `cafctl egress ls`", count - all.size()));
