@@ -1,3 +1,9 @@
+# Runs a machine without actors, so cafctl can link it.
+cafnode_module(machine_runner
+  HEADERS machine_runner.hpp machine_settings.hpp socket_makers.hpp
+  SOURCES machine_runner.cpp machine_settings.cpp socket_makers.cpp
+  DEPS cafnode::base cafnode::conf cafnode::net cafnode::venues)
+
 cafnode_module(session PRECOMPILED caf
   HEADERS
     gate/admission_queue.hpp gate/block_sweeper.hpp gate/cancel_queue.hpp gate/commit_barrier.hpp gate/edit_echoes.hpp
@@ -12,11 +18,13 @@ cafnode_module(session PRECOMPILED caf
           instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp gate/rollback_checker.hpp
     endpoint_budget.hpp open_order_poll.hpp rate_slot.hpp
     account_request.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
+    path_calls.hpp
   SOURCES
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp
     exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp http_calls.cpp
     instrument_check.cpp io_seats.cpp lane_links.cpp link_pulse.cpp notice.cpp order_owner.cpp
     phase.cpp round_trips.cpp login_check.cpp connection_sockets.cpp standby_connection.cpp
+    path_calls.cpp
     instrument_reader.cpp session_context.cpp spender.cpp spent_note.cpp wanted.cpp
     gate/commit_barrier.cpp gate/edit_echoes.cpp gate/ledger_writer.cpp gate/outcomes.cpp gate/position_monitor.cpp
     gate/request_check.cpp gate/risk_check.cpp cancel_while_down.cpp order_gate.cpp
@@ -27,5 +35,5 @@ cafnode_module(session PRECOMPILED caf
     gate/admission_queue.cpp gate/block_sweeper.cpp gate/cancel_queue.cpp gate/edit_table.cpp gate/gate_core.cpp
     gate/in_flight_table.cpp gate/reconciler.cpp gate/rollback_checker.cpp
   DEPS cafnode::base cafnode::conf cafnode::venues cafnode::orders cafnode::process cafnode::supervision cafnode::net
-       cafnode::host cafnode::observe cafnode::risk cafnode::egress
+       cafnode::host cafnode::observe cafnode::risk cafnode::egress cafnode::machine_runner
   PRIVATE_DEPS fmt::fmt)

@@ -28,9 +28,12 @@ public:
     return make_link(std::move(options), limits, handler);
   }
 
-  /// On the thread of `home`; as net::ask_http.
+  /// On the thread of `home`; as net::ask_http, but the connection may be a kept one, as in net::http_pool.
   [[nodiscard]] virtual std::unique_ptr<net::http_ask>
   ask_http(net::http_ask_options options, net::http_question question, std::function<void(net::http_outcome)> done) = 0;
+
+  /// On the thread of `home`: closes the kept connections that carry no request.
+  virtual void close_idle_http() {}
 };
 
 /// Gives a seat to the connection of that name. Never null.

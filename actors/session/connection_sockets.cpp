@@ -25,6 +25,17 @@ std::unique_ptr<net::ws_link> make_socket(const wanted_cell::content& now, conne
   return path.way->make_link({make, path.after}, std::move(dial), limits, handler, logs_in);
 }
 
+net::http_ask_options call_options(const wanted_cell::content& now, const socket_path& path,
+                                   const venues::http_request& request, std::function<bool()> may_write,
+                                   bool is_reader) {
+  const auto& sizes = now.wanted->exchange->limits;
+  auto dial = dial_options_of(*now.wanted->exchange, request);
+  dial.tls_from = now.trust;
+  dial.proxy = path.way ? path.way->proxy() : nullptr;
+  return {std::move(dial), is_reader ? sizes.instruments_bytes_max : sizes.frame_bytes_max, std::move(may_write),
+          path.reserve_socket};
+}
+
 } // namespace
 
 std::string connection_sockets::group() const {
@@ -61,12 +72,16 @@ std::unique_ptr<net::ws_link> connection_sockets::reader_link(const socket_path&
 std::unique_ptr<net::http_ask> connection_sockets::call(const socket_path& path, const venues::http_request& request,
                                                         std::function<bool()> may_write,
                                                         std::function<void(net::http_outcome)> done) const {
-  const auto now = cell_->all();
-  auto dial = dial_options_of(*now.wanted->exchange, request);
-  dial.tls_from = now.trust;
-  dial.proxy = path.way ? path.way->proxy() : nullptr;
-  return seat_.ask_http({std::move(dial), now.wanted->exchange->limits.frame_bytes_max, std::move(may_write)},
-                        {request.method, request.target, request.headers, request.body}, std::move(done));
+  return seat_.ask_http(call_options(cell_->all(), path, request, std::move(may_write), false), question_of(request),
+                        std::move(done));
+}
+
+std::unique_ptr<net::http_ask> connection_sockets::reader_call(const socket_path& path,
+                                                               const venues::http_request& request,
+                                                               std::function<bool()> may_write,
+                                                               std::function<void(net::http_outcome)> done) const {
+  return seat_.ask_http(call_options(cell_->all(), path, request, std::move(may_write), true), question_of(request),
+                        std::move(done));
 }
 
 } // namespace cafnode::session

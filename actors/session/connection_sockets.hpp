@@ -11,6 +11,7 @@ namespace cafnode::session {
 struct socket_path {
   std::shared_ptr<egress::way> way{};
   decltype(egress::link_tools::after) after{};
+  decltype(net::http_ask_options::reserve_socket) reserve_socket{}; // for HTTP
 };
 
 /// Makes the sockets and HTTP requests of one connection, as its configuration is at that moment. On its thread.
@@ -35,6 +36,17 @@ public:
   [[nodiscard]] std::unique_ptr<net::http_ask> call(const socket_path& path, const venues::http_request& request,
                                                     std::function<bool()> may_write,
                                                     std::function<void(net::http_outcome)> done) const;
+
+  /// For the instruments, with their size limit.
+  [[nodiscard]] std::unique_ptr<net::http_ask> reader_call(const socket_path& path, const venues::http_request& request,
+                                                           std::function<bool()> may_write,
+                                                           std::function<void(net::http_outcome)> done) const;
+
+  [[nodiscard]] const std::shared_ptr<egress::board>& board() const noexcept { return board_; }
+
+  [[nodiscard]] std::shared_ptr<const wanted_connection> wanted() const { return cell_->get(); }
+
+  void close_idle_http() const { seat_.close_idle_http(); }
 
 private:
   std::shared_ptr<wanted_cell> cell_;

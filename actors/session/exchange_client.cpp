@@ -43,7 +43,7 @@ caf::behavior exchange_client::behave() {
       [this](link_opened opened) { went_to_standby(opened) ? void() : on_lane_opened(opened.lane); },
       [this](link_pinged ping) { went_to_standby(ping) ? void() : on_ping(ping.lane); },
       [this](const link_gone& gone) { went_to_standby(gone) ? void() : on_gone(gone); },
-      [this](const http_answered& answered) { on_http_answered(answered.answer); },
+      [this](const http_answered& answered) { went_to_standby(answered) ? void() : on_http_answered(answered.answer); },
       [this](instrument_link_ready) { on_instrument_link(); },
       [this](answer_heartbeat) { answer_now(false); },
       [this](const manager_up& up) { on_manager_up(up.manager); },
@@ -85,9 +85,7 @@ void exchange_client::on_frame(venues::lane from) {
   context_->pulse.attend(at.steady);
   role_ = frame_role::news;
   machine_->receive(from, frame, at, *this);
-  if (const auto exchange_ms = machine_->take_exchange_ms(); exchange_ms != 0)
-    context_->exchange.heard(exchange_ms, at.steady);
-  settle_spending();
+  after_input(at);
   context_->pulse.heard(role_, at.steady);
   arm_tick();
   // The machine may have given the connection up.
@@ -111,9 +109,11 @@ void exchange_client::on_gone(const link_gone& gone) {
       stop(*stopping_);
     return;
   }
+  const auto lanes = machine_->lanes();
+  const auto lane = lanes.size() > 1 ? "lane " + lanes.at(gone.lane).name + ": " : "";
   give_up(process::reason_code::peer_unavailable, std::string{net::to_string(info.cause)}, info.code,
-          info.reason.empty() ? info.detail : info.reason + "; " + info.detail, info.retry_after, info.http_status,
-          info.at_home);
+          lane + (info.reason.empty() ? info.detail : info.reason + "; " + info.detail), info.retry_after,
+          info.http_status, info.at_home);
 }
 
 // -- the machine's effects --------------------------------------------------------------------------------------------
@@ -132,18 +132,6 @@ void exchange_client::close_link(std::uint16_t code, std::string_view text) {
 
 void exchange_client::emit(const venues::event& happened) {
   std::visit([this](const auto& one) { handle(one); }, happened);
-}
-
-void exchange_client::close(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) {
-  const bool refused = why == venues::give_up::refused;
-  if (refused)
-    links_.acquit(); // at any other address it would be told the same
-  if (why == venues::give_up::over_rate && is_current())
-    context_->spending.drain(now().steady);
-  if (why == venues::give_up::over_rate && path_.way() != nullptr && !context_->config.has_orders)
-    path_.way()->over_rate(retry_after);
-  give_up(refused ? process::reason_code::refused : process::reason_code::peer_unavailable,
-          refused ? "refused" : "unavailable", 0, refused ? this->refused(at_peer(text)) : at_peer(text), retry_after);
 }
 
 void exchange_client::handle(const venues::stage_reached& reached) {
@@ -255,9 +243,12 @@ void exchange_client::handle(const Answer& answer) {
   const auto found = tokens_.find(answer.request);
   if (found == tokens_.end())
     return; // a request of the machine's own
-  const auto token = found->second;
+  const auto [token, asked_ms] = found->second;
   tokens_.erase(found);
-  tell_gate({token, answer});
+  auto dated = answer;
+  if constexpr (requires { dated.exchange_ms; })
+    dated.exchange_ms = orders::evidence_ms(answer.exchange_ms, asked_ms, context_->config.care.proof);
+  tell_gate({token, std::move(dated)});
 }
 
 void exchange_client::handle(const venues::order_updated& updated) {
@@ -354,8 +345,9 @@ void exchange_client::finish_stop() {
   // With cancel-on-disconnect the user wants no order left alone: the close cancels them. Without it they stay, and a
   // logout tells the exchange that this is meant.
   const bool has_heir = context_->outside.tenure && context_->outside.tenure->leaves_orders; // another node adopts them
-  if (context_->config.has_orders && (has_heir || (is_moving_ && !CAFNODE_MUTANT(egress_move_without_logout)) ||
-                                      !context_->config.cancel_on_disconnect))
+  if (context_->config.has_orders && machine_->has_logout() &&
+      (has_heir || (is_moving_ && !CAFNODE_MUTANT(egress_move_without_logout)) ||
+       !context_->config.cancel_on_disconnect))
     machine_->log_out(now(), *this);
   else
     close_link(going_away, "the node is stopping");
@@ -383,6 +375,8 @@ void exchange_client::on_end(const caf::error& reason) {
     context_->links = nullptr;
   links_.drop();
   calls_.drop();
+  if (context_->outside.sockets)
+    context_->outside.sockets->close_idle_http();
   standby_.reset();
   path_.release();
   session_context::leave(context_->client, *this);

@@ -51,6 +51,7 @@ private:
   void on_opened();
   void on_http_answered(const venues::http_answer& answer);
   void on_frame(venues::lane from);
+  void after_input(base::moment at);
   void on_ping(venues::lane from);
   void on_gone(const link_gone& gone);
   void on_manager_up(const caf::actor& manager);
@@ -71,6 +72,8 @@ private:
   void handle(const venues::protocol_fault& fault);
   void handle(const venues::upkeep_failed& failed);
 
+  void handle(const venues::connection_ending& ending);
+
   void handle(const venues::instruments_listed&) {}
 
   void handle(const venues::balances_listed&) {}
@@ -87,6 +90,10 @@ private:
   void handle(const Answer& answer);
   void handle(const venues::order_updated& updated);
   void handle(const venues::filled& filled);
+
+  void handle(const venues::edit_failed& failed) { tell_gate({0, failed}); }
+
+  void handle(const venues::rate_reported& told);
   template<class MarketData>
   void handle(const MarketData& data);
 
@@ -108,6 +115,7 @@ private:
   [[nodiscard]] bool redial();
   void watch_path();
   void change_path();
+  void hand_over(std::string cause, const std::string& why);
   void settle_standby();
   void drop_standby();
 
@@ -171,7 +179,9 @@ private:
   std::optional<standby_connection> standby_;
   process::timer path_timer_;
   process::timer standby_timer_;
-  bool is_moving_ = false; // to another proxy: it logs out, and its successor adopts the orders
+  process::timer standby_tick_;
+  process::timer ending_timer_;
+  bool is_moving_ = false; // to another proxy or socket: it logs out, and its successor adopts the orders
   http_calls calls_;
   caf::actor manager_; // null while it is away: heartbeats are answered here
   caf::actor gate_;    // null while it is away
@@ -187,8 +197,14 @@ private:
   process::timer turn_timer_; // until the next look at the budget, or until the turn is given back
   process::timer tick_timer_;
   base::time_point tick_due_ = base::time_point::max();
-  std::map<venues::request_id, std::uint64_t> tokens_; // requests of the gate; bounded by the machine's pending_max
-  bool is_reading_ = false;                            // it is this client's turn to read the instruments
+
+  struct gate_request {
+    std::uint64_t token = 0;
+    std::int64_t asked_ms = 0; // of a query, by the exchange's clock
+  };
+
+  std::map<venues::request_id, gate_request> tokens_; // requests of the gate; bounded by the machine's pending_max
+  bool is_reading_ = false;                           // it is this client's turn to read the instruments
   std::optional<instrument_reader> reader_;
   std::uint64_t reader_limit_ = 0; // bytes of one part, when the reader dialed
   process::timer instruments_timer_;

@@ -1,5 +1,6 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/session/exchange_client.hpp"
+#include "actors/session/path_calls.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -34,19 +35,22 @@ void exchange_client::read_instruments() {
   if (std::ranges::count(left_out, std::string{}) != 0) // the first part names the others
     return end_reading({"its first part is larger than limits.instruments_max"});
   reader_.emplace(*this, outside.make_reader_machine(), path_.reader_links(),
+                  calls_from(*this, [this] { return path_.reader_calls(); }),
                   orders::instrument_reading{std::move(left_out)});
   instruments_timer_ =
       after(orders::instrument_book::reading_max, [this] { end_reading({"it did not come in time"}); });
 }
 
 void exchange_client::on_instrument_link() {
-  if (const auto how = reader_ ? reader_->step(now()) : std::nullopt)
+  if (const auto how = reader_ ? reader_->step() : std::nullopt)
     end_reading(*how);
 }
 
 void exchange_client::end_reading(const instrument_reader::outcome& how) {
   auto& book = *context_->outside.instruments;
   const auto at = now();
+  if (how.is_banned)
+    path_.banned(how.retry_after);
   if (how.too_large)
     book.was_too_large(*how.too_large, reader_limit_);
   if (how.failure.empty())

@@ -1,4 +1,7 @@
 #include "actors/session/exchange_client.hpp"
+#include "actors/session/path_calls.hpp"
+
+#include <algorithm>
 
 // What a machine may need beside its first socket: other lanes, HTTP requests, pings of the WebSocket protocol;
 // and the change of all of them to another proxy.
@@ -43,17 +46,40 @@ void exchange_client::on_ping(venues::lane from) {
 }
 
 bool exchange_client::ask(const venues::http_request& request) {
-  return permit_.holds(epoch_) && links_ &&
-         calls_.ask(request, path_.calls(), [this, epoch = epoch_] { return permit_.holds(epoch); });
+  return permit_.holds() && links_ &&
+         calls_.ask(
+             request, calls_from(*this, [this] { return path_.calls(); }),
+             [this, epoch = epoch_] { return permit_.holds(epoch); }, links_.set());
 }
 
 void exchange_client::on_http_answered(const venues::http_answer& answer) {
   if (!calls_.took(answer.request) || !links_)
     return;
-  got_on();
-  machine_->answered(answer, now(), *this);
-  settle_spending();
+  const auto at = now();
+  context_->pulse.attend(at.steady);
+  if (answer.status != 0) {
+    got_on();
+    context_->pulse.stirred(at.steady);
+  }
+  machine_->answered(answer, at, *this);
+  after_input(at);
   arm_tick();
+  if (stopping_ && machine_->pending() == 0)
+    finish_stop();
+}
+
+void exchange_client::after_input(base::moment at) {
+  if (const auto exchange_ms = machine_->take_exchange_ms(); exchange_ms != 0)
+    context_->exchange.heard(exchange_ms, at.steady);
+  settle_spending();
+}
+
+void exchange_client::handle(const venues::connection_ending& ending) {
+  // Not from inside the machine, which the drain calls.
+  ending_timer_ = after({}, [this, why = "the exchange will end it: " + ending.text] {
+    if (!stopping_)
+      hand_over("ending", why);
+  });
 }
 
 /// Without a proxy it waits, and keeps nothing of its account's budget from others meanwhile.
@@ -97,26 +123,41 @@ void exchange_client::change_path() {
   const std::string why = "it changes its proxy";
   if (resumed_ && !context_->config.has_orders) {
     if (auto machine = context_->outside.make_machine()) {
-      standby_.emplace(*this, permit_, ++last_set_, std::move(machine).value(), path_.next_links());
+      standby_.emplace(*this, permit_, ++last_set_, std::move(machine).value(), path_.next_links(),
+                       calls_from(*this, [this] { return path_.next_calls(); }));
       standby_timer_ = after(standby_max, [this] { drop_standby(); });
     }
     return;
   }
   path_.leave_next();
+  hand_over("proxy_changed", why);
+}
+
+/// Waits for the answers that are under way, and leaves the orders to the next client.
+void exchange_client::hand_over(std::string cause, const std::string& why) {
   is_moving_ = true;
   if (!resumed_)
-    return give_up(process::reason_code::peer_unavailable, "proxy_changed", 0, why);
-  context_->outside.record->set_closed({"proxy_changed", 0, why, now()});
+    return give_up(process::reason_code::peer_unavailable, std::move(cause), 0, why);
+  context_->outside.record->set_closed({std::move(cause), 0, why, now()});
   on_stop(process::make_reason(process::reason_code::peer_unavailable, why));
 }
 
 void exchange_client::settle_standby() {
+  if (const auto& ban = standby_->ban())
+    path_.next_banned(*ban);
+  standby_tick_.cancel();
+  if (const auto due = standby_->next_due())
+    standby_tick_ = after(std::max<base::duration>(*due - now().steady, std::chrono::milliseconds{1}), [this] {
+      standby_->tick(now());
+      settle_standby();
+    });
+
   if (standby_->is_over() || (standby_->is_ready() && (stopping_ || !links_)))
     return drop_standby();
   if (!standby_->is_ready())
     return;
   answer_now(false);
-  standby_->swap(links_, machine_);
+  standby_->swap(links_, calls_, machine_);
   path_.take_next();
   links_.proven();
   context_->spending.ended(now().steady);
@@ -125,6 +166,7 @@ void exchange_client::settle_standby() {
 }
 
 void exchange_client::drop_standby() {
+  standby_tick_.cancel();
   standby_timer_.cancel();
   standby_.reset();
   path_.drop_next();

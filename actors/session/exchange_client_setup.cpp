@@ -44,6 +44,25 @@ std::string exchange_client::retry_now() const {
   return "cafctl sup restart " + label();
 }
 
+void exchange_client::close(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) {
+  const bool refused = why == venues::give_up::refused;
+  if (refused)
+    links_.acquit(); // at any other address it would be told the same
+  if (why == venues::give_up::banned) {
+    links_.acquit();
+    path_.banned(retry_after);
+    // A recorded ban holds the next client back, until it ends or is lifted.
+    return give_up(process::reason_code::peer_unavailable, "banned", 0, at_peer(text),
+                   path_.is_banned() ? std::chrono::milliseconds{0} : retry_after);
+  }
+  if (why == venues::give_up::over_rate && is_current())
+    context_->spending.drain(now().steady);
+  if (why == venues::give_up::over_rate && path_.way() != nullptr && !context_->config.has_orders)
+    path_.way()->over_rate(retry_after);
+  give_up(refused ? process::reason_code::refused : process::reason_code::peer_unavailable,
+          refused ? "refused" : "unavailable", 0, refused ? this->refused(at_peer(text)) : at_peer(text), retry_after);
+}
+
 /// The exchange said no for good. Gives the text for a person, with what to do.
 std::string exchange_client::refused(std::string_view text) {
   if (auto* way = path_.way();

@@ -10,34 +10,17 @@
 
 namespace cafnode::session {
 
-namespace {
-
-venues::http_answer answer_of(venues::request_id request, net::http_outcome outcome) {
-  venues::http_answer answer;
-  answer.request = request;
-  if (!outcome) {
-    answer.fault = outcome.fault().detail;
-    answer.sent = outcome.fault().sent;
-    return answer;
-  }
-  auto read = std::move(outcome).value();
-  answer.status = read.status;
-  answer.body = std::move(read.body);
-  answer.retry_after = read.retry_after;
-  return answer;
-}
-
-} // namespace
-
-bool http_calls::ask(const venues::http_request& request, const call_maker& make, std::function<bool()> may_write) {
+bool http_calls::ask(const venues::http_request& request, const call_maker& make, std::function<bool()> may_write,
+                     std::uint32_t set) {
   if (!make || calls_.size() >= venues::http_requests_max)
     return false;
   CAFNODE_INVARIANT(!calls_.contains(request.request), "an HTTP request has the number of one that is under way");
   calls_[request.request] =
-      make(request, std::move(may_write), [owner = owner_, id = request.request](net::http_outcome outcome) {
-        owner->enqueue(caf::make_mailbox_element(nullptr, caf::make_message_id(), {},
-                                                 caf::make_message(http_answered{answer_of(id, std::move(outcome))})),
-                       nullptr);
+      make(request, std::move(may_write), [owner = owner_, id = request.request, set](net::http_outcome outcome) {
+        owner->enqueue(
+            caf::make_mailbox_element(nullptr, caf::make_message_id(), {},
+                                      caf::make_message(http_answered{answer_of(id, std::move(outcome)), set})),
+            nullptr);
       });
   return true;
 }

@@ -7,49 +7,40 @@
 
 namespace cafnode::session {
 
-instrument_reader::instrument_reader(caf::abstract_actor& owner, std::unique_ptr<venues::machine> machine,
-                                     const link_maker& make_link, orders::instrument_reading reading)
+instrument_reader::instrument_reader(process::process_base& owner, std::unique_ptr<venues::machine> machine,
+                                     link_maker make_link, call_maker make_call, orders::instrument_reading reading)
     : owner_{&owner},
-      machine_{std::move(machine)},
       reading_{std::move(reading)},
-      link_{make_link(machine_->lanes().front(), *this)} {
-  link_->open();
+      runner_{std::move(machine), tools(std::move(make_link), std::move(make_call)), *this} {
+  runner_.start();
 }
 
-std::optional<instrument_reader::outcome> instrument_reader::step(base::moment now) {
-  if (closed_)
-    return outcome_ ? *outcome_ : outcome_of(*closed_);
-  const bool has_opened = std::exchange(has_opened_, false);
-  const bool has_frame = std::exchange(has_frame_, false);
-  if (has_opened)
-    machine_->open(now, *this);
-  if (has_frame && !outcome_)
-    machine_->receive(link_->frame(), now, *this);
-  if (std::exchange(owes_heartbeat_, false) && !outcome_)
-    machine_->answer_heartbeat(now, *this);
-  if (is_ready_ && request_ == 0 && !outcome_)
-    ask_next_part(now);
-  if (has_opened || has_frame)
-    link_->read_next();
-  return std::nullopt;
+runner_tools instrument_reader::tools(link_maker make_link, call_maker make_call) {
+  return {std::move(make_link), std::move(make_call), [this] { return owner_->now(); }, [this] { wake_owner(); },
+          [this](base::duration wait) { tick_ = owner_->after(wait, [this] { wake_owner(); }); }};
 }
 
-void instrument_reader::ask_next_part(base::moment now) {
+std::optional<instrument_reader::outcome> instrument_reader::step() {
+  runner_.step();
+  return is_closed_ ? outcome_ : std::nullopt;
+}
+
+void instrument_reader::on_settled() {
+  if (!runner_.is_ready() || request_ != 0)
+    return;
   auto part = reading_.next();
   if (!part)
     return finish({reading_.found().empty() ? "the exchange lists none" : ""});
   part_ = std::move(*part);
-  request_ = machine_->list_instruments(part_, now, *this);
+  request_ = runner_.call(&venues::machine::list_instruments, part_);
   if (request_ == 0)
     finish({"the exchange has no such list"});
 }
 
 void instrument_reader::finish(outcome how) {
-  constexpr std::uint16_t normal_closure = 1000;
-  if (outcome_)
-    return;
-  outcome_ = std::move(how);
-  link_->close(normal_closure, "done");
+  if (!outcome_)
+    outcome_ = std::move(how);
+  runner_.close();
 }
 
 instrument_reader::outcome instrument_reader::outcome_of(const net::close_info& info) const {
@@ -60,40 +51,22 @@ instrument_reader::outcome instrument_reader::outcome_of(const net::close_info& 
   return {fmt::format("{}: {}", net::to_string(info.cause), info.detail), {}, info.retry_after};
 }
 
-// -- the socket -------------------------------------------------------------------------------------------------------
-
 void instrument_reader::wake_owner() {
   owner_->enqueue(caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, instrument_link_ready{}), nullptr);
 }
 
-void instrument_reader::on_link_open() {
-  has_opened_ = true;
-  wake_owner();
+void instrument_reader::on_closed(const net::close_info& info) {
+  is_closed_ = true;
+  if (!outcome_)
+    outcome_ = outcome_of(info);
 }
 
-void instrument_reader::on_link_frame() {
-  has_frame_ = true;
-  wake_owner();
-}
-
-void instrument_reader::on_link_closed(const net::close_info& info) {
-  closed_ = info;
-  wake_owner();
-}
-
-// -- the machine ------------------------------------------------------------------------------------------------------
-
-void instrument_reader::send(venues::lane, std::string_view frame) {
-  link_->send(frame);
-}
-
-void instrument_reader::emit(const venues::event& happened) {
-  if (const auto* reached = std::get_if<venues::stage_reached>(&happened)) {
-    is_ready_ = reached->stage == venues::stage::resumed;
-  } else if (std::holds_alternative<venues::test_requested>(happened)) {
-    owes_heartbeat_ = true;
-  } else if (const auto* listed = std::get_if<venues::instruments_listed>(&happened);
-             listed != nullptr && listed->request == request_) {
+void instrument_reader::on_event(const venues::event& happened) {
+  // Its short life says nothing against the address, where trading connections are to go on dialing.
+  if (runner_.is_ready())
+    runner_.each_link([](net::ws_link& link) { link.acquit(); });
+  if (const auto* listed = std::get_if<venues::instruments_listed>(&happened);
+      listed != nullptr && listed->request == request_) {
     reading_.listed(*listed);
     request_ = 0;
   } else if (const auto* failed = std::get_if<venues::request_failed>(&happened);
@@ -103,13 +76,10 @@ void instrument_reader::emit(const venues::event& happened) {
     reading_.refused();
     request_ = 0;
   }
-  // Its short life says nothing against the address, where trading connections are to go on dialing.
-  if (is_ready_)
-    link_->acquit();
 }
 
-void instrument_reader::close(venues::give_up, std::string_view text, std::chrono::milliseconds retry_after) {
-  finish({"the exchange ended it: " + std::string{text}, {}, retry_after});
+void instrument_reader::on_give_up(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) {
+  finish({"the exchange ended it: " + std::string{text}, {}, retry_after, why == venues::give_up::banned});
 }
 
 } // namespace cafnode::session

@@ -1,5 +1,8 @@
 #include "actors/session/io_seats.hpp"
 
+#include "actors/venues/http.hpp"
+#include "runtime/net/http_pool.hpp"
+
 #include <utility>
 
 namespace cafnode::session {
@@ -8,7 +11,8 @@ namespace {
 
 class thread_seat final : public connection_seat {
 public:
-  explicit thread_seat(host::io_seat held) : held_{std::move(held)} {}
+  explicit thread_seat(host::io_seat held)
+      : held_{std::move(held)}, pool_{held_.unit().context(), {.idle_connections_max = venues::http_requests_max}} {}
 
   process::home& home() override { return held_.unit(); }
 
@@ -19,11 +23,14 @@ public:
 
   std::unique_ptr<net::http_ask> ask_http(net::http_ask_options options, net::http_question question,
                                           std::function<void(net::http_outcome)> done) override {
-    return net::ask_http(held_.unit().context(), std::move(options), std::move(question), std::move(done));
+    return pool_.ask(std::move(options), std::move(question), std::move(done));
   }
+
+  void close_idle_http() override { pool_.close_idle(); }
 
 private:
   host::io_seat held_;
+  net::http_pool pool_;
 };
 
 } // namespace

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "actors/venues/lane.hpp"
-#include "runtime/net/ws_link.hpp"
+#include "actors/session/socket_makers.hpp"
 
 #include <caf/abstract_actor.hpp>
 #include <caf/message.hpp>
@@ -17,10 +16,6 @@
 namespace cafnode::session {
 
 class write_permit;
-
-/// Makes the link of one lane; its calls go to the handler.
-using link_maker =
-    std::function<std::unique_ptr<net::ws_link>(const venues::lane_spec& lane, net::ws_link_handler& handler)>;
 
 /// The sockets of one connection, a link a lane. What a link calls becomes a message to the owner: link_opened,
 /// link_frame_ready, link_gone, link_pinged. On the owner's thread only.

@@ -1,9 +1,11 @@
 #include "actors/session/login_check.hpp"
 
+#include "actors/egress/address_guard.hpp"
 #include "actors/egress/board.hpp"
 #include "actors/egress/link_timers.hpp"
 #include "actors/egress/way.hpp"
 #include "actors/session/from_config.hpp"
+#include "actors/session/machine_runner.hpp"
 #include "runtime/net/tls_source.hpp"
 #include "runtime/process/process_base.hpp"
 #include "runtime/process/spawn.hpp"
@@ -27,7 +29,7 @@ struct check_inputs {
   std::shared_ptr<egress::way> through;
 };
 
-class login_check final : public process::process_base, private net::ws_link_handler, private venues::outbox {
+class login_check final : public process::process_base, private runner_listener {
 public:
   login_check(caf::actor_config& config, std::shared_ptr<check_inputs> inputs)
       : process_base{config, inputs->wanted.name + "/login_check"}, inputs_{std::move(inputs)} {}
@@ -37,14 +39,16 @@ protected:
     const auto& exchange = *inputs_->wanted.exchange;
     inputs_->login.nonce_seed = static_cast<std::uint64_t>(now().wall.time_since_epoch().count());
     client_id_ = inputs_->login.client_id;
-    machine_ = venue_of(exchange).make(std::move(inputs_->login));
+    inputs_->login.query_deadline = exchange.connect.deadline + answers_within; // so that `deadline_` comes first
     deadline_ = after(exchange.connect.deadline + answers_within, [this] { end(overdue_); });
     dial();
     return {};
   }
 
   void on_end(const caf::error&) override {
-    link_.reset();
+    runner_.reset();
+    inputs_->seat->close_idle_http();
+    guard_ = {};
     inputs_->through.reset();
   }
 
@@ -70,67 +74,84 @@ private:
   void dial() {
     if (!has_path())
       return;
-    overdue_ = "the exchange did not answer in time";
     const auto& exchange = *inputs_->wanted.exchange;
-    auto options = dial_options_of(exchange, machine_->lanes().front());
+    guard_ = {inputs_->proxies, exchange, inputs_->through, egress::purpose::orders};
+    if (const auto no = guard_.hindrance()) {
+      retry_ = after({}, [this, why = no->why] { end(why); }); // a process cannot end before it has begun
+      return;
+    }
+    overdue_ = "the exchange did not answer in time";
     if (exchange.url.tls)
-      options.tls_from = std::make_shared<net::tls_source>(net::tls_client_options{exchange.url.ca_file, true});
-    const auto make_link = std::bind_front(&connection_seat::make_side_link, inputs_->seat);
-    link_ = inputs_->through
-                ? inputs_->through->make_link({make_link, timers_.lend()}, std::move(options), {}, *this, true)
-                : inputs_->seat->make_side_link(std::move(options), {}, *this);
-    link_->open();
+      trust_ = std::make_shared<net::tls_source>(net::tls_client_options{exchange.url.ca_file, true});
+    const auto step = [this] { guarded([this] { runner_->step(); }); };
+    runner_.emplace(venue_of(exchange).make(std::move(inputs_->login)),
+                    runner_tools{std::bind_front(&login_check::make_link, this),
+                                 std::bind_front(&login_check::make_call, this), [this] { return now(); }, step,
+                                 [this, step](base::duration wait) { tick_ = after(wait, step); }},
+                    static_cast<runner_listener&>(*this));
+    runner_->start();
   }
 
-  void on_link_open() override {
-    guarded([this] {
-      machine_->open(now(), *this);
-      link_->read_next();
-    });
+  std::unique_ptr<net::ws_link> make_link(const venues::lane_spec& lane, net::ws_link_handler& handler) {
+    auto options = dial_options_of(*inputs_->wanted.exchange, lane);
+    options.tls_from = trust_;
+    const auto make = [this, &options](net::ws_link_handler& inner) {
+      const auto direct = std::bind_front(&connection_seat::make_side_link, inputs_->seat);
+      return inputs_->through ? inputs_->through->make_link({direct, timers_.lend()}, options, {}, inner, true)
+                              : direct(options, net::link_limits{}, inner);
+    };
+    return guard_.link(timers_.lend(), make, handler);
   }
 
-  void on_link_frame() override {
-    guarded([this] {
-      if (inputs_->done)
-        machine_->receive(link_->frame(), now(), *this);
-      if (is_logged_in_ && request_ == 0 && inputs_->done)
-        ask_for_account();
-      link_->read_next();
-    });
+  std::unique_ptr<net::http_ask> make_call(const venues::http_request& request, std::function<bool()> may_write,
+                                           std::function<void(net::http_outcome)> done) {
+    const auto make = [this, request](std::function<bool()> may, std::function<void(net::http_outcome)> then) {
+      auto options = dial_options_of(*inputs_->wanted.exchange, request);
+      options.tls_from = trust_;
+      options.proxy = inputs_->through ? inputs_->through->proxy() : nullptr;
+      net::http_ask_options how{std::move(options), inputs_->wanted.exchange->limits.frame_bytes_max, std::move(may)};
+      if (inputs_->through)
+        how.reserve_socket = [way = inputs_->through] { return way->reserve_socket(); };
+      return inputs_->seat->ask_http(std::move(how), question_of(request), std::move(then));
+    };
+    return guard_.ask(timers_.lend(), make, std::move(may_write), std::move(done));
   }
 
-  void on_link_closed(const net::close_info& info) override {
-    guarded([this, &info] { end(fmt::format("{}: {}", net::to_string(info.cause), info.detail)); });
-  }
-
-  void send(venues::lane, std::string_view frame) override { link_->send(frame); }
-
-  void emit(const venues::event& happened) override {
-    if (const auto* reached = std::get_if<venues::stage_reached>(&happened))
-      is_logged_in_ = reached->stage == venues::stage::resumed;
-    else if (const auto* answer = std::get_if<venues::read_answered>(&happened))
+  void on_event(const venues::event& happened) override {
+    if (const auto* answer = std::get_if<venues::read_answered>(&happened))
       finish({{}, false, query().id_in(answer->result)});
     else if (std::holds_alternative<venues::request_failed>(happened)) // a key may trade without seeing its account
       finish({});
   }
 
-  void close(venues::give_up why, std::string_view text, std::chrono::milliseconds) override {
+  void on_settled() override {
+    if (runner_->is_ready() && request_ == 0)
+      ask_for_account();
+  }
+
+  void on_give_up(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) override {
+    if (why == venues::give_up::banned)
+      guard_.banned(retry_after);
     finish({std::string{text}, why == venues::give_up::refused});
+  }
+
+  void on_closed(const net::close_info& info) override {
+    end(fmt::format("{}: {}", net::to_string(info.cause), info.detail));
   }
 
   [[nodiscard]] const venues::account_query& query() const { return venue_of(*inputs_->wanted.exchange).account; }
 
   void ask_for_account() {
-    request_ = query().method.empty() ? 0 : machine_->read(query().method, query().params, now(), *this);
+    request_ = query().method.empty() ? 0 : runner_->call(&venues::machine::read, query().method, query().params);
     if (request_ == 0)
       finish({});
   }
 
   void finish(login_outcome outcome) {
-    constexpr std::uint16_t normal_closure = 1000;
+
     if (const auto done = std::exchange(inputs_->done, nullptr)) {
-      link_->acquit();
-      link_->close(normal_closure, "done");
+      runner_->each_link([](net::ws_link& link) { link.acquit(); });
+      runner_->close();
       done(std::move(outcome));
     }
   }
@@ -142,15 +163,16 @@ private:
   }
 
   std::shared_ptr<check_inputs> inputs_;
-  std::unique_ptr<venues::machine> machine_;
   egress::link_timers timers_{*this};
-  std::unique_ptr<net::ws_link> link_;
+  egress::address_guard guard_;
+  std::shared_ptr<net::tls_source> trust_;
+  std::optional<machine_runner> runner_;
+  process::timer tick_;
   std::string client_id_;
   std::string overdue_;
   process::timer retry_;
   process::timer deadline_;
   venues::request_id request_ = 0;
-  bool is_logged_in_ = false;
 };
 
 } // namespace

@@ -23,7 +23,7 @@ struct login_outcome {
   std::string account{};   // its ID at the exchange; empty: the exchange did not say
 };
 
-/// Logs in once as `wanted` would, over a socket of its own that carries no orders, and asks which account that is.
+/// Logs in once as `wanted` would, over sockets of its own that carry no orders, and asks which account that is.
 /// Only with `client_id`, whatever the configured source holds by now. `done` is called once, on any thread, within
 /// `connect.deadline` and a few seconds, unless the returned process is stopped before. Null: it was called already.
 /// It goes `through` that proxy, or else through one of `proxies` if the configuration names a group.

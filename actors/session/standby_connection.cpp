@@ -1,12 +1,20 @@
 #include "actors/session/standby_connection.hpp"
 
+#include "actors/session/write_permit.hpp"
+
 #include <utility>
 
 namespace cafnode::session {
 
 standby_connection::standby_connection(caf::abstract_actor& owner, const write_permit& permit, std::uint32_t set,
-                                       std::unique_ptr<venues::machine> machine, link_maker make_link)
-    : machine_{std::move(machine)}, make_link_{std::move(make_link)}, links_{owner, permit, set} {
+                                       std::unique_ptr<venues::machine> machine, link_maker make_link,
+                                       call_maker make_call)
+    : permit_{&permit},
+      machine_{std::move(machine)},
+      make_link_{std::move(make_link)},
+      make_call_{std::move(make_call)},
+      links_{owner, permit, set},
+      calls_{owner} {
   links_.open(machine_->lanes(), make_link_);
 }
 
@@ -26,8 +34,7 @@ void standby_connection::on(const link_frame_ready& ready, base::moment now) {
   if (stage_ != stage::subscribing)
     return;
   machine_->receive(ready.lane, links_.frame(ready.lane), now, *this);
-  if (std::exchange(owes_heartbeat_, false) && !is_over())
-    machine_->answer_heartbeat(now, *this);
+  answer_test(now);
   links_.read_next(ready.lane);
 }
 
@@ -42,9 +49,37 @@ void standby_connection::on(const link_gone& gone, base::moment /*now*/) {
     stage_ = stage::over;
 }
 
-void standby_connection::swap(lane_links& links, std::unique_ptr<venues::machine>& machine) {
+void standby_connection::on(const http_answered& answered, base::moment now) {
+  if (calls_.took(answered.answer.request) && stage_ == stage::subscribing)
+    machine_->answered(answered.answer, now, *this);
+}
+
+std::optional<base::time_point> standby_connection::next_due() const {
+  return stage_ == stage::subscribing ? machine_->next_due() : std::nullopt;
+}
+
+void standby_connection::tick(base::moment now) {
+  if (stage_ != stage::subscribing)
+    return;
+  machine_->tick(now, *this);
+  answer_test(now);
+}
+
+void standby_connection::answer_test(base::moment now) {
+  if (std::exchange(owes_heartbeat_, false) && !is_over())
+    machine_->answer_heartbeat(now, *this);
+}
+
+bool standby_connection::ask(const venues::http_request& request) {
+  return calls_.ask(
+      request, make_call_, [permit = permit_] { return permit->holds(); }, set());
+}
+
+void standby_connection::swap(lane_links& links, http_calls& calls, std::unique_ptr<venues::machine>& machine) {
   constexpr std::uint16_t normal_closure = 1000;
   links_.swap(links);
+  std::swap(calls_, calls);
+  calls_.drop();
   machine_.swap(machine);
   make_link_ = nullptr;
   stage_ = stage::closing;
@@ -67,8 +102,9 @@ void standby_connection::emit(const venues::event& happened) {
   owes_heartbeat_ = owes_heartbeat_ || std::holds_alternative<venues::test_requested>(happened);
 }
 
-void standby_connection::close(venues::give_up /*why*/, std::string_view /*text*/,
-                               std::chrono::milliseconds /*retry_after*/) {
+void standby_connection::close(venues::give_up why, std::string_view /*text*/, std::chrono::milliseconds retry_after) {
+  if (why == venues::give_up::banned)
+    ban_ = retry_after;
   stage_ = stage::over;
 }
 

@@ -23,7 +23,7 @@ enum class request : std::uint8_t { login, follow, ping, key, renew, place, edit
 }
 
 /// The client's side of the toy protocol on one connection. `keyed`: the lane of news is opened with a listen key.
-class machine final : public venues::machine {
+class machine : public venues::machine {
 public:
   static constexpr std::chrono::minutes renewed_every{30};
   static constexpr std::chrono::minutes renewed_again_after{1};
