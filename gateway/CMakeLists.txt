@@ -14,6 +14,7 @@ cafnode_module(gateway PRECOMPILED caf
     shadow/shadow_call.hpp shadow/shadow_json.hpp
     market/exchange_connection.hpp market/exchange_dialer.hpp market/feed_item.hpp market/feed_publisher.hpp
     market/handover.hpp market/overlap_filter.hpp market/read_queue.hpp market/silence_watch.hpp market/source_spec.hpp
+    market/exchange_route.hpp
   SOURCES
     client_socket.cpp directory.cpp gateway.cpp gateway_context.cpp market/exchange_market.cpp
     market/exchange_source.cpp market/market_json.cpp market/market_service.cpp market/order_book.cpp
@@ -24,7 +25,7 @@ cafnode_module(gateway PRECOMPILED caf
     shadow/shadow_channels.cpp shadow/shadow_json.cpp shadow/shadow_order_methods.cpp shadow/shadow_query_methods.cpp
     shadow/shadow_session_methods.cpp
     market/exchange_connection.cpp market/exchange_dialer.cpp market/feed_item.cpp market/feed_publisher.cpp
-    market/handover.cpp market/overlap_filter.cpp market/read_queue.cpp
+    market/handover.cpp market/overlap_filter.cpp market/read_queue.cpp market/exchange_route.cpp
     "${CMAKE_CURRENT_BINARY_DIR}/openrpc_document.cpp"
   DEPS cafnode::control cafnode::egress_core cafnode::net cafnode::risk cafnode::service cafnode::session Boost::json
   PRIVATE_DEPS fmt::fmt)

@@ -184,6 +184,22 @@ bool directory::is_unlisted(const risk::strategy_key& key, const std::string& in
   });
 }
 
+std::optional<trading_pool> directory::find_namesake(const risk::strategy_key& key, const trading_pool& pool,
+                                                     const std::string& instrument) {
+  if (key.pools.size() == 1 || exchanges().size() == 1)
+    return std::nullopt;
+  const auto kind_at = [&](const trading_pool& each) {
+    const auto table = instruments(each.exchange->name);
+    const auto* rules = table ? table->find(instrument) : nullptr;
+    return rules != nullptr ? rules->kind : std::string{};
+  };
+  const auto kind = kind_at(pool);
+  for (auto& each : pools_of(key))
+    if (const auto other = kind_at(each); !kind.empty() && !other.empty() && other != kind)
+      return std::move(each);
+  return std::nullopt;
+}
+
 std::optional<orders::order_view> directory::find_by_order_id(std::string_view order_id) const {
   const auto ledger = ledger_of(std::string{order_id.substr(0, order_id.find('.'))});
   if (!ledger)

@@ -71,6 +71,10 @@ public:
                                                              const std::string& keyed_id) const;
   /// Whether it is certain that no exchange of the key has that instrument. False for an empty name.
   [[nodiscard]] bool is_unlisted(const risk::strategy_key& key, const std::string& instrument);
+  /// Another pool of the key where `instrument` is of another kind than at `pool`, as a future and a spot pair of one
+  /// name.
+  [[nodiscard]] std::optional<trading_pool> find_namesake(const risk::strategy_key& key, const trading_pool& pool,
+                                                          const std::string& instrument);
   [[nodiscard]] std::optional<orders::order_view> find_by_order_id(std::string_view order_id) const;
   /// The key's orders among the latest that are over, the newest first. Of all keys, if `key` is empty.
   [[nodiscard]] std::vector<orders::order_view> ended_orders(const std::string& pool, std::string_view key) const;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "runtime/base/time.hpp"
+#include "runtime/net/http_ask.hpp"
 #include "runtime/net/ws_link.hpp"
 
 #include <functional>
@@ -17,6 +18,10 @@ struct event_loop {
   std::function<std::unique_ptr<net::ws_link>(net::dial_options, net::link_limits, net::ws_link_handler&)> make_link;
   /// As `post`; but a thread that runs connections first ends its turn, so that its frames go out before the wake-up.
   std::function<void(std::function<void()>)> post_behind{};
+  /// Over kept connections; empty: no HTTP request can be made.
+  std::function<std::unique_ptr<net::http_ask>(net::http_ask_options, net::http_question,
+                                               std::function<void(net::http_outcome)>)>
+      ask_http{};
 
   [[nodiscard]] base::time_point now() const { return clock->now().steady; }
 

@@ -8,6 +8,7 @@
 #include "runtime/host/actor_host.hpp"
 #include "runtime/host/io_engine.hpp"
 #include "runtime/host/io_unit.hpp"
+#include "runtime/net/http_pool.hpp"
 #include "runtime/net/post_gate.hpp"
 #include "runtime/net/tls_context.hpp"
 #include "runtime/observe/log.hpp"
@@ -150,6 +151,11 @@ private:
     };
     loop.make_link = [this](net::dial_options options, net::link_limits limits, net::ws_link_handler& handler) {
       return net::make_ws_link(unit_.context(), std::move(options), limits, handler);
+    };
+    loop.ask_http = [pool = std::make_shared<net::http_pool>(unit_.context())](
+                        net::http_ask_options options, net::http_question question,
+                        std::function<void(net::http_outcome)> done) {
+      return pool->ask(std::move(options), std::move(question), std::move(done));
     };
     return loop;
   }

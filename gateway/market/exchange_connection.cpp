@@ -13,22 +13,18 @@ constexpr std::chrono::seconds metered_probe_after_min{2}; // each probe is char
 } // namespace
 
 exchange_connection::exchange_connection(const event_loop& loop, const source_spec& spec,
-                                         std::unique_ptr<venues::machine> machine, net::dial_options options,
-                                         std::shared_ptr<egress::way> way, std::function<void()> on_input)
+                                         std::unique_ptr<venues::machine> machine, exchange_route route,
+                                         std::function<void()> on_input)
     : loop_{loop},
-      way_{std::move(way)},
+      route_{std::move(route)},
       has_login_{spec.has_login()},
       query_credits_{session::venue_of(*spec.exchange).query_credits},
       on_input_{std::move(on_input)},
       spending_{spec.budget},
       silence_{is_metered() ? std::max<base::duration>(spec.probe_after, metered_probe_after_min) : spec.probe_after,
                2 * spec.probe_after},
-      machine_{std::move(machine)} {
-  const auto& given = spec.exchange->limits;
-  const net::link_limits limits{std::max(given.frame_bytes_max, given.instruments_bytes_max),
-                                given.send_queue_bytes_max};
-  link_ = way_ ? way_->make_link({loop.make_link, loop.post_after}, std::move(options), limits, *this, has_login_)
-               : loop.make_link(std::move(options), limits, *this);
+      machine_{std::move(machine)},
+      link_{route_.link(machine_->lanes().front(), *this)} {
   link_->open();
 }
 
@@ -93,12 +89,13 @@ void exchange_connection::fail(std::string why, base::duration pause) {
 }
 
 void exchange_connection::fail_as_silent(std::string why) {
-  if (way_ && !failure_)
-    way_->fell_silent(why);
+  if (way() && !failure_)
+    way()->fell_silent(why);
   fail(std::move(why));
 }
 
 void exchange_connection::abandon() {
+  route_.drop_requests();
   if (std::exchange(is_open_, false))
     machine_->abandon(loop_.clock->now(), *this);
 }
@@ -132,6 +129,15 @@ void exchange_connection::send(venues::lane /*to*/, std::string_view frame) {
   link_->send(frame);
 }
 
+bool exchange_connection::ask(const venues::http_request& request) {
+  return route_.ask(request, [this](const venues::http_answer& answer) {
+    if (failure_)
+      return;
+    machine_->answered(answer, loop_.clock->now(), *this);
+    on_input_();
+  });
+}
+
 bool exchange_connection::may_spend(const venues::credits& cost) {
   const bool is_granted = spending_.ask_turn(session::standing::fresh, cost, loop_.now()).granted;
   if (!is_granted) // no connection with orders ever waits behind this one
@@ -141,7 +147,7 @@ bool exchange_connection::may_spend(const venues::credits& cost) {
 
 void exchange_connection::close(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) {
   if (why == venues::give_up::over_rate && is_metered())
-    way_->over_rate(retry_after);
+    way()->over_rate(retry_after);
   else if (why == venues::give_up::over_rate)
     spending_.drain(loop_.now());
   fail(std::string{text}, why == venues::give_up::refused ? refused_pause : retry_after);
@@ -156,8 +162,8 @@ void exchange_connection::emit(const venues::event& happened) {
     owes_heartbeat_ = true;
   } else if (const auto* answered = std::get_if<venues::heartbeat_acknowledged>(&happened)) {
     confirmed_ = std::max(confirmed_, loop_.now() - answered->round_trip);
-    if (way_)
-      way_->measured(answered->round_trip);
+    if (way())
+      way()->measured(answered->round_trip);
   } else {
     add_feed_items(items_, happened, frame_, loop_.now());
     take_answer(happened);

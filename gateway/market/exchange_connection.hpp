@@ -5,6 +5,7 @@
 #include "actors/venues/machine.hpp"
 #include "gateway/event_loop.hpp"
 #include "gateway/market/exchange_read.hpp"
+#include "gateway/market/exchange_route.hpp"
 #include "gateway/market/feed_item.hpp"
 #include "gateway/market/silence_watch.hpp"
 #include "gateway/market/source_spec.hpp"
@@ -34,10 +35,10 @@ public:
   /// Of reads that a proxy's address is charged for. A heartbeat waits behind no more than these.
   static constexpr std::size_t metered_reads_max = 4;
 
-  /// Dials through `way`; directly if that is null. `on_input` is called after each frame and at the link's end, and
+  /// Dials the machine's first lane. `on_input` is called after each frame or HTTP answer and at the link's end, and
   /// must not destroy the connection.
   exchange_connection(const event_loop& loop, const source_spec& spec, std::unique_ptr<venues::machine> machine,
-                      net::dial_options options, std::shared_ptr<egress::way> way, std::function<void()> on_input);
+                      exchange_route route, std::function<void()> on_input);
   exchange_connection(const exchange_connection&) = delete;
   exchange_connection& operator=(const exchange_connection&) = delete;
   ~exchange_connection() override;
@@ -68,10 +69,10 @@ public:
   [[nodiscard]] std::size_t open_reads() const noexcept { return asked_.size(); }
 
   /// Null: it is direct.
-  [[nodiscard]] const std::shared_ptr<egress::way>& way() const noexcept { return way_; }
+  [[nodiscard]] const std::shared_ptr<egress::way>& way() const noexcept { return route_.way(); }
 
   /// Whether its messages are charged to a proxy's address.
-  [[nodiscard]] bool is_metered() const noexcept { return way_ && !has_login_; }
+  [[nodiscard]] bool is_metered() const noexcept { return way() && !has_login_; }
 
   /// When the latest heartbeat that has its answer was sent.
   [[nodiscard]] base::time_point confirmed() const noexcept { return confirmed_; }
@@ -85,13 +86,14 @@ private:
   void on_link_closed(const net::close_info& info) override;
   void send(venues::lane to, std::string_view frame) override;
   void emit(const venues::event& happened) override;
+  bool ask(const venues::http_request& request) override;
   bool may_spend(const venues::credits& cost) override;
   void close(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) override;
 
   void take_answer(const venues::event& happened);
 
   const event_loop& loop_;
-  std::shared_ptr<egress::way> way_;
+  exchange_route route_;
   bool has_login_;
   std::int64_t query_credits_;
   std::function<void()> on_input_;

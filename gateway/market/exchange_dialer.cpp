@@ -2,6 +2,7 @@
 
 #include "actors/egress/board.hpp"
 #include "actors/session/from_config.hpp"
+#include "conf/venue_profile.hpp"
 #include "runtime/net/tls_source.hpp"
 
 namespace cafnode::gateway {
@@ -40,20 +41,21 @@ exchange_dialer::dialed exchange_dialer::dial(std::vector<std::string> channels,
           connection_failure{"it waits for a proxy: " + found.fault().why, found.fault().retry_in, kind::no_proxy}};
     way = std::move(found).value();
   }
-  auto options = session::dial_options_of(exchange, machine->lanes().front());
-  options.tls_from = trust_;
-  return std::make_unique<exchange_connection>(loop_, spec_, std::move(machine), std::move(options), std::move(way),
-                                               on_input_);
+  exchange_route route{loop_, spec_, std::move(way), trust_};
+  if (const auto hindered = route.hindrance())
+    return base::failure{connection_failure{hindered->why, hindered->retry_in, kind::no_proxy}};
+  return std::make_unique<exchange_connection>(loop_, spec_, std::move(machine), std::move(route), on_input_);
 }
 
 bool exchange_dialer::follow(const std::shared_ptr<const conf::exchange_config>& exchange,
                              const conf::connection_config* entry) {
   const auto address = [](const conf::endpoint_config& url) {
-    return std::tie(url.host, url.port, url.path, url.tls, url.ca_file);
+    return std::tie(url.host, url.port, url.path, url.tls, url.ca_file, url.hosts);
   };
   const bool borrows_key = spec_.has_login() && entry != nullptr;
   const bool is_same =
-      address(exchange->url) == address(spec_.exchange->url) && (!borrows_key || entry->auth == spec_.auth);
+      address(exchange->url) == address(spec_.exchange->url) && exchange->venue == spec_.exchange->venue &&
+      conf::market_of(*exchange) == conf::market_of(*spec_.exchange) && (!borrows_key || entry->auth == spec_.auth);
   spec_.exchange = exchange;
   if (borrows_key)
     spec_.entry_egress = entry->egress;
@@ -84,7 +86,7 @@ venues::machine_config exchange_dialer::machine_config_for(std::vector<std::stri
   config.channels = std::move(channels);
   config.query_deadline = exchange_connection::query_deadline;
   config.nonce_seed = chance_.next();
-  config.own.deribit.scope = exchange.deribit.scope;
+  config.own = session::venue_settings_of(exchange);
   config.follows_orders = false;
   return config;
 }

@@ -1,6 +1,7 @@
 #include "gateway/market/market_service.hpp"
 
 #include "actors/orders/instrument_table.hpp"
+#include "actors/session/from_config.hpp"
 
 #include <fmt/format.h>
 
@@ -57,7 +58,8 @@ base::result<exchange_market*, market_fault> market_service::market_of(std::stri
   auto& market = markets_[config.value()->name];
   if (!market) {
     source_spec spec{config.value()};
-    if (const auto login = is_raw_ ? names_.any_login(config.value()->name) : std::nullopt)
+    const bool needs_login = is_raw_ && !session::venue_of(*config.value()).has_public_socket;
+    if (const auto login = needs_login ? names_.any_login(config.value()->name) : std::nullopt)
       spec = {.exchange = config.value(),
               .auth = login->entry->auth,
               .budget = names_.budget_of(*login),

@@ -1,5 +1,7 @@
 #include "gateway/native/native_json.hpp"
 
+#include "actors/venues/cancel_cause.hpp"
+
 #include <array>
 
 namespace cafnode::gateway {
@@ -115,7 +117,8 @@ void write_instrument(json_writer& out, const venues::instrument_rules& rules) {
     out.open_object().field("above", each.above.to_string()).field("tick", each.tick.to_string()).close_object();
   out.close_array()
       .field("amount_min", unless_zero(rules.amount_min))
-      .field("amount_step", unless_zero(rules.amount_step));
+      .field("amount_step", unless_zero(rules.amount_step))
+      .field("value_min", unless_zero(rules.value_min));
   out.field("expires_ms", rules.expires_ms == 0 ? std::nullopt : std::optional{rules.expires_ms}).close_object();
 }
 
@@ -126,7 +129,7 @@ void overlay(orders::order_view& order, const venues::order_report& report) {
                         report.state == order_state::cancelled;
   // A cancel by a loss is not the order's end.
   if (order.is_over() || !is_known || (!is_pending && report.updated_ms < order.updated_ms) ||
-      (report.cancel_reason == "cancel_on_disconnect" && !order.is_cancelling))
+      (venues::cancel_cause_of(report.cancel_reason) == venues::cancel_cause::connection_lost && !order.is_cancelling))
     return;
   order.status = report.state == order_state::open     ? orders::order_status::open
                  : report.state == order_state::filled ? orders::order_status::filled

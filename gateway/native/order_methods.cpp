@@ -126,6 +126,12 @@ void place(native_call& call) {
   const auto pool = call.is_faulty() ? std::nullopt : call.pool(named);
   if (!pool || !renews_lease(call))
     return;
+  if (const auto other = call.context().names.find_namesake(call.key(), *pool, order.instrument))
+    return call.refuse(
+        refusal_reason::not_permitted,
+        fmt::format("{} is one instrument at {} and another at {}, and a key has one position for each name: "
+                    "nothing was sent; make a key for each, with --pool",
+                    order.instrument, pool->name, other->name));
   auto& entry = call.context().orders;
   order.id = orders::keyed_id(order.id.empty() ? entry.new_id() : order.id, call.key().name);
   order.origin.key = call.key().name;

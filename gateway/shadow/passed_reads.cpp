@@ -65,7 +65,7 @@ void pass_read(shadow_call& call) {
   exchange_read wanted{exchange_read::kind::any, std::string{call.method}, passed.written()};
   if (wanted.params.size() > passed_params_max)
     call.in.fail("params", "is too long for a read");
-  if (call.is_faulty())
+  if (call.is_faulty() || call.lacks_exchange())
     return;
   constexpr std::int64_t lasting_cost = 4;
   const bool lasts = is_lasting(call.method);

@@ -47,14 +47,21 @@ bool shadow_call::is_faulty(bool changes_orders) const {
   return fault.has_value();
 }
 
-std::optional<trading_pool> shadow_call::pool() const {
-  const auto usual = context.names.find_pool(*key, {});
-  if (usual && is_at_deribit(*usual.value().exchange))
+std::optional<trading_pool> shadow_call::find_pool() const {
+  if (const auto usual = context.names.find_pool(*key, {}); usual && is_at_deribit(*usual.value().exchange))
     return usual.value();
   for (auto& each : context.names.pools_of(*key))
     if (is_at_deribit(*each.exchange))
       return std::move(each);
-  fail(deribit_code::forbidden, usual ? "the key has no pool at Deribit" : usual.fault());
+  return std::nullopt;
+}
+
+std::optional<trading_pool> shadow_call::pool() const {
+  if (auto found = find_pool())
+    return found;
+  const auto usual = context.names.find_pool(*key, {});
+  fail(deribit_code::forbidden,
+       usual ? "the key has no pool at Deribit; other exchanges need the native API at /v1" : usual.fault());
   return std::nullopt;
 }
 
@@ -66,6 +73,13 @@ std::string shadow_call::exchange() const {
     if (is_at_deribit(*each))
       return each->name;
   return {};
+}
+
+bool shadow_call::lacks_exchange() const {
+  if (!exchange().empty() || context.names.exchanges().empty())
+    return false;
+  fail(deribit_code::forbidden, "this node has no exchange at Deribit; other exchanges need the native API at /v1");
+  return true;
 }
 
 rpc_error login_error(const gateway_context& context, deribit_code code, std::string_view reason) {

@@ -43,10 +43,14 @@ struct shadow_call {
     respond(base::failure{deribit_error(code, reason)});
   }
 
-  /// The key's first pool at Deribit; none: the call is answered.
+  /// The key's first pool at Deribit.
+  [[nodiscard]] std::optional<trading_pool> find_pool() const;
+  /// The same; none: the call is answered.
   [[nodiscard]] std::optional<trading_pool> pool() const;
   /// That pool's exchange, or the node's first at Deribit; empty: there is none.
   [[nodiscard]] std::string exchange() const;
+  /// True: all exchanges of the node are at other venues, and the call is answered.
+  [[nodiscard]] bool lacks_exchange() const;
 };
 
 enum class shadow_access : std::uint8_t { anybody, key, trade };

@@ -138,7 +138,7 @@ bool read_own(const shadow_call& call, const std::string& channel, const channel
   if (!call.socket->key() || parts.size() < 3)
     return false;
   if (parts[1] == "portfolio" && parts.size() == 3) {
-    const auto pool = call.context.names.find_pool(*call.key, {});
+    const auto pool = call.find_pool();
     return pool && read_market(call, channel, call.context.market.subscribe(pool.value(), channel),
                                {.hears_stale = false, .starts_with_latest = true});
   }
@@ -181,7 +181,7 @@ bool subscribe_to(const shadow_call& call, const std::string& channel) {
 void change_channels(shadow_call& call) {
   call.in.require({"channels"});
   const auto channels = call.in.texts("channels");
-  if (call.is_faulty() ||
+  if (call.is_faulty() || call.lacks_exchange() ||
       !call.socket->spend(std::min<std::int64_t>(std::ssize(channels), client_socket::subscriptions_max)))
     return;
   std::erase_if(call.state->books, [](const auto& each) { return each.expired(); });

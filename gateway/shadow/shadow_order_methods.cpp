@@ -82,7 +82,8 @@ order_response response_to(const shadow_call& call, std::string pool, std::strin
 /// Whether the ledger has all that the exchange's response has said.
 bool has_caught_up(const order_view& view, const session::order_outcome& outcome) {
   const auto& report = outcome.order;
-  const bool is_ended = orders::is_over(report.state) && report.cancel_reason != "cancel_on_disconnect";
+  const bool is_ended = orders::is_over(report.state) &&
+                        venues::cancel_cause_of(report.cancel_reason) != venues::cancel_cause::connection_lost;
   return view.is_over() || (view.status == order_status::open &&
                             (outcome.outcome != session::outcome::done || (!is_ended && view.filled >= report.filled)));
 }

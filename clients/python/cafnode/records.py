@@ -150,6 +150,7 @@ class Instrument:
     amount_min: Decimal | None
     amount_step: Decimal | None
     expires_ms: int | None
+    value_min: Decimal | None = None  # of an order, in the quote currency
 
     def round_price(self, price: Number, side: Side) -> Decimal:
         """To a valid price, away from the market: down for a buy, up for a sell."""
@@ -169,7 +170,7 @@ def read(kind: type[Record], fields: dict[str, Any]) -> Record:
     values = {}
     described: Any = kind
     for field in dataclasses.fields(described):
-        value = fields[field.name]
+        value = fields[field.name] if field.default is dataclasses.MISSING else fields.get(field.name)
         is_decimal = value is not None and field.type in (Decimal, Decimal | None)
         values[field.name] = Decimal(value) if is_decimal else value
     return kind(**values)

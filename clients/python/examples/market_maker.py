@@ -1,10 +1,17 @@
-"""Quotes BTC-PERPETUAL on both sides of the mark, and leans against its position. An example, not a way to earn."""
+"""Quotes on both sides of the mark, and leans against its position. An example, not a way to earn.
+
+    market_maker.py [INSTRUMENT AMOUNT]    at the exchange of the key's first pool; by default BTC-PERPETUAL 10
+"""
 import asyncio
+import sys
 from decimal import Decimal
 
 from cafnode import Client, Error, Fill, Instrument, Side, Stale, Ticker
 
-NAME, AMOUNT, SPREAD, LEAN = "BTC-PERPETUAL", 10, Decimal("0.0004"), Decimal("0.000004")
+if len(sys.argv) not in (1, 3):
+    sys.exit("usage: market_maker.py [INSTRUMENT AMOUNT]")
+NAME, AMOUNT = (sys.argv[1].upper(), Decimal(sys.argv[2])) if sys.argv[1:] else ("BTC-PERPETUAL", Decimal(10))
+SPREAD, LEAN = Decimal("0.0004"), Decimal("0.00004") / AMOUNT
 SIDES: dict[Side, int] = {"buy": -1, "sell": 1}
 
 
