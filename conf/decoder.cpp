@@ -235,7 +235,7 @@ private:
     for (const auto& [path, tls] : std::exchange(schemes_, {}))
       if (tls != has_tls && !sink_->has(path))
         sink_->add(fault_code::contradiction, where_[path], path,
-                   fmt::format("{} is {} TLS, and the url is not", path, tls ? "with" : "without"),
+                   fmt::format("{} is {} TLS, unlike the url", path, tls ? "with" : "without"),
                    "use TLS for all hosts of an exchange, or for none");
   }
 

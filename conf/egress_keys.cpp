@@ -15,6 +15,10 @@ constexpr std::int64_t hour_ms = 60 * minute_ms;
 
 // clang-format off
 constexpr std::array egress_keys{
+  key{scope::node, "node.outgoing_address", value_form::host, 1, 253, restart_node, owner, false,
+      [](const scopes& o) -> field { return &o.node->outgoing_address; },
+      "The address that exchanges see when this node dials directly. Nodes that name the same one share its bans.",
+      "that of `cluster.advertise` or `cluster.address`"},
   key{scope::node, "egress.file", value_form::text, 1, 4096, live, owner, false,
       [](const scopes& o) -> field { return &o.node->egress.file; },
       "JSON or YAML file with more of this section; its settings win.", "none"},
@@ -36,7 +40,7 @@ constexpr std::array egress_keys{
 
   key{scope::exchange, "rate.address.connections", value_form::integer, 1, 100'000, live, operate, false,
       [](const scopes& o) -> field { return &o.exchange->rate.address_connections; },
-      "Sockets that the exchange allows one IP address. Bybit: 500."},
+      "Sockets that the exchange allows one IP address. Bybit: 1000."},
   key{scope::exchange, "rate.address.per_second", value_form::integer, 1, 100'000, live, operate, false,
       [](const scopes& o) -> field { return &o.exchange->rate.address_per_second; },
       "Requests without a login that it allows one address per second. Bybit: 60."},

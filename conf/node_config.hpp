@@ -319,6 +319,7 @@ struct node_config {
   std::string location{}; // on the map; empty: by the region's name
   gateway_config gateway{};
   egress_config egress{};
+  std::string outgoing_address{}; // as exchanges see direct dials; empty: the cluster address
 };
 
 /// What a node runs on without a file: four connections to a simulator on this machine, credentials from the

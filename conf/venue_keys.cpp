@@ -24,7 +24,7 @@ constexpr std::array venue_keys{
   key{scope::exchange, "url.trade", value_form::endpoint, 1, 253, apply_effect::restart_child, pushed_by::owner, false,
       [](const scopes& o) -> field { return endpoint_field{&o.exchange->url.hosts, "trade"}; },
       "Where its socket for orders is.", "`url.host`"},
-  key{scope::exchange, "orders.query_lag", value_form::duration, 100, 300'000, apply_effect::restart_child,
+  key{scope::exchange, "orders.query_lag", value_form::duration, 100, 30'000, apply_effect::restart_child,
       pushed_by::operate, false, [](const scopes& o) -> field { return &o.exchange->orders.query_lag; },
       "How far the exchange's queries may be behind its book. An order in doubt counts as absent only after this "
       "time; too short a one can double an order.", "`2s`; Bybit: `10s`"},

@@ -15,6 +15,14 @@ constexpr std::string_view one_socket = "it has one socket for everything: leave
 constexpr std::array deribit_refused{refused_key{"url.rest", one_socket}, refused_key{"url.public", one_socket},
                                      refused_key{"url.private", one_socket}, refused_key{"url.trade", one_socket}};
 
+/// Deribit serves at /api/v2 over HTTP what it serves at /ws/api/v2 over a WebSocket.
+std::string deribit_time_target(const exchange_config& exchange) {
+  auto path = exchange.url.path.substr(0, exchange.url.path.find('?'));
+  if (const auto at = path.rfind("/ws/"); at != std::string::npos)
+    path.erase(at, 3);
+  return path + (path.ends_with('/') ? "" : "/") + "public/get_time";
+}
+
 constexpr std::array bybit_refused{
     refused_key{"url.path", "the node knows the path of each socket: give only the host, as in wss://stream.bybit.com"},
     refused_key{"rate.matching.burst", "it counts requests within each second: set rate.matching.per_second alone"}};
@@ -28,7 +36,7 @@ void set_bybit_defaults(exchange_config& exchange) {
   exchange.rate.matching_per_second = 10;
   exchange.rate.other_credits = 16'000;
   exchange.rate.other_per_second = 9'000;
-  exchange.rate.address_connections = 500;
+  exchange.rate.address_connections = 1000;
   exchange.rate.address_per_second = 60;
   exchange.rate.address_burst = 300;
 }
@@ -37,6 +45,13 @@ std::string bybit_rest_host(std::string_view socket_host) {
   const auto host = base::to_lower(socket_host);
   const bool is_stream = host.starts_with("stream.") || host.starts_with("stream-testnet.");
   return is_stream ? "api" + host.substr(std::string_view{"stream"}.size()) : std::string{socket_host};
+}
+
+std::string_view bybit_instrument(const exchange_config& exchange) {
+  const auto& [category, coins] = exchange.bybit;
+  if (category == bybit_category::linear && std::ranges::count(coins, "USDT") == 0)
+    return "BTCPERP";
+  return category == bybit_category::inverse ? "BTCUSD" : "BTCUSDT";
 }
 
 std::string bybit_channel_hint(std::string_view channel) {
@@ -66,6 +81,9 @@ constexpr std::array venue_profiles{
                   .has_raw_market_data = true,
                   .has_channels_with_login = true,
                   .rest_host = [](std::string_view host) { return std::string{host}; },
+                  .time_target = &deribit_time_target,
+                  .time_pointer = "/result",
+                  .usual_instrument = [](const exchange_config&) { return std::string_view{"BTC-PERPETUAL"}; },
                   .channel_hint = [](std::string_view) { return std::string{}; }},
     venue_profile{.title = "Bybit",
                   .testnet_host = "stream-testnet.bybit.com",
@@ -79,6 +97,9 @@ constexpr std::array venue_profiles{
                   .has_raw_market_data = false,
                   .has_channels_with_login = false,
                   .rest_host = &bybit_rest_host,
+                  .time_target = [](const exchange_config&) { return std::string{"/v5/market/time"}; },
+                  .time_pointer = "/time",
+                  .usual_instrument = &bybit_instrument,
                   .channel_hint = &bybit_channel_hint},
 };
 

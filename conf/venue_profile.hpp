@@ -31,6 +31,11 @@ struct venue_profile {
   bool has_channels_with_login;
   /// The host of its REST API, by that of its sockets.
   std::string (*rest_host)(std::string_view socket_host);
+  /// What to GET there for its time, and the JSON pointer to the Unix milliseconds in the answer.
+  std::string (*time_target)(const exchange_config&);
+  std::string_view time_pointer;
+  /// An instrument that such an entry surely has.
+  std::string_view (*usual_instrument)(const exchange_config&);
   /// What to write instead of a channel that it does not have; empty: it has it.
   std::string (*channel_hint)(std::string_view channel);
 };

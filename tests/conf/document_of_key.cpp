@@ -35,6 +35,8 @@ std::string nested(const values& all) {
 std::string document_with(const key& of, const std::string* value) {
   values node{{"apiVersion", "caf-node/v1"}, {"kind", "Node"}};
   values exchange{{"name", "x"}, {"venue", "deribit"}, {"url.host", "h"}, {"url.port", "1"}, {"url.tls", "true"}};
+  if (const auto venue = section_venue(of.path); !venue.empty())
+    exchange["venue"] = venue;
   values connection{{"name", "c"}};
   values proxy{{"type", "https"}, {"host", "h"}, {"port", "1"}};
   values group{{"name", "g"}, {"file", "f"}};

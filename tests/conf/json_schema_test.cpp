@@ -47,7 +47,8 @@ bool is_beyond_schema(const key& of, const fault& found) {
 
 bool is_textual(const key& of) {
   return of.form == value_form::text || of.form == value_form::name || of.form == value_form::host ||
-         of.form == value_form::text_or_secret || of.form == value_form::text_list || of.form == value_form::id;
+         of.form == value_form::text_or_secret || of.form == value_form::text_list || of.form == value_form::id ||
+         of.form == value_form::endpoint;
 }
 
 const std::vector<std::string> samples{"true",

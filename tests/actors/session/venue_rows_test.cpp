@@ -1,4 +1,5 @@
 #include "actors/session/from_config.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <doctest/doctest.h>
 
@@ -68,4 +69,33 @@ SCENARIO("lanes and HTTP requests go where the configuration says, but for what 
   request.port = 8444;
   CHECK(session::dial_options_of(exchange, request).host == "api.test");
   CHECK(session::dial_options_of(exchange, request).port == 8444);
+}
+
+SCENARIO("a Bybit entry gives its connections the row's rules, with its own lag, limit, hosts and category") {
+  auto config = conf::built_in_config();
+  auto exchange = conf::default_exchange(conf::venue::bybit);
+  exchange.url.host = "stream.ex.test";
+  exchange.url.hosts = {{"trade", "orders.test", 8443}};
+  exchange.connections = config.exchanges[0].connections;
+  CHECK(session::proof_rules_of(exchange).lag_max_ms == 10'000);
+  exchange.orders.query_lag = std::chrono::seconds{3};
+  config.exchanges = {exchange};
+  const auto linear = session::wanted_of(config).exchanges[0].connections[0];
+  const auto settings = session::session_config_of(linear);
+  CHECK(settings.care.proof.lag_max_ms == 3000);
+  CHECK(settings.care.proof.remembers_labels);
+  CHECK_FALSE(settings.traits.end_with_connection);
+  CHECK(settings.address.ban_status == 403);
+  const auto limits = session::rate_limits_of(exchange);
+  REQUIRE(limits.rules.size() == 4);
+  CHECK(limits.rules[0].limit == 8);
+  CHECK(limits.matching.per_second >= 4 * 8);
+  CHECK(limits.other.pool >= 25 * settings.query_credits);
+  CHECK(session::dial_options_of(exchange, venues::lane_spec{"trade"}).port == 8443);
+  CHECK(session::dial_options_of(exchange, venues::lane_spec{"private"}).host == "stream.ex.test");
+  CHECK(session::dial_options_of(exchange, venues::http_request{}).host == "api.ex.test");
+  config.exchanges[0].bybit.category = conf::bybit_category::spot;
+  const auto spot = session::wanted_of(config).exchanges[0].connections[0];
+  CHECK(session::machine_config_of(spot).own.bybit.category == venues::bybit_category::spot);
+  CHECK(spot.identity != linear.identity);
 }
