@@ -42,6 +42,9 @@ void add_cluster(CLI::App& app, line& said) {
   init->add_option("--folder", request->folder, "The folder to make; by default ./CLUSTER")->check(check_text);
   init->add_option("--voters", request->voters, "How many nodes vote; by default 3, or 1 with fewer hosts")
       ->check(CLI::Range(std::uint32_t{1}, std::uint32_t{7}));
+  init->add_option("--venue", request->venue, "The exchange whose testnet cluster.yaml begins with")
+      ->check(check_text)
+      ->capture_default_str();
   add_offline(*init, said);
   CLI::App* extend = add(
       *cluster, "add", "Add the files of further hosts to such a folder",

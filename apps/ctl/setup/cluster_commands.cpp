@@ -3,6 +3,7 @@
 #include "apps/ctl/setup/commands.hpp"
 #include "apps/ctl/setup/examined_host.hpp"
 #include "apps/ctl/show.hpp"
+#include "conf/scalar.hpp"
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -122,7 +123,12 @@ std::string summary_text(const cluster_layout& cluster, const std::string& folde
 } // namespace
 
 exit_code init_cluster(const options& chosen, const cluster_request& request) {
-  auto laid_out = with_hosts({request.name, 0, {}}, request, std::string{setup::service_folder});
+  const auto& venues = conf::words_of(conf::venue{});
+  const auto venue = conf::find_word(request.venue, venues);
+  if (!venue)
+    return fail(chosen, usage_fault("--venue names no venue", fmt::format("write one of {}", fmt::join(venues, ", "))));
+  auto laid_out =
+      with_hosts({request.name, 0, {}, static_cast<conf::venue>(*venue)}, request, std::string{setup::service_folder});
   if (!laid_out)
     return fail(chosen, laid_out.fault());
   cluster_layout& cluster = laid_out.value();

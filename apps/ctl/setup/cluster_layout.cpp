@@ -2,6 +2,7 @@
 
 #include "conf/endpoint_url.hpp"
 #include "conf/loopback.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
 
@@ -62,13 +63,13 @@ apiVersion: caf-node/v1
 kind: Cluster
 
 exchanges:
-  - name: deribit
-    venue: deribit
-    url: wss://test.deribit.com/ws/api/v2
+  - name: {venue}
+    venue: {venue}
+    url: {url}{section}
     auth: # every host needs these two files, of one line each
       method: client_signature
-      client_id: {{from: file, path: {folder}/deribit.id}}
-      client_secret: {{from: file, path: {folder}/deribit.secret}}
+      client_id: {{from: file, path: {folder}/{venue}.id}}
+      client_secret: {{from: file, path: {folder}/{venue}.secret}}
     connections:
       - name: quotes
         count: {count}
@@ -184,8 +185,15 @@ std::string node_file_text(const cluster_layout& cluster, const host_layout& hos
 }
 
 std::string cluster_file_text(const cluster_layout& cluster) {
-  return fmt::format(fmt::runtime(cluster_file), fmt::arg("name", cluster.name),
-                     fmt::arg("folder", common_folder(cluster)), fmt::arg("count", cluster.hosts.size()));
+  const auto entry = conf::default_exchange(cluster.venue);
+  const auto venue = conf::word_of(cluster.venue);
+  const auto path = conf::refusal_of(entry, "url.path").empty() ? entry.url.path : "";
+  const auto market = conf::market_of(entry);
+  return fmt::format(
+      fmt::runtime(cluster_file), fmt::arg("name", cluster.name), fmt::arg("venue", venue),
+      fmt::arg("url", fmt::format("wss://{}{}", conf::profile_of(cluster.venue).testnet_host, path)),
+      fmt::arg("section", market.empty() ? "" : fmt::format("\n    {}:\n      category: {}", venue, market)),
+      fmt::arg("folder", common_folder(cluster)), fmt::arg("count", cluster.hosts.size()));
 }
 
 std::string environment_file_text(const cluster_layout& cluster, const std::string& folder) {

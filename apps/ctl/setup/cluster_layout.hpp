@@ -24,6 +24,7 @@ struct cluster_layout {
   std::string name;
   std::uint32_t voters = 0;
   std::vector<host_layout> hosts;
+  conf::venue venue = conf::venue::deribit; // of the configuration to start from
 };
 
 struct layout_options {
@@ -43,7 +44,7 @@ add_hosts(cluster_layout cluster, const std::vector<host_entry>& hosts, const la
 
 [[nodiscard]] std::string node_file_text(const cluster_layout& cluster, const host_layout& host);
 
-/// A configuration to start from: a pool on Deribit's testnet.
+/// A configuration to start from: a pool on the venue's testnet.
 [[nodiscard]] std::string cluster_file_text(const cluster_layout& cluster);
 
 /// Shell commands that point cafctl at the first host. `folder` is the operator's, as an absolute path.

@@ -18,6 +18,7 @@ struct cluster_request {
   bool listen_all = false;
   std::uint32_t voters = 0; // 0: three if there are as many hosts, else one
   std::uint32_t days = 365;
+  std::string venue = "deribit"; // of the first configuration
 };
 
 [[nodiscard]] exit_code init_cluster(const options& chosen, const cluster_request& request);

@@ -2,6 +2,7 @@
 #include "apps/ctl/setup/examined_host.hpp"
 #include "apps/ctl/setup/host_list.hpp"
 #include "conf/endpoint_url.hpp"
+#include "conf/venue_profile.hpp"
 #include "runtime/base/descriptor.hpp"
 #include "runtime/net/http_ask.hpp"
 #include "runtime/net/name_lookup.hpp"
@@ -96,19 +97,11 @@ peer_facts dial(const std::string& seed, std::chrono::milliseconds timeout) {
   return peer;
 }
 
-/// Deribit serves at /api/v2 over HTTP what it serves at /ws/api/v2 over a WebSocket.
-std::string time_target(std::string path) {
-  path.resize(std::min(path.size(), path.find('?')));
-  if (const auto at = path.rfind("/ws/"); at != std::string::npos)
-    path.erase(at, 3);
-  return path + (path.ends_with('/') ? "" : "/") + "public/get_time";
-}
-
-std::optional<base::wall_time> time_in(const std::string& body) {
+std::optional<base::wall_time> time_in(const std::string& body, std::string_view pointer) {
   constexpr std::int64_t latest_ms = std::int64_t{1} << 45U; // beyond it, microseconds would overflow in sums
   boost::json::error_code bad;
   const auto answer = boost::json::parse(body, bad);
-  const auto* result = answer.find_pointer("/result", bad);
+  const auto* result = answer.find_pointer(pointer, bad);
   if (result == nullptr || !result->is_int64() || result->get_int64() < 0 || result->get_int64() > latest_ms)
     return std::nullopt;
   return base::wall_time{std::chrono::milliseconds{result->get_int64()}};
@@ -145,14 +138,16 @@ net::http_outcome fetch_through(const proxy_pointer& proxy, const net::http_call
 exchange_facts ask_time(const conf::exchange_config& exchange, std::chrono::milliseconds timeout,
                         const proxy_pointer& proxy) {
   const auto& url = exchange.url;
-  exchange_facts facts{exchange.name, endpoint(url.host, url.port), url.tls};
+  const auto& venue = conf::profile_of(exchange.venue);
+  const auto rest = conf::endpoint_of(exchange, conf::rest_endpoint);
+  exchange_facts facts{exchange.name, endpoint(rest.host, rest.port), url.tls};
   facts.proxy = proxy ? proxy->name : "";
   for (const auto& connection : exchange.connections)
     facts.signs_logins |= connection.auth.method == conf::auth_method::client_signature;
   net::http_call call;
-  call.host = url.host;
-  call.port = url.port;
-  call.target = time_target(url.path);
+  call.host = rest.host;
+  call.port = rest.port;
+  call.target = venue.time_target(exchange);
   call.timeout = timeout;
   if (url.tls) {
     const auto context = net::make_tls_client({url.ca_file, true});
@@ -167,7 +162,7 @@ exchange_facts ask_time(const conf::exchange_config& exchange, std::chrono::mill
   facts.answered = wall_clock_now();
   if (answer) {
     facts.status = answer.value().status;
-    facts.its_time = time_in(answer.value().body);
+    facts.its_time = time_in(answer.value().body, venue.time_pointer);
   } else {
     facts.error = answer.fault().detail;
   }
