@@ -16,6 +16,7 @@ enum class exit_code : int {
   not_found = 5,   // the node knows no such thing
   conflict = 6,    // it is not in a state to do this
   timed_out = 7,   // no answer in time: it may still have happened
+  order_left = 8,  // `exchange check` could not take one of its orders away
   bad_config = 78, // a file is no valid configuration; caf-node ends with the same
   interrupted = 130,
 };

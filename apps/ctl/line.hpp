@@ -80,6 +80,9 @@ void add_egress(CLI::App& app, line& said);
 /// `cluster init` and `doctor`.
 void add_setup(CLI::App& app, line& said);
 
+/// `exchange check`.
+void add_exchange(CLI::App& app, line& said);
+
 /// The commands about the cluster.
 void add_nodes(CLI::App& app, line& said);
 void add_pools(CLI::App& app, line& said);

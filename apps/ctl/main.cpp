@@ -226,7 +226,7 @@ int parse_and_run(CLI::App& app, line& said, int count, char** words) {
 int run(int count, char** words) {
   line said;
   CLI::App app{"Talks to a running caf-node.\n\nEnds with 0 ok, 1 failed, 2 usage, 3 unreachable, 4 not allowed, "
-               "5 not found, 6 conflict, 7 timed out, 78 bad configuration, 130 interrupted.",
+               "5 not found, 6 conflict, 7 timed out, 8 order left open, 78 bad configuration, 130 interrupted.",
                "cafctl"};
   app.require_subcommand(1);
   add_globals(app, said);
@@ -248,6 +248,7 @@ int run(int count, char** words) {
   add_config(app, said);
   add_tls(app, said);
   add_setup(app, said);
+  add_exchange(app, said);
   add_chaos(app, said);
   add_completion(app, said);
   accept_spellings(app);

@@ -1,0 +1,109 @@
+#include "apps/ctl/check/assessment.hpp"
+
+#include "conf/loopback.hpp"
+#include "conf/venue_profile.hpp"
+#include "runtime/base/spelling.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::exchange_check {
+
+namespace {
+
+__extension__ using wide_int = __int128;
+
+std::int64_t on_tick_below(const venues::instrument_rules& rules, std::int64_t price) {
+  auto tick = rules.tick.raw();
+  for (const auto& step : rules.steps)
+    if (price > step.above.raw())
+      tick = step.tick.raw();
+  return tick > 0 ? price - price % tick : 0;
+}
+
+} // namespace
+
+std::string_view to_string(verdict of) noexcept {
+  return of == verdict::held ? "held" : of == verdict::failed ? "failed" : "not_checked";
+}
+
+assessment assess_clock(const clock_sample& sample) {
+  constexpr std::int64_t offset_max_ms = 1000;
+  if (sample.exchange_ms == 0)
+    return {verdict::not_checked, "the exchange did not tell its time"};
+  const auto offset = sample.offset_ms();
+  const auto doubt = (sample.answered_ms - sample.asked_ms + 1) / 2;
+  const bool is_off = std::abs(offset) - doubt >= offset_max_ms;
+  return {is_off ? verdict::failed : verdict::held,
+          fmt::format("this clock is {} ms {} the exchange's, give or take {} ms{}", std::abs(offset),
+                      offset > 0 ? "behind" : "ahead of", doubt, is_off ? ": synchronize it" : "")};
+}
+
+assessment assess_lag(std::span<const lag_sample> samples, std::chrono::milliseconds allowed) {
+  if (samples.empty())
+    return {verdict::not_checked, "no order was placed"};
+  const auto missed = std::ranges::max(samples, {}, &lag_sample::missed_until).missed_until;
+  if (missed > allowed)
+    return {verdict::failed, fmt::format("a query was {} ms behind, and orders.query_lag is {} ms: raise it",
+                                         missed.count(), allowed.count())};
+  if (const auto open = std::ranges::find_if(samples, [](const lag_sample& each) { return !each.seen_by; });
+      open != samples.end())
+    return {verdict::not_checked, "a query did not end: " + open->failure};
+  return {verdict::held,
+          fmt::format("queries were {} to {} ms behind; orders.query_lag is {} ms", missed.count(),
+                      std::ranges::max(samples, {}, &lag_sample::seen_by).seen_by->count(), allowed.count())};
+}
+
+assessment assess_limit(std::int64_t told, std::int64_t configured) {
+  if (told == 0)
+    return {verdict::not_checked, "the exchange did not tell its limit"};
+  return {told < configured ? verdict::failed : verdict::held,
+          fmt::format("the exchange allows {} new orders, and rate.matching.per_second makes it {}{}", told, configured,
+                      told < configured ? ": lower it" : "")};
+}
+
+assessment assess_refusal(const std::optional<venues::request_failed>& failure, bool is_expected, bool is_in_book) {
+  if (is_in_book)
+    return {verdict::failed, "the exchange took the order"};
+  if (!failure)
+    return {verdict::not_checked, "the exchange did not refuse the order, and did not show it in its book either"};
+  if (is_expected)
+    return {verdict::held, "refused: " + failure->text};
+  return {verdict::not_checked, "the order failed for another cause: " + failure->text};
+}
+
+bool blames_position_mode(std::string_view text) {
+  const auto words = base::to_lower(text);
+  return words.find("hedge") != std::string::npos || words.find("position mode") != std::string::npos;
+}
+
+std::string live_host_of(const conf::exchange_config& exchange) {
+  const auto& venue = conf::profile_of(exchange.venue);
+  std::vector<std::string> hosts{exchange.url.host, conf::endpoint_of(exchange, conf::rest_endpoint).host};
+  for (const auto& each : exchange.url.hosts)
+    hosts.push_back(each.host);
+  for (const auto& written : hosts)
+    if (const auto host = base::to_lower(written); !conf::is_loopback_address(host) && host != "localhost" &&
+                                                   host != venue.testnet_host &&
+                                                   host != venue.rest_host(venue.testnet_host))
+      return written;
+  return {};
+}
+
+std::optional<far_order> far_order_of(const venues::instrument_rules& rules, base::decimal market) {
+  const auto price = on_tick_below(rules, market.raw() / 5 * 4);
+  const auto amended = on_tick_below(rules, price - 1);
+  const auto step = rules.amount_step.is_zero() ? rules.amount_min.raw() : rules.amount_step.raw();
+  if (amended <= 0 || step <= 0 || rules.is_spread)
+    return std::nullopt;
+  const wide_int value = rules.value_min.raw();
+  const wide_int for_value = rules.is_inverse ? value : (value * base::decimal::one + amended - 1) / amended;
+  const wide_int amount = (std::max<wide_int>({for_value, rules.amount_min.raw(), step}) + step - 1) / step * step;
+  if (amount > INT64_MAX)
+    return std::nullopt;
+  return far_order{base::decimal::from_raw(price), base::decimal::from_raw(amended),
+                   base::decimal::from_raw(static_cast<std::int64_t>(amount))};
+}
+
+} // namespace cafnode::exchange_check

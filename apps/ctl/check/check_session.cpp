@@ -1,0 +1,182 @@
+#include "apps/ctl/check/check_session.hpp"
+
+#include "actors/session/machine_settings.hpp"
+
+#include <algorithm>
+
+namespace cafnode::exchange_check {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr auto late_window = 500ms;
+constexpr auto late_by = 1500ms;
+
+/// Keeps the frames of one call for later.
+class frame_holder final : public venues::outbox {
+public:
+  void send(venues::lane to, std::string_view frame) override { frames.emplace_back(to, frame); }
+
+  void emit(const venues::event&) override {}
+
+  void close(venues::give_up, std::string_view, std::chrono::milliseconds) override {}
+
+  std::vector<std::pair<venues::lane, std::string>> frames;
+};
+
+} // namespace
+
+check_session::check_session(check_settings settings)
+    : settings_{std::move(settings)},
+      connection_{{settings_.exchange, settings_.clock, settings_.proxy, [this] { return is_interrupted(); },
+                   [this](const venues::event& happened) {
+                     tracker_.note(happened);
+                     if (const auto* told = std::get_if<venues::rate_reported>(&happened);
+                         told != nullptr && told->endpoint == venues::endpoint_place)
+                       limit_told_ = std::max(limit_told_, told->limit);
+                   }}} {
+  settings_.login.channels.clear();
+  settings_.login.query_deadline = settings_.timeout;
+  settings_.login.answer_deadline = settings_.timeout + late_window + late_by;
+}
+
+bool check_session::log_in(bool cancel_on_disconnect) {
+  if (const auto why = connection_.end().why; why == venues::give_up::banned || why == venues::give_up::refused)
+    return false;
+  auto login = settings_.login;
+  login.cancel_on_disconnect = cancel_on_disconnect;
+  tracker_.connection_lost();
+  return connection_.open(std::move(login), settings_.exchange.connect.deadline + 2 * settings_.timeout);
+}
+
+std::chrono::milliseconds check_session::lag() const {
+  return std::chrono::milliseconds{session::proof_rules_of(settings_.exchange).lag_max_ms};
+}
+
+std::int64_t check_session::exchange_ms() const {
+  return base::to_unix_ms(settings_.clock.now().wall) + offset_ms_;
+}
+
+reply check_session::ask(const blocking_connection::sender& request) {
+  constexpr int pages_max = 8; // the machine has a deadline for each
+  return connection_.await(is_interrupted() ? 0 : connection_.send(request), pages_max * settings_.timeout);
+}
+
+reply check_session::ask_by_label(const std::string& label) {
+  return ask([this, &label](auto& machine, auto now, auto& out) {
+    return machine.query_label(label, settings_.instrument, now, out);
+  });
+}
+
+reply check_session::read_clock(clock_sample& sample) {
+  sample.asked_ms = base::to_unix_ms(settings_.clock.now().wall);
+  auto listed = ask(&venues::machine::list_open_orders);
+  sample.answered_ms = base::to_unix_ms(settings_.clock.now().wall);
+  if (const auto* orders = listed.as<venues::orders_listed>())
+    sample.exchange_ms = orders->exchange_ms;
+  connection_.send([&sample](auto& machine, auto, auto&) -> venues::request_id {
+    sample.exchange_ms = std::max(sample.exchange_ms, machine.take_exchange_ms());
+    return 0;
+  });
+  offset_ms_ = sample.offset_ms();
+  return listed;
+}
+
+/// Half of the account's rate at most, and never a burst.
+void check_session::pace() {
+  connection_.pause(next_order_at_ - settings_.clock.now().steady);
+  next_order_at_ = settings_.clock.now().steady + std::max(200ms, 2000ms / settings_.exchange.rate.matching_per_second);
+}
+
+reply check_session::place(const far_order& order, const std::string& label, bool is_late) {
+  pace();
+  if (std::ranges::count(orders(), label, &tracked_order::label) == 0 && !is_interrupted())
+    settings_.placing(label);
+  venues::order_request request;
+  request.instrument = settings_.instrument;
+  request.amount = order.amount;
+  request.price = order.price;
+  request.label = label;
+  request.post_only = true;
+  request.valid_until_ms = exchange_ms() + (is_late ? late_window : settings_.exchange.orders.valid_for).count();
+  frame_holder holder;
+  const auto id = is_interrupted() ? 0 : connection_.send([&](auto& machine, auto now, venues::outbox& out) {
+    return machine.place(request, now, is_late ? holder : out);
+  });
+  const auto index = tracker_.sent(request, id);
+  if (!holder.frames.empty()) {
+    connection_.pause(late_window + late_by);
+    if (is_interrupted() || !connection_.is_ready())
+      tracker_.mark_over(index);
+    else
+      connection_.send([&holder](auto&, auto, auto& out) -> venues::request_id {
+        for (const auto& [lane, frame] : holder.frames)
+          out.send(lane, frame);
+        return 0;
+      });
+  }
+  return connection_.await(id, settings_.timeout);
+}
+
+reply check_session::amend(std::size_t index, const far_order& order) {
+  pace();
+  const auto& of = orders().at(index);
+  const venues::edit_request change{.order_id = of.order_id,
+                                    .amount = order.amount,
+                                    .price = order.amended_price,
+                                    .post_only = true,
+                                    .valid_until_ms = exchange_ms() + settings_.exchange.orders.valid_for.count(),
+                                    .instrument = settings_.instrument,
+                                    .label = of.label,
+                                    .keeps_amount = true};
+  return ask([&change](auto& machine, auto now, auto& out) { return machine.edit(change, now, out); });
+}
+
+reply check_session::cancel(std::size_t index) {
+  pace();
+  const auto of = orders().at(index);
+  auto answer = ask([this, &of](auto& machine, auto now, auto& out) {
+    return machine.cancel_order({settings_.instrument, of.order_id, of.label}, now, out);
+  });
+  if (answer.failure && answer.failure->disposition == venues::disposition::gone)
+    tracker_.mark_over(index);
+  return answer;
+}
+
+void check_session::settle(std::size_t index) {
+  const auto& order = orders().at(index);
+  if (order.order_id.empty()) {
+    const bool is_proof = exchange_ms() > order.valid_until_ms + lag().count();
+    const auto answer = ask_by_label(order.label);
+    if (const auto* listed = answer.as<venues::orders_listed>();
+        listed != nullptr && listed->unreadable == 0 && is_proof && order.order_id.empty())
+      tracker_.mark_over(index);
+  }
+  if (!order.order_id.empty() && !order.is_over)
+    cancel(index);
+  connection_.wait([&order] { return order.is_over; }, 1s);
+}
+
+void check_session::clean_up() {
+  constexpr int logins_max = 3;
+  is_cleaning_ = true;
+  const auto deadline =
+      settings_.clock.now().steady + settings_.exchange.orders.valid_for + lag() + 2 * settings_.timeout;
+  int logins = 0;
+  while (!std::ranges::all_of(orders(), &tracked_order::is_over) && !is_interrupted() &&
+         settings_.clock.now().steady < deadline) {
+    if (!connection_.is_ready()) {
+      if (logins == logins_max)
+        return;
+      connection_.pause(logins++ * 1s);
+      if (!log_in(false))
+        continue;
+    }
+    for (std::size_t index = 0; index < orders().size(); ++index)
+      if (!orders()[index].is_over)
+        settle(index);
+  }
+}
+
+} // namespace cafnode::exchange_check

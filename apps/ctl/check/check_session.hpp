@@ -1,0 +1,70 @@
+#pragma once
+
+#include "actors/venues/registry.hpp"
+#include "apps/ctl/check/assessment.hpp"
+#include "apps/ctl/check/blocking_connection.hpp"
+#include "apps/ctl/check/order_tracker.hpp"
+
+namespace cafnode::exchange_check {
+
+struct check_settings {
+  const conf::exchange_config& exchange;
+  const base::clock_source& clock;
+  venues::machine_config login; // with its credentials
+  std::shared_ptr<const net::proxy_options> proxy;
+  std::string instrument;
+  std::chrono::milliseconds timeout;                   // of each answer
+  std::function<int()> interruptions;                  // the first ends the check, the second its clean-up too
+  std::function<void(std::string_view label)> placing; // before the first order with this label leaves
+};
+
+/// The check's connection with its orders: paces and fences them, and takes them away at the end.
+class check_session {
+public:
+  explicit check_session(check_settings settings);
+
+  /// Drops the connection that there is. Never dials again after a ban or a refusal.
+  [[nodiscard]] bool log_in(bool cancel_on_disconnect);
+
+  [[nodiscard]] reply ask(const blocking_connection::sender& request);
+  [[nodiscard]] reply ask_by_label(const std::string& label);
+
+  /// Lists the open orders, and learns the exchange's clock by that.
+  [[nodiscard]] reply read_clock(clock_sample& sample);
+
+  /// A post-only buy, the last of `orders()`. With `is_late` it is held back until its deadline has passed.
+  reply place(const far_order& order, const std::string& label, bool is_late = false);
+  [[nodiscard]] reply amend(std::size_t index, const far_order& order);
+  reply cancel(std::size_t index);
+
+  /// Cancels what is open, and looks for what is in doubt until it is proven absent. What it cannot end stays not over.
+  void clean_up();
+
+  [[nodiscard]] bool is_interrupted() const { return settings_.interruptions() > (is_cleaning_ ? 1 : 0); }
+
+  [[nodiscard]] std::chrono::milliseconds lag() const;
+
+  [[nodiscard]] const std::vector<tracked_order>& orders() const noexcept { return tracker_.orders(); }
+
+  /// On new orders; 0: the exchange has told none.
+  [[nodiscard]] std::int64_t limit_told() const noexcept { return limit_told_; }
+
+  [[nodiscard]] blocking_connection& connection() noexcept { return connection_; }
+
+  [[nodiscard]] const check_settings& settings() const noexcept { return settings_; }
+
+private:
+  void pace();
+  void settle(std::size_t index);
+  [[nodiscard]] std::int64_t exchange_ms() const;
+
+  check_settings settings_;
+  order_tracker tracker_;
+  blocking_connection connection_;
+  base::time_point next_order_at_{};
+  std::int64_t offset_ms_ = 0;
+  std::int64_t limit_told_ = 0;
+  bool is_cleaning_ = false;
+};
+
+} // namespace cafnode::exchange_check

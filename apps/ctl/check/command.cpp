@@ -1,0 +1,136 @@
+#include "apps/ctl/check/command.hpp"
+
+#include "apps/ctl/check/procedure.hpp"
+#include "apps/ctl/check/target.hpp"
+#include "apps/ctl/output.hpp"
+#include "apps/ctl/setup/examined_host.hpp"
+#include "apps/ctl/show.hpp"
+#include "conf/venue_profile.hpp"
+#include "runtime/base/standard_output.hpp"
+#include "runtime/net/proxy_options.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <csignal>
+
+namespace cafnode::ctl {
+
+namespace {
+
+using exchange_check::check_report;
+using exchange_check::tracked_order;
+
+class tool_clock final : public base::clock_source {
+public:
+  [[nodiscard]] base::moment now() const override { return {base::clock::now(), setup::wall_clock_now()}; }
+};
+
+volatile std::sig_atomic_t interruptions = 0;
+
+void count_interruption(int) {
+  interruptions = interruptions + 1;
+}
+
+std::ptrdiff_t count_findings(const check_report& report, exchange_check::verdict wanted) {
+  return std::ranges::count_if(report.findings, [wanted](const auto& each) { return each.outcome.verdict == wanted; });
+}
+
+std::string report_text(const check_report& report, const look& how) {
+  using enum exchange_check::verdict;
+  std::string text;
+  for (const auto& [name, outcome] : report.findings) {
+    const auto word = outcome.verdict == not_checked ? "not checked" : to_string(outcome.verdict);
+    const auto color = outcome.verdict == held ? tint::good : outcome.verdict == failed ? tint::bad : tint::dim;
+    text += fmt::format("{}  {:20}  {}\n", tinted(fmt::format("{:11}", word), color, how), name,
+                        printable(outcome.message));
+  }
+  return text + fmt::format("\n{} held, {} failed, {} not checked\n", count_findings(report, held),
+                            count_findings(report, failed), count_findings(report, not_checked));
+}
+
+std::string report_json(const check_report& report, const exchange_check::check_settings& settings, bool is_ok) {
+  boost::json::array findings;
+  for (const auto& [name, outcome] : report.findings)
+    findings.push_back(boost::json::object{
+        {"check", name}, {"result", to_string(outcome.verdict)}, {"message", printable(outcome.message)}});
+  boost::json::array left;
+  for (const auto& each : report.orders)
+    if (!each.is_over)
+      left.push_back(boost::json::object{
+          {"label", each.label}, {"order_id", each.order_id.empty() ? value() : value(printable(each.order_id))}});
+  return json_line(boost::json::object{{"ok", is_ok},
+                                       {"exchange", settings.exchange.name},
+                                       {"instrument", printable(settings.instrument)},
+                                       {"findings", std::move(findings)},
+                                       {"orders_left", std::move(left)}});
+}
+
+/// On standard error, in either form of output.
+void warn_of_orders(const check_report& report, const std::string& instrument) {
+  for (const auto& each : report.orders) {
+    if (!each.is_over)
+      base::write_error(printable(fmt::format("AN ORDER {} LEFT OPEN in {}: label {}{}. Cancel it at the exchange.",
+                                              each.order_id.empty() ? "MAY BE" : "IS", instrument, each.label,
+                                              each.order_id.empty() ? "" : ", id " + each.order_id)) +
+                        "\n");
+    if (!each.latest.filled.is_zero())
+      base::write_error(printable(fmt::format("AN ORDER HAS TRADED: {} of {} were bought under the label {}.",
+                                              each.latest.filled.to_string(), instrument, each.label)) +
+                        "\n");
+  }
+}
+
+exit_code code_of(const check_report& report) {
+  if (!std::ranges::all_of(report.orders, &tracked_order::is_over))
+    return exit_code::order_left;
+  if (interruptions != 0)
+    return exit_code::interrupted;
+  if (const auto& failure = report.login_failure)
+    return failure->why == venues::give_up::refused || failure->why == venues::give_up::banned ? exit_code::not_allowed
+                                                                                               : exit_code::unreachable;
+  return count_findings(report, exchange_check::verdict::failed) == 0 ? exit_code::ok : exit_code::failed;
+}
+
+} // namespace
+
+exit_code check_exchange(const options& chosen, const exchange_check_request& request) {
+  const auto found = exchange_check::find_target(request, chosen.timeout);
+  if (!found)
+    return fail(chosen, found.fault());
+  const auto& [exchange, login, proxy] = found.value();
+  const auto& venue = conf::profile_of(exchange.venue);
+  const auto instrument =
+      request.instrument.empty() ? std::string{venue.usual_instrument(exchange)} : request.instrument;
+  const auto tell = [&chosen](const std::string& line) {
+    if (!chosen.as_json)
+      base::write_error(printable(line) + "\n");
+  };
+  for (const int signal : {SIGINT, SIGTERM, SIGHUP})
+    std::signal(signal, count_interruption);
+  std::signal(SIGPIPE, SIG_IGN); // whoever reads may go while an order rests
+  tell(fmt::format("checking {} at {}:{}{}", exchange.name, exchange.url.host, exchange.url.port,
+                   proxy ? " through " + proxy->name : ""));
+  const tool_clock clock;
+  const exchange_check::check_settings settings{
+      exchange,
+      clock,
+      login,
+      proxy,
+      instrument,
+      chosen.timeout,
+      [] { return int{interruptions}; },
+      [&tell](std::string_view label) { tell(fmt::format("placing the order {}", label)); }};
+  const auto report = exchange_check::run_check(settings);
+  const auto code = code_of(report);
+  try {
+    put(chosen.as_json ? report_json(report, settings, code == exit_code::ok) : report_text(report, chosen.how));
+  } catch (const output_failed&) {
+    if (code != exit_code::order_left)
+      throw;
+  }
+  warn_of_orders(report, instrument);
+  return code;
+}
+
+} // namespace cafnode::ctl
