@@ -1,1 +1,18 @@
 # Tests of the venues beside Deribit, and of all venues together.
+
+# Every venue through the same scenarios; the rows are in conformance_venues.py.
+set(conformance ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/conformance.py" --bin $<TARGET_FILE_DIR:caf-node>)
+add_test(NAME conformance COMMAND ${conformance} --only a_strategy_trades_and_reads_its_account
+                                  orders_outlive_a_dropped_connection)
+set_tests_properties(conformance PROPERTIES LABELS e2e TIMEOUT 200)
+foreach(row deribit bybit-linear bybit-inverse bybit-spot)
+  add_test(NAME conformance_${row} COMMAND ${conformance} --venue ${row})
+  set_tests_properties(conformance_${row} PROPERTIES LABELS "e2e;full" TIMEOUT 900)
+endforeach()
+
+set(exchange_check ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/exchange_check.py"
+                   --bin $<TARGET_FILE_DIR:cafctl>)
+add_test(NAME exchange_check COMMAND ${exchange_check} --only all_holds_at_bybit)
+add_test(NAME exchange_check_full COMMAND ${exchange_check})
+set_tests_properties(exchange_check PROPERTIES LABELS e2e TIMEOUT 120 SKIP_RETURN_CODE 77)
+set_tests_properties(exchange_check_full PROPERTIES LABELS "e2e;full" TIMEOUT 600 SKIP_RETURN_CODE 77)

@@ -1,0 +1,176 @@
+#!/usr/bin/env python3
+"""`cafctl exchange check`, `doctor` and `cluster init` against the simulator of each venue."""
+import json
+import os
+import signal
+import subprocess
+
+from conformance_rig import Simulator
+from conformance_venues import VENUES
+from egress_rig import Proxy, skip_without_proxies
+from real_cluster import free_ports
+from real_processes import check, expect, wait_for
+
+UNCHECKED = {"deribit": {"duplicate_while_open", "duplicate_after_end", "rate_limit", "dead_man_switch"},
+             "bybit": {"dead_man_switch"}}
+
+
+class Trial(Simulator):
+    """A simulator, and a configuration for it."""
+
+    def __init__(self, binaries, row, **settings):
+        super().__init__(binaries, VENUES[row], settings)
+        self.binaries, self.secret = binaries, "sim-secret"
+        self.entry = {**VENUES[row].entry, "name": "x", "url": self.url, "connections": [{"name": "alpha"}],
+                      "orders": {"query_lag": "2s"},
+                      "auth": {"client_id": "sim-key", "client_secret": {"from": "env", "name": "CHECK_SECRET"}}}
+        self.config = {"apiVersion": "caf-node/v1", "kind": "Node", "control": {"socket": "off"},
+                       "exchanges": [self.entry]}
+
+    def start(self, *words, command=("exchange", "check")):
+        file = self.folder / "node.yaml"
+        file.write_text(json.dumps(self.config))
+        return subprocess.Popen([self.binaries / "cafctl", *command, file, *words, "-o", "json"], text=True,
+                                stdout=subprocess.PIPE, stderr=subprocess.PIPE,
+                                env={**os.environ, "CHECK_SECRET": self.secret})
+
+    def finish(self, process, code):
+        """The findings by name, and standard error."""
+        out, errors = process.communicate(timeout=120)
+        expect(process.returncode == code, f"exit code {process.returncode}, not {code}: {out} {errors}")
+        expect(self.secret not in out + errors, "the secret is shown")
+        expect(code == 8 or not self.book(), f"an order is left behind: {out}")
+        self.report = json.loads(out or '{"findings": []}')
+        return {each["check"]: each for each in self.report["findings"]}, errors
+
+    def expect_failed(self, code, *names):
+        found, _ = self.finish(self.start(), code)
+        expect(with_result(found, "failed") == set(names), f"not exactly {names} have failed: {found}")
+        return found
+
+
+def with_result(found, result):
+    return {name for name, each in found.items() if each["result"] == result}
+
+
+def expect_all_held(binaries, row):
+    with Trial(binaries, row) as trial:
+        found = trial.expect_failed(0)
+        expect(with_result(found, "not_checked") == UNCHECKED[VENUES[row].simulator], f"{row}: {found}")
+        placed = trial.log("order_placed")
+        expect(len(placed) == 2 and all(each["post_only"] for each in placed), f"{row}: {placed}")
+        expect(len(trial.log("order_edited")) == 1 and not trial.log("order_filled"), f"{row}: no amend, or a fill")
+
+
+def all_holds_at_bybit(binaries, _):
+    expect_all_held(binaries, "bybit-linear")
+
+
+def all_holds_at_the_other_markets(binaries, _):
+    for row in sorted(VENUES.keys() - {"bybit-linear"}):
+        expect_all_held(binaries, row)
+
+
+def what_bybit_does_otherwise_fails(binaries, _):
+    with Trial(binaries, "bybit-linear", label_memory_ms=0, orders_per_second=5) as trial:
+        trial.fault("query_lag", params={"ms": 3000})
+        trial.fault("clock_offset", params={"ms": 4000})
+        trial.expect_failed(1, "duplicate_after_end", "rate_limit", "query_lag", "clock")
+    with Trial(binaries, "bybit-linear") as trial:
+        trial.fault("hedge_mode")
+        trial.expect_failed(4, "login", "position_mode")
+
+
+def what_deribit_does_otherwise_fails(binaries, _):
+    with Trial(binaries, "deribit") as trial:
+        trial.fault("no_cod")
+        trial.fault("lose_events")
+        trial.expect_failed(1, "lost_connection", "stream")
+
+
+def the_dead_man_switch_is_confirmed_or_missed(binaries, _):
+    for accounts, code, result in ("all", 0, "held"), ("", 1, "failed"):
+        with Trial(binaries, "bybit-linear", dcp_accounts=accounts) as trial:
+            trial.entry["cancel_on_disconnect"] = True
+            found, _ = trial.finish(trial.start(), code)
+            expect(found["dead_man_switch"]["result"] == result, str(found))
+
+
+def no_order_is_left_behind_unsaid(binaries, _):
+    with Trial(binaries, "bybit-linear") as trial:
+        process = trial.start()
+        wait_for("an order rests", trial.book)
+        process.send_signal(signal.SIGINT)
+        trial.finish(process, 130)
+        trial.fault("drop_acks", count=1)
+        trial.expect_failed(1, "place")
+        process = trial.start()
+        wait_for("an order rests", trial.book)
+        trial.fault("refuse_upgrade", params={"status": 403})
+        trial.tell("POST", "/kill")
+        _, errors = trial.finish(process, 8)
+        left = [each["order_id"] for each in trial.report["orders_left"]]
+        expect(left == trial.book() and "LEFT OPEN" in errors, f"{left} {errors}")
+        expect(len(trial.log("upgrade_refused")) <= 2, "it has dialled again during a ban")
+
+
+def an_order_that_its_cancel_overtakes_is_cancelled_too(binaries, _):
+    with Trial(binaries, "bybit-linear", cancel_follows_orders=False) as trial:
+        trial.fault("hold_orders", count=1, params={"ms": 3000})
+        process = trial.start()
+        wait_for("the order is held", lambda: not trial.ask("/faults"))
+        process.send_signal(signal.SIGINT)
+        trial.finish(process, 130)
+        expect(len(trial.log("order_cancelled")) == 1, "the check has not waited for its order")
+
+
+def it_stops_before_what_is_not_meant(binaries, _):
+    with Trial(binaries, "bybit-linear") as trial:
+        trial.finish(trial.start("nobody"), 5)
+        trial.url["rest"] = "0.0.0.0"  # reaches this machine, and is not known to
+        expect("--live" in trial.finish(trial.start(), 4)[1], "no word of --live")
+        del trial.url["rest"]
+        trial.config["egress"] = {"groups": [{"name": "default", "command": "true"}]}
+        trial.finish(trial.start(), 3)
+        trial.config["egress"] = {"proxies": [f"socks5://127.0.0.1:{free_ports(1)[0]}"]}
+        trial.expect_failed(3, "login")
+        expect(not trial.addresses(), "the exchange was dialled")
+        del trial.config["egress"]
+        found, _ = trial.finish(trial.start("--instrument", "NOTHING"), 1)
+        expect(with_result(found, "failed") == {"instruments"}, str(found))
+        trial.secret = "not-the-one"
+        trial.expect_failed(4, "login")
+        expect(not trial.log("order_placed"), "an order was placed")
+
+
+def everything_goes_through_the_proxy(binaries, _):
+    with Trial(binaries, "bybit-linear") as trial:
+        proxy = Proxy("socks5", 7, trial.port, trial.folder)
+        proxy.start()
+        try:
+            trial.config["egress"] = {"proxies": [proxy.entry()]}
+            trial.expect_failed(0)
+        finally:
+            proxy.kill()
+        expect(list(trial.addresses()) == [proxy.address], f"the exchange saw {trial.addresses()}")
+
+
+def the_doctor_and_init_know_bybit(binaries, _):
+    with Trial(binaries, "bybit-linear") as trial:
+        trial.url.update(port=free_ports(1)[0], rest=f"127.0.0.1:{trial.port}")
+        said = trial.start(command=("doctor", "--config")).communicate(timeout=60)[0]
+        expect(f"x at 127.0.0.1:{trial.port} answers without TLS" in said and "this clock is" in said, said)
+        folder = trial.folder / "made"
+        for words in (["cluster", "init", "one", "a,tokyo,127.0.0.1", "--venue", "bybit", "--folder", folder],
+                      ["config", "validate", folder / "cluster.yaml"]):
+            subprocess.run([binaries / "cafctl", *words], check=True, stdout=subprocess.DEVNULL)
+        expect("category: linear" in (folder / "cluster.yaml").read_text(), "init has written no entry of Bybit")
+
+
+if __name__ == "__main__":
+    skip_without_proxies()
+    check("exchange_check", [all_holds_at_bybit, all_holds_at_the_other_markets, what_bybit_does_otherwise_fails,
+                             what_deribit_does_otherwise_fails, the_dead_man_switch_is_confirmed_or_missed,
+                             no_order_is_left_behind_unsaid, an_order_that_its_cancel_overtakes_is_cancelled_too,
+                             it_stops_before_what_is_not_meant,
+                             everything_goes_through_the_proxy, the_doctor_and_init_know_bybit])
