@@ -1,0 +1,158 @@
+"""Conformance: the strategy API, its market data and its limits."""
+import json
+import os
+import subprocess
+import sys
+from decimal import Decimal
+
+from conformance_rig import FAR, Simulator, exchange_entry, prepared, scenario, trading
+from conformance_venues import PAIRS, VENUES
+from gateway_rig import Socket, eventually
+from real_cluster import ROOT, TOKYO
+from real_processes import expect, wait_for
+
+
+async def place(socket, venue, name, price=FAR, lots=1, **more):
+    terms = {"price": str(price)} if price else {"type": "market"}
+    return await socket.call("order.place", id=name, instrument=venue.instrument, side="buy",
+                             amount=str(lots * venue.lot), **terms, **more)
+
+
+def request_of(method, params):
+    return json.dumps({"jsonrpc": "2.0", "id": 1, "method": method, "params": params})
+
+
+def apply_to(book, message):
+    for side in ("bids", "asks"):
+        if message["snapshot"]:
+            book[side].clear()
+        book[side].update({Decimal(price): Decimal(amount) for price, amount in message[side]})
+        book[side] = {price: amount for price, amount in book[side].items() if amount}
+
+
+@scenario(is_basic=True)
+async def market_data_comes_and_a_gap_is_mended(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        socket = await rig.strategy("reader")
+        for channel in ("ticker", "book", "trades"):
+            await socket.call("market.subscribe", channel=channel, instrument=venue.instrument)
+        ticker = await socket.notice("ticker", lambda each: each["bid"] and each["ask"] and each["mark"])
+        expect(FAR < Decimal(ticker["bid"]) < Decimal(ticker["ask"]), f"the ticker is wrong: {ticker}")
+        book = {"bids": {}, "asks": {}}
+        for number in range(10):
+            message = await socket.notice("book")
+            expect(message["snapshot"] == (number == 0), "a book is a snapshot, and then changes")
+            apply_to(book, message)
+            expect(max(book["bids"]) < min(book["asks"]), "the book is crossed")
+        market.fault("gap", count=1)
+        await socket.notice("stale", lambda each: each["channel"] == "book")
+        apply_to(book, await socket.notice("book", lambda each: each["snapshot"]))
+        expect(max(book["bids"]) < min(book["asks"]), "the mended book is crossed")
+        await place(socket, venue, "taker", price=None)
+        price = Decimal((await eventually("it trades", lambda: market.log("order_filled")))[0]["fill_price"])
+        await socket.notice("trades", lambda each: any(Decimal(one["price"]) == price for one in each["trades"]))
+        await socket.refused("unknown_instrument", "market.subscribe", channel="book", instrument="NOSUCH")
+        await socket.wire.close()
+
+
+@scenario(is_basic=True)
+async def a_strategy_trades_and_reads_its_account(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        socket = await rig.strategy("maker")
+        await socket.call("orders.subscribe")
+        rules = (await socket.call("instruments", name=venue.instrument))["instruments"][0]
+        expect(venue.lot % Decimal(rules["amount_step"]) == 0 and Decimal(rules["tick"]) > 0, f"wrong rules: {rules}")
+        expect((await place(socket, venue, "a", lots=2))["order"]["status"] == "open", "the answer shows it open")
+        edited = (await socket.call("order.edit", id="a", price=FAR + 1))["order"]
+        expect(Decimal(edited["price"]) == FAR + 1, f"the answer lacks the edit: {edited}")
+        market.fill(FAR + 1, venue.lot)
+        fill = (await socket.notice("fill"))["fill"]
+        expect(fill["maker"] and Decimal(fill["position"]) == venue.lot, f"the fill is wrong: {fill}")
+        held = {each["instrument"]: Decimal(each["size"])
+                for each in (await socket.call("account.positions"))["positions"]}
+        expect(held == ({venue.instrument: venue.lot} if venue.has_positions else {}), f"the account holds {held}")
+        balances = (await socket.call("account.balances"))["balances"]
+        expect(any(Decimal(each["balance"]) > 0 for each in balances), f"no funds in {balances}")
+        await socket.call("logout")
+        market.wait_for_book()
+
+
+@scenario(is_basic=True)
+async def limits_count_with_the_mark_price(binaries, venue):
+    with trading(binaries, venue) as (rig, _):
+        socket = await rig.strategy("bound", f"--pool orders --collar 2 --max-position {3 * venue.lot}")
+        near = int(Decimal(rig.ticker()["mark"]) * Decimal("0.99"))
+        await place(socket, venue, "near", near, lots=2)
+        order = {"instrument": venue.instrument, "side": "buy"}
+        await socket.refused("limit_collar", "order.place", **order, amount=str(venue.lot), price=FAR)
+        await socket.refused("limit_position", "order.place", **order, amount=str(2 * venue.lot), price=near)
+        is_inverse = (await socket.call("instruments", name=venue.instrument))["instruments"][0]["inverse"]
+        value = venue.lot * (1 if is_inverse else near)
+        valued = await rig.strategy("valued", f"--pool orders --max-value {value * Decimal('1.5'):f}")
+        await place(valued, venue, "small", near)
+        await valued.refused("limit_value", "order.place", **order, amount=str(2 * venue.lot), price=near)
+        rig.expect_placed(2)
+
+
+@scenario(is_basic=True)
+def the_example_strategy_quotes(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        environment = {**os.environ, "PYTHONPATH": str(ROOT / "clients/python"), "CAF_KEY": "maker",
+                       "CAF_SECRET": rig.key("maker"), "CAF_GATEWAY": f"127.0.0.1:{rig.gateways[TOKYO]}"}
+        rig.allowed_alarms = ("order_alarm",)  # the market may run into an edited quote
+        with subprocess.Popen([sys.executable, "-B", ROOT / "clients/python/examples/market_maker.py",
+                               venue.instrument, str(venue.lot)], env=environment) as maker:
+            try:
+                wait_for("it quotes both sides",
+                         lambda: {each["side"] for each in market.log("order_placed")} == {"buy", "sell"})
+                wait_for("it follows the market", lambda: market.log("order_edited"))
+                expect(maker.poll() is None, "it has ended")
+            finally:
+                maker.kill()
+        market.wait_for_book()  # its lease ends
+
+
+@scenario(needs=lambda venue: venue.simulator != "deribit")
+async def deribits_api_serves_no_other_venue(binaries, venue):
+    with trading(binaries, venue) as (rig, _):
+        socket = await Socket.open(f"ws://127.0.0.1:{rig.gateways[TOKYO]}/ws/api/v2")
+        login = {"grant_type": "client_credentials", "client_id": "bot", "client_secret": rig.key("bot")}
+        expect("result" in await socket.exchange(request_of("public/auth", login)), "the login fails")
+        order = {"instrument_name": venue.instrument, "amount": float(venue.lot), "price": FAR}
+        for method, params in (("private/buy", order), ("private/get_positions", {}), ("public/get_instruments", {}),
+                               ("public/subscribe", {"channels": [f"ticker.{venue.instrument}.100ms"]})):
+            answer = await socket.exchange(request_of(method, params))
+            expect("native API" in str(answer.get("error")), f"{method} is answered with {answer}")
+        rig.expect_placed(0)
+
+
+def partner_of(venue):
+    return next((VENUES[first] for first, second in PAIRS if VENUES[second] == venue), None)
+
+
+@scenario(is_basic=True, needs=partner_of)
+async def two_exchanges_in_one_node_stay_apart(binaries, venue):
+    other = partner_of(venue)
+    with Simulator(binaries, other, {}) as second, prepared(binaries, venue) as (rig, first):
+        rig.config["exchanges"].append(exchange_entry("second", other, second, [{"name": "others"}]))
+        rig.more_markets.append(second)
+        rig.start_all()
+        sides = (("first", "orders", venue, first, 1), ("second", "others", other, second, 2))
+        for name, pool, row, market, lots in sides:
+            socket = await rig.strategy(name, f"--pool {pool}")
+            await socket.call("market.subscribe", channel="ticker", instrument=row.instrument)
+            expect((await socket.notice("ticker"))["exchange"] == name, "the ticker is the other exchange's")
+            await place(socket, row, "a", FAR + lots, lots)
+            market.wait_for_book((FAR + lots, lots * row.lot))
+            market.fill(FAR + lots, lots * row.lot)
+            await eventually("the fill is known", lambda: len(rig.get("/fills")["fills"]) == lots)
+            held = (await socket.call("positions"))["positions"]
+            expect([Decimal(each["size"]) for each in held] == [lots * row.lot], f"{name} holds {held}")
+        both = await rig.strategy("both", "--pool orders --pool others")
+        if venue.instrument == other.instrument:  # one position and one limit would stand for two instruments
+            await both.refused("not_permitted", "order.place", instrument=venue.instrument, side="buy",
+                               amount=str(venue.lot), price=FAR)
+        else:
+            await place(both, other, "b", pool="others")
+            second.wait_for_book((FAR, other.lot))
+        rig.expect_placed(1)
