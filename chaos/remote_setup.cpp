@@ -149,6 +149,7 @@ set_up<remote_options> remote_options_of(const run_options& options, const scrip
   const auto& line = options.cluster;
   remote_options out;
   out.run = new_run(made);
+  out.venue = made.stage.venue;
   out.entry = out.trader = cluster.entry;
   if (!line.trade_token_file.empty()) {
     const auto trader =

@@ -29,6 +29,7 @@ std::string command_again(const run_options& options, std::uint64_t seed) {
       line.append(" ").append(flag).append(" ").append(shell_word(value));
   };
   add("--world", options.world);
+  add("--venue", options.venue ? std::string{conf::word_of(*options.venue)} : "");
   add("--seed", std::to_string(seed));
   add("--for", options.lasts.count() > 0 ? conf::write_duration(options.lasts) : "");
   add("--node", options.node);

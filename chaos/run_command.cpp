@@ -216,7 +216,7 @@ script_exit run_on_own_processes(const script& made, const run_options& options)
 } // namespace
 
 script_exit run_script(const run_options& options) {
-  auto made = load_script(options.script, options.world, !options.is_remote());
+  auto made = load_script(options.script, options.world, !options.is_remote(), options.venue);
   if (!made)
     return script_exit::usage;
   if (const auto why = why_not(options); !why.empty())

@@ -38,14 +38,15 @@ std::string hint_for_unread(const std::string& file) {
   return "a script is a file, or the name of a shipped one: " + perhaps_meant(file, {shipped.begin(), shipped.end()});
 }
 
-checked check_file(const std::string& file, const std::string& world, bool own_stage = true) {
+checked check_file(const std::string& file, const std::string& world, bool own_stage,
+                   std::optional<conf::venue> venue) {
   const auto text = conf::read_text_file(file);
   const conf::source from{file, text ? text.value() : "", conf::source_kind::open};
   conf::fault_sink sink{from};
   checked out;
   if (!text)
     sink.add(text.fault().code, {}, {}, text.fault().message, hint_for_unread(file));
-  else if (auto read = read_script(from, sink)) {
+  else if (auto read = read_script(from, sink, venue)) {
     if (own_stage)
       check_script(*read, layout_of(read->stage), world, sink);
     out.made = std::move(read);
@@ -113,8 +114,9 @@ std::string describe(const fault_kind& kind) {
 
 } // namespace
 
-std::optional<script> load_script(const std::string& file, const std::string& world, bool own_stage) {
-  auto read = check_file(file, world, own_stage);
+std::optional<script> load_script(const std::string& file, const std::string& world, bool own_stage,
+                                  std::optional<conf::venue> venue) {
+  auto read = check_file(file, world, own_stage, venue);
   base::write_error(conf::format_faults(read.faults));
   return std::move(read.made);
 }
@@ -134,7 +136,7 @@ script_exit validate_scripts(const validate_options& options) {
   }
   for (const auto& given : options.files) {
     const auto file = find_script(given);
-    auto read = check_file(file, options.world, !cluster);
+    auto read = check_file(file, options.world, !cluster, options.venue);
     if (cluster && read.made)
       check_on_cluster(read, file, *cluster);
     is_good = is_good && read.made;

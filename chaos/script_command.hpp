@@ -25,13 +25,15 @@ enum class script_exit : int {
 
 /// Reads a script and checks it for a world. What is wrong is printed; none: it cannot be run. With `own_stage` its
 /// targets have to be on the stage that it asks for; else somebody has to check them against what is there.
-[[nodiscard]] std::optional<script> load_script(const std::string& file, const std::string& world, bool own_stage);
+[[nodiscard]] std::optional<script> load_script(const std::string& file, const std::string& world, bool own_stage,
+                                                std::optional<conf::venue> venue);
 
 struct validate_options {
   std::vector<std::string> files;
   std::string world;
   bool as_json = false;
-  cluster_line cluster{}; // with an `addr`, names are those of that cluster
+  cluster_line cluster{};             // with an `addr`, names are those of that cluster
+  std::optional<conf::venue> venue{}; // wins over the scripts'
 };
 
 /// Says of each file whether it can be run, and where.

@@ -1,5 +1,6 @@
 #include "chaos/script_line.hpp"
 
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/run_command.hpp"
 #include "chaos/script_command.hpp"
 #include "chaos/seed_text.hpp"
@@ -46,6 +47,14 @@ CLI::Option* add_cluster_options(CLI::App& command, std::string& addr, cluster_l
   return option;
 }
 
+void add_venue_override(CLI::App& command, std::optional<conf::venue>& venue) {
+  command
+      .add_option_function<std::string>(
+          "--venue", [&venue](const std::string& name) { venue = venue_named(name); },
+          "The exchange; wins over the script's")
+      ->check(why_no_venue);
+}
+
 std::string address_or_default(const std::string& given) {
   const char* from_environment = std::getenv("CAF_ADDR");
   return given.empty() && from_environment != nullptr ? from_environment : given;
@@ -56,6 +65,7 @@ CLI::App* add_validate(CLI::App& app, all_options& given) {
   validate->add_option("FILE", given.validate.files, "Scripts: files, or names of shipped ones")->required();
   auto* world = validate->add_option("--world", given.validate.world, "Where they are to run; either, unless said")
                     ->check(worlds);
+  add_venue_override(*validate, given.validate.venue);
   validate->add_flag("--json", given.validate.as_json, "The faults as a JSON array");
   add_cluster_options(*validate, given.addr, given.validate.cluster)->excludes(world);
   return validate;
@@ -66,6 +76,7 @@ CLI::App* add_run(CLI::App& app, all_options& given) {
   auto& cluster = given.run.cluster;
   run->add_option("SCRIPT", given.run.script, "A file, or the name of a shipped script: smoke")->required();
   run->add_option("--world", given.run.world, "Where")->capture_default_str()->check(worlds);
+  add_venue_override(*run, given.run.venue);
   run->add_option("--seed", given.seed, "Wins over the script's")->check(why_no_seed);
   run->add_option("--for", given.lasts, "How long random steps go on: 60m")->check([](const std::string& text) {
     return conf::read_duration(text) ? std::string{} : "write 90s or 60m";

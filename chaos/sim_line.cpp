@@ -40,6 +40,7 @@ void add_sim_command(CLI::App& app, std::function<int()>& chosen) {
   const auto said = std::make_shared<line>();
   auto* sim = &add_search_command(app, node_simulation{batch_options{}}.info(), said->options.search);
   add_size(*sim, said->options.size);
+  add_venue_option(*sim, said->options.size.venue);
   sim->add_option("--script-out", said->options.script_out,
                   "Write the first failing life, made smaller, there as a script; printed, unless said");
   sim->add_option("--hours-virtual", said->hours, "One life of so many hours instead, watched for growth")

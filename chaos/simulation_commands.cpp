@@ -3,6 +3,7 @@
 #include "chaos/group/consensus_simulation.hpp"
 #include "chaos/members/members_simulation.hpp"
 #include "chaos/members_command.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/pool_life/pool_simulation.hpp"
 #include "chaos/search/node_simulation.hpp"
 #include "chaos/seed_text.hpp"
@@ -23,12 +24,13 @@ using simulation_list = std::vector<std::shared_ptr<driver::simulation>>;
 
 /// Those without flags of their own. A new simulation needs one entry here.
 simulation_list plain_simulations() {
-  return {std::make_shared<consensus_simulation>(), std::make_shared<pool_simulation>()};
+  return {std::make_shared<consensus_simulation>()};
 }
 
 simulation_list all_simulations() {
   auto all = plain_simulations();
   all.insert(all.begin(), {std::make_shared<node_simulation>(batch_options{}), std::make_shared<members_simulation>()});
+  all.push_back(std::make_shared<pool_simulation>());
   return all;
 }
 
@@ -54,6 +56,19 @@ int run_mutants_line(const mutants_line& line, const simulation_list& all) {
       subjects.push_back(each.get());
   return line.lists ? driver::list_mutants(subjects, line.hunt.only, standard_console())
                     : driver::hunt_mutants(subjects, line.hunt, standard_console());
+}
+
+void add_pools_command(CLI::App& app, std::function<int()>& chosen) {
+  const auto options = std::make_shared<driver::search_options>();
+  const auto venue = std::make_shared<conf::venue>();
+  auto& command = add_search_command(app, pool_simulation{}.info(), *options);
+  add_venue_option(command, *venue);
+  command.callback([options, venue, &chosen] {
+    chosen = [options, venue] {
+      pool_simulation subject{*venue};
+      return driver::search(subject, *options, standard_console());
+    };
+  });
 }
 
 void add_mutants_command(CLI::App& app, std::function<int()>& chosen) {
@@ -104,6 +119,15 @@ CLI::App& add_search_command(CLI::App& app, const driver::simulation_info& info,
   return command;
 }
 
+void add_venue_option(CLI::App& command, conf::venue& venue) {
+  command
+      .add_option_function<std::string>(
+          "--venue", [&venue](const std::string& name) { venue = venue_named(name).value_or(venue); },
+          fmt::format("The exchange: {}", fmt::join(conf::words_of(venue), " or ")))
+      ->default_str(std::string{conf::word_of(venue)})
+      ->check(why_no_venue);
+}
+
 void add_simulation_commands(CLI::App& app, std::function<int()>& chosen) {
   add_sim_command(app, chosen);
   add_members_command(app, chosen);
@@ -113,6 +137,7 @@ void add_simulation_commands(CLI::App& app, std::function<int()>& chosen) {
       chosen = [subject, options] { return driver::search(*subject, *options, standard_console()); };
     });
   }
+  add_pools_command(app, chosen);
   add_mutants_command(app, chosen);
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/driver/commands.hpp"
+#include "conf/node_config.hpp"
 
 #include <functional>
 
@@ -17,6 +18,9 @@ void add_simulation_commands(CLI::App& app, std::function<int()>& chosen);
 /// Adds a command with the flags that all simulations share. The caller adds its own flags and the callback; `options`
 /// outlives the parsing.
 CLI::App& add_search_command(CLI::App& app, const driver::simulation_info& info, driver::search_options& options);
+
+/// Adds `--venue`, which sets `venue`; that outlives the parsing.
+void add_venue_option(CLI::App& command, conf::venue& venue);
 
 /// Standard output, flushed after each write so that a long search shows its progress, and standard error.
 [[nodiscard]] driver::console standard_console();

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string_view>
 
 namespace cafnode::chaos::driver {
@@ -24,6 +25,13 @@ struct mutant {
     return shifted;
   }
 
+  /// The same, for one that only runs on this venue can reach.
+  [[nodiscard]] constexpr mutant on(std::string_view its_venue) const noexcept {
+    mutant bound = *this;
+    bound.venue = its_venue;
+    return bound;
+  }
+
   std::string_view name;
   std::string_view file;         // where it stands
   std::string_view mistake;      // what it does wrong
@@ -31,6 +39,15 @@ struct mutant {
   std::size_t nodes = 1;         // that a run needs to reach it
   std::uint64_t life = 1;        // the seed at which unit tests start to look; 0: only a scripted scenario catches it
   std::uint64_t seed_offset = 0; // is added to the first seed of a search that would begin below it
+  std::string_view venue{};      // empty: any
 };
+
+/// The venue that the mutant of this name needs; empty: none, or there is no such mutant.
+[[nodiscard]] constexpr std::string_view venue_of(std::span<const mutant> all, std::string_view name) noexcept {
+  for (const auto& each : all)
+    if (each.name == name)
+      return each.venue;
+  return {};
+}
 
 } // namespace cafnode::chaos::driver

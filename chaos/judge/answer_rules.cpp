@@ -59,7 +59,7 @@ bool was_done(const order_file& file, const told_answer& answer) {
     return answer.act == user_act::cancel;
   const auto& order = *file.logged.front();
   if (answer.act == user_act::place)
-    return order.placed_us <= answer.at_us;
+    return order.placed_us <= answer.at_us && order.end != "rejected";
   if (answer.act == user_act::cancel)
     return !order.lived_at(answer.at_us);
   // A lost order is placed again with the terms of the edit that waits for it.
@@ -75,7 +75,8 @@ void find_false_refusals(const case_file& all, findings& out) {
     const auto* file = answer.outcome == "refused" && !answer.label.empty() ? all.find(answer.label) : nullptr;
     if (file == nullptr || file->logged.empty())
       continue;
-    const bool happened = answer.act == user_act::place || times_done(*file, answer) > others_who_may(*file, answer);
+    const bool happened = answer.act == user_act::place ? file->logged.front()->end != "rejected"
+                                                        : times_done(*file, answer) > others_who_may(*file, answer);
     if (happened && !was_crossed(all, *file->logged.front()))
       out.push_back({answer.label, answer.at_us,
                      fmt::format("the {} was refused ({}), and it happened", name_of(answer.act), answer.text)});

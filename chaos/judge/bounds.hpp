@@ -1,7 +1,9 @@
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <string_view>
 
 namespace cafnode::chaos {
 
@@ -15,6 +17,19 @@ struct bounds {
   std::int64_t question_us = 50'000;          // one question: 500 credits, of which 10,000 come back each second
   std::int64_t travel_us = 1'000'000;         // there and back, and the exchange's own queue
   std::int64_t order_us = 250'000;            // one order: 5 come back each second, of which a node leaves some
+
+  // From the venue's row.
+  bool ends_with_connection = true; // cancel-on-disconnect takes the orders of one connection
+  bool only_acknowledges = false;   // what a request did is told later, by the stream
+  bool remembers_labels = false;    // so an order that was proven absent is sent again under its label
+  bool client_pings = false;        // the exchange asks for no sign of life
+  bool reports_limits = false;      // a request beyond a limit is refused, and the connection stays
+  std::int64_t ban_us = 0;          // how long an address stays away after a ban; 0: the venue has none
+
+  /// How many of so many requests may be refused for their rate.
+  [[nodiscard]] std::size_t overruns_max(std::size_t requests) const noexcept {
+    return reports_limits ? 2 + requests / 50 : 0;
+  }
 
   /// Until what the exchange did is in the lists, whatever the stream kept to itself: two looks, and a new start.
   [[nodiscard]] std::int64_t shown_us(std::size_t orders) const noexcept {
@@ -32,5 +47,8 @@ struct bounds {
            static_cast<std::int64_t>(orders) * question_us;
   }
 };
+
+/// For nodes that trade on the venue of this name, which exists. `query_lag` is their setting; zero: the venue's own.
+[[nodiscard]] bounds bounds_on(std::string_view venue, std::chrono::milliseconds query_lag = {});
 
 } // namespace cafnode::chaos

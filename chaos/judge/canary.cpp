@@ -10,7 +10,7 @@ namespace {
 
 std::size_t found_by(const rule& one, const written_life& life) {
   findings found;
-  one.look(case_file{life.exchange, life.told, {}}, found);
+  one.look(case_file{life.exchange, life.told, life.limits}, found);
   return found.size();
 }
 

@@ -1,10 +1,20 @@
 #include "chaos/judge/case_file.hpp"
 
+#include "chaos/judge/labels.hpp"
+
 #include <algorithm>
 
 namespace cafnode::chaos {
 
 namespace {
+
+/// Whoever meets a ban stays away for as long as bans last, whenever the exchange lifts it.
+std::vector<trouble> troubles_of(const exchange_story& exchange, const bounds& limits) {
+  auto all = exchange.troubles;
+  for (const auto& each : exchange.knocks)
+    all.push_back({each.at_us, each.at_us + limits.ban_us + limits.query_deadline_us, "exchange_ban", {}});
+  return all;
+}
 
 bool ends_nodes(const trouble& one) noexcept {
   return one.type == "kill_node" || one.type == "stop_node" || one.type == "put_back_state";
@@ -39,7 +49,7 @@ std::string_view connection_of(const observe::event& from) noexcept {
 }
 
 case_file::case_file(const exchange_story& exchange, const testimony& told, const bounds& limits)
-    : exchange_{exchange}, told_{told}, limits_{limits}, quiet_{told.troubles, exchange.troubles} {
+    : exchange_{exchange}, told_{told}, limits_{limits}, quiet_{told.troubles, troubles_of(exchange, limits)} {
   const auto file_of = [this](std::string_view label) -> order_file& {
     auto& file = orders_[label];
     file.label = label;
@@ -65,6 +75,10 @@ case_file::case_file(const exchange_story& exchange, const testimony& told, cons
   for (const auto& event : told.events)
     if (event.what.kind == "phase_changed")
       phases_[connection_of(event.what)].emplace_back(event.at_us, field_of(event.what, "to") == "live");
+  for (const auto& [name, changes] : phases_)
+    names_.emplace(label_code_of(name), name);
+  for (const auto& answer : told.answers)
+    names_.emplace(label_code_of(answer.connection), answer.connection);
   for (const auto& one : told.troubles)
     if (ends_nodes(one))
       end_connections(one);
@@ -80,6 +94,12 @@ void case_file::end_connections(const trouble& by) {
       if (at == phases.end() || *at != ended)
         phases.insert(at, ended);
     }
+}
+
+std::string_view case_file::placer_of(std::string_view label) const {
+  const auto head = connection_of_label(label);
+  const auto found = names_.find(head);
+  return found == names_.end() ? head : found->second;
 }
 
 const order_file* case_file::find(std::string_view label) const {

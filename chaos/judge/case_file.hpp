@@ -51,6 +51,9 @@ public:
   /// Null: nothing was said of it.
   [[nodiscard]] const order_file* find(std::string_view label) const;
 
+  /// The name of the connection that makes such labels.
+  [[nodiscard]] std::string_view placer_of(std::string_view label) const;
+
   /// For how long, by then, nothing had been wrong and this connection had been live.
   [[nodiscard]] std::int64_t settled_for(std::string_view connection, std::int64_t at_us) const;
 
@@ -75,6 +78,7 @@ private:
   std::map<std::string_view, order_file> orders_;
   std::size_t doubts_most_ = 0;
   std::map<std::string_view, std::vector<std::pair<std::int64_t, bool>>> phases_; // by connection: live or not
+  std::map<std::string, std::string_view, std::less<>> names_; // of connections, by their code in packed labels
 };
 
 /// The text of a field of an event; empty: it has none.

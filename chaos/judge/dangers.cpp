@@ -33,7 +33,7 @@ std::size_t count_events(const case_file& all, std::string_view kind, std::strin
 
 /// Whether a fault struck this order's account or connection, or something that all orders depend on.
 bool concerns(const case_file& all, const trouble& one, const logged_order& order) {
-  const auto names_it = one.target == order.account || one.target == connection_of_label(order.label);
+  const auto names_it = one.target == order.account || one.target == all.placer_of(order.label);
   const auto is_of_account = [&one](const auto& entry) { return entry.second.account == one.target; };
   return names_it || !(all.phases().contains(one.target) || std::ranges::any_of(all.exchange().orders, is_of_account));
 }
@@ -85,7 +85,7 @@ std::size_t fills_during_edit(const case_file& all) {
 std::size_t fills_while_away(const case_file& all) {
   return count_orders(all, [&all](const order_file& file, const logged_order& order) {
     return std::ranges::any_of(order.steps, [&](const logged_step& step) {
-      return step.what == order_step::filled && !was_live(all, connection_of_label(file.label), step.at_us);
+      return step.what == order_step::filled && !was_live(all, all.placer_of(file.label), step.at_us);
     });
   });
 }
@@ -113,7 +113,7 @@ std::size_t late_disconnect_cancels(const case_file& all) {
 
 std::size_t cancels_after_return(const case_file& all) {
   return count_orders(all, [&all](const order_file& file, const logged_order& order) {
-    return order.reason == "cancel_on_disconnect" && was_live(all, connection_of_label(file.label), order.over_us);
+    return order.reason == "cancel_on_disconnect" && was_live(all, all.placer_of(file.label), order.over_us);
   });
 }
 
@@ -144,8 +144,37 @@ std::size_t empty_budgets(const case_file& all) {
 }
 
 std::size_t late_orders(const case_file& all) {
-  const auto found = all.exchange().refusals.find(13888); // timed_out
-  return found == all.exchange().refusals.end() ? 0 : found->second;
+  return all.exchange().refused("timed_out");
+}
+
+std::size_t repeated_labels(const case_file& all) {
+  return all.exchange().refused("duplicate_label");
+}
+
+std::size_t late_post_only_ends(const case_file& all) {
+  return count_orders(all,
+                      [](const order_file&, const logged_order& order) { return order.reason == "post_only_reject"; });
+}
+
+std::size_t long_lags(const case_file& all) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      all.exchange().lags, [&all](const logged_lag& each) { return each.lasts_us > all.limits().absence_margin_us; }));
+}
+
+bool ends_with_connection(const bounds& limits) {
+  return limits.ends_with_connection;
+}
+
+bool only_acknowledges(const bounds& limits) {
+  return limits.only_acknowledges;
+}
+
+bool remembers_labels(const bounds& limits) {
+  return limits.remembers_labels;
+}
+
+bool exchange_pings(const bounds& limits) {
+  return !limits.client_pings;
 }
 
 std::size_t partial_ends(const case_file& all) {
@@ -188,6 +217,11 @@ std::size_t told(const case_file& all) {
   return count_events(all, Kind.letters);
 }
 
+template<fixed_text Kind>
+std::size_t logged(const case_file& all) {
+  return all.exchange().count(Kind.letters);
+}
+
 constexpr std::array dangers{
     danger{"fill_during_cancel", "an order is filled while its cancel is under way", 2000, fills_during_cancel},
     danger{"fill_during_edit", "an order is filled while its edit is under way", 500, fills_during_edit},
@@ -195,9 +229,9 @@ constexpr std::array dangers{
     danger{"answer_lost", "an order was placed, and the answer to its user was lost", 100, answers_lost},
     danger{"never_arrived", "an order was sent and never came to the exchange", 200, never_arrived},
     danger{"cancel_on_disconnect_late", "orders are cancelled long after their connection ended", 2000,
-           late_disconnect_cancels},
+           late_disconnect_cancels, ends_with_connection},
     danger{"cancel_after_return", "orders are cancelled with a connection whose successor is live", 100,
-           cancels_after_return},
+           cancels_after_return, ends_with_connection},
     danger{"outlived_connection", "an order outlives its connection by more than 10 s", 2000, outlived_connection},
     danger{"adopted", "an order is found open after its connection came back", 100, adoptions},
     danger{"absent_proven", "it is proven that an order was never placed", 500, absences},
@@ -206,18 +240,27 @@ constexpr std::array dangers{
     danger{"partly_filled_end", "an order is cancelled after a part of it was filled", 500, partial_ends},
     danger{"others_orders", "somebody else has orders on the account", 100, others_orders},
     danger{"cancel_on_disconnect_missing", "orders are not cancelled with their connection", 500,
-           struck<"exchange_no_cod">},
+           struck<"exchange_no_cod">, ends_with_connection},
     danger{"node_crashes", "the node is killed while its orders live", 100, struck<"kill_node">},
     danger{"clock_steps", "the node's wall clock jumps while its orders live", 100, struck<"step_clock">},
     danger{"change_in_doubt", "the configuration is changed while an order is in doubt", 1000, changes_in_doubt},
     danger{"stream_muted", "it is noticed that the stream keeps something to itself", 5000,
            told<"private_stream_silent">},
     danger{"heartbeat_by_client", "the heartbeat manager is away when the exchange asks", 10000,
-           told<"heartbeat_by_client">},
+           told<"heartbeat_by_client">, exchange_pings},
     danger{"replies_twice", "answers come twice while orders live", 200, struck<"exchange_duplicate_replies">},
     danger{"events_lost", "news of orders are lost while they live", 500, struck<"exchange_lose_events">},
     danger{"queries_lag", "queries show the past while orders live", 500, struck<"exchange_query_lag">},
     danger{"node_stands_still", "the node stands still while its orders live", 100, struck<"freeze_node">},
+    danger{"order_held", "an order waits between gateway and engine", 300, logged<"order_held">, only_acknowledges},
+    danger{"outcome_hidden", "the exchange answers that the outcome is unknown", 300, logged<"outcome_hidden">,
+           only_acknowledges},
+    danger{"edit_failed_late", "an edit fails after it was acknowledged", 500, logged<"edit_failed_late">,
+           only_acknowledges},
+    danger{"post_only_ended", "a post-only order is acknowledged, then rejected", 300, late_post_only_ends,
+           only_acknowledges},
+    danger{"lag_beyond_setting", "the exchange lags by more than `orders.query_lag`", 300, long_lags, remembers_labels},
+    danger{"label_refused", "an order is sent again, and its label stops it", 1000, repeated_labels, remembers_labels},
 };
 
 // -- how far things went ----------------------------------------------------------------------------------------------
@@ -261,6 +304,9 @@ void danger_counts::add(const danger_counts& other) {
   for (std::size_t i = 0; i < other.times.size(); ++i)
     times[i] += other.times[i];
   lives += other.lives;
+  for (const auto& [rule, count] : other.checked)
+    checked[rule] += count;
+  impossible.insert(other.impossible.begin(), other.impossible.end());
   in_doubt_most = std::max(in_doubt_most, other.in_doubt_most);
   live_most = std::max(live_most, other.live_most);
   doubt_longest_us = std::max(doubt_longest_us, other.doubt_longest_us);
@@ -270,7 +316,8 @@ void danger_counts::add(const danger_counts& other) {
 std::vector<std::string_view> danger_counts::missing() const {
   std::vector<std::string_view> names;
   for (std::size_t i = 0; i < dangers.size(); ++i)
-    if (lives >= dangers[i].lives && (times.empty() || times[i] == 0))
+    if (lives >= dangers[i].lives && !impossible.contains(std::string{dangers[i].name}) &&
+        (times.empty() || times[i] == 0))
       names.push_back(dangers[i].name);
   return names;
 }
@@ -278,8 +325,11 @@ std::vector<std::string_view> danger_counts::missing() const {
 danger_counts count_dangers(const case_file& all) {
   danger_counts sum;
   sum.lives = 1;
-  for (const auto& one : dangers)
+  for (const auto& one : dangers) {
     sum.times.push_back(one.count(all));
+    if (one.applies != nullptr && !one.applies(all.limits()))
+      sum.impossible.emplace(one.name);
+  }
   measure_lists(all, sum);
   measure_absence(all, sum);
   return sum;

@@ -4,7 +4,10 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
+#include <set>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -17,6 +20,7 @@ struct danger {
   std::string_view what; // in words, as docs/testing.md has it
   std::size_t lives = 0; // it has to occur in a run of so many, or of more
   std::size_t (*count)(const case_file&) = nullptr;
+  bool (*applies)(const bounds&) = nullptr; // to that venue; null: to all
 };
 
 /// All there are.
@@ -28,8 +32,10 @@ struct danger_counts {
   std::vector<std::size_t> times; // by place in all_dangers(); empty: none yet
   std::size_t in_doubt_most = 0;  // orders, at one moment
   std::size_t live_most = 0;
-  std::int64_t doubt_longest_us = 0; // of one order, as the lists showed it
-  std::int64_t away_longest_us = 0;  // of one connection
+  std::int64_t doubt_longest_us = 0;            // of one order, as the lists showed it
+  std::int64_t away_longest_us = 0;             // of one connection
+  std::map<std::string, std::size_t> checked{}; // by each rule that applies
+  std::set<std::string> impossible{};           // dangers that the venue does not have
 
   void add(const danger_counts& other);
 

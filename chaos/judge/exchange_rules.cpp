@@ -49,14 +49,22 @@ bool was_touched(const logged_order& order, const logged_step& step) {
 
 } // namespace
 
+/// Where the exchange counts by windows of its own clock and says what is left, a few requests may pass its limit.
 void find_overruns(const case_file& all, findings& out) {
-  for (const auto at : all.exchange().too_many_us)
-    if (!was_ordered(all, at))
-      out.push_back({{}, at, "the exchange answered 10028, too many requests"});
+
+  auto overruns = all.exchange().too_many_us;
+  std::erase_if(overruns, [&all](std::int64_t at_us) { return was_ordered(all, at_us); });
+  const auto allowed = all.limits().overruns_max(all.exchange().count("order_requested"));
+  for (auto place = allowed; place < overruns.size(); ++place)
+    out.push_back({{}, overruns[place], "the exchange answered: too many requests"});
 }
 
 void find_missed_heartbeats(const case_file& all, findings& out) {
   for (const auto& [connection, session] : all.exchange().sessions) {
+    if (session.pinged_us >= 0 && session.missed_us >= 0 &&
+        all.quiet().quiet_for(session.missed_us) > session.missed_us - session.pinged_us)
+      out.push_back(
+          {{}, session.missed_us, fmt::format("connection {} ceased to ping, and nothing was wrong", connection)});
     if (session.missed_us < 0 || session.asked_us.empty())
       continue;
     const auto asked = session.asked_us.back();
@@ -133,7 +141,7 @@ void find_touched_others(const case_file& all, findings& out) {
   }
   for (const auto& look : all.told().looks)
     for (const auto& shown : look.orders)
-      if (!is_node_label(shown.label) || connection_of_label(shown.label) != shown.connection)
+      if (!is_node_label(shown.label) || all.placer_of(shown.label) != shown.connection)
         return out.push_back(
             {shown.label, look.at_us,
              fmt::format("{} shows order {} of somebody else as its own", shown.connection, shown.order_id)});

@@ -23,24 +23,31 @@ constexpr std::array order_kinds{order_kind_of_line{"order_placed", order_step::
                                  order_kind_of_line{"order_cancelled", order_step::cancelled}};
 
 // Lines that are only counted.
-constexpr std::array<std::string_view, 18> other_kinds{"started",
-                                                       "address_peak",
-                                                       "stopped",
-                                                       "upgrade_refused",
-                                                       "authenticated",
-                                                       "logged_out",
-                                                       "heartbeat_set",
-                                                       "settings_changed",
-                                                       "cancel_on_disconnect",
-                                                       "cancelled_on_disconnect",
-                                                       "subscribed",
-                                                       "unsubscribed",
-                                                       "reply_dropped",
-                                                       "too_slow",
-                                                       "fault_refused",
-                                                       "leg_traded",
-                                                       "heartbeat_answered",
-                                                       "tokens_expired"};
+constexpr auto other_kinds = std::to_array<std::string_view>({"started",
+                                                              "address_peak",
+                                                              "stopped",
+                                                              "upgrade_refused",
+                                                              "authenticated",
+                                                              "logged_out",
+                                                              "heartbeat_set",
+                                                              "settings_changed",
+                                                              "cancel_on_disconnect",
+                                                              "cancelled_on_disconnect",
+                                                              "subscribed",
+                                                              "unsubscribed",
+                                                              "reply_dropped",
+                                                              "too_slow",
+                                                              "fault_refused",
+                                                              "leg_traded",
+                                                              "heartbeat_answered",
+                                                              "tokens_expired",
+                                                              "outcome_hidden",
+                                                              "edit_failed_late",
+                                                              "banned",
+                                                              "http_error_sent",
+                                                              "request_expired",
+                                                              "funding_paid",
+                                                              "orders_forgotten"});
 
 std::string text_of(const json::object& line, std::string_view name) {
   const auto* value = line.if_contains(name);
@@ -110,7 +117,7 @@ void take_order(exchange_story& story, const json::object& line, order_step what
   if (state != "filled" && state != "rejected" && state != "cancelled")
     return;
   order.over_us = at;
-  order.end = state;
+  order.end = step.reason == "post_only_reject" ? "rejected" : state; // taken, and never on the book
   order.reason = step.reason;
 }
 
@@ -118,7 +125,8 @@ void take_order(exchange_story& story, const json::object& line, order_step what
 
 bool take_session(exchange_story& story, const json::object& line, std::string_view kind) {
   const bool opened = kind == "opened";
-  if (!opened && kind != "closed" && kind != "heartbeat_asked" && kind != "heartbeat_missed")
+  if (!opened && kind != "closed" && kind != "heartbeat_asked" && kind != "heartbeat_missed" &&
+      kind != "heartbeat_received")
     return false;
   const auto number = number_in(line, "connection").value_or(0);
   auto& session = story.sessions[number];
@@ -132,6 +140,8 @@ bool take_session(exchange_story& story, const json::object& line, std::string_v
     session.closed_us = at;
   else if (kind == "heartbeat_missed")
     session.missed_us = at;
+  else if (kind == "heartbeat_received")
+    session.pinged_us = at;
   else
     session.asked_us.push_back(at);
   return true;
@@ -160,6 +170,25 @@ bool take_fault(exchange_story& story, const json::object& line, std::string_vie
   return true;
 }
 
+void take_request(exchange_story& story, const json::object& line) {
+  if (const auto op = text_of(line, "op"); op == "place" || op == "edit")
+    story.requests.push_back({time_of(line), number_in(line, "connection").value_or(0),
+                              number_in(line, "message").value_or(0), text_of(line, "label"),
+                              static_cast<std::int64_t>(number_in(line, "deadline_ms").value_or(0)), op == "edit"});
+}
+
+/// A lag outlasts the fault that began it.
+void take_lag(exchange_story& story, const json::object& line, bool is_of_order) {
+  const auto lasts_us = static_cast<std::int64_t>(number_in(line, "ms").value_or(0)) * 1000;
+  story.lags.push_back({time_of(line), lasts_us, is_of_order});
+  story.troubles.push_back({time_of(line), time_of(line) + lasts_us, "exchange_lag", text_of(line, "account")});
+}
+
+void take_refusal(exchange_story& story, const json::object& line) {
+  ++story.refusals[code_of(line)];
+  ++story.refusals_by_reason[text_of(line, "reason")];
+}
+
 void take_line(exchange_story& story, const json::object& line, std::string_view text, open_faults& open) {
   const auto kind = text_of(line, "kind");
   ++story.counts[kind];
@@ -168,7 +197,13 @@ void take_line(exchange_story& story, const json::object& line, std::string_view
   if (take_session(story, line, kind) || take_fault(story, line, kind, open))
     return;
   if (kind == "order_rejected")
-    ++story.refusals[code_of(line)];
+    take_refusal(story, line);
+  else if (kind == "order_requested")
+    take_request(story, line);
+  else if (kind == "order_held" || kind == "query_delayed")
+    take_lag(story, line, kind == "order_held");
+  else if (kind == "request_while_banned")
+    story.knocks.push_back({time_of(line), text_of(line, "address")});
   else if (kind == "too_many_requests")
     story.too_many_us.push_back(time_of(line));
   else if (std::ranges::find(other_kinds, kind) == other_kinds.end())
@@ -180,6 +215,16 @@ void take_line(exchange_story& story, const json::object& line, std::string_view
 const logged_order* exchange_story::find(std::string_view label) const {
   const auto ids = ids_by_label.find(label);
   return ids == ids_by_label.end() ? nullptr : &orders.find(ids->second.front())->second;
+}
+
+std::size_t exchange_story::count(std::string_view kind) const {
+  const auto found = counts.find(kind);
+  return found == counts.end() ? 0 : found->second;
+}
+
+std::size_t exchange_story::refused(std::string_view reason) const {
+  const auto found = refusals_by_reason.find(reason);
+  return found == refusals_by_reason.end() ? 0 : found->second;
 }
 
 exchange_story read_audit(std::string_view log) {

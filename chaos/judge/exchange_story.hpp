@@ -62,6 +62,30 @@ struct logged_session {
   std::int64_t closed_us = -1;        // -1: it is open
   std::vector<std::int64_t> asked_us; // for a sign of life
   std::int64_t missed_us = -1;        // it was closed, as none came
+  std::int64_t pinged_us = -1;        // when its client last asked for one
+};
+
+/// A request for an order or an edit, as it arrived.
+struct logged_request {
+  std::int64_t at_us = 0;
+  std::uint64_t connection = 0;
+  std::uint64_t message = 0; // counts the text messages of that connection, from 1; 0: over HTTP
+  std::string label;
+  std::int64_t deadline_ms = 0; // Unix time; 0: it has none
+  bool is_edit = false;
+};
+
+/// Something that the exchange kept back on purpose: an order before its engine, or what a query shows.
+struct logged_lag {
+  std::int64_t at_us = 0;
+  std::int64_t lasts_us = 0;
+  bool is_of_order = false;
+};
+
+/// A request from an address that was banned.
+struct logged_knock {
+  std::int64_t at_us = 0;
+  std::string address;
 };
 
 /// What the exchange's audit log says of a whole life.
@@ -72,8 +96,18 @@ struct exchange_story {
   std::map<std::string, std::size_t, std::less<>> counts;                    // of lines, by kind
   std::map<int, std::size_t> refusals;                                       // of orders, by the exchange's code
   std::vector<trouble> troubles;                                             // faults of the exchange
-  std::vector<std::int64_t> too_many_us;                                     // when it answered 10028
+  std::vector<std::int64_t> too_many_us;                                     // when it said that a limit was passed
   std::vector<std::string> unread; // lines of kinds that the judge does not know: it must claim every line
+  std::vector<logged_request> requests{};
+  std::vector<logged_lag> lags{};
+  std::vector<logged_knock> knocks{};
+  std::map<std::string, std::size_t, std::less<>> refusals_by_reason{};
+
+  /// How many lines of this kind there are.
+  [[nodiscard]] std::size_t count(std::string_view kind) const;
+
+  /// How many requests were refused for this reason: "timed_out", "duplicate_label".
+  [[nodiscard]] std::size_t refused(std::string_view reason) const;
 
   /// The order of this label; null: never placed. The first, if there are several.
   [[nodiscard]] const logged_order* find(std::string_view label) const;

@@ -21,13 +21,13 @@ struct tellings {
   std::string_view other;
 };
 
-tellings tellings_of(const order_file& file, const logged_step& fill) {
+tellings tellings_of(const case_file& all, const order_file& file, const logged_step& fill) {
   tellings sum;
   for (const auto* event : file.events) {
     if (event->what.kind != "fill_seen" || field_of(event->what, "trade_id") != fill.trade_id)
       continue;
     const auto teller = connection_of(event->what);
-    if (teller == connection_of_label(file.label)) {
+    if (teller == all.placer_of(file.label)) {
       const auto number = number_of(event->what, "number");
       sum.own += sum.own > 0 && number != 0 && number == sum.number ? 0 : 1;
       sum.number = number;
@@ -48,26 +48,26 @@ void for_each_fill(const case_file& all,
       for (const auto* order : file.logged)
         for (const auto& step : order->steps)
           if (step.what == order_step::filled && step.at_us <= all.told().rest_us)
-            look(file, step, tellings_of(file, step));
+            look(file, step, tellings_of(all, file, step));
 }
 
 } // namespace
 
 void find_untold_fills(const case_file& all, findings& out) {
-  for_each_fill(all, [&out](const order_file& file, const logged_step& fill, const tellings& told) {
+  for_each_fill(all, [&](const order_file& file, const logged_step& fill, const tellings& told) {
     if (told.own == 0)
       out.push_back({std::string{file.label}, fill.at_us,
                      fmt::format("trade {} of {} was never told by {}", fill.trade_id, fill.amount.to_string(),
-                                 connection_of_label(file.label))});
+                                 all.placer_of(file.label))});
   });
 }
 
 void find_repeated_fills(const case_file& all, findings& out) {
-  for_each_fill(all, [&out](const order_file& file, const logged_step& fill, const tellings& told) {
+  for_each_fill(all, [&](const order_file& file, const logged_step& fill, const tellings& told) {
     if (told.own > 1)
       out.push_back(
           {std::string{file.label}, told.own_us,
-           fmt::format("trade {} was told {} times by {}", fill.trade_id, told.own, connection_of_label(file.label))});
+           fmt::format("trade {} was told {} times by {}", fill.trade_id, told.own, all.placer_of(file.label))});
   });
 }
 
@@ -89,11 +89,11 @@ void find_wrong_fills(const case_file& all, findings& out) {
 }
 
 void find_strayed_fills(const case_file& all, findings& out) {
-  for_each_fill(all, [&out](const order_file& file, const logged_step& fill, const tellings& told) {
+  for_each_fill(all, [&](const order_file& file, const logged_step& fill, const tellings& told) {
     if (told.others > 0)
       out.push_back({std::string{file.label}, told.other_us,
-                     fmt::format("trade {} of an order of {} was told by {}", fill.trade_id,
-                                 connection_of_label(file.label), told.other)});
+                     fmt::format("trade {} of an order of {} was told by {}", fill.trade_id, all.placer_of(file.label),
+                                 told.other)});
   });
 }
 

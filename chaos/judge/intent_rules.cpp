@@ -119,7 +119,7 @@ void find_forgotten_cancels(const case_file& all, findings& out) {
     if (found == orders.end())
       continue;
     const auto rest_us = all.told().rest_us;
-    const auto settled = std::min(all.settled_for(connection_of_label(answer.label), rest_us), rest_us - answer.at_us);
+    const auto settled = std::min(all.settled_for(all.placer_of(answer.label), rest_us), rest_us - answer.at_us);
     const auto alive = std::ranges::find_if(found->second, [](const logged_order* order) { return order->lives(); });
     if (alive != found->second.end() && settled > bound)
       out.push_back({(*alive)->label, answer.at_us, fmt::format("the cancel was said to be {}", answer.outcome)});
@@ -131,8 +131,8 @@ void find_unrestored(const case_file& all, findings& out) {
   const auto bound = all.limits().restored_us(all.doubts_most());
   for (const auto& [intent, orders] : intents_of(all)) {
     const auto& last = *orders.back();
-    const auto settled = std::min(all.settled_for(connection_of_label(last.label), all.told().rest_us),
-                                  all.told().rest_us - last.over_us);
+    const auto settled =
+        std::min(all.settled_for(all.placer_of(last.label), all.told().rest_us), all.told().rest_us - last.over_us);
     if (last.lives() || last.reason != "cancel_on_disconnect" || settled <= bound || was_cancelled(all, intent))
       continue;
     if (!was_given_up(all, intent))

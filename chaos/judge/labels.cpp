@@ -1,6 +1,7 @@
 #include "chaos/judge/labels.hpp"
 
 #include <array>
+#include <cstdint>
 
 namespace cafnode::chaos {
 
@@ -13,6 +14,16 @@ constexpr std::size_t digits_max = 13;
 bool is_base32(std::string_view text) noexcept {
   return !text.empty() && text.size() <= digits_max &&
          text.find_first_not_of("0123456789abcdefghjkmnpqrstvwxyz") == std::string_view::npos;
+}
+
+constexpr std::string_view base32_digits = "0123456789abcdefghjkmnpqrstvwxyz";
+constexpr std::size_t packed_size = 32;
+constexpr std::size_t packed_code = 9;
+constexpr std::size_t packed_intent = 24; // code, birth and number
+
+bool is_packed(std::string_view label) noexcept {
+  return label.size() == packed_size && label.front() == 'c' &&
+         label.find_first_not_of(base32_digits) == std::string_view::npos;
 }
 
 /// Where each part begins, the dot before it included: birth, intent, epoch, attempt, check. All npos: it is no label
@@ -35,16 +46,31 @@ std::array<std::size_t, 5> parts_of(std::string_view label) noexcept {
 
 } // namespace
 
+std::string label_code_of(std::string_view connection) {
+  std::uint64_t hash = 0xcbf29ce484222325ULL; // FNV-1a
+  for (const char each : connection)
+    hash = (hash ^ static_cast<unsigned char>(each)) * 0x100000001b3ULL;
+  hash ^= hash >> 40U;
+  std::string code(packed_code, 'c');
+  for (auto place = packed_code - 1; place > 0; --place, hash /= base32_digits.size())
+    code[place] = base32_digits[hash % base32_digits.size()];
+  return code;
+}
+
+bool is_label_of(std::string_view label, std::string_view connection) {
+  return is_packed(label) ? label.starts_with(label_code_of(connection)) : connection_of_label(label) == connection;
+}
+
 bool is_node_label(std::string_view label) noexcept {
-  return parts_of(label)[0] != std::string_view::npos;
+  return is_packed(label) || parts_of(label)[0] != std::string_view::npos;
 }
 
 std::string_view connection_of_label(std::string_view label) noexcept {
-  return label.substr(0, parts_of(label)[0]);
+  return label.substr(0, is_packed(label) ? packed_code : parts_of(label)[0]);
 }
 
 std::string_view intent_of_label(std::string_view label) noexcept {
-  return label.substr(0, parts_of(label)[2]);
+  return label.substr(0, is_packed(label) ? packed_intent : parts_of(label)[2]);
 }
 
 } // namespace cafnode::chaos

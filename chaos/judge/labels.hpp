@@ -1,16 +1,24 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace cafnode::chaos {
 
 /// Whether a label has the whole shape of those that a node makes,
 /// `<connection>.<birth>.<intent>.<epoch>.<attempt>.<check>`, all but the first in base 32. Written down a second time,
-/// apart from the node's own maker of labels.
+/// apart from the node's own maker of labels. Where an exchange takes only short labels, the parts have fixed widths
+/// and no dots, and a code stands for the connection.
 [[nodiscard]] bool is_node_label(std::string_view label) noexcept;
 
-/// The connection that placed an order with such a label.
+/// The code that stands for a connection in packed labels.
+[[nodiscard]] std::string label_code_of(std::string_view connection);
+
+/// Whether the connection of this name makes such labels.
+[[nodiscard]] bool is_label_of(std::string_view label, std::string_view connection);
+
+/// The connection that placed an order with such a label; its code, if the label is packed.
 [[nodiscard]] std::string_view connection_of_label(std::string_view label) noexcept;
 
 /// What all orders of one intent have in common: the label up to its number.

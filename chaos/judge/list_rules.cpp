@@ -24,7 +24,7 @@ using verdict_on_moment = std::function<std::string(const moment&)>; // why it i
 /// The first look in which an order was shown wrongly, or was missing.
 finding first_wrong(const case_file& all, const order_file& file, const verdict_on_moment& is_wrong) {
   const auto* order = file.logged.empty() ? nullptr : file.logged.front();
-  const auto connection = connection_of_label(file.label);
+  const auto connection = all.placer_of(file.label);
   auto seen = file.seen.begin();
   for (std::size_t i = 0; i < all.told().looks.size(); ++i) {
     const auto at = all.told().looks[i].at_us;
@@ -172,7 +172,7 @@ bool was_doubted(const case_file& all, const order_file& file, std::int64_t from
          std::ranges::any_of(
              all.told().troubles,
              [&](const trouble& one) { return one.type.ends_with("_actor") && is_between(one.from_us); }) ||
-         std::ranges::any_of(all.phases_of(connection_of_label(file.label)),
+         std::ranges::any_of(all.phases_of(all.placer_of(file.label)),
                              [&](const auto& phase) { return !phase.second && is_between(phase.first); });
 }
 

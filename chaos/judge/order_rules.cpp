@@ -28,6 +28,22 @@ std::int64_t stuck_us(const case_file& all, std::int64_t from_us, std::int64_t t
   return sum;
 }
 
+/// The longest that the exchange kept an order between its gateway, which checks the deadline, and its engine.
+std::int64_t held_us(const case_file& all, std::int64_t from_us, std::int64_t to_us) {
+  std::int64_t most = 0;
+  for (const auto& each : all.exchange().lags)
+    if (each.is_of_order && each.at_us >= from_us && each.at_us <= to_us)
+      most = std::max(most, each.lasts_us);
+  return most;
+}
+
+/// Under the same label, which is a restore with a deadline of its own.
+bool was_sent_again(const order_file& file, std::int64_t before_us) {
+  return std::ranges::any_of(file.events, [before_us](const told_event* event) {
+    return event->what.kind == "order_again" && event->at_us <= before_us;
+  });
+}
+
 bool says_over(const told_event& event) {
   const auto state = field_of(event.what, "state");
   return state == "filled" || state == "cancelled" || state == "rejected";
@@ -39,7 +55,8 @@ bool end_was_told(const order_file& file, const logged_order& order) {
   if (std::ranges::any_of(file.seen, [](const sighting& one) { return !one.how->is_live; }))
     return true;
   return std::ranges::any_of(file.answers, [&order](const told_answer* answer) {
-    return answer->at_us >= order.over_us && answer->outcome == "done";
+    return answer->at_us >= order.over_us &&
+           (answer->outcome == "done" || (order.end == "rejected" && answer->outcome == "refused"));
   });
 }
 
@@ -64,7 +81,7 @@ void find_unasked(const case_file& all, findings& out) {
       by_connection[answer.connection].unnamed_us.push_back(answer.asked_us);
   for (const auto& [label, file] : all.orders())
     if (is_node_label(label) && !file.logged.empty() && claimed.insert(intent_of_label(label)).second)
-      by_connection[connection_of_label(label)].unclaimed.push_back(file.logged.front());
+      by_connection[all.placer_of(label)].unclaimed.push_back(file.logged.front());
   for (auto& [connection, each] : by_connection) {
     std::ranges::sort(each.unnamed_us);
     std::ranges::sort(each.unclaimed, {}, &logged_order::placed_us);
@@ -93,8 +110,9 @@ void find_placed_late(const case_file& all, findings& out) {
     if (file == nullptr || file->logged.empty())
       continue;
     const auto placed = file->logged.front()->placed_us;
-    const auto took = placed - answer.asked_us - stuck_us(all, answer.asked_us, placed);
-    if (took > all.limits().valid_for_us + reading_us)
+    const auto took =
+        placed - answer.asked_us - stuck_us(all, answer.asked_us, placed) - held_us(all, answer.asked_us, placed);
+    if (took > all.limits().valid_for_us + reading_us && !was_sent_again(*file, placed))
       out.push_back({answer.label, placed,
                      fmt::format("it was placed {:.3f} s after a user asked for it", static_cast<double>(took) / 1e6)});
   }

@@ -114,7 +114,7 @@ std::string tale_of(const case_file& all, std::string_view label, std::int64_t a
   auto from = at_us;
   for (const auto& [at, text] : told)
     from = std::min(from, at);
-  add_connection(told, all.told(), connection_of_label(label), from - around_us, at_us + around_us);
+  add_connection(told, all.told(), all.placer_of(label), from - around_us, at_us + around_us);
   add_troubles(told, all.exchange().troubles, from - around_us, at_us + around_us);
   add_troubles(told, all.told().troubles, from - around_us, at_us + around_us);
   std::ranges::stable_sort(told, {}, &lines::value_type::first);

@@ -42,8 +42,7 @@ void hide(written_life& life, const std::string& label) {
 /// The telling of a fill by the connection whose order it was.
 std::vector<told_event>::iterator find_fill(written_life& life) {
   return std::ranges::find_if(life.told.events, [](const told_event& event) {
-    return event.what.kind == "fill_seen" &&
-           connection_of(event.what) == connection_of_label(field_of(event.what, "label"));
+    return event.what.kind == "fill_seen" && is_label_of(field_of(event.what, "label"), connection_of(event.what));
   });
 }
 
@@ -94,6 +93,8 @@ namespace {
 /// The label of another order of the same intent.
 std::string next_label(const std::string& label) {
   const auto check = label.rfind('.');
+  if (check == std::string::npos) // packed
+    return label.substr(0, label.size() - 5) + "99" + label.substr(label.size() - 3);
   const auto attempt = label.rfind('.', check - 1);
   return label.substr(0, attempt) + ".99" + label.substr(check);
 }
@@ -334,7 +335,7 @@ bool needless_doubt(written_life& life) {
 }
 
 bool overrun(written_life& life) {
-  life.exchange.too_many_us.push_back(life.told.rest_us);
+  life.exchange.too_many_us.resize(life.exchange.too_many_us.size() + 100, life.told.rest_us);
   return true;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/judge/bounds.hpp"
 #include "chaos/judge/exchange_story.hpp"
 #include "chaos/judge/testimony.hpp"
 
@@ -11,6 +12,7 @@ namespace cafnode::chaos {
 struct written_life {
   exchange_story exchange;
   testimony told;
+  bounds limits{};
 };
 
 /// What each rule must catch: every function here makes a life break one rule, by changing what was logged or told.

@@ -54,7 +54,7 @@ bool is_lost(const case_file& all, const rollback& by, const logged_order& order
 bool is_searched(const case_file& all, const rollback& by, const logged_order& order) {
   return any_order(all, [&](const logged_order& each) {
     return each.placed_us <= by.copied_us && each.instrument == order.instrument &&
-           connection_of_label(each.label) == connection_of_label(order.label);
+           all.placer_of(each.label) == all.placer_of(order.label);
   });
 }
 
@@ -84,7 +84,7 @@ bool lacks_cancel(const case_file& all, const rollback& by, std::string_view lab
 /// Whether the copy may have the plan of an order of this connection that was then refused, and never sent.
 bool lacks_refusal(const case_file& all, const rollback& by, std::string_view label) {
   return std::ranges::any_of(all.told().answers, [&](const told_answer& each) {
-    return each.act == user_act::place && each.outcome == "refused" && each.connection == connection_of_label(label) &&
+    return each.act == user_act::place && each.outcome == "refused" && each.connection == all.placer_of(label) &&
            each.asked_us <= by.copied_us && each.at_us > by.copied_us && each.at_us < by.put_back_us;
   });
 }
@@ -120,9 +120,9 @@ void find_unnoticed_rollbacks(const case_file& all, findings& out) {
   for (const auto& by : rollbacks_of(all))
     for (const auto& entry : all.exchange().orders) {
       const auto& order = entry.second;
-      const auto connection = connection_of_label(order.label);
+      const auto connection = all.placer_of(order.label);
       const auto proves = [&](const logged_order& each) {
-        return connection_of_label(each.label) == connection && is_lost(all, by, each) && is_searched(all, by, each);
+        return all.placer_of(each.label) == connection && is_lost(all, by, each) && is_searched(all, by, each);
       };
       if (is_node_label(order.label) && order.placed_us > by.put_back_us + all.limits().valid_for_us &&
           !is_noticed(all, by, order.placed_us) && any_order(all, proves))

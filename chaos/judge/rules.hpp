@@ -25,7 +25,9 @@ struct rule {
   std::string_view name;
   std::string_view broken_when; // in words, as docs/chaos.md has it
   void (*look)(const case_file&, findings&) = nullptr;
-  bool (*plant)(written_life&) = nullptr; // makes a life break it, to show that it is seen
+  bool (*plant)(written_life&) = nullptr;             // makes a life break it, to show that it is seen
+  std::size_t (*checked)(const case_file&) = nullptr; // how many things it had to check
+  bool (*applies)(const case_file&) = nullptr;        // to this venue and this kind of run; null: always
 };
 
 /// All there are.

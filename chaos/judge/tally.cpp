@@ -29,6 +29,9 @@ std::vector<std::string> tally::why_red() const {
     reasons.push_back(fmt::format("{} was broken {} times", rule, times));
   for (const auto name : dangers_.missing())
     reasons.push_back(fmt::format("{} never occurred in {} lives", name, dangers_.lives));
+  for (const auto& [rule, count] : dangers_.checked)
+    if (count == 0 && dangers_.lives >= checked_lives)
+      reasons.push_back(fmt::format("{} had nothing to check in {} lives", rule, dangers_.lives));
   if (dangers_.lives < canary_lives) // a few may have nothing that a fault could be planted in
     return reasons;
   for (const auto name : canary_.silent())
@@ -43,7 +46,11 @@ std::string tally::to_text() const {
   text += "dangers:";
   const auto dangers = all_dangers();
   for (std::size_t i = 0; i < dangers_.times.size(); ++i)
-    text += fmt::format(" {} {}", dangers[i].name, dangers_.times[i]);
+    if (!dangers_.impossible.contains(std::string{dangers[i].name}))
+      text += fmt::format(" {} {}", dangers[i].name, dangers_.times[i]);
+  text += "\nchecked:";
+  for (const auto& [rule, count] : dangers_.checked)
+    text += fmt::format(" {} {}", rule, count);
   return text +
          fmt::format("\nat most {} orders live, {} in doubt, one for {:.1f} s; a connection was away for {:.1f} s\n",
                      dangers_.live_most, dangers_.in_doubt_most, static_cast<double>(dangers_.doubt_longest_us) / 1e6,

@@ -12,7 +12,8 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::chrono::seconds between_looks{1};
-constexpr std::chrono::seconds quiet{40}; // at the end: longer than anything may be in doubt
+constexpr std::chrono::seconds quiet{40};       // at the end: longer than anything may be in doubt
+constexpr std::chrono::seconds ban_noticed{20}; // a node counts a ban from when it meets it
 
 std::uint64_t mixed(std::uint64_t hash, std::string_view text) {
   for (const char letter : text)
@@ -43,7 +44,7 @@ life::life(const life_plan& plan)
       points_{plan.seed, plan.mutant},
       world_{made_with(points_, plan_.world)},
       users_{*world_},
-      others_{world_->exchange()},
+      others_{world_->exchange(), world_->plan()},
       faults_{*world_, stream(plan.seed, "strikes").next()},
       observer_{*world_} {}
 
@@ -59,6 +60,10 @@ void life::arm() {
 }
 
 void life::strike(const fault_order& fault) {
+  if (fault.type == "exchange_ban")
+    banned_until_ = world_->time().now() +
+                    std::max<base::duration>(fault.lasts, std::chrono::microseconds{world_->limits().ban_us}) +
+                    ban_noticed;
   if (faults_.strike(fault).hits.empty())
     return;
   observer_.note(fault);
@@ -121,13 +126,15 @@ void life::live_chapter() {
   arm();
   const auto proxy_span = proxies_ ? proxies_->arm() : base::duration{};
   world_->time().pass(std::max<base::duration>(plan_.size.span, proxy_span));
-  faults_.heal_all();
+  faults_.heal_all("exchange_ban");
   points_.silence();
+  world_->time().pass_to(std::max(banned_until_, world_->time().now()));
   if (proxies_)
     proxies_->recover();
   if (plan_.lasting)
     strike(*plan_.lasting);
-  world_->time().pass(quiet);
+  world_->time().pass(quiet +
+                      2 * std::chrono::microseconds{world_->limits().absence_margin_us - bounds{}.absence_margin_us});
   observer_.look();
 }
 

@@ -67,6 +67,7 @@ private:
   world_faults faults_;
   observer observer_;
   std::optional<proxy_operator> proxies_;
+  base::time_point banned_until_{};
 };
 
 } // namespace cafnode::chaos

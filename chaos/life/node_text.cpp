@@ -1,5 +1,9 @@
 #include "chaos/life/node_text.hpp"
 
+#include "actors/venues/registry.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
+#include "conf/venue_profile.hpp"
+
 #include <fmt/format.h>
 
 #include <cstdlib>
@@ -12,9 +16,8 @@ std::string variable_name(std::size_t account) {
   return fmt::format("CAF_CHAOS_SECRET_{}", account);
 }
 
-conf::auth_config auth_of(std::size_t account) {
+conf::auth_config auth_of(conf::auth_config auth, std::size_t account) {
   ::setenv(variable_name(account).c_str(), account_secret(account).c_str(), 0);
-  conf::auth_config auth;
   auth.client_id.literal = account_name(account);
   auth.client_secret = {conf::secret_origin::env, variable_name(account)};
   return auth;
@@ -47,18 +50,19 @@ std::string account_secret(std::size_t index) {
 }
 
 conf::node_config node_config_of(const world_plan& world, const node_plan& plan) {
-  conf::exchange_config exchange;
-  exchange.name = "deribit";
+  auto exchange = conf::default_exchange(world.venue);
+  exchange.name = conf::word_of(world.venue);
   exchange.url.host = "127.0.0.1";
   exchange.url.port = 9443;
   exchange.url.tls = false;
   exchange.rate.matching_per_second = static_cast<std::uint32_t>(world.orders_per_second);
-  exchange.rate.matching_burst = static_cast<std::uint32_t>(world.orders_burst);
+  exchange.orders.query_lag = world.query_lag;
+  simulated(world.venue).configure(world, exchange);
   for (const auto& each : plan.connections) {
     conf::connection_config connection;
     connection.name = each.name;
     connection.account = account_name(each.account);
-    connection.auth = auth_of(each.account);
+    connection.auth = auth_of(exchange.auth, each.account);
     connection.own_auth = true;
     connection.channels = each.channels;
     exchange.connections.push_back(std::move(connection));
@@ -77,11 +81,19 @@ conf::node_config node_config_of(const world_plan& world, const node_plan& plan)
   if (world.pool) { // any node may be master
     config.cluster.preferred = config.cluster.orders_need_lease = false;
     config.cluster.lease = world.pool->master_lease;
-    exchange.connections.push_back(
-        {std::string{pool_name}, account_name(0), auth_of(0), true, {}, world.pool->count, true, world.pool->rules});
+    exchange.connections.push_back({std::string{pool_name},
+                                    account_name(0),
+                                    auth_of(exchange.auth, 0),
+                                    true,
+                                    {},
+                                    world.pool->count,
+                                    true,
+                                    world.pool->rules});
   }
   if (world.proxies)
     use_proxies(*world.proxies, config.egress, exchange);
+  else if (venues::find_venue(exchange.name)->address.ban_status != 0)
+    config.outgoing_address = "127.0.0.1"; // so that nodes share their bans
   if (!exchange.connections.empty())
     config.exchanges.push_back(std::move(exchange));
   return config;

@@ -1,6 +1,7 @@
 #include "chaos/life/observer.hpp"
 
 #include "actors/orders/kept_ledger.hpp"
+#include "chaos/judge/exchange_story.hpp"
 #include "chaos/judge/standby_times.hpp"
 #include "control/cluster/member_event.hpp"
 #include "control/telemetry/to_event.hpp"
@@ -57,6 +58,20 @@ void add_lists(shown_lists& into, computer& of) {
   }
 }
 
+/// Pairs the orders and edits of the exchange's log with the moments at which nodes wrote them.
+std::vector<told_write> writes_of(world& where) {
+  std::vector<told_write> writes;
+  const auto way_us = std::chrono::microseconds{conf::cluster_config{}.order_way}.count();
+  const auto began_ms = base::to_unix_ms(world::beginning.wall);
+  const auto exchange = read_audit(where.exchange().audit());
+  for (const auto& request : exchange.requests)
+    for (const auto& node : where.computers())
+      if (const auto sent = node->told().sent.find({request.connection, request.message});
+          sent != node->told().sent.end() && request.deadline_ms != 0)
+        writes.push_back({node->name(), sent->second.at_us, (request.deadline_ms - began_ms) * 1000 - way_us});
+  return writes;
+}
+
 void add_told(testimony& into, computer& of) {
   const auto& told = of.told();
   into.answers.insert(into.answers.end(), told.answers.begin(), told.answers.end());
@@ -67,7 +82,7 @@ void add_told(testimony& into, computer& of) {
   for (const auto& news : told.of_cluster)
     into.events.push_back({told.us(news.at.steady), of.name(), news});
   into.leases.insert(into.leases.end(), told.leases.begin(), told.leases.end());
-  into.writes.insert(into.writes.end(), told.writes.begin(), told.writes.end());
+
   into.letters.insert(into.letters.end(), told.letters.begin(), told.letters.end());
 }
 
@@ -105,6 +120,8 @@ testimony observer::told() const {
   all.looks = looks_;
   std::ranges::stable_sort(all.leases, {}, &told_lease::from_us);
   all.troubles = troubles_;
+  if (world_.plan().cluster && !world_.plan().pool)
+    all.writes = writes_of(world_);
   if (world_.plan().cluster)
     excuse_standby(all, world_.computers().front()->name());
   all.rest_us = world_.age_us() - word_of_it_us;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/plan/other_operation.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "sim/virtual/virtual_exchange.hpp"
 
 #include <cstddef>
@@ -16,7 +17,8 @@ namespace cafnode::chaos {
 /// is answered that a login or a request failed does not try again.
 class other_person final : private sim::client_events {
 public:
-  other_person(sim::virtual_exchange& exchange, std::size_t account) : exchange_{exchange}, account_{account} {}
+  other_person(sim::virtual_exchange& exchange, const world_plan& world, std::size_t account)
+      : exchange_{exchange}, world_{world}, protocol_{simulated(world.venue).foreign}, account_{account} {}
 
   void ask(const other_operation& wanted);
 
@@ -38,6 +40,8 @@ private:
   [[nodiscard]] std::string request_for(const other_operation& wanted) const;
 
   sim::virtual_exchange& exchange_;
+  const world_plan& world_;
+  const foreign_protocol& protocol_;
   std::size_t account_;
   std::unique_ptr<sim::memory_client> client_;
   bool is_in_ = false;
@@ -48,15 +52,16 @@ private:
 /// All of them, one for each account.
 class other_people {
 public:
-  /// `exchange` outlives it.
-  explicit other_people(sim::virtual_exchange& exchange) : exchange_{exchange} {}
+  /// Both outlive it.
+  other_people(sim::virtual_exchange& exchange, const world_plan& world) : exchange_{exchange}, world_{world} {}
 
   void ask(const other_operation& wanted) {
-    people_.try_emplace(wanted.account, exchange_, wanted.account).first->second.ask(wanted);
+    people_.try_emplace(wanted.account, exchange_, world_, wanted.account).first->second.ask(wanted);
   }
 
 private:
   sim::virtual_exchange& exchange_;
+  const world_plan& world_;
   std::map<std::size_t, other_person> people_; // by account
 };
 

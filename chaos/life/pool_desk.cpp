@@ -27,9 +27,9 @@ session::edit_order edit_of(const pool_order& order, bool edits_back) {
           edits_back ? order.price : order.edited_price, session::order_wait_max};
 }
 
-session::place_order placing_of(const pool_order& order) {
+session::place_order placing_of(const pool_order& order, const std::string& instrument) {
   session::place_order wanted{
-      order.id,     "BTC-PERPETUAL", order.buys ? venues::side::buy : venues::side::sell, venues::order_kind::limit,
+      order.id,     instrument, order.buys ? venues::side::buy : venues::side::sell, venues::order_kind::limit,
       order.amount, order.price};
   if (order.is_immediate)
     wanted.tif = venues::time_in_force::immediate_or_cancel;
@@ -41,7 +41,9 @@ session::place_order placing_of(const pool_order& order) {
 } // namespace
 
 pool_desk::pool_desk(world& where, std::uint64_t seed, bool vary)
-    : world_{where}, users_{seed, where.plan().pool->rules.durability != conf::pool_durability::local, vary} {}
+    : world_{where},
+      users_{seed, where.plan().pool->rules.durability != conf::pool_durability::local, vary, market_of(where.plan())} {
+}
 
 void pool_desk::ask(const user_operation& wanted) {
   for (const auto& each : users_.calls_for(wanted)) {
@@ -72,7 +74,7 @@ void pool_desk::call(const pool_call& what) {
   const auto& order = users_.orders()[what.order];
   auto& service = at.node()->orders();
   if (what.act == user_act::place)
-    service.place(order.target, placing_of(order), patience, on_answer);
+    service.place(order.target, placing_of(order, users_.instrument()), patience, on_answer);
   else if (what.act == user_act::edit)
     service.edit(order.target, edit_of(order, what.edits_back), patience, on_answer);
   else

@@ -2,6 +2,7 @@
 
 #include "actors/session/order_messages.hpp"
 #include "chaos/life/prices.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "sim/dialects/deribit/instruments.hpp"
 
 #include <algorithm>
@@ -14,16 +15,17 @@ namespace {
 
 constexpr std::chrono::seconds patience{5}; // of a user, for an answer
 
-std::string instrument_of(traded_kind kind) {
+std::string instrument_of(const world_plan& plan, traded_kind kind) {
   if (kind != traded_kind::spread)
-    return kind == traded_kind::linear ? "BTC_USDC-PERPETUAL" : "BTC-PERPETUAL";
+    return kind == traded_kind::linear ? "BTC_USDC-PERPETUAL" : std::string{market_of(plan).instrument};
   const auto listed = sim::default_instruments(world::beginning, {});
   return std::ranges::find_if(listed, &sim::instrument::is_spread)->name;
 }
 
 /// Operations count contracts of 10 USD. One of the linear future is 0.0001 BTC.
-base::decimal amount_of(traded_kind kind, const user_operation& wanted) {
-  return kind == traded_kind::linear ? base::decimal::from_raw(wanted.amount.raw() / 100'000) : wanted.amount;
+base::decimal amount_of(const world_plan& plan, traded_kind kind, const user_operation& wanted) {
+  return kind == traded_kind::linear ? base::decimal::from_raw(wanted.amount.raw() / 100'000)
+                                     : market_of(plan).amount_of(wanted.amount);
 }
 
 /// The spread begins at 120.
@@ -32,11 +34,11 @@ base::decimal price_of(traded_kind kind, const user_operation& wanted) {
   return kind == traded_kind::spread ? price - price_at(true, 240) : price;
 }
 
-session::place_order placing(traded_kind kind, const user_operation& wanted) {
+session::place_order placing(const world_plan& plan, traded_kind kind, const user_operation& wanted) {
   session::place_order asked;
-  asked.instrument = instrument_of(kind);
+  asked.instrument = instrument_of(plan, kind);
   asked.side = wanted.buys ? venues::side::buy : venues::side::sell;
-  asked.amount = amount_of(kind, wanted);
+  asked.amount = amount_of(plan, kind, wanted);
   asked.reduce_only = wanted.reduce_only;
   if (wanted.at_market) {
     asked.kind = venues::order_kind::market;
@@ -85,7 +87,7 @@ users::own_order* users::aim(const user_operation& wanted) {
 
 bool users::ask(std::size_t index, const user_operation& wanted) {
   if (wanted.act == user_act::place)
-    return ask_gate(index, wanted, placing(connections_[wanted.connection].trades, wanted), {});
+    return ask_gate(index, wanted, placing(world_.plan(), connections_[wanted.connection].trades, wanted), {});
   auto* which = aim(wanted);
   if (which == nullptr)
     return false;
@@ -99,9 +101,10 @@ bool users::edit(std::size_t index, const user_operation& wanted, own_order& whi
   if (!wanted.keeps_price)
     which.wanted.ticks_away = wanted.ticks_away;
   const auto kind = connections_[wanted.connection].trades;
-  return ask_gate(index, wanted,
-                  session::edit_order{which.label, amount_of(kind, which.wanted), price_of(kind, which.wanted)},
-                  which.label);
+  return ask_gate(
+      index, wanted,
+      session::edit_order{which.label, amount_of(world_.plan(), kind, which.wanted), price_of(kind, which.wanted)},
+      which.label);
 }
 
 template<class Question>

@@ -11,13 +11,17 @@ lived live_through(const life_plan& plan) {
   one.run();
   auto exchange = read_audit(one.world().exchange().audit());
   auto of_proxies = one.check_proxies(exchange);
-  return {{std::move(exchange), one.told()}, one.fingerprint(),          one.hits(),
-          one.points().mutant_reached(),     one.world().time().trail(), std::move(of_proxies)};
+  return {{std::move(exchange), one.told(), one.world().limits()},
+          one.fingerprint(),
+          one.hits(),
+          one.points().mutant_reached(),
+          one.world().time().trail(),
+          std::move(of_proxies)};
 }
 
 verdict verdict_on(const lived& life) {
   const auto& exchange = life.written.exchange;
-  auto found = judge(exchange, life.written.told);
+  auto found = judge(exchange, life.written.told, life.written.limits);
   verdict out{life.fingerprint, std::move(found.violations), std::move(found.dangers),
               life.hits,        exchange.orders.size(),      0};
   if (const auto filled = exchange.counts.find("order_filled"); filled != exchange.counts.end())

@@ -2,6 +2,7 @@
 
 #include "chaos/life/node_text.hpp"
 #include "chaos/network/virtual_network.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/proxies/proxy_network.hpp"
 #include "runtime/base/invariant.hpp"
 
@@ -24,8 +25,11 @@ sim::virtual_options exchange_options_of(const world_plan& plan) {
   options.front.seed = plan.exchange_seed;
   options.travel = {plan.travel_least, plan.travel_most};
   options.front.settings = boost::json::parse(plan.exchange_settings).as_object();
-  options.front.settings["matching_per_second"] = std::int64_t{plan.orders_per_second};
-  options.front.settings["matching_burst"] = std::int64_t{plan.orders_burst};
+  const auto limits = boost::json::parse(simulated(plan.venue).limit_settings(plan));
+  for (const auto& [name, value] : limits.as_object())
+    options.front.settings[name] = value;
+  options.front.logs_requests = plan.cluster.has_value(); // for the rules on leases
+  options.venue = conf::word_of(plan.venue);
   options.own.levels = market_levels;
   options.own.market_tick_ms = market_tick_ms;
   options.own.closed_orders_max = plan.exchange_remembers;
@@ -53,7 +57,7 @@ world::world(const world_plan& plan)
     network_ = std::make_unique<virtual_network>(
         node_names(plan_), way_map{node_regions(plan_), cluster->apart, cluster->seed}, time_.agenda());
   if (plan_.proxies)
-    proxies_ = std::make_unique<proxy_network>(*plan_.proxies, exchange_, time_.agenda());
+    proxies_ = std::make_unique<proxy_network>(*plan_.proxies, exchange_, time_.agenda(), plan_.venue);
   for (const auto& node : plan_.nodes) {
     auto traits = traits_of(node);
     if (cluster)

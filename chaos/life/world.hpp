@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/judge/bounds.hpp"
 #include "chaos/life/exchange_desk.hpp"
 #include "chaos/plan/world_plan.hpp"
 #include "chaos/world/computer.hpp"
@@ -50,6 +51,9 @@ public:
   [[nodiscard]] proxy_network* proxies() noexcept { return proxies_.get(); }
 
   [[nodiscard]] const world_plan& plan() const noexcept { return plan_; }
+
+  /// What the checker allows these nodes.
+  [[nodiscard]] bounds limits() const { return bounds_on(conf::word_of(plan_.venue), plan_.query_lag); }
 
   /// Since the beginning, in microseconds: what the exchange's audit log calls `t_us`.
   [[nodiscard]] std::int64_t age_us() const;

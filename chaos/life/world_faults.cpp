@@ -5,6 +5,8 @@
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/plan/config_text.hpp"
 #include "chaos/plan/link_faults.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
+#include "chaos/world/memory_http.hpp"
 
 #include <fmt/format.h>
 
@@ -69,7 +71,7 @@ struck_fault world_faults::strike(const fault_order& order) {
   if (!done.heal)
     return {0, std::move(done.hits), {}};
   const auto id = ++last_id_;
-  heals_[id] = std::move(done.heal);
+  heals_[id] = {order.type, std::move(done.heal)};
   const auto lasts = find_fault_kind(order.type)->course == course_of::back && order.lasts.count() == 0
                          ? std::chrono::milliseconds{comes_back}
                          : order.lasts;
@@ -82,15 +84,16 @@ bool world_faults::heal(std::uint64_t fault) {
   const auto found = heals_.find(fault);
   if (found == heals_.end())
     return false;
-  const auto undo = std::move(found->second);
+  const auto undo = std::move(found->second.second);
   heals_.erase(found);
   undo();
   return true;
 }
 
-void world_faults::heal_all() {
-  while (!heals_.empty())
-    static_cast<void>(heal(heals_.begin()->first));
+void world_faults::heal_all(std::string_view spared) {
+  for (const auto& [id, fault] : std::map{heals_})
+    if (fault.first != spared)
+      static_cast<void>(heal(id));
 }
 
 world_faults::blow world_faults::carry_out(const fault_order& order) {
@@ -132,7 +135,9 @@ world_faults::blow world_faults::strike_exchange(const fault_order& order) {
   const auto meant = connections_at(order.target);
   if (meant.empty())
     return done;
-  const auto account = order.target.empty() ? std::string{} : account_name(meant.front().account);
+  const auto account = order.target.empty() || (is_of_all_accounts(order.type) && order.type != "exchange_maintenance")
+                           ? std::string{}
+                           : account_name(meant.front().account);
   const auto id = exchange_.begin(order, account, done.trouble);
   if (!id)
     return done;
@@ -152,32 +157,54 @@ world_faults::blow world_faults::strike_market(const fault_order& order) {
     return done;
   }
   const auto& one = open[static_cast<std::size_t>(chance_.between(0, static_cast<std::int64_t>(open.size()) - 1))];
-  if (order.type == "others_fill" ? exchange_.fill(one.id, value_of(order, "amount")) : exchange_.cancel(one.id))
+  if (order.type == "others_fill"
+          ? exchange_.fill(
+                one.id,
+                market_of(world_.plan()).amount_of(base::decimal::parse(value_of(order, "amount")).value()).to_string())
+          : exchange_.cancel(one.id))
     done.hits.push_back(one.id);
   return done;
 }
 
 // -- connections ------------------------------------------------------------------------------------------------------
 
+/// Of several lanes, as often one as all.
+std::vector<memory_link*> world_faults::lanes_to_strike(computer& at, const std::string& connection) {
+  auto lanes = at.node() != nullptr ? at.node()->lanes_of(connection) : std::vector<memory_link*>{};
+  if (lanes.size() > 1 && chance_.chance(1, 2))
+    return {lanes[chance_.next() % lanes.size()]};
+  return lanes;
+}
+
 world_faults::blow world_faults::cut_links(const fault_order& order) {
   blow done;
   for (const auto& each : connections_at(order.target))
-    for (const auto& at : world_.computers())
-      if (auto* link = at->node() != nullptr ? at->node()->link_of(each.name) : nullptr;
-          link != nullptr && link->is_open()) {
+    for (const auto& at : world_.computers()) {
+      const auto lanes = lanes_to_strike(*at, each.name);
+      if (lanes.empty())
+        continue;
+      if (const auto http = at->node()->http_of(each.name))
+        http->cut();
+      for (auto* link : lanes)
         link->cut();
-        done.hits.push_back(each.name);
-      }
+      done.hits.push_back(each.name);
+    }
   return done;
 }
 
 world_faults::blow world_faults::hold_links(const fault_order& order) {
   blow done;
   for (const auto& each : connections_at(order.target))
-    for (const auto& at : world_.computers())
-      if (auto* link = at->node() != nullptr ? at->node()->link_of(each.name) : nullptr;
-          link != nullptr && link->is_open())
-        done.add(each.name, link->hold());
+    for (const auto& at : world_.computers()) {
+      const auto lanes = lanes_to_strike(*at, each.name);
+      if (lanes.empty())
+        continue;
+      if (const auto http = at->node()->http_of(each.name))
+        done.add_heal(http->hold());
+      for (auto* link : lanes)
+        done.add_heal(link->hold());
+      done.hits.push_back(each.name);
+    }
   return done;
 }
 

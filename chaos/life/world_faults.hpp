@@ -33,8 +33,8 @@ public:
   /// False: there is no such fault any more.
   bool heal(std::uint64_t fault);
 
-  /// Ends all that is under way.
-  void heal_all();
+  /// Ends all that is under way, but for faults of that type.
+  void heal_all(std::string_view spared = {});
 
   /// How many are under way.
   [[nodiscard]] std::size_t active() const noexcept { return heals_.size(); }
@@ -78,13 +78,14 @@ private:
   blow fail_disks(const fault_order& order);
   blow push_configs(const fault_order& order);
 
+  [[nodiscard]] std::vector<memory_link*> lanes_to_strike(computer& at, const std::string& connection);
   [[nodiscard]] std::vector<connection_plan> connections_at(const std::string& target) const;
   [[nodiscard]] std::vector<computer*> nodes_at(const std::string& target) const;
 
   world& world_;
   exchange_desk exchange_;
   base::rng chance_;
-  std::map<std::uint64_t, std::function<void()>> heals_; // of what is under way
+  std::map<std::uint64_t, std::pair<std::string, std::function<void()>>> heals_; // of what is under way, by type
   std::uint64_t last_id_ = 0;
   std::map<std::string, std::size_t, std::less<>> hits_;
 };

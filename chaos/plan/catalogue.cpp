@@ -66,6 +66,11 @@ constexpr std::array kbit_param{fault_param{"kbit", count, "256", "per second", 
 constexpr std::array late_param{
     fault_param{"cut_after", span, "500ms", "until the node's side is reset", 1, long_delay}};
 
+constexpr std::array<std::string_view, 2> flag_words{"true", "false"};
+constexpr std::array execute_param{
+    fault_param{"execute", word, "true", "whether they are carried out", 0, 0, flag_words}};
+constexpr std::array offset_param{fault_param{"ms", count, "3000", "ahead, or behind with a minus", -day, day}};
+
 constexpr std::array all_kinds{
     // -- actors -------------------------------------------------------------------------------------------------------
     fault_kind{"crash_actor", actor, once, true, true, {}, "a handler of the actor throws"},
@@ -108,17 +113,26 @@ constexpr std::array all_kinds{
     fault_kind{"others_cancel", connection, once, true, true, {}, "the exchange cancels one open order"},
     fault_kind{"others_fill", connection, once, true, true, amount_param, "somebody trades against an open order"},
     // -- the exchange: as docs/simulator.md has them ------------------------------------------------------------------
+    fault_kind{"exchange_bad_pages", exchange, lasts, true, true, {}, "pages of lists repeat"},
+    fault_kind{"exchange_ban", exchange, lasts, true, true, {}, "dials and HTTP requests are forbidden"},
+    fault_kind{"exchange_clock_offset", exchange, lasts, true, true, offset_param, "its clock is wrong"},
     fault_kind{"exchange_close", exchange, once, true, true, close_params, "it ends connections"},
     fault_kind{"exchange_delay", exchange, lasts, true, true, ms_100, "it sends everything later"},
     fault_kind{"exchange_delay_events", exchange, lasts, true, true, ms_500, "account events come later"},
+    fault_kind{"exchange_delay_queries", exchange, lasts, true, true, ms_1000, "each query is answered late"},
     fault_kind{"exchange_drop_acks", exchange, lasts, true, true, {}, "requests are carried out, never answered"},
     fault_kind{"exchange_duplicate_events", exchange, lasts, true, true, {}, "account events come twice"},
     fault_kind{"exchange_duplicate_replies", exchange, lasts, true, true, {}, "answers come twice"},
     fault_kind{"exchange_execute_late", exchange, lasts, true, true, ms_1000, "requests are carried out later"},
     fault_kind{"exchange_expire_tokens", exchange, once, true, true, {}, "logins are over"},
+    fault_kind{"exchange_fail_edits", exchange, lasts, true, true, {}, "edits are acknowledged, and fail"},
+    fault_kind{"exchange_forget_orders", exchange, once, true, true, {}, "it forgets recently closed orders"},
     fault_kind{"exchange_freeze", exchange, lasts, true, true, {}, "it reads nothing"},
+    fault_kind{"exchange_funding", exchange, once, true, true, {}, "positions pay funding"},
     fault_kind{"exchange_gap", exchange, lasts, true, true, {}, "book changes are left out"},
     fault_kind{"exchange_garble", exchange, once, true, true, garble_params, "it sends a bad frame"},
+    fault_kind{"exchange_hold_orders", exchange, lasts, true, true, ms_1000, "orders wait before the engine"},
+    fault_kind{"exchange_http_error", exchange, lasts, true, true, status_param, "HTTP requests fail"},
     fault_kind{"exchange_ignore_test", exchange, lasts, true, true, {}, "public/test is not answered"},
     fault_kind{"exchange_ignore_upgrade", exchange, lasts, true, true, {}, "it accepts, and never says a word"},
     fault_kind{"exchange_late_cod", exchange, lasts, true, true, ms_5000, "cancel-on-disconnect comes late"},
@@ -135,6 +149,7 @@ constexpr std::array all_kinds{
     fault_kind{"exchange_settlement", exchange, lasts, true, true, {}, "order requests fail with 10041"},
     fault_kind{"exchange_stop_heartbeats", exchange, lasts, true, true, {}, "no more test_request"},
     fault_kind{"exchange_test_request_storm", exchange, once, true, true, storm_params, "many heartbeats at once"},
+    fault_kind{"exchange_unknown_outcome", exchange, lasts, true, true, execute_param, "orders are answered: unknown"},
     // -- the proxies of a script's stage ------------------------------------------------------------------------------
     fault_kind{"kill_proxy", aim::proxy, lasts, false, true, {}, "its connections are reset, and its port is closed"},
     fault_kind{"lag_proxy", aim::proxy, lasts, false, true, ms_200, "what it carries takes longer, each way"},
@@ -171,6 +186,12 @@ std::optional<std::string> why_no_word(const fault_kind& kind, const fault_param
 
 std::span<const fault_kind> fault_kinds() noexcept {
   return all_kinds;
+}
+
+bool is_of_all_accounts(std::string_view type) noexcept {
+  constexpr std::array<std::string_view, 4> types{"exchange_ban", "exchange_clock_offset", "exchange_http_error",
+                                                  "exchange_maintenance"};
+  return std::ranges::count(types, type) != 0;
 }
 
 const fault_kind* find_fault_kind(std::string_view type) noexcept {

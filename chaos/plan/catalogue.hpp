@@ -59,6 +59,9 @@ struct fault_kind {
 /// All there are, by aim and name.
 [[nodiscard]] std::span<const fault_kind> fault_kinds() noexcept;
 
+/// Whether the exchange has this fault for everybody, or not at all.
+[[nodiscard]] bool is_of_all_accounts(std::string_view type) noexcept;
+
 /// Null: there is no such type.
 [[nodiscard]] const fault_kind* find_fault_kind(std::string_view type) noexcept;
 

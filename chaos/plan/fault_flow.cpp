@@ -1,7 +1,9 @@
 #include "chaos/plan/fault_flow.hpp"
 
+#include "actors/venues/registry.hpp"
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/plan/chance.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 
 #include <fmt/format.h>
 
@@ -14,13 +16,6 @@ namespace cafnode::chaos {
 using namespace std::chrono_literals;
 
 namespace {
-
-/// A kind of fault that lives have, and with which param other than its own.
-struct drawn_kind {
-  std::string_view type;
-  std::string_view param{};
-  std::string_view value{};
-};
 
 constexpr std::array node_kinds{
     drawn_kind{"cut_link"},
@@ -51,41 +46,6 @@ constexpr std::array node_kinds{
     drawn_kind{"push_config", "change", "exchanges.deribit.rate.use_percent=1000"}, // no node takes it
 };
 
-constexpr std::array exchange_kinds{
-    drawn_kind{"exchange_close", "how", "code"},
-    drawn_kind{"exchange_close", "how", "rst"},
-    drawn_kind{"exchange_garble", "shape", "half_frame"},
-    drawn_kind{"exchange_garble", "shape", "not_json"},
-    drawn_kind{"exchange_garble", "shape", "reply_to_nobody"},
-    drawn_kind{"exchange_test_request_storm", "count", "1"},
-    drawn_kind{"exchange_test_request_storm", "count", "5"},
-    drawn_kind{"exchange_test_request_storm", "count", "3"},
-    drawn_kind{"exchange_expire_tokens"},
-    drawn_kind{"exchange_mute"},
-    drawn_kind{"exchange_freeze"},
-    drawn_kind{"exchange_delay", "ms", "300"},
-    drawn_kind{"exchange_drop_acks"},
-    drawn_kind{"exchange_duplicate_replies"},
-    drawn_kind{"exchange_delay_events", "ms", "700"},
-    drawn_kind{"exchange_duplicate_events"},
-    drawn_kind{"exchange_lose_events"},
-    drawn_kind{"exchange_reorder_events"},
-    drawn_kind{"exchange_refuse_auth"},
-    drawn_kind{"exchange_late_cod", "ms", "3000"},
-    drawn_kind{"exchange_no_cod"},
-    drawn_kind{"exchange_query_lag"},
-    drawn_kind{"exchange_maintenance"},
-    drawn_kind{"exchange_settlement"},
-    drawn_kind{"exchange_reject_next"},
-    drawn_kind{"exchange_ignore_test"},
-    drawn_kind{"exchange_ignore_upgrade"},
-    drawn_kind{"exchange_refuse_upgrade"},
-    drawn_kind{"exchange_stop_heartbeats"},
-    drawn_kind{"exchange_execute_late", "ms", "1500"},
-    drawn_kind{"exchange_execute_late", "ms", "3500"}, // longer than an answer is awaited
-    drawn_kind{"exchange_gap"},
-};
-
 constexpr std::array harmless_kinds{
     drawn_kind{"exchange_delay", "ms", "50"},          drawn_kind{"exchange_delay_events", "ms", "100"},
     drawn_kind{"exchange_duplicate_events"},           drawn_kind{"exchange_duplicate_replies"},
@@ -102,6 +62,10 @@ const auto& one_of(const Choices& choices, base::rng& chance) {
 
 std::chrono::microseconds some_time(base::rng& chance, std::chrono::microseconds from, std::chrono::microseconds to) {
   return std::chrono::microseconds{chance.between(from.count(), to.count())};
+}
+
+const venues::venue& row_of(const world_plan& world) {
+  return *venues::find_venue(conf::word_of(world.venue));
 }
 
 /// Mostly a worker of a connection; now and then its supervisor, or one above.
@@ -124,8 +88,8 @@ std::string draw_target(const fault_kind& kind, const world_plan& world, base::r
     return world.nodes.size() == 1 ? std::string{} : one_of(world.nodes, chance).name;
   case aim::connection:
     return connection;
-  case aim::exchange: // maintenance is of the whole exchange
-    return kind.type == "exchange_maintenance" ? std::string{} : connection;
+  case aim::exchange:
+    return is_of_all_accounts(kind.type) ? std::string{} : connection;
   case aim::proxy:
     break;
   }
@@ -138,6 +102,8 @@ fault_order order_of(const drawn_kind& drawn, const world_plan& world, base::rng
   order.target = draw_target(*find_fault_kind(drawn.type), world, chance);
   if (!drawn.param.empty())
     order.params.emplace(drawn.param, drawn.value);
+  if (world.keeps_lag && drawn.param == "ms" && drawn.value.size() > 3 && drawn.value.front() != '-')
+    order.params["ms"] = "1000";
   return order;
 }
 
@@ -156,7 +122,7 @@ planned_fault draw_fault(base::rng chance, std::chrono::milliseconds span, const
   drawn.at = some_time(chance, 1s, span - span / 10);
   auto one = one_of(usual, chance);
   if (one.type.empty())
-    one = one_of(exchange_kinds, chance);
+    one = one_of(simulated(world.venue).faults, chance);
   drawn.what = order_of(one, world, chance);
   // 64 ms to 2 s, short ones as often as long; what is held may have become too old meanwhile.
   const std::chrono::milliseconds lasts{1LL << chance.between(6, one.type == "hold_link" ? 13 : 11)};
@@ -199,22 +165,40 @@ void meet_users(std::vector<planned_fault>& faults, base::rng chance, const worl
 }
 
 /// The exchange asks for a sign of life when whoever answers is away.
-bool asks_nobody(planned_fault& then, const planned_fault& first, base::rng& chance) {
+bool asks_nobody(planned_fault& then, const planned_fault& first, base::rng& chance, const world_plan& world) {
   const bool asks = chance.chance(1, 3);
   const auto after = some_time(chance, 1ms, 60ms);
-  if (!asks || !first.what.target.ends_with("/heartbeat_manager"))
+  if (!asks || row_of(world).keep_alive != venues::keep_alive::answers ||
+      !first.what.target.ends_with("/heartbeat_manager"))
     return false;
   then = {first.at + after, {"exchange_test_request_storm", connection_of(first.what), {{"count", "3"}}}};
   return true;
 }
 
+/// Two faults that are too long to be drawn like the others: a ban, which a restart or a new dial may meet, and an
+/// absence that fires a dead-man switch.
+void add_outages(std::vector<planned_fault>& faults, base::rng chance, std::chrono::milliseconds span,
+                 const world_plan& world) {
+  const auto at = some_time(chance, span / 4, span / 2);
+  if (const auto ban = row_of(world).address.ban_lasts; ban != 0s && chance.chance(1, 16)) {
+    faults.push_back({at, {"exchange_ban", {}, {}, ban}});
+    faults.push_back({at + 10ms, {"cut_link", connections_of(world).front().name}});
+    if (chance.chance(1, 2))
+      faults.push_back({at + some_time(chance, 4s, 5s), {"kill_node", world.nodes.front().name, {}, 100ms}});
+  } else if (world.has_switch) {
+    faults.push_back({at, {"kill_node", {}, {}, 1ms * chance.between(2'500, 5'000)}});
+    if (chance.chance(1, 2))
+      faults.push_back({at - 1ms, {std::string{simulated(world.venue).late_cancel}, {}, {{"ms", "3000"}}, span / 2}});
+  }
+}
+
 /// What goes wrong while something else is being mended is what nobody thought of.
-void bring_together(std::vector<planned_fault>& faults, base::rng chance) {
+void bring_together(std::vector<planned_fault>& faults, base::rng chance, const world_plan& world) {
   for (std::size_t i = 1; i < faults.size(); i += 2) {
     const bool together = chance.chance(2, 3);
     const auto after = some_time(chance, 0ms, 400ms);
     const auto likeness = chance.between(1, 6);
-    if (asks_nobody(faults[i], faults[i - 1], chance) || !together)
+    if (asks_nobody(faults[i], faults[i - 1], chance, world) || !together)
       continue;
     faults[i].at = faults[i - 1].at + after;
     if (likeness == 1)
@@ -233,7 +217,14 @@ std::vector<planned_fault> draw_faults(std::uint64_t seed, std::size_t count, st
   for (std::size_t i = 0; i < count; ++i)
     faults.push_back(draw_fault(stream(seed, "fault", i), span, usual, world));
   meet_users(faults, stream(seed, "meetings"), world, operations);
-  bring_together(faults, stream(seed, "pairs"));
+  bring_together(faults, stream(seed, "pairs"), world);
+  if (count > 0)
+    add_outages(faults, stream(seed, "outages"), span, world);
+  for (auto& each : faults) {
+    each.what.target = renamed(each.what.target, conf::venue::deribit, world.venue);
+    for (auto& [name, value] : each.what.params)
+      value = renamed(value, conf::venue::deribit, world.venue);
+  }
   std::ranges::stable_sort(faults, {}, &planned_fault::at);
   return faults;
 }
@@ -257,11 +248,11 @@ std::optional<fault_order> draw_lasting_fault(std::uint64_t seed, const world_pl
   return order_of(one_of(harmless_kinds, chance), world, chance);
 }
 
-std::vector<std::string> drawn_fault_types() {
+std::vector<std::string> drawn_fault_types(conf::venue venue) {
   std::set<std::string> types{"copy_state", "put_back_state"};
   for (const auto& kind : node_kinds)
     types.emplace(kind.type);
-  for (const auto& kind : exchange_kinds)
+  for (const auto& kind : simulated(venue).faults)
     types.emplace(kind.type);
   return {types.begin(), types.end()};
 }

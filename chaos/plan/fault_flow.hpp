@@ -33,6 +33,6 @@ void add_rollback(std::vector<planned_fault>& faults, std::uint64_t seed, std::c
 [[nodiscard]] std::optional<fault_order> draw_lasting_fault(std::uint64_t seed, const world_plan& world);
 
 /// The types of faults that lives have; each occurs within a few hundred seeds.
-[[nodiscard]] std::vector<std::string> drawn_fault_types();
+[[nodiscard]] std::vector<std::string> drawn_fault_types(conf::venue venue = conf::venue::deribit);
 
 } // namespace cafnode::chaos

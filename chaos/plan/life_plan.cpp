@@ -3,6 +3,7 @@
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/plan/chance.hpp"
 #include "chaos/plan/link_faults.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 
 #include <fmt/format.h>
 
@@ -20,9 +21,9 @@ constexpr std::chrono::milliseconds settling{2000}; // of a node, before most us
 life_size draw_size(std::uint64_t seed, life_size usual) {
   const auto pick = stream(seed, "size").between(1, 100);
   if (pick <= 16)
-    return {usual.nodes, usual.connections, usual.operations / 3, usual.faults / 3, usual.span / 3};
+    return {usual.nodes, usual.connections, usual.operations / 3, usual.faults / 3, usual.span / 3, usual.venue};
   if (pick <= 18)
-    return {usual.nodes, usual.connections, usual.operations * 2, usual.faults * 2, usual.span * 6};
+    return {usual.nodes, usual.connections, usual.operations * 2, usual.faults * 2, usual.span * 6, usual.venue};
   return usual;
 }
 
@@ -46,11 +47,11 @@ node_plan draw_node(std::uint64_t seed, std::size_t index) {
   return node;
 }
 
-/// What accounts may ask for: in most lives enough for all that users want, in one of eight Deribit's lowest tier.
+/// What accounts may ask for: in most lives enough for all that users want, in one of eight the lowest tier.
 std::int64_t draw_tier(const life_size& size, std::size_t accounts, base::rng& chance) {
   const auto seconds = std::max<std::int64_t>((size.span - settling / 2).count() / 1000, 1);
   const auto wanted = static_cast<std::int64_t>(size.operations / accounts) / seconds;
-  constexpr std::int64_t lowest = 5;
+  const auto lowest = simulated(size.venue).lowest_tier;
   return chance.chance(1, 8) ? lowest : std::max(lowest, 2 * wanted);
 }
 
@@ -59,9 +60,7 @@ void draw_exchange(world_plan& world, const life_size& size, std::size_t account
   world.orders_burst = 4 * world.orders_per_second;
   constexpr std::array rules{self_trade_rule::reject_taker, self_trade_rule::allow, self_trade_rule::cancel_maker};
   world.self_trades = rules[static_cast<std::size_t>(chance.between(0, rules.size() - 1))];
-  world.exchange_settings =
-      fmt::format(R"({{"step_ms":50,"cod_delay_max_ms":{},"shuffle_ms":{},"matching_latency_ms":{},"accounts":{}}})",
-                  chance.between(0, 400), chance.between(0, 20), chance.between(0, 5), accounts);
+  simulated(world.venue).draw_settings(world, accounts, chance);
 }
 
 /// In one life of four, connections trade a spread or a linear future too.
@@ -75,6 +74,7 @@ traded_kind draw_traded(std::uint64_t seed, std::size_t connection) {
 world_plan draw_world(std::uint64_t seed, const life_size& size) {
   auto whole = stream(seed, "life");
   world_plan world;
+  world.venue = size.venue;
   world.exchange_seed = whole.next();
   world.order_seed = whole.next();
   world.order = draw_order(whole);
@@ -87,7 +87,10 @@ world_plan draw_world(std::uint64_t seed, const life_size& size) {
   for (std::size_t i = 0; i < size.connections; ++i) {
     const auto drawn = static_cast<std::size_t>(topology.between(0, accounts - 1));
     world.nodes[i % size.nodes].connections.push_back(
-        {connection_name(i), drawn * size.nodes + i % size.nodes, {}, draw_traded(seed, i)});
+        {connection_name(i),
+         drawn * size.nodes + i % size.nodes,
+         {},
+         simulated(size.venue).has_spreads ? draw_traded(seed, i) : traded_kind::inverse});
   }
   draw_exchange(world, size, static_cast<std::size_t>(accounts) * size.nodes, whole);
   return world;
@@ -124,6 +127,7 @@ void add_proxies(life_plan& plan) {
   proxy_needs needs{plan.world.nodes.size(), plan.world.nodes.front().connections.size()};
   for (const auto& each : plan.operations)
     needs.requests.push_back(each.at);
+  needs.address_load = simulated(plan.world.venue).address_load;
   plan.world.proxies = draw_proxies(plan.seed, needs);
 }
 
@@ -134,6 +138,9 @@ std::string to_text(const life_plan& plan) {
                           plan.seed, plan.size.nodes, plan.size.connections, plan.operations.size(), plan.others.size(),
                           plan.faults.size(), plan.size.span.count(), world.travel_least.count(),
                           world.travel_most.count(), world.orders_per_second, world.exchange_settings);
+  if (world.venue != conf::venue::deribit)
+    text += fmt::format("  {}: market {} ({}), query lag {} ms\n", conf::word_of(world.venue), world.market,
+                        market_of(world).instrument, world.query_lag.count());
   if (world.cluster)
     text += fmt::format("  distances: {}\n", distance_words[static_cast<std::size_t>(world.cluster->apart)]);
   if (world.proxies)

@@ -20,6 +20,7 @@ struct life_size {
   std::size_t operations = 100;
   std::size_t faults = 10;
   std::chrono::milliseconds span{10'000}; // then all heals, and rest is awaited
+  conf::venue venue = conf::venue::deribit;
 };
 
 /// One whole life as data: what is, what users ask for, what breaks. Made from a seed by streams that do not touch each

@@ -59,6 +59,8 @@ proxy_plan draw_proxies(std::uint64_t seed, const proxy_needs& needs) {
   if (chance.chance(1, 4))
     plan.proxies.push_back({fmt::format("proxy-{}", addresses + 1), plan.proxies.front().address});
   plan.share = draw_address_share(chance, needs, addresses);
+  for (auto* each : {&plan.share.sockets, &plan.share.per_second, &plan.share.burst})
+    *each *= needs.address_load;
   plan.check_every = chance.chance(1, 3) ? 3s : 5s;
   plan.first_ban = 1s * chance.between(4, 12);
   plan.restarts_in_ban = chance.chance(1, 2);

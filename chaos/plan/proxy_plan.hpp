@@ -69,6 +69,7 @@ struct proxy_needs {
   std::size_t connections = 1; // that one node may have to hold
   bool is_calm = false;        // the run has time bounds: no proxy faults, and a budget that does not bind
   std::vector<std::chrono::microseconds> requests{}; // when users ask; not empty unless it is calm
+  std::uint32_t address_load = 1;                    // multiplies the share of an address
 };
 
 /// Each node's connections fit even if one proxy is away.

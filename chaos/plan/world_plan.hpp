@@ -81,6 +81,11 @@ struct world_plan {
   std::optional<cluster_plan> cluster{}; // none: they know nothing of each other
   std::optional<pool_plan> pool{};
   std::optional<proxy_plan> proxies{}; // none: nodes dial directly
+  conf::venue venue = conf::venue::deribit;
+  std::size_t market = 0;                 // its place among the venue's markets
+  bool has_switch = false;                // the nodes ask for a dead-man switch where the venue's is optional
+  std::chrono::milliseconds query_lag{0}; // `orders.query_lag`; zero: the venue's own
+  bool keeps_lag = false;                 // no fault makes the exchange lag by more than that
 };
 
 [[nodiscard]] inline std::vector<std::string> node_names(const world_plan& plan) {

@@ -1,5 +1,7 @@
 #include "chaos/pool/pool_judge.hpp"
 
+#include "chaos/judge/labels.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,9 +14,8 @@ namespace {
 using base::decimal;
 using logged_orders = std::vector<const logged_order*>;
 
-/// "quotes-2.BIRTH.INTENT"
 std::string intent_in(const std::string& label) {
-  return label.substr(0, label.find('.', label.find('.', label.find('.') + 1) + 1));
+  return std::string{intent_of_label(label)};
 }
 
 bool was_lost(const logged_order& order) {
@@ -67,9 +68,10 @@ public:
     covered();
     if (told_.lists.empty())
       blame("I8_unaccounted", nullptr, told_.rest_us, "no node shows the orders");
-    if (!exchange_.too_many_us.empty() &&
+    if (exchange_.too_many_us.size() > told_.limits.overruns_max(exchange_.count("order_requested")) &&
         std::ranges::none_of(exchange_.troubles, [](const trouble& each) { return each.type.ends_with("rate_limit"); }))
-      blame("I11_account_overdrawn", nullptr, exchange_.too_many_us.front(), "the exchange has answered 10028");
+      blame("I11_account_overdrawn", nullptr, exchange_.too_many_us.front(),
+            "the exchange has answered: too many requests");
     return std::move(found_);
   }
 
@@ -214,6 +216,18 @@ private:
 
 std::vector<violation> judge_pool(const exchange_story& exchange, const pool_testimony& told) {
   return pool_court{exchange, told}.judge();
+}
+
+std::map<std::string_view, std::size_t> pool_subjects(const exchange_story& exchange, const pool_testimony& told) {
+  const auto count = [](const auto& range, auto fits) {
+    return static_cast<std::size_t>(std::ranges::count_if(range, fits));
+  };
+  return {{"I1_I2", told.orders.empty() ? 0 : exchange.orders.size()},
+          {"I3", count(told.orders, [](const pool_order& each) { return each.place == last_word::done; })},
+          {"I4_I5_I7", count(exchange.requests, [](const logged_request& each) { return each.message != 0; })},
+          {"I8_I12", told.lists.empty() ? 0 : told.lists.front().attempts.size()},
+          {"I9_I10", told.lists.size() < 2 ? 0 : exchange.count("order_filled")},
+          {"I11", exchange.requests.size()}};
 }
 
 std::string pool_tally(const exchange_story& exchange, const pool_testimony& told) {

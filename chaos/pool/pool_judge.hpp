@@ -1,9 +1,11 @@
 #pragma once
 
+#include "chaos/judge/bounds.hpp"
 #include "chaos/judge/judge.hpp"
 #include "chaos/pool/pool_users.hpp"
 #include "conf/node_config.hpp"
 
+#include <map>
 #include <set>
 
 namespace cafnode::chaos {
@@ -33,11 +35,16 @@ struct pool_testimony {
 
   std::set<std::string> of_strategies{}; // labels of orders that are neither users' nor hedge orders
   bool rules_end_orders = false;         // a halt or a limit of the pool may refuse to restore a user's order
+  bounds limits{};
 };
 
 /// Holds what users were told, and what each node shows, against the exchange's log. docs/testing.md has the rules.
 /// Pure.
 [[nodiscard]] std::vector<violation> judge_pool(const exchange_story& exchange, const pool_testimony& told);
+
+/// How many things each group of these rules had to check.
+[[nodiscard]] std::map<std::string_view, std::size_t> pool_subjects(const exchange_story& exchange,
+                                                                    const pool_testimony& told);
 
 /// What there was to judge, in a sentence.
 [[nodiscard]] std::string pool_tally(const exchange_story& exchange, const pool_testimony& told);

@@ -16,8 +16,9 @@ constexpr std::int64_t takers_max = 500; // their prices stay within the exchang
 
 } // namespace
 
-pool_users::pool_users(std::uint64_t seed, bool names_connections, bool vary)
-    : chance_{seed},
+pool_users::pool_users(std::uint64_t seed, bool names_connections, bool vary, simulated_market market)
+    : market_{market},
+      chance_{seed},
       variety_{vary ? std::optional{stream(seed, "variety")} : std::nullopt},
       names_connections_{names_connections},
       cancels_all_{vary && stream(seed, "cancel all").chance(1, 4)} {}
@@ -27,7 +28,8 @@ void pool_users::vary(pool_order& order, bool takes) {
   if (!order.is_immediate && variety_->chance(1, 3))
     order.after_loss = static_cast<conf::pool_loss>(variety_->between(0, 2));
   if (variety_->chance(2, 3))
-    order.edited_amount = base::decimal::from_raw(variety_->between(1, 20) * 10 * base::decimal::one);
+    order.edited_amount =
+        market_.amount_of(base::decimal::from_raw(variety_->between(1, 20) * 10 * base::decimal::one));
 }
 
 std::size_t pool_users::add(const user_operation& wanted, std::string id) {
@@ -36,7 +38,7 @@ std::size_t pool_users::add(const user_operation& wanted, std::string id) {
   orders_.push_back(
       {std::move(id),
        names_connections_ && chance_.chance(1, 2) ? pool_connection(wanted.connection) : std::string{pool_name},
-       wanted.buys, wanted.amount, price_at(wanted.buys, away), price_at(wanted.buys, away + 1)});
+       wanted.buys, market_.amount_of(wanted.amount), price_at(wanted.buys, away), price_at(wanted.buys, away + 1)});
   if (variety_)
     vary(orders_.back(), away < 0);
   if (open_cancels_ > 0)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/plan/user_operation.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "conf/node_config.hpp"
 #include "runtime/base/rng.hpp"
 
@@ -51,7 +52,8 @@ class pool_users {
 public:
   /// Where ids choose the connection, none is named. Unless they `vary`, all orders rest and take the pool's word for
   /// a loss, and edits are of the price alone.
-  pool_users(std::uint64_t seed, bool names_connections, bool vary = false);
+  pool_users(std::uint64_t seed, bool names_connections, bool vary = false,
+             simulated_market market = simulated_deribit.markets.front());
 
   [[nodiscard]] std::vector<pool_call> calls_for(const user_operation& wanted);
   /// Gives what is asked after that.
@@ -65,11 +67,14 @@ public:
 
   [[nodiscard]] const std::vector<pool_order>& orders() const noexcept { return orders_; }
 
+  [[nodiscard]] std::string instrument() const { return std::string{market_.instrument}; }
+
 private:
   std::size_t add(const user_operation& wanted, std::string id);
 
   void vary(pool_order& order, bool takes);
 
+  simulated_market market_;
   base::rng chance_;
   std::optional<base::rng> variety_;
   bool names_connections_;

@@ -7,14 +7,17 @@
 #include "chaos/life/proxy_operator.hpp"
 #include "chaos/life/world_faults.hpp"
 #include "chaos/plan/catalogue.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/pool_life/push_load.hpp"
 #include "chaos/proxies/proxy_network.hpp"
 #include "chaos/strategies/strategy_checker.hpp"
 #include "chaos/strategies/strategy_load.hpp"
 
+#include <boost/json.hpp>
 #include <fmt/format.h>
 
 #include <span>
+#include <sstream>
 
 namespace cafnode::chaos {
 
@@ -187,7 +190,8 @@ private:
       for (const auto& each : plan_.world.nodes)
         if (each.name == what.target || region_names[each.region] == what.target)
           lost_.push_back(each.name);
-      bound_ = pool::bounds_of(picture->state, picture->seen, picture->tables().pools.begin()->second.spec, lost_);
+      bound_ = pool::bounds_of(picture->state, picture->seen, picture->tables().pools.begin()->second.spec, lost_,
+                               picture->terms_of(pool_name));
       for (const auto& [name, row] : picture->tables().connections)
         if (const auto& live = picture->state.ledger(name)->book().live(); std::ranges::count(lost_, row.node) != 0)
           owed_[name] = live.empty() ? 0 : live.rbegin()->first;
@@ -245,7 +249,10 @@ private:
       auto of_strategies = check_trading();
       told.of_strategies = std::move(of_strategies.labels);
       told.rules_end_orders = plan_.trading.restricts_users;
+      told.limits = world_.limits();
       broken = judge_pool(story_, told);
+      for (const auto& [rule, count] : pool_subjects(story_, told))
+        verdict_.teeth[rule] = count;
       broken.insert(broken.end(), of_strategies.violations.begin(), of_strategies.violations.end());
       for (const auto& [name, count] : of_strategies.teeth)
         verdict_.teeth[name] = count;
@@ -260,9 +267,13 @@ private:
     std::vector<told_lease> leases;
     for (const auto& node : world_.computers()) {
       leases.insert(leases.end(), node->told().leases.begin(), node->told().leases.end());
-      for (const auto& [rule, why] : node->told().breaches)
-        blame(rule, why);
+      for (const auto& request : story_.requests)
+        if (const auto sent = node->told().sent.find({request.connection, request.message});
+            sent != node->told().sent.end())
+          blame(sent->second.breach, node->name() + " has sent " + sent->second.text);
     }
+    verdict_.teeth["I6"] = leases.size();
+    verdict_.teeth["place"] = plan_.mood == pool_mood::gentle ? story_.orders.size() : 0;
     std::ranges::stable_sort(leases, {}, &told_lease::from_us);
     if (std::ranges::adjacent_find(leases, [](const auto& one, const auto& next) {
           return next.from_us < one.to_us || next.epoch < one.epoch;
@@ -276,14 +287,14 @@ private:
     const auto& world = plan_.world;
     const std::int64_t commit_us = world.cluster && world.cluster->apart == distances::continents ? 600'000 : 50'000;
     const bool sends_ahead = world.pool && world.pool->rules.durability == conf::pool_durability::local;
-    return check_strategies(
-        story_, strategies_->at_rest(),
-        {plan_.mood != pool_mood::storm, sends_ahead, commit_us, commit_us + 100'000, 3 * log_second, outages_});
+    return check_strategies(story_, strategies_->at_rest(),
+                            {plan_.mood != pool_mood::storm, sends_ahead, commit_us, commit_us + 100'000,
+                             3 * log_second, outages_, market_of(world).instrument});
   }
 
   void count_teeth() {
     auto& teeth = verdict_.teeth;
-    teeth["refused_by_valid_until"] = story_.refusals[13888];
+    teeth["refused_by_valid_until"] = story_.refused("timed_out");
     for (const auto& node : world_.computers()) {
       for (const auto& each : node->told().of_cluster)
         if (each.fields.size() > 1 && each.fields[1] == observe::kv("to", node->name()))
@@ -310,6 +321,9 @@ private:
   }
 
   void tell() {
+    std::istringstream audit{world_.exchange().audit()};
+    for (std::string line; std::getline(audit, line);)
+      lines_.emplace(boost::json::parse(line).at("t_us").to_number<std::int64_t>(), "exchange " + line);
     if (proxies_)
       for (const auto& dial : world_.proxies()->history().dials)
         lines_.emplace(dial.from_us, to_text(dial));

@@ -19,6 +19,10 @@ inline constexpr std::array<std::string_view, 12> pool_teeth{"orders",
                                                              "found_without_record",
                                                              "held_to_bound"};
 
+/// The rules whose verdicts count what they have checked; the others have teeth.
+inline constexpr std::array<std::string_view, 8> pool_checks{"I1_I2",  "I3",     "I4_I5_I7", "I6",
+                                                             "I8_I12", "I9_I10", "I11",      "place"};
+
 struct pool_verdict {
   std::vector<violation> violations;
   std::map<std::string_view, std::size_t> teeth;

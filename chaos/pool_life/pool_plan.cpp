@@ -1,6 +1,7 @@
 #include "chaos/pool_life/pool_plan.hpp"
 
 #include "chaos/plan/chance.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/script/draw.hpp"
 
 #include <fmt/format.h>
@@ -25,7 +26,7 @@ conf::pool_config draw_rules(base::rng& chance) {
   rules.part_lots = 5;
   rules.when_unavailable = chance.chance(1, 4) ? conf::pool_wait::refuse : conf::pool_wait::hold;
   rules.cover = static_cast<conf::pool_cover>(std::max<std::int64_t>(0, chance.between(-2, 2)));
-  rules.cover_instrument = rules.cover == conf::pool_cover::each_fill ? "ETH-PERPETUAL" : "";
+
   return rules;
 }
 
@@ -53,8 +54,34 @@ world_plan draw_world(base::rng& chance, pool_mood mood) {
   return world;
 }
 
+fault_order order_of(const drawn_kind& drawn, std::chrono::milliseconds lasts) {
+  fault_order order{std::string{drawn.type}, "", {}, lasts};
+  if (!drawn.param.empty())
+    order.params.emplace(drawn.param, drawn.value);
+  return order;
+}
+
+bool has_strategies(std::uint64_t seed) {
+  return seed % 8 >= 6 || (seed >= strategy_seeds_from && seed < push_seeds_from);
+}
+
+/// Hedges and the limits of strategies need the first market.
+void draw_venue(pool_life_plan& plan, conf::venue venue) {
+  auto chance = stream(plan.seed, "venue");
+  auto& world = plan.world;
+  auto& rules = world.pool->rules;
+  world.venue = venue;
+  world.orders_per_second = std::max(world.orders_per_second, simulated(venue).lowest_tier);
+  simulated(venue).draw_settings(world, 1, chance);
+  if (rules.cover != conf::pool_cover::none || has_strategies(plan.seed))
+    world.market = 0;
+  if (rules.cover == conf::pool_cover::each_fill)
+    rules.cover_instrument = market_of(world).hedge_instrument;
+}
+
 /// Of the exchange: none by which it refuses for good what is placed again.
 fault_order draw_trouble(base::rng& chance, const world_plan& world) {
+  const auto& venue = simulated(world.venue);
   const auto node = any_of(chance, node_names(world));
   const auto connection = any_of(chance, connections_of(world)).name;
   const auto whom =
@@ -92,21 +119,15 @@ fault_order draw_trouble(base::rng& chance, const world_plan& world) {
   case 8:
     return {"move_connection", connection};
   case 9:
-    return any_of(chance,
-                  std::array<fault_order, 4>{
-                      {{"exchange_execute_late", "", {{"ms", std::to_string(chance.between(50, 4'000))}}, lasts},
-                       {"exchange_late_cod", "", {{"ms", std::to_string(chance.between(50, 2'000))}}, lasts},
-                       {"step_clock", node, {{"by", "30s"}}, lasts},
-                       {"others_cancel", ""}}});
+    return any_of(
+        chance,
+        std::array<fault_order, 4>{
+            {{std::string{venue.late_execution}, "", {{"ms", std::to_string(chance.between(50, 4'000))}}, lasts},
+             {std::string{venue.late_cancel}, "", {{"ms", std::to_string(chance.between(50, 2'000))}}, lasts},
+             {"step_clock", node, {{"by", "30s"}}, lasts},
+             {"others_cancel", ""}}});
   default:
-    return {std::string{"exchange_"} +
-                any_of(chance, std::array{"close", "delay", "delay_events", "drop_acks", "duplicate_events",
-                                          "duplicate_replies", "expire_tokens", "freeze", "garble", "lose_events",
-                                          "maintenance", "mute", "no_cod", "query_lag", "rate_limit", "refuse_upgrade",
-                                          "reorder_events"}),
-            "",
-            {},
-            lasts};
+    return order_of(any_of(chance, venue.pool_faults), lasts);
   }
 }
 
@@ -196,15 +217,17 @@ void add_pool_proxies(pool_life_plan& plan) {
                     plan.mood != pool_mood::storm};
   for (const auto& each : plan.operations)
     needs.requests.push_back(each.at);
+  needs.address_load = simulated(plan.world.venue).address_load;
   plan.world.proxies = draw_proxies(plan.seed, needs);
 }
 
 } // namespace
 
-pool_life_plan draw_pool_life(std::uint64_t seed) {
+pool_life_plan draw_pool_life(std::uint64_t seed, conf::venue venue) {
   auto chance = stream(seed, "pool");
   pool_life_plan plan{seed, static_cast<pool_mood>(std::min<std::int64_t>(chance.between(0, 9), 2))};
   plan.world = draw_world(chance, plan.mood);
+  draw_venue(plan, venue);
   plan.span = 4s;
   script_workload load;
   load.per_minute = 360;
@@ -225,7 +248,7 @@ pool_life_plan draw_pool_life(std::uint64_t seed) {
                                                                         {"drain_node", node.name, {}, 2s},
                                                                         {"stop_node", node.name, {}, 1s}}}));
   if (plan.mood == pool_mood::storm && seed % 50 == 7) { // users want far more than the account allows
-    plan.world.orders_per_second = 5;
+    plan.world.orders_per_second = simulated(venue).lowest_tier;
     plan.world.orders_burst = 20;
     load.per_minute = 1'500;
     for (std::size_t index = 0; index < 100; ++index)
@@ -239,7 +262,7 @@ pool_life_plan draw_pool_life(std::uint64_t seed) {
     plan.world.pool->rules.after_loss = any_of(chance, std::array{conf::pool_loss::leave, conf::pool_loss::cancel});
   if (plan.users_vary && plan.mood == pool_mood::storm && seed % 28 == 2)
     hold_up_edits(chance, plan);
-  if (seed % 8 >= 6 || (seed >= strategy_seeds_from && seed < push_seeds_from))
+  if (has_strategies(seed))
     add_strategies(plan);
   if (seed % 16 == 5 || (seed >= push_seeds_from && seed < proxy_seeds_from))
     add_pushes(plan);

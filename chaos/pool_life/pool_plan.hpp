@@ -36,6 +36,6 @@ inline constexpr std::uint64_t strategy_seeds_from = 10'000'000;
 inline constexpr std::uint64_t push_seeds_from = 20'000'000;
 
 /// Three or five nodes in two or three regions.
-[[nodiscard]] pool_life_plan draw_pool_life(std::uint64_t seed);
+[[nodiscard]] pool_life_plan draw_pool_life(std::uint64_t seed, conf::venue venue = conf::venue::deribit);
 
 } // namespace cafnode::chaos

@@ -1,5 +1,6 @@
 #include "chaos/pool_life/pool_simulation.hpp"
 
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/pool_life/pool_life.hpp"
 #include "chaos/pool_life/pool_mutants.hpp"
 #include "chaos/pool_life/push_load.hpp"
@@ -13,6 +14,7 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::uint64_t runs_for_every_danger = 1'000;
+constexpr std::uint64_t runs_for_every_rule = 100;
 constexpr std::size_t fault_list = 0;
 constexpr std::size_t request_list = 1;
 constexpr std::size_t strategy_list = 2;
@@ -36,6 +38,9 @@ std::string replay_text(const pool_life_plan& plan, const pool_verdict& found) {
                        world.pool->count, conf::word_of(rules.durability), conf::word_of(rules.strategy),
                        conf::word_of(rules.after_loss), conf::word_of(rules.cover), world.orders_per_second);
   }
+  if (plan.world.venue != conf::venue::deribit)
+    text += fmt::format("market {}, query lag {} ms; {}\n", plan.world.market, plan.world.query_lag.count(),
+                        plan.world.exchange_settings);
   if (plan.world.proxies)
     text += to_text(*plan.world.proxies);
   text += found.story;
@@ -54,8 +59,16 @@ driver::simulation_info pool_simulation::info() const {
           .hunt_seeds = 3'000};
 }
 
+conf::venue pool_simulation::venue_for(const driver::trial& wanted) const {
+  return venue_named(driver::venue_of(pool_mutants, wanted.mutant)).value_or(venue_);
+}
+
+std::string pool_simulation::replay_flags() const {
+  return venue_ == conf::venue::deribit ? std::string{} : fmt::format(" --venue {}", conf::word_of(venue_));
+}
+
 driver::run_result pool_simulation::run(const driver::trial& wanted) {
-  auto plan = draw_pool_life(wanted.seed);
+  auto plan = draw_pool_life(wanted.seed, venue_for(wanted));
   plan.mutant = wanted.mutant;
   wanted.omitted.apply(fault_list, plan.faults);
   wanted.omitted.apply(request_list, plan.operations);
@@ -77,7 +90,7 @@ driver::run_result pool_simulation::run(const driver::trial& wanted) {
 }
 
 driver::step_lists pool_simulation::steps(const driver::trial& wanted) const {
-  const auto plan = draw_pool_life(wanted.seed);
+  const auto plan = draw_pool_life(wanted.seed, venue_for(wanted));
   return {driver::all_steps(plan.faults.size()),
           driver::all_steps(plan.operations.size()),
           driver::all_steps(plan.trading.steps.size()),
@@ -90,6 +103,9 @@ std::string pool_simulation::summary(const driver::sweep_totals& totals) const {
   auto text = fmt::format("{} lives of a pool:", totals.runs);
   for (const auto each : all_teeth())
     text += fmt::format(" {} {}", each, totals.count(each));
+  text += "\nchecked:";
+  for (const auto each : pool_checks)
+    text += fmt::format(" {} {}", each, totals.count(each));
   return text + "\n" + summarize_proxy_hazards(totals.counters);
 }
 
@@ -98,6 +114,9 @@ std::vector<std::string> pool_simulation::problems(const driver::sweep_totals& t
   for (const auto each : all_teeth())
     if (totals.runs >= runs_for_every_danger && totals.count(each) == 0)
       found.push_back(fmt::format("{} never happened: that proves too little", each));
+  for (const auto each : pool_checks)
+    if (totals.runs >= runs_for_every_rule && totals.count(each) == 0)
+      found.push_back(fmt::format("{} had nothing to check in {} lives", each, totals.runs));
   return found;
 }
 

@@ -1,7 +1,10 @@
 #include "chaos/pool_life/push_load.hpp"
 
 #include "actors/pool/pool_progress.hpp"
+#include "actors/venues/registry.hpp"
 #include "chaos/life/node_text.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
+#include "conf/venue_profile.hpp"
 #include "control/dashboard/json_access.hpp"
 #include "control/rollout/service.hpp"
 #include "runtime/cluster/master/log_desk.hpp"
@@ -115,18 +118,19 @@ std::string push_load::text_of(const planned_push& wanted) const {
   exchange.orders.in_flight_max += static_cast<std::uint32_t>(number + 1);
   if (wanted.kind == push_kind::count)
     ++exchange.connections.back().count;
-  if (wanted.kind == push_kind::channels)
-    exchange.connections.back().channels = {"ticker.ETH-PERPETUAL.100ms"};
+  if (wanted.kind == push_kind::channels && conf::profile_of(plan.venue).has_channels_with_login)
+    exchange.connections.back().channels = {
+        venues::find_venue(exchange.name)
+            ->channel_of(venues::market_feed::ticker, market_of(plan).hedge_instrument, false)};
   if (wanted.kind == push_kind::renewal)
     exchange.limits.send_queue_bytes_max *= 2;
   if (wanted.kind == push_kind::unhealthy)
     config.exchanges.push_back(other_exchange(exchange));
   auto text = conf::print_config(document, false);
   if (wanted.kind == push_kind::nack)
-    text += fmt::format(
-        "nodes:\n  {}:\n    exchanges: [{{name: deribit, connections: [{{name: extra, account: extra, auth: "
-        "{{client_id: extra, client_secret: {{from: env, name: CAF_CHAOS_NO_SUCH_SECRET}}}}}}]}}]\n",
-        config.name);
+    text += fmt::format("nodes:\n  {}:\n    exchanges: [{{name: {}, connections: [{{name: extra, account: extra, auth: "
+                        "{{client_id: extra, client_secret: {{from: env, name: CAF_CHAOS_NO_SUCH_SECRET}}}}}}]}}]\n",
+                        config.name, conf::word_of(plan.venue));
   return text;
 }
 

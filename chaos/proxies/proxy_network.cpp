@@ -13,8 +13,9 @@ constexpr sim::travel_time to_proxy{std::chrono::microseconds{50}, std::chrono::
 
 } // namespace
 
-proxy_network::proxy_network(const proxy_plan& plan, sim::virtual_exchange& exchange, sim::agenda& time)
-    : context_{exchange, time, time.now().steady}, chance_{plan.seed} {
+proxy_network::proxy_network(const proxy_plan& plan, sim::virtual_exchange& exchange, sim::agenda& time,
+                             conf::venue venue)
+    : context_{exchange, time, time.now().steady, simulated(venue)}, chance_{plan.seed} {
   for (const auto& each : plan.proxies)
     proxies_.push_back({each});
 }
@@ -48,7 +49,7 @@ void proxy_network::note_sent(dial_record& dial, std::string_view text) const {
   if (dial.has_login)
     return;
   dial.requests_us.push_back(context_.now_us());
-  dial.has_login = text.find("public/auth") != std::string_view::npos;
+  dial.has_login = text.find(context_.venue.login_text) != std::string_view::npos;
 }
 
 void proxy_network::note_closed(dial_record& dial) const {

@@ -15,7 +15,8 @@ namespace cafnode::chaos {
 class proxy_network {
 public:
   /// `exchange` and `time` outlive it, and it outlives all links.
-  proxy_network(const proxy_plan& plan, sim::virtual_exchange& exchange, sim::agenda& time);
+  proxy_network(const proxy_plan& plan, sim::virtual_exchange& exchange, sim::agenda& time,
+                conf::venue venue = conf::venue::deribit);
   proxy_network(const proxy_network&) = delete;
   proxy_network& operator=(const proxy_network&) = delete;
 

@@ -1,5 +1,6 @@
 #include "chaos/proxies/virtual_tunnel.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace cafnode::chaos {
@@ -57,7 +58,7 @@ void virtual_tunnel::to_exchange(sim::parcel what) {
   const auto says = [&what](std::string_view method) {
     return what.text && what.text->find(method) != std::string::npos;
   };
-  if (record_.to_us >= 0 && (says("private/buy") || says("private/sell")))
+  if (record_.to_us >= 0 && std::ranges::any_of(context_.venue.order_texts, says))
     ++record_.late_orders;
   far_->up->put(std::move(what));
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/proxies/proxy_history.hpp"
 #include "sim/virtual/virtual_exchange.hpp"
 
@@ -21,6 +22,7 @@ struct tunnel_context {
   sim::virtual_exchange& exchange;
   sim::agenda& time;
   base::time_point begun;
+  const simulated_venue& venue;
 
   /// The time of the exchange's audit log.
   [[nodiscard]] std::int64_t now_us() const { return (time.now().steady - begun) / std::chrono::microseconds{1}; }

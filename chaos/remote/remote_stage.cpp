@@ -54,9 +54,10 @@ public:
                       "sent. --exchange takes the one that the nodes are connected to",
                       options_.exchange->where)};
     if (options_.pool)
-      pool_.emplace(cluster_, options_.trader, *options_.pool, prefix, options_.seed);
+      pool_.emplace(cluster_, options_.trader, *options_.pool, prefix, options_.seed, options_.venue);
     else
-      own_.emplace(cluster_, options_.trader, options_.nodes.front(), prefix.substr(0, prefix.size() - 1));
+      own_.emplace(cluster_, options_.trader, options_.nodes.front(), prefix.substr(0, prefix.size() - 1),
+                   options_.venue);
     return std::nullopt;
   }
 

@@ -29,6 +29,7 @@ struct remote_options {
   bool has_workload = false;
   bool wants_metrics = false;
   bool strikes_any_order = false; // others_fill and others_cancel; else only the workload's
+  conf::venue venue = conf::venue::deribit;
 };
 
 /// Nodes that run already, on any hosts, reached through the control API of one of them. Every fault is a lease that

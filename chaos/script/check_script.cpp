@@ -2,6 +2,7 @@
 
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/script/map_reader.hpp"
+#include "chaos/script/script_venue.hpp"
 #include "chaos/ways/way_map.hpp"
 #include "conf/scalar.hpp"
 
@@ -189,7 +190,11 @@ void check_script(const script& made, const layout& there, std::string_view worl
   if (world == simulation && made.stage.proxies > 0)
     sink.add(fault_code::contradiction, {}, "stage.proxies", "a script has proxies on real processes only",
              "leave out --world simulation");
-  each_fault(made, [&](const script_fault& one) { all.check(one); });
+  each_fault(made, [&](const script_fault& one) {
+    all.check(one);
+    if (auto why = why_not_on(made.stage.venue, one.what))
+      sink.add(fault_code::contradiction, one.where, {}, std::move(*why), "take it out, or name another venue");
+  });
   each_check(made, [&](const script_check& one) { all.check(one); });
   for (const auto& one : made.workload.operations)
     if (one.connection >= there.connections.size())

@@ -17,8 +17,6 @@ namespace cafnode::chaos {
 
 namespace {
 
-constexpr std::string_view exchange_path = "tokyo/deribit";
-
 bool is_all(std::string_view target) {
   return target.empty() || target == "all";
 }
@@ -74,14 +72,16 @@ std::vector<std::string> proxy_targets(const layout& there) {
 }
 
 layout layout_of(const script_stage& stage) {
+  const auto exchange_path = fmt::format("tokyo/{}", conf::word_of(stage.venue));
   layout there;
   there.nodes = node_names(plan_of(stage, 1));
   there.proxies = proxy_names(stage);
-  there.actors = stage.pool ? std::vector<std::string>{"cluster/pools/keeper"}
-                            : std::vector<std::string>{"tokyo", std::string{exchange_path}};
+  there.actors =
+      stage.pool ? std::vector<std::string>{"cluster/pools/keeper"} : std::vector<std::string>{"tokyo", exchange_path};
   for (std::size_t i = 0; i < stage.connections; ++i) {
     there.connections.push_back(stage.pool ? pool_connection(i) : connection_name(i));
-    const auto path = fmt::format("{}/{}", stage.pool ? sessions_path : exchange_path, there.connections.back());
+    const auto path =
+        fmt::format("{}/{}", stage.pool ? std::string{sessions_path} : exchange_path, there.connections.back());
     there.actors.push_back(path);
     for (const std::string_view child : {"exchange_client", "heartbeat_manager", "order_gate"})
       there.actors.push_back(fmt::format("{}/{}", path, child));

@@ -115,7 +115,7 @@ pool_testimony with_own_fills(pool_testimony told, const exchange_story& exchang
 }
 
 /// The same judge as that of the simulation's lives: what the exchange logged, and what the nodes told.
-void judge_run(stage& on, run_record& record, std::int64_t began_us, const play_options& options) {
+void judge_run(stage& on, conf::venue venue, run_record& record, std::int64_t began_us, const play_options& options) {
   const auto until_us = on.now_us() + rest_us;
   while (on.now_us() < until_us) {
     if (options.is_hurried())
@@ -129,12 +129,15 @@ void judge_run(stage& on, run_record& record, std::int64_t began_us, const play_
   all.wants = "the exchange's log and what was told agree";
   all.result = finding::passed;
   all.at_us = on.now_us() - began_us;
-  const auto pool = on.told_of_pool();
+  const auto limits = bounds_on(conf::word_of(venue));
+  auto pool = on.told_of_pool();
+  if (pool)
+    pool->limits = limits;
   auto told = pool ? testimony{} : on.told();
   if (auto none = judge_workload(told, all.at_us))
     record.checks.push_back(std::move(*none));
   const auto log = on.audit();
-  for (auto& each : check_proxy_use(log, on.proxies(), all.at_us))
+  for (auto& each : check_proxy_use(log, on.proxies(), all.at_us, venue))
     record.checks.push_back(std::move(each));
   if (log.empty()) {
     all.result = finding::skipped;
@@ -148,7 +151,7 @@ void judge_run(stage& on, run_record& record, std::int64_t began_us, const play_
     all.wants += ": " + pool_tally(exchange, with_own_fills(*pool, exchange));
   } else
     forget_earlier(exchange, told, began_us);
-  auto broken = pool ? judge_pool(exchange, *pool) : judge(exchange, told).violations;
+  auto broken = pool ? judge_pool(exchange, *pool) : judge(exchange, told, limits).violations;
   if (pool && !pool->orders.empty() && exchange.orders.empty())
     broken.push_back({"workload", {}, on.now_us(), "users could place nothing", pool->orders.back().story});
   if (broken.empty())
@@ -227,7 +230,7 @@ void play(script played, stage& on, run_record& record, const play_options& opti
   record.seed = played.seed;
   player{played, on, record, options}.run();
   if (record.verdict != run_verdict::not_started || record.why.empty())
-    judge_run(on, record, began_us, options);
+    judge_run(on, played.stage.venue, record, began_us, options);
   leave(on, record, began_us, options.is_hurried() ? std::chrono::seconds{5} : std::chrono::seconds{30});
   conclude(record);
   record.took_us = on.now_us() - began_us;

@@ -1,6 +1,7 @@
 #include "chaos/script/proxy_checks.hpp"
 
 #include "conf/node_config.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -79,8 +80,7 @@ recorded_check check_never_direct(recorded_check check, const address_uses& uses
 }
 
 recorded_check check_within_share(recorded_check check, const address_uses& uses,
-                                  const std::vector<proxy_status>& proxies) {
-  const auto share = default_share();
+                                  const std::vector<proxy_status>& proxies, const address_share& share) {
   check.id = "within-share";
   check.wants = fmt::format("no address has over {} connections, or a burst of over {} requests at {} a second",
                             share.sockets, share.burst, share.per_second);
@@ -111,8 +111,8 @@ recorded_check check_within_share(recorded_check check, const address_uses& uses
 
 } // namespace
 
-address_share default_share() {
-  const conf::rate_config limits;
+address_share default_share(conf::venue venue) {
+  const auto limits = conf::default_exchange(venue).rate;
   const auto percent = conf::egress_config{}.share_percent;
   return {limits.address_connections * percent / 100, limits.address_per_second * percent / 100,
           limits.address_burst * percent / 100};
@@ -123,14 +123,14 @@ std::string host_of_peer(std::string_view peer) {
 }
 
 std::vector<recorded_check> check_proxy_use(std::string_view audit, const std::vector<proxy_status>& proxies,
-                                            std::int64_t at_us) {
+                                            std::int64_t at_us, conf::venue venue) {
   if (proxies.empty())
     return {};
   recorded_check check;
   check.phase = run_phase::rest;
   check.at_us = at_us;
   const auto uses = uses_in(audit);
-  return {check_never_direct(check, uses, proxies), check_within_share(check, uses, proxies)};
+  return {check_never_direct(check, uses, proxies), check_within_share(check, uses, proxies, default_share(venue))};
 }
 
 } // namespace cafnode::chaos

@@ -1,12 +1,14 @@
 #include "chaos/script/read_script.hpp"
 
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/script/map_reader.hpp"
 #include "chaos/script/proxy_checks.hpp"
 #include "chaos/script/read_check.hpp"
 #include "chaos/script/read_step.hpp"
+#include "chaos/script/script_venue.hpp"
 #include "conf/scalar.hpp"
 #include "runtime/base/spelling.hpp"
-#include "sim/dialects/deribit/settings.hpp"
+#include "sim/dialects/venues.hpp"
 
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
@@ -43,15 +45,15 @@ void read_settings_of_exchange(const map_reader& in, script_stage& into) {
   boost::json::object all;
   for (const auto& member : settings->members) {
     const boost::json::object one{{member.key, value_of(member.value)}};
-    if (const auto wrong = sim::read_settings(one); !wrong)
-      in.sink().add(fault_code::bad_value, member.at, in.path_of("exchange"), wrong.fault(),
+    if (const auto wrong = sim::check_settings(sim::venue_named(conf::word_of(into.venue)), one))
+      in.sink().add(fault_code::bad_value, member.at, in.path_of("exchange"), *wrong,
                     "exchange-sim --explain-settings lists them");
     all.insert(one.begin(), one.end());
   }
   into.exchange_settings = boost::json::serialize(all);
 }
 
-conf::pool_config read_pool(const document_node& from, conf::fault_sink& sink) {
+conf::pool_config read_pool(const document_node& from, conf::venue venue, conf::fault_sink& sink) {
   const map_reader in{from, "stage.pool", sink, {"durability", "strategy", "cover"}};
   conf::pool_config out;
   const auto read = [&in]<class Choice>(std::string_view key, Choice& into) {
@@ -63,7 +65,8 @@ conf::pool_config read_pool(const document_node& from, conf::fault_sink& sink) {
   read("durability", out.durability);
   read("strategy", out.strategy);
   read("cover", out.cover);
-  out.cover_instrument = out.cover == conf::pool_cover::each_fill ? "ETH-PERPETUAL" : "";
+  out.cover_instrument =
+      out.cover == conf::pool_cover::each_fill ? simulated(venue).markets.front().hedge_instrument : "";
   if (out.durability == conf::pool_durability::local && out.strategy == conf::pool_strategy::distribute)
     in.blame("durability", fault_code::contradiction, "what is distributed has to be committed first", "take quorum");
   return out;
@@ -80,12 +83,13 @@ void read_proxies(const map_reader& in, script_stage& into) {
              fmt::format("write 'proxies: {}' or more", (into.connections + each - 1) / each));
 }
 
-script_stage read_stage(const document_node& from, conf::fault_sink& sink) {
+script_stage read_stage(const document_node& from, conf::venue venue, conf::fault_sink& sink) {
   const map_reader in{from,
                       "stage",
                       sink,
                       {"connections", "accounts", "exchange", "nodes", "distances", "placement", "pool", "proxies"}};
   script_stage out;
+  out.venue = venue;
   std::uint64_t connections = out.connections, accounts = out.accounts;
   in.read("connections", connections, 1, connections_max);
   in.read("accounts", accounts, 1, accounts_max);
@@ -105,7 +109,7 @@ script_stage read_stage(const document_node& from, conf::fault_sink& sink) {
   if (nodes < 3 && in.has("placement"))
     in.blame("placement", fault_code::contradiction, "it takes three nodes to place voters", "add 'nodes: 3'");
   if (const auto* pool = in.find("pool"))
-    out.pool = read_pool(*pool, sink);
+    out.pool = read_pool(*pool, venue, sink);
   if (out.pool && (nodes < 3 || accounts > 1 || connections >= out.pool->sessions_max))
     in.blame("pool", fault_code::contradiction,
              "a pool is for three nodes or more, one account, and 15 connections at most");
@@ -219,12 +223,12 @@ void check_time(const script& made, const map_reader& top) {
               "write a longer 'timeout:'");
 }
 
-script read_top(const document_node& root, conf::fault_sink& sink) {
+script read_top(const document_node& root, std::optional<conf::venue> venue, conf::fault_sink& sink) {
   const map_reader in{root,
                       "",
                       sink,
-                      {"apiVersion", "kind", "name", "description", "seed", "timeout", "stage", "guard", "steady_state",
-                       "invariants", "workload", "steps", "random", "heal"}};
+                      {"apiVersion", "kind", "name", "description", "seed", "timeout", "venue", "stage", "guard",
+                       "steady_state", "invariants", "workload", "steps", "random", "heal"}};
   script out;
   check_header(in, "apiVersion", api_version);
   check_header(in, "kind", script_kind);
@@ -234,8 +238,12 @@ script read_top(const document_node& root, conf::fault_sink& sink) {
   in.read("description", out.description);
   in.read("seed", out.seed, 0, UINT64_MAX);
   in.read("timeout", out.timeout);
+  std::string written{conf::word_of(out.stage.venue)};
+  in.read_word("venue", written, conf::words_of(out.stage.venue));
+  const auto own_venue = venue_named(written).value_or(out.stage.venue);
+  out.stage.venue = venue.value_or(own_venue);
   if (const auto* stage = in.find("stage"))
-    out.stage = read_stage(*stage, sink);
+    out.stage = read_stage(*stage, out.stage.venue, sink);
   read_checks(in, "guard", out.guard);
   read_checks(in, "invariants", out.invariants);
   out.steady = read_steady(in, out.stage);
@@ -243,6 +251,7 @@ script read_top(const document_node& root, conf::fault_sink& sink) {
   if (const auto* heal = in.find("heal"))
     map_reader{*heal, "heal", sink, {"within"}}.read("within", out.heal_within);
   check_time(out, in);
+  rename_exchange(out, own_venue);
   return out;
 }
 
@@ -285,11 +294,11 @@ void name_all(script& made, conf::fault_sink& sink) {
 
 } // namespace
 
-std::optional<script> read_script(const conf::source& from, conf::fault_sink& sink) {
+std::optional<script> read_script(const conf::source& from, conf::fault_sink& sink, std::optional<conf::venue> venue) {
   const auto root = conf::parse_document(from, sink, "see conf/chaos/kill-one-actor.yaml for a short one");
   if (!root)
     return std::nullopt;
-  auto made = read_top(*root, sink);
+  auto made = read_top(*root, venue, sink);
   name_all(made, sink);
   made.text = from.text();
   return made;

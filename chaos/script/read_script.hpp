@@ -10,7 +10,9 @@ namespace cafnode::chaos {
 
 /// Reads a script; none: nothing could be read. All that is wrong with it goes to the sink; with an error there it must
 /// not be run. What its targets mean is for check_script() to say. The source is an open one.
-[[nodiscard]] std::optional<script> read_script(const conf::source& from, conf::fault_sink& sink);
+/// `venue` wins over the script's.
+[[nodiscard]] std::optional<script> read_script(const conf::source& from, conf::fault_sink& sink,
+                                                std::optional<conf::venue> venue = {});
 
 /// The most that a script may have.
 inline constexpr std::size_t steps_max = 1'000;

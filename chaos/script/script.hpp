@@ -102,6 +102,7 @@ struct script_stage {
   bool is_metro = false;                   // the first three nodes are in one region, and vote
   std::optional<conf::pool_config> pool{}; // the connections are those of a pool, on whichever nodes
   std::size_t proxies = 0;                 // that all connections go through
+  conf::venue venue = conf::venue::deribit;
 };
 
 struct steady_state {

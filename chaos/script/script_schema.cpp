@@ -132,6 +132,7 @@ std::string script_schema() {
               {"description", scalar("what it shows")},
               {"seed", scalar("of all that is drawn")},
               {"timeout", scalar("for the steps")},
+              {"venue", one_of(conf::words_of(conf::venue{}))},
               {"stage", stage_schema()},
               {"guard", checks},
               {"invariants", checks},

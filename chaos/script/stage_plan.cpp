@@ -2,6 +2,8 @@
 
 #include "chaos/plan/chance.hpp"
 #include "chaos/plan/life_plan.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
 
@@ -22,14 +24,19 @@ std::string channel_of(std::size_t place) {
 world_plan plan_of(const script_stage& wanted, std::uint64_t seed) {
   auto chance = stream(seed, "stage");
   world_plan plan;
+  plan.venue = wanted.venue;
+  plan.orders_per_second = simulated(wanted.venue).lowest_tier;
   plan.exchange_seed = chance.next();
   plan.order_seed = chance.next();
   plan.travel_most = std::chrono::microseconds{500}; // as on loopback
   plan.exchange_settings = wanted.exchange_settings;
   node_plan node;
   node.seed = chance.next() >> 1U; // as a configuration may have it
-  for (std::size_t i = 0; i < wanted.connections && !wanted.pool; ++i)
-    node.connections.push_back({connection_name(i), i % wanted.accounts, {channel_of(i)}});
+  for (std::size_t i = 0; i < wanted.connections && !wanted.pool; ++i) {
+    node.connections.push_back({connection_name(i), i % wanted.accounts});
+    if (conf::profile_of(wanted.venue).has_channels_with_login)
+      node.connections.back().channels = {channel_of(i)};
+  }
   plan.nodes.push_back(std::move(node));
   for (std::size_t i = 1; i < wanted.nodes; ++i) {
     auto& neighbour = plan.nodes.emplace_back();

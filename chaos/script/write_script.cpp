@@ -1,6 +1,7 @@
 #include "chaos/script/write_script.hpp"
 
 #include "chaos/plan/catalogue.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "conf/scalar.hpp"
 
 #include <boost/json.hpp>
@@ -14,13 +15,11 @@ namespace cafnode::chaos {
 
 namespace {
 
-constexpr std::string_view exchange_path = "tokyo/deribit/";
-
 /// A stage deals its accounts out in turns: c0 has the first, c1 the second and so on. Connections get the first place
 /// that has their account; what is free between them stays idle.
 class seating {
 public:
-  explicit seating(const life_plan& plan) {
+  explicit seating(const life_plan& plan) : exchange_path_{fmt::format("tokyo/{}/", conf::word_of(plan.world.venue))} {
     const auto all = connections_of(plan.world);
     std::map<std::size_t, std::size_t> accounts; // as they are numbered here
     for (const auto& one : all)
@@ -45,14 +44,15 @@ public:
   [[nodiscard]] std::string name_of(std::string_view target) const {
     if (target.starts_with("*/")) // of a cluster, in whichever region
       return name_of("tokyo" + std::string{target.substr(1)});
-    if (target.starts_with(exchange_path))
-      target.remove_prefix(exchange_path.size());
+    if (target.starts_with(exchange_path_))
+      target.remove_prefix(exchange_path_.size());
     const auto end = std::min(target.find('/'), target.size());
     const auto found = names_.find(target.substr(0, end));
     return found == names_.end() ? std::string{target} : found->second + std::string{target.substr(end)};
   }
 
 private:
+  std::string exchange_path_;
   std::size_t accounts_ = 1;
   std::vector<std::size_t> places_; // by connection of the life
   std::map<std::string, std::string, std::less<>> names_;
@@ -114,6 +114,8 @@ std::vector<std::string> left_out(const life_plan& plan) {
   const auto& world = plan.world;
   if (world.nodes.size() > 1)
     all.push_back(fmt::format("that each of the {} nodes had connections: here the first has all", world.nodes.size()));
+  if (world.market != 0 || world.has_switch || world.query_lag.count() != 0)
+    all.emplace_back("the market, the dead-man switch and the query lag that the nodes were configured with");
   if (!plan.others.empty())
     all.push_back(fmt::format("what others did on the same accounts, {} times", plan.others.size()));
   if (plan.lasting)
@@ -138,6 +140,8 @@ std::string script_text(const life_plan& plan, std::uint64_t seed, const std::ve
   for (const auto& one : left_out(plan))
     text += fmt::format("# - {}\n", one);
   text += fmt::format("apiVersion: caf-node/v1\nkind: Chaos\nname: life-{}\nseed: {}\n", plan.seed, seed);
+  if (plan.world.venue != conf::venue::deribit)
+    text += fmt::format("venue: {}\n", conf::word_of(plan.world.venue));
   text += fmt::format("stage: {{connections: {}, accounts: {}{}{}}}\n", seats.connections(), seats.accounts(),
                       cluster_text(plan.world), exchange_text(plan.world));
   if (!plan.operations.empty())

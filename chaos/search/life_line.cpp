@@ -32,7 +32,9 @@ json::object to_json(const danger_counts& from) {
           {"in_doubt_most", from.in_doubt_most},
           {"live_most", from.live_most},
           {"doubt_longest_us", from.doubt_longest_us},
-          {"away_longest_us", from.away_longest_us}};
+          {"away_longest_us", from.away_longest_us},
+          {"checked", json::value_from(from.checked)},
+          {"impossible", json::value_from(from.impossible)}};
 }
 
 danger_counts dangers_of(const json::object& from) {
@@ -41,7 +43,9 @@ danger_counts dangers_of(const json::object& from) {
           number_of<std::size_t>(from, "in_doubt_most"),
           number_of<std::size_t>(from, "live_most"),
           number_of<std::int64_t>(from, "doubt_longest_us"),
-          number_of<std::int64_t>(from, "away_longest_us")};
+          number_of<std::int64_t>(from, "away_longest_us"),
+          json::value_to<std::map<std::string, std::size_t>>(from.at("checked")),
+          json::value_to<std::set<std::string>>(from.at("impossible"))};
 }
 
 json::array to_json(const life_trail& from) {

@@ -51,9 +51,9 @@ public:
 
 private:
   void close_chapter() {
-    written_life written{read_audit(life_.world().exchange().audit()), life_.told()};
+    written_life written{read_audit(life_.world().exchange().audit()), life_.told(), life_.world().limits()};
     leave_out_old(written.told);
-    const auto found = judge(written.exchange, written.told);
+    const auto found = judge(written.exchange, written.told, written.limits);
     for (const auto& one : found.violations)
       if (report_.violations.size() < told_max)
         report_.violations.push_back(to_text(one));

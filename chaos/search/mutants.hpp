@@ -108,6 +108,39 @@ inline constexpr std::array mutants{
            "writes an order without asking for its lease", "outside_lease", 3},
     mutant{"valid_beyond_lease", "actors/session/gate/gate_core.cpp", "does not tie `valid_until` to the lease",
            "outside_lease", 3},
+    // Bybit.
+    mutant{"endpoint_limit_ignored", "actors/session/endpoint_budget.cpp",
+           "does not count requests against the limit of their endpoint", "too_many_requests"}
+        .on("bybit"),
+    mutant{"duplicate_is_refused", "actors/session/gate/in_flight_table.cpp",
+           "takes a label that the exchange has for a refusal"}
+        .on("bybit"),
+    mutant{"absent_gets_new_label", "actors/session/gate/reconciler.cpp",
+           "sends what was proven absent under a new label", "two_at_once"}
+        .on("bybit"),
+    mutant{"bybit_funding_is_fill", "actors/venues/bybit/decode_account.cpp", "takes funding for a trade"}.on("bybit"),
+    mutant{"bybit_dcp_is_user", "actors/venues/bybit/decode_account.cpp", "takes a cancel by DCP for a user's"}.on(
+        "bybit"),
+    mutant{"bybit_duplicate_is_refusal", "actors/venues/bybit/errors.cpp", "reads 110072 as a refusal"}.on("bybit"),
+    mutant{"bybit_unknown_is_refusal", "actors/venues/bybit/errors.cpp", "reads an unknown outcome as a refusal"}.on(
+        "bybit"),
+    mutant{"bybit_fresh_window", "actors/venues/bybit/order_requests.cpp",
+           "signs a window of a minute, whatever the deadline"}
+        .on("bybit"),
+    mutant{"bybit_first_page_only", "actors/venues/bybit/paged_list.cpp", "takes the first page for the whole list"}.on(
+        "bybit"),
+    mutant{"bybit_trades_newest_first", "actors/venues/bybit/queries.cpp", "does not turn a list of trades round"}.on(
+        "bybit"),
+    mutant{"bybit_history_not_asked", "actors/venues/bybit/queries.cpp",
+           "looks for an order among the recent ones only"}
+        .on("bybit"),
+    mutant{"ban_knocked_at", "actors/egress/address_table.cpp", "goes on asking from a banned address", "ban_knocked"}
+        .on("bybit"),
+    mutant{"ban_forgotten_at_restart", "control/service/egress_part.cpp", "does not read the bans that it has saved",
+           "ban_knocked"}
+        .on("bybit"),
+    mutant{"ban_not_shared", "actors/egress/share_agent.cpp", "does not read the bans of other nodes", "ban_knocked", 3}
+        .on("bybit"),
     // Proxies.
     mutant{"egress_falls_back_to_direct", "actors/session/client_path.cpp", "dials directly when it gets no proxy",
            "egress_direct"}

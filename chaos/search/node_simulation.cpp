@@ -1,6 +1,7 @@
 #include "chaos/search/node_simulation.hpp"
 
 #include "chaos/life/life.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/proxies/proxy_network.hpp"
 #include "chaos/search/life_line.hpp"
 #include "chaos/search/machine_guard.hpp"
@@ -24,7 +25,7 @@ driver::run_result replay_plan(const life_plan& plan) {
   verdict found;
   found.fingerprint = one.fingerprint();
   const auto exchange = read_audit(one.world().exchange().audit());
-  found.violations = judge(exchange, told).violations;
+  found.violations = judge(exchange, told, one.world().limits()).violations;
   for (auto& each : one.check_proxies(exchange).violations)
     found.violations.push_back(std::move(each));
   auto result = to_result(found);
@@ -67,6 +68,7 @@ driver::simulation_info node_simulation::info() const {
 life_plan node_simulation::plan(const driver::trial& wanted) const {
   auto size = size_;
   size.nodes = std::max(size.nodes, wanted.nodes_min);
+  size.venue = venue_named(driver::venue_of(mutants, wanted.mutant)).value_or(size.venue);
   auto whole = plan_of(wanted.seed, size);
   if (has_proxies(wanted.seed))
     add_proxies(whole);
@@ -136,6 +138,8 @@ std::string node_simulation::replay_flags() const {
   add("connections", size_.connections, usual.connections);
   add("operations", size_.operations, usual.operations);
   add("faults", size_.faults, usual.faults);
+  if (size_.venue != usual.venue)
+    flags += fmt::format(" --venue {}", conf::word_of(size_.venue));
   return flags;
 }
 

@@ -75,7 +75,7 @@ void reduce_requests(life_plan& plan, const driver::omissions& omitted) {
 void make_plain(world_plan& world, const driver::omissions& omitted) {
   if (omitted.has(world_variety, travel_jitter))
     world.travel_most = world.travel_least;
-  if (omitted.has(world_variety, exchange_settings))
+  if (omitted.has(world_variety, exchange_settings) && !world.has_switch)
     world.exchange_settings = "{}";
   if (omitted.has(world_variety, turn_order))
     world.order = base::order_policy::first_come;

@@ -1,6 +1,7 @@
 #include "chaos/stage/crowd.hpp"
 
 #include "chaos/life/prices.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -17,10 +18,11 @@ constexpr int refused = 422;
 constexpr std::chrono::seconds patience{5};
 constexpr std::string_view path = "/api/v1/orders";
 
-json::object placing(const std::string& connection, const std::string& id, const user_operation& wanted) {
+json::object placing(conf::venue venue, const std::string& connection, const std::string& id,
+                     const user_operation& wanted) {
   json::object body{{"connection", connection},
                     {"id", id},
-                    {"instrument", "BTC-PERPETUAL"},
+                    {"instrument", simulated(venue).markets.front().instrument},
                     {"side", wanted.buys ? "buy" : "sell"},
                     {"amount", wanted.amount.to_string()},
                     {"reduce_only", wanted.reduce_only}};
@@ -39,11 +41,12 @@ json::object placing(const std::string& connection, const std::string& id, const
 } // namespace
 
 crowd::crowd(api_address node, std::vector<std::string> connections, std::function<std::int64_t()> clock_us,
-             std::string ids)
+             std::string ids, conf::venue venue)
     : node_{std::move(node), patience},
       connections_{std::move(connections)},
       clock_us_{std::move(clock_us)},
-      ids_{std::move(ids)} {
+      ids_{std::move(ids)},
+      venue_{venue} {
   for (std::size_t i = 0; i < users_max; ++i)
     users_.emplace_back([this] { live(); });
 }
@@ -137,8 +140,9 @@ void crowd::carry_out(const question& one) {
   told.connection = connection;
   told.act = wanted.act;
   if (wanted.act == user_act::place)
-    return hear(told, wanted,
-                node_.call("POST", std::string{path}, json::serialize(placing(connection, id_of(one.index), wanted))));
+    return hear(
+        told, wanted,
+        node_.call("POST", std::string{path}, json::serialize(placing(venue_, connection, id_of(one.index), wanted))));
   const auto which = aim(wanted);
   if (which.label.empty())
     return;

@@ -114,10 +114,11 @@ std::string own_house::start_exchange() {
   if (auto why = write(config, fmt::format(R"({{"settings":{}}})", plan_.stage.exchange_settings)); !why.empty())
     return why;
   const auto log = plan_.folder / "exchange-sim.log";
-  auto started = program::run({plan_.programs / "exchange-sim",
-                               {"--port", "0", "--control-port", "0", "--seed", fmt::format("{}", plan_.seed),
-                                "--audit", audit_file().string(), "--config", config.string()},
-                               log});
+  auto started = program::run(
+      {plan_.programs / "exchange-sim",
+       {"--venue", std::string{conf::word_of(plan_.stage.venue)}, "--port", "0", "--control-port", "0", "--seed",
+        fmt::format("{}", plan_.seed), "--audit", audit_file().string(), "--config", config.string()},
+       log});
   if (!started)
     return started.fault();
   exchange_ = std::move(started.value());

@@ -14,7 +14,8 @@ namespace {
 
 const std::string pool_target = "/api/v1/pools/" + std::string{pool_name};
 
-base::result<boost::json::value, call_failure> request(const json_caller& node, const pool_order& order, user_act act) {
+base::result<boost::json::value, call_failure> request(const json_caller& node, const pool_order& order, user_act act,
+                                                       conf::venue venue) {
   const std::string target = "/api/v1/orders?timeout_ms=3000";
   if (act == user_act::cancel)
     return node.call("DELETE", fmt::format("{}&connection={}&id={}", target, order.target, order.id));
@@ -22,13 +23,14 @@ base::result<boost::json::value, call_failure> request(const json_caller& node, 
     return node.call(
         "PATCH", target,
         boost::json::serialize(boost::json::object{{"id", order.id}, {"price", order.edited_price.to_string()}}));
-  return node.call("POST", target,
-                   boost::json::serialize(boost::json::object{{"connection", order.target},
-                                                              {"id", order.id},
-                                                              {"instrument", "BTC-PERPETUAL"},
-                                                              {"side", order.buys ? "buy" : "sell"},
-                                                              {"amount", order.amount.to_string()},
-                                                              {"price", order.price.to_string()}}));
+  return node.call(
+      "POST", target,
+      boost::json::serialize(boost::json::object{{"connection", order.target},
+                                                 {"id", order.id},
+                                                 {"instrument", simulated(venue).markets.front().instrument},
+                                                 {"side", order.buys ? "buy" : "sell"},
+                                                 {"amount", order.amount.to_string()},
+                                                 {"price", order.price.to_string()}}));
 }
 
 last_word heard_in(const base::result<boost::json::value, call_failure>& answer) {
@@ -73,7 +75,8 @@ void pool_crowd::call(pool_call what) {
   order.id.insert(0, names_.id_prefix);
   order.target.replace(0, pool_name.size(), names_.pool);
   const auto via = what.via % nodes_.size();
-  const auto answer = request(json_caller{nodes_[via], std::chrono::milliseconds{3'500}}, order, what.act);
+  const auto answer =
+      request(json_caller{nodes_[via], std::chrono::milliseconds{3'500}}, order, what.act, names_.venue);
   guard.lock();
   const auto next = users_.hear(what, heard_in(answer),
                                 fmt::format("{}{}", nodes_.size() > 1 ? fmt::format("via node-{}: ", via + 1) : "",

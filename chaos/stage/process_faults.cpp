@@ -6,8 +6,10 @@
 #include "chaos/script/stage_plan.hpp"
 #include "chaos/stage/line_finder.hpp"
 #include "chaos/stage/machine_time.hpp"
+#include "chaos/stage/order_line.hpp"
 #include "chaos/stage/own_proxies.hpp"
 #include "chaos/stage/process_stage.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
 
@@ -19,6 +21,7 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::size_t pushes_max = 64;
+constexpr std::size_t probes_from = 1'000'000'000; // no operation of a workload has such a number
 
 std::int64_t us(std::chrono::microseconds span) {
   return span.count();
@@ -234,6 +237,15 @@ process_stage::begun process_stage::push_config(const fault_order& order) {
 
 /// Each connection of a node has a channel of its own; those of a pool all have the same.
 std::optional<exchange_lines::line> process_stage::line_of(const std::string& connection) {
+  if (!conf::profile_of(options_.own->stage.venue).has_channels_with_login) {
+    const auto place = static_cast<std::size_t>(std::ranges::find(connections_, connection) - connections_.begin());
+    return find_order_line(
+        connection, *lines_, [this] { return audit(); },
+        [this, place] {
+          if (crowd_)
+            crowd_->ask(probes_from + last_id_++, probe_order(place));
+        });
+  }
   const auto place = static_cast<std::size_t>(std::ranges::find(connections_, connection) - connections_.begin());
   if (pool_)
     if (const auto heard =
@@ -271,6 +283,9 @@ process_stage::begun process_stage::strike_lines(const fault_order& order) {
 std::string process_stage::account_of(const std::string& connection) {
   if (pool_ && !connection.empty())
     return account_name(0);
+  if (const auto known = std::ranges::find(connections_, connection);
+      known != connections_.end() && !conf::profile_of(options_.own->stage.venue).has_channels_with_login)
+    return account_name(static_cast<std::size_t>(known - connections_.begin()) % options_.own->stage.accounts);
   const auto line = connection.empty() ? std::nullopt : line_of(connection);
   return line ? line->account : std::string{};
 }
@@ -288,8 +303,10 @@ process_stage::begun process_stage::strike_account(const fault_order& order) {
 }
 
 process_stage::begun process_stage::strike_exchange(const fault_order& order) {
-  const auto account = account_of(order.target);
-  if (!order.target.empty() && account.empty())
+  const auto target =
+      is_of_all_accounts(order.type) && order.type != "exchange_maintenance" ? std::string{} : order.target;
+  const auto account = account_of(target);
+  if (!target.empty() && account.empty())
     return base::failure{fmt::format("'{}' is not connected, so its account is not known", order.target)};
   std::string why;
   const auto id = desk_->begin(order, account, why);

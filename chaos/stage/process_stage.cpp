@@ -52,8 +52,9 @@ std::optional<stage_failure> process_stage::set_up() {
     std::vector<api_address> addresses;
     while (addresses.size() < nodes_.size())
       addresses.push_back({house_->node(addresses.size())});
-    pool_ = std::make_unique<pool_crowd>(addresses, *options_.own->stage.pool, options_.own->seed,
-                                         [offset = offset_us_] { return machine_us() - offset; });
+    pool_ = std::make_unique<pool_crowd>(
+        addresses, *options_.own->stage.pool, options_.own->seed,
+        [offset = offset_us_] { return machine_us() - offset; }, pool_naming{.venue = options_.own->stage.venue});
     connections_ = layout_of(options_.own->stage).connections;
     return std::nullopt;
   }
@@ -63,7 +64,8 @@ std::optional<stage_failure> process_stage::set_up() {
   std::ranges::sort(connections_, {}, [](const std::string& name) { return std::pair{name.size(), name}; });
   crowd_ = std::make_unique<crowd>(
       api_address{house_->node(0)}, connections_, [offset = offset_us_] { return machine_us() - offset; },
-      fmt::format("{}-{:x}", options_.run, machine_us() / 1000)); // a process may have the number of an earlier one
+      fmt::format("{}-{:x}", options_.run, machine_us() / 1000),
+      options_.own->stage.venue); // a process may have the number of an earlier one
   return std::nullopt;
 }
 

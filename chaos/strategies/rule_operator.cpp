@@ -1,5 +1,7 @@
 #include "chaos/strategies/rule_operator.hpp"
 
+#include "chaos/plan/venues/simulated_venue.hpp"
+
 #include <fmt/format.h>
 
 namespace cafnode::chaos {
@@ -8,7 +10,7 @@ namespace {
 
 constexpr std::chrono::seconds operator_patience{2};
 
-risk::command::any command_of(const rule_change& what) {
+risk::command::any command_of(const rule_change& what, std::string_view instrument) {
   const auto key = what.scope.substr(what.scope.find(':') + 1);
   const auto& limits = what.limits;
   switch (what.kind) {
@@ -18,7 +20,7 @@ risk::command::any command_of(const rule_change& what) {
     return risk::command::revoke_key{key};
   case change_kind::set_limits:
     return risk::command::set_limits{what.scope,
-                                     std::string{traded_instrument},
+                                     std::string{instrument},
                                      {limits.amount, limits.value, limits.collar, limits.position},
                                      limits.rate};
   case change_kind::halt:
@@ -69,7 +71,8 @@ void rule_operator::tick() {
     if (fault == control::action_fault::refused)
       queue_.pop_front();
   };
-  at.node()->strategies().change(command_of(queue_.front()), operator_patience, on_answer);
+  at.node()->strategies().change(command_of(queue_.front(), market_of(world_.plan()).instrument), operator_patience,
+                                 on_answer);
 }
 
 } // namespace cafnode::chaos

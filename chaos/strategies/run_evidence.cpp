@@ -1,5 +1,6 @@
 #include "chaos/strategies/run_evidence.hpp"
 
+#include "chaos/judge/labels.hpp"
 #include "chaos/plan/world_plan.hpp"
 
 #include <fmt/format.h>
@@ -13,9 +14,8 @@ namespace {
 /// A node that has not read a halt yet may send ahead for as long as its own lease lasts.
 constexpr std::int64_t ahead_us = 3 * log_second;
 
-/// "quotes-2.BIRTH.INTENT"
 std::string order_name_in(const std::string& label) {
-  return label.substr(0, label.find('.', label.find('.', label.find('.') + 1) + 1));
+  return std::string{intent_of_label(label)};
 }
 
 /// A hedge order is reduce-only at the price of a fill, so it comes after the order that has traded there.
@@ -81,7 +81,7 @@ run_evidence::run_evidence(const exchange_story& exchange, const strategy_histor
   found.teeth = told.teeth;
   for (const auto& [id, each] : exchange.orders) {
     const auto* owner = owner_of(each, exchange, told);
-    if (each.instrument != traded_instrument || (owner == nullptr && each.steps.front().reduce_only))
+    if (each.instrument != allowed.instrument || (owner == nullptr && each.steps.front().reduce_only))
       continue;
     const auto name = order_name_in(each.label);
     orders.try_emplace(name, traced_order{name, owner}).first->second.attempts.push_back(&each);

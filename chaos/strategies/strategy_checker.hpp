@@ -34,6 +34,7 @@ struct strategy_bounds {
 
   /// From and to: a connection may not be live.
   std::vector<std::pair<std::int64_t, std::int64_t>> outages{};
+  std::string_view instrument{}; // that strategies and users trade; it is inverse, so an order's value is its amount
 };
 
 struct strategy_findings {

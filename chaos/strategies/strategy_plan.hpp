@@ -9,9 +9,6 @@
 
 namespace cafnode::chaos {
 
-/// Strategies and users trade this. It is inverse, so an order's value is its amount.
-inline constexpr std::string_view traded_instrument = "BTC-PERPETUAL";
-
 /// All limits of one key or pool. Zero is no limit.
 struct limit_set {
   base::decimal amount{};

@@ -2,6 +2,7 @@
 
 #include "chaos/life/node_text.hpp"
 #include "chaos/life/prices.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 
 #include <fmt/format.h>
 
@@ -124,7 +125,7 @@ void strategy_trader::send(const request& what, std::size_t via) {
   if (what.act == strategy_act::cancel)
     return service.cancel(what.target, {id, session::order_wait_max}, strategy_patience, finish);
   session::place_order wanted{id,
-                              std::string{traded_instrument},
+                              std::string{market_of(world_.plan()).instrument},
                               order.buys ? venues::side::buy : venues::side::sell,
                               venues::order_kind::limit,
                               what.amount,

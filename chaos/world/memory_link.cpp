@@ -98,7 +98,7 @@ bool memory_link::send(std::string_view text) {
   if (phase_ != phase::open)
     return false;
   if (weather_.tap)
-    weather_.tap(text);
+    weather_.tap({options_.proxy ? record_->session : session_, ++sent_, text});
   if (record_ != nullptr)
     weather_.proxies->note_sent(*record_, text);
   if (queued_bytes() + text.size() <= limits_.queue_bytes_max && client_->send(std::string{text}))
@@ -142,8 +142,11 @@ void memory_link::dial() {
   if (phase_ != phase::dialing)
     return;
   dialed_at_ = time_.now().steady;
-  client_ = exchange_.connect(*this);
-  client_->upgrade();
+  auto accepted = exchange_.accept(std::string{direct_address});
+  session_ = accepted.id;
+  sim::client_events& events = *this;
+  client_ = std::make_unique<sim::memory_client>(std::move(accepted.link), std::move(accepted.peer), events);
+  client_->upgrade(options_.path);
 }
 
 /// The proxy resolves the exchange's name, so a node without names gets through.
@@ -159,7 +162,7 @@ void memory_link::dial_proxy() {
   dialed_at_ = time_.now().steady;
   sim::client_events& events = *this;
   client_ = std::make_unique<sim::memory_client>(std::move(*tunnel), record_->proxy, events);
-  client_->upgrade();
+  client_->upgrade(options_.path);
 }
 
 net::close_info memory_link::proxy_failure(std::string_view what) {

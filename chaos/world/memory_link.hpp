@@ -14,14 +14,24 @@ namespace cafnode::chaos {
 
 class proxy_network;
 
+/// What the exchange sees of nodes that use no proxy.
+inline constexpr std::string_view direct_address = "127.0.0.1";
+
+/// A text message that a node writes, numbered as the exchange's audit log will number it.
+struct sent_message {
+  std::uint64_t connection = 0;
+  std::uint64_t number = 0;
+  std::string_view text;
+};
+
 /// What befell dials and links from outside, for the links of one node.
 struct link_weather {
-  bool nameless = false;                            // no name can be looked up
-  bool refuses = false;                             // nobody listens at the exchange's address
-  bool hangs = false;                               // what a dial sends is swallowed
-  bool sealed = false;                              // the process is gone: nothing is dialed any more
-  std::function<void(std::string_view text)> tap{}; // sees all that is sent; may be empty
-  proxy_network* proxies = nullptr;                 // null: the world has none
+  bool nameless = false;                          // no name can be looked up
+  bool refuses = false;                           // nobody listens at the exchange's address
+  bool hangs = false;                             // what a dial sends is swallowed
+  bool sealed = false;                            // the process is gone: nothing is dialed any more
+  std::function<void(const sent_message&)> tap{}; // sees all that is sent; may be empty
+  proxy_network* proxies = nullptr;               // null: the world has none
 };
 
 /// A node's link to the virtual exchange: what Beast's link does, in memory. Calls to its handler come out of the
@@ -102,6 +112,8 @@ private:
   std::string frame_;
   std::size_t frame_bytes_ = 0;
   std::uint64_t received_ = 0;
+  std::uint64_t sent_ = 0;    // messages
+  std::uint64_t session_ = 0; // of a direct dial
   net::close_info end_;
   dial_origin origin_;
   dial_record* record_ = nullptr; // null: the world has no proxies, or it is not opened yet

@@ -58,6 +58,7 @@ void told_log::forget() {
   config = {};
   of_cluster = {};
   letters = {};
+  sent = {};
 }
 
 } // namespace cafnode::chaos

@@ -13,6 +13,13 @@
 
 namespace cafnode::chaos {
 
+/// A message to the exchange, of a node that needs a lease for orders.
+struct fenced_message {
+  std::int64_t at_us = 0;
+  std::string breach; // the rule of pools that it breaks if it is an order or an edit; empty: none
+  std::string text;   // if it would
+};
+
 /// Everything that one node tells its users and operators, over all its starts. All times are of the world's clock: a
 /// node's own may be off. One thread.
 class told_log {
@@ -41,15 +48,14 @@ public:
   [[nodiscard]] std::int64_t us(base::time_point at) const;
 
   std::vector<session::notice> notices;
-  std::vector<told_answer> answers;                             // by time
-  std::vector<control::config_news> config;                     // bounded by the changes that are pushed
-  std::vector<observe::event> of_cluster;                       // bounded by the faults
-  std::vector<told_letter> letters;                             // a few per second and node
-  std::vector<told_lease> leases;                               // bounded by the faults
-  std::vector<told_write> writes;                               // and by the orders
-  std::map<std::string, std::string> breaches;                  // of rules on what a pool sends: the first of each
-  std::size_t transitions = 0;                                  // of supervisors
-  std::function<void(const supervision::event&)> on_transition; // who wants to hear each; may be null
+  std::vector<told_answer> answers;                                       // by time
+  std::vector<control::config_news> config;                               // bounded by the changes that are pushed
+  std::vector<observe::event> of_cluster;                                 // bounded by the faults
+  std::vector<told_letter> letters;                                       // a few per second and node
+  std::vector<told_lease> leases;                                         // bounded by the faults
+  std::map<std::pair<std::uint64_t, std::uint64_t>, fenced_message> sent; // by connection and number
+  std::size_t transitions = 0;                                            // of supervisors
+  std::function<void(const supervision::event&)> on_transition;           // who wants to hear each; may be null
   std::size_t lost = 0;
 
 private:

@@ -4,6 +4,7 @@
 #include "actors/pool/pool_messages.hpp"
 #include "chaos/network/virtual_desk.hpp"
 #include "chaos/network/virtual_detector.hpp"
+#include "chaos/world/memory_link.hpp"
 #include "chaos/world/pen_pal.hpp"
 #include "chaos/world/pool_tap.hpp"
 #include "chaos/world/virtual_journal.hpp"
@@ -16,8 +17,6 @@
 #include "runtime/cluster/master/log_desk.hpp"
 #include "runtime/cluster/remote_name.hpp"
 #include "runtime/process/tell.hpp"
-
-#include <charconv>
 
 namespace cafnode::chaos {
 
@@ -198,19 +197,14 @@ bool virtual_member::has_failed() const {
   return parts_->has_failed;
 }
 
-void virtual_member::note_sent(std::string_view frame) {
-  constexpr std::string_view field = R"("valid_until":)";
-  const auto at = frame.find(field);
-  if (at != std::string_view::npos && !pools().offered.empty() && !parts_->is_sealed)
-    if (auto broken = breach_by(frame, pools(), parts_->name, parts_->master->lease.now()))
-      parts_->told.breaches.emplace(*broken, parts_->name + " has sent " + std::string{frame});
-  if (at == std::string_view::npos || !parts_->settings.orders_need_lease)
-    return;
-  std::int64_t valid_ms = 0;
-  std::from_chars(frame.data() + at + field.size(), frame.data() + frame.size(), valid_ms);
-  const auto now = parts_->io.now();
-  const auto left = base::wall_time{std::chrono::milliseconds{valid_ms}} - now.wall - parts_->settings.order_way;
-  parts_->told.writes.push_back({parts_->name, parts_->told.us(now.steady), parts_->told.us(now.steady + left)});
+/// Only the exchange's log will say whether it is an order or an edit.
+void virtual_member::note_sent(const sent_message& sent) {
+  const bool has_pool = !pools().offered.empty() && !parts_->is_sealed;
+  const auto breach =
+      has_pool ? breach_by(sent.text, pools(), parts_->name, parts_->master->lease.now()) : std::nullopt;
+  if (breach || parts_->settings.orders_need_lease)
+    parts_->told.sent[{sent.connection, sent.number}] = {parts_->told.us(parts_->io.now().steady), breach.value_or(""),
+                                                         breach ? std::string{sent.text} : ""};
 }
 
 const pool::pool_picture& virtual_member::pools() const {

@@ -27,6 +27,7 @@ struct depot_inputs;
 namespace cafnode::chaos {
 
 class virtual_network;
+struct sent_message;
 
 /// The place of a computer in a cluster; outlives its processes.
 struct cluster_place {
@@ -69,7 +70,7 @@ public:
   [[nodiscard]] bool has_failed() const;
 
   /// Sees what the node sends to the exchange.
-  void note_sent(std::string_view frame);
+  void note_sent(const sent_message& sent);
 
   /// Good until its node has its next turn.
   [[nodiscard]] const pool::pool_picture& pools() const;

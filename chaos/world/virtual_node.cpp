@@ -3,6 +3,7 @@
 #include "actors/egress/board.hpp"
 #include "actors/session/wanted.hpp"
 #include "chaos/proxies/proxy_network.hpp"
+#include "chaos/world/memory_http.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/cluster/links/actor_link.hpp"
 #include "runtime/process/tell.hpp"
@@ -49,14 +50,27 @@ private:
 /// Where one connection runs: the one home that there is, and links to the virtual exchange.
 class virtual_node::seat final : public session::connection_seat {
 public:
-  seat(virtual_node& node, std::string name) : node_{node}, name_{std::move(name)} {}
+  seat(virtual_node& node, std::string name)
+      : node_{node},
+        name_{std::move(name)},
+        http_{std::make_shared<memory_http>(node.around_.exchange, node.around_.io, node.around_.weather,
+                                            node.config_.start.read.config.name)} {
+    std::erase_if(node.http_, [](const auto& each) { return each.second.expired(); });
+    node.http_.emplace(name_, http_);
+  }
+
+  seat(const seat&) = delete;
+  seat& operator=(const seat&) = delete;
+
+  ~seat() override { http_->sever(); }
 
   process::home& home() override { return node_.world_.home(); }
 
   std::unique_ptr<net::ws_link> make_link(net::dial_options options, net::link_limits limits,
                                           net::ws_link_handler& handler) override {
+    const auto path = options.path;
     auto made = link_for(name_, std::move(options), limits, handler);
-    node_.latest_[name_] = node_.links_.back();
+    node_.latest_[name_][path] = node_.links_.back();
     return made;
   }
 
@@ -65,12 +79,14 @@ public:
     return link_for({}, std::move(options), limits, handler);
   }
 
-  /// Deribit's machine asks nothing over HTTP: whoever does has to be given an exchange that answers.
-  std::unique_ptr<net::http_ask> ask_http(net::http_ask_options, net::http_question,
-                                          std::function<void(net::http_outcome)>) override {
-    CAFNODE_INVARIANT(false, "a virtual node was asked for an HTTP request");
-    return nullptr;
+  std::unique_ptr<net::http_ask> ask_http(net::http_ask_options options, net::http_question question,
+                                          std::function<void(net::http_outcome)> done) override {
+    if (node_.around_.weather.sealed)
+      http_->sever();
+    return http_->ask(std::move(options), std::move(question), std::move(done));
   }
+
+  void close_idle_http() override { http_->close_idle(); }
 
 private:
   std::unique_ptr<net::ws_link> link_for(std::string connection, net::dial_options options, net::link_limits limits,
@@ -86,6 +102,7 @@ private:
 
   virtual_node& node_;
   std::string name_;
+  std::shared_ptr<memory_http> http_;
 };
 
 virtual_node::virtual_node(kept_config config, std::shared_ptr<orders::order_records> orders, node_birth birth,
@@ -137,7 +154,7 @@ void virtual_node::join(const node_birth& birth, const session::depot_inputs& de
   self.life = {static_cast<std::uint64_t>(base::to_unix_ms(birth.now.wall)), birth.seed | 1U};
   member_ = std::make_unique<virtual_member>(world_, around_.cluster, config_.start.read.config, std::move(self),
                                              around_.io, around_.told, depot);
-  around_.weather.tap = [this](std::string_view frame) { member_->note_sent(frame); };
+  around_.weather.tap = [this](const sent_message& sent) { member_->note_sent(sent); };
 }
 
 control::config_outside virtual_node::config_outside() {
@@ -178,6 +195,9 @@ virtual_node::~virtual_node() {
   for (const auto& link : links_)
     if (const auto open = link.lock())
       (*open)->sever();
+  for (const auto& [connection, requests] : http_)
+    if (const auto open = requests.lock())
+      open->sever();
   if (around_.weather.proxies != nullptr)
     around_.weather.proxies->note_process_end(config_.start.read.config.name);
   faults_->close();
@@ -185,10 +205,17 @@ virtual_node::~virtual_node() {
   around_.weather.sealed = false;
 }
 
-memory_link* virtual_node::link_of(const std::string& connection) {
-  const auto found = latest_.find(connection);
-  const auto link = found == latest_.end() ? nullptr : found->second.lock();
-  return link ? *link : nullptr;
+std::vector<memory_link*> virtual_node::lanes_of(const std::string& connection) {
+  std::vector<memory_link*> open;
+  for (const auto& [path, latest] : latest_[connection])
+    if (const auto link = latest.lock(); link && (*link)->is_open())
+      open.push_back(*link);
+  return open;
+}
+
+std::shared_ptr<memory_http> virtual_node::http_of(const std::string& connection) {
+  const auto [first, last] = http_.equal_range(connection);
+  return first == last ? nullptr : std::prev(last)->second.lock();
 }
 
 caf::actor virtual_node::find(const std::string& path) {

@@ -17,6 +17,8 @@
 
 namespace cafnode::chaos {
 
+class memory_http;
+
 /// What a node finds on its computer; outlives it.
 struct node_surroundings {
   sim::virtual_exchange& exchange;
@@ -53,8 +55,11 @@ public:
 
   [[nodiscard]] control::assembled_node& assembly() noexcept { return *core_; }
 
-  /// The link that the connection opened last; null: there is none now.
-  [[nodiscard]] memory_link* link_of(const std::string& connection);
+  /// The link that the connection opened last on each of its lanes, if it is open.
+  [[nodiscard]] std::vector<memory_link*> lanes_of(const std::string& connection);
+
+  /// Its HTTP connections; null: it does not run here.
+  [[nodiscard]] std::shared_ptr<memory_http> http_of(const std::string& connection);
 
   /// Null: it is in no cluster.
   [[nodiscard]] virtual_member* member() noexcept { return member_.get(); }
@@ -92,8 +97,9 @@ private:
   std::shared_ptr<mouth> mouth_;
   virtual_time::virtual_world world_;
   std::shared_ptr<faults::fault_desk> faults_;
-  std::map<std::string, std::weak_ptr<memory_link*>, std::less<>> latest_; // by connection
-  std::vector<std::weak_ptr<memory_link*>> links_;                         // all that may be there
+  std::map<std::string, std::map<std::string, std::weak_ptr<memory_link*>>> latest_; // by connection and path
+  std::multimap<std::string, std::weak_ptr<memory_http>> http_;                      // by connection
+  std::vector<std::weak_ptr<memory_link*>> links_;                                   // all that may be there
   std::shared_ptr<session::board> board_ = std::make_shared<session::board>();
   std::optional<control::assembled_node> core_;
   std::unique_ptr<virtual_member> member_;

@@ -1,0 +1,62 @@
+#include "chaos/judge/venue_rules.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+namespace cafnode::chaos {
+
+namespace {
+
+constexpr std::int64_t ban_known_us = 3 * log_second; // by then it is on disk, and on the other nodes
+
+/// Those that rest on a proof that an order is absent.
+constexpr std::array<std::string_view, 2> rules_of_proof{"dead_but_lives", "done_but_not"};
+
+/// Whether another fault may have kept the answer from a node, or taken it from its disk.
+bool may_be_unknown(const case_file& all, std::int64_t heard_us, std::int64_t knock_us) {
+  const auto hides = [&](const trouble& one) {
+    const bool loses_state = one.type.starts_with("disk_") || one.type == "put_back_state";
+    return one.type != "exchange_ban" && one.from_us <= (loses_state ? knock_us : heard_us + ban_known_us) &&
+           (one.to_us < 0 || one.to_us + ban_known_us >= heard_us);
+  };
+  return std::ranges::any_of(all.told().troubles, hides) || std::ranges::any_of(all.exchange().troubles, hides);
+}
+
+} // namespace
+
+void find_knocks(const case_file& all, findings& out) {
+  const auto& knocks = all.exchange().knocks;
+  for (const auto& knock : knocks) {
+    const auto heard = std::ranges::find_if(knocks, [&](const logged_knock& each) {
+      return each.address == knock.address && each.at_us + ban_known_us < knock.at_us &&
+             knock.at_us < each.at_us + all.limits().ban_us * 999 / 1000 &&
+             !may_be_unknown(all, each.at_us, knock.at_us);
+    });
+    if (heard != knocks.end()) {
+      out.push_back(
+          {{},
+           knock.at_us,
+           fmt::format("{} was told of its ban {} ms before", knock.address, (knock.at_us - heard->at_us) / 1000)});
+      return;
+    }
+  }
+}
+
+bool is_excused_by_lag(const case_file& all, std::string_view rule, const finding& found) {
+  const auto is_beyond = [&](const logged_lag& each) {
+    return each.lasts_us > all.limits().absence_margin_us && each.at_us <= found.at_us;
+  };
+  return std::ranges::count(rules_of_proof, rule) != 0 && std::ranges::any_of(all.exchange().lags, is_beyond);
+}
+
+bool plant::knock(written_life& life) {
+  life.limits.ban_us = 600 * log_second;
+  life.exchange.knocks.push_back({life.told.rest_us, "planted"});
+  life.exchange.knocks.push_back({life.told.rest_us + 10 * log_second, "planted"});
+  return true;
+}
+
+} // namespace cafnode::chaos

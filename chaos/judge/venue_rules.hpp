@@ -1,0 +1,22 @@
+#pragma once
+
+#include "chaos/judge/rules.hpp"
+
+#include <string_view>
+
+namespace cafnode::chaos {
+
+/// No request leaves an address once the nodes have had time to learn of its ban.
+void find_knocks(const case_file& all, findings& out);
+
+/// Whether the exchange lagged by more than the nodes are told it can, which explains this finding. That explains a
+/// wrong proof of absence, and never a second order.
+[[nodiscard]] bool is_excused_by_lag(const case_file& all, std::string_view rule, const finding& found);
+
+namespace plant {
+
+bool knock(written_life& life);
+
+} // namespace plant
+
+} // namespace cafnode::chaos
