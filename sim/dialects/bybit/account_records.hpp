@@ -21,8 +21,10 @@ public:
   void set(Row row, base::time_point now) {
     if (!kept_.empty() && kept_.back().first == now)
       kept_.pop_back();
-    while (kept_.size() >= kept_max || (kept_.size() > 1 && kept_[1].first + lag_max < now))
+    while (kept_.size() >= kept_max || (kept_.size() > 1 && kept_[1].first + lag_max < now)) {
+      kept_[1].first = kept_[0].first; // so a query may lag less than it was to, but never misses the row
       kept_.erase(kept_.begin());
+    }
     kept_.emplace_back(now, std::move(row));
   }
 

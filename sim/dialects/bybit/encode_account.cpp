@@ -64,6 +64,8 @@ std::string encode_order(const order_row& row, medium over) {
           : fmt::format(
                 R"("category":"{}","closedPnl":"{}","feeCurrency":"","rpiTakerAccess":false,"rpiMatchedQty":"0")",
                 name_of(on.group), row.profit.to_string());
+  // Clients tell spot from contracts by `tpslMode`. A quantity in the quote coin was converted at the gateway.
+  const std::string_view by_category = on.group == category::spot ? R"("marketUnit":"baseCoin")" : R"("tpslMode":"")";
   const std::string fees = row.filled.is_zero() ? "" : fmt::format(R"("{}":"{}")", on.settle, row.fee.to_string());
   return fmt::format(
       R"({{{},"symbol":"{}","orderId":"{}","orderLinkId":"{}","blockTradeId":"","side":"{}","positionIdx":{},)"
@@ -72,13 +74,13 @@ std::string encode_order(const order_row& row, medium over) {
       R"("cumExecFee":"{}","orderType":"{}","stopOrderType":"","orderIv":"","triggerPrice":"","takeProfit":"",)"
       R"("stopLoss":"","tpTriggerBy":"","slTriggerBy":"","triggerDirection":0,"triggerBy":"",)"
       R"("lastPriceOnCreated":"","reduceOnly":{},"closeOnTrigger":false,"smpType":"None","smpGroup":0,)"
-      R"("smpOrderId":"","tpslMode":"","tpLimitPrice":"","slLimitPrice":"","placeType":"","createdTime":"{}",)"
+      R"("smpOrderId":"",{},"tpLimitPrice":"","slLimitPrice":"","placeType":"","createdTime":"{}",)"
       R"("updatedTime":"{}","cumFeeDetail":{{{}}}}})",
       own, on.symbol, row.id, row.label, side_of(row), row.position_idx, row.status, row.cancel_type, row.reject_reason,
       row.time_in_force, padded(row.price, on.tick), padded(row.qty, on.qty_step),
       row.filled.is_zero() ? "" : row.average.to_string(), row.leaves().to_string(),
       value_of(on, row.leaves(), row.price).to_string(), row.filled.to_string(), row.filled_value.to_string(),
-      row.fee.to_string(), type_of(row), row.reduce_only, row.created_ms, row.updated_ms, fees);
+      row.fee.to_string(), type_of(row), row.reduce_only, by_category, row.created_ms, row.updated_ms, fees);
 }
 
 std::string encode_execution(const execution_row& row, medium over) {
