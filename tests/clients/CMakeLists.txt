@@ -14,3 +14,9 @@ set_tests_properties(clients.ccxt clients.ccxt_shadow PROPERTIES RESOURCE_LOCK c
 add_test(NAME shadow_api
   COMMAND ${CAFNODE_CLIENT_PYTHON} "${PROJECT_SOURCE_DIR}/tests/e2e/shadow_api.py" --bin $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(shadow_api PROPERTIES LABELS e2e TIMEOUT 300)
+
+# Bybit's clients. Skipped, too, where there are no network namespaces.
+add_test(NAME clients.bybit
+  COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/bybit_clients.py"
+    $<TARGET_FILE:exchange-sim> "${CMAKE_BINARY_DIR}/clients/bybit")
+set_tests_properties(clients.bybit PROPERTIES LABELS clients SKIP_RETURN_CODE 77 TIMEOUT 500)

@@ -1,0 +1,33 @@
+// What the checks of Bybit's clients share. Arguments: the simulator's HTTP root.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
+
+export const http = process.argv[2];
+export const ws = http.replace('http', 'ws');
+export const key = 'sim-key';
+export const secret = 'sim-secret';
+
+export async function load(file) {
+  return (await import(pathToFileURL(`${process.env.CAFNODE_CLIENTS_DIR}/node_modules/${file}`))).default;
+}
+
+export function within(promise, what) {
+  const late = sleep(30_000, null, { ref: false }).then(() => {
+    throw new Error(`no ${what} within 30 s`);
+  });
+  return Promise.race([promise, late]);
+}
+
+/** Asks `find` until it gives something. */
+export async function until(what, find) {
+  for (const deadline = Date.now() + 30_000; Date.now() < deadline; await sleep(50)) {
+    const found = await within(find(), what);
+    if (found) return found;
+  }
+  throw new Error(`no ${what} within 30 s`);
+}
+
+export async function step(name, run) {
+  await within(run(), `end of '${name}'`);
+  console.log(`ok  ${name}`);
+}
