@@ -32,7 +32,17 @@ struct last_answer final : client_events {
 
   int status = 0;
   std::string body;
+  http_headers headers;
 };
+
+last_answer ask_time(virtual_exchange& world, const std::string& address) {
+  last_answer heard;
+  const auto user = world.connect(heard, address);
+  user->call(request_of("GET", "/v5/market/time"));
+  world.pass(std::chrono::milliseconds{100});
+  heard.headers = user->headers();
+  return heard;
+}
 
 bool has(std::string_view text, std::string_view part) {
   return text.find(part) != std::string_view::npos;
@@ -79,6 +89,40 @@ TEST_CASE("Deribit logs its order requests only when it is asked to") {
     world.pass(std::chrono::seconds{1});
     CHECK(has(world.audit(), R"("op":"place","message":2,"instrument":"X","label":"a","deadline_ms":7})") == wanted);
   }
+}
+
+TEST_CASE("a ban hits one address until it ends, and each request during it is logged") {
+  virtual_options options;
+  options.venue = "bybit";
+  virtual_exchange world{options};
+  const auto* ban = R"({"type":"ban","for_ms":5000,"params":{"address":"10.0.0.1"}})";
+  REQUIRE(world.control(request_of("POST", "/faults", ban)).status == 200);
+  CHECK(ask_time(world, "10.0.0.2").status == 200);
+  CHECK_FALSE(has(world.audit(), "request_while_banned"));
+  const auto refused = ask_time(world, "10.0.0.1");
+  CHECK((refused.status == 403 && !parse_json(refused.body)));
+  CHECK(has(world.audit(), R"("kind":"request_while_banned","connection":2,"address":"10.0.0.1")"));
+  world.pass(std::chrono::seconds{5});
+  CHECK(ask_time(world, "10.0.0.1").status == 200);
+}
+
+TEST_CASE("an error page answers the paths that its fault names") {
+  virtual_options options;
+  options.venue = "bybit";
+  virtual_exchange world{options};
+  const auto add = [&world](const char* fault) { return world.control(request_of("POST", "/faults", fault)).status; };
+  CHECK(add(R"({"type":"http_error","params":{"status":"soon"}})") == 400);
+  REQUIRE(add(R"({"type":"http_error","count":1,"params":{"status":502,"path":"/v5/market"}})") == 200);
+  const auto page = ask_time(world, "10.0.0.1");
+  CHECK((page.status == 502 && page.body.starts_with("<html>")));
+  CHECK(page.headers == http_headers{{"content-type", "text/html"}});
+  REQUIRE(add(R"({"type":"http_error","params":{"path":"/v5/order"}})") == 200);
+  CHECK(ask_time(world, "10.0.0.1").status == 200);
+}
+
+TEST_CASE("a setting of another venue is refused by name") {
+  const auto why = check_settings(venue_named("bybit"), {{"token_expires_s", 5}});
+  CHECK(why.value_or("").starts_with("unknown setting 'token_expires_s'"));
 }
 
 } // namespace cafnode::sim
