@@ -83,6 +83,7 @@ void add_sockets(session_outside& outside, const std::shared_ptr<wanted_cell>& c
     config.auth = venues::auth_method::none;
     config.heartbeat_interval = 2 * orders::instrument_book::reading_max;
     config.query_deadline = orders::instrument_book::reading_max;
+    config.own = venue_settings_of(*cell->get()->exchange);
     return venue_of(*cell->get()->exchange).make(std::move(config));
   };
 }

@@ -102,6 +102,7 @@ decltype(egress::egress_inputs::target_of) check_targets() {
              const conf::exchange_config& exchange) {
     venues::machine_config anonymous;
     anonymous.auth = venues::auth_method::none;
+    anonymous.own = session::venue_settings_of(exchange);
     auto made =
         session::dial_options_of(exchange, session::venue_of(exchange).make(std::move(anonymous))->lanes().front());
     if (exchange.url.tls) {
