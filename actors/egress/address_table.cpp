@@ -74,7 +74,7 @@ std::optional<hold_up> address_table::over_budget(const outgoing_address& from, 
                                                   base::time_point now) const {
   const auto rule = window_of(from.rules, use);
   const auto found = windows_.find({use.is_dial ? from.dials : from.requests, use.is_dial});
-  if (found == windows_.end() || CAFNODE_MUTANT(address_budget_ignored))
+  if (found == windows_.end())
     return std::nullopt;
   const auto all = std::max<std::int64_t>(1, rule.limit * from.percent * use.permille / 100'000);
   const auto allowed = static_cast<std::size_t>(use.purpose == purpose::orders ? all : all - all / 4);

@@ -35,7 +35,7 @@ bool is_removed(const pool_state& state, const pool_spec& pool) {
 /// A ban is waited out where it is: a move would take the connection to another address.
 bool waits_for_ban(const lookout& seen, const connection_row& row) {
   const auto* last = row_of(seen.nodes.at(row.node).banned_at, row.pool);
-  return last != nullptr && seen.now - *last < start_max && !CAFNODE_MUTANT(ban_walked_round);
+  return last != nullptr && seen.now - *last < start_max;
 }
 
 /// Why a connection has to change hands; none: it has not.
