@@ -6,12 +6,37 @@ import secrets
 import shutil
 import subprocess
 import sys
-from typing import Sequence
+from decimal import Decimal
+from typing import NamedTuple, Sequence
 
 import demo_paths
 import regions
 
 ENVIRONMENT = {"CAF_DERIBIT_CLIENT_ID": "sim-key", "CAF_DERIBIT_CLIENT_SECRET": "sim-secret", **regions.POOL_SECRET}
+
+BYBIT = """  - name: bybit
+    venue: bybit
+    bybit: {{category: linear}}
+    url: {{host: 127.0.0.1, port: {port}, tls: false}}
+    auth: {{client_id: sim-key-1, client_secret: {{from: env, name: CAF_POOL_SECRET}}}}
+    connections:
+      - {{name: usdt, account: pooled{pool}}}
+"""
+BYBIT_POOL = ", count: 3, pool: {durability: quorum}"
+
+
+class Maker(NamedTuple):
+    """One run of the example strategy."""
+
+    key: str
+    pool: str
+    connection: str  # in place of the pool, on a single node
+    instrument: str
+    amount: Decimal
+
+
+MAKERS = {"market maker": Maker("maker", "quotes", "alpha", "BTC-PERPETUAL", Decimal(10)),
+          "usdt maker": Maker("usdt-maker", "usdt", "usdt", "BTCUSDT", Decimal("0.001"))}
 
 
 def client_python() -> str:
@@ -21,7 +46,7 @@ def client_python() -> str:
 
 
 class DemoCluster:
-    """The first node has conf/node.yaml, the others watch the market, and all share a pool."""
+    """The first node has conf/node.yaml, the others watch the market, and all share a pool at each exchange."""
 
     def __init__(self, binaries: pathlib.Path, folder: pathlib.Path, gateway_ports: list[int],
                  ports: tuple[int, int]) -> None:
@@ -33,7 +58,6 @@ class DemoCluster:
         self.names: list[str] = [each.name for each in self.plan.members]
         self.has_pool = count > 1
         self.token = self.plan.folder / "demo.token"
-        self.maker_secret = folder / "state" / "maker.secret"
 
     def prepare(self) -> None:
         """The simulator starts empty, so the nodes do too. Their state lasts through the restarts of one run."""
@@ -45,16 +69,17 @@ class DemoCluster:
         with open(self.token, "w", encoding="ascii", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
             file.write(secrets.token_hex(32))
 
-    def shim_arguments(self, exchange_port: int) -> list[str]:
-        return [str(exchange_port), str(self.link_port), str(self.front_port),
+    def shim_arguments(self, deribit_port: int, bybit_port: int) -> list[str]:
+        return [f"{deribit_port},{bybit_port}", str(self.link_port), str(self.front_port),
                 *(each.region for each in self.plan.members)]
 
     def socket_of(self, number: int) -> pathlib.Path:
         """Of all nodes but the first, whose socket is where cafctl looks by itself."""
         return self.plan.folder / f"{self.names[number]}.sock"
 
-    def config_text(self, number: int, exchange_port: int) -> str:
+    def config_text(self, number: int, exchange_port: int, bybit_port: int) -> str:
         pool = regions.POOL if self.has_pool else ""
+        pool += BYBIT.format(port=bybit_port, pool=BYBIT_POOL if self.has_pool else "")
         gateway_port = self.gateway_ports[number]
         token = "'" + str(self.token).replace("'", "''") + "'"
         tokens = f"tokens: {{operate: {token}, trade: {token}}}"
@@ -73,11 +98,11 @@ class DemoCluster:
         return [*flags, "--cluster-address", addresses[number],
                 "--cluster-advertise", f"{addresses[number]}:{self.front_port}"]
 
-    def node_command(self, number: int, exchange_port: int, control_port: int) -> list[str]:
+    def node_command(self, number: int, exchange_ports: tuple[int, int], control_port: int) -> list[str]:
         """Also writes the node's configuration."""
         name = self.names[number]
         config = self.plan.folder / f"{name}.yaml"
-        config.write_text(self.config_text(number, exchange_port), encoding="utf-8")
+        config.write_text(self.config_text(number, *exchange_ports), encoding="utf-8")
         command = [str(self.binaries / "caf-node"), "--config", str(config), "--control-port", str(control_port),
                    "--state", str(self.folder / "state" / name), "--allow-chaos"]
         if number > 0:
@@ -86,13 +111,17 @@ class DemoCluster:
             return command + self.cluster_flags(number)
         return [*command, "--name", name, "--region", self.plan.members[number].region]
 
-    def create_maker_key(self, socket: str) -> subprocess.CompletedProcess[str]:
-        return subprocess.run(
-            [self.binaries / "cafctl", "--addr", socket, "key", "create", "maker", "--secret-file", self.maker_secret,
-             "--pool", "quotes" if self.has_pool else "alpha", "--restore-within", "5s", "--max-amount", "100",
-             "--max-position", "200", "--collar", "2", "--max-rate", "10"], capture_output=True, text=True, check=False)
+    def secret_of(self, maker: Maker) -> pathlib.Path:
+        return self.folder / "state" / f"{maker.key}.secret"
 
-    def maker_environment(self) -> dict[str, str]:
-        return {"PYTHONPATH": str(demo_paths.CLIENT), "PYTHONDONTWRITEBYTECODE": "1", "CAF_KEY": "maker",
-                "CAF_SECRET_FILE": str(self.maker_secret),
+    def create_maker_key(self, maker: Maker, socket: str) -> subprocess.CompletedProcess[str]:
+        return subprocess.run(
+            [self.binaries / "cafctl", "--addr", socket, "key", "create", maker.key, "--secret-file",
+             self.secret_of(maker), "--pool", maker.pool if self.has_pool else maker.connection, "--restore-within",
+             "5s", "--max-amount", str(10 * maker.amount), "--max-position", str(20 * maker.amount), "--collar", "2",
+             "--max-rate", "10"], capture_output=True, text=True, check=False)
+
+    def maker_environment(self, maker: Maker) -> dict[str, str]:
+        return {"PYTHONPATH": str(demo_paths.CLIENT), "PYTHONDONTWRITEBYTECODE": "1", "CAF_KEY": maker.key,
+                "CAF_SECRET_FILE": str(self.secret_of(maker)),
                 "CAF_GATEWAY": ",".join(f"127.0.0.1:{port}" for port in self.gateway_ports)}

@@ -30,8 +30,8 @@ def node_count(text: str) -> int:
 
 def read_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
-        prog="caf-node demo", description="Runs a cluster against the exchange simulator on this machine, with order "
-        "flow, an example strategy and the map, until Ctrl-C.")
+        prog="caf-node demo", description="Runs a cluster against simulators of Deribit and Bybit on this machine, "
+        "with order flow, an example strategy and the map, until Ctrl-C.")
     parser.add_argument("--bin", required=True, type=pathlib.Path, help=argparse.SUPPRESS)
     parser.add_argument("--libexec", type=pathlib.Path, help=argparse.SUPPRESS)
     parser.add_argument("--dir", type=pathlib.Path, metavar="FOLDER",

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The order flow of the demo: twelve resting quotes that are edited in turn, and a small trade every few seconds.
+"""The order flow of the demo: twelve resting quotes that are edited in turn, and small trades on both exchanges.
 
     demo_orders.py SOCKET... --connections NAME...
 
@@ -19,6 +19,7 @@ QUOTES = 12
 STEP_SECONDS = 1.5
 PAUSE_AFTER_CANCEL_SECONDS = 30
 ORDER = {"instrument": "BTC-PERPETUAL", "amount": "10"}
+BYBIT_ORDER = {"connection": "usdt", "instrument": "BTCUSDT", "amount": "0.001"}
 
 
 def is_over(answer: dict[str, Any]) -> bool:
@@ -71,8 +72,9 @@ class OrderFlow:
                            if not is_over(self.send("PATCH", {"id": each, "price": "50000"}) or {})]
 
     def trade(self, step: int) -> None:
-        self.send("POST", {**ORDER, "id": f"trade-{step + 1}", "connection": self.connection_for(step),
-                           "side": "buy" if step % 10 < (4 if step % 20 < 10 else 2) else "sell", "type": "market"})
+        terms = {"side": "buy" if step % 10 < (4 if step % 20 < 10 else 2) else "sell", "type": "market"}
+        self.send("POST", {**ORDER, **terms, "id": f"trade-{step + 1}", "connection": self.connection_for(step)})
+        self.send("POST", {**BYBIT_ORDER, **terms, "id": f"usdt-trade-{step + 1}"})
 
     def run(self) -> None:
         for step in itertools.count():

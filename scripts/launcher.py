@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Starts the exchange simulator and caf-node on loopback, shows how they do, and stops them together.
+"""Starts two exchange simulators and caf-node on loopback, shows how they do, and stops them together.
 
 Called by `caf-node demo`. Python's standard library only.
 """
@@ -32,7 +32,7 @@ LOG_TAIL_LINES = 15
 UNREACHABLE = 3  # cafctl's exit code
 TEMPORARY_FAILURE = 75  # of a node whose disk is full, for one; a service manager starts it again
 PR_SET_PDEATHSIG = 1
-MAKER = "market maker"
+HELPERS = 3  # the parts that start first and stop last: two simulators and the shim
 
 
 def say(text=""):
@@ -156,6 +156,8 @@ class launch:
     def choose_ports(self):
         self.port = choose_port(9443, "exchange simulator")
         self.sim_control = choose_port(9444, "the simulator's control API")
+        self.bybit_port = choose_port(9445, "the Bybit simulator")
+        self.bybit_control = choose_port(9446, "the Bybit simulator's control API")
         self.control = choose_port(7601, "caf-node's control API")
         # The last node serves the page, so that it goes on when the first, the master, is killed.
         self.page = choose_port(7602, "the page") if self.arguments.nodes > 1 else self.control
@@ -170,7 +172,6 @@ class launch:
 
     def claim_folder(self):
         self.folder = demo_paths.prepare_folder(self.arguments.dir)
-        self.audit = self.folder / "sim" / "audit.jsonl"
         self.lock = open(self.folder / demo_paths.LOCK, "w")
         try:
             fcntl.flock(self.lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -188,20 +189,22 @@ class launch:
         self.parts.append(part(*arguments, **options))
         return self.parts[-1]
 
-    def start_simulator(self):
-        if self.audit.exists():
-            self.audit.replace(self.audit.with_suffix(".jsonl.1"))
-        sim = self.start("exchange-sim", [
-            self.bin / "exchange-sim", "--port", str(self.port), "--control-port", str(self.sim_control),
-            "--audit", self.audit, "--state-dir", self.folder / "sim", "--seed", str(self.arguments.seed)],
-            log=self.fresh_log("exchange-sim"))
-        self.wait_for(sim, f"http://127.0.0.1:{self.sim_control}/status")
+    def start_simulator(self, name, venue, port, control, audit_name):
+        audit = self.folder / "sim" / audit_name
+        if audit.exists():
+            audit.replace(audit.with_suffix(".jsonl.1"))
+        sim = self.start(name, [
+            self.bin / "exchange-sim", "--venue", venue, "--port", str(port), "--control-port", str(control),
+            "--audit", audit, "--state-dir", self.folder / "sim", "--seed", str(self.arguments.seed)],
+            log=self.fresh_log(name))
+        self.wait_for(sim, f"http://127.0.0.1:{control}/status")
 
     def start_shim(self):
-        """Gives, for each node, the port that leads to the exchange from as far away as the node's region is."""
-        shim = self.start("demo-shim", [self.shim, *self.cluster.shim_arguments(self.port)],
+        """Gives, for each node, the ports that lead to the exchanges from as far away as the node's region is."""
+        shim = self.start("demo-shim", [self.shim, *self.cluster.shim_arguments(self.port, self.bybit_port)],
                           log=self.fresh_log("demo-shim"))
-        return [int(port) for port in self.find_in_log(shim, r"exchange ports ([\d ]+)\n", "its ports").split()]
+        return list(zip(*(map(int, self.find_in_log(shim, rf"{what} ports ([\d ]+)\n", "its ports").split())
+                          for what in ("exchange", "singapore"))))
 
     def start_nodes(self, exchange_ports):
         self.nodes = ["caf-node", *self.cluster.names[1:]]
@@ -259,7 +262,8 @@ class launch:
         say(f"log in again   {cafctl} {page_node}ui   (a link logs in once)")
         say(f"ask it         {address}{cafctl} status | sup tree | conn ls | event tail; see the tutorial")
         say(f"ports          control API {self.control}, gateway {self.cluster.gateway_ports[0]}, "
-            f"simulator {self.port} and {self.sim_control}; logs in {demo_paths.shown(self.folder / 'log')}")
+            f"Deribit simulator {self.port} and {self.sim_control}, Bybit {self.bybit_port} and {self.bybit_control}")
+        say(f"logs in        {demo_paths.shown(self.folder / 'log')}")
         say()
 
     def wait_for_connections(self):
@@ -273,15 +277,16 @@ class launch:
         self.start("order flow", [sys.executable, demo_paths.SCRIPTS / "demo_orders.py", *self.sockets,
                                   "--connections", *connections], log=self.fresh_log("order-flow"))
 
-    def start_market_maker(self):
+    def start_market_maker(self, name, maker):
         """It is a strategy like any other: the cluster goes on without it."""
         deadline = time.monotonic() + START_SECONDS
-        while (done := self.cluster.create_maker_key(self.socket)).returncode != 0:
+        while (done := self.cluster.create_maker_key(maker, self.socket)).returncode != 0:
             if time.monotonic() > deadline:
-                return complain(f"the market maker has no key: {done.stderr.strip()}")
+                return complain(f"the {name} has no key: {done.stderr.strip()}")
             self.next_signal(0.25)
-        self.start(MAKER, [demo_cluster.client_python(), demo_paths.CLIENT / "examples/market_maker.py"],
-                   log=self.fresh_log("market-maker"), environment=self.cluster.maker_environment())
+        self.start(name, [demo_cluster.client_python(), demo_paths.CLIENT / "examples/market_maker.py",
+                          maker.instrument, str(maker.amount)],
+                   log=self.fresh_log(name.replace(" ", "-")), environment=self.cluster.maker_environment(maker))
 
     def start_view(self, socket):
         every = "1s" if sys.stdout.isatty() else "10s"
@@ -316,7 +321,8 @@ class launch:
         self.check_programs(self.bin / "cafctl", self.shim)
         self.claim_folder()
         self.choose_ports()
-        self.start_simulator()
+        self.start_simulator("exchange-sim", "deribit", self.port, self.sim_control, "audit.jsonl")
+        self.start_simulator("exchange-sim-bybit", "bybit", self.bybit_port, self.bybit_control, "audit-bybit.jsonl")
         self.cluster.prepare()
         self.start_nodes(self.start_shim())
         self.make_link()
@@ -326,14 +332,16 @@ class launch:
             say("Ctrl-C stops everything.\n")
         self.start_view(self.socket)
         self.start_orders()
-        self.start_market_maker()
+        makers = demo_cluster.MAKERS
+        for name, maker in makers.items():
+            self.start_market_maker(name, maker)
         while True:
             self.next_signal(0.25)
             for each in list(self.parts):
                 is_passing = each.process.poll() == TEMPORARY_FAILURE and each.name in self.nodes
-                if is_passing or (each.process.poll() == -signal.SIGKILL and each.name in (*self.nodes, MAKER)):
+                if is_passing or (each.process.poll() == -signal.SIGKILL and each.name in (*self.nodes, *makers)):
                     self.revive(each)
-                elif each.name == MAKER and each.ended():
+                elif each.name in makers and each.ended():
                     each.tell_end()
                     self.parts.remove(each)
                 elif each is self.view and each.process.poll() == UNREACHABLE:
@@ -344,9 +352,9 @@ class launch:
 
     def stop(self):
         clean = True
-        for each in self.parts[2:]:  # together, so that no node leaves its orders to another
+        for each in self.parts[HELPERS:]:  # together, so that no node leaves its orders to another
             each.ask_to_stop()
-        for each in reversed(self.parts):  # the nodes before the shim and the exchange
+        for each in reversed(self.parts):  # the nodes before the shim and the exchanges
             clean = each.stop() and clean
         return clean
 

@@ -1,9 +1,9 @@
 // demo-shim: the distances of scripts/run.sh. `caf-chaos shim` does more, but takes minutes to compile.
 //
-//   demo-shim EXCHANGE_PORT LINK_PORT FRONT_PORT REGION...
+//   demo-shim LONDON_PORT[,SINGAPORE_PORT] LINK_PORT FRONT_PORT REGION...
 //
-// Node N (from 1) is in the Nth region, listens at 127.0.0.(N+1):LINK_PORT and advertises FRONT_PORT there. One line of
-// output gives, for each node, the port that leads to the exchange. It runs until it is killed.
+// Node N (from 1) is in the Nth region, listens at 127.0.0.(N+1):LINK_PORT and advertises FRONT_PORT there. For each
+// exchange, one line of output gives each node's port that leads there. It runs until it is killed.
 #include "chaos/shim/distant_exchange.hpp"
 #include "chaos/shim/link_shim.hpp"
 
@@ -21,9 +21,10 @@ namespace cafnode::chaos {
 
 namespace {
 
-/// One way to London, in the order of region_names: half of the round trips that clouds publish.
-constexpr std::array<std::chrono::milliseconds, region_names.size()> to_london{
-    std::chrono::milliseconds{106}, std::chrono::milliseconds{84}, std::chrono::milliseconds{7}};
+/// One way, in the order of region_names: half of the round trips that clouds publish.
+using delays_ms = std::array<int, region_names.size()>;
+constexpr delays_ms to_london{106, 84, 7};
+constexpr delays_ms to_singapore{35, 1, 78};
 
 std::uint16_t port_argument(const std::string& digits) {
   const auto port = std::stoul(digits);
@@ -34,24 +35,31 @@ std::uint16_t port_argument(const std::string& digits) {
 
 void run_demo_shim(const std::vector<std::string>& words) {
   if (words.size() < 4)
-    throw std::invalid_argument{"usage: demo-shim EXCHANGE_PORT LINK_PORT FRONT_PORT REGION..."};
+    throw std::invalid_argument{"usage: demo-shim LONDON_PORT[,SINGAPORE_PORT] LINK_PORT FRONT_PORT REGION..."};
   boost::asio::io_context io{1};
   std::deque<distant_exchange> exchanges;
   std::vector<shim_node> nodes;
   std::vector<std::size_t> regions;
-  std::vector<std::uint16_t> ports;
   for (auto name = words.begin() + 3; name != words.end(); ++name) {
     const auto region = static_cast<std::size_t>(std::ranges::find(region_names, *name) - region_names.begin());
     if (region == region_names.size())
       throw std::invalid_argument{fmt::format("{} is none of {}", *name, fmt::join(region_names, ", "))};
     regions.push_back(region);
     nodes.push_back({fmt::format("127.0.0.{}", nodes.size() + 2), port_argument(words[1]), port_argument(words[2])});
-    ports.push_back(exchanges.emplace_back(io, port_argument(words[0]), to_london[region]).port());
   }
   const auto links = link_shim::open(nodes, {regions, distances::continents, 1});
   if (!links)
     throw std::runtime_error{links.fault()};
-  fmt::print("exchange ports {}\n", fmt::join(ports, " "));
+  const auto lead_to = [&](std::string_view what, const std::string& port, const delays_ms& delays) {
+    std::vector<std::uint16_t> ports;
+    for (const auto region : regions)
+      ports.push_back(
+          exchanges.emplace_back(io, port_argument(port), std::chrono::milliseconds{delays[region]}).port());
+    fmt::print("{} ports {}\n", what, fmt::join(ports, " "));
+  };
+  lead_to("exchange", words[0], to_london);
+  if (const auto comma = words[0].find(','); comma != std::string::npos)
+    lead_to("singapore", words[0].substr(comma + 1), to_singapore);
   std::fflush(stdout);
   io.run();
 }

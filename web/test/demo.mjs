@@ -20,7 +20,7 @@ export async function startDemo() {
   process.on("exit", () => launcher.kill("SIGINT"));
   let printed = "";
   launcher.stdout.on("data", (text) => (printed += text));
-  await eventually("run.sh prints its ports", () => printed.includes("logs in"));
+  await eventually("run.sh prints its ports", () => printed.includes("Bybit"));
   const socketOf = (node) => join(folder, node === "tokyo-1" ? "caf-node" : "var/cluster", `${node}.sock`);
   const cafctl = (node, ...words) =>
     execFileSync(join(BIN, "cafctl"), ["--addr", socketOf(node), ...words], {env, encoding: "utf8"});

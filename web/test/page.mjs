@@ -12,6 +12,7 @@ const VIEWS = [
   ["map", "map", /is master/],
   ["node", "map?select=node:singapore-1", /network latency/],
   ["globe", "map?mode=globe&select=exchange:deribit", /Deribit in London/],
+  ["bybit", "map?select=exchange:bybit", /Bybit in Singapore/],
   ["table", "map?mode=table&select=link:singapore-1%2Btokyo-1", /Each node measures/],
   ["tree", "tree?node=singapore-1&select=singapore/deribit/prices/heartbeat_manager", /restart completed/],
   ["pools", "pools", /node tokyo-1|node singapore-1/],
@@ -42,7 +43,7 @@ const snapshot = () => read("dashboard");
 const keyedOrders = async () => (await read("orders?state=live")).orders.filter(({key}) => key);
 
 async function ordersOn(name) {
-  const {connections} = (await snapshot()).pools[0];
+  const connections = (await snapshot()).pools.flatMap((pool) => pool.connections);
   const isThere = ({connection}) => connections.some((each) => each.name === connection && each.node === name);
   const keyed = (await keyedOrders()).filter(isThere);
   return Number(/(\d+) (pool )?orders?/.exec(await marker(name).innerText())[1]) - keyed.length;
@@ -87,12 +88,13 @@ async function clusterIsWell() {
     async () => {
       const {nodes, pools} = await snapshot();
       return (
-        nodes.every(({status, orders}) => status === "ok" && orders.in_doubt === 0) && pools[0].state === "healthy"
+        nodes.every(({status, orders}) => status === "ok" && orders.in_doubt === 0) &&
+        pools.every(({state}) => state === "healthy")
       );
     },
     60,
   );
-  await page.getByRole("link", {name: "Connections live 13 of 13"}).waitFor();
+  await page.getByRole("link", {name: "Connections live 19 of 19"}).waitFor();
 }
 
 const steps = {
@@ -101,11 +103,16 @@ const steps = {
     await marker("tokyo-1").getByText("MASTER").waitFor();
     await page.getByRole("link", {name: /^2\d\d ms, frankfurt-1 to tokyo-1/}).waitFor();
     await page.getByRole("link", {name: /^2\d\d ms, tokyo-1 to deribit/}).waitFor();
+    await page.getByRole("link", {name: /^\d+ ms, tokyo-1 to bybit/}).waitFor();
     await eventually("12 orders are open", async () =>
       page.getByRole("link", {name: `Orders open ${12 + (await keyedOrders()).length}`}).isVisible(),
     );
     await sees("All nodes are up, and all connections are live.");
-    assert.equal(await page.locator(".marker").count(), 4);
+    assert.equal(await page.locator(".marker").count(), 5);
+    await eventually("both exchanges trade", async () => {
+      const traded = (await read("fills")).fills.map(({instrument}) => instrument);
+      return traded.includes("BTC-PERPETUAL") && traded.includes("BTCUSDT");
+    });
     assert.doesNotMatch(page.url(), /login/);
   },
 

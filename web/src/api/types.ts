@@ -131,6 +131,7 @@ export interface Pool extends PoolSummary {
   strategy: string;
   durability: string;
   after_loss: string;
+  orders_outlive_node?: boolean;
   troubles: string[];
   connections: (PoolConnection & {
     for_ms: number;

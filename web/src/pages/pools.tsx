@@ -28,7 +28,7 @@ function Losses({pool}: {pool: Pool}): VNode {
         },
         {name: "Orders proven", kind: "number", cell: (loss) => span(loss.proven_ms)},
         {
-          name: "Live again",
+          name: pool.orders_outlive_node ? "Adopted" : "Live again",
           kind: "number",
           cell: (loss) => (loss.why_not ? <span class="bad">{loss.why_not}</span> : span(loss.live_again_ms)),
         },
