@@ -4,6 +4,7 @@
 #include "conf/egress_check.hpp"
 #include "conf/scalar.hpp"
 #include "conf/section_merge.hpp"
+#include "conf/venue_profile.hpp"
 #include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
@@ -78,7 +79,8 @@ void check_pools(const document_node& section, const node_config& config, fault_
     if (exchange == nullptr || !has_pool(*exchange))
       continue;
     for (const auto& member : written.members) {
-      if (member.key.starts_with("rate"))
+      const bool is_of_market = !market_of(*exchange).empty() && member.key.starts_with(word_of(exchange->venue));
+      if (member.key.starts_with("rate") || is_of_market)
         refuse(member);
       for (const auto& entry : member.key == "connections" ? member.value.items : std::span<const document_node>{})
         if (const auto* connection = find_entry(exchange->connections, entry);

@@ -1,3 +1,4 @@
+#include "conf/cluster_document.hpp"
 #include "conf/diff.hpp"
 #include "conf/fingerprint.hpp"
 #include "conf/loader.hpp"
@@ -112,4 +113,19 @@ SCENARIO("raw market data is refused where no exchange has it, also from a varia
   apply_overrides(read, {{"gateway.raw_market_data", "true", origin::env, "VARIABLE"}});
   REQUIRE_FALSE(read.usable());
   CHECK(read.faults[0].file == "VARIABLE");
+}
+
+SCENARIO("a region may reach a pool's exchange by its own hosts, but not trade in another market") {
+  const auto with_section = [](std::string_view more) {
+    return cluster_document{
+        "c.yaml", fmt::format("apiVersion: caf-node/v1\nkind: Cluster\nexchanges:\n"
+                              "  - {{name: x, venue: bybit, url: 'wss://h', connections: [{{name: p, pool: {{}}}}], "
+                              "auth: {{client_id: me, client_secret: {{from: env, name: S}}}}}}\n"
+                              "regions: {{tokyo: {{exchanges: [{{name: x, {}}}]}}}}\n",
+                              more)};
+  };
+  const auto near = with_section("url.rest: near.test");
+  CHECK_MESSAGE(near.check().empty(), format_faults(near.check()));
+  CHECK(endpoint_of(near.resolve({"", "tokyo"}).config.exchanges.at(0), rest_endpoint).host == "near.test");
+  CHECK(has_errors(with_section("bybit: {category: spot}").check()));
 }
