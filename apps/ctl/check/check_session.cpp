@@ -139,18 +139,19 @@ reply check_session::cancel(std::size_t index) {
   auto answer = ask([this, &of](auto& machine, auto now, auto& out) {
     return machine.cancel_order({settings_.instrument, of.order_id, of.label}, now, out);
   });
-  if (answer.failure && answer.failure->disposition == venues::disposition::gone)
+  // An order that was only acknowledged may reach the book after its cancel.
+  if (answer.failure && answer.failure->disposition == venues::disposition::gone && of.was_in_book)
     tracker_.mark_over(index);
   return answer;
 }
 
 void check_session::settle(std::size_t index) {
   const auto& order = orders().at(index);
-  if (order.order_id.empty()) {
+  if (!order.was_in_book) {
     const bool is_proof = exchange_ms() > order.valid_until_ms + lag().count();
     const auto answer = ask_by_label(order.label);
     if (const auto* listed = answer.as<venues::orders_listed>();
-        listed != nullptr && listed->unreadable == 0 && is_proof && order.order_id.empty())
+        listed != nullptr && listed->unreadable == 0 && is_proof && !order.was_in_book)
       tracker_.mark_over(index);
   }
   if (!order.order_id.empty() && !order.is_over)

@@ -71,7 +71,8 @@ public:
     if (!lags_.empty())
       note("query_lag", assess_lag(lags_, session_.lag()));
     session_.clean_up();
-    confirm_switch();
+    if (session_.settings().interruptions() == 0)
+      confirm_switch();
     report_.orders = session_.orders();
     return std::move(report_);
   }
@@ -302,6 +303,7 @@ private:
     const auto index = session_.orders().size();
     if (const auto why = refusal_of(session_.place(order_, label_ + "3")); !why.empty())
       return note(name, {verdict::not_checked, "its order failed: " + why});
+    wait_for(index, [](const tracked_order& order) { return order.was_in_book; });
     session_.connection().drop();
     const auto since = now();
     session_.connection().pause(1s);

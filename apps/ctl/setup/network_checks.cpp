@@ -10,7 +10,6 @@
 #include "runtime/net/tls_context.hpp"
 
 #include <boost/asio/connect.hpp>
-#include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/json/parse.hpp>
 #include <fmt/format.h>
