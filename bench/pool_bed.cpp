@@ -1,12 +1,14 @@
 #include "bench/pool_bed.hpp"
 
+#include "chaos/plan/venues/simulated_venue.hpp"
+
 #include <fmt/format.h>
 
 namespace cafnode::bench {
 
 pool_bed::pool_bed(const chaos::script_stage& wanted, const std::string& folder,
                    std::function<void(conf::node_config&)> adjust)
-    : folder_{folder}, nodes_{wanted.nodes} {
+    : folder_{folder}, nodes_{wanted.nodes}, instrument_{chaos::simulated(wanted.venue).markets.front().instrument} {
   chaos::process_options options;
   options.run = "bench";
   options.own = {wanted, 1, std::filesystem::read_symlink("/proc/self/exe").parent_path(),
@@ -29,11 +31,11 @@ boost::json::value pool_bed::ask(const std::string& node, const std::string& met
 }
 
 std::string pool_bed::place(const std::string& node, const std::string& connection) {
+
   return chaos::text_in(
       ask(node, "POST", "/api/v1/orders",
-          fmt::format(
-              R"({{"connection":"{}","instrument":"BTC-PERPETUAL","side":"buy","amount":"10","price":"40000"}})",
-              connection))
+          fmt::format(R"({{"connection":"{}","instrument":"{}","side":"buy","amount":"10","price":"40000"}})",
+                      connection, instrument_))
           .at("order"),
       "label");
 }

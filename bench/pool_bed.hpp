@@ -30,6 +30,7 @@ public:
 private:
   scratch_folder folder_;
   std::size_t nodes_;
+  std::string instrument_;
   std::unique_ptr<chaos::process_stage> stage_;
 };
 

@@ -37,6 +37,7 @@ chaos::script_stage stage_for(const std::string& name) {
   chaos::script_stage stage;
   stage.nodes = name.starts_with("region") ? 5 : 3;
   stage.apart = name.ends_with("continents") ? chaos::distances::continents : chaos::distances::metro;
+  stage.venue = name.starts_with("bybit") ? conf::venue::bybit : conf::venue::deribit;
   stage.pool.emplace().rebalance = false;
   return stage;
 }
@@ -79,7 +80,7 @@ std::string choose_victim(pool_bed& bed, const std::string& name, std::size_t ro
   const auto pool = bed.pool();
   const auto& member = list_in(pool, "connections")[round % 4];
   const auto node = text_in(member, "node");
-  if (name.starts_with("master") || (name.starts_with("node") && text_in(pool, "coordinator") == node))
+  if (name.starts_with("master") || (name.find("node_") != std::string::npos && text_in(pool, "coordinator") == node))
     bed.wait_for("another node is master", [&] {
       return static_cast<bool>(chaos::json_caller{bed.stage().address_of(0)}.call(
           "POST", "/api/v1/master/transfer" + (name.starts_with("master") ? "?to=" + node : "")));
@@ -91,19 +92,14 @@ struct loss_times {
   std::vector<double> proven, live_again;
 };
 
-void lose(pool_bed& bed, const std::string& victim, loss_times& ours, loss_times& stated) {
+/// By the stage's clock.
+struct recovery {
+  std::int64_t proven_us = 0;
+  std::int64_t live_again_us = 0;
+};
+
+recovery wait_for_restoration(pool_bed& bed, std::int64_t at) {
   auto& stage = bed.stage();
-  const auto before = bed.pool();
-  for (const auto& each : list_in(before, "losses"))
-    if (text_in(each, "name") == victim && text_in(each, "why_not").empty()) {
-      stated.proven.push_back(static_cast<double>(number_in(each, "proven_ms")));
-      stated.live_again.push_back(static_cast<double>(number_in(each, "live_again_ms")));
-    }
-  if (stated.proven.size() == ours.proven.size()) // a false alarm has just changed things
-    return;
-  static_cast<void>(stage.news());
-  const auto at = stage.now_us();
-  const auto fault = stage.begin({"kill_node", victim, {}, 2min}).value();
   std::int64_t proven = at, placed = at;
   bed.wait_for("all orders live again", [&] {
     for (const auto& each : stage.news())
@@ -116,8 +112,68 @@ void lose(pool_bed& bed, const std::string& victim, loss_times& ours, loss_times
     }
     return live == resting && proven > at && placed > at; // or the log has not shown the loss yet
   });
-  ours.proven.push_back(ms_of(proven - at));
-  ours.live_again.push_back(ms_of(std::max(placed, proven) - at));
+  return {proven, std::max(placed, proven)};
+}
+
+/// Where orders go on resting, they are live again when each of the `lost` connections is live at its new owner.
+recovery wait_for_adoption(pool_bed& bed, std::set<std::string> lost) {
+  recovery done;
+  bed.wait_for("all orders are adopted", [&] {
+    for (const auto& each : bed.stage().news()) {
+      const auto& event = each.what;
+      const auto connection = lost.find(event.subject.substr(event.subject.rfind('/') + 1));
+      if (connection != lost.end() && event.kind == "reconciled")
+        done.proven_us = std::max(done.proven_us, each.at_us);
+      if (connection != lost.end() && event.kind == "phase_changed" && chaos::text_field(event, "to") == "live") {
+        done.live_again_us = std::max(done.live_again_us, each.at_us);
+        lost.erase(connection);
+      }
+    }
+    return lost.empty();
+  });
+  return done;
+}
+
+/// Edits each order, and checks that the exchange has seen that, and no new order since `at`.
+void check_adopted(pool_bed& bed, const std::vector<std::string>& labels, const std::string& node, std::int64_t at) {
+  const auto price = 30'000 + at / chaos::log_second % 10'000; // another in each round
+  for (const auto& label : labels)
+    bed.ask(node, "PATCH", "/api/v1/orders", fmt::format(R"({{"id":"{}","price":"{}"}})", label, price));
+  bed.wait_for("the exchange has edited every order", [&] {
+    std::size_t edited = 0;
+    for (const auto& [id, order] : chaos::read_audit(bed.stage().audit()).orders) {
+      if (order.placed_us > at)
+        throw std::runtime_error{"the order " + id + " was placed again instead of being adopted"};
+      edited += order.lives() && order.steps.back().at_us > at ? 1 : 0;
+    }
+    return edited == resting;
+  });
+}
+
+void lose(pool_bed& bed, const std::string& victim, const std::vector<std::string>& labels, loss_times& ours,
+          loss_times& stated) {
+  auto& stage = bed.stage();
+  const auto before = bed.pool();
+  for (const auto& each : list_in(before, "losses"))
+    if (text_in(each, "name") == victim && text_in(each, "why_not").empty()) {
+      stated.proven.push_back(static_cast<double>(number_in(each, "proven_ms")));
+      stated.live_again.push_back(static_cast<double>(number_in(each, "live_again_ms")));
+    }
+  if (stated.proven.size() == ours.proven.size()) // a false alarm has just changed things
+    return;
+  std::set<std::string> lost;
+  for (const auto& each : list_in(before, "connections"))
+    if (text_in(each, "node") == victim)
+      lost.insert(text_in(each, "name"));
+  const bool adopts = before.at("orders_outlive_node").as_bool();
+  static_cast<void>(stage.news());
+  const auto at = stage.now_us();
+  const auto fault = stage.begin({"kill_node", victim, {}, 2min}).value();
+  const auto done = adopts ? wait_for_adoption(bed, lost) : wait_for_restoration(bed, at);
+  ours.proven.push_back(ms_of(done.proven_us - at));
+  ours.live_again.push_back(ms_of(done.live_again_us - at));
+  if (adopts)
+    check_adopted(bed, labels, text_in(before, "coordinator"), at);
   stage.heal(fault.id);
 }
 
@@ -133,7 +189,7 @@ bench_case loss_case(const std::string& name, const pools_options& options) {
       even_out(bed, labels);
     const auto victim = choose_victim(bed, name, round);
     bed.rest(refill);
-    lose(bed, victim, ours, stated);
+    lose(bed, victim, labels, ours, stated);
   }
   const auto figures_of = [](const loss_times& of) -> figures {
     return {{"proven_p50_ms", quantile(of.proven, 50)},

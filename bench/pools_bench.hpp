@@ -12,6 +12,7 @@ struct pools_options {
                                  "node_killed_continents",
                                  "master_killed_continents",
                                  "region_lost_continents",
+                                 "bybit_node_killed",
                                  "move",
                                  "placement",
                                  "big_takeover",
