@@ -14,7 +14,8 @@ cafnode_test(ctl_egress_tests PRECOMPILED net
 add_dependencies(ctl_egress_tests cafctl)
 target_compile_definitions(ctl_egress_tests PRIVATE CAFNODE_CAFCTL="$<TARGET_FILE:cafctl>")
 
-cafnode_test(setup_tests SOURCES setup/findings_test.cpp setup/host_list_test.cpp DEPS cafnode::setup LABELS unit)
+cafnode_test(setup_tests SOURCES setup/exchange_check_test.cpp setup/findings_test.cpp setup/host_list_test.cpp
+  DEPS cafnode::exchange_check cafnode::setup LABELS unit)
 
 cafnode_test(node_tests PRECOMPILED caf
   SOURCES node/control_test.cpp node/ending_bell_test.cpp node/file_plan_test.cpp node/rehearsal_test.cpp
