@@ -26,14 +26,19 @@ def passes(scenario, binaries, name):
     return True
 
 
+def is_chosen(scenario, venue, only):
+    return scenario.needs(venue) and (scenario.__name__ in only if only else scenario.is_basic or venue.is_complete)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--bin", required=True, type=pathlib.Path, help="the folder of the programs")
     parser.add_argument("--venue", nargs="+", choices=VENUES, default=list(VENUES))
-    parser.add_argument("--only", nargs="+", choices=[each.__name__ for each in SCENARIOS], metavar="SCENARIO")
+    parser.add_argument("--only", nargs="+", choices=[each.__name__ for each in SCENARIOS], metavar="SCENARIO",
+                        help="these, also on a row that has only the basic ones")
     arguments = parser.parse_args()
     results = [passes(each, arguments.bin.resolve(), name) for name in arguments.venue for each in SCENARIOS
-               if each.applies_to(VENUES[name]) and each.__name__ in (arguments.only or [each.__name__])]
+               if is_chosen(each, VENUES[name], arguments.only)]
     print(f"{sum(results)} of {len(results)} passed")
     sys.exit(0 if results and all(results) else 1)
 

@@ -29,6 +29,32 @@ def a_lost_answer_makes_one_order(binaries, venue):
         rig.expect_placed(2)
 
 
+@scenario()
+def an_order_that_never_arrived_is_placed_once(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        rig.place("before", FAR - 1)
+        market.fault("freeze")
+        expect(rig.try_place("a")[0] == 202, "an order without an answer is not in doubt")
+        market.fault("close", params={"how": "rst"})
+        market.heal()
+        rig.wait_for_order("a", "open")
+        market.wait_for_book((FAR - 1, venue.lot), (FAR, venue.lot))
+        rig.expect_placed(2 + venue.ends_with_connection)
+
+
+@scenario(needs=lambda venue: venue.late_edit_failure)
+def an_edit_that_fails_after_it_was_taken_changes_nothing(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        rig.place("a")
+        market.fault(**venue.late_edit_failure, count=1)
+        status, answer = rig.insist("PATCH", "/orders", {"id": "a", "price": str(FAR + 1)})
+        expect(status != 200, f"the edit is called done: {answer}")
+        expect(Decimal(rig.wait_for_order("a", "open")["price"]) == FAR, "the node shows the new price")
+        market.wait_for_book((FAR, venue.lot))
+        rig.edit("a", price=FAR + 2)
+        market.wait_for_book((FAR + 2, venue.lot))
+
+
 @scenario(needs=lambda venue: venue.unknown_answer)
 def an_unknown_outcome_makes_one_order(binaries, venue):
     with trading(binaries, venue) as (rig, market):
@@ -36,7 +62,7 @@ def an_unknown_outcome_makes_one_order(binaries, venue):
         for name, price, state, filled in (("rests", FAR, "open", 0), ("fills", None, "filled", 1)):
             expect(rig.try_place(name, price)[0] in (200, 202), "an order that was carried out is called refused")
             rig.wait_for_order(name, state, filled)
-        expect(not market.ask("/faults"), "the fault has not struck")
+        wait_for("the fault is used up", lambda: not market.ask("/faults"))
         rig.expect_placed(2)
 
 

@@ -24,7 +24,7 @@ os.environ.update(CONFORMANCE_SECRET="sim-secret", CONFORMANCE_WRONG_SECRET="not
 def scenario(is_basic=False, needs=lambda venue: True):
     """Registers a function of the programs' folder and a venue. A basic one runs for every row."""
     def register(run):
-        run.applies_to = lambda venue: bool(needs(venue)) and (is_basic or venue.is_complete)
+        run.is_basic, run.needs = is_basic, needs
         SCENARIOS.append(run)
         return run
     return register

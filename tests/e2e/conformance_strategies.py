@@ -112,6 +112,22 @@ def the_example_strategy_quotes(binaries, venue):
         market.wait_for_book()  # its lease ends
 
 
+@scenario(needs=lambda venue: venue.bans_addresses)
+async def strategies_do_not_knock_at_a_ban(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        socket = await rig.strategy("reader")
+        await socket.call("account.balances")
+        await socket.call("instruments", name=venue.instrument)
+        market.fault("ban")
+        expect("error" in await socket.ask("account.balances", {}), "a banned address reads")
+        await eventually("the ban is known", lambda: rig.events("egress_banned"))
+        knocks = len(market.log("request_while_banned"))
+        await socket.call("market.subscribe", channel="book", instrument=venue.instrument)
+        expect("ban" in (await socket.notice("stale"))["text"], "the reader is not told why")
+        expect("ban" in (await socket.ask("account.positions", {}))["error"]["message"], "nor is the next read")
+        expect(0 < knocks == len(market.log("request_while_banned")), "the node has knocked again")
+
+
 @scenario(needs=lambda venue: venue.simulator != "deribit")
 async def deribits_api_serves_no_other_venue(binaries, venue):
     with trading(binaries, venue) as (rig, _):
@@ -149,6 +165,9 @@ async def two_exchanges_in_one_node_stay_apart(binaries, venue):
             held = (await socket.call("positions"))["positions"]
             expect([Decimal(each["size"]) for each in held] == [lots * row.lot], f"{name} holds {held}")
         both = await rig.strategy("both", "--pool orders --pool others")
+        status, found = rig.request("GET", f"/market/ticker?instrument={other.instrument}")
+        expect("name the exchange" in str(found) if venue.instrument == other.instrument else status == 200,
+               f"the ticker of a symbol without its exchange is {found}")
         if venue.instrument == other.instrument:  # one position and one limit would stand for two instruments
             await both.refused("not_permitted", "order.place", instrument=venue.instrument, side="buy",
                                amount=str(venue.lot), price=FAR)

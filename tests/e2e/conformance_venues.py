@@ -19,16 +19,19 @@ class Venue:
     page: int = 0  # open orders in one answer; 0: all
     cheap_lot: tuple = ()  # an instrument and an amount that passes its lot rules, and is worth too little
     unknown_answer: dict = field(default_factory=dict)  # the fault that answers "unknown" to an order
+    late_edit_failure: dict = field(default_factory=dict)  # the fault that fails an edit after "taken"
     funding: dict = field(default_factory=dict)  # settings with which funding is paid about every second
     hedge_mode: dict = field(default_factory=dict)  # the fault that gives the account two positions an instrument
+    bans_addresses: bool = False
     dead_man_switch: dict = field(default_factory=dict)  # settings that grant the account one, with a short time
 
 
 DERIBIT = Venue("deribit", {"venue": "deribit"}, "BTC-PERPETUAL", Decimal(10), ends_with_connection=True,
                 has_day_orders=True, refuses_crossing_post_only=True)
 BYBIT = Venue("bybit", {"venue": "bybit", "orders": {"query_lag": "2s"}}, "BTCUSDT", Decimal("0.001"), page=50,
-              unknown_answer={"type": "unknown_outcome"}, funding={"funding_every_ms": 1000},
-              hedge_mode={"type": "hedge_mode"}, dead_man_switch={"dcp_accounts": "all", "dcp_window_ms": 3000})
+              unknown_answer={"type": "unknown_outcome"}, late_edit_failure={"type": "fail_edits"},
+              funding={"funding_every_ms": 1000}, hedge_mode={"type": "hedge_mode"},
+              dead_man_switch={"dcp_accounts": "all", "dcp_window_ms": 3000}, bans_addresses=True)
 
 
 def bybit(category, **more):
@@ -40,7 +43,8 @@ VENUES = {
     "bybit-linear": bybit("linear"),
     "bybit-inverse": bybit("inverse", instrument="BTCUSD", lot=Decimal(10), is_complete=False,
                            cheap_lot=("BTCUSD", Decimal(2))),
-    "bybit-spot": bybit("spot", has_positions=False, is_complete=False, cheap_lot=("BTCUSDT", Decimal("0.00001"))),
+    "bybit-spot": bybit("spot", has_positions=False, hedge_mode={}, is_complete=False,
+                        cheap_lot=("BTCUSDT", Decimal("0.00001"))),
 }
 # Pairs of rows that one node serves at once. The second pair has the same symbols in two markets.
 PAIRS = [("deribit", "bybit-linear"), ("bybit-linear", "bybit-spot")]
