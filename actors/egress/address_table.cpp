@@ -24,7 +24,9 @@ window_rule window_of(const venues::address_rules& rules, address_use use) {
 }
 
 std::string address_text(const outgoing_address& from) {
-  return "the address " + from.address + (from.proxy.empty() ? "" : " of the proxy " + from.proxy);
+  const bool is_named = from.address.find(' ') == std::string::npos;
+  return (is_named ? "the address " : "the address of ") + from.address +
+         (from.proxy.empty() ? "" : " of the proxy " + from.proxy);
 }
 
 void tell_of(event_queue& events, std::string_view kind, const outgoing_address& from, std::string cause,
@@ -135,6 +137,16 @@ bool address_table::lift(const outgoing_address& from, base::moment now) {
                 {observe::kv("proxy", from.proxy), observe::kv("exchange", from.exchange),
                  observe::kv("from", "banned"), observe::kv("to", "checking")});
   return was_banned;
+}
+
+void address_table::follow_lift(const outgoing_address& from, base::moment now) {
+  std::int64_t lifted_ms = 0;
+  for (const auto name : from.names)
+    if (const auto* known = bans_.latest(name); known != nullptr && known->is_lifted)
+      lifted_ms = std::max(lifted_ms, known->since_ms);
+  for (const auto name : from.names)
+    if (const auto* known = bans_.latest(name); known != nullptr && known->since_ms < lifted_ms)
+      bans_.lift(name, now);
 }
 
 bool address_table::is_closed(const outgoing_address& from, base::time_point now) const {

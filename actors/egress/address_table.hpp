@@ -51,6 +51,9 @@ public:
   /// False: it is not banned.
   bool lift(const outgoing_address& from, base::moment now);
 
+  /// Another node lifts a ban only under the names that it knows: this ends it under the rest.
+  void follow_lift(const outgoing_address& from, base::moment now);
+
   /// None: it is not banned.
   [[nodiscard]] std::optional<ban_view> view(const outgoing_address& from, base::time_point now) const;
 

@@ -108,6 +108,14 @@ std::vector<outgoing_address> egress_state::ruled_addresses() const {
   return all;
 }
 
+void egress_state::merge_bans(std::string_view bytes, base::moment now) {
+  const auto before = bans.by_rule().version();
+  bans.merge(bytes, now);
+  if (bans.by_rule().version() != before)
+    for (const auto& each : ruled_addresses())
+      addresses.follow_lift(each, now);
+}
+
 void egress_state::add_banned_pools(node_claims& claims, base::time_point now) const {
   for (const auto& exchange : wanted->exchanges)
     for (const auto& entry : exchange.connections) {

@@ -38,6 +38,9 @@ public:
   /// Adds the pools whose connections have to wait for a ban on this node.
   void add_banned_pools(node_claims& claims, base::time_point now) const;
 
+  /// Takes in what another node has written of its bans.
+  void merge_bans(std::string_view bytes, base::moment now);
+
   /// Hands the bans to `save` if they have changed. Before anybody acts on a new ban.
   void save_bans(base::moment now);
 

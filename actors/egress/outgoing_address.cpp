@@ -44,7 +44,7 @@ std::string own_address(const conf::node_config& node, const std::string& own_na
   if (node.cluster.identity.empty())
     return own_name;
   const auto& advertised = node.cluster.advertise;
-  return "of the host " + (advertised.empty() ? node.cluster.address : advertised.substr(0, advertised.rfind(':')));
+  return "host " + (advertised.empty() ? node.cluster.address : advertised.substr(0, advertised.rfind(':')));
 }
 
 } // namespace
@@ -61,7 +61,7 @@ bool has_address_rules(const conf::node_config& config) {
 
 outgoing_address direct_address(const conf::exchange_config& exchange, const conf::node_config& config,
                                 const std::string& node) {
-  const auto own_name = "of the node " + node;
+  const auto own_name = "node " + node;
   auto made = address_at(exchange, own_address(config, own_name), {}, exchange.rate.use_percent);
   if (made.address != own_name)
     add_names(made, exchange.url, own_name);

@@ -14,8 +14,8 @@ struct route;
 /// One outgoing address at an exchange that has address rules.
 struct outgoing_address {
   std::string exchange;
-  std::string address;
-  std::string proxy; // empty: direct
+  std::string address; // as configured; else "host HOST" or "node NAME"
+  std::string proxy;   // empty: direct
   venues::address_rules rules{};
   std::vector<budget_id> names{}; // under which it is banned: for each host of the exchange
   budget_id dials = 0;            // under which these are counted

@@ -73,13 +73,12 @@ void share_agent::on_changes(const std::optional<consensus::changes>& page) {
         state.shares->saw(each.key.substr(claims_prefix.size()), each.bytes ? read_claims(*each.bytes) : std::nullopt,
                           each.revision);
       else if (each.key.starts_with(bans_prefix) && each.bytes && !CAFNODE_MUTANT(ban_not_shared))
-        state.bans.merge(*each.bytes, by_clock_of(each.key.substr(bans_prefix.size()), members, at));
+        state.merge_bans(*each.bytes, by_clock_of(each.key.substr(bans_prefix.size()), members, at));
       if (each.key == key_of(bans_prefix, inputs_->node))
         bans_logged_ = each.bytes == bans_written_.second ? bans_written_.first : 0;
     }
     state.shares->set_complete(!is_scanning_);
-    if (!is_scanning_)
-      state.addresses.await_log({});
+
     state.save_bans(at);
   });
   read_on();
@@ -110,6 +109,8 @@ void share_agent::tick() {
   inputs_->board->with([&](egress_state& state, base::moment at) {
     auto wanted = state.routes.share_out(*state.shares, members.heard, at.steady);
     state.add_banned_pools(wanted, at.steady);
+    if (state.shares->is_logged(wanted)) // so it has read all that was committed before it began
+      state.addresses.await_log({});
     if (!state.shares->is_logged(wanted) && may_write(claims_key)) {
       state.shares->propose();
       claims = written(wanted);
