@@ -8,6 +8,7 @@
 #include "actors/session/tenure.hpp"
 #include "conf/fingerprint.hpp"
 #include "conf/secret_source.hpp"
+#include "conf/venue_profile.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/base/rng.hpp"
 
@@ -254,8 +255,8 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   outside.master = wanted.tenure ? wanted.tenure->master : inputs_.master;
   outside.dials = shared_by(dials_, {exchange.name, address},
                             [] { return std::make_shared<dial_pace>(dials_at_once, dial_interval); });
-  outside.instruments =
-      shared_by(instruments_, {exchange.name, address}, [] { return std::make_shared<orders::instrument_book>(); });
+  outside.instruments = shared_by(instruments_, {exchange.name, address + std::string{conf::market_of(exchange)}},
+                                  [] { return std::make_shared<orders::instrument_book>(); });
   if (entry.auth.method == conf::auth_method::none) // without a login nobody's credits are spent
     return outside;
   const auto& payer = CAFNODE_MUTANT(budget_of_each_connection) ? wanted.name : entry.account;
