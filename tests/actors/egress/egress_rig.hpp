@@ -72,7 +72,8 @@ struct open_socket final : net::ws_link_handler {
 /// p2 and so on, each with an address of its own, in the group `default` of the exchange `deribit`.
 class egress_rig {
 public:
-  explicit egress_rig(std::size_t count = 3) {
+  explicit egress_rig(std::size_t count = 3, std::string node = "tokyo-1")
+      : proxies{std::make_shared<board>(clock, std::move(node))} {
     for (std::size_t each = 1; each <= count; ++each) {
       auto& made = configs.emplace_back();
       made.id = fmt::format("p{}", each);
@@ -139,12 +140,14 @@ public:
       made->peer = link.get();
       return link;
     };
-    tools.after = [this](base::duration wait, std::function<void()> what) {
-      timers_.emplace(now() + wait, std::move(what));
-    };
+    tools.after = timers();
     made->link = through.make_link(std::move(tools), {}, limits, *made, logs_in);
     made->link->open();
     return made;
+  }
+
+  [[nodiscard]] decltype(link_tools::after) timers() {
+    return [this](base::duration wait, std::function<void()> what) { timers_.emplace(now() + wait, std::move(what)); };
   }
 
   [[nodiscard]] route& route_of(std::string_view id) const { return *state().routes.routes_of(id).at(0); }
@@ -169,7 +172,7 @@ public:
   [[nodiscard]] base::time_point now() const { return clock.at.steady; }
 
   hand_clock clock;
-  std::shared_ptr<board> proxies = std::make_shared<board>(clock, "tokyo-1");
+  std::shared_ptr<board> proxies;
   std::vector<conf::proxy_config> configs;
   conf::exchange_config exchange;
   conf::egress_config settings;

@@ -93,7 +93,7 @@ struct pool_rig {
       return each.second.node == node && !each.second.is_starting;
     });
     return egress::node_standing{said->ready_permille,
-                                 said->room - std::min(said->room, static_cast<std::uint32_t>(live))};
+                                 said->room - std::min(said->room, static_cast<std::uint32_t>(live)), said->is_banned};
   }
 
   [[nodiscard]] const connection_row& row(const std::string& name) const { return state.tables().connections.at(name); }

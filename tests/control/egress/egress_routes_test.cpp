@@ -1,6 +1,7 @@
 #include "actors/egress/board.hpp"
 #include "actors/egress/egress_state.hpp"
 #include "actors/egress/way.hpp"
+#include "conf/venue_profile.hpp"
 #include "control/cluster/relay.hpp"
 #include "control/egress/egress_metrics.hpp"
 #include "tests/control/api_rig.hpp"
@@ -53,6 +54,25 @@ SCENARIO("a node without proxies lists none, and says so to a command") {
   const auto checked = rig.ask("POST", "/api/v1/egress/check");
   CHECK(checked->response.status == 404);
   CHECK(checked->at("/error/message") == "this node has no proxies");
+  CHECK(rig.ask("POST", "/api/v1/egress/lift")->response.status == 404);
+}
+
+SCENARIO("a ban of the direct address is in the status and the list until it is lifted") {
+  test::api_rig rig;
+  rig.egress = std::make_shared<egress::board>(*rig.clock, "tokyo-1");
+  conf::node_config config;
+  config.exchanges = {conf::default_exchange(conf::venue::bybit)};
+  config.exchanges[0].name = "bybit";
+  rig.egress->with([&config](egress::egress_state& state, base::moment now) {
+    state.want(config);
+    state.addresses.banned(state.ruled_addresses().at(0), {}, now);
+  });
+  CHECK(rig.ask("GET", "/api/v1/egress")->at("/bans/0/left_ms") == "605000");
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/state") != "ok");
+  CHECK(rig.ask("POST", "/api/v1/egress/lift", R"({"target":"okx"})")->response.status == 404);
+  CHECK(rig.ask("POST", "/api/v1/egress/lift", R"({"target":"bybit"})")->at("/lifted") == "1");
+  CHECK(rig.ask("GET", "/api/v1/egress")->at("/bans") == "[]");
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/state") == "ok");
 }
 
 SCENARIO("a proxy or a group is found in any case, and a misspelt name gets the nearest") {
