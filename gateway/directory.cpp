@@ -117,6 +117,14 @@ directory::find_exchange(std::string_view name) {
                                    names.empty() ? "none" : fmt::to_string(fmt::join(names, ", ")))};
 }
 
+std::string directory::exchange_listing(const std::string& instrument) {
+  std::vector<std::string> found;
+  for (const auto& each : exchanges())
+    if (const auto table = instruments(each->name); table && table->find(instrument) != nullptr)
+      found.push_back(each->name);
+  return found.size() == 1 ? found.front() : std::string{};
+}
+
 std::optional<trading_pool> directory::any_login(std::string_view exchange) {
   refresh();
   for (const auto* some : {&cluster_pools_, &own_connections_})

@@ -57,6 +57,8 @@ public:
   [[nodiscard]] base::result<std::shared_ptr<const conf::exchange_config>, std::string>
   find_exchange(std::string_view name);
   [[nodiscard]] const std::vector<std::shared_ptr<const conf::exchange_config>>& exchanges();
+  /// The one exchange that lists the instrument; empty: none does, or several do.
+  [[nodiscard]] std::string exchange_listing(const std::string& instrument);
   /// Any pool or connection with a login at that exchange.
   [[nodiscard]] std::optional<trading_pool> any_login(std::string_view exchange);
   /// The same of an account, as in "deribit/main".

@@ -30,7 +30,8 @@ void answer_market(gateway_context& context, const net::http_request& request,
   if (instrument.value().empty())
     return reply->send(to_response(control::bad_request("the parameter instrument is missing")));
   const auto kind = request.path.ends_with("/book") ? topic_kind::book : topic_kind::ticker;
-  const auto wanted = context.market.subscribe(exchange.value(), {kind, instrument.value()});
+  const auto named = exchange.value().empty() ? context.names.exchange_listing(instrument.value()) : exchange.value();
+  const auto wanted = context.market.subscribe(named, {kind, instrument.value()});
   if (!wanted) {
     const bool is_busy = wanted.fault().reason == refusal_reason::too_many_requests;
     return reply->send(
