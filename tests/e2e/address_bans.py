@@ -128,7 +128,7 @@ def a_pool_does_not_walk_round_a_ban(binaries, _):
         for _ in range(4):  # longer than a pool waits for a connection to start
             let_time_pass(rig, banned)
         expect(places() == before, f"{own} has left {banned}: {places()}")
-        expect("status 403 until" in rig.ctl("pool show orders", by=rig.by), "the pool does not say why")
+        expect("status 403 until" in rig.ctl(f"conn show {own}", by=banned), "it does not say why")
         rig.kill(banned)
         wait_for("its connection has moved", lambda: places()[own] not in (banned, "", None))
         rig.wait_until_ready()
