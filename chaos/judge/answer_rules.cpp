@@ -54,6 +54,14 @@ bool was_crossed(const case_file& all, const logged_order& order) {
          });
 }
 
+/// Whether the order had the edit's terms already: some exchanges refuse an edit that changes nothing.
+bool had_terms(const logged_order& order, const told_answer& answer) {
+  const auto last = std::find_if(order.steps.rbegin(), order.steps.rend(), [&answer](const logged_step& step) {
+    return step.at_us <= answer.at_us && (step.what == order_step::placed || step.what == order_step::edited);
+  });
+  return last != order.steps.rend() && last->price == answer.price && last->amount == answer.amount;
+}
+
 bool was_done(const order_file& file, const told_answer& answer) {
   if (file.logged.empty()) // a cancel is done, too, when the exchange has nothing of it
     return answer.act == user_act::cancel;
@@ -65,7 +73,7 @@ bool was_done(const order_file& file, const told_answer& answer) {
   // A lost order is placed again with the terms of the edit that waits for it.
   const bool was_placed_so = order.placed_us >= answer.asked_us - clocks_differ_us && order.placed_us <= answer.at_us &&
                              (answer.price.is_zero() || order.steps.front().price == answer.price);
-  return was_placed_so || times_done(file, answer) > 0;
+  return was_placed_so || times_done(file, answer) > 0 || had_terms(order, answer);
 }
 
 } // namespace

@@ -45,7 +45,7 @@ constexpr auto other_kinds = std::to_array<std::string_view>({"started",
                                                               "edit_failed_late",
                                                               "banned",
                                                               "http_error_sent",
-                                                              "request_expired",
+
                                                               "funding_paid",
                                                               "orders_forgotten"});
 
@@ -198,6 +198,9 @@ void take_line(exchange_story& story, const json::object& line, std::string_view
     return;
   if (kind == "order_rejected")
     take_refusal(story, line);
+
+  else if (kind == "request_expired")
+    ++story.refusals_by_reason["timed_out"];
   else if (kind == "order_requested")
     take_request(story, line);
   else if (kind == "order_held" || kind == "query_delayed")

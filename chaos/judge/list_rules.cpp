@@ -53,6 +53,14 @@ void blame_first(const case_file& all, findings& out, const verdict_on_moment& i
 
 constexpr std::int64_t look_takes_us = 100'000;
 
+/// Whether the node sent this label again after that time, having proven that the first try was lost.
+bool is_sent_again(const case_file& all, const logged_order& order, std::int64_t after_us) {
+  return all.limits().remembers_labels &&
+         std::ranges::any_of(all.find(order.label)->events, [&](const told_event* event) {
+           return event->what.kind == "order_again" && event->at_us >= after_us && event->at_us <= order.placed_us;
+         });
+}
+
 double seconds(std::int64_t us) {
   return static_cast<double>(us) / 1e6;
 }
@@ -70,7 +78,8 @@ void find_unseen(const case_file& all, findings& out) {
 
 void find_called_over(const case_file& all, findings& out) {
   blame_first(all, out, [&](const moment& now) -> std::string {
-    if (now.shown != nullptr && !now.shown->is_live && now.order != nullptr && now.order->placed_us > now.at_us)
+    if (now.shown != nullptr && !now.shown->is_live && now.order != nullptr && now.order->placed_us > now.at_us &&
+        !is_sent_again(all, *now.order, now.at_us))
       return fmt::format("shown as over by {}, and it was placed {:.3f} s later", now.shown->connection,
                          seconds(now.order->placed_us - now.at_us));
     // The look takes its time: what ends meanwhile is rightly shown as over.

@@ -84,6 +84,11 @@ computer* world::find_connection(std::string_view name) {
   return nullptr;
 }
 
+void world::trace_http(std::multimap<std::int64_t, std::string>& lines) {
+  for (const auto& each : computers_)
+    each->weather().on_http = [this, &lines](const std::string& text) { lines.emplace(age_us(), text); };
+}
+
 std::int64_t world::age_us() const {
   return std::chrono::duration_cast<std::chrono::microseconds>(time_.now() - beginning.steady).count();
 }

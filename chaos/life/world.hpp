@@ -8,6 +8,7 @@
 #include "chaos/world/timeline.hpp"
 #include "sim/virtual/virtual_exchange.hpp"
 
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -51,6 +52,9 @@ public:
   [[nodiscard]] proxy_network* proxies() noexcept { return proxies_.get(); }
 
   [[nodiscard]] const world_plan& plan() const noexcept { return plan_; }
+
+  /// From now on each HTTP request of a node goes into `lines`, by its time; they outlive the nodes.
+  void trace_http(std::multimap<std::int64_t, std::string>& lines);
 
   /// What the checker allows these nodes.
   [[nodiscard]] bounds limits() const { return bounds_on(conf::word_of(plan_.venue), plan_.query_lag); }

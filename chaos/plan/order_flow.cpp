@@ -1,6 +1,7 @@
 #include "chaos/plan/order_flow.hpp"
 
 #include "chaos/plan/chance.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 
 #include <algorithm>
 #include <array>
@@ -150,6 +151,8 @@ std::vector<other_operation> draw_others(std::uint64_t seed, const flow_frame& f
       const auto at = frame.from + i * apart + some_time(chance, 0ms, 1s);
       all.push_back(draw_other(chance, account, i));
       all.back().at = at;
+      if (simulated(world.venue).has_thin_books) // or it would trade in thousands of pieces
+        all.back().amount = whole_amount(static_cast<std::int64_t>(20 + i) * contract);
     }
   std::ranges::stable_sort(all, {}, &other_operation::at);
   return all;

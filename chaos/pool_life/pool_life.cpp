@@ -44,6 +44,8 @@ public:
         faults_{world_, plan.seed} {}
 
   pool_verdict run(bool tells) {
+    if (tells)
+      world_.trace_http(lines_);
     if (!pass_until(60s, [this] { return is_at_rest(); }))
       blame("never_healthy", "the pool does not come up");
     if (plan_.world.proxies)
@@ -348,6 +350,7 @@ private:
 
   const pool_life_plan& plan_;
   point_table& points_;
+  std::multimap<std::int64_t, std::string> lines_;
   world world_;
   pool_desk desk_;
   world_faults faults_;
@@ -359,7 +362,7 @@ private:
   std::optional<pool::loss_bounds> bound_;
   std::map<std::string, std::uint64_t> owed_; // of each lost connection, its last order
   exchange_story story_;
-  std::multimap<std::int64_t, std::string> lines_;
+
   pool_verdict verdict_;
 };
 

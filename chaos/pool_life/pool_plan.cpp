@@ -211,6 +211,14 @@ void add_pushes(pool_life_plan& plan) {
   }
 }
 
+/// A dead-man switch of the account fires only when no node has reached the exchange for a while.
+void add_blackout(pool_life_plan& plan) {
+  auto chance = stream(plan.seed, "blackout");
+  const auto at = 1ms * chance.between(1'000, plan.span.count());
+  plan.faults.emplace_back(at, fault_order{"refuse_dials", "", {}, 1ms * chance.between(2'500, 4'000)});
+  plan.faults.emplace_back(at + 1ms, fault_order{"cut_link", ""});
+}
+
 /// Only storms get faults of proxies and tight budgets: the other moods have time bounds that assume neither.
 void add_pool_proxies(pool_life_plan& plan) {
   proxy_needs needs{plan.world.nodes.size(), plan.world.pool->count + plan.pushes.size(),
@@ -266,6 +274,8 @@ pool_life_plan draw_pool_life(std::uint64_t seed, conf::venue venue) {
     add_strategies(plan);
   if (seed % 16 == 5 || (seed >= push_seeds_from && seed < proxy_seeds_from))
     add_pushes(plan);
+  if (plan.mood == pool_mood::storm && plan.world.has_switch)
+    add_blackout(plan);
   if (has_proxies(seed))
     add_pool_proxies(plan);
   return plan;

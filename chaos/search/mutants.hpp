@@ -50,7 +50,7 @@ inline constexpr std::array mutants{
            "forgets a cancel whose user no longer waits for it to leave", "cancel_forgotten"},
     mutant{"older_edit_wins", "actors/session/gate/edit_table.cpp", "keeps the price of the edit that waited first",
            "edit_undone"},
-    mutant{"lost_order_keeps_terms", "actors/session/gate/reconciler.cpp",
+    mutant{"lost_order_keeps_terms", "actors/session/gate/order_restorer.cpp",
            "places a lost order again as it was, and calls its edit done", "edit_undone"},
     // What is told of a request.
     mutant{"unknown_is_refused", "actors/session/gate/in_flight_table.cpp", "takes a lost answer for a refusal",
@@ -115,7 +115,7 @@ inline constexpr std::array mutants{
     mutant{"duplicate_is_refused", "actors/session/gate/in_flight_table.cpp",
            "takes a label that the exchange has for a refusal"}
         .on("bybit"),
-    mutant{"absent_gets_new_label", "actors/session/gate/reconciler.cpp",
+    mutant{"absent_gets_new_label", "actors/session/gate/order_restorer.cpp",
            "sends what was proven absent under a new label", "two_at_once"}
         .on("bybit"),
     mutant{"bybit_funding_is_fill", "actors/venues/bybit/decode_account.cpp", "takes funding for a trade"}.on("bybit"),

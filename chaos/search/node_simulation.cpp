@@ -19,7 +19,9 @@ namespace cafnode::chaos {
 namespace {
 
 driver::run_result replay_plan(const life_plan& plan) {
+  std::multimap<std::int64_t, std::string> requests;
   life one{plan};
+  one.world().trace_http(requests);
   one.run();
   const auto told = one.told();
   verdict found;
@@ -29,7 +31,7 @@ driver::run_result replay_plan(const life_plan& plan) {
   for (auto& each : one.check_proxies(exchange).violations)
     found.violations.push_back(std::move(each));
   auto result = to_result(found);
-  result.story = to_text(plan) + whole_story(one.world().exchange().audit(), told);
+  result.story = to_text(plan) + whole_story(one.world().exchange().audit(), told, requests);
   if (auto* proxies = one.world().proxies())
     for (const auto& dial : proxies->history().dials)
       result.story += to_text(dial) + "\n";

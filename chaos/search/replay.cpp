@@ -40,8 +40,9 @@ std::string fields_of(const observe::event& event) {
 
 } // namespace
 
-std::string whole_story(std::string_view audit, const testimony& told) {
-  std::vector<told_line> lines;
+std::string whole_story(std::string_view audit, const testimony& told,
+                        const std::multimap<std::int64_t, std::string>& more) {
+  std::vector<told_line> lines{more.begin(), more.end()};
   add_audit(lines, audit);
   for (const auto& event : told.events)
     lines.emplace_back(event.at_us, fmt::format("{}  {} {}{} {}", event.node, event.what.kind, event.what.subject,

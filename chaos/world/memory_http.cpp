@@ -4,6 +4,8 @@
 #include "runtime/net/http_pool.hpp"
 #include "runtime/net/proxy_options.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cctype>
 #include <utility>
@@ -136,8 +138,8 @@ private:
 };
 
 memory_http::memory_http(sim::virtual_exchange& exchange, sim::agenda& time, const link_weather& weather,
-                         std::string node)
-    : exchange_{exchange}, time_{time}, weather_{weather}, node_{std::move(node)} {}
+                         dial_origin origin)
+    : exchange_{exchange}, time_{time}, weather_{weather}, origin_{std::move(origin)} {}
 
 std::unique_ptr<net::http_ask> memory_http::ask(net::http_ask_options options, net::http_question question,
                                                 std::function<void(net::http_outcome)> done) {
@@ -216,7 +218,9 @@ std::shared_ptr<memory_http::line> memory_http::dial(const std::shared_ptr<reque
     return refuse("the exchange cannot be reached");
   if (weather_.hangs)
     return nullptr;
-  auto* record = weather_.proxies != nullptr ? &weather_.proxies->begin_dial({node_, {}}, proxy) : nullptr;
+  auto* record = weather_.proxies != nullptr ? &weather_.proxies->begin_dial({origin_.node, {}}, proxy) : nullptr;
+  if (record != nullptr)
+    record->requests_us.clear(); // HTTP has a window of its own at the exchange
   auto ways = record == nullptr || proxy.empty() ? exchange_.accept(std::string{direct_address}).link
                                                  : weather_.proxies->connect(*record);
   if (ways)
@@ -228,6 +232,11 @@ std::shared_ptr<memory_http::line> memory_http::dial(const std::shared_ptr<reque
 void memory_http::finish(const std::shared_ptr<request>& wanted, net::http_outcome outcome) {
   if (std::exchange(wanted->is_over, true))
     return;
+  if (weather_.on_http)
+    weather_.on_http(fmt::format("{}  http {} {}: {}", origin_.node, origin_.connection, wanted->question.target,
+                                 outcome
+                                     ? fmt::format("{}, {} bytes", outcome.value().status, outcome.value().body.size())
+                                     : outcome.fault().detail));
   later({}, [wanted, outcome = std::move(outcome)](memory_http&) {
     if (const auto done = std::exchange(wanted->done, nullptr))
       done(outcome);

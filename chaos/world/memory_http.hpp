@@ -15,7 +15,7 @@ namespace cafnode::chaos {
 class memory_http : public std::enable_shared_from_this<memory_http> {
 public:
   /// All that is given by reference outlives it.
-  memory_http(sim::virtual_exchange& exchange, sim::agenda& time, const link_weather& weather, std::string node);
+  memory_http(sim::virtual_exchange& exchange, sim::agenda& time, const link_weather& weather, dial_origin origin);
 
   /// As net::http_pool::ask.
   [[nodiscard]] std::unique_ptr<net::http_ask> ask(net::http_ask_options options, net::http_question question,
@@ -46,7 +46,7 @@ private:
   sim::virtual_exchange& exchange_;
   sim::agenda& time_;
   const link_weather& weather_;
-  std::string node_;
+  dial_origin origin_;
   std::vector<std::shared_ptr<line>> lines_; // as many as requests were under way at once
   bool is_severed_ = false;
 };

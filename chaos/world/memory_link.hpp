@@ -26,12 +26,13 @@ struct sent_message {
 
 /// What befell dials and links from outside, for the links of one node.
 struct link_weather {
-  bool nameless = false;                          // no name can be looked up
-  bool refuses = false;                           // nobody listens at the exchange's address
-  bool hangs = false;                             // what a dial sends is swallowed
-  bool sealed = false;                            // the process is gone: nothing is dialed any more
-  std::function<void(const sent_message&)> tap{}; // sees all that is sent; may be empty
-  proxy_network* proxies = nullptr;               // null: the world has none
+  bool nameless = false;                             // no name can be looked up
+  bool refuses = false;                              // nobody listens at the exchange's address
+  bool hangs = false;                                // what a dial sends is swallowed
+  bool sealed = false;                               // the process is gone: nothing is dialed any more
+  std::function<void(const sent_message&)> tap{};    // sees all that is sent; may be empty
+  proxy_network* proxies = nullptr;                  // null: the world has none
+  std::function<void(const std::string&)> on_http{}; // hears of each finished request, for a story; may be empty
 };
 
 /// A node's link to the virtual exchange: what Beast's link does, in memory. Calls to its handler come out of the

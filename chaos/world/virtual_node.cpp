@@ -54,7 +54,7 @@ public:
       : node_{node},
         name_{std::move(name)},
         http_{std::make_shared<memory_http>(node.around_.exchange, node.around_.io, node.around_.weather,
-                                            node.config_.start.read.config.name)} {
+                                            dial_origin{node.config_.start.read.config.name, name_})} {
     std::erase_if(node.http_, [](const auto& each) { return each.second.expired(); });
     node.http_.emplace(name_, http_);
   }

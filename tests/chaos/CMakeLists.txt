@@ -8,6 +8,7 @@ cafnode_test(chaos_tests POINTS PRECOMPILED caf
     memory_link_test.cpp point_table_test.cpp skewed_clock_test.cpp timeline_test.cpp virtual_disk_test.cpp
     virtual_journal_test.cpp world_test.cpp search/job_pool_test.cpp search/mutant_hunt_test.cpp
     search/search_test.cpp search/shrink_test.cpp proxy_checker_test.cpp proxy_network_test.cpp
+    bybit_reports_test.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_life cafnode::chaos_search cafnode::chaos_world Boost::json fmt::fmt
   LABELS unit TIMEOUT 400)
 add_subdirectory(script)
@@ -75,6 +76,15 @@ add_test(NAME many_proxies COMMAND caf-chaos sim --first 30000030 --seeds 500 --
 add_test(NAME many_pools_with_proxies COMMAND caf-chaos pools --first 30000000 --seeds 300)
 set_tests_properties(some_proxies some_pools_with_proxies PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(many_proxies many_pools_with_proxies PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+add_test(NAME some_bybit_lives COMMAND caf-chaos sim --venue bybit --seeds 200 --shrink 0)
+add_test(NAME some_bybit_pools COMMAND caf-chaos pools --venue bybit --seeds 100)
+add_test(NAME bybit_lives COMMAND caf-chaos sim --venue bybit --first 201 --seeds 1000 --shrink 0)
+add_test(NAME bybit_pools COMMAND caf-chaos pools --venue bybit --first 101 --seeds 1000)
+add_test(NAME bybit_lives_of_three COMMAND caf-chaos sim --venue bybit --nodes 3 --seeds 60 --shrink 0)
+add_test(NAME bybit_proxies COMMAND caf-chaos sim --venue bybit --first 30000000 --seeds 60 --shrink 0)
+set_tests_properties(some_bybit_lives some_bybit_pools PROPERTIES LABELS chaos TIMEOUT 600)
+set_tests_properties(bybit_lives bybit_pools bybit_lives_of_three bybit_proxies
+  PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 foreach(placement IN ITEMS metro spread)
   add_test(NAME master_${placement}
     COMMAND caf-chaos run "${PROJECT_SOURCE_DIR}/conf/chaos/master-${placement}.yaml" --world simulation)

@@ -10,7 +10,7 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::array bybit_markets{simulated_market{"BTCUSD", "ETHUSD"}, simulated_market{"BTCUSDT", {}, 10'000},
-                                   simulated_market{"BTCUSDT", {}, 10'000}};
+                                   simulated_market{"BTCUSDT", {}, 100'000}};
 constexpr std::array bybit_categories{conf::bybit_category::inverse, conf::bybit_category::linear,
                                       conf::bybit_category::spot};
 constexpr std::array<std::string_view, 1> bybit_orders{"order.create"};
@@ -110,7 +110,7 @@ void draw_bybit(world_plan& world, std::size_t accounts, base::rng& chance) {
   set("engine_delay_ms", chance.between(0, 10));
   set("realtime_lag_ms", chance.chance(1, 2) ? chance.between(0, 300) : 0);
   set("history_lag_ms", chance.chance(1, 2) ? chance.between(0, 900) : 0);
-  set("page_rows_max", chance.chance(1, 3) ? 5 : 0);
+  set("page_rows_max", chance.chance(1, 3) ? 8 : 0);
   set("recent_closed_max", chance.chance(1, 4) ? 3 : 500);
   set("funding_every_ms", chance.chance(1, 3) ? 7'000 : 28'800'000);
   if (world.keeps_lag)
@@ -148,6 +148,7 @@ std::string bybit_request(const foreign_request& wanted) {
 
 constinit const simulated_venue simulated_bybit{
     .markets = bybit_markets,
+    .has_thin_books = true,
     .lowest_tier = 10,
     .address_load = 8,
     .configure = configure_bybit,

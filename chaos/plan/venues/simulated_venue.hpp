@@ -58,6 +58,7 @@ struct foreign_protocol {
 struct simulated_venue {
   std::span<const simulated_market> markets; // the first is inverse: an order's value is its amount
   bool has_spreads = false;                  // and lists them in one entry with its other instruments
+  bool has_thin_books = false;               // its lots, and so the quotes of the simulated market, are small
   std::int64_t lowest_tier = 5;              // orders a second
   std::uint32_t address_load = 1; // how much more of an address than one socket and its login a connection needs
   /// Adds the world to an exchange entry that has the venue's defaults.

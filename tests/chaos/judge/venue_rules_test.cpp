@@ -1,0 +1,74 @@
+#include "chaos/judge/labels.hpp"
+#include "chaos/judge/tally.hpp"
+#include "tests/chaos/judge/told_life.hpp"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+
+using namespace cafnode;
+using namespace cafnode::chaos;
+
+namespace {
+
+rules_broken broken_on(std::string_view venue, const told_life& life) {
+  rules_broken names;
+  for (const auto& each : judge(read_audit(life.log), life.told, bounds_on(venue)).violations)
+    names.push_back(each.rule);
+  return names;
+}
+
+} // namespace
+
+SCENARIO("a packed label names its connection by a code, and its intent by its start") {
+  const auto label = label_code_of("quotes-2") + "01hq2x3ya" + "00000c" + "000" + "01" + "7k2";
+  CHECK(is_node_label(label));
+  CHECK(is_label_of(label, "quotes-2"));
+  CHECK_FALSE(is_label_of(label, "quotes-1"));
+  CHECK(intent_of_label(label) == label.substr(0, 24));
+  CHECK_FALSE(is_node_label(label + "0"));
+}
+
+SCENARIO("requests that were under way may meet a ban, and later ones may not") {
+  told_life one;
+  one.log_line(10 * log_second, "request_while_banned", R"("address":"a")");
+  one.log_line(11 * log_second, "request_while_banned", R"("address":"a")");
+  one.log_line(30 * log_second, "request_while_banned", R"("address":"b")");
+  CHECK(broken_on("bybit", one).empty());
+  one.log_line(31 * log_second, "request_while_banned", R"("address":"a")");
+  CHECK(broken_on("bybit", one) == rules_broken{"ban_knocked"});
+}
+
+SCENARIO("a refusal for the rate is rare where it costs no connection, and never comes elsewhere") {
+  told_life one;
+  one.log_line(10 * log_second, "too_many_requests", R"("connection":1)");
+  CHECK(broken_on("bybit", one).empty());
+  CHECK(broken_on("deribit", one) == rules_broken{"too_many_requests"});
+  one.log_line(11 * log_second, "too_many_requests", R"("connection":1)");
+  one.log_line(12 * log_second, "too_many_requests", R"("connection":1)");
+  CHECK(broken_on("bybit", one) == rules_broken{"too_many_requests"});
+}
+
+SCENARIO("a lag beyond the setting excuses no second order") {
+  told_life one;
+  one.log_line(log_second, "order_held", R"("ms":20000)");
+  one.order_id = "o2";
+  one.log_order(21 * log_second, "order_placed", "open");
+  CHECK(std::ranges::count(broken_on("bybit", one), "placed_twice") == 1);
+}
+
+SCENARIO("a sweep names each rule that applies and had nothing to check") {
+  const told_life life;
+  const auto reasons_on = [&life](std::string_view venue) {
+    const written_life written{read_audit(life.log), life.told, bounds_on(venue)};
+    const auto found = judge(written.exchange, written.told, written.limits);
+    tally all;
+    for (std::size_t count = 0; count < tally::checked_lives; ++count)
+      all.take(found.violations, found.dangers, canary{});
+    return all.why_red();
+  };
+  CHECK(std::ranges::count(reasons_on("bybit"), "ban_knocked had nothing to check in 100 lives") == 1);
+  CHECK(std::ranges::count(reasons_on("deribit"), "ban_knocked had nothing to check in 100 lives") == 0);
+  CHECK(std::ranges::count(reasons_on("deribit"), "fill_untold had nothing to check in 100 lives") == 1);
+  CHECK(std::ranges::count(reasons_on("deribit"), "placed_twice had nothing to check in 100 lives") == 0);
+}
