@@ -1,5 +1,7 @@
 #include "actors/venues/bybit/connection.hpp"
 
+#include "actors/venues/bybit/errors.hpp"
+
 #include <cstdlib>
 
 namespace cafnode::bybit {
@@ -52,9 +54,7 @@ void connection::give_up(venues::give_up why, std::string_view text, std::chrono
 }
 
 void connection::refuse_hedge_mode(std::string_view instrument) {
-  give_up(venues::give_up::refused, std::string{instrument.substr(0, 40)} +
-                                        " is in hedge mode, and only one-way mode is supported: close its "
-                                        "positions and orders, and switch the position mode at Bybit");
+  give_up(venues::give_up::refused, std::string{instrument.substr(0, 40)}.append(hedge_mode_advice));
 }
 
 } // namespace cafnode::bybit

@@ -159,7 +159,7 @@ bool read_execution_kind(reader& in, execution_kind& to) {
   else if (word == "Funding")
     to = CAFNODE_MUTANT(bybit_funding_is_fill) ? execution_kind::trade : execution_kind::funding;
   else if (word == "BustTrade" || word == "AdlTrade" || word == "Delivery" || word == "Settle" ||
-           word == "BlockTrade" || word == "MovePosition" || word == "FutureSpread")
+           word == "BlockTrade" || word == "MovePosition" || word == "FutureSpread" || word == "CorporateAction")
     to = execution_kind::position_change;
   else
     return in.fail(fault_kind::unknown_word, "is no known kind of execution", "execType", in.token());

@@ -85,6 +85,8 @@ bool read_row(reader& in, instrument_row& to) {
   rules.currency = words[5].empty() ? words[6] : words[5];
   rules.is_inverse = contract_type.starts_with("Inverse");
   rules.contract = rules.amount_step;
+  if (contract_type.empty())
+    rules.amount_min = rules.amount_step; // spot checks the value alone
   rules.state = status == "Trading"  ? venues::instrument_state::open
                 : status == "Closed" ? venues::instrument_state::over
                                      : venues::instrument_state::paused;

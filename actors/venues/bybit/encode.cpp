@@ -105,6 +105,7 @@ std::string_view unsupported_in(const venues::order_request& order, venues::bybi
 
 std::string write_cancel_all(venues::bybit_category category, std::string_view key, std::string_view value) {
   auto body = R"({"category":)" + base::json_string(word_of(category));
+  add_text(body, "orderFilter", "Order"); // else a position would lose its stop-loss too
   if (!key.empty())
     add_text(body, key, value);
   return body += '}';

@@ -17,7 +17,11 @@ inline constexpr int code_logged_in_already = 20001;
 /// know leaves the outcome unknown.
 [[nodiscard]] venues::request_failed failure_of(std::string_view what, std::int64_t code, std::string_view message);
 
-/// Whether an error says that the symbol is in hedge mode.
-[[nodiscard]] bool tells_hedge_mode(std::int64_t code, std::string_view message) noexcept;
+/// A login is refused with the code of a wrong key also when the account has too many sockets, which passes.
+[[nodiscard]] bool tells_too_many_sessions(std::string_view message) noexcept;
+
+/// Follows the name of a symbol.
+inline constexpr std::string_view hedge_mode_advice = " is in hedge mode, and only one-way mode is supported: close "
+                                                      "its positions and orders, and switch the position mode at Bybit";
 
 } // namespace cafnode::bybit

@@ -47,6 +47,8 @@ void handshake::on_login(venues::lane from, const frame_head& head) {
     const std::string what = from == trade_lane ? "the login of the trade lane" : "the login of the private lane";
     if (head.code)
       return fail(failure_of(what, *head.code, head.message));
+    if (tells_too_many_sessions(head.message))
+      return link_.give_up(venues::give_up::unavailable, what + ": " + std::string{head.message.substr(0, 160)});
     return link_.give_up(venues::give_up::refused, what + ": " + std::string{head.message.substr(0, 160)} +
                                                        "; check client_id, client_secret, the key's allow-list, and "
                                                        "that the key is of this site (testnet or not)");
@@ -156,6 +158,8 @@ void handshake::finish_if_done() {
   if (lanes_waiting_ != 0 || checks_left_ != 0 || link_.is_over())
     return;
   step_ = step::done;
+  if (link_.trades())
+    rest_.survive_bans();
   link_.out().emit(venues::stage_reached{venues::stage::resumed});
 }
 

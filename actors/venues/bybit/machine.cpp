@@ -41,12 +41,83 @@ std::vector<venues::lane_spec> lanes_of(const connection& link) {
   return all;
 }
 
-/// Hands each call and each frame to the part whose work it is, and keeps the lanes alive.
-class bybit_machine final : public venues::machine {
+/// The calls that go by REST alone.
+class rest_machine : public venues::machine {
 public:
   using request_id = venues::request_id;
 
-  explicit bybit_machine(venues::machine_config config) : link_{std::move(config)}, lanes_{lanes_of(link_)} {}
+  explicit rest_machine(venues::machine_config config) : link_{std::move(config)} {}
+
+  request_id cancel_all(std::string_view instrument, base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.cancel_all(instrument) : 0;
+  }
+
+  request_id list_open_orders(base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.open_orders() : 0;
+  }
+
+  request_id look_up_order(const venues::order_ref& order, base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.look_up(order) : 0;
+  }
+
+  request_id query_label(std::string_view label, std::string_view instrument, base::moment now,
+                         venues::outbox& out) override {
+    return may_query(now, out) ? queries_.look_up({instrument, {}, label}) : 0;
+  }
+
+  request_id list_order_fills(const venues::order_ref& order, bool, base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.fills_of(order) : 0;
+  }
+
+  request_id list_fills_since(std::string_view instrument, std::int64_t since_ms, base::moment now,
+                              venues::outbox& out) override {
+    return may_query(now, out) ? queries_.fills_since(instrument, since_ms) : 0;
+  }
+
+  request_id list_closed_orders(std::string_view instrument, bool, base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.closed_orders(instrument, 0) : 0;
+  }
+
+  request_id list_more_closed_orders(std::string_view instrument, std::size_t offset, base::moment now,
+                                     venues::outbox& out) override {
+    return may_query(now, out) ? queries_.closed_orders(instrument, offset) : 0;
+  }
+
+  request_id list_positions(base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.positions() : 0;
+  }
+
+  request_id list_balances(base::moment now, venues::outbox& out) override {
+    return may_query(now, out) ? queries_.balances() : 0;
+  }
+
+  request_id list_instruments(std::string_view, base::moment now, venues::outbox& out) override {
+    return may_read(now, out) ? queries_.instruments() : 0;
+  }
+
+  request_id read(std::string_view method, std::string_view params, base::moment now, venues::outbox& out) override {
+    return may_read(now, out) ? queries_.read(method, params) : 0;
+  }
+
+protected:
+  [[nodiscard]] virtual bool is_resumed() const noexcept = 0;
+
+  bool may_read(base::moment now, venues::outbox& out) {
+    link_.enter(now, out);
+    return is_resumed() && !link_.is_over();
+  }
+
+  bool may_query(base::moment now, venues::outbox& out) { return may_read(now, out) && link_.has_login(); }
+
+  connection link_;
+  rest_client rest_{link_};
+  queries queries_{rest_};
+};
+
+/// Hands each call and each frame to the part whose work it is, and keeps the lanes alive.
+class bybit_machine final : public rest_machine {
+public:
+  explicit bybit_machine(venues::machine_config config) : rest_machine{std::move(config)}, lanes_{lanes_of(link_)} {}
 
   [[nodiscard]] std::vector<venues::lane_spec> lanes() const override { return lanes_; }
 
@@ -142,57 +213,6 @@ public:
     return may_trade(now, out) ? orders_.cancel(order) : 0;
   }
 
-  request_id cancel_all(std::string_view instrument, base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.cancel_all(instrument) : 0;
-  }
-
-  request_id list_open_orders(base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.open_orders() : 0;
-  }
-
-  request_id look_up_order(const venues::order_ref& order, base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.look_up(order) : 0;
-  }
-
-  request_id query_label(std::string_view label, std::string_view instrument, base::moment now,
-                         venues::outbox& out) override {
-    return may_query(now, out) ? queries_.look_up({instrument, {}, label}) : 0;
-  }
-
-  request_id list_order_fills(const venues::order_ref& order, bool, base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.fills_of(order) : 0;
-  }
-
-  request_id list_fills_since(std::string_view instrument, std::int64_t since_ms, base::moment now,
-                              venues::outbox& out) override {
-    return may_query(now, out) ? queries_.fills_since(instrument, since_ms) : 0;
-  }
-
-  request_id list_closed_orders(std::string_view instrument, bool, base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.closed_orders(instrument, 0) : 0;
-  }
-
-  request_id list_more_closed_orders(std::string_view instrument, std::size_t offset, base::moment now,
-                                     venues::outbox& out) override {
-    return may_query(now, out) ? queries_.closed_orders(instrument, offset) : 0;
-  }
-
-  request_id list_positions(base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.positions() : 0;
-  }
-
-  request_id list_balances(base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.balances() : 0;
-  }
-
-  request_id list_instruments(std::string_view, base::moment now, venues::outbox& out) override {
-    return may_read(now, out) ? queries_.instruments() : 0;
-  }
-
-  request_id read(std::string_view method, std::string_view params, base::moment now, venues::outbox& out) override {
-    return may_read(now, out) ? queries_.read(method, params) : 0;
-  }
-
   void log_out(base::moment, venues::outbox&) override {}
 
   [[nodiscard]] bool has_logout() const noexcept override { return false; }
@@ -220,17 +240,13 @@ public:
   [[nodiscard]] std::size_t pending() const noexcept override { return orders_.pending() + queries_.pending(); }
 
 private:
+  [[nodiscard]] bool is_resumed() const noexcept override { return handshake_.is_done() || topics_.is_resumed(); }
+
   /// False before `open` and after the end.
   bool enter(base::moment now, venues::outbox& out) {
     link_.enter(now, out);
     return asked_ping_at_ && !link_.is_over();
   }
-
-  bool may_read(base::moment now, venues::outbox& out) {
-    return enter(now, out) && (handshake_.is_done() || topics_.is_resumed());
-  }
-
-  bool may_query(base::moment now, venues::outbox& out) { return enter(now, out) && handshake_.is_done(); }
 
   bool may_trade(base::moment now, venues::outbox& out) { return may_query(now, out) && link_.trades(); }
 
@@ -262,13 +278,10 @@ private:
     return *asked_ping_at_ + (window.count() == 0 ? interval : std::min(interval, window / 3));
   }
 
-  connection link_;
   std::vector<venues::lane_spec> lanes_;
   venues::rest::ping_watch pings_{lanes_.size()};
-  rest_client rest_{link_};
   handshake handshake_{rest_};
   order_requests orders_{rest_};
-  queries queries_{rest_};
   subscriptions topics_{link_};
   std::optional<base::time_point> asked_ping_at_; // nothing before `open`
 };

@@ -81,7 +81,7 @@ void order_requests::on_answer(const frame_head& head) {
     if (!ledger_.take_late(id) && *head.code != code_restarting)
       link_.complain({*head.code == 0 ? fault_kind::unknown_reply : fault_kind::unsolicited_error,
                       failure_of("an answer to no request", *head.code, head.message).text});
-    return on_error(head, "a symbol");
+    return on_error(head);
   }
   ledger_.settle(id);
   const auto instrument = take_instrument(id);
@@ -94,17 +94,15 @@ void order_requests::on_answer(const frame_head& head) {
   auto failure = failure_of(op_of(request->kind), *head.code, head.message);
   failure.request = id;
   link_.out().emit(failure);
-  on_error(head, instrument);
+  on_error(head);
 }
 
 /// What an error means for the connection.
-void order_requests::on_error(const frame_head& head, std::string_view instrument) {
+void order_requests::on_error(const frame_head& head) {
   if (head.code == code_outside_window)
     rest_.refresh_time();
   else if (head.code == code_restarting && !std::exchange(has_told_ending_, true))
     link_.out().emit(venues::connection_ending{"10019: Bybit restarts the service behind the trade lane"});
-  else if (tells_hedge_mode(*head.code, head.message))
-    link_.refuse_hedge_mode(instrument);
 }
 
 void order_requests::take_deadlines() {

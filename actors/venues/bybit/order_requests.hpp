@@ -41,7 +41,7 @@ private:
   [[nodiscard]] std::optional<trade_request> begin(venues::endpoint kind, std::string_view instrument,
                                                    std::int64_t valid_until_ms);
   std::string take_instrument(request_id id);
-  void on_error(const frame_head& head, std::string_view instrument);
+  void on_error(const frame_head& head);
   void fail_unanswered(const venues::ledger_entry& request, const std::string& why);
 
   rest_client& rest_;

@@ -164,7 +164,8 @@ private:
     const auto verdict = pagers_[part].turn(cursor);
     if (cursor.size() > cursor_bytes_max)
       return fail("its cursor is too long");
-    if (verdict == pager::verdict::repeats)
+    outcome_.repeats = verdict == pager::verdict::repeats;
+    if (outcome_.repeats)
       return fail("its pages repeat");
     const bool has_enough = request_.rows_enough != 0 && rows_found(outcome_.rows) >= request_.rows_enough;
     if (verdict == pager::verdict::done || has_enough) {

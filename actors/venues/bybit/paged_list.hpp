@@ -26,6 +26,7 @@ template<class Row>
 struct list_outcome {
   std::optional<venues::request_failed> failure;
   bool is_too_long = false; // that is the failure, and `rows` has what was read
+  bool repeats = false;     // likewise
   std::vector<Row> rows;    // in the exchange's order, each once
   std::size_t unreadable = 0;
   std::int64_t exchange_ms = 0; // of the earliest first page

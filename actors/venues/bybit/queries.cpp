@@ -22,6 +22,7 @@ constexpr const char* executions_path = "/v5/execution/list";
 constexpr std::size_t orders_per_page = 50;
 constexpr std::size_t open_order_pages_max = 400;
 constexpr std::size_t fill_pages_max = 50;
+constexpr std::size_t default_fills_per_page = 50;
 constexpr int span_cuts_max = 8;
 constexpr std::size_t bookmarks_max = 64;
 constexpr std::int64_t span_max_ms = std::int64_t{7} * 24 * 3'600'000;
@@ -141,8 +142,13 @@ queries::request_id queries::fills_of(const venues::order_ref& order) {
     return 0;
   auto parts = queries_for(link_, order.instrument, naming(order.order_id, order.label, "limit=100"));
   parts.resize(1); // the order's name stands over a settle coin
-  read_list<venues::fill_report>(rest_, {executions_path, std::move(parts)},
-                                 [this, id](fill_list list) { answer(id, list.failure, oldest_first(id, list)); });
+  read_list<venues::fill_report>(rest_, {executions_path, std::move(parts)}, [this, id](fill_list list) {
+    // Beside an order's name Bybit may ignore all else, the cursor too. Less than its default page is then all there
+    // is.
+    if (list.repeats && list.rows.size() + list.unreadable < default_fills_per_page)
+      list.failure.reset();
+    answer(id, list.failure, oldest_first(id, list));
+  });
   return id;
 }
 

@@ -44,6 +44,9 @@ venues::request_failed http_failure(const std::string& path, const venues::http_
             text + "; check client_id and client_secret",
             false,
             venues::refusal_reason::not_permitted};
+  if (answer.status == registry_row.address.ban_status)
+    return {0, answer.status, disposition::retry,
+            text + ": Bybit has banned this outgoing address for its rate, or does not serve its region"};
   if (answer.status == 429)
     return {0, 429, disposition::retry, text, false, venues::refusal_reason::over_budget};
   return {0, answer.status, disposition::unknown, answer.status == 404 ? text + "; is this Bybit's REST host?" : text};
@@ -117,12 +120,9 @@ void rest_client::answered(const venues::http_answer& answer) {
   auto request = queue_.take(answer.request);
   if (!request)
     return;
-  if (answer.status == registry_row.address.ban_status)
-    return link_.give_up(
-        venues::give_up::banned,
-        request->what.path +
-            ": HTTP 403: Bybit has banned this outgoing address for its rate, or does not serve its region",
-        std::max<milliseconds>(registry_row.address.ban_lasts, answer.retry_after));
+  if (answer.status == registry_row.address.ban_status && !survives_ban_)
+    return link_.give_up(venues::give_up::banned, http_failure(request->what.path, answer).text,
+                         std::max<milliseconds>(registry_row.address.ban_lasts, answer.retry_after));
   const auto outcome = outcome_of(*request, answer);
   const bool is_over_rate = outcome.failure && outcome.failure->reason == venues::refusal_reason::over_budget;
   if (is_over_rate || outcome.limits.remaining == 0) {

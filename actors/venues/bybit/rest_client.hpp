@@ -18,7 +18,7 @@ struct rest_outcome {
 };
 
 /// Bybit's REST API: signs requests, keeps to the limits that the answers tell, and turns every way of failing into a
-/// `request_failed`. A ban ends the connection.
+/// `request_failed`. A ban ends the connection, until `survive_bans`.
 class rest_client {
 public:
   /// A query that was refused for its time or for the rate is sent so often at most.
@@ -34,6 +34,10 @@ public:
   [[nodiscard]] bool has_room(bool is_urgent) const noexcept { return queue_.has_room(is_urgent); }
 
   void ask(venues::rest::call what, handler done, int tries = 1);
+
+  /// From now on a ban fails the request alone: cancels can still leave on the trade lane. It is the outbox that keeps
+  /// further requests from the banned address.
+  void survive_bans() noexcept { survives_ban_ = true; }
 
   /// Learns the exchange's time anew, unless that is under way.
   void refresh_time();
@@ -68,6 +72,7 @@ private:
   std::map<venues::request_id, waiter> waiters_;
   std::int64_t asked_ = 0;
   bool refreshes_time_ = false;
+  bool survives_ban_ = false;
 };
 
 /// The request for the exchange's time.
