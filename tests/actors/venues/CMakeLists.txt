@@ -7,6 +7,19 @@ cafnode_test(venues_tests
     deribit_subscription_test.cpp deribit_tables_test.cpp deribit_tomorrow_test.cpp deribit_upkeep_test.cpp
   DEPS cafnode::venues LABELS unit)
 
+cafnode_test(bybit_tests POINTS
+  SOURCES
+    bybit_frames_test.cpp bybit_market_test.cpp bybit_orders_test.cpp bybit_queries_test.cpp bybit_setup_test.cpp
+    bybit_damage_test.cpp mutant_switch.cpp rest_parts_test.cpp ../../fuzz/bybit_fuzz.cpp
+  DEPS cafnode::venues LABELS unit)
+
+foreach(mutant IN ITEMS dcp_is_user duplicate_is_refusal first_page_only fresh_window funding_is_fill history_not_asked
+                        trades_newest_first unknown_is_refusal)
+  add_test(NAME bybit_mutant_${mutant} COMMAND bybit_tests --source-file-exclude=*damage*)
+  set_tests_properties(bybit_mutant_${mutant} PROPERTIES LABELS unit TIMEOUT 120
+    ENVIRONMENT CAFNODE_TEST_MUTANT=bybit_${mutant} PASS_REGULAR_EXPRESSION "Status: FAILURE")
+endforeach()
+
 # The same tests once more over the frames in $CAFNODE_FRAMES; skipped without that variable.
 set_tests_properties(venues_tests PROPERTIES ENVIRONMENT_MODIFICATION "CAFNODE_FRAMES=unset:")
 add_test(NAME venues_other_frames

@@ -1,0 +1,106 @@
+#include "tests/actors/venues/bybit_rig.hpp"
+
+namespace cafnode::test::bybit_rig {
+
+namespace {
+
+std::string book_frame(const std::string& type, int update, const std::string& depth = "50") {
+  return object(
+      {{"topic", "orderbook." + depth + ".X"},
+       {"type", type},
+       {"data", R"(={"s":"X","b":[["9","1"],["8","0"]],"a":[["10","2"]],"u":)" + std::to_string(update) + "}"}});
+}
+
+std::string ticker_frame(const std::string& type, fields values) {
+  return object({{"topic", "tickers.X"}, {"type", type}, {"data", "=" + object({{"symbol", "X"}}, std::move(values))}});
+}
+
+} // namespace
+
+TEST_CASE("bybit: a book is a chain, and a gap is repaired by subscribing anew") {
+  rig one{watching({"orderbook.50.X"})};
+  one.confirm(1);
+  one.feed(0, book_frame("snapshot", 5));
+  CHECK(one.take<book_changed>().snapshot);
+  one.feed(0, book_frame("delta", 6));
+  one.feed(0, book_frame("delta", 6));
+  CHECK(one.take<book_changed>().previous_id == 5);
+  CHECK(one.bids.at(1).change == level_change::removed);
+  one.feed(0, book_frame("delta", 1));
+  CHECK(one.take<book_changed>().snapshot);
+  SUBCASE("one is missing") {
+    one.feed(0, book_frame("delta", 3));
+  }
+  SUBCASE("one cannot be read") {
+    one.feed(0, R"({"topic":"orderbook.50.X","data":{"b":[["x"]]}})");
+  }
+  SUBCASE("one is of an unknown type") {
+    one.feed(0, book_frame("patch", 2));
+  }
+  one.feed(0, book_frame("delta", 4));
+  CHECK(one.all<book_changed>().empty());
+  one.take<book_gap>();
+  one.confirm(2, "unsubscribe");
+  CHECK(one.sent[0].back() == R"({"req_id":"3","op":"subscribe","args":["orderbook.50.X"]})");
+  one.feed(0, book_frame("snapshot", 20));
+  one.confirm(3);
+  CHECK(one.take<book_changed>().change_id == 20);
+  one.feed(0, book_frame("delta", 30));
+  one.confirm(4, "unsubscribe");
+  CHECK(one.sent[0].size() == 4); // the second repair waits
+  one.pass(1s);
+  CHECK(one.sent[0].size() == 5);
+}
+
+TEST_CASE("bybit: tickers are whole") {
+  rig one{watching({"tickers.X"})};
+  one.feed(0, ticker_frame("snapshot", {{"bid1Price", "9"}, {"markPrice", "9.5"}}));
+  one.events.clear();
+  one.feed(0, ticker_frame("delta", {{"bid1Price", "8"}}));
+  const auto whole = one.take<ticker>();
+  CHECK((whole.best_bid == number("8") && whole.mark == number("9.5")));
+}
+
+TEST_CASE("bybit: a spot ticker has the top of the book, and the last price as its mark") {
+  rig one{watching({"tickers.X"}, bybit_category::spot)};
+  CHECK(has(one.sent[0].at(0), R"(["orderbook.1.X","tickers.X"])"));
+  one.feed(0, book_frame("snapshot", 5, "1"));
+  one.feed(0, ticker_frame("snapshot", {{"lastPrice", "9.5"}}));
+  CHECK(one.all<book_changed>().empty());
+  const auto whole = one.take<ticker>();
+  CHECK((whole.best_bid == number("9") && whole.best_ask == number("10") && whole.mark == number("9.5")));
+}
+
+TEST_CASE("bybit: an unknown symbol costs only its own channel") {
+  rig one{watching({"kline.1.X", "publicTrade.X", "tickers.NONE"})};
+  one.confirm(1, "subscribe", false);
+  one.confirm(2);
+  one.confirm(3);
+  CHECK(!one.is_resumed());
+  one.confirm(4, "subscribe", false);
+  CHECK(one.is_resumed());
+  CHECK(one.take<subscription_missing>().channels == std::vector<std::string>{"tickers.NONE"});
+  one.push("publicTrade.X", R"({"s":"X","S":"Sell","p":"9","v":"2","T":7,"seq":3})");
+  const auto trade = one.take<public_trade>();
+  CHECK((trade.taker == side::sell && trade.amount == number("2") && trade.trade_seq == 3));
+  one.push("kline.1.X", "1");
+  CHECK(one.shown == "[1]");
+  one.push("kline.5.X", "1");
+  CHECK(one.take<protocol_fault>().kind == fault_kind::foreign_channel);
+}
+
+TEST_CASE("bybit: a change subscribes the difference, ten at a time") {
+  rig one{watching({"tickers.A", "tickers.B"})};
+  one.confirm(1);
+  live_settings settings{{"tickers.B"}, 5s, 5s};
+  for (int i = 10; i < 21; ++i)
+    settings.channels.push_back("tickers.N" + std::to_string(i));
+  one.venue->change(settings, one.now, one);
+  REQUIRE(one.sent[0].size() == 4);
+  CHECK(has(one.sent[0][2], R"("unsubscribe","args":["tickers.A"])"));
+  CHECK(has(one.sent[0][3], R"("subscribe","args":["tickers.N20"])"));
+  one.pass(16s);
+  CHECK(has(one.end_text, "no answer to the subscription of tickers.N10"));
+}
+
+} // namespace cafnode::test::bybit_rig
