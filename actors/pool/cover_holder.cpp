@@ -49,11 +49,13 @@ void cover_holder::step(std::uint64_t number, const cover_row& cover, course& so
   if (known && orders::is_settled(*known)) {
     const auto& last = known->latest();
     const bool is_missing = cover.is_wanted && known->filled < terms.amount;
-    const bool never_came = known->filled.is_zero() && (last.ending == orders::ending::unsent || last.may_again);
+    const bool never_came =
+        known->filled.is_zero() && (last.ending == orders::ending::unsent || (last.may_again && !last.is_known()));
     // The exchange cuts what is reduce-only down to the position, or refuses it where there is none: also where the
     // pool has one, as in a spot market or beside another pool's opposite.
-    const bool is_turned_away =
-        terms.reduce_only && !never_came && last.refusal.find("reduce_only") != std::string::npos;
+    const bool is_turned_away = terms.reduce_only && !never_came &&
+                                (last.refusal.find("reduce_only") != std::string::npos ||
+                                 last.report.cause() == venues::cancel_cause::reduce_only);
     const bool is_exposed = is_missing && is_turned_away && leaves_exposed(cover);
     if (is_exposed && at_.now() - *(so_far.exposed_since = so_far.exposed_since.value_or(at_.now())) < node_lease)
       return; // the fill that has closed it may be on its way to the log

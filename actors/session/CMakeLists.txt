@@ -16,7 +16,7 @@ cafnode_module(session PRECOMPILED caf
     order_owner.hpp phase.hpp rate_budget.hpp reconcile_summary.hpp round_trips.hpp session_context.hpp
     setup_queue.hpp spender.hpp spent_note.hpp stream_watch.hpp wanted.hpp write_permit.hpp
           instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp gate/rollback_checker.hpp
-    endpoint_budget.hpp open_order_poll.hpp rate_slot.hpp
+    endpoint_budget.hpp open_order_poll.hpp rate_slot.hpp gate/order_restorer.hpp
     account_request.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
     path_calls.hpp
   SOURCES
@@ -29,7 +29,7 @@ cafnode_module(session PRECOMPILED caf
     gate/commit_barrier.cpp gate/edit_echoes.cpp gate/ledger_writer.cpp gate/outcomes.cpp gate/position_monitor.cpp
     gate/request_check.cpp gate/risk_check.cpp cancel_while_down.cpp order_gate.cpp
   POINTS
-    endpoint_budget.cpp
+    endpoint_budget.cpp gate/order_restorer.cpp
     credit_pool.cpp depot.cpp dial_pace.cpp exchange_client.cpp exchange_client_orders.cpp exchange_client_setup.cpp
     gate_policy.cpp heartbeat_manager.cpp login_hold.cpp rate_budget.cpp setup_queue.cpp client_path.cpp
     gate/admission_queue.cpp gate/block_sweeper.cpp gate/cancel_queue.cpp gate/edit_table.cpp gate/gate_core.cpp

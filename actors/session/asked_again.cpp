@@ -54,13 +54,17 @@ order_outcome answer_again(const orders::intent& known, const place_order& wante
                                 [](const orders::attempt& each) { return each.is_known() && !each.is_second; });
   const bool is_rest = known.latest().ending == orders::ending::refused && had != known.attempts.rend();
   const auto& latest = is_rest ? *had : known.latest();
-  const bool was_refused = latest.is_over() && !latest.is_known();
+  const bool was_rejected = known.attempts.size() == 1 && latest.is_known() &&
+                            latest.report.state == venues::order_state::rejected; // after it was taken
+  const bool was_refused = latest.is_over() && (!latest.is_known() || was_rejected);
   const bool is_settled = latest.standing == orders::standing::open || latest.is_over();
   answer.outcome = was_refused ? outcome::refused : is_settled ? outcome::done : outcome::in_doubt;
   answer.id = known.id;
   answer.order = latest.report;
   speak_of_whole(answer.order, known);
-  answer.text = was_refused ? latest.refusal : "this order was placed before: nothing was sent now";
+  answer.text = was_rejected  ? "the exchange took the order, and rejected it: " + latest.report.cancel_reason
+                : was_refused ? latest.refusal
+                              : "this order was placed before: nothing was sent now";
   if (was_refused && !answer.text.empty())
     answer.text += "; that was the answer to the first request with this id: take a new id to try again";
   if (is_rest)
@@ -71,9 +75,10 @@ order_outcome answer_again(const orders::intent& known, const place_order& wante
                   "is cancelled here";
   }
   if (answer.outcome != outcome::done)
-    answer.reason = answer.outcome == outcome::in_doubt ? refusal_reason::order_in_doubt
-                    : latest.refusal.empty()            ? refusal_reason::cancelled
-                                                        : refusal_reason::exchange_refused;
+    answer.reason = answer.outcome == outcome::in_doubt                        ? refusal_reason::order_in_doubt
+                    : latest.report.cause() == venues::cancel_cause::post_only ? refusal_reason::would_cross
+                    : latest.refusal.empty() && !was_rejected                  ? refusal_reason::cancelled
+                                                                               : refusal_reason::exchange_refused;
   return answer;
 }
 

@@ -63,6 +63,7 @@ caf::behavior order_gate::behave() {
       [admit](const cancel_orders& wanted) { return admit(wanted); },
       [this](const order_news& news) { on_news(news); },
       [this](news_ended) {
+        has_client_ = false;
         parts_->in_flight.on_news_ended();
         parts_->core.attend();
       },
@@ -100,6 +101,7 @@ void order_gate::on_news(const order_news& news) {
 }
 
 void order_gate::on_begin_reconcile() {
+  has_client_ = true;
   allow(false);
   parts_->positions.forget_question();
   parts_->sweeper.forget_question();
@@ -180,13 +182,19 @@ void order_gate::end_if_idle() {
 void order_gate::on_stop(const caf::error& reason) {
   parts_->admission.close();
   // Where closing the socket cancels nothing, the gate stays open for these cancels.
-  if (!context_->config.traits.end_with_connection && parts_->core.is_live &&
+  if (!context_->config.traits.end_with_connection && parts_->core.is_live && has_client_ &&
       parts_->cancels.cancel_session_orders() != 0)
     attend();
   else
     allow(false);
   stopping_ = reason;
-  drain_timer_ = after(context_->config.drain_max, [this] { stop(*stopping_); });
+  drain_timer_ = after(context_->config.drain_max, [this] {
+    if (parts_->core.is_live && !parts_->cancels.empty())
+      context_->notify(fact::order_alarm{}, now(),
+                       "the connection stops before all of its cancels have left: those orders rest until it is back, "
+                       "here or on another node");
+    stop(*stopping_);
+  });
   end_if_idle();
 }
 

@@ -45,6 +45,7 @@ private:
   std::shared_ptr<session_context> context_;
   std::unique_ptr<parts> parts_;
   bool attends_ = false;
+  bool has_client_ = false; // that has begun a reconciliation, and has not ended since
   process::timer look_timer_;
   std::optional<caf::error> stopping_;
   process::timer drain_timer_;

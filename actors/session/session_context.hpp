@@ -11,7 +11,6 @@
 #include "actors/session/login_hold.hpp"
 #include "actors/session/notice.hpp"
 #include "actors/session/tenure.hpp"
-#include "actors/venues/machine.hpp"
 #include "actors/venues/registry.hpp"
 #include "runtime/base/result.hpp"
 

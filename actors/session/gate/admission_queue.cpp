@@ -140,6 +140,10 @@ std::size_t admission_queue::take_back(const std::function<bool(const place_orde
 bool admission_queue::is_editable(std::uint64_t intent) const {
   const auto* one = core_.find_live(intent);
   const auto* which = one != nullptr && one->is_wanted ? &one->latest() : nullptr;
+  // Where fills and states come apart, the last fill may be ahead of the order's end: its user has been told "filled".
+  if (which != nullptr && core_.context.config.traits.only_acknowledges && !which->traded.is_zero() &&
+      which->traded >= which->report.amount)
+    return false;
   return which != nullptr && which->standing == orders::standing::open && which->is_known() && !which->edit &&
          !in_flight_.has(in_flight_table::kind::edit, intent);
 }
@@ -372,7 +376,6 @@ void admission_queue::send(const new_order& order) {
 void admission_queue::send(std::uint64_t intent) {
   auto edit = *edits_.take(intent);
   const auto& one = *core_.find_live(intent);
-  const auto& which = one.latest();
   auto wrong = why_too_small(one, edit.amount); // it has traded while the edit waited
   auto cleared = wrong ? risk_check::clearance{} : risk_.clear(risk_.editing(one, edit.amount, edit.price));
   if (cleared.refusal)
@@ -381,19 +384,10 @@ void admission_queue::send(std::uint64_t intent) {
     core_.policy.unsent(core_.now().steady);
     return edit.answer(*wrong);
   }
-  venues::edit_request change;
-  change.order_id = which.report.order_id;
-  // The user speaks of the whole, the exchange of what is left to this attempt.
-  change.amount = edit.amount.value_or(one.amount) - (one.filled - which.traded);
-  change.price = edit.price.value_or(one.price);
-  change.post_only = one.asked.post_only && !CAFNODE_MUTANT(edit_drops_post_only);
-  change.reduce_only = one.asked.reduce_only;
+  auto change = edit_request_of(one, edit);
+  change.post_only = change.post_only && !CAFNODE_MUTANT(edit_drops_post_only);
   change.valid_until_ms = core_.valid_until_ms(core_.now());
-  change.instrument = one.asked.instrument;
-  change.side = one.asked.side;
-  change.label = which.report.label;
-  change.keeps_amount = change.amount == which.report.amount;
-  const auto label = which.report.label;
+  const auto label = change.label;
   core_.apply(orders::command::edit{label, {change.amount, change.price, change.valid_until_ms}, cleared.evidence});
   cleared = {};
   const auto done = [this, intent, edit = std::move(edit)](const order_outcome& answer) mutable {

@@ -79,7 +79,7 @@ std::size_t cancel_queue::cancel_matching(const cancel_orders& wanted) {
 std::size_t cancel_queue::cancel_session_orders() {
   std::vector<std::uint64_t> ending;
   for (const auto& [number, one] : core_.book().live())
-    if (one.asked.after_loss == orders::after_loss::cancel && orders::may_live(one))
+    if ((one.asked.after_loss == orders::after_loss::cancel || !one.is_wanted) && orders::may_live(one))
       ending.push_back(number);
   for (const auto number : ending) {
     core_.apply(orders::command::unwanted{number, {}});

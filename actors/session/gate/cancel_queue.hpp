@@ -22,7 +22,7 @@ public:
   /// Cancels all matching orders that may live or be placed again, and gives their number.
   std::size_t cancel_matching(const cancel_orders& wanted);
 
-  /// Cancels the orders that are to end with their session, and gives their number.
+  /// Cancels the orders that are to end with their session or are unwanted already, and gives their number.
   std::size_t cancel_session_orders();
 
   /// Sends a cancel that the policy has admitted. `by_user`: it need not wait for the log of a pool.

@@ -12,6 +12,21 @@ void waiting_edit::answer(const order_outcome& with) {
     each.deliver(with);
 }
 
+venues::edit_request edit_request_of(const orders::intent& one, const waiting_edit& edit) {
+  const auto& which = one.latest();
+  // The user speaks of the whole, the exchange of what is left to this attempt.
+  const auto amount = edit.amount.value_or(one.amount) - (one.filled - which.traded);
+  return {.order_id = which.report.order_id,
+          .amount = amount,
+          .price = edit.price.value_or(one.price),
+          .post_only = one.asked.post_only,
+          .reduce_only = one.asked.reduce_only,
+          .instrument = one.asked.instrument,
+          .side = one.asked.side,
+          .label = which.report.label,
+          .keeps_amount = amount == which.report.amount};
+}
+
 void edit_table::inherit() {
   if (const auto& tenure = core_.context.outside.tenure)
     for (const auto& each : tenure->edits)

@@ -19,6 +19,9 @@ struct waiting_edit {
   void answer(const order_outcome& with);
 };
 
+/// What asks the exchange for this edit, without its deadline.
+[[nodiscard]] venues::edit_request edit_request_of(const orders::intent& one, const waiting_edit& edit);
+
 /// The edits that wait, one for each order: a newer edit replaces the one that waits, so only the newest terms leave.
 class edit_table {
 public:

@@ -26,6 +26,13 @@ bool may_be_sent_again(const gate_core& core, const orders::attempt* sent, const
          how == disposition::reauthenticate;
 }
 
+/// As the ledger keeps it. Pools tell a hedge order that had nothing to reduce by this word, at any exchange.
+std::string refusal_text(const venues::request_failed& failed) {
+  const bool lacks_word =
+      failed.reason == refusal_reason::not_reducing && failed.text.find("reduce_only") == std::string::npos;
+  return (lacks_word ? "reduce_only: " : "") + failed.text.substr(0, 200);
+}
+
 /// By its time the answer to an edit is older than what was known, as when the exchange's clock was set back.
 bool is_outdated(const orders::attempt* edited, const venues::order_report& answer) {
   return edited != nullptr && edited->edit && edited->report.updated_ms > answer.updated_ms && answer.lacks == 0 &&
@@ -53,6 +60,15 @@ risk::verdict take_verdict(tenure& owner, Place first, Place at) {
   return own;
 }
 
+/// The refusal of an order that the exchange took, and rejected afterwards.
+void tell_rejected(order_outcome& answer) {
+  const auto& why = answer.order.cancel_reason;
+  answer.outcome = outcome::refused;
+  answer.reason = answer.order.cause() == venues::cancel_cause::post_only ? refusal_reason::would_cross
+                                                                          : refusal_reason::exchange_refused;
+  answer.text = fmt::format("the exchange took the request; the order is over{}{}", why.empty() ? "" : ": ", why);
+}
+
 /// The refusal of an edit whose order is over.
 void tell_order_gone(order_outcome& answer) {
   const auto& why = answer.order.cancel_reason;
@@ -77,6 +93,10 @@ void in_flight_table::send(request what, order_command command) {
   auto& added = open_.emplace(command.token, entry{std::move(what)}).first->second;
   added.record = core_.context.orders->latest_record();
   added.slot = core_.policy.take_slot();
+  if (const auto* edit = std::get_if<venues::edit_request>(&command.what)) {
+    added.amount = edit->amount;
+    added.price = edit->price;
+  }
   if (!waits)
     return leave(std::move(command), nullptr);
   barrier_.after(
@@ -178,6 +198,9 @@ bool in_flight_table::may_have_cancelled(const request& what, const venues::requ
 
 void in_flight_table::finish(entry& one, order_outcome answer) {
   const bool is_edit = one.what.kind == kind::edit;
+  if (one.what.kind == kind::place && answer.outcome == outcome::done &&
+      answer.order.state == venues::order_state::rejected && answer.code == 0)
+    tell_rejected(answer);
   if (is_edit && answer.outcome != outcome::done && orders::is_over(answer.order.state) &&
       (answer.outcome == outcome::refused || answer.order.cause() == venues::cancel_cause::edit)) {
     const bool was_lost_race = answer.code != 0 && answer.reason == refusal_reason::order_in_doubt;
@@ -253,8 +276,7 @@ void in_flight_table::settle_failed(entry one, const venues::request_failed& fai
   if (!was_told && (unknown || lost_race))
     writer_.doubt(what.label, failed.text);
   else if (!was_told && is_place)
-    core_.apply(
-        orders::command::refused{what.label, failed.text.substr(0, 200), may_be_sent_again(core_, sent, failed)});
+    core_.apply(orders::command::refused{what.label, refusal_text(failed), may_be_sent_again(core_, sent, failed)});
   else if (what.kind == kind::edit)
     core_.apply(orders::command::edit_settled{what.label});
   auto answer = outcome_of(book, what.intent, what.label, outcome::done);
@@ -325,15 +347,10 @@ std::optional<order_outcome> in_flight_table::reported(const entry& one) const {
     answer.text = one.refusal->text;
   }
   if (orders::is_over(answer.order.state)) {
-    if (what.kind == kind::edit) {
+    // The new price may have filled it, or a cancel came just behind the edit.
+    const bool has_terms = answer.order.amount == one.amount && answer.order.price == one.price;
+    if (what.kind == kind::edit && (!has_terms || is_cancelled_by_edit(answer.order)))
       answer.outcome = outcome::refused;
-    } else if (what.kind == kind::place && answer.order.state == venues::order_state::rejected) {
-      answer.outcome = outcome::refused;
-      answer.reason = answer.order.cause() == venues::cancel_cause::post_only ? refusal_reason::would_cross
-                                                                              : refusal_reason::exchange_refused;
-      answer.text = fmt::format("the exchange took the request; the order is over{}{}",
-                                answer.order.cancel_reason.empty() ? "" : ": ", answer.order.cancel_reason);
-    }
     return answer;
   }
   const auto* known = core_.book().find_attempt(what.label);

@@ -67,9 +67,15 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
     }
     return false;
   }
-  // What has rested was not rejected on arrival: an edit has made it cross.
-  if (before != nullptr && before->report.state == venues::order_state::open && before->edit &&
-      report.state == venues::order_state::rejected) {
+  // What has rested was not rejected on arrival: an edit has made it cross, or a request for it has failed.
+  const bool had_rested = before != nullptr && before->report.state == venues::order_state::open &&
+                          report.state == venues::order_state::rejected;
+  if (had_rested && asked_ms == 0 && report.cause() != venues::cancel_cause::post_only &&
+      core_.context.config.traits.only_acknowledges) {
+    doubt(report.label, "the stream rejects an order that rested: that may mean a request for it");
+    return false;
+  }
+  if (had_rested && before->edit) {
     report.state = venues::order_state::cancelled;
     report.cancel_reason = venues::to_string(venues::cancel_cause::edit);
   }

@@ -1,10 +1,7 @@
 #include "actors/session/gate/reconciler.hpp"
 
 #include "actors/orders/instrument_book.hpp"
-#include "actors/orders/number_rules.hpp"
 #include "actors/orders/order_names.hpp"
-#include "actors/orders/restore_rules.hpp"
-#include "actors/session/gate/request_check.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -17,9 +14,6 @@
 namespace cafnode::session::gate {
 
 namespace {
-
-/// Longer than the 20 ms by which a reduce-only order is due early, or it would be due again at once, for ever.
-constexpr std::chrono::milliseconds mark_retry_after{50};
 
 /// Whether a refused question is answered all the same: there is no such order, or the exchange has no such instrument.
 /// Any other refusal speaks of the question, and what was never looked for is not proven absent.
@@ -47,19 +41,6 @@ bool should_have_been_streamed(const gate_core& core, const venues::order_report
   const bool is_same = was.state == report.state && was.filled == report.filled && was.amount == report.amount &&
                        was.price == report.price;
   return !is_same && !core.care.is_unheard(core.book().number_of(report.label));
-}
-
-bool keeps_label(const gate_core& core, const orders::intent* lost) {
-  return lost != nullptr && lost->latest().ending == orders::ending::absent &&
-         core.context.config.care.proof.remembers_labels &&
-         core.context.writes_format(orders::command::same_label_format) && !CAFNODE_MUTANT(absent_gets_new_label);
-}
-
-bool is_past_its_day(const gate_core& core, const orders::intent& one, const base::moment& at) {
-  const auto& config = core.context.config;
-  const auto exchange_ms = core.context.exchange.ms(at);
-  return orders::outlives_its_day(one, exchange_ms + config.gate.valid_for.count(),
-                                  exchange_ms - base::to_unix_ms(at.wall), config.care.day_ends_at);
 }
 
 } // namespace
@@ -120,7 +101,7 @@ void reconciler::serve() {
   // The cancels of users go first, and wake the gate when the last one has left.
   if (core_.is_live && cancels_.empty()) {
     cancel_unwanted();
-    place_lost();
+    restorer_.place_lost();
     if (cancels_.has_room()) // else an answer makes room
       wake_for(orders::lane::cancels);
     wake_for(orders::lane::orders);
@@ -158,139 +139,6 @@ void reconciler::cancel_unwanted() {
       return core_.care.put_back(*task, at + core_.policy.cancel_wait(at));
     cancels_.send(std::move(*task), false);
   }
-}
-
-// -- lost orders ------------------------------------------------------------------------------------------------------
-
-/// Prices move: what was to rest then may not be wanted now.
-bool reconciler::is_lost_for_long(const orders::intent& one) const {
-  // From when the exchange last had it, by its own clock: ours may have been set since, and each refusal is younger.
-  const auto had = std::find_if(one.attempts.rbegin(), one.attempts.rend(), [](const orders::attempt& each) {
-    return each.ending == orders::ending::told && (each.report.lacks & venues::field_updated) == 0;
-  });
-  const auto age_ms = had == one.attempts.rend() ? base::to_unix_ms(core_.now().wall) - one.attempts.front().planned_ms
-                                                 : core_.context.exchange.ms(core_.now()) - had->report.updated_ms;
-  return age_ms > risk_.restore_within(one).count();
-}
-
-bool reconciler::is_too_small(const orders::intent& one) const {
-  const auto& instruments = core_.context.outside.instruments;
-  const auto table = instruments && !one.filled.is_zero() ? instruments->table() : nullptr;
-  const auto* rules = table ? table->find(one.asked.instrument) : nullptr;
-  const auto* edit = edits_.find(one.number);
-  const auto left = (edit != nullptr ? edit->amount.value_or(one.amount) : one.amount) - one.filled;
-  const auto price = edit != nullptr ? edit->price.value_or(one.price) : one.price;
-  return rules != nullptr && left > base::decimal{} && !one.asked.reduce_only &&
-         (left < rules->amount_min || orders::wrong_value(*rules, left, price));
-}
-
-const char* reconciler::why_not_again(const orders::intent& one, const base::moment& at) const {
-  return is_past_its_day(core_, one, at) ? "a loss took this day order, and its day is over"
-         : is_lost_for_long(one)         ? "it was lost too long ago to be placed again"
-         : rollback_.is_from_before(one)
-             ? "it is from a backup or a copy of the state, and may have been cancelled since"
-         : is_too_small(one) ? "a loss took it, and what is left of it is less than the exchange takes"
-                             : nullptr;
-}
-
-void reconciler::place_lost() {
-  const auto& context = core_.context;
-  while (auto task = core_.care.next(orders::lane::orders, core_.book(), core_.now())) {
-    const auto at = core_.now();
-    const auto* lost = core_.find_live(task->intent);
-    if (const auto* why = lost != nullptr ? why_not_again(*lost, at) : nullptr) {
-      writer_.give_up(task->intent, fmt::format("{}: place a new order if it is still wanted", why));
-      core_.care.answered(*task, {}, core_.book(), at);
-      continue;
-    }
-    if (!core_.may_decide())
-      return core_.care.put_back(*task, at.steady + std::chrono::milliseconds{100});
-    const auto* edit = edits_.find(task->intent);
-    auto request = lost != nullptr ? std::optional{risk_.restoring(*lost)} : std::nullopt;
-    if (request && edit != nullptr)
-      request->terms = risk_.editing(*lost, edit->amount, edit->price).terms;
-    const auto risk = request ? risk_.look(std::move(*request)) : risk_check::preview{};
-    // Without a mark price it waits, for as long as it may be restored at all.
-    if (risk.may_wait || (risk.refusal && risk.refusal->reason == refusal_reason::stale_mark)) {
-      core_.care.put_back(*task, at.steady + mark_retry_after);
-      continue;
-    }
-    if (risk.refusal) {
-      refuse_restore(*task, *risk.refusal, edits_.take(task->intent).value_or(waiting_edit{}));
-      continue;
-    }
-    const bool held = context.outside.record->orders_held() || !context.orders->records().trouble().empty();
-    if (held || core_.policy.admit_order(true, at.steady, core_.charge_of(venues::endpoint_place, task->intent)) !=
-                    gate_verdict::pass)
-      return core_.care.put_back(*task, at.steady + core_.policy.order_wait(at.steady));
-    place_again(std::move(*task), at);
-  }
-}
-
-/// Gives a lost order the terms of the edit that waits for it, so that the old ones are never placed. None: no edit
-/// waits, or it goes on waiting until the order is placed, since a node of the cluster could not read the record.
-std::optional<waiting_edit> reconciler::amend(std::uint64_t intent) {
-  const auto* one = core_.find_live(intent);
-  if (one == nullptr || !orders::wants_again(*one) || !core_.context.writes_format(2))
-    return std::nullopt;
-  auto edit = edits_.take(intent);
-  if (const auto wrong = edit ? why_too_small(*one, edit->amount) : std::nullopt)
-    edit->answer(*wrong);
-  else if (edit && !CAFNODE_MUTANT(lost_order_keeps_terms))
-    core_.apply(orders::command::amended{intent, edit->amount.value_or(one->amount), edit->price.value_or(one->price)});
-  return edit;
-}
-
-void reconciler::refuse_restore(const orders::errand& task, const risk::risk_refusal& why, waiting_edit edit) {
-  writer_.give_up(task.intent, why.note() + "; a loss took this order, and it is not placed again");
-  core_.care.answered(task, {}, core_.book(), core_.now());
-  edit.answer(refusal_of(refusal_reason::cancelled, "a loss took this order, and it is not placed again: " + why.text));
-}
-
-void reconciler::place_again(orders::errand task, const base::moment& at) {
-  const auto intent = task.intent;
-  auto edit = amend(intent).value_or(waiting_edit{});
-  const auto* lost = core_.find_live(intent);
-  auto cleared = lost != nullptr ? risk_.clear(risk_.restoring(*lost)) : risk_check::clearance{};
-  if (cleared.refusal) {
-    core_.policy.unsent(at.steady);
-    return refuse_restore(task, *cleared.refusal, std::move(edit));
-  }
-  const auto taken = core_.apply(orders::command::place_again{
-      intent, base::to_unix_ms(at.wall), core_.valid_until_ms(at), cleared.evidence, keeps_label(core_, lost)});
-  cleared = {};
-  const auto* one = core_.find_live(intent);
-  if (!taken.changed || one == nullptr) {
-    core_.policy.unsent(at.steady);
-    return core_.care.answered(task, {}, core_.book(), at);
-  }
-  const auto& which = one->latest();
-  core_.context.notify(fact::order_again{taken.label, task.what.label, which.number, which.report.amount}, at,
-                       "a loss had taken it from the exchange");
-  auto done = [this, task = std::move(task), label = taken.label, edit = std::move(edit)](order_outcome said) mutable {
-    on_placed_again(task, label, std::move(said), edit);
-  };
-  in_flight_.send({in_flight_table::kind::place, taken.label, intent, true, std::move(done)},
-                  {0, orders::request_of(*one, which)});
-}
-
-void reconciler::on_placed_again(const orders::errand& task, const std::string& label, order_outcome answer,
-                                 waiting_edit& edit) {
-  core_.care.answered(task, {}, core_.book(), core_.now());
-  if (answer.outcome == outcome::refused) {
-    const auto* one = core_.find_live(task.intent);
-    if (one != nullptr && (orders::wants_again(*one) || orders::may_live(*one))) {
-      answer.outcome = outcome::in_doubt;
-      answer.order.state = venues::order_state::unknown;
-      answer.text = "the lost order has the new terms, and is placed as soon as it can be; for now: " + answer.text;
-    } else if (answer.sent == was_sent::yes) {
-      answer.reason = refusal_reason::cancelled;
-      answer.order.state = venues::order_state::cancelled;
-      answer.text = "a loss took this order, and the exchange does not take it again: " + answer.text;
-      core_.context.notify(fact::order_alarm{label, {}}, core_.now(), answer.text);
-    }
-  }
-  edit.answer(answer);
 }
 
 // -- answers to questions ---------------------------------------------------------------------------------------------

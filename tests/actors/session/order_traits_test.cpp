@@ -1,4 +1,5 @@
 // The gate at an exchange that only acknowledges requests, and whose orders outlive their connection.
+#include "runtime/process/tell.hpp"
 #include "tests/actors/session/order_steps.hpp"
 
 #include <doctest/doctest.h>
@@ -73,6 +74,37 @@ SCENARIO("a post-only order that would cross is refused on arrival, and cancelle
   }
 }
 
+SCENARIO("an edit whose order is filled is done if the order has its terms, and refused otherwise") {
+  for (const bool has_terms : {true, false}) {
+    acknowledging_world at;
+    const auto answer = at.edit_one();
+    auto said = report(at.label, order_state::filled);
+    said.filled = said.amount;
+    said.price = has_terms ? at.machine().edited.back().price : said.price;
+    said.updated_ms = 2;
+    at.peer_says(venues::order_updated{said});
+    CHECK(answer->value().outcome == (has_terms ? outcome::done : outcome::refused));
+  }
+}
+
+SCENARIO("an order that the stream shows as rejected is refused, also if its answer is unknown") {
+  acknowledging_world at;
+  const auto answer = at.ask_gate(wanted());
+  at.peer_says(venues::order_updated{report(at.machine().placed.back().label, order_state::rejected)});
+  at.peer_says(venues::request_failed{at.request("place"), 9, venues::disposition::unknown, "server error"});
+  CHECK(answer->value().outcome == outcome::refused);
+}
+
+SCENARIO("an order that was taken and then rejected is refused again when its id comes again") {
+  acknowledging_world at;
+  auto order = wanted();
+  order.id = "mine";
+  at.ask_gate(order);
+  at.peer_says(venues::order_acknowledged{at.request("place"), "o1"});
+  at.peer_says(venues::order_updated{report(at.machine().placed.back().label, order_state::rejected)});
+  CHECK(at.ask_gate(order)->value().outcome == outcome::refused);
+}
+
 SCENARIO("a duplicate label means that the order is there") {
   acknowledging_world at;
   const auto answer = at.ask_gate(wanted());
@@ -93,6 +125,30 @@ SCENARIO("orders wait for their endpoint's window, and a cancel does not wait fo
   CHECK(at.request("cancel") != 0);
   at.world.pass(1100ms);
   CHECK(at.machine().placed.size() == 3);
+}
+
+SCENARIO("an order that rested and is streamed as rejected is looked up, and not taken for over") {
+  acknowledging_world at;
+  const auto label = rest_one(at);
+  at.peer_says(venues::order_updated{report(label, order_state::rejected)});
+  CHECK(at.known(label).value().standing == orders::standing::in_doubt);
+}
+
+SCENARIO("a gate that stops sends the cancels that closing its socket would not replace") {
+  acknowledging_world at;
+  auto order = wanted();
+  order.after_loss = orders::after_loss::cancel;
+  rest_one(at, order);
+  WHEN("it is asked to stop") {
+    process::ask_to_stop(at.process("order_gate"));
+    at.world.run();
+    CHECK(at.request("cancel") != 0);
+  }
+  WHEN("its connection is lost, it does not hold up the next one") {
+    at.link().peer_closes(net::close_cause::by_peer);
+    at.world.pass(1s);
+    CHECK(at.dials() == 2);
+  }
 }
 
 SCENARIO("a day order is refused where the exchange has none") {
