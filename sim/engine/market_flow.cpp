@@ -151,7 +151,9 @@ void market_flow::send_taker(listing& at, base::moment now) {
 }
 
 decimal market_flow::size_for(const instrument& what) {
-  return scale(what.amount_step, chance_.between(1, 500), 1);
+  // Counted in a very fine step, a whole book would hold less than an ordinary order.
+  const decimal lot = ceil_to(decimal::from_raw(decimal::one / 10'000), what.amount_step);
+  return scale(lot, chance_.between(1, 500), 1);
 }
 
 } // namespace cafnode::sim
