@@ -93,6 +93,9 @@ std::vector<std::string> troubles_of(const pool::pool_picture& picture, const po
   for (const auto& each : nodes.all())
     if (each.setback != nullptr)
       all.push_back(fmt::format("{} is the last resort for now: {}", each.node, each.setback->why));
+  for (const auto& [name, sight] : picture.seen.nodes)
+    if (const auto* said = pool::row_of(sight.proxies, pool.name); said != nullptr && said->is_banned)
+      all.push_back(fmt::format("the exchange has banned an address of {0}: see `cafctl --node {0} egress ls`", name));
   if (pool.rules.durability == conf::pool_durability::global && has_node.size() < 2)
     all.emplace_back("its durability is global, and one region is left: no order leaves");
   if (const auto* failed = pool::row_of(picture.calls_for_help, pool.name);
