@@ -15,6 +15,7 @@ using std::chrono::milliseconds;
 
 constexpr milliseconds rest_window_min{5000};
 constexpr milliseconds rest_pause_max{1000}; // Bybit counts by the second
+constexpr std::int64_t reserve_divisor = 3;
 
 limit_status limits_in(const venues::http_answer& answer) {
   limit_status found;
@@ -125,7 +126,9 @@ void rest_client::answered(const venues::http_answer& answer) {
                          std::max<milliseconds>(registry_row.address.ban_lasts, answer.retry_after));
   const auto outcome = outcome_of(*request, answer);
   const bool is_over_rate = outcome.failure && outcome.failure->reason == venues::refusal_reason::over_budget;
-  if (is_over_rate || outcome.limits.remaining == 0) {
+  // Queries stop short of the limit: more of them are under way, also those of the account's other connections.
+  const auto reserve = request->what.body.empty() ? outcome.limits.limit / reserve_divisor : 0;
+  if (is_over_rate || (outcome.limits.remaining && *outcome.limits.remaining <= reserve)) {
     const milliseconds told{outcome.limits.reset_ms - link_.exchange_ms()};
     // Before the limit is exceeded, the header has the present time.
     const auto wait = is_over_rate && told > milliseconds{0} ? std::min(told, rest_pause_max) : rest_pause_max;

@@ -166,7 +166,9 @@ TEST_CASE("bybit: an endpoint at its limit is paused, and no other") {
   one.go_live();
   one.venue->list_balances(one.now, one);
   SUBCASE("by its header") {
-    one.reply({.status = 200, .body = one.body(page("")), .headers = {{"x-bapi-limit-status", "0"}}});
+    one.reply({.status = 200,
+               .body = one.body(page("")),
+               .headers = {{"x-bapi-limit", "50"}, {"x-bapi-limit-status", "16"}}});
     one.venue->list_balances(one.now, one);
   }
   SUBCASE("by 10006") {
