@@ -1,5 +1,6 @@
 #include "bench/decode_bench.hpp"
 
+#include "actors/venues/bybit/venue.hpp"
 #include "actors/venues/deribit/make_machine.hpp"
 #include "bench/contest.hpp"
 
@@ -8,10 +9,12 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <fstream>
 #include <functional>
 #include <memory>
 #include <sstream>
+#include <utility>
 
 namespace cafnode::bench {
 
@@ -34,7 +37,13 @@ public:
 
   void close(venues::give_up, std::string_view, std::chrono::milliseconds) override { ++faults; }
 
+  bool ask(const venues::http_request& request) override {
+    asked.push_back(request.request);
+    return true;
+  }
+
   std::string last_sent;
+  std::vector<venues::request_id> asked;
   std::size_t events = 0; // of the kinds that the frames carry
   std::size_t faults = 0;
 };
@@ -63,6 +72,40 @@ bool load(const std::string& path, std::vector<padded_frame>& to) {
 class live_machine {
 public:
   explicit live_machine(const std::vector<padded_frame>& frames) {
+    const auto first = boost::json::parse(frames.front().text());
+    if (const auto* topic = first.as_object().if_contains("topic"))
+      open_bybit(std::string{topic->as_string()});
+    else
+      open_deribit(frames);
+  }
+
+  void receive(const padded_frame& frame) { machine_->receive(frame.text(), {}, out); }
+
+  counting_outbox out;
+
+private:
+  void open_bybit(const std::string& topic) {
+    venues::machine_config config;
+    config.cancel_on_disconnect = false;
+    if (topic.starts_with("orderbook.")) {
+      config.auth = venues::auth_method::none;
+      config.channels = {topic};
+    }
+    machine_ = bybit::make_machine(std::move(config));
+    machine_->open({}, out);
+    answer_http();
+    for (const venues::lane lane : {venues::lane{0}, venues::lane{1}})
+      feed(lane, R"({"op":"auth","success":true})");
+    feed(0, R"({"op":"subscribe","success":true,"req_id":"1"})");
+    answer_http();
+  }
+
+  void answer_http() {
+    for (const auto request : std::exchange(out.asked, {}))
+      machine_->answered({request, 200, R"({"retCode":0,"result":{"list":[]},"time":1})"}, {}, out);
+  }
+
+  void open_deribit(const std::vector<padded_frame>& frames) {
     venues::machine_config config;
     config.client_id = "id";
     config.client_secret = base::secret{"secret"};
@@ -81,16 +124,14 @@ public:
     answer(4, out.last_sent.substr(from, out.last_sent.find(']') - from + 1));
   }
 
-  void receive(const padded_frame& frame) { machine_->receive(frame.text(), {}, out); }
-
-  counting_outbox out;
-
-private:
   void answer(int id, const std::string& result) {
-    std::string frame = R"({"jsonrpc":"2.0","id":)" + std::to_string(id) + R"(,"result":)" + result + "}";
+    feed(venues::first_lane, R"({"jsonrpc":"2.0","id":)" + std::to_string(id) + R"(,"result":)" + result + "}");
+  }
+
+  void feed(venues::lane lane, std::string frame) {
     const auto size = frame.size();
     frame.append(simdjson::SIMDJSON_PADDING, '\0');
-    machine_->receive(std::string_view{frame}.substr(0, size), {}, out);
+    machine_->receive(lane, std::string_view{frame}.substr(0, size), {}, out);
   }
 
   std::unique_ptr<venues::machine> machine_;
@@ -166,23 +207,39 @@ decode_case decode_frames(std::string name, const std::vector<padded_frame>& fra
   return result;
 }
 
+/// Beside those of Deribit, or else the project's own; empty: there are none.
+std::string bybit_frames_of(const decode_options& options) {
+  std::error_code ignored;
+  for (const auto& folder : {options.frames + "/../bybit", decode_options{}.frames + "/../bybit"})
+    if (std::filesystem::exists(folder + "/book_delta_1.json", ignored))
+      return folder;
+  return {};
+}
+
 } // namespace
 
 decode_result run_decode(const decode_options& options) {
   struct wanted_case {
     const char* name;
+    std::string folder;
     std::vector<std::string> files;
   };
 
-  const std::vector<wanted_case> wanted{{"ticker", {"ticker_perpetual"}},
-                                        {"book", {"book_snapshot", "book_change_1", "book_change_2"}},
-                                        {"order", {"user_order_open", "user_order_cancelled"}}};
+  std::vector<wanted_case> wanted{{"ticker", options.frames, {"ticker_perpetual"}},
+                                  {"book", options.frames, {"book_snapshot", "book_change_1", "book_change_2"}},
+                                  {"order", options.frames, {"user_order_open", "user_order_cancelled"}}};
+  if (const auto folder = bybit_frames_of(options); !folder.empty()) {
+    wanted.push_back({"bybit_book", folder, {"book_snapshot", "book_delta_1", "book_delta_2"}});
+    wanted.push_back({"bybit_order", folder, {"order_open", "order_cancelled"}});
+  } else {
+    progress("the Bybit cases are left out: there is no folder of Bybit frames beside " + options.frames);
+  }
   decode_result result;
   for (const auto& one : wanted) {
     std::vector<padded_frame> frames;
     for (const auto& file : one.files)
-      if (!load(options.frames + "/" + file + ".json", frames)) {
-        result.failure = "no frame in " + options.frames + "/" + file + ".json: name the folder of recorded frames";
+      if (!load(one.folder + "/" + file + ".json", frames)) {
+        result.failure = "no frame in " + one.folder + "/" + file + ".json: name the folder of recorded frames";
         return result;
       }
     result.cases.push_back(decode_frames(one.name, frames, options));

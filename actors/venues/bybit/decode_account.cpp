@@ -1,5 +1,6 @@
 #include "actors/venues/bybit/decode_account.hpp"
 
+#include "actors/venues/wire/json_plain.hpp"
 #include "runtime/base/points.hpp"
 
 #include <array>
@@ -208,14 +209,17 @@ bool read_execution_field(reader& in, std::size_t key, std::string_view name, ex
 
 bool read_row(reader& in, order_row& to) {
   order_words words;
-  const bool read = in.walk_bearing(
-      order_keys, [&](std::size_t key, std::string_view name) { return read_order_field(in, key, name, to, words); },
-      [&](std::size_t key) {
-        if (key < order_fields.size())
-          to.order.lacks |= order_fields[key];
-      });
-  if (!read)
-    return false;
+  const auto read = [&](std::size_t key, std::string_view name) { return read_order_field(in, key, name, to, words); };
+  if (!venues::json::walk_plain(in, order_keys, read)) {
+    to = {};
+    words = {};
+    const auto lacking = [&to](std::size_t key) {
+      if (key < order_fields.size())
+        to.order.lacks |= order_fields[key];
+    };
+    if (!in.walk_bearing(order_keys, read, lacking))
+      return false;
+  }
   if (to.order.order_id.empty() && to.order.label.empty())
     return in.fail(fault_kind::wrong_shape, "has neither an id nor a label", "order");
   interpret(to, words);

@@ -31,23 +31,28 @@ using venues::json::reader;
   return found.size() >= 2 && found.front() == '"' ? found.substr(1, found.size() - 2) : std::string_view{};
 }
 
+/// Of a part of the reader's text, which has room behind it.
+inline bool parse_number(std::string_view text, base::decimal& to) noexcept {
+  return venues::parse_short(text, to) || venues::parse_plain(text, to);
+}
+
 inline bool step_over(reader& in) noexcept {
   in.go_to(in.here() + 1);
   return true;
 }
 
 inline bool read_exact(reader& in, std::string_view key, base::decimal& to) {
-  return venues::parse_plain(quoted(in), to) ? step_over(in) : in.exact(key, to);
+  return parse_number(quoted(in), to) ? step_over(in) : in.exact(key, to);
 }
 
 /// A blank leaves `to` as it is.
 inline bool read_exact_or_blank(reader& in, std::string_view key, base::decimal& to) {
-  return venues::parse_plain(quoted(in), to) || is_blank(in) ? step_over(in) : in.exact(key, to);
+  return parse_number(quoted(in), to) || is_blank(in) ? step_over(in) : in.exact(key, to);
 }
 
 /// For what the exchange has computed, and is never sent back. A blank leaves `to` as it is.
 inline bool read_rounded(reader& in, std::string_view key, base::decimal& to) {
-  return venues::parse_plain(quoted(in), to) || is_blank(in) ? step_over(in) : in.rounded_or_null(key, to);
+  return parse_number(quoted(in), to) || is_blank(in) ? step_over(in) : in.rounded_or_null(key, to);
 }
 
 /// A blank leaves `to` as it is.
@@ -57,7 +62,10 @@ inline bool read_whole(reader& in, std::string_view key, std::int64_t& to) {
 
 /// Null leaves `to` as it is.
 inline bool read_word(reader& in, std::string_view key, std::string_view& to) {
-  return in.peek() == 'n' && in.is_null() ? step_over(in) : in.text(key, to);
+  if (in.peek() != '"' || in.has_escapes())
+    return in.is_null() ? step_over(in) : in.text(key, to);
+  to = quoted(in);
+  return step_over(in);
 }
 
 inline bool read_side(reader& in, std::string_view key, venues::side& to) {

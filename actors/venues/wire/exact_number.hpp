@@ -3,7 +3,9 @@
 #include "runtime/base/decimal.hpp"
 
 #include <array>
+#include <bit>
 #include <cstdint>
+#include <cstring>
 #include <optional>
 #include <string_view>
 
@@ -42,6 +44,33 @@ namespace cafnode::venues {
   value *= power[static_cast<std::size_t>(base::decimal::places - places)];
   const auto raw = static_cast<std::int64_t>(value);
   to = base::decimal::from_raw(negative ? -raw : raw);
+  return true;
+}
+
+/// Reads digits with at most one point between them, one to eight characters in all, in one step. It loads eight bytes
+/// from the start of `text`, however short that is. False, and `to` left alone, for anything else.
+[[nodiscard]] inline bool parse_short(std::string_view text, base::decimal& to) noexcept {
+  static constexpr std::array<std::uint64_t, 8> scale{100'000'000, 10'000'000, 1'000'000, 100'000,
+                                                      10'000,      1000,       100,       10};
+  constexpr std::uint64_t each_byte = 0x0101'0101'0101'0101;
+  if (std::endian::native != std::endian::little || text.empty() || text.size() > 8)
+    return false;
+  std::uint64_t digits = 0;
+  std::memcpy(&digits, text.data(), sizeof digits);
+  const auto unused_bits = 64 - 8 * text.size();
+  digits = (digits ^ each_byte * '0') << unused_bits; // a digit's value in each byte, zeros in front
+  std::size_t places = 0;
+  if (const auto others = ((digits + each_byte * 0x76) | digits) & each_byte * 0x80; others != 0) {
+    const auto point = static_cast<std::size_t>(std::countr_zero(others)) - 7; // the first bit of its byte
+    if ((others & (others - 1)) != 0 || (digits >> point & 0xFFU) != ('.' ^ '0') || point == unused_bits || point == 56)
+      return false;
+    digits = (digits >> (point + 8) << (point + 8)) | (digits & ((std::uint64_t{1} << point) - 1)) << 8U;
+    places = 7 - point / 8;
+  }
+  digits = (digits * 10 + (digits >> 8U)) & 0x00FF'00FF'00FF'00FF;
+  digits = (digits * 100 + (digits >> 16U)) & 0x0000'FFFF'0000'FFFF;
+  digits = (digits * 10'000 + (digits >> 32U)) & 0xFFFF'FFFF;
+  to = base::decimal::from_raw(static_cast<std::int64_t>(digits * scale[places]));
   return true;
 }
 

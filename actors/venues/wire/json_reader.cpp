@@ -34,6 +34,7 @@ bool reader::start(std::string_view text) {
   passed_over_ = 0;
   unescaped_.clear();
   text_ = text;
+  has_escapes_ = text.find('\\') != std::string_view::npos;
   const char* why = nullptr;
   const auto offsets = index_.build(text, why);
   at_ = offsets.data();
@@ -142,7 +143,7 @@ bool reader::text(std::string_view key, std::string_view& to) {
     return fail(fault_kind::wrong_shape, "is not a text", key, found);
   ++at_;
   to = found.substr(1, found.size() - 2);
-  return std::memchr(to.data(), '\\', to.size()) == nullptr || unescape(to, key, to);
+  return !has_escapes_ || std::memchr(to.data(), '\\', to.size()) == nullptr || unescape(to, key, to);
 }
 
 bool reader::text(std::string_view key, std::string& to) {

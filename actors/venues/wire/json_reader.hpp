@@ -8,6 +8,7 @@
 #include <cstring>
 #include <deque>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -44,17 +45,17 @@ public:
     static_assert(N < 32);
     first_.fill(N);
     for (std::size_t i = N; i-- > 0;) {
-      next_[i] = first_[names[i].size()];
-      first_[names[i].size()] = static_cast<std::uint8_t>(i);
+      next_[i] = first_[slot_of(names[i])];
+      first_[slot_of(names[i])] = static_cast<std::uint8_t>(i);
     }
   }
 
   /// The index of `key`; N when it is not known.
   [[nodiscard]] std::size_t find(std::string_view key) const noexcept {
-    if (key.size() >= first_.size() || key.empty())
+    if (key.empty())
       return N;
-    std::size_t i = first_[key.size()];
-    while (i != N && !same_bytes(names_[i].data(), key.data(), key.size()))
+    std::size_t i = first_[slot_of(key)];
+    while (i != N && (names_[i].size() != key.size() || !same_bytes(names_[i].data(), key.data(), key.size())))
       i = next_[i];
     return i;
   }
@@ -66,11 +67,15 @@ public:
   [[nodiscard]] std::uint32_t required() const noexcept { return (std::uint32_t{1} << required_) - 1; }
 
 private:
+  static constexpr std::size_t slot_of(std::string_view key) noexcept {
+    return (key.size() * 17 + static_cast<std::size_t>(key.front()) * 5 + static_cast<std::size_t>(key.back())) % 256;
+  }
+
   std::string_view what_; // for a person: "order"
   std::size_t required_;
   std::array<std::string_view, N> names_;
-  std::array<std::uint8_t, 32> first_{}; // by length, the first name of that length
-  std::array<std::uint8_t, N> next_{};   // the next name of the same length
+  std::array<std::uint8_t, 256> first_{}; // the first name in each slot
+  std::array<std::uint8_t, N> next_{};    // the next name in the same slot
 };
 
 /// Walks over a JSON text by its structure index and keeps the first thing that is wrong. It stands before one value at
@@ -109,6 +114,14 @@ public:
 
   void go_to(mark there) noexcept { at_ = there; }
 
+  /// For loops that go over the index by themselves: the marks that are left, and the text that they point into.
+  [[nodiscard]] std::span<const std::uint32_t> marks_left() const noexcept { return {at_, end_}; }
+
+  [[nodiscard]] const char* bytes() const noexcept { return text_.data(); }
+
+  /// False: each text is as it is written.
+  [[nodiscard]] bool has_escapes() const noexcept { return has_escapes_; }
+
   [[nodiscard]] bool at_end() const noexcept { return at_ == end_; }
 
   /// The character before which the reader stands; 0 at the end.
@@ -128,6 +141,10 @@ public:
   }
 
   [[nodiscard]] bool is_null() const noexcept { return token() == "null"; }
+
+  static bool begins_value(char c) noexcept {
+    return c == '{' || c == '[' || c == '"' || c == '-' || (c >= '0' && c <= '9') || c == 't' || c == 'f' || c == 'n';
+  }
 
   /// Moves behind whatever stands here.
   bool skip() {
@@ -319,10 +336,6 @@ private:
   // Control characters that are no space never come this far: the index refuses them, or starts a token with them.
   static bool is_space(char c) noexcept { return static_cast<unsigned char>(c) <= ' '; }
 
-  static bool begins_value(char c) noexcept {
-    return c == '{' || c == '[' || c == '"' || c == '-' || (c >= '0' && c <= '9') || c == 't' || c == 'f' || c == 'n';
-  }
-
   bool skip_rest();
   bool lacks(char c, std::string_view where);
 
@@ -344,6 +357,7 @@ private:
   std::optional<venues::protocol_fault> field_fault_; // the first in the record that is being read
   std::vector<venues::protocol_fault> notes_;         // at most one a kind
   std::size_t passed_over_ = 0;
+  bool has_escapes_ = false;
 };
 
 } // namespace cafnode::venues::json

@@ -1,4 +1,7 @@
+#include "actors/venues/wire/exact_number.hpp"
 #include "tests/actors/venues/bybit_rig.hpp"
+
+#include <random>
 
 namespace cafnode::test::bybit_rig {
 
@@ -50,6 +53,42 @@ TEST_CASE("bybit: a book is a chain, and a gap is repaired by subscribing anew")
   CHECK(one.sent[0].size() == 4); // the second repair waits
   one.pass(1s);
   CHECK(one.sent[0].size() == 5);
+}
+
+TEST_CASE("bybit: short numbers are read as any other") {
+  std::mt19937 chance{1};
+  std::size_t read = 0;
+  for (int round = 0; round < 100'000; ++round) {
+    std::string bytes;
+    while (bytes.size() < 9)
+      bytes += "0123456789012345678.../:-e\xFF"[chance() % 27];
+    bytes[0] = bytes[0] == '0' || bytes[0] == '-' ? '1' : bytes[0];
+    const std::string_view text{bytes.data(), chance() % 9};
+    decimal quick;
+    decimal plain;
+    const bool is_read = parse_short(text, quick);
+    read += is_read ? 1U : 0U;
+    if (is_read != parse_plain(text, plain) || quick != plain)
+      FAIL(std::string{text});
+  }
+  CHECK(read > 10'000);
+}
+
+TEST_CASE("bybit: white space and escapes change no value") {
+  rig books{watching({"orderbook.50.X"})};
+  books.feed(0, R"({"topic":"orderbook.50.X","type":"snapshot","data":{"s":"X","u":2,"a":[],)"
+                R"("b":[["0.00000001","123456789.5"], [ "8" , 0, 1 ]]}})");
+  REQUIRE(books.bids.size() == 2);
+  CHECK((books.bids[0].price.raw() == 1 && books.bids[0].amount == number("123456789.5")));
+  CHECK((books.bids[1].price == number("8") && books.bids[1].change == level_change::removed));
+  rig one;
+  one.go_live();
+  auto spaced = order_row({{"orderLinkId", R"(\u0062)"}, {"more", R"(={"qty":["9"]})"}});
+  for (int form = 0; form < 2; ++form, spaced.insert(spaced.find(':'), " ")) {
+    one.push("order", spaced);
+    const auto order = one.take<order_updated>().order;
+    CHECK((order.label == "b" && order.amount == number("2") && order.lacks == 0));
+  }
 }
 
 TEST_CASE("bybit: tickers are whole") {
