@@ -1,9 +1,14 @@
 #include "chaos/judge/exchange_story.hpp"
 
+#include "chaos/judge/labels.hpp"
+
 #include <boost/json.hpp>
 
 #include <algorithm>
 #include <array>
+#include <ctime>
+#include <iomanip>
+#include <sstream>
 
 namespace cafnode::chaos {
 
@@ -73,6 +78,14 @@ int code_of(const json::object& line) {
 
 std::int64_t time_of(const json::object& line) {
   return static_cast<std::int64_t>(number_in(line, "t_us").value_or(0));
+}
+
+/// From "2024-10-04T00:00:02.358640Z"; 0: the line has no such time.
+std::int64_t unix_ms_of(const json::object& line) {
+  std::tm parts{};
+  std::istringstream text{text_of(line, "at")};
+  text >> std::get_time(&parts, "%Y-%m-%dT%H:%M:%S");
+  return text ? std::int64_t{::timegm(&parts)} * 1000 : 0;
 }
 
 // -- orders -----------------------------------------------------------------------------------------------------------
@@ -159,6 +172,10 @@ bool take_fault(exchange_story& story, const json::object& line, std::string_vie
   if (kind == "fault_began") {
     const bool strikes_once = id == 0; // and its end is never logged
     open[id] = story.troubles.size();
+    if (const auto* params = line.if_contains("params");
+        params != nullptr && params->is_object() && text_of(line, "type") == "query_lag")
+      story.lags.push_back(
+          {time_of(line), static_cast<std::int64_t>(number_in(params->get_object(), "ms").value_or(0)) * 1000, false});
     story.troubles.push_back(
         {time_of(line), strikes_once ? time_of(line) : -1, "exchange_" + text_of(line, "type"), target_of(line)});
     return true;
@@ -174,7 +191,8 @@ void take_request(exchange_story& story, const json::object& line) {
   if (const auto op = text_of(line, "op"); op == "place" || op == "edit")
     story.requests.push_back({time_of(line), number_in(line, "connection").value_or(0),
                               number_in(line, "message").value_or(0), text_of(line, "label"),
-                              static_cast<std::int64_t>(number_in(line, "deadline_ms").value_or(0)), op == "edit"});
+                              static_cast<std::int64_t>(number_in(line, "deadline_ms").value_or(0)), op == "edit",
+                              unix_ms_of(line)});
 }
 
 /// A lag outlasts the fault that began it.
@@ -186,7 +204,8 @@ void take_lag(exchange_story& story, const json::object& line, bool is_of_order)
 
 void take_refusal(exchange_story& story, const json::object& line) {
   ++story.refusals[code_of(line)];
-  ++story.refusals_by_reason[text_of(line, "reason")];
+  if (is_node_label(text_of(line, "label")))
+    ++story.refusals_by_reason[text_of(line, "reason")];
 }
 
 void take_line(exchange_story& story, const json::object& line, std::string_view text, open_faults& open) {

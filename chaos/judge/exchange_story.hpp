@@ -73,6 +73,7 @@ struct logged_request {
   std::string label;
   std::int64_t deadline_ms = 0; // Unix time; 0: it has none
   bool is_edit = false;
+  std::int64_t arrived_ms = 0; // Unix time, rounded down to a second
 };
 
 /// Something that the exchange kept back on purpose: an order before its engine, or what a query shows.

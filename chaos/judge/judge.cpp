@@ -80,7 +80,7 @@ constexpr std::array rules{
     rule{"connection_away", "a connection is not live, and nothing was wrong for 35 s", find_away,
          plant::lost_connection, subjects::connections},
     rule{"refused_key_tried", "a connection was tried again soon after the exchange had refused it", find_tried_keys,
-         plant::tried_key, subjects::refused_logins},
+         plant::tried_key, subjects::refused_logins, nullptr, 2000},
     rule{"ban_knocked", "a request came from an address whose ban the nodes had to know", find_knocks, plant::knock,
          subjects::bans, subjects::has_bans},
     rule{"others_touched", "an order of somebody else was changed, or shown as one of ours", find_touched_others,

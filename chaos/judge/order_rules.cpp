@@ -44,6 +44,22 @@ bool was_sent_again(const order_file& file, std::int64_t before_us) {
   });
 }
 
+/// What a request is signed with allows no more than its user's time.
+void find_long_deadlines(const case_file& all, findings& out) {
+  const auto is_of_clock = [](const trouble& one) { return one.type.find("clock") != std::string::npos; };
+  if (std::ranges::any_of(all.told().troubles, is_of_clock) ||
+      std::ranges::any_of(all.exchange().troubles, is_of_clock))
+    return;
+  const auto most_ms = (all.limits().valid_for_us + log_second + all.limits().travel_us) / 1000;
+  for (const auto& each : all.exchange().requests)
+    if (is_node_label(each.label) && each.arrived_ms != 0 && each.deadline_ms - each.arrived_ms > most_ms) {
+      out.push_back(
+          {each.label, each.at_us,
+           fmt::format("it was valid for {} s more when it arrived", (each.deadline_ms - each.arrived_ms) / 1000)});
+      return;
+    }
+}
+
 bool says_over(const told_event& event) {
   const auto state = field_of(event.what, "state");
   return state == "filled" || state == "cancelled" || state == "rejected";
@@ -105,6 +121,7 @@ void find_untold_ends(const case_file& all, findings& out) {
 /// A node sends with each order until when it may be carried out, and counts from when it was asked.
 void find_placed_late(const case_file& all, findings& out) {
   constexpr std::int64_t reading_us = log_second / 10; // until the node has read the request
+  find_long_deadlines(all, out);
   for (const auto& answer : all.told().answers) {
     const auto* file = answer.act == user_act::place ? all.find(answer.label) : nullptr;
     if (file == nullptr || file->logged.empty())

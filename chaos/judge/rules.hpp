@@ -28,6 +28,7 @@ struct rule {
   bool (*plant)(written_life&) = nullptr;             // makes a life break it, to show that it is seen
   std::size_t (*checked)(const case_file&) = nullptr; // how many things it had to check
   bool (*applies)(const case_file&) = nullptr;        // to this venue and this kind of run; null: always
+  std::size_t lives = 100;                            // within so many it must have had something to check
 };
 
 /// All there are.

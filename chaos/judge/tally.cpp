@@ -1,5 +1,7 @@
 #include "chaos/judge/tally.hpp"
 
+#include "chaos/judge/rules.hpp"
+
 #include <fmt/format.h>
 
 namespace cafnode::chaos {
@@ -29,9 +31,10 @@ std::vector<std::string> tally::why_red() const {
     reasons.push_back(fmt::format("{} was broken {} times", rule, times));
   for (const auto name : dangers_.missing())
     reasons.push_back(fmt::format("{} never occurred in {} lives", name, dangers_.lives));
-  for (const auto& [rule, count] : dangers_.checked)
-    if (count == 0 && dangers_.lives >= checked_lives)
-      reasons.push_back(fmt::format("{} had nothing to check in {} lives", rule, dangers_.lives));
+  for (const auto& each : all_rules())
+    if (const auto found = dangers_.checked.find(std::string{each.name});
+        found != dangers_.checked.end() && found->second == 0 && dangers_.lives >= each.lives)
+      reasons.push_back(fmt::format("{} had nothing to check in {} lives", each.name, dangers_.lives));
   if (dangers_.lives < canary_lives) // a few may have nothing that a fault could be planted in
     return reasons;
   for (const auto name : canary_.silent())

@@ -13,8 +13,7 @@ namespace cafnode::chaos {
 /// What was found in many lives, and whether they have shown anything at all.
 class tally {
 public:
-  static constexpr std::size_t canary_lives = 50;   // by then each rule must have caught what was planted for it
-  static constexpr std::size_t checked_lives = 100; // and must have had something to check
+  static constexpr std::size_t canary_lives = 50; // by then each rule must have caught what was planted for it
 
   void take(const written_life& life, const judgement& found);
 

@@ -19,8 +19,10 @@ constexpr std::array<std::string_view, 2> rules_of_proof{"dead_but_lives", "done
 bool may_be_unknown(const case_file& all, std::int64_t heard_us, std::int64_t knock_us) {
   const auto hides = [&](const trouble& one) {
     const bool loses_state = one.type.starts_with("disk_") || one.type == "put_back_state";
+    const bool is_of_nodes = one.type.starts_with("net_") || one.type.ends_with("_node") || one.type == "kill_agent" ||
+                             one.type == "not_master"; // an election may follow
     return one.type != "exchange_ban" && one.from_us <= (loses_state ? knock_us : heard_us + ban_known_us) &&
-           (one.to_us < 0 || one.to_us + ban_known_us >= heard_us);
+           (one.to_us < 0 || one.to_us + (is_of_nodes ? ban_known_us : 0) >= heard_us);
   };
   return std::ranges::any_of(all.told().troubles, hides) || std::ranges::any_of(all.exchange().troubles, hides);
 }

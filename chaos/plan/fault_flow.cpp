@@ -175,8 +175,8 @@ bool asks_nobody(planned_fault& then, const planned_fault& first, base::rng& cha
   return true;
 }
 
-/// Two faults that are too long to be drawn like the others: a ban, which a restart or a new dial may meet, and an
-/// absence that fires a dead-man switch.
+/// Faults that are too long to be drawn like the others: a ban, which a restart or a new dial may meet, an absence that
+/// fires a dead-man switch, and orders of which nothing is heard or found until they are sent again.
 void add_outages(std::vector<planned_fault>& faults, base::rng chance, std::chrono::milliseconds span,
                  const world_plan& world) {
   const auto at = some_time(chance, span / 4, span / 2);
@@ -189,6 +189,10 @@ void add_outages(std::vector<planned_fault>& faults, base::rng chance, std::chro
     faults.push_back({at, {"kill_node", {}, {}, 1ms * chance.between(2'500, 5'000)}});
     if (chance.chance(1, 2))
       faults.push_back({at - 1ms, {std::string{simulated(world.venue).late_cancel}, {}, {{"ms", "3000"}}, span / 2}});
+  } else if (row_of(world).proof.remembers_labels && !world.keeps_lag && chance.chance(1, 8)) {
+    faults.push_back({span / 5, {"exchange_query_lag", {}, {{"ms", "20000"}}, span}});
+    for (const auto* type : {"exchange_drop_acks", "exchange_lose_events"})
+      faults.push_back({span / 5, {type, {}, {}, 500ms}});
   }
 }
 

@@ -71,6 +71,15 @@ traded_kind draw_traded(std::uint64_t seed, std::size_t connection) {
   return kinds[static_cast<std::size_t>(stream(seed, "instrument", connection).between(0, kinds.size() - 1))];
 }
 
+/// Another fault around a ban excuses a node that has not heard of it.
+void keep_ban_alone(std::vector<planned_fault>& faults) {
+  const auto ban = std::ranges::find(faults, "exchange_ban", [](const planned_fault& each) { return each.what.type; });
+  if (ban != faults.end())
+    std::erase_if(faults, [known_at = ban->at + 3900ms](const planned_fault& each) {
+      return each.at < known_at && each.what.type != "exchange_ban" && each.what.type != "cut_link";
+    });
+}
+
 world_plan draw_world(std::uint64_t seed, const life_size& size) {
   auto whole = stream(seed, "life");
   world_plan world;
@@ -120,6 +129,8 @@ life_plan plan_of(std::uint64_t seed, const life_size& size) {
     draw_cluster(plan);
   else
     add_rollback(plan.faults, seed, plan.size.span);
+  if (stream(seed, "lone ban").chance(1, 2))
+    keep_ban_alone(plan.faults);
   return plan;
 }
 

@@ -53,7 +53,8 @@ private:
   void close_chapter() {
     written_life written{read_audit(life_.world().exchange().audit()), life_.told(), life_.world().limits()};
     leave_out_old(written.told);
-    const auto found = judge(written.exchange, written.told, written.limits);
+    auto found = judge(written.exchange, written.told, written.limits);
+    found.dangers.checked.erase("rollback_unnoticed"); // chapters have none
     for (const auto& one : found.violations)
       if (report_.violations.size() < told_max)
         report_.violations.push_back(to_text(one));

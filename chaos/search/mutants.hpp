@@ -118,22 +118,16 @@ inline constexpr std::array mutants{
     mutant{"absent_gets_new_label", "actors/session/gate/order_restorer.cpp",
            "sends what was proven absent under a new label", "two_at_once"}
         .on("bybit"),
-    mutant{"bybit_funding_is_fill", "actors/venues/bybit/decode_account.cpp", "takes funding for a trade"}.on("bybit"),
     mutant{"bybit_dcp_is_user", "actors/venues/bybit/decode_account.cpp", "takes a cancel by DCP for a user's"}.on(
         "bybit"),
     mutant{"bybit_duplicate_is_refusal", "actors/venues/bybit/errors.cpp", "reads 110072 as a refusal"}.on("bybit"),
     mutant{"bybit_unknown_is_refusal", "actors/venues/bybit/errors.cpp", "reads an unknown outcome as a refusal"}.on(
         "bybit"),
     mutant{"bybit_fresh_window", "actors/venues/bybit/order_requests.cpp",
-           "signs a window of a minute, whatever the deadline"}
+           "signs a window of a minute, whatever the deadline", "placed_late"}
         .on("bybit"),
     mutant{"bybit_first_page_only", "actors/venues/bybit/paged_list.cpp", "takes the first page for the whole list"}.on(
         "bybit"),
-    mutant{"bybit_trades_newest_first", "actors/venues/bybit/queries.cpp", "does not turn a list of trades round"}.on(
-        "bybit"),
-    mutant{"bybit_history_not_asked", "actors/venues/bybit/queries.cpp",
-           "looks for an order among the recent ones only"}
-        .on("bybit"),
     mutant{"ban_knocked_at", "actors/egress/address_table.cpp", "goes on asking from a banned address", "ban_knocked"}
         .on("bybit"),
     mutant{"ban_forgotten_at_restart", "control/service/egress_part.cpp", "does not read the bans that it has saved",

@@ -36,6 +36,7 @@ struct rig {
   void make(net::link_limits limits) {
     net::dial_options options;
     options.host = "ex.test";
+    options.path = "/ws/api/v2";
     link = std::make_unique<memory_link>(*exchange, *time, weather, options, limits, heard);
     heard.link = link.get();
   }

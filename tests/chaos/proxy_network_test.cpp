@@ -19,6 +19,7 @@ struct proxied_link final : net::ws_link_handler {
     weather.proxies = &network;
     net::dial_options options;
     options.host = "ex.test";
+    options.path = "/ws/api/v2";
     auto proxy = std::make_shared<net::proxy_options>();
     proxy->name = "proxy-1";
     options.proxy = std::move(proxy);

@@ -63,7 +63,7 @@ SCENARIO("a sweep names each rule that applies and had nothing to check") {
     const written_life written{read_audit(life.log), life.told, bounds_on(venue)};
     const auto found = judge(written.exchange, written.told, written.limits);
     tally all;
-    for (std::size_t count = 0; count < tally::checked_lives; ++count)
+    for (std::size_t count = 0; count < 100; ++count)
       all.take(found.violations, found.dangers, canary{});
     return all.why_red();
   };

@@ -2,6 +2,7 @@
 #include "chaos/script/check_script.hpp"
 #include "chaos/script/play.hpp"
 #include "chaos/script/read_script.hpp"
+#include "chaos/script/script_venue.hpp"
 #include "chaos/script/stage_plan.hpp"
 #include "chaos/stage/virtual_stage.hpp"
 #include "tests/support/source_tree.hpp"
@@ -78,7 +79,8 @@ SCENARIO("the simulation has every fault that the catalogue says it has") {
     if (!kind.in_simulation || kind.type == "move_connection") // pool-moves.yaml has that
       continue;
     CAPTURE(kind.type);
-    virtual_stage on{{.nodes = 2}, 1};
+    const bool is_bybits = why_not_on(conf::venue::deribit, {std::string{kind.type}, {}}).has_value();
+    virtual_stage on{{.nodes = 2, .venue = is_bybits ? conf::venue::bybit : conf::venue::deribit}, 1};
     on.wait_until(2'000'000);
     user_operation rests;
     rests.ticks_away = 4000;
