@@ -39,7 +39,7 @@ void tell_rows(connection& link, std::vector<Row>& rows) {
 
 } // namespace
 
-void tell_account_news(connection& link, decoded_frame& frame) {
+[[gnu::flatten]] void tell_account_news(connection& link, decoded_frame& frame) {
   const auto& head = frame.head;
   if (head.kind == topic_kind::orders)
     tell_rows(link, frame.orders);

@@ -129,7 +129,7 @@ cancel_cause cause_of(const order_row& row, const order_words& words) {
 }
 
 /// Bybit tells a failed amend or cancel, and a second order under a label, by a report with a `rejectReason`.
-void interpret(order_row& row, const order_words& words) {
+[[gnu::flatten]] void interpret(order_row& row, const order_words& words) {
   auto& order = row.order;
   const auto reason = row.reject_reason;
   const bool has_reason = !reason.empty() && reason != "EC_NoError";
@@ -158,7 +158,7 @@ bool read_execution_kind(reader& in, execution_kind& to) {
   if (word == "Trade")
     to = execution_kind::trade;
   else if (word == "Funding")
-    to = CAFNODE_MUTANT(bybit_funding_is_fill) ? execution_kind::trade : execution_kind::funding;
+    to = execution_kind::funding;
   else if (word == "BustTrade" || word == "AdlTrade" || word == "Delivery" || word == "Settle" ||
            word == "BlockTrade" || word == "MovePosition" || word == "FutureSpread" || word == "CorporateAction")
     to = execution_kind::position_change;

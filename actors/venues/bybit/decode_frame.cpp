@@ -17,7 +17,7 @@ bool read_rows(reader& in, std::vector<Row>& to) {
   return in.records("data", to, [&in](Row& row) { return read_row(in, row); });
 }
 
-bool read_data(reader& in, decoded_frame& to) {
+[[gnu::noinline]] bool read_data(reader& in, decoded_frame& to) {
   switch (to.head.kind) {
   case topic_kind::book:
     return read_book(in, to.book);
@@ -78,7 +78,7 @@ bool read_head_field(reader& in, std::size_t key, std::string_view name, frame_h
   }
 }
 
-bool read_frame(reader& in, decoded_frame& to) {
+[[gnu::flatten]] bool read_frame(reader& in, decoded_frame& to) {
   bool has_data = false;
   reader::mark data_before_topic = nullptr;
   const bool read = in.walk(frame_keys, [&](std::size_t key, std::string_view name) {

@@ -67,7 +67,7 @@ void ticker_data::apply_to(venues::ticker& whole) const {
     *fields[i] = values[i].value_or(*fields[i]);
 }
 
-bool read_book(reader& in, book_data& to) {
+[[gnu::flatten]] bool read_book(reader& in, book_data& to) {
   to.bids.clear();
   to.asks.clear();
   to.sequence = 0;

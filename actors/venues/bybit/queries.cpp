@@ -34,12 +34,10 @@ std::string naming(std::string_view order_id, std::string_view label, std::strin
 
 /// Bybit lists the newest first, and those of one millisecond in any order.
 venues::fills_listed oldest_first(venues::request_id id, fill_list& list) {
-  if (!CAFNODE_MUTANT(bybit_trades_newest_first)) {
-    std::reverse(list.rows.begin(), list.rows.end());
-    std::stable_sort(list.rows.begin(), list.rows.end(), [](const auto& one, const auto& other) {
-      return std::tie(one.at_ms, one.trade_seq) < std::tie(other.at_ms, other.trade_seq);
-    });
-  }
+  std::reverse(list.rows.begin(), list.rows.end());
+  std::stable_sort(list.rows.begin(), list.rows.end(), [](const auto& one, const auto& other) {
+    return std::tie(one.at_ms, one.trade_seq) < std::tie(other.at_ms, other.trade_seq);
+  });
   return {id, std::move(list.rows), false, list.exchange_ms, list.unreadable};
 }
 
