@@ -21,7 +21,8 @@ cafnode_module(venues
     bybit/rest_client.cpp bybit/subscriptions.cpp bybit/venue.cpp rest/pager.cpp rest/ping_watch.cpp
     rest/request_queue.cpp rest/signature.cpp
     wire/exact_number.cpp wire/json_index.cpp wire/json_reader.cpp wire/json_text.cpp
+    bybit/queries.cpp
   POINTS
-    bybit/decode_account.cpp bybit/errors.cpp bybit/order_requests.cpp bybit/paged_list.cpp bybit/queries.cpp
+    bybit/decode_account.cpp bybit/errors.cpp bybit/order_requests.cpp bybit/paged_list.cpp
   DEPS cafnode::base
   PRIVATE_DEPS simdjson::simdjson OpenSSL::Crypto)

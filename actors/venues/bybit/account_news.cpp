@@ -4,22 +4,41 @@ namespace cafnode::bybit {
 
 namespace {
 
+[[gnu::cold, gnu::noinline]] void tell_failed_edit(connection& link, const order_row& row) {
+  const bool would_cross = row.reject_reason == "EC_PostOnlyWillTakeLiquidity";
+  const std::string what = would_cross    ? "the post-only order would have traded at once"
+                           : row.is_state ? "the order is as it was"
+                                          : "the order was not open any more";
+  link.out().emit(venues::edit_failed{
+      row.order.label, 0,
+      "Bybit took the edit, and then refused it: " + what + " (" + std::string{row.reject_reason.substr(0, 64)} + ")",
+      would_cross ? venues::refusal_reason::would_cross : venues::refusal_reason::exchange_refused});
+}
+
+/// No order of ours made this trade, so nothing else tells of it before positions are compared.
+[[gnu::cold, gnu::noinline]] void warn_of_forced_trade(connection& link, const execution_row& row) {
+  if (row.type != "BustTrade" && row.type != "AdlTrade")
+    return;
+  const auto& fill = row.fill;
+  link.out().emit(venues::upkeep_failed{std::string{row.type == "BustTrade" ? "liquidation" : "auto-deleveraging"} +
+                                        ": Bybit has " + (fill.side == venues::side::buy ? "bought " : "sold ") +
+                                        fill.amount.to_string() + " " + fill.instrument.substr(0, 64) + " at " +
+                                        fill.price.to_string() + " to close the account's position (" +
+                                        std::string{row.type} + " " + fill.trade_id.substr(0, 64) + ")"});
+}
+
 void tell_row(connection& link, order_row& row) {
   if (row.is_hedged)
     return link.refuse_hedge_mode(row.order.instrument);
-  if (row.edit_failed && !row.order.label.empty()) {
-    const bool would_cross = row.reject_reason == "EC_PostOnlyWillTakeLiquidity";
-    link.out().emit(venues::edit_failed{row.order.label, 0, std::string{row.reject_reason.substr(0, 64)},
-                                        would_cross ? venues::refusal_reason::would_cross
-                                                    : venues::refusal_reason::exchange_refused});
-  }
+  if (row.edit_failed && !row.order.label.empty())
+    tell_failed_edit(link, row);
   if (row.is_state)
     link.out().emit(venues::order_updated{std::move(row.order)});
 }
 
 void tell_row(connection& link, execution_row& row) {
   if (row.kind != execution_kind::trade)
-    return;
+    return warn_of_forced_trade(link, row);
   complete_fee_currency(row.fill, link.category());
   link.out().emit(venues::filled{std::move(row.fill)});
 }

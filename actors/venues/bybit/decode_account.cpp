@@ -134,6 +134,8 @@ cancel_cause cause_of(const order_row& row, const order_words& words) {
   const auto reason = row.reject_reason;
   const bool has_reason = !reason.empty() && reason != "EC_NoError";
   order.post_only = words.time_in_force == "PostOnly";
+  if (order.kind == venues::order_kind::market)
+    order.price = {}; // Bybit shows the worst price that it would allow
   if (words.unit == "quoteCoin" && order.kind == venues::order_kind::market) {
     order.amount = {};
     order.lacks |= venues::field_amount;
@@ -179,6 +181,7 @@ bool read_execution_field(reader& in, std::size_t key, std::string_view name, ex
   case 3:
     return in.whole(name, to.at_ms);
   case 4:
+    row.type = quoted(in);
     return read_execution_kind(in, row.kind);
   case 5:
     return read_side(in, name, to.side);

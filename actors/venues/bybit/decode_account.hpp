@@ -30,6 +30,7 @@ struct execution_row {
   venues::fill_report fill;
   std::string_view category;
   execution_kind kind = execution_kind::unknown;
+  std::string_view type; // in Bybit's word
 };
 
 struct position_row {

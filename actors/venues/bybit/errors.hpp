@@ -21,7 +21,8 @@ inline constexpr int code_logged_in_already = 20001;
 [[nodiscard]] bool tells_too_many_sessions(std::string_view message) noexcept;
 
 /// Follows the name of a symbol.
-inline constexpr std::string_view hedge_mode_advice = " is in hedge mode, and only one-way mode is supported: close "
-                                                      "its positions and orders, and switch the position mode at Bybit";
+inline constexpr std::string_view hedge_mode_advice =
+    " is in hedge mode, and only one-way mode is supported: close "
+    "its positions and orders at Bybit itself, and switch the position mode there";
 
 } // namespace cafnode::bybit

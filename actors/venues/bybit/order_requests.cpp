@@ -17,6 +17,24 @@ std::string op_of(std::uint8_t kind) {
                                          : "order.cancel";
 }
 
+/// The coin in which a linear contract settles; empty where its symbol does not tell.
+std::string_view settle_coin_of(std::string_view symbol) {
+  const auto stem = symbol.substr(0, symbol.find('-'));
+  if (stem.ends_with("USDT"))
+    return "USDT";
+  const bool is_dated = stem.size() < symbol.size();
+  return stem.ends_with("PERP") || (is_dated && stem.find("USD") == std::string_view::npos) ? "USDC" : "";
+}
+
+/// Open orders are listed by settle coin, so one in another coin would be lost from sight. Empty: it may be placed.
+std::string why_not_placed(const venues::order_request& order, const venues::bybit_settings& settings) {
+  const auto& coins = settings.settle_coins;
+  const auto coin = settings.category == venues::bybit_category::linear ? settle_coin_of(order.instrument) : "";
+  if (!coin.empty() && !coins.empty() && std::find(coins.begin(), coins.end(), coin) == coins.end())
+    return std::string{order.instrument} + " settles in " + std::string{coin} + ", which bybit.settle_coins leaves out";
+  return std::string{unsupported_in(order, settings.category)};
+}
+
 } // namespace
 
 order_requests::order_requests(rest_client& rest)
@@ -43,9 +61,9 @@ order_requests::request_id order_requests::place(const venues::order_request& or
   const auto head = begin(venues::endpoint_place, order.instrument, order.valid_until_ms);
   if (!head)
     return 0;
-  if (const auto why = unsupported_in(order, link_.category()); !why.empty())
+  if (auto why = why_not_placed(order, link_.config().own.bybit); !why.empty())
     unsupported_.push_back(
-        {head->id, 0, venues::disposition::reject, std::string{why}, false, venues::refusal_reason::bad_request});
+        {head->id, 0, venues::disposition::reject, std::move(why), false, venues::refusal_reason::bad_request});
   else
     link_.send(trade_lane, write_place(*head, order));
   return head->id;

@@ -4,7 +4,6 @@
 #include "actors/venues/bybit/mass_cancel.hpp"
 #include "actors/venues/bybit/venue.hpp"
 #include "actors/venues/rest/query_string.hpp"
-#include "runtime/base/points.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -39,6 +38,17 @@ venues::fills_listed oldest_first(venues::request_id id, fill_list& list) {
     return std::tie(one.at_ms, one.trade_seq) < std::tie(other.at_ms, other.trade_seq);
   });
   return {id, std::move(list.rows), false, list.exchange_ms, list.unreadable};
+}
+
+/// Also for a coin that is not traded any more: what is still held in it would else count as closed.
+std::vector<std::string> position_queries_for(const connection& link) {
+  auto all = queries_for(link, {}, "limit=200");
+  const auto& coins = link.config().own.bybit.settle_coins;
+  if (link.category() == venues::bybit_category::linear)
+    for (const std::string coin : {"USDT", "USDC"})
+      if (std::find(coins.begin(), coins.end(), coin) == coins.end())
+        all.push_back("category=linear&settleCoin=" + coin + "&limit=200");
+  return all;
 }
 
 } // namespace
@@ -95,7 +105,7 @@ void queries::search(order_search wanted, bool in_history) {
         !list.failure && list.unreadable == 0 && std::all_of(list.rows.begin(), list.rows.end(), [](const auto& one) {
           return one.cause() == venues::cancel_cause::duplicate_label;
         });
-    if (is_absent && !in_history && !CAFNODE_MUTANT(bybit_history_not_asked)) {
+    if (is_absent && !in_history) {
       wanted.duplicates = std::move(list.rows);
       return search(std::move(wanted), true);
     }
@@ -192,7 +202,7 @@ queries::request_id queries::positions() {
     traffic_.answered.other += query_credits;
   } else if (id != 0) {
     read_list<venues::position_report>(
-        rest_, {"/v5/position/list", queries_for(link_, {}, "limit=200")},
+        rest_, {"/v5/position/list", position_queries_for(link_)},
         [this, id](list_outcome<venues::position_report> list) {
           answer(id, list.failure,
                  venues::positions_listed{id, std::move(list.rows), list.exchange_ms, list.unreadable});

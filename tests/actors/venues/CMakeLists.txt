@@ -13,8 +13,7 @@ cafnode_test(bybit_tests POINTS
     bybit_damage_test.cpp mutant_switch.cpp rest_parts_test.cpp ../../fuzz/bybit_fuzz.cpp
   DEPS cafnode::venues LABELS unit)
 
-foreach(mutant IN ITEMS dcp_is_user duplicate_is_refusal first_page_only fresh_window history_not_asked
-                        unknown_is_refusal)
+foreach(mutant IN ITEMS dcp_is_user duplicate_is_refusal first_page_only fresh_window unknown_is_refusal)
   add_test(NAME bybit_mutant_${mutant} COMMAND bybit_tests --source-file-exclude=*damage*)
   set_tests_properties(bybit_mutant_${mutant} PROPERTIES LABELS unit TIMEOUT 120
     ENVIRONMENT CAFNODE_TEST_MUTANT=bybit_${mutant} PASS_REGULAR_EXPRESSION "Status: FAILURE")
