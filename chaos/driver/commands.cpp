@@ -145,6 +145,7 @@ int search(simulation& subject, const search_options& options, const console& to
     if (known == nullptr)
       return refuse_mutant(subjects, options.mutant, to);
     first.nodes_min = known->nodes;
+    first.venue = known->venue;
   }
   if (options.replay)
     return replay(subject, std::move(first), options.shrink_tries, to);

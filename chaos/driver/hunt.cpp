@@ -15,7 +15,10 @@ namespace {
 
 hunt_result hunt_one(const hunt_order& order) {
   const auto trial_of = [&order](std::size_t index, std::string_view mutant) {
-    return trial{order.first + index, std::string{mutant}, order.wanted->nodes};
+    return trial{.seed = order.first + index,
+                 .mutant = std::string{mutant},
+                 .nodes_min = order.wanted->nodes,
+                 .venue = std::string{order.wanted->venue}};
   };
   hunt_tally tally{*order.wanted};
   run_in_workers(

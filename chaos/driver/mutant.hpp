@@ -2,7 +2,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <span>
 #include <string_view>
 
 namespace cafnode::chaos::driver {
@@ -41,13 +40,5 @@ struct mutant {
   std::uint64_t seed_offset = 0; // is added to the first seed of a search that would begin below it
   std::string_view venue{};      // empty: any
 };
-
-/// The venue that the mutant of this name needs; empty: none, or there is no such mutant.
-[[nodiscard]] constexpr std::string_view venue_of(std::span<const mutant> all, std::string_view name) noexcept {
-  for (const auto& each : all)
-    if (each.name == name)
-      return each.venue;
-  return {};
-}
 
 } // namespace cafnode::chaos::driver

@@ -28,6 +28,7 @@ struct trial {
   std::size_t nodes_min = 1; // that the mutant needs
   purpose made_for = purpose::check;
   omissions omitted{};
+  std::string venue{}; // that the mutant needs, also for the run without it; empty: the simulation's own
 };
 
 struct broken_rule {

@@ -131,7 +131,7 @@ sweep_report sweep(simulation& subject, const sweep_options& options) {
 
 shrink_result shrink(simulation& subject, const trial& failing, std::string_view rule, std::size_t tries_max) {
   const auto without = [&failing](const omissions& omitted) {
-    return trial{failing.seed, failing.mutant, failing.nodes_min, purpose::check, omitted};
+    return trial{failing.seed, failing.mutant, failing.nodes_min, purpose::check, omitted, failing.venue};
   };
   return shrink([&](const omissions& omitted) { return subject.steps(without(omitted)); },
                 [&](const omissions& omitted) { return run_in_worker(subject, without(omitted)).breaks(rule); },

@@ -13,7 +13,8 @@ namespace {
 constexpr std::int64_t ban_known_us = 3 * log_second; // by then it is on disk, and on the other nodes
 
 /// Those that rest on a proof that an order is absent.
-constexpr std::array<std::string_view, 2> rules_of_proof{"dead_but_lives", "done_but_not"};
+constexpr auto rules_of_proof =
+    std::to_array<std::string_view>({"dead_but_lives", "done_but_not", "ended_wrong", "filled_wrong", "fill_untold"});
 
 /// Whether another fault may have kept the answer from a node, or taken it from its disk.
 bool may_be_unknown(const case_file& all, std::int64_t heard_us, std::int64_t knock_us) {
@@ -48,10 +49,14 @@ void find_knocks(const case_file& all, findings& out) {
 }
 
 bool is_excused_by_lag(const case_file& all, std::string_view rule, const finding& found) {
-  const auto is_beyond = [&](const logged_lag& each) {
-    return each.lasts_us > all.limits().absence_margin_us && each.at_us <= found.at_us;
+  const auto* file = std::ranges::count(rules_of_proof, rule) != 0 ? all.find(found.label) : nullptr;
+  const auto is_wrong_proof = [&all](const told_event* event) {
+    return field_of(event->what, "source") == "proof" &&
+           std::ranges::any_of(all.exchange().lags, [&](const logged_lag& each) {
+             return each.lasts_us > all.limits().absence_margin_us && each.at_us <= event->at_us;
+           });
   };
-  return std::ranges::count(rules_of_proof, rule) != 0 && std::ranges::any_of(all.exchange().lags, is_beyond);
+  return file != nullptr && std::ranges::any_of(file->events, is_wrong_proof);
 }
 
 bool plant::knock(written_life& life) {

@@ -60,7 +60,7 @@ driver::simulation_info pool_simulation::info() const {
 }
 
 conf::venue pool_simulation::venue_for(const driver::trial& wanted) const {
-  return venue_named(driver::venue_of(pool_mutants, wanted.mutant)).value_or(venue_);
+  return venue_named(wanted.venue).value_or(venue_);
 }
 
 std::string pool_simulation::replay_flags() const {

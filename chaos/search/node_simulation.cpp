@@ -70,7 +70,7 @@ driver::simulation_info node_simulation::info() const {
 life_plan node_simulation::plan(const driver::trial& wanted) const {
   auto size = size_;
   size.nodes = std::max(size.nodes, wanted.nodes_min);
-  size.venue = venue_named(driver::venue_of(mutants, wanted.mutant)).value_or(size.venue);
+  size.venue = venue_named(wanted.venue).value_or(size.venue);
   auto whole = plan_of(wanted.seed, size);
   if (has_proxies(wanted.seed))
     add_proxies(whole);
@@ -97,7 +97,7 @@ driver::run_result node_simulation::run(const driver::trial& wanted) {
 }
 
 driver::step_lists node_simulation::steps(const driver::trial& wanted) const {
-  return removable_steps(plan({wanted.seed, wanted.mutant, wanted.nodes_min}), wanted.omitted);
+  return removable_steps(plan({wanted.seed, wanted.mutant, wanted.nodes_min, {}, {}, wanted.venue}), wanted.omitted);
 }
 
 void node_simulation::collect(const driver::run_result& result) {
