@@ -77,7 +77,8 @@ private:
     const auto& exchange = *inputs_->wanted.exchange;
     guard_ = {inputs_->proxies, exchange, inputs_->through, egress::purpose::orders};
     if (const auto no = guard_.hindrance()) {
-      retry_ = after({}, [this, why = no->why] { end(why); }); // a process cannot end before it has begun
+      overdue_ = no->why; // a ban ends the check, but a process cannot end before it has begun
+      retry_ = guard_.is_banned() ? after({}, [this] { end(overdue_); }) : after(no->retry_in, [this] { dial(); });
       return;
     }
     overdue_ = "the exchange did not answer in time";

@@ -1,6 +1,7 @@
 #include "control/push/pool_planner.hpp"
 
 #include "actors/pool/plan/coordinator.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
 
@@ -41,6 +42,21 @@ pool_effect effect_of(const pool_offer* before, const pool_offer* after) {
              : pool_effect::change;
 }
 
+/// Whether its orders or positions would be taken for those of another exchange or market, where names mean other
+/// things.
+bool takes_books_elsewhere(const pool_offer& before, const pool_offer& after, const pool::pool_state& state) {
+  const auto market = [](const pool_offer& of) {
+    return std::pair{of.each.exchange->venue, conf::market_of(*of.each.exchange)};
+  };
+  const auto has_any = [](const orders::ledger& book) {
+    return !book.live().empty() ||
+           std::ranges::any_of(book.positions(), [](const auto& each) { return !each.second.is_zero(); });
+  };
+  return market(before) != market(after) && std::ranges::any_of(state.tables().connections, [&](const auto& each) {
+           return each.second.pool == before.spec.name && state.ledger(each.first)->read(has_any);
+         });
+}
+
 planned_pool plan_pool(const pool_offer* before, const pool_offer* after, const pool::pool_state& state,
                        const std::string& node) {
   planned_pool planned{(before != nullptr ? before : after)->spec.name, effect_of(before, after)};
@@ -65,6 +81,10 @@ planned_pool plan_pool(const pool_offer* before, const pool_offer* after, const 
         "the pool {} would be removed with {} live order{}, which no node would restore after a loss: cancel {} first",
         planned.name, planned.orders_live, planned.orders_live == 1 ? "" : "s",
         planned.orders_live == 1 ? "it" : "them");
+  else if (stays && takes_books_elsewhere(*before, *after, state))
+    planned.obstacle = fmt::format("the pool {} would take its orders and positions to another venue or category: add "
+                                   "a pool of another name for that",
+                                   planned.name);
   else if (bound != 0)
     planned.obstacle = fmt::format("connections of {} would log out, which cancels the orders that are to end with "
                                    "their session (after_loss: cancel), {} now",

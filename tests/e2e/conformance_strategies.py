@@ -146,6 +146,18 @@ def partner_of(venue):
     return next((VENUES[first] for first, second in PAIRS if VENUES[second] == venue), None)
 
 
+@scenario(needs=partner_of)
+def a_running_cluster_gets_a_pool_at_another_exchange(binaries, venue):
+    other = partner_of(venue)
+    with Simulator(binaries, venue, {}) as second, prepared(binaries, other, is_cluster=True) as (rig, _):
+        rig.start_all()
+        pool = {"name": "others", "count": 2, "pool": {"lost_after": "2s"}}
+        rig.config["exchanges"].append(exchange_entry("second", venue, second, [pool]))
+        shared = {key: rig.config[key] for key in ("apiVersion", "kind", "exchanges")}
+        rig.ctl(f"config apply {rig.write('both.yaml', shared)} --cluster")
+        wait_for("the new pool is healthy", lambda: rig.request("GET", "/pools/others")[1].get("state") == "healthy")
+
+
 @scenario(is_basic=True, needs=partner_of)
 async def two_exchanges_in_one_node_stay_apart(binaries, venue):
     other = partner_of(venue)

@@ -86,6 +86,26 @@ SCENARIO("orders stand against a removal, and those that end with their session 
     CHECK(rig.plan(entry).at(0).obstacle.find("after_loss: cancel") != std::string::npos);
 }
 
+SCENARIO("a pool takes neither orders nor positions to another category") {
+  planning_rig rig;
+  const auto in = [](conf::bybit_category category) {
+    auto config = config_with("{name: q, count: 4, pool: {}}");
+    config.exchanges.at(0).venue = conf::venue::bybit;
+    config.exchanges.at(0).bybit.category = category;
+    return pool::offers_of(config).value();
+  };
+  const auto obstacle = [&] {
+    return plan_pools({in(conf::bybit_category::linear), in(conf::bybit_category::spot), {}}, rig.state, "a1")
+        .at(0)
+        .obstacle;
+  };
+  CHECK(obstacle().empty());
+  rig.write("q-1", pool::pool_rig::order("x"));
+  CHECK(obstacle().find("another venue or category") != std::string::npos);
+  rig.fill("q-1", "x", 100);
+  CHECK_FALSE(obstacle().empty());
+}
+
 SCENARIO("a client id that was replaced at its source is no part of another change") {
   ::setenv("PLANNER_ID", "a", 1);
   const auto running = pool::offers_of(config_with("{name: q, pool: {}}")).value();
