@@ -11,8 +11,9 @@ from egress_rig import Proxy, skip_without_proxies
 from real_cluster import free_ports
 from real_processes import check, expect, wait_for
 
-UNCHECKED = {"deribit": {"duplicate_while_open", "duplicate_after_end", "rate_limit", "dead_man_switch"},
-             "bybit": {"dead_man_switch"}}
+UNCHECKED = {"deribit": {"duplicate_while_open", "duplicate_after_end", "rate_limit", "dead_man_switch",
+                         "amend_includes_fills"},
+             "bybit": {"dead_man_switch", "amend_includes_fills"}}
 
 
 class Trial(Simulator):
@@ -72,10 +73,10 @@ def all_holds_at_the_other_markets(binaries, _):
 
 
 def what_bybit_does_otherwise_fails(binaries, _):
-    with Trial(binaries, "bybit-linear", label_memory_ms=0, orders_per_second=5) as trial:
+    with Trial(binaries, "bybit-linear", label_memory_ms=0, orders_per_second=5, book_u_step_max=1000) as trial:
         trial.fault("query_lag", params={"ms": 3000})
         trial.fault("clock_offset", params={"ms": 4000})
-        trial.expect_failed(1, "duplicate_after_end", "rate_limit", "query_lag", "clock")
+        trial.expect_failed(1, "duplicate_after_end", "rate_limit", "query_lag", "clock", "book_chain")
     with Trial(binaries, "bybit-linear") as trial:
         trial.fault("hedge_mode")
         trial.expect_failed(4, "login", "position_mode")

@@ -1,6 +1,7 @@
 #include "apps/ctl/check/procedure.hpp"
 
 #include "actors/session/machine_settings.hpp"
+#include "apps/ctl/check/book_check.hpp"
 
 #include <fmt/format.h>
 
@@ -22,11 +23,13 @@ constexpr std::array assumptions{"login",
                                  "positions",
                                  "open_orders",
                                  "price",
+                                 "book_chain",
                                  "place",
                                  "position_mode",
                                  "stream",
                                  "label_while_open",
                                  "amend",
+                                 "amend_includes_fills",
                                  "duplicate_while_open",
                                  "cancel",
                                  "label_after_end",
@@ -60,12 +63,13 @@ public:
         label_{fmt::format("check{:x}n", session_.settings().clock.now().wall.time_since_epoch().count())} {
     for (const auto* name : assumptions)
       report_.findings.push_back({name, {verdict::not_checked, "the check ended before"}});
+    note("amend_includes_fills", {verdict::not_checked, "it takes a partly filled order, and the check never trades"});
   }
 
   check_report run() {
-    for (const auto step :
-         {&procedure::log_in, &procedure::read_account, &procedure::read_instruments, &procedure::read_price,
-          &procedure::place, &procedure::amend, &procedure::cancel, &procedure::send_late, &procedure::lose_connection})
+    for (const auto step : {&procedure::log_in, &procedure::read_account, &procedure::read_instruments,
+                            &procedure::read_price, &procedure::follow_book, &procedure::place, &procedure::amend,
+                            &procedure::cancel, &procedure::send_late, &procedure::lose_connection})
       if (session_.is_interrupted() || !(this->*step)())
         break;
     if (!lags_.empty())
@@ -198,12 +202,8 @@ private:
                if (price.raw() > 0 && (lowest.is_zero() || price.raw() < lowest.raw()))
                  lowest = price;
          }}};
-    venues::machine_config config;
-    config.auth = venues::auth_method::none;
-    config.cancel_on_disconnect = false;
-    config.own = settings.login.own;
-    config.channels = {venue_.channel_of(venues::market_feed::ticker, instrument(), false)};
-    if (!feed.open(std::move(config), exchange().connect.deadline + settings.timeout))
+    if (!feed.open(feed_config_of(settings, venues::market_feed::ticker),
+                   exchange().connect.deadline + settings.timeout))
       return fail("price", feed.end().text);
     feed.wait([&lowest] { return !lowest.is_zero(); }, settings.timeout);
     const auto order = far_order_of(rules_, lowest);
@@ -211,6 +211,11 @@ private:
     return note("price",
                 held_if(order.has_value(), fmt::format("{} is at {}", instrument(), lowest.to_string()),
                         lowest.is_zero() ? "no ticker came in time" : "its rules leave no price far below the market"));
+  }
+
+  bool follow_book() {
+    note("book_chain", check_book_chain(session_.settings()));
+    return true;
   }
 
   /// Empty: the order rests, or the exchange has at least named it.
