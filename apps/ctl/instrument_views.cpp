@@ -33,6 +33,24 @@ std::string expiry_text(const value& instrument) {
                      minutes % 60);
 }
 
+std::string instrument_rules_text(const value& each, const look& how) {
+  const std::string state = text_at(each, "/state");
+  std::string out =
+      fmt::format("{}  {}  {}  {}\n", tinted(text_at(each, "/name"), tint::bold, how), text_at(each, "/exchange"),
+                  text_at(each, "/kind"), tinted(state, state_tint(state), how));
+  const auto line = [&out](std::string_view title, const std::string& text) {
+    out += fmt::format("{:<10}{}\n", title, text);
+  };
+  line("prices", "multiples of " + ticks_text(each));
+  line("amounts", fmt::format("{} at least, in steps of {}; a contract is {}", text_at(each, "/amount_min"),
+                              text_at(each, "/amount_step"), text_at(each, "/contract")));
+  if (const std::string least = text_at(each, "/value_min"); least != "-")
+    line("value", least + " at least, in the quote currency");
+  line("currency", text_at(each, "/currency"));
+  line("expires", expiry_text(each));
+  return out;
+}
+
 } // namespace
 
 std::string instruments_text(const value& instruments, const look& how) {
@@ -68,18 +86,9 @@ std::string instruments_text(const value& instruments, const look& how) {
 }
 
 std::string instrument_text(const value& each, const look& how) {
-  const std::string state = text_at(each, "/state");
-  std::string out =
-      fmt::format("{}  {}  {}  {}\n", tinted(text_at(each, "/name"), tint::bold, how), text_at(each, "/exchange"),
-                  text_at(each, "/kind"), tinted(state, state_tint(state), how));
-  const auto line = [&out](std::string_view title, const std::string& text) {
-    out += fmt::format("{:<10}{}\n", title, text);
-  };
-  line("prices", "multiples of " + ticks_text(each));
-  line("amounts", fmt::format("{} at least, in steps of {}; a contract is {}", text_at(each, "/amount_min"),
-                              text_at(each, "/amount_step"), text_at(each, "/contract")));
-  line("currency", text_at(each, "/currency"));
-  line("expires", expiry_text(each));
+  std::string out = instrument_rules_text(each, how);
+  for (const value& other : list_at(each, "/elsewhere"))
+    out += "\n" + instrument_rules_text(other, how);
   return out;
 }
 

@@ -112,6 +112,7 @@ constexpr std::array csv_columns{
     csv_column{"updated", "/updated_ms", true},
     csv_column{"cancel_reason", "/cancel_reason"},
     csv_column{"note", "/note"},
+    csv_column{"average_price", "/average_price"},
 };
 
 } // namespace

@@ -58,6 +58,7 @@ std::string_view word_of(venues::instrument_state state) noexcept {
                                                      : "over";
 }
 
+/// Leaves the object open.
 void write_instrument(json_writer& out, std::string_view exchange, const venues::instrument_rules& each) {
   out.open_object().field("exchange", exchange).field("name", each.name).field("kind", each.kind);
   out.field("state", word_of(each.state)).field("currency", each.currency).field("tick", each.tick.to_string());
@@ -66,7 +67,8 @@ void write_instrument(json_writer& out, std::string_view exchange, const venues:
     out.open_object().field("above", step.above.to_string()).field("tick", step.tick.to_string()).close_object();
   out.close_array().field("amount_min", each.amount_min.to_string());
   out.field("amount_step", each.amount_step.to_string()).field("contract", each.contract.to_string());
-  out.field("expires_ms", each.expires_ms == 0 ? std::nullopt : std::optional{each.expires_ms}).close_object();
+  out.field("expires_ms", each.expires_ms == 0 ? std::nullopt : std::optional{each.expires_ms});
+  out.field("value_min", each.value_min.is_zero() ? std::nullopt : std::optional{each.value_min.to_string()});
 }
 
 struct instrument_filter {
@@ -104,6 +106,7 @@ std::optional<std::string> write_page(json_writer& out, const std::vector<listed
       if (written++ == filter.limit)
         return last;
       write_instrument(out, exchange, each);
+      out.close_object();
       last = exchange + "/" + each.name;
     }
   }
@@ -142,17 +145,26 @@ void get_instrument(api_call& call) {
   if (!exchange)
     return call.fail(exchange.fault());
   std::vector<std::string> near;
+  json_writer out;
+  bool is_listed = false;
   for (const auto& [name, table] : tables_of(call.views, exchange.value())) {
     if (!table)
       continue;
     const auto* exact = table->find(call.name);
     if (const auto* found = exact != nullptr ? exact : table->find(normalized(text_kind::instrument, call.name))) {
-      json_writer out;
       write_instrument(out, name, *found);
-      return call.answer(std::move(out).take());
+      if (std::exchange(is_listed, true))
+        out.close_object();
+      else
+        out.key("elsewhere").open_array();
+      continue;
     }
     for (const auto each : table->near(call.name.substr(0, orders::instrument_table::name_bytes_max)))
       near.emplace_back(each);
+  }
+  if (is_listed) {
+    out.close_array().close_object();
+    return call.answer(std::move(out).take());
   }
   call.fail(
       {404, "not_found", fmt::format("no exchange lists an instrument '{}'", shown(call.name)),

@@ -88,6 +88,16 @@ SCENARIO("an instrument is shown with the rules that orders are held to") {
   CHECK(instruments_text(none, {}).find("what deribit lists is not known yet") != std::string::npos);
 }
 
+SCENARIO("an instrument is shown for each exchange that lists it, with its least value") {
+  const auto text =
+      instrument_text(boost::json::parse(R"({"exchange":"lin","name":"BTCUSDT","value_min":"5",)"
+                                         R"("elsewhere":[{"exchange":"spot","name":"BTCUSDT","value_min":"1"}]})"),
+                      {});
+  CHECK(text.starts_with("BTCUSDT  lin"));
+  CHECK(text.find("value     5 at least") < text.find("\n\nBTCUSDT  spot"));
+  CHECK(text.find("value     1 at least") != std::string::npos);
+}
+
 SCENARIO("one connection is shown in full") {
   const std::string text = connection_text(connections.at("connections").at(0), {});
   CHECK(text.starts_with("alpha  deribit  live for 1m 2s\n"));

@@ -67,6 +67,22 @@ SCENARIO("a page ends where the next one begins") {
   CHECK(second->at("/next") == "null");
 }
 
+SCENARIO("a name that several exchanges list is shown for each, with its least value") {
+  listing_rig rig;
+  venues::instrument_rules rules;
+  rules.name = "ETH-PERPETUAL";
+  rules.value_min = base::decimal::from_raw(5 * base::decimal::one);
+  const auto book = std::make_shared<orders::instrument_book>();
+  book->has_read(1, {rules}, true, rig.clock->at.steady);
+  rig.instruments = {*rig.instruments.begin(), {"spot", book}};
+  const auto both = rig.ask("GET", "/api/v1/instruments/ETH-PERPETUAL");
+  CHECK(both->at("/exchange") == "deribit");
+  CHECK(both->at("/value_min") == "null");
+  CHECK(both->at("/elsewhere/0/exchange") == "spot");
+  CHECK(both->at("/elsewhere/0/value_min") == "5");
+  CHECK(rig.ask("GET", "/api/v1/instruments/ETH-PERPETUAL?exchange=spot")->at("/elsewhere/0/name") == "none");
+}
+
 SCENARIO("one instrument is shown, or the names near it") {
   listing_rig rig;
   CHECK(rig.ask("GET", "/api/v1/instruments/ETH-PERPETUAL")->at("/name") == "ETH-PERPETUAL");
