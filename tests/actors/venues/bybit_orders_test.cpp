@@ -123,7 +123,9 @@ TEST_CASE("bybit: why an order ended") {
   CHECK(ended({{"orderStatus", "Sleeping"}}).lacks == field_state);
   one.push("order.linear", order_row({{"rejectReason", "EC_Others"}}));
   CHECK(one.all<order_updated>().at(0).order.state == order_state::open);
-  CHECK(one.take<edit_failed>().label == "a");
+  const auto refused = one.take<edit_failed>();
+  CHECK(refused.label == "a");
+  CHECK(refused.text == "Bybit took the edit, and then refused it: the order is as it was (EC_Others)");
   one.push("order.linear", order_row({{"orderStatus", "Rejected"}, {"rejectReason", "EC_TooLateToCancel"}}));
   CHECK(one.all<order_updated>().empty());
   one.events.clear();
@@ -131,10 +133,50 @@ TEST_CASE("bybit: why an order ended") {
   CHECK(one.events.empty());
 }
 
+TEST_CASE("bybit: a market order has no price") {
+  rig one;
+  one.go_live();
+  one.push("order.linear", order_row({{"orderType", "Market"}, {"price", "60899.3"}, {"avgPrice", "59999.4"}}));
+  const auto order = one.take<order_updated>().order;
+  CHECK(order.price.is_zero());
+  CHECK(order.average_price == number("59999.4"));
+}
+
+TEST_CASE("bybit: a liquidation or a deleveraging is a warning, and no fill") {
+  rig one;
+  one.go_live();
+  for (const auto& [type, name] :
+       {std::pair{"BustTrade", "liquidation: "}, std::pair{"AdlTrade", "auto-deleveraging: "}}) {
+    one.push("execution.linear",
+             fill_row({{"execType", type}, {"side", "Sell"}, {"execQty", "3"}, {"execPrice", "7"}}));
+    CHECK(one.all<filled>().empty());
+    CHECK(one.take<upkeep_failed>().text.starts_with(std::string{name} + "Bybit has sold 3 BTCUSDT at 7"));
+  }
+}
+
+TEST_CASE("bybit: a coin that is left out takes no orders, but its positions are read") {
+  auto config = trading();
+  config.own.bybit.settle_coins = {"USDC"};
+  rig one{config};
+  one.go_live();
+  const auto sent = one.sent[1].size();
+  one.place();
+  one.pass(1ms);
+  CHECK(one.take<request_failed>().text == "BTCUSDT settles in USDT, which bybit.settle_coins leaves out");
+  CHECK(one.sent[1].size() == sent);
+  for (const auto* symbol : {"BTCPERP", "BTC-26DEC25"})
+    one.venue->place({.instrument = symbol, .amount = number("1"), .price = number("9"), .label = "b"}, one.now, one);
+  CHECK(one.sent[1].size() == sent + 2);
+  one.venue->list_positions(one.now, one);
+  CHECK(has(one.answer(page("")), "settleCoin=USDC"));
+  CHECK(has(one.answer(page(R"({"symbol":"BTCUSDT","side":"Buy","size":"2"})")), "settleCoin=USDT"));
+  CHECK(one.take<positions_listed>().positions.at(0).size == number("2"));
+}
+
 TEST_CASE("bybit: only a trade is a fill") {
   rig one;
   one.go_live();
-  for (const auto* type : {"Funding", "BustTrade", "AdlTrade", "Settle", "CorporateAction"})
+  for (const auto* type : {"Funding", "Settle", "CorporateAction"})
     one.push("execution.linear", fill_row({{"execType", type}}));
   CHECK(one.events.empty());
   one.push("execution.linear", fill_row({{"execType", "Tomorrow"}}) + "," + fill_row({{"execId", "e2"}}));
