@@ -136,6 +136,9 @@ bool venue_bans::merge(std::string_view bytes, base::moment now) {
     venue_ban other{
         {each.since_ms, now.steady + left, std::max(each.count, 1U), each.status, {}, true, now_ms + left.count()},
         each.is_lifted};
+    const std::chrono::milliseconds age{now_ms - std::clamp<std::int64_t>(each.since_ms, 0, now_ms)};
+    other.tries_from =
+        each.is_lifted ? now.steady - std::min<std::chrono::milliseconds>(age, venue_bans_remembered) : other.until;
     for (const auto& name : each.waiting)
       if (other.waiting.size() < waiting_max)
         other.waiting.insert(name);
@@ -164,7 +167,7 @@ void venue_bans::merge_one(budget_id name, venue_ban other, base::time_point now
     known.count = std::max(known.count, other.count);
   } else if (is_later && (other.is_lifted || !known.runs_at(now))) {
     known = std::move(other);
-    known.tries_from = (known.is_lifted ? std::min(now, known.until) : known.until) + others_wait;
+    known.tries_from = std::min(known.tries_from, known.until) + others_wait;
   } else {
     return;
   }

@@ -18,7 +18,8 @@ session_context::session_context(session_config settings, session_outside world,
 venues::live_settings session_context::take_settings() {
   auto now = outside.settings();
   config = std::move(now.config);
-  outside.record->counters.settings.store(now.version, std::memory_order_relaxed);
+  if (outside.record->counters.settings.exchange(now.version, std::memory_order_relaxed) != now.version)
+    refusals.accepted(); // what the exchange refused may be what was changed
   pulse.use({config.heartbeat.interval, config.heartbeat.silence_limit});
   answers.use(config.heartbeat);
   return std::move(now.machine);

@@ -168,8 +168,9 @@ void reconciler::answered(const orders::errand& asked, const order_news& news) {
       else if (core_.care.refused(asked, core_.book(), core_.now()))
         writer_.tell_refused_query(asked.what.label, *failed);
       if (asked.what.ask.kind == orders::question_kind::open_orders)
-        core_.context.notify(fact::upkeep_failed{{}}, core_.now(),
-                             failed->text + "; asked again, no order is taken before that is answered");
+        core_.context.notify(
+            fact::upkeep_failed{{}}, core_.now(),
+            failed->text + (announced_ ? "; asked again" : "; asked again, no order is taken before that is answered"));
       return;
     }
   } else if (std::holds_alternative<not_sent>(news.what)) {

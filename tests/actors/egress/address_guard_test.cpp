@@ -131,6 +131,16 @@ TEST_CASE("a lift reaches other nodes, no old copy undoes it, and a new ban does
   CHECK(second.state().bans.version() <= version + 2); // the other node's own names
 }
 
+TEST_CASE("a ban that was lifted a while ago holds up no start") {
+  guard_rig heard{0, "tokyo-1", "192.0.2.1"};
+  heard.get_banned();
+  CHECK(heard.proxies->lift("deribit") == 1);
+  guard_rig restarted{0, "tokyo-1", "192.0.2.1"};
+  restarted.pass(1min);
+  restarted.read(heard.note);
+  CHECK(restarted.hindrance().empty());
+}
+
 TEST_CASE("a node tells its cluster which pools wait for a ban, until a try has passed") {
   guard_rig rig;
   const auto standing = [&rig] {

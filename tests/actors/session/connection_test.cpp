@@ -137,6 +137,12 @@ SCENARIO("refused credentials close the connection, and it rests for 30 s, unles
     world.world.run();
     CHECK(world.dials() == 2);
   }
+  GIVEN("that the configuration changes") {
+    world.settings = session::session_settings{world.context->config, {}, 7};
+    process::kill(world.process("exchange_client"));
+    world.world.pass(2s);
+    CHECK(world.dials() == 2);
+  }
   GIVEN("that its client crashes while it waits") {
     process::kill(world.process("exchange_client"));
     world.world.pass(10s);
