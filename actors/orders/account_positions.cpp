@@ -49,6 +49,10 @@ bool is_held(const position_sizes& sizes, const std::string& instrument) {
   return found != sizes.end() && !found->second.is_zero();
 }
 
+bool has_new_instrument(const position_sizes& before, const position_sizes& now) {
+  return std::any_of(now.begin(), now.end(), [&before](const auto& each) { return !before.contains(each.first); });
+}
+
 enum class owner : std::uint8_t { others, ledger, will_be_ledger };
 
 /// Whose a trade is, as far as this ledger can tell.
@@ -172,6 +176,7 @@ void account_positions::rest(base::time_point now) {
 
 std::optional<question> account_positions::next(comparer who, base::time_point now) {
   const std::lock_guard guard{mutex_};
+  bool skips_pause = false;
   if (who_ != who && stage_ != stage::rests && now - touched_ < turn_max + pause_ - pause)
     return std::nullopt;
   if (who_ != who || is_asked_) // who was asked for it will not say it any more
@@ -179,16 +184,20 @@ std::optional<question> account_positions::next(comparer who, base::time_point n
   is_asked_ = false;
   who_ = who;
   if (stage_ == stage::rests) {
-    if (now < due_)
+    // With a long pause ahead, the first fill in an instrument does not wait for its turn too.
+    if (now < due_ && !(pause_ > pause && has_new_instrument(before_.sizes, own().sizes)))
       return std::nullopt;
     before_ = own();
     stage_ = stage::has_begun;
     touched_ = now;
-    return std::nullopt;
+    // What an account holds from before is best learned before our first order, which a long pause would let pass.
+    skips_pause = pause_ > pause && check_.listed_ms() == 0 && before_.sizes.empty() && before_.traded.empty();
+    if (!skips_pause)
+      return std::nullopt;
   }
   question asked;
   if (stage_ == stage::has_begun) {
-    if (now - touched_ < pause_)
+    if (!skips_pause && now - touched_ < pause_)
       return std::nullopt;
     asked.kind = question_kind::positions;
   } else {
@@ -308,7 +317,9 @@ std::vector<position_row> account_positions::rows() const {
   for (const auto& [instrument, of] : check_.lines()) {
     const auto held = ours.find(instrument);
     // What waits for an order in doubt to be compared agreed once, and may not do so now.
-    const bool waits = now.unsettled.contains(instrument) && of.exchange != of.ours + of.beside;
+    // So does what waits a long pause for its second comparison.
+    const bool waits = (now.unsettled.contains(instrument) || (pause_ > pause && of.differed > 0)) &&
+                       of.exchange != of.ours + of.beside;
     all.push_back({instrument, held == ours.end() ? decimal{} : held->second, of.exchange, of.beside,
                    of.agreed_ms == 0 ? 0 : check_.listed_ms(), waits ? 0 : of.since_ms});
   }

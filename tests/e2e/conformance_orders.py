@@ -125,6 +125,22 @@ def positions_match_and_funding_is_no_fill(binaries, venue):
         expect(not rig.events("others_traded"), "funding was taken for a trade")
 
 
+@scenario(needs=lambda venue: venue.liquidation)
+def a_liquidation_is_a_warning_and_explains_the_position(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        rig.place("long", price=None, lots=3)
+        rig.wait_for_order("long", "filled", 3)
+        order = rig.get("/orders?all=1")["orders"][0]
+        expect(Decimal(order["price"]) == 0 < Decimal(order["average_price"]), f"a market order has a price: {order}")
+        wait_for("the position is compared", lambda: rig.get("/positions")["positions"][0]["agree"])
+        market.fault(**venue.liquidation)
+        wait_for("the liquidation is named", lambda: "liquidation" in str(rig.events("upkeep_failed")))
+        market.fault("close", params={"how": "rst"})  # positions are compared after a reconnect
+        wait_for("it explains the position", lambda: rig.events("others_traded"))
+        row = rig.get("/positions")["positions"][0]
+        expect((Decimal(row["exchange"]), Decimal(row["beside"])) == (0, -3 * venue.lot), str(row))
+
+
 @scenario(needs=lambda venue: venue.hedge_mode)
 def hedge_mode_is_refused(binaries, venue):
     with prepared(binaries, venue) as (rig, market):

@@ -23,6 +23,7 @@ class Venue:
     funding: dict = field(default_factory=dict)  # settings with which funding is paid about every second
     hedge_mode: dict = field(default_factory=dict)  # the fault that gives the account two positions an instrument
     bans_addresses: bool = False
+    liquidation: dict = field(default_factory=dict)  # the fault that closes every position
     dead_man_switch: dict = field(default_factory=dict)  # settings that grant the account one, with a short time
 
 
@@ -31,7 +32,8 @@ DERIBIT = Venue("deribit", {"venue": "deribit"}, "BTC-PERPETUAL", Decimal(10), e
 BYBIT = Venue("bybit", {"venue": "bybit", "orders": {"query_lag": "2s"}}, "BTCUSDT", Decimal("0.001"), page=50,
               unknown_answer={"type": "unknown_outcome"}, late_edit_failure={"type": "fail_edits"},
               funding={"funding_every_ms": 1000}, hedge_mode={"type": "hedge_mode"},
-              dead_man_switch={"dcp_accounts": "all", "dcp_window_ms": 3000}, bans_addresses=True)
+              dead_man_switch={"dcp_accounts": "all", "dcp_window_ms": 3000}, bans_addresses=True,
+              liquidation={"type": "liquidate"})
 
 
 def bybit(category, **more):
@@ -43,7 +45,7 @@ VENUES = {
     "bybit-linear": bybit("linear"),
     "bybit-inverse": bybit("inverse", instrument="BTCUSD", lot=Decimal(10), is_complete=False,
                            cheap_lot=("BTCUSD", Decimal(2))),
-    "bybit-spot": bybit("spot", has_positions=False, hedge_mode={}, is_complete=False,
+    "bybit-spot": bybit("spot", has_positions=False, hedge_mode={}, liquidation={}, is_complete=False,
                         cheap_lot=("BTCUSDT", Decimal("0.00001"))),
 }
 # Pairs of rows that one node serves at once. The second pair has the same symbols in two markets.

@@ -65,8 +65,12 @@ void position_monitor::compare() {
       core_.context.positions->use_lag(std::chrono::milliseconds{core_.context.config.care.proof.lag_max_ms});
   const auto question = core_.context.positions->next(&core_.context, at);
   if (!question) {
-    if (core_.context.positions->is_at_it(&core_.context))
+    // A long pause outlasts several calls, which must not put off its end.
+    const bool is_timed = pause > orders::account_positions::pause && at < timer_due_;
+    if (core_.context.positions->is_at_it(&core_.context) && !is_timed) {
+      timer_due_ = at + pause;
       timer_ = core_.self.after(pause, [this] { compare(); });
+    }
     return;
   }
   if (refusals_.wait(*question, at) != base::duration{} || core_.policy.admit_query(credits, at) != gate_verdict::pass)

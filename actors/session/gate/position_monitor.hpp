@@ -39,6 +39,7 @@ private:
   orders::question asked_;
   orders::refused_questions refusals_;
   process::timer timer_;
+  base::time_point timer_due_{};
 };
 
 } // namespace cafnode::session::gate

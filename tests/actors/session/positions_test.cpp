@@ -113,6 +113,57 @@ SCENARIO("a node that is started again goes on from what the account held before
   CHECK(again.rows().front().beside == whole(100));
 }
 
+SCENARIO("where queries lag, what the account holds is asked at once, and a first difference is shown") {
+  orders::order_records records{std::make_unique<orders::ledger_archive>()};
+  orders::account_positions shared{"toy/main", records};
+  const int alpha = 0;
+  const base::time_point start{1h};
+  const auto holds = [](std::int64_t size, std::int64_t at_ms) {
+    return orders::listed_positions{{{perpetual, whole(size)}}, at_ms, [](std::string_view) { return true; }};
+  };
+  CHECK(shared.use_lag(10s) == 11s);
+  REQUIRE(shared.next(&alpha, start));
+  shared.listed(&alpha, holds(200, 1000), start);
+  CHECK(shared.rows().at(0).agree_since_ms == 1000);
+  CHECK_FALSE(shared.next(&alpha, start + 60s));
+  REQUIRE(shared.next(&alpha, start + 71s));
+  shared.listed(&alpha, holds(0, 72'000), start + 71s);
+  CHECK(shared.rows().at(0).agree_since_ms == 0);
+}
+
+SCENARIO("where queries lag, the first fill in an instrument is compared without waiting for its turn") {
+  auto config = of_account();
+  config.care.proof.lag_max_ms = 10'000;
+  session_world one{config};
+  one.go_live();
+  const auto first = one.request("positions");
+  one.peer_says(venues::positions_listed{first, {}, 1000, 0});
+  one.peer_says(venues::filled{trade(rest_one(one), 4, 2000)});
+  for (int second = 0; second < 17; ++second) {
+    one.world.pass(1s);
+    one.peer_says(venues::order_updated{});
+  }
+  REQUIRE(one.request("positions") != first);
+  one.peer_says(venues::positions_listed{one.request("positions"), {{perpetual, whole(4), {}}}, 19'000, 0});
+  CHECK(one.context->positions->rows().at(0).compared_ms == 19'000);
+}
+
+SCENARIO("a long pause ends on time, although the gate looks in between") {
+  auto config = of_account();
+  config.care.proof.lag_max_ms = 10'000;
+  session_world one{config};
+  one.go_live();
+  const auto first = one.request("positions");
+  REQUIRE(first != 0);
+  one.peer_says(venues::positions_listed{first, {}, 1000, 0});
+  one.context->positions->hurry(one.world.now().steady);
+  for (int second = 0; second < 17; ++second) { // the next look after 5 s, and the pause of 11 s
+    one.world.pass(1s);
+    one.peer_says(venues::order_updated{}); // a sign of life
+  }
+  CHECK(one.request("positions") != first);
+}
+
 SCENARIO("of the connections of an account one compares, and another when that one is gone") {
   orders::order_records records{std::make_unique<orders::ledger_archive>()};
   orders::account_positions shared{"toy/main", records};
