@@ -6,6 +6,7 @@
 #include "chaos/script/node_targets.hpp"
 #include "chaos/stage/api_rows.hpp"
 #include "chaos/stage/link_probe.hpp"
+#include "chaos/stage/order_line.hpp"
 
 #include <fmt/format.h>
 
@@ -14,14 +15,10 @@
 
 namespace cafnode::chaos {
 
-namespace {
-
-std::string not_found(const std::string& connection) {
-  return fmt::format("the link of '{}' was not found at this simulator: it must be live, logged in and not held",
-                     connection);
+std::string connection_injector::not_found(const std::string& name) const {
+  return fmt::format("the link of '{}' was not found at this simulator: it must be live, logged in and {}", name,
+                     asks_over_http_ ? "have sent an order on it" : "not held");
 }
-
-} // namespace
 
 injected_fault connection_injector::inject(const fault_order& order) {
   injected_fault done;
@@ -59,16 +56,27 @@ bool connection_injector::finds_a_link() {
   constexpr std::size_t tries_max = 4;
   auto all = connections_meant({});
   all.resize(std::min(all.size(), tries_max));
-  return std::ranges::any_of(all, [this](const connection& each) { return line_of(each).has_value(); });
+  return std::ranges::any_of(all, [this](const connection& each) {
+    return asks_over_http_ ? hear(each).has_value() : line_of(each).has_value();
+  });
+}
+
+/// Makes it list its open orders, and gives the line whose count of requests follows that.
+std::optional<std::int64_t> connection_injector::hear(const connection& wanted) const {
+  const auto& lines = exchange_->lines();
+  const json_caller node{cluster_.address_of(wanted.node)};
+  const auto target = fmt::format("/api/v1/connections/{}/reconcile?timeout_ms=2000", wanted.name);
+  return probe_link([&] { return asks_over_http_ ? lines.http_requests() : lines.requests(); },
+                    [&] { return static_cast<bool>(node.call("POST", target)); });
 }
 
 /// One that is held is not heard: it is where it was.
 std::optional<exchange_lines::line> connection_injector::line_of(const connection& wanted) {
   const auto& lines = exchange_->lines();
-  const json_caller node{cluster_.address_of(wanted.node)};
-  const auto target = fmt::format("/api/v1/connections/{}/reconcile?timeout_ms=2000", wanted.name);
-  if (const auto heard = probe_link([&lines] { return lines.requests(); },
-                                    [&] { return static_cast<bool>(node.call("POST", target)); }))
+  if (asks_over_http_)
+    return find_order_line(
+        wanted.name, lines, [this] { return exchange_->audit_so_far(); }, [] {});
+  if (const auto heard = hear(wanted))
     lines_[wanted.shown] = *heard;
   if (const auto known = lines_.find(wanted.shown); known != lines_.end())
     for (auto& each : lines.all())
@@ -128,7 +136,7 @@ void connection_injector::strike_order(const fault_order& order, injected_fault&
 
 void connection_injector::strike_exchange(const fault_order& order, injected_fault& done) {
   std::set<std::string> accounts; // an empty one is all
-  if (order.target.empty())
+  if (order.target.empty() || (is_of_all_accounts(order.type) && order.type != "exchange_maintenance"))
     accounts.emplace();
   else
     for (const auto& each : connections_meant(order.target))

@@ -24,12 +24,12 @@ std::vector<std::string> own_connections(const node_snapshot& node) {
 } // namespace
 
 node_workload::node_workload(const remote_cluster& cluster, const api_address& trader, const node_snapshot& node,
-                             const std::string& id_stem, conf::venue venue)
+                             const std::string& id_stem, simulated_market market)
     : cluster_{cluster},
       connections_{own_connections(node)},
       is_clustered_{!node.members.empty()},
       window_{trader, 0, true},
-      users_{trader, connections_, [&cluster] { return cluster.now_us(); }, id_stem, venue} {
+      users_{trader, connections_, [&cluster] { return cluster.now_us(); }, id_stem, market} {
   sight ignored;
   window_.look(ignored, cluster.now_us()); // so it learns the node's name
 }

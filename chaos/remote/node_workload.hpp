@@ -20,7 +20,7 @@ public:
   /// `cluster` outlives it. `trader` is the first node with a token that may trade. IDs are `id_stem`, a dash and a
   /// number.
   node_workload(const remote_cluster& cluster, const api_address& trader, const node_snapshot& node,
-                const std::string& id_stem, conf::venue venue);
+                const std::string& id_stem, simulated_market market);
 
   void ask(std::size_t index, user_operation wanted);
 

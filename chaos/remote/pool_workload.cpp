@@ -37,13 +37,13 @@ bool read_fills(const json_caller& api, std::int64_t after, std::vector<shown_fi
 } // namespace
 
 pool_workload::pool_workload(const remote_cluster& cluster, const api_address& trader, const seen_pool& pool,
-                             std::string id_prefix, std::uint64_t seed, conf::venue venue)
+                             std::string id_prefix, std::uint64_t seed, simulated_market market)
     : cluster_{cluster},
       trader_{trader},
       id_prefix_{std::move(id_prefix)},
       connections_{std::max<std::size_t>(1, pool.connections.size())},
       marks_{pool.name, cluster.now_us()},
-      users_{{trader}, pool.rules, seed, [&cluster] { return cluster.now_us(); }, {pool.name, id_prefix_, venue}} {
+      users_{{trader}, pool.rules, seed, [&cluster] { return cluster.now_us(); }, {pool.name, id_prefix_, market}} {
   if (const auto fills = trader_.call("GET", "/api/v1/fills?limit=1"))
     fills_before_ = number_in(fills.value(), "last");
 }

@@ -16,7 +16,7 @@ class pool_workload {
 public:
   /// `cluster` outlives it. `trader` is the first node with a token that may trade.
   pool_workload(const remote_cluster& cluster, const api_address& trader, const seen_pool& pool, std::string id_prefix,
-                std::uint64_t seed, conf::venue venue);
+                std::uint64_t seed, simulated_market market);
 
   void ask(user_operation wanted);
 

@@ -63,6 +63,14 @@ bool remote_exchange::fetch_audit() {
   return !has_gap_;
 }
 
+std::string remote_exchange::audit_so_far() {
+  if (!audit_file_.empty())
+    return latest_audit(audit_file_);
+  static_cast<void>(fetch_audit());
+  const std::lock_guard guard{audit_mutex_};
+  return audit_;
+}
+
 std::string remote_exchange::audit() {
   if (!audit_file_.empty())
     return latest_audit(audit_file_);

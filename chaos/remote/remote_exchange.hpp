@@ -31,6 +31,9 @@ public:
   /// The log until now. Empty: the simulator does not serve it, or a part of the run's time is missing.
   [[nodiscard]] std::string audit();
 
+  /// The same while the run goes on; it may have gaps.
+  [[nodiscard]] std::string audit_so_far();
+
   /// As last seen.
   [[nodiscard]] std::size_t active_faults() const noexcept { return active_faults_; }
 

@@ -46,7 +46,8 @@ public:
     }
     cluster_.follow(options_.nodes, offset_us, options_.wants_metrics);
     const auto prefix = control::order_prefix(options_.run.id);
-    connection_faults_.emplace(cluster_, exchange_ ? &*exchange_ : nullptr, options_.strikes_any_order ? "" : prefix);
+    connection_faults_.emplace(cluster_, exchange_ ? &*exchange_ : nullptr, options_.strikes_any_order ? "" : prefix,
+                               options_.venue);
     if (exchange_ && !is_exchange_of_cluster())
       return stage_failure{
           stage_failure::kind::unreachable,
@@ -54,10 +55,9 @@ public:
                       "sent. --exchange takes the one that the nodes are connected to",
                       options_.exchange->where)};
     if (options_.pool)
-      pool_.emplace(cluster_, options_.trader, *options_.pool, prefix, options_.seed, options_.venue);
+      pool_.emplace(cluster_, options_.trader, *options_.pool, prefix, options_.seed, market());
     else
-      own_.emplace(cluster_, options_.trader, options_.nodes.front(), prefix.substr(0, prefix.size() - 1),
-                   options_.venue);
+      own_.emplace(cluster_, options_.trader, options_.nodes.front(), prefix.substr(0, prefix.size() - 1), market());
     return std::nullopt;
   }
 
@@ -174,6 +174,17 @@ private:
     const auto seen = cluster_sight(options_.nodes);
     return std::ranges::count(seen.connections, "live", &seen_connection::phase) == 0 ||
            !exchange_->lines().all().empty();
+  }
+
+  /// The first of the venue's markets that has a connection at the simulator.
+  [[nodiscard]] simulated_market market() const {
+    const auto markets = simulated(options_.venue).markets;
+    const auto lines = exchange_ ? exchange_->lines().all() : std::vector<exchange_lines::line>{};
+    for (const auto& each : markets)
+      for (const auto& line : lines)
+        if (std::ranges::count(line.channels, each.channel) != 0)
+          return each;
+    return markets.front();
   }
 
   /// What failed stays in `fault`, to be tried again.

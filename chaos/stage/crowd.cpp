@@ -18,11 +18,11 @@ constexpr int refused = 422;
 constexpr std::chrono::seconds patience{5};
 constexpr std::string_view path = "/api/v1/orders";
 
-json::object placing(conf::venue venue, const std::string& connection, const std::string& id,
+json::object placing(std::string_view instrument, const std::string& connection, const std::string& id,
                      const user_operation& wanted) {
   json::object body{{"connection", connection},
                     {"id", id},
-                    {"instrument", simulated(venue).markets.front().instrument},
+                    {"instrument", instrument},
                     {"side", wanted.buys ? "buy" : "sell"},
                     {"amount", wanted.amount.to_string()},
                     {"reduce_only", wanted.reduce_only}};
@@ -41,12 +41,12 @@ json::object placing(conf::venue venue, const std::string& connection, const std
 } // namespace
 
 crowd::crowd(api_address node, std::vector<std::string> connections, std::function<std::int64_t()> clock_us,
-             std::string ids, conf::venue venue)
+             std::string ids, simulated_market market)
     : node_{std::move(node), patience},
       connections_{std::move(connections)},
       clock_us_{std::move(clock_us)},
       ids_{std::move(ids)},
-      venue_{venue} {
+      market_{market} {
   for (std::size_t i = 0; i < users_max; ++i)
     users_.emplace_back([this] { live(); });
 }
@@ -99,6 +99,7 @@ void crowd::ask(std::size_t index, const user_operation& wanted) {
   if (is_over_ || waiting_.size() >= waiting_max || wanted.connection >= connections_.size())
     return;
   waiting_.push_back({index, wanted});
+  waiting_.back().what.amount = market_.amount_of(wanted.amount);
   bell_.notify_one();
 }
 
@@ -140,9 +141,9 @@ void crowd::carry_out(const question& one) {
   told.connection = connection;
   told.act = wanted.act;
   if (wanted.act == user_act::place)
-    return hear(
-        told, wanted,
-        node_.call("POST", std::string{path}, json::serialize(placing(venue_, connection, id_of(one.index), wanted))));
+    return hear(told, wanted,
+                node_.call("POST", std::string{path},
+                           json::serialize(placing(market_.instrument, connection, id_of(one.index), wanted))));
   const auto which = aim(wanted);
   if (which.label.empty())
     return;

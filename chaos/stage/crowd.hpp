@@ -2,8 +2,8 @@
 
 #include "chaos/judge/testimony.hpp"
 #include "chaos/plan/user_operation.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/stage/json_caller.hpp"
-#include "conf/node_config.hpp"
 
 #include <condition_variable>
 #include <cstddef>
@@ -29,7 +29,7 @@ public:
   /// `connections` are those of the node, in the order in which operations count them. `clock_us` gives the time of the
   /// stage and may be called from any thread. The ids of all orders begin with `ids`, which no other run has.
   crowd(api_address node, std::vector<std::string> connections, std::function<std::int64_t()> clock_us, std::string ids,
-        conf::venue venue = conf::venue::deribit);
+        simulated_market market = simulated_deribit.markets.front());
   ~crowd();
 
   void ask(std::size_t index, const user_operation& wanted);
@@ -78,7 +78,7 @@ private:
   std::vector<std::string> connections_;
   std::function<std::int64_t()> clock_us_;
   std::string ids_;
-  conf::venue venue_;
+  simulated_market market_;
   mutable std::mutex mutex_; // guards what follows, but for the threads
   std::condition_variable bell_;
   std::deque<question> waiting_;

@@ -137,6 +137,11 @@ request_counts exchange_lines::requests() const {
   return counts;
 }
 
+request_counts exchange_lines::http_requests() const {
+  const auto status = api_.call("GET", "/status");
+  return {{0, status ? number_in(status.value(), "http_requests") : 0}};
+}
+
 std::vector<std::uint64_t> exchange_lines::break_lines(const std::vector<std::int64_t>& lines,
                                                        const fault_order& order) const {
   std::vector<std::uint64_t> ids;

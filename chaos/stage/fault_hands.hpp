@@ -93,6 +93,9 @@ public:
 
   [[nodiscard]] request_counts requests() const;
 
+  /// The HTTP requests of all clients together, as those of one line.
+  [[nodiscard]] request_counts http_requests() const;
+
   /// Carries out cut_link or hold_link on these lines. Gives the numbers of the faults that last.
   [[nodiscard]] std::vector<std::uint64_t> break_lines(const std::vector<std::int64_t>& lines,
                                                        const fault_order& order) const;

@@ -18,7 +18,7 @@ user_operation probe_order(std::size_t connection) {
 std::optional<exchange_lines::line> find_order_line(const std::string& connection, const exchange_lines& lines,
                                                     const std::function<std::string()>& audit,
                                                     const std::function<void()>& probe) {
-  constexpr int looks_max = 40;
+  constexpr int looks_max = 120;
   for (int look = 0; look < looks_max; ++look) {
     const auto requests = read_audit(audit()).requests;
     const auto last = std::find_if(requests.rbegin(), requests.rend(), [&connection](const logged_request& each) {

@@ -13,7 +13,7 @@ namespace cafnode::chaos {
 [[nodiscard]] user_operation probe_order(std::size_t connection);
 
 /// The open socket on which the orders of a connection arrive, for venues whose connections all subscribe alike. If
-/// the audit log shows none, `probe` makes the connection send one, and that is awaited for a second or two.
+/// the audit log shows none, `probe` makes the connection send one, and that is awaited for some seconds.
 [[nodiscard]] std::optional<exchange_lines::line> find_order_line(const std::string& connection,
                                                                   const exchange_lines& lines,
                                                                   const std::function<std::string()>& audit,

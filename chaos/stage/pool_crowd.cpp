@@ -15,7 +15,7 @@ namespace {
 const std::string pool_target = "/api/v1/pools/" + std::string{pool_name};
 
 base::result<boost::json::value, call_failure> request(const json_caller& node, const pool_order& order, user_act act,
-                                                       conf::venue venue) {
+                                                       std::string_view instrument) {
   const std::string target = "/api/v1/orders?timeout_ms=3000";
   if (act == user_act::cancel)
     return node.call("DELETE", fmt::format("{}&connection={}&id={}", target, order.target, order.id));
@@ -23,14 +23,13 @@ base::result<boost::json::value, call_failure> request(const json_caller& node, 
     return node.call(
         "PATCH", target,
         boost::json::serialize(boost::json::object{{"id", order.id}, {"price", order.edited_price.to_string()}}));
-  return node.call(
-      "POST", target,
-      boost::json::serialize(boost::json::object{{"connection", order.target},
-                                                 {"id", order.id},
-                                                 {"instrument", simulated(venue).markets.front().instrument},
-                                                 {"side", order.buys ? "buy" : "sell"},
-                                                 {"amount", order.amount.to_string()},
-                                                 {"price", order.price.to_string()}}));
+  return node.call("POST", target,
+                   boost::json::serialize(boost::json::object{{"connection", order.target},
+                                                              {"id", order.id},
+                                                              {"instrument", instrument},
+                                                              {"side", order.buys ? "buy" : "sell"},
+                                                              {"amount", order.amount.to_string()},
+                                                              {"price", order.price.to_string()}}));
 }
 
 last_word heard_in(const base::result<boost::json::value, call_failure>& answer) {
@@ -51,7 +50,7 @@ pool_crowd::pool_crowd(std::vector<api_address> nodes, conf::pool_config rules, 
       names_{std::move(names)},
       rules_{std::move(rules)},
       clock_us_{std::move(clock_us)},
-      users_{seed, rules_.durability != conf::pool_durability::local} {}
+      users_{seed, rules_.durability != conf::pool_durability::local, false, names_.market} {}
 
 std::size_t pool_crowd::waiting() {
   asking_.remove_if([](auto& each) {
@@ -76,7 +75,7 @@ void pool_crowd::call(pool_call what) {
   order.target.replace(0, pool_name.size(), names_.pool);
   const auto via = what.via % nodes_.size();
   const auto answer =
-      request(json_caller{nodes_[via], std::chrono::milliseconds{3'500}}, order, what.act, names_.venue);
+      request(json_caller{nodes_[via], std::chrono::milliseconds{3'500}}, order, what.act, names_.market.instrument);
   guard.lock();
   const auto next = users_.hear(what, heard_in(answer),
                                 fmt::format("{}{}", nodes_.size() > 1 ? fmt::format("via node-{}: ", via + 1) : "",

@@ -16,7 +16,7 @@ namespace cafnode::chaos {
 struct pool_naming {
   std::string pool{pool_name};
   std::string id_prefix{};
-  conf::venue venue = conf::venue::deribit;
+  simulated_market market = simulated_deribit.markets.front();
 };
 
 /// The users of a pool of real nodes, each on a thread of his own, and what those nodes show of it.

@@ -54,7 +54,8 @@ std::optional<stage_failure> process_stage::set_up() {
       addresses.push_back({house_->node(addresses.size())});
     pool_ = std::make_unique<pool_crowd>(
         addresses, *options_.own->stage.pool, options_.own->seed,
-        [offset = offset_us_] { return machine_us() - offset; }, pool_naming{.venue = options_.own->stage.venue});
+        [offset = offset_us_] { return machine_us() - offset; },
+        pool_naming{.market = simulated(options_.own->stage.venue).markets.front()});
     connections_ = layout_of(options_.own->stage).connections;
     return std::nullopt;
   }
@@ -65,7 +66,7 @@ std::optional<stage_failure> process_stage::set_up() {
   crowd_ = std::make_unique<crowd>(
       api_address{house_->node(0)}, connections_, [offset = offset_us_] { return machine_us() - offset; },
       fmt::format("{}-{:x}", options_.run, machine_us() / 1000),
-      options_.own->stage.venue); // a process may have the number of an earlier one
+      simulated(options_.own->stage.venue).markets.front()); // a process may have the number of an earlier one
   return std::nullopt;
 }
 

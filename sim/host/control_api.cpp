@@ -105,8 +105,11 @@ control_answer control_api::serve(const http_call& call) {
 control_answer control_api::get(std::string_view path, const json::object& query) {
   if (path == "/")
     return {200, index()};
-  if (path == "/status")
-    return {200, status()};
+  if (path == "/status") {
+    auto state = status();
+    state.as_object()["http_requests"] = host_.http_requests;
+    return {200, std::move(state)};
+  }
   if (path == "/connections" || path == "/heartbeats")
     return {200, list_connections(path == "/heartbeats")};
   if (path == "/addresses")

@@ -115,8 +115,10 @@ void exchange_front::on_call(line& from, http_call call) {
     return;
   if (call.wants_websocket())
     return on_upgrade(*one, call);
-  if (!answer_with_error_page(*one, call))
-    dialect_->on_call(*one, call);
+  if (answer_with_error_page(*one, call))
+    return;
+  ++host_.http_requests;
+  dialect_->on_call(*one, call);
 }
 
 bool exchange_front::refuse_if_banned(client& from) {

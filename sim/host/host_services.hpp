@@ -36,6 +36,7 @@ struct host_services {
   bool logs_address_peaks = false;
   bool logs_requests = false;
   std::uint64_t sessions_closed = 0;
+  std::uint64_t http_requests = 0; // that the dialect has answered
   beat_counts beats_of_closed;
 
   /// The exchange's time; its calendar may be set wrong on purpose.

@@ -9,8 +9,9 @@ namespace cafnode::chaos {
 
 namespace {
 
-constexpr std::array bybit_markets{simulated_market{"BTCUSD", "ETHUSD"}, simulated_market{"BTCUSDT", {}, 10'000},
-                                   simulated_market{"BTCUSDT", {}, 100'000}};
+constexpr std::array bybit_markets{simulated_market{"BTCUSD", "ETHUSD", 1, "order.inverse"},
+                                   simulated_market{"BTCUSDT", {}, 10'000, "order.linear"},
+                                   simulated_market{"BTCUSDT", {}, 100'000, "order.spot"}};
 constexpr std::array bybit_categories{conf::bybit_category::inverse, conf::bybit_category::linear,
                                       conf::bybit_category::spot};
 constexpr std::array<std::string_view, 1> bybit_orders{"order.create"};

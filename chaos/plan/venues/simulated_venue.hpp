@@ -18,6 +18,7 @@ struct simulated_market {
   std::string_view instrument;
   std::string_view hedge_instrument{}; // has the same lot; empty: there is none, and pools do not hedge
   std::int64_t plan_units = 1;         // plans count amounts in contracts of 10; so many of their units are one here
+  std::string_view channel{}; // that only its logged-in connections subscribe to; empty: the venue has one market
 
   [[nodiscard]] base::decimal amount_of(base::decimal planned) const {
     return base::decimal::from_raw(planned.raw() / plan_units);
