@@ -229,7 +229,7 @@ SCENARIO("an order that was taken and then rejected is refused") {
   CHECK((*answer)->order.state == venues::order_state::rejected);
 }
 
-SCENARIO("an edit of an order that is over by then is refused") {
+SCENARIO("an edit is done when the only news of it is that its order is filled at the new terms") {
   toy_world world;
   world.go_live();
   const auto placed = world.ask(buy());
@@ -241,7 +241,8 @@ SCENARIO("an edit of an order that is over by then is refused") {
   world.say(world.exchange.fill(label, 1'790'000'000'500));
   world.world.run();
   REQUIRE(edited->has_value());
-  CHECK((*edited)->outcome == outcome::refused);
+  CHECK((*edited)->outcome == outcome::done);
+  CHECK((*edited)->order.price == edit_of(label).price);
   CHECK((*edited)->order.state == venues::order_state::filled);
 }
 
