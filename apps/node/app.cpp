@@ -341,6 +341,7 @@ exit_code running_node::end(news why) {
     chaos_->close(); // what is frozen could not end
   if (gateway_)
     gateway_->drain();
+  core_->strategies()->end_own_leases();
   if (cluster_)
     cluster_->leave();
   core_->stop();

@@ -111,6 +111,13 @@ void own_rules::follow() {
   }
 }
 
+void own_rules::end_leases() {
+  const std::lock_guard guard{mutex_};
+  if (const auto leases = rules_.leases(); !inputs_.is_clustered)
+    for (const auto& [number, lease] : leases)
+      static_cast<void>(apply(risk::command::release_lease{number}));
+}
+
 base::duration own_rules::tick() {
   const std::lock_guard guard{mutex_};
   const auto now = inputs_.clock->now().steady;

@@ -37,6 +37,9 @@ public:
   void change(const risk::command::any& what, const completion<done>& finish);
   /// In a cluster: the board has other rules.
   void follow();
+  /// The node stops. Without a cluster no lease outlives it, so their orders are cancelled while that can be done.
+  void end_leases();
+
   /// Ends the leases that have run out. Gives the time until the next call.
   base::duration tick();
 

@@ -36,6 +36,9 @@ public:
   /// Has to be called again after the time that it gives.
   base::duration tick() { return own_->tick(); }
 
+  /// See own_rules::end_leases.
+  void end_own_leases() { own_->end_leases(); }
+
   [[nodiscard]] const std::shared_ptr<risk::risk_board>& board() const noexcept { return risk_; }
 
 private:

@@ -112,6 +112,18 @@ def the_example_strategy_quotes(binaries, venue):
         market.wait_for_book()  # its lease ends
 
 
+@scenario()
+async def a_node_that_stops_leaves_no_order_of_a_lease(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        socket = await rig.strategy("maker")
+        for number in range(3):
+            await place(socket, venue, f"bid-{number}", FAR + number, 1)
+        rig.processes[TOKYO].terminate()
+        expect(rig.processes[TOKYO].wait(timeout=30) == 0, "the node has not stopped in order")
+        market.wait_for_book()
+        rig.start_all()
+
+
 @scenario(needs=lambda venue: venue.bans_addresses)
 async def strategies_do_not_knock_at_a_ban(binaries, venue):
     with trading(binaries, venue) as (rig, market):
