@@ -17,7 +17,8 @@ add_test(NAME exchange_check_full COMMAND ${exchange_check})
 set_tests_properties(exchange_check PROPERTIES LABELS e2e TIMEOUT 120 SKIP_RETURN_CODE 77)
 set_tests_properties(exchange_check_full PROPERTIES LABELS "e2e;full" TIMEOUT 600 SKIP_RETURN_CODE 77)
 
-set(address_bans ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/address_bans.py" --bin $<TARGET_FILE_DIR:caf-node>)
+set(address_bans ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/address_bans.py"
+                 --bin $<TARGET_FILE_DIR:caf-node>)
 add_test(NAME address_ban COMMAND ${address_bans} --only a_direct_ban_outlasts_a_restart)
 add_test(NAME address_bans_all COMMAND ${address_bans})
 set_tests_properties(address_ban address_bans_all PROPERTIES LABELS e2e TIMEOUT 400 SKIP_RETURN_CODE 77)
