@@ -192,21 +192,18 @@ base::duration admission_queue::budget_patience() const {
 }
 
 gate_verdict admission_queue::admit(const turn& next, base::time_point at) {
-  if (std::holds_alternative<new_order>(next) && core_.context.outside.record->orders_held())
+  const auto* order = std::get_if<new_order>(&next);
+  if (order != nullptr && core_.context.outside.record->orders_held())
     return gate_verdict::held;
   const auto& tenure = core_.context.outside.tenure;
   if (!core_.may_decide() || (tenure && !tenure->records->is_synced(tenure->stranger)))
     return gate_verdict::not_master;
-  if (is_closed_)
-    return gate_verdict::not_live;
   const auto lost = core_.care.due(orders::lane::orders);
-  if (core_.is_live && (!cancels_.empty() || (lost && *lost <= at)))
+  if (core_.is_live && !is_closed_ && (!cancels_.empty() || (lost && *lost <= at)))
     return gate_verdict::over_rate;
-  const auto* order = std::get_if<new_order>(&next);
-  const auto verdict = core_.policy.admit_order(
-      core_.is_live, at,
-      order != nullptr ? charge{venues::endpoint_place, order->wanted.instrument}
-                       : core_.charge_of(venues::endpoint_edit, std::get<std::uint64_t>(next)));
+  const auto counted = order != nullptr ? charge{venues::endpoint_place, order->wanted.instrument}
+                                        : core_.charge_of(venues::endpoint_edit, std::get<std::uint64_t>(next));
+  const auto verdict = core_.policy.admit_order(core_.is_live && !is_closed_, at, counted);
   // Cancels and lost orders have taken the room that it had when it came.
   return verdict == gate_verdict::too_many_asked ? gate_verdict::over_rate : verdict;
 }
