@@ -91,6 +91,7 @@ bool exchange_client::is_held() {
     held_ = false;
     return false;
   }
+  context_->spending.forget_ask(at.steady); // its turn would keep out the one connection that may try the key
   if (!std::exchange(held_, true))
     context_->outside.record->set_phase(phase::idle, at,
                                         "waits, since the exchange refused it; now: `" + retry_now() + "`");

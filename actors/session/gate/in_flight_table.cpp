@@ -348,8 +348,12 @@ std::optional<order_outcome> in_flight_table::reported(const entry& one) const {
   }
   if (orders::is_over(answer.order.state)) {
     // The new price may have filled it, or a cancel came just behind the edit.
-    const bool has_terms = answer.order.amount == one.amount && answer.order.price == one.price;
-    if (what.kind == kind::edit && (!has_terms || is_cancelled_by_edit(answer.order)))
+    const auto ended = core_.book().find(what.intent);
+    const auto& last = ended ? ended->latest().report : answer.order; // the answer speaks of all attempts
+    const bool has_terms = last.amount == one.amount && last.price == one.price;
+    const bool was_its_end =
+        last.cause() == venues::cancel_cause::edit || last.cause() == venues::cancel_cause::post_only;
+    if (what.kind == kind::edit && (!has_terms || was_its_end))
       answer.outcome = outcome::refused;
     return answer;
   }

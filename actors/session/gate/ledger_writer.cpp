@@ -79,6 +79,11 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
     report.state = venues::order_state::cancelled;
     report.cancel_reason = venues::to_string(venues::cancel_cause::edit);
   }
+  // Nobody waits for the answer to this restore any more, and it is not tried again.
+  if (before != nullptr && before->number > 1 && before->standing == orders::standing::in_doubt &&
+      report.state == venues::order_state::rejected && core_.context.config.traits.only_acknowledges)
+    core_.context.notify(fact::order_alarm{report.label, report.order_id}, core_.now(),
+                         "a loss took this order, and the exchange has rejected its replacement");
   asked_ms -= asked_ms != 0 ? orders::extra_lag_ms(core_.context.config.care.proof) : 0;
   const auto settled_ms = report.updated_ms + orders::ledger_limits{}.lag_max_ms;
   const auto tie = before != nullptr && asked_ms < settled_ms ? echoes_.judge(*before, report, answers_edit)

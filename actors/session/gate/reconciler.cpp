@@ -86,14 +86,27 @@ void reconciler::announce() {
 
 void reconciler::review(const std::vector<std::uint64_t>& changed) {
   core_.care.review(core_.book(), changed, core_.now());
-  for (const auto& proven : core_.care.take_conclusions())
+  conclude_proven();
+}
+
+/// Where a proof of absence may be wrong, the open orders are watched for a while, even if none is known.
+/// True: something was proven.
+bool reconciler::conclude_proven() {
+  constexpr std::chrono::minutes watch_for{10};
+  const auto conclusions = core_.care.take_conclusions();
+  for (const auto& proven : conclusions) {
     writer_.conclude(proven);
+    if (core_.context.config.care.proof.remembers_labels)
+      watches_until_ = core_.now().steady + watch_for;
+  }
+  return !conclusions.empty();
 }
 
 void reconciler::serve() {
   rollback_.serve();
   ask_questions();
-  auto next = core_.care.due(orders::lane::questions);
+  // A question that waited for credits may have become needless.
+  auto next = conclude_proven() ? core_.now().steady : core_.care.due(orders::lane::questions);
   const auto wake_for = [&](orders::lane lane) {
     if (const auto due = core_.care.due(lane); due && (!next || *due < *next))
       next = due;
@@ -177,8 +190,7 @@ void reconciler::answered(const orders::errand& asked, const order_news& news) {
     return core_.care.failed(asked, core_.book(), core_.now());
   }
   core_.care.answered(asked, worth, core_.book(), core_.now());
-  for (const auto& proven : core_.care.take_conclusions())
-    writer_.conclude(proven);
+  conclude_proven();
 }
 
 void reconciler::listed(const orders::errand& asked, const venues::orders_listed& orders) {
@@ -261,7 +273,7 @@ bool reconciler::check_stream() {
     process::tell(core_.self, context.client, private_stream_muted{text, std::exchange(stream_doubted_, true)});
     return false;
   }
-  if (core_.book().open_count() == 0 || CAFNODE_MUTANT(stream_trusted))
+  if ((core_.book().open_count() == 0 && at >= watches_until_) || CAFNODE_MUTANT(stream_trusted))
     return false;
   auto* poll = shared_poll();
   const auto* login = context.outside.logins.get();

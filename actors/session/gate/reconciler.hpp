@@ -34,6 +34,7 @@ public:
   [[nodiscard]] bool is_announced() const noexcept { return announced_; }
 
 private:
+  bool conclude_proven();
   void ask_questions();
   void cancel_unwanted();
   void answered(const orders::errand& asked, const order_news& news);
@@ -51,6 +52,7 @@ private:
   std::vector<std::uint64_t> doubted_before_;     // orders, when the connection began
   std::size_t foreign_ = 0;                       // orders of others in the latest list
   std::int64_t listed_ms_ = 0;                    // of the latest list, by the exchange's clock
+  base::time_point watches_until_{};
   stream_watch stream_;
   bool stream_doubted_ = false; // found muted, and it has not spoken since
   process::timer timer_;
