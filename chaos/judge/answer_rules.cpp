@@ -62,6 +62,15 @@ bool had_terms(const logged_order& order, const told_answer& answer) {
   return last != order.steps.rend() && last->price == answer.price && last->amount == answer.amount;
 }
 
+/// Whether the doubt was told just before the end: an answer takes longer to its user than an event to the log.
+bool was_under_way(const order_file& file, const told_answer& answer, std::int64_t end_us) {
+  constexpr std::int64_t answer_takes_us = 100'000;
+  return std::ranges::any_of(file.events, [&](const told_event* event) {
+    return event->what.kind == "order_in_doubt" && event->at_us >= answer.asked_us && event->at_us <= end_us &&
+           answer.at_us - event->at_us < answer_takes_us;
+  });
+}
+
 bool was_done(const order_file& file, const told_answer& answer) {
   if (file.logged.empty()) // a cancel is done, too, when the exchange has nothing of it
     return answer.act == user_act::cancel;
@@ -102,7 +111,8 @@ void find_needless_doubts(const case_file& all, findings& out) {
       return state == "filled" || state == "cancelled";
     });
     // A node that has begun anew asks the exchange first.
-    if (end != file->events.end() && (*end)->at_us < answer.at_us && !all.has_restarted((*end)->at_us, answer.at_us))
+    if (end != file->events.end() && (*end)->at_us < answer.at_us && !was_under_way(*file, answer, (*end)->at_us) &&
+        !all.has_restarted((*end)->at_us, answer.at_us))
       out.push_back(
           {answer.label, answer.at_us,
            fmt::format("the {} was said to be in doubt, and the order's end had been told", name_of(answer.act))});

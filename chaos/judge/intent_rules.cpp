@@ -77,7 +77,7 @@ void find_overfilled(const case_file& all, findings& out) {
     base::decimal most; // that could be filled at any time
     for (const auto* order : orders) {
       for (const auto& step : order->steps) {
-        if (step.what == order_step::filled)
+        if (step.what == order_step::filled || (order->end == "rejected" && order != orders.front()))
           continue;
         most = std::max(most, filled + step.amount);
         if (step.what == order_step::edited || order == orders.front())

@@ -150,9 +150,12 @@ void find_wrong_sums(const case_file& all, findings& out) {
   });
 }
 
+/// Some exchanges tell alike of a post-only order that crossed on arrival and by an edit.
 void find_wrong_ends(const case_file& all, findings& out) {
-  blame_differences(all, out, [](const shown_order& shown, const logged_order& order) {
-    return shown.is_live || order.lives() || shown.state.empty() || shown.state == order.end
+  blame_differences(all, out, [&all](const shown_order& shown, const logged_order& order) {
+    return shown.is_live || order.lives() || shown.state.empty() || shown.state == order.end ||
+                   (shown.state == "rejected" && order.reason == "edit_post_only_reject" &&
+                    all.limits().only_acknowledges)
                ? std::string{}
                : fmt::format("{}, and it was {}", shown.state, order.end);
   });

@@ -123,7 +123,7 @@ void find_placed_late(const case_file& all, findings& out) {
   constexpr std::int64_t reading_us = log_second / 10; // until the node has read the request
   find_long_deadlines(all, out);
   for (const auto& answer : all.told().answers) {
-    const auto* file = answer.act == user_act::place ? all.find(answer.label) : nullptr;
+    const auto* file = answer.act == user_act::place && answer.outcome != "refused" ? all.find(answer.label) : nullptr;
     if (file == nullptr || file->logged.empty())
       continue;
     const auto placed = file->logged.front()->placed_us;

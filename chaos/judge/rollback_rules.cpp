@@ -99,6 +99,13 @@ bool is_excused(const case_file& all, const rollback& by, std::string_view rule,
   const auto is_hidden = [&](const logged_order& order) {
     return is_before(order) && !order.lives() && !is_searched(all, by, order);
   };
+  // A label that was refused before it was sent leaves no trace at the exchange, and is given again.
+  if (const auto* file = all.find(found.label);
+      (rule == "dead_but_lives" || rule == "refused_but_done") && file != nullptr && !file->logged.empty() &&
+      file->logged.front()->placed_us > by.put_back_us && found.at_us > by.copied_us && found.at_us < by.put_back_us)
+    return std::ranges::any_of(file->answers, [](const told_answer* each) {
+      return each->act == user_act::place && each->outcome == "refused";
+    });
   if (rule == "position_alarm")
     return found.at_us > by.put_back_us &&
            any_order(all, [&](const auto& order) { return is_hidden(order) && !order.filled.is_zero(); });

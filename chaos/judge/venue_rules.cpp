@@ -49,6 +49,10 @@ void find_knocks(const case_file& all, findings& out) {
 }
 
 bool is_excused_by_lag(const case_file& all, std::string_view rule, const finding& found) {
+  if (rule == "position_alarm") // a list that was too old has dated the last agreement
+    return std::ranges::any_of(all.exchange().lags, [&](const logged_lag& each) {
+      return !each.is_of_order && each.lasts_us > all.limits().absence_margin_us && each.at_us <= found.at_us;
+    });
   const auto* file = std::ranges::count(rules_of_proof, rule) != 0 ? all.find(found.label) : nullptr;
   const auto is_wrong_proof = [&all](const told_event* event) {
     return field_of(event->what, "source") == "proof" &&
@@ -56,7 +60,13 @@ bool is_excused_by_lag(const case_file& all, std::string_view rule, const findin
              return each.lasts_us > all.limits().absence_margin_us && each.at_us <= event->at_us;
            });
   };
-  return file != nullptr && std::ranges::any_of(file->events, is_wrong_proof);
+  // Once it was sent again and its label was refused, the node knows better.
+  const auto is_corrected = [&](const told_event* event) {
+    return event->what.kind == "order_again" && event->at_us + all.limits().travel_us < found.at_us &&
+           all.exchange().refused("duplicate_label") > 0;
+  };
+  return file != nullptr && std::ranges::any_of(file->events, is_wrong_proof) &&
+         std::ranges::none_of(file->events, is_corrected);
 }
 
 bool plant::knock(written_life& life) {

@@ -10,7 +10,7 @@ namespace cafnode::chaos {
 void find_knocks(const case_file& all, findings& out);
 
 /// Whether the exchange lagged by more than the nodes are told it can, which explains this finding. That explains a
-/// wrong proof of absence, and never a second order.
+/// wrong proof of absence or a false alarm about a position, and never a second order.
 [[nodiscard]] bool is_excused_by_lag(const case_file& all, std::string_view rule, const finding& found);
 
 namespace plant {

@@ -1,6 +1,7 @@
 #include "chaos/life/pool_desk.hpp"
 
 #include "actors/pool/pool_board.hpp"
+#include "chaos/judge/labels.hpp"
 #include "control/orders/order_json.hpp"
 
 namespace cafnode::chaos {
@@ -19,6 +20,14 @@ last_word heard_of(const base::result<session::order_outcome, control::action_fa
   return fault == control::action_fault::timed_out   ? last_word::unknown
          : fault == control::action_fault::not_found ? last_word::no_such
                                                      : last_word::unavailable;
+}
+
+/// Whether an alarm says that what a loss left of an order is too small, or was taken and then rejected.
+bool is_refused_remainder(std::string_view cause) {
+  constexpr std::array<std::string_view, 3> texts{"less than the exchange takes", "took the request; the order is over",
+                                                  "rejected its replacement"};
+  return std::ranges::any_of(texts,
+                             [cause](std::string_view each) { return cause.find(each) != std::string_view::npos; });
 }
 
 session::edit_order edit_of(const pool_order& order, bool edits_back) {
@@ -103,6 +112,10 @@ pool_testimony pool_desk::told() const {
   for (const auto& node : world_.computers()) {
     all.cover_failed |=
         std::ranges::count(node->told().of_cluster, pool::happened::cover_failed, &observe::event::kind) != 0;
+    for (const auto& each : node->told().notices)
+      if (const auto* alarm = std::get_if<session::fact::order_alarm>(&each.what);
+          alarm != nullptr && is_refused_remainder(each.cause))
+        all.given_up.emplace(intent_of_label(alarm->label));
     auto& lists = all.lists.emplace_back(pool_lists{node->name()});
     const auto* picture = picture_at(world_, *node);
     if (picture == nullptr)

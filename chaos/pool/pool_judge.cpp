@@ -135,7 +135,10 @@ private:
         told_.rules_end_orders &&
         (wish.place != last_word::done || orders.empty() || told_.rules.strategy == conf::pool_strategy::distribute ||
          std::ranges::any_of(orders, [](const auto* each) { return was_lost(*each); }));
-    if (is_owed && !has_ended && !may_stay_lost &&
+    const bool is_given_up = std::ranges::any_of(orders, [this](const auto* each) {
+      return was_lost(*each) && told_.given_up.contains(intent_in(each->label));
+    });
+    if (is_owed && !has_ended && !may_stay_lost && !is_given_up &&
         (wish.cancel == last_word::never_asked || wish.cancel == last_word::refused) &&
         std::ranges::count(amounts_of(wish), at_stake(orders, INT64_MAX)) == 0)
       blame("I3_lost", &wish, told_.rest_us,

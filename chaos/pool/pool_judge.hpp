@@ -36,6 +36,7 @@ struct pool_testimony {
   std::set<std::string> of_strategies{}; // labels of orders that are neither users' nor hedge orders
   bool rules_end_orders = false;         // a halt or a limit of the pool may refuse to restore a user's order
   bounds limits{};
+  std::set<std::string> given_up{}; // intents whose remainder the exchange did not take after a loss, with an alarm
 };
 
 /// Holds what users were told, and what each node shows, against the exchange's log. docs/testing.md has the rules.

@@ -200,6 +200,8 @@ private:
     }
     if (const auto now_us = world_.age_us(); what.type != "others_fill") // it matters where there is only one
       outages_.emplace_back(now_us, now_us + (bound_ ? bound_->at_worst.live_again : base::duration{move_max}) / 1us);
+    if (what.type == "drain_node" && !world_.limits().ends_with_connection) // over HTTP, the moves back take as long
+      outages_.back().second += (what.lasts + move_max) / 1us;
     what.lasts = find_fault_kind(what.type)->course == course_of::once ? 0ms : what.lasts;
     const auto struck = faults_.strike(what);
     if (proxies_)

@@ -29,8 +29,8 @@ namespace cafnode::chaos {
     if (row.node != node)
       return "I5_sent_by_old_owner";
     const auto known = book.find(parts->intent);
-    const bool is_covered =
-        parts->epoch != 0 ? !row.said.block.instruments.empty() : known && known->latest().number >= parts->attempt;
+    const bool is_covered = (parts->epoch != 0 && !row.said.block.instruments.empty()) ||
+                            (known && known->latest().number >= parts->attempt);
     return is_covered ? std::nullopt : std::optional<std::string>{"I7_never_committed"};
   }
   return label.empty() ? std::nullopt : std::optional<std::string>{"I7_never_committed"};

@@ -85,6 +85,13 @@ add_test(NAME bybit_proxies COMMAND caf-chaos sim --venue bybit --first 30000000
 set_tests_properties(some_bybit_lives some_bybit_pools PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(bybit_lives bybit_pools bybit_lives_of_three bybit_proxies
   PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+# Runs on Bybit that once broke a rule.
+foreach(seed IN ITEMS 842 1227 2789 3546 5150 5195 5502)
+  add_test(NAME bybit_life_${seed} COMMAND caf-chaos sim --venue bybit --replay ${seed})
+endforeach()
+foreach(seed IN ITEMS 32 79)
+  add_test(NAME bybit_pool_life_${seed} COMMAND caf-chaos pools --venue bybit --first ${seed} --seeds 1)
+endforeach()
 foreach(placement IN ITEMS metro spread)
   add_test(NAME master_${placement}
     COMMAND caf-chaos run "${PROJECT_SOURCE_DIR}/conf/chaos/master-${placement}.yaml" --world simulation)
