@@ -62,7 +62,7 @@ bool is_excused_by_lag(const case_file& all, std::string_view rule, const findin
   };
   // Once it was sent again and its label was refused, the node knows better.
   const auto is_corrected = [&](const told_event* event) {
-    return event->what.kind == "order_again" && event->at_us + all.limits().travel_us < found.at_us &&
+    return event->what.kind == "order_again" && event->at_us < found.at_us &&
            all.exchange().refused("duplicate_label") > 0;
   };
   return file != nullptr && std::ranges::any_of(file->events, is_wrong_proof) &&

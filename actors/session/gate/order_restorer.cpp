@@ -161,7 +161,7 @@ void order_restorer::on_placed_again(const orders::errand& task, const std::stri
       core_.context.notify(fact::order_alarm{label, {}}, core_.now(), answer.text);
     }
   } else if (const auto* one = core_.find_live(task.intent);
-             answer.outcome == outcome::done && one != nullptr && core_.context.config.care.proof.remembers_labels &&
+             answer.outcome == outcome::done && one != nullptr && label == task.what.label &&
              (edit.price.value_or(one->price) != one->price || edit.amount.value_or(one->amount) != one->amount)) {
     answer.outcome = outcome::refused; // the proof was wrong, and the first order answers to the label
     answer.reason = refusal_reason::order_in_doubt;
