@@ -96,6 +96,16 @@ void rollback_check::read_all_trades() {
   waiting_.push_back({question_of(question_kind::positions)});
 }
 
+bool rollback_check::read_trades_again() {
+  if (!is_rolled_back_ || std::exchange(has_read_again_, true))
+    return false;
+  for (auto& [instrument, is_read] : instruments_) {
+    is_read = false;
+    add_trades(instrument);
+  }
+  return has_next();
+}
+
 rollback_check::query rollback_check::take_next() {
   auto next = std::move(waiting_.front());
   waiting_.pop_front();

@@ -67,6 +67,8 @@ public:
   void answered(query asked, const venues::fills_listed& page);
   void answered(const venues::positions_listed& held);
 
+  /// After a rollback, has the trades of all instruments read once more. False: there was none, or that was done.
+  bool read_trades_again();
   /// No answer came. False: it is not asked again.
   bool retry(query asked);
 
@@ -82,6 +84,7 @@ private:
   bool reads_trades_ = false;
   bool is_rolled_back_ = false;
   bool has_found_ = false;
+  bool has_read_again_ = false;
   std::map<std::string, bool> instruments_; // whether their trades are read; bounded by what an exchange lists
   std::deque<query> waiting_;               // two for each of them at most, and one
   std::set<std::uint64_t> learned_;         // bounded by the pages

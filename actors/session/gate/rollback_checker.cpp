@@ -42,6 +42,7 @@ bool rollback_checker::is_from_before(const orders::intent& one) const {
 }
 
 void rollback_checker::begin() {
+  begun_ = core_.now().steady;
   const auto& tenure = core_.context.outside.tenure;
   for (auto& [token, each] : std::exchange(asked_, {}))
     failed(std::move(each), nullptr);
@@ -55,7 +56,8 @@ void rollback_checker::serve() {
   while (core_.rollback && core_.rollback->has_next() && asked_.size() < under_way_max) {
     const auto at = core_.now().steady;
     if (at < paused_until_ || core_.policy.admit_query(credits, at) != gate_verdict::pass) {
-      const auto wait = at < paused_until_ ? paused_until_ - at : core_.policy.query_wait(credits, at);
+      const auto wait = at < paused_until_ ? std::min<base::duration>(paused_until_ - at, retry_after)
+                                           : core_.policy.query_wait(credits, at);
       process::tell(core_.self, core_.context.client, reconcile_waits{});
       timer_ = core_.self.after(std::max<base::duration>(wait, std::chrono::milliseconds{1}), core_.attend);
       return;
@@ -67,9 +69,17 @@ void rollback_checker::serve() {
 }
 
 bool rollback_checker::finish() {
-  if (core_.rollback && asked_.empty() && !core_.rollback->has_next())
-    core_.rollback.reset();
-  return !core_.rollback;
+  if (!core_.rollback || !asked_.empty() || core_.rollback->has_next())
+    return !core_.rollback;
+  // What traded just before the stream began may have been in no list yet, and no record asks for it later.
+  const auto& proof = core_.context.config.care.proof;
+  if (!proof.answers_are_dated && core_.rollback->read_trades_again()) {
+    paused_until_ = begun_ + std::chrono::milliseconds{proof.lag_max_ms};
+    serve();
+    return false;
+  }
+  core_.rollback.reset();
+  return true;
 }
 
 /// An unknown order that never traded matters only as proof, and for its number.

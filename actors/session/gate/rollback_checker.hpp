@@ -34,6 +34,7 @@ private:
   ledger_writer& writer_;
   std::map<std::uint64_t, query> asked_; // by token; a few
   base::time_point paused_until_{};
+  base::time_point begun_{};
   process::timer timer_;
 };
 

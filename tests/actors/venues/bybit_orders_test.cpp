@@ -41,7 +41,7 @@ TEST_CASE("bybit: what each code means") {
     const auto id = one.place();
     one.answer_order(id, code);
     const auto failed = one.take<request_failed>();
-    CHECK_MESSAGE((failed.request == id && failed.code == code && failed.disposition == meaning), code);
+    CHECK_MESSAGE((failed.request == id && failed.code == code && failed.disposition == meaning), failed.text);
   }
   one.answer_order(one.place(), 10001, "position idx not match position mode");
   CHECK(has(one.take<request_failed>().text, "is in hedge mode")); // orders on other symbols can still be cancelled
