@@ -60,13 +60,13 @@ bool is_excused_by_lag(const case_file& all, std::string_view rule, const findin
              return each.lasts_us > all.limits().absence_margin_us && each.at_us <= event->at_us;
            });
   };
-  // Once it was sent again and its label was refused, the node knows better.
-  const auto is_corrected = [&](const told_event* event) {
-    return event->what.kind == "order_again" && event->at_us < found.at_us &&
-           all.exchange().refused("duplicate_label") > 0;
-  };
-  return file != nullptr && std::ranges::any_of(file->events, is_wrong_proof) &&
-         std::ranges::none_of(file->events, is_corrected);
+  if (file == nullptr || std::ranges::none_of(file->events, is_wrong_proof))
+    return false;
+  // Once it was sent again and its label was refused, the node knows better. A try before the last one never arrived.
+  const auto last_try = std::find_if(file->events.rbegin(), file->events.rend(),
+                                     [](const told_event* event) { return event->what.kind == "order_again"; });
+  return last_try == file->events.rend() || (*last_try)->at_us >= found.at_us ||
+         all.exchange().refused("duplicate_label") == 0;
 }
 
 bool plant::knock(written_life& life) {

@@ -86,7 +86,7 @@ set_tests_properties(some_bybit_lives some_bybit_pools PROPERTIES LABELS chaos T
 set_tests_properties(bybit_lives bybit_pools bybit_lives_of_three bybit_proxies
   PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 # Runs on Bybit that once broke a rule.
-foreach(seed IN ITEMS 842 1227 2789 3546 5150 5195 5502)
+foreach(seed IN ITEMS 842 1227 2789 3546 3834 5150 5195 5502 7716)
   add_test(NAME bybit_life_${seed} COMMAND caf-chaos sim --venue bybit --replay ${seed})
 endforeach()
 foreach(seed IN ITEMS 32 79)
