@@ -51,8 +51,8 @@ TEST_CASE("bybit frames: the lanes of an account" * doctest::skip(lacks_frames()
   const auto order = one.take<order_updated>().order;
   CHECK((order.state == order_state::filled && order.side == side::sell && order.kind == order_kind::market &&
          order.lacks == 0));
-  CHECK((order.price == number("72.5") && order.filled == number("1") && order.average_price == number("75") &&
-         order.updated_ms == 1'672'364'262'457));
+  CHECK(order.price.is_zero()); // the 72.5 of this market order is only the limit of its slippage
+  CHECK((order.filled == number("1") && order.average_price == number("75") && order.updated_ms == 1'672'364'262'457));
   one.feed(0, frame("fill.json"));
   const auto fill = one.take<filled>().fill;
   CHECK((fill.price == number("95900.1") && fill.amount == number("0.5") && fill.fee == number("26.3725275") &&
