@@ -51,7 +51,6 @@ bool was_touched(const logged_order& order, const logged_step& step) {
 
 /// Where the exchange counts by windows of its own clock and says what is left, a few requests may pass its limit.
 void find_overruns(const case_file& all, findings& out) {
-
   auto overruns = all.exchange().too_many_us;
   std::erase_if(overruns, [&all](std::int64_t at_us) { return was_ordered(all, at_us); });
   const auto allowed = all.limits().overruns_max(all.exchange().count("order_requested"));

@@ -343,7 +343,11 @@ bool missed_heartbeat(written_life& life) {
   if (life.exchange.sessions.empty() || life.told.rest_us < 20 * log_second)
     return false;
   auto& session = life.exchange.sessions.rbegin()->second;
-  session.asked_us.push_back(life.told.rest_us - 11 * log_second);
+  const auto since_us = life.told.rest_us - 11 * log_second;
+  if (std::ranges::any_of(life.exchange.sessions, [](const auto& entry) { return entry.second.pinged_us >= 0; }))
+    session.pinged_us = since_us; // this exchange waits for pings, and never asks
+  else
+    session.asked_us.push_back(since_us);
   session.missed_us = life.told.rest_us - log_second;
   return true;
 }

@@ -36,6 +36,18 @@ SCENARIO("no heartbeat is missed that the node could have answered") {
   }
 }
 
+SCENARIO("where the exchange waits for pings, a node goes on sending them") {
+  told_life one;
+  one.log_line(20 * log_second, "heartbeat_received", R"("connection":1,"account":"sim-key")");
+  CHECK(one.broken().empty());
+  one.log_line(30 * log_second, "heartbeat_missed", R"("connection":1,"account":"sim-key")");
+  CHECK(one.broken() == rules_broken{"heartbeat_missed"});
+  WHEN("the node stood still since its last ping") {
+    one.told.troubles.push_back({21 * log_second, 29 * log_second, "freeze_node", ""});
+    CHECK(one.broken().empty());
+  }
+}
+
 SCENARIO("a connection that was lost is live again when all is well") {
   told_life one;
   one.tell(log_second, "phase_changed", {observe::kv("to", "live")});
