@@ -135,9 +135,8 @@ world_faults::blow world_faults::strike_exchange(const fault_order& order) {
   const auto meant = connections_at(order.target);
   if (meant.empty())
     return done;
-  const auto account = order.target.empty() || (is_of_all_accounts(order.type) && order.type != "exchange_maintenance")
-                           ? std::string{}
-                           : account_name(meant.front().account);
+  const auto account =
+      order.target.empty() || is_of_all_accounts(order.type) ? std::string{} : account_name(meant.front().account);
   const auto id = exchange_.begin(order, account, done.trouble);
   if (!id)
     return done;

@@ -189,9 +189,7 @@ std::span<const fault_kind> fault_kinds() noexcept {
 }
 
 bool is_of_all_accounts(std::string_view type) noexcept {
-  constexpr std::array<std::string_view, 4> types{"exchange_ban", "exchange_clock_offset", "exchange_http_error",
-                                                  "exchange_maintenance"};
-  return std::ranges::count(types, type) != 0;
+  return type == "exchange_ban" || type == "exchange_clock_offset" || type == "exchange_http_error";
 }
 
 const fault_kind* find_fault_kind(std::string_view type) noexcept {

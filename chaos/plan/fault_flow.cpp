@@ -89,7 +89,7 @@ std::string draw_target(const fault_kind& kind, const world_plan& world, base::r
   case aim::connection:
     return connection;
   case aim::exchange:
-    return is_of_all_accounts(kind.type) ? std::string{} : connection;
+    return is_of_all_accounts(kind.type) || kind.type == "exchange_maintenance" ? std::string{} : connection;
   case aim::proxy:
     break;
   }

@@ -136,7 +136,7 @@ void connection_injector::strike_order(const fault_order& order, injected_fault&
 
 void connection_injector::strike_exchange(const fault_order& order, injected_fault& done) {
   std::set<std::string> accounts; // an empty one is all
-  if (order.target.empty() || (is_of_all_accounts(order.type) && order.type != "exchange_maintenance"))
+  if (order.target.empty() || is_of_all_accounts(order.type))
     accounts.emplace();
   else
     for (const auto& each : connections_meant(order.target))

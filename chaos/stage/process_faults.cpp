@@ -237,8 +237,8 @@ process_stage::begun process_stage::push_config(const fault_order& order) {
 
 /// Each connection of a node has a channel of its own; those of a pool all have the same.
 std::optional<exchange_lines::line> process_stage::line_of(const std::string& connection) {
+  const auto place = static_cast<std::size_t>(std::ranges::find(connections_, connection) - connections_.begin());
   if (!conf::profile_of(options_.own->stage.venue).has_channels_with_login) {
-    const auto place = static_cast<std::size_t>(std::ranges::find(connections_, connection) - connections_.begin());
     return find_order_line(
         connection, *lines_, [this] { return audit(); },
         [this, place] {
@@ -246,7 +246,6 @@ std::optional<exchange_lines::line> process_stage::line_of(const std::string& co
             crowd_->ask(probes_from + last_id_++, probe_order(place));
         });
   }
-  const auto place = static_cast<std::size_t>(std::ranges::find(connections_, connection) - connections_.begin());
   if (pool_)
     if (const auto heard =
             find_line([this] { return lines_->requests(); },
@@ -303,8 +302,7 @@ process_stage::begun process_stage::strike_account(const fault_order& order) {
 }
 
 process_stage::begun process_stage::strike_exchange(const fault_order& order) {
-  const auto target =
-      is_of_all_accounts(order.type) && order.type != "exchange_maintenance" ? std::string{} : order.target;
+  const auto target = is_of_all_accounts(order.type) ? std::string{} : order.target;
   const auto account = account_of(target);
   if (!target.empty() && account.empty())
     return base::failure{fmt::format("'{}' is not connected, so its account is not known", order.target)};
