@@ -84,8 +84,7 @@ std::optional<std::string> wrong_amount(const venues::instrument_rules& rules, d
 
 std::optional<std::string> wrong_value(const venues::instrument_rules& rules, decimal amount, decimal price) {
   __extension__ using wide = __int128;
-  constexpr wide unit = 100'000'000;
-  static_assert(decimal::places == 8);
+  constexpr wide unit = decimal::one;
   const wide value = rules.is_inverse ? wide{amount.raw()} * unit : wide{amount.raw()} * price.raw();
   if (rules.value_min <= decimal{} || price <= decimal{} || value >= wide{rules.value_min.raw()} * unit)
     return std::nullopt;

@@ -59,12 +59,12 @@ public:
   /// One request that cancels: may use the reserve.
   bool take_cancel(base::time_point now);
 
-  /// Takes a slot of the rules that count this request, if there are any: see endpoint_budget.
   struct slot_answer {
     bool is_taken = false;
     base::duration wait{}; // above zero: there is none now
   };
 
+  /// Takes a slot of the rules that count this request, if there are any: see endpoint_budget.
   [[nodiscard]] slot_answer take_slot(const charge& what, base::time_point now);
   void free_slot(const charge& what, bool was_sent, base::time_point now);
   void correct(const venues::rate_reported& told, base::time_point now);

@@ -1,13 +1,13 @@
 #include "chaos/world/memory_http.hpp"
 
 #include "chaos/proxies/proxy_network.hpp"
+#include "runtime/base/spelling.hpp"
 #include "runtime/net/http_pool.hpp"
 #include "runtime/net/proxy_options.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 #include <utility>
 
 namespace cafnode::chaos {
@@ -19,11 +19,8 @@ sim::http_call call_of(const net::http_question& question) {
   call.method = question.method;
   call.aim_at(question.target);
   call.headers = {{"host", "localhost"}};
-  for (auto [name, value] : question.headers) {
-    std::ranges::transform(name, name.begin(),
-                           [](unsigned char each) { return static_cast<char>(std::tolower(each)); });
-    call.headers.emplace_back(std::move(name), std::move(value));
-  }
+  for (const auto& [name, value] : question.headers)
+    call.headers.emplace_back(base::to_lower(name), value);
   call.body = question.body;
   return call;
 }

@@ -1,6 +1,7 @@
 #include "runtime/net/http_ask.hpp"
 
 #include "runtime/base/invariant.hpp"
+#include "runtime/base/spelling.hpp"
 #include "runtime/net/dialer.hpp"
 #include "runtime/net/endpoint_text.hpp"
 #include "runtime/net/http_interim.hpp"
@@ -39,12 +40,8 @@ http_reply_read reply_of(http_response_message& answer) {
   http_reply_read read{static_cast<int>(answer.result_int()), std::move(answer.body()), {}};
   if (const auto wait = field_of(answer, http::field::retry_after); !wait.empty())
     read.retry_after = read_retry_after(wait, field_of(answer, http::field::date), std::chrono::system_clock::now());
-  for (auto at = answer.begin(); at != answer.end() && read.headers.size() < reply_headers_max; ++at) {
-    std::string name{at->name_string()};
-    std::ranges::transform(name, name.begin(),
-                           [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
-    read.headers.emplace_back(std::move(name), std::string{at->value()});
-  }
+  for (auto at = answer.begin(); at != answer.end() && read.headers.size() < reply_headers_max; ++at)
+    read.headers.emplace_back(base::to_lower(std::string{at->name_string()}), std::string{at->value()});
   return read;
 }
 

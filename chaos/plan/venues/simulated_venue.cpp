@@ -1,6 +1,6 @@
 #include "chaos/plan/venues/simulated_venue.hpp"
 
-#include "runtime/base/spelling.hpp"
+#include "conf/scalar.hpp"
 
 #include <fmt/format.h>
 
@@ -14,11 +14,8 @@ const simulated_venue& simulated(conf::venue venue) noexcept {
 }
 
 std::optional<conf::venue> venue_named(std::string_view name) {
-  const auto& words = conf::words_of(conf::venue{});
-  for (std::size_t place = 0; place < words.size(); ++place)
-    if (base::equal_ignoring_case(words[place], name))
-      return static_cast<conf::venue>(place);
-  return std::nullopt;
+  const auto place = conf::find_word(name, conf::words_of(conf::venue{}));
+  return place ? std::optional{static_cast<conf::venue>(*place)} : std::nullopt;
 }
 
 std::string why_no_venue(const std::string& name) {
