@@ -19,7 +19,7 @@ enum class log_level : std::uint8_t { trace = 0, debug = 1, info = 2, warn = 3, 
 enum class placement : std::uint8_t { spread = 0, metro = 1 };
 enum class log_format : std::uint8_t { automatic = 0, json = 1, text = 2 };
 
-enum class venue : std::uint8_t { deribit = 0, bybit = 1 };
+enum class venue : std::uint8_t { deribit = 0, bybit = 1, okx = 2, binance = 3 };
 
 /// How a session proves who it is; `none` sees public data only.
 enum class auth_method : std::uint8_t { client_credentials = 0, client_signature = 1, none = 2 };
@@ -48,6 +48,7 @@ struct auth_config {
   auth_method method = auth_method::client_credentials;
   text_source client_id;
   secret_reference client_secret;
+  secret_reference passphrase{}; // of an OKX key
 
   friend bool operator==(const auth_config&, const auth_config&) = default;
 };
@@ -145,6 +146,22 @@ struct bybit_config {
   std::vector<std::string> settle_coins = {"USDT", "USDC"}; // of the linear contracts that it trades
 };
 
+enum class okx_market : std::uint8_t { swap = 0, futures = 1, spot = 2 };
+enum class okx_trade_mode : std::uint8_t { cross = 0, isolated = 1, cash = 2 };
+
+/// What only OKX knows.
+struct okx_config {
+  okx_market market = okx_market::swap;
+  okx_trade_mode trade_mode = okx_trade_mode::cross;
+  bool demo = false;
+};
+
+/// What only Binance knows.
+struct binance_config {
+  std::chrono::milliseconds renew_after = std::chrono::hours{23};
+  std::chrono::milliseconds listen_key_every = std::chrono::minutes{20};
+};
+
 enum class pool_balance : std::uint8_t { regions = 0, nodes = 1, none = 2 };
 enum class pool_strategy : std::uint8_t { first_responder = 0, distribute = 1 };
 enum class pool_durability : std::uint8_t { local = 0, quorum = 1, global = 2 };
@@ -198,6 +215,9 @@ struct exchange_config {
   std::string location{}; // on the map; empty: the venue's site
   std::string egress{};   // the group of proxies that it uses, or no_egress; empty: default_egress if there is one
   bybit_config bybit{};
+  okx_config okx{};
+  binance_config binance{};
+  std::chrono::milliseconds cancel_after{30'000}; // where `cancel_on_disconnect` is a timer at the exchange
 };
 
 inline constexpr std::string_view socket_off = "off";
@@ -348,6 +368,8 @@ struct node_config {
 [[nodiscard]] const std::vector<std::string_view>& words_of(proxy_type) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(proxy_role) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(bybit_category) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(okx_market) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(okx_trade_mode) noexcept;
 
 template<class Choice>
 [[nodiscard]] std::string_view word_of(Choice value) noexcept {

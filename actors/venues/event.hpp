@@ -150,6 +150,15 @@ struct connection_ending {
   std::string text;
 };
 
+/// A cancel timer was set, or a request that sets it is about to leave. Unless it is set again, the exchange cancels
+/// orders between these times of its own clock, in Unix ms.
+struct cancel_timer_set {
+  std::string instrument; // empty: all orders of this connection
+  std::int64_t earliest_ms = 0;
+  std::int64_t latest_ms = 0;
+  bool is_confirmed = false; // false: the timer that was set before may still be the one that runs
+};
+
 struct filled {
   fill_report fill;
 };
@@ -242,7 +251,7 @@ using event = std::variant<stage_reached, test_requested, heartbeat_seen, heartb
                            positions_listed, order_updated, filled, position_changed, ticker, book_changed, book_gap,
                            public_trade, raw_notification, platform_changed, protocol_fault, upkeep_failed,
                            order_acknowledged, instruments_listed, all_cancelled, balances_listed, read_answered,
-                           edit_failed, connection_ending, rate_reported>;
+                           edit_failed, connection_ending, rate_reported, address_use_reported, cancel_timer_set>;
 
 [[nodiscard]] std::string_view to_string(stage value) noexcept;
 [[nodiscard]] std::string_view to_string(fault_kind value) noexcept;

@@ -22,6 +22,7 @@ struct http_request {
   std::vector<std::pair<std::string, std::string>> headers = {}; // beside Host and Content-Length; never logged
   std::string body = {};
   std::chrono::milliseconds deadline{5000}; // from the dial to the last byte of the answer
+  std::int64_t weight = 1;                  // against `address_rules::http_requests`
 };
 
 /// Of one connection, at a time.

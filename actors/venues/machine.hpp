@@ -75,6 +75,9 @@ public:
   /// asked for what must not wait: heartbeats, the login's renewal.
   [[nodiscard]] virtual bool may_spend(const credits&) { return true; }
 
+  /// Whether this node may send orders on this connection now. A cancel timer is set and renewed only then.
+  [[nodiscard]] virtual bool may_write() { return true; }
+
   /// The connection is of no more use; the machine does nothing further. `retry_after`: how long the exchange asked to
   /// be left alone; zero when it did not say.
   virtual void close(give_up why, std::string_view text, std::chrono::milliseconds retry_after) = 0;
@@ -95,6 +98,10 @@ struct machine_config {
   std::uint64_t nonce_seed = 0;                    // for signatures; chance is an argument
   venue_settings own = {};                         // of the venue alone
   bool follows_orders = true;                      // false: with a login too, it subscribes to nothing but `channels`
+  base::secret passphrase = {};                    // of the key, where an exchange has one
+  std::chrono::milliseconds cancel_after{30'000};  // of a cancel timer, where `cancel_on_disconnect` is one
+  std::string timer_tag =
+      {}; // 1 to 16 letters and digits, the same on every node; empty: this connection sets no timer
 };
 
 /// What can change while a machine runs.

@@ -32,14 +32,22 @@ struct rate_reported {
   std::int64_t remaining = 0; // of the account, in the present window
 };
 
+/// What the exchange has counted of `address_rules::http_requests` for this outgoing address, in the present window.
+struct address_use_reported {
+  std::int64_t used = 0;
+  std::int64_t limit = 0; // 0: it did not say
+};
+
 /// What an exchange allows one outgoing address, whichever accounts use it.
 struct address_rules {
-  std::int64_t http_requests = 0; // within any `http_window`; 0: no limit is known
+  std::int64_t http_requests = 0; // by weight, within any `http_window`; 0: no limit is known
   std::chrono::seconds http_window{1};
   std::int64_t dials = 0; // of sockets, within any `dial_window`; likewise
   std::chrono::seconds dial_window{1};
   std::uint16_t ban_status = 0;     // of HTTP, also in answer to an upgrade; 0: none of its own
   std::chrono::seconds ban_lasts{}; // at least, from the last request
+  std::uint16_t warning_status = 0; // of HTTP: the address is over its limit, and going on earns a ban; 0: none
+  std::uint16_t region_status = 0;  // of HTTP: the exchange does not serve the place of this address; 0: none
 };
 
 } // namespace cafnode::venues

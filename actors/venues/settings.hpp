@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -17,10 +18,26 @@ struct bybit_settings {
   std::vector<std::string> settle_coins = {"USDT", "USDC"}; // linear orders and positions are listed for each
 };
 
+enum class okx_market : std::uint8_t { swap = 0, futures = 1, spot = 2 };
+enum class okx_trade_mode : std::uint8_t { cross = 0, isolated = 1, cash = 2 };
+
+struct okx_settings {
+  okx_market market = okx_market::swap;
+  okx_trade_mode trade_mode = okx_trade_mode::cross; // `tdMode` of each order
+  bool demo = false;                                 // REST requests say that they are for demo trading
+};
+
+struct binance_settings {
+  std::chrono::milliseconds renew_after = std::chrono::hours{23}; // a connection is replaced at this age, at the latest
+  std::chrono::milliseconds listen_key_every = std::chrono::minutes{20}; // between renewals of the listen key
+};
+
 /// What configurations say of one venue alone, each in a section of its own. A machine looks at its own.
 struct venue_settings {
   deribit_settings deribit = {};
   bybit_settings bybit = {};
+  okx_settings okx = {};
+  binance_settings binance = {};
 };
 
 } // namespace cafnode::venues
