@@ -137,11 +137,11 @@ private:
       const auto below = entry_path(path + ".connections", connection.name, i);
       check_names(connection, below);
       if (connection.own_auth)
-        check_auth(connection.auth, below + ".auth");
+        check_auth(connection.auth, profile_of(exchange.venue), below + ".auth");
       inherits = inherits || !connection.own_auth;
     }
     if (inherits)
-      check_auth(exchange.auth, path + ".auth");
+      check_auth(exchange.auth, profile_of(exchange.venue), path + ".auth");
   }
 
   /// An entry with a count stands for as many names; unique in the node, because commands name a connection alone.
@@ -161,7 +161,7 @@ private:
     }
   }
 
-  void check_auth(const auth_config& auth, const std::string& path) {
+  void check_auth(const auth_config& auth, const venue_profile& venue, const std::string& path) {
     if (auth.method == auth_method::none)
       return;
     const std::string hint = "or write 'method: none' for public data only";
@@ -169,6 +169,9 @@ private:
       add(fault_code::missing_key, path + ".client_id", path + ".client_id is missing", hint);
     if (auth.client_secret.from == secret_origin::none)
       add(fault_code::missing_key, path + ".client_secret", path + ".client_secret is missing", hint);
+    if (venue.has_passphrase && auth.passphrase.from == secret_origin::none)
+      add(fault_code::missing_key, path + ".passphrase", path + ".passphrase is missing",
+          "it was chosen when the key was made; write {from: env, name: VARIABLE} or {from: file, path: FILE}");
   }
 
   const positions* where_;

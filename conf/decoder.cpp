@@ -244,16 +244,15 @@ private:
   void read_list(const document_node& map, const target& to, std::size_t most, Take take) {
     const auto path = joined(to.path, list_key(to.in));
     if (to.list == nullptr) {
-      sink_->add(fault_code::missing_key, map.at, path, fmt::format("{} is missing", path),
-                 "write a list with one entry at least");
+      if (to.in == scope::node) // an exchange without connections is only measured
+        sink_->add(fault_code::missing_key, map.at, path, fmt::format("{} is missing", path),
+                   "write a list with one entry at least");
       return;
     }
     if (to.list->kind == node_kind::broken)
       return;
-    const bool may_be_empty = to.in == scope::node; // of a cluster, where others have the connections
-    if (to.list->kind != node_kind::list || (to.list->items.empty() && !may_be_empty)) {
-      sink_->add(fault_code::wrong_type, to.list->at, path,
-                 fmt::format("{} must be a list{}", path, may_be_empty ? "" : " with one entry at least"),
+    if (to.list->kind != node_kind::list) {
+      sink_->add(fault_code::wrong_type, to.list->at, path, fmt::format("{} must be a list", path),
                  "begin each entry with '- '");
       return;
     }
@@ -297,6 +296,7 @@ private:
       note_foreign(map, to, word_of(exchange.venue));
     if (!to.seen.contains("heartbeat.silence_limit"))
       exchange.heartbeat.silence_limit = silence_limit_for(exchange.heartbeat.interval);
+    derive_defaults(exchange, to.seen);
     read_list(map, to, connections_max, [&](const document_node& entry, std::string below) {
       exchange.connections.emplace_back();
       read_connection(entry, exchange, exchange.connections.back(), std::move(below));

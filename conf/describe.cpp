@@ -160,7 +160,7 @@ Anchors, aliases, tags, tabs in the indentation, control characters, and duplica
 
 Secrets are never written in the file. `{from: env, name: VARIABLE}` or `{from: file, path: FILE}` says where one is.
 Such a file must not be writable by its group or accessible to others (mode 0600 or 0640). A byte order mark and blanks
-around a secret or token are ignored.
+around a secret or token are ignored. At Binance, `client_secret` may be an Ed25519 private key in PEM.
 
 ## Variables
 

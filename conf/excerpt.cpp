@@ -19,8 +19,8 @@ constexpr std::size_t shown_behind = 200;
 constexpr std::size_t value_max = 24; // a longer one is no slip of the pen, and may be a secret in the wrong place
 
 // Parts of words: a mistyped `client_secrt` holds a secret as well, and so may an address before its '@'.
-constexpr std::array<std::string_view, 9> secret_words{"secr",   "passw",   "pwd",        "token", "_key",
-                                                       "apikey", "api-key", "credential", "@"};
+constexpr std::array<std::string_view, 10> secret_words{"secr", "passw",  "phrase",  "pwd",        "token",
+                                                        "_key", "apikey", "api-key", "credential", "@"};
 
 bool sounds_secret(std::string_view text) {
   std::string lower{text};

@@ -36,11 +36,12 @@ bool is_host_character(unsigned char c) {
   return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' || c == '-' || c == ':';
 }
 
-/// Channel names carry letters, digits and `._-{}`; braces and colons for venues that put a group or topic there.
+/// Channel names carry letters, digits and `._-`; braces, colons and `@` for venues that put a topic there.
 bool is_channel(std::string_view text) {
   return !text.empty() && text.size() <= channel_bytes_max &&
-         std::all_of(text.begin(), text.end(),
-                     [](unsigned char c) { return is_host_character(c) || c == '_' || c == '{' || c == '}'; });
+         std::all_of(text.begin(), text.end(), [](unsigned char c) {
+           return is_host_character(c) || c == '_' || c == '{' || c == '}' || c == '@';
+         });
 }
 
 std::string_view kind_name(const document_node& node) {
@@ -280,7 +281,7 @@ void read(const reading& in, std::vector<std::string>* into) {
                              [](char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; });
     if (!is_channel(entry))
       in.fail(fault_code::bad_value, item, "has an entry that is no channel name",
-              "letters, digits and . _ - : { }, at most 128");
+              "letters, digits and . _ - : @ { }, at most 128");
     else if (std::find(out.begin(), out.end(), entry) != out.end())
       in.fail(fault_code::not_unique, item, "has this entry twice");
     else

@@ -95,7 +95,7 @@ constexpr std::string_view id_pattern = "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$";
 constexpr std::string_view host_pattern = R"(^([0-9A-Za-z.-]{1,253}|\[?[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*\]?)$)";
 constexpr std::string_view endpoint_pattern = R"(^([A-Za-z]{2,5}://)?([0-9A-Za-z.-]{1,253}|)"
                                               R"(\[?[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*\]?)(:[0-9]{1,5})?/?$)";
-constexpr std::string_view channel_pattern = "^[0-9A-Za-z._:{}-]{1,128}$";
+constexpr std::string_view channel_pattern = "^[0-9A-Za-z._:@{}-]{1,128}$";
 constexpr std::string_view line_pattern = "^[^\\n]*$";
 constexpr std::string_view duration_pattern =
     "^(0|([0-9_.]*[0-9][.]? *([mM]?[sS]|[mM]|[hH]|m?sec|min|(millisecond|second|minute|hour)s?) *)+)$";
@@ -273,16 +273,13 @@ private:
     const bool of_exchanges = in == scope::exchange;
     to_.open(of_exchanges ? "exchanges" : "connections");
     to_.text("type", "array");
-    to_.member("minItems", of_exchanges ? "0" : "1");
     to_.member("maxItems", std::to_string(of_exchanges ? exchanges_max : connections_max));
     to_.open("items");
     to_.text("type", "object");
     to_.open("properties");
-    auto required = write_members(in, "");
-    if (of_exchanges) {
+    const auto required = write_members(in, "");
+    if (of_exchanges)
       write_list(scope::connection);
-      required.emplace_back("connections");
-    }
     to_.close();
     write_object_end(required);
     if (of_exchanges)

@@ -71,12 +71,22 @@ const std::vector<std::string_view>& words_of(log_format) noexcept {
 }
 
 const std::vector<std::string_view>& words_of(venue) noexcept {
-  static const std::vector<std::string_view> words{"deribit", "bybit"};
+  static const std::vector<std::string_view> words{"deribit", "bybit", "okx", "binance"};
   return words;
 }
 
 const std::vector<std::string_view>& words_of(bybit_category) noexcept {
   static const std::vector<std::string_view> words{"linear", "inverse", "spot"};
+  return words;
+}
+
+const std::vector<std::string_view>& words_of(okx_market) noexcept {
+  static const std::vector<std::string_view> words{"swap", "futures", "spot"};
+  return words;
+}
+
+const std::vector<std::string_view>& words_of(okx_trade_mode) noexcept {
+  static const std::vector<std::string_view> words{"cross", "isolated", "cash"};
   return words;
 }
 

@@ -76,8 +76,9 @@ constexpr std::array known_places{
     known_place{"zurich", 47380, 8540, "z\u00fcrich eu-central-2 europe-west6 switzerlandnorth"},
 };
 
-/// In the order of `venue`. Deribit's engine is in Equinix LD4, Bybit's in AWS Singapore.
-constexpr std::array<std::string_view, 2> venue_sites{"london", "singapore"};
+/// In the order of `venue`. Deribit is in Equinix LD4, Bybit in AWS Singapore, OKX in Alibaba Cloud Hong Kong, Binance
+/// in AWS Tokyo.
+constexpr std::array<std::string_view, 4> venue_sites{"london", "singapore", "hong-kong", "tokyo"};
 
 /// The length of `name` if it stands in `text` as whole words, perhaps with a zone's letter after its number; else 0.
 std::size_t match_length(std::string_view text, std::string_view name) {

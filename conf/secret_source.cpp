@@ -23,13 +23,23 @@ constexpr std::size_t token_max = 256;
 constexpr std::size_t secret_bytes_max = std::size_t{64} << 10U;
 using outcome = base::result<base::secret, std::string>;
 
-outcome checked(std::string text, const std::string& where) {
+enum class secret_form { line, line_or_key };
+
+outcome checked(std::string text, const std::string& where, secret_form form) {
   const base::secret raw{std::move(text)}; // so that it is wiped
   if (raw.reveal().starts_with("\xff\xfe") || raw.reveal().starts_with("\xfe\xff"))
     return base::failure{fmt::format("{} is UTF-16: save it as UTF-8 text", where)};
   base::secret found{std::string{base::trim_blanks(base::skip_byte_order_mark(raw.reveal()))}};
   if (found.empty())
     return base::failure{fmt::format("{} is empty: put the secret there", where)};
+  const auto first_line = found.reveal().substr(0, found.reveal().find_first_of("\r\n"));
+  if (form == secret_form::line_or_key && first_line.starts_with("-----BEGIN "))
+    return first_line == "-----BEGIN PRIVATE KEY-----"
+               ? outcome{std::move(found)}
+               : outcome{
+                     base::failure{fmt::format("{} is PEM, but no private key without a password: it must begin with "
+                                               "'BEGIN PRIVATE KEY', as 'openssl genpkey -algorithm ed25519' writes it",
+                                               where)}};
   if (found.reveal().find('\0') != std::string_view::npos || found.reveal().find('\n') != std::string_view::npos)
     return base::failure{fmt::format("{} is not one line of text: put the secret there and nothing else", where)};
   return found;
@@ -46,11 +56,11 @@ std::string variable_or_secret(const std::string& name) {
              : "the variable that is named (not shown: it may be the secret itself; write its name in one case)";
 }
 
-outcome from_environment(const std::string& name) {
+outcome from_environment(const std::string& name, secret_form form) {
   const auto* text = std::getenv(name.c_str());
   if (text == nullptr)
     return base::failure{fmt::format("{} is not set: export it before the node starts", variable_or_secret(name))};
-  return checked(text, variable_or_secret(name));
+  return checked(text, variable_or_secret(name), form);
 }
 
 /// Who beside its owner may have what rights on a file.
@@ -75,7 +85,7 @@ std::string refusal(const std::string& path, const struct stat& about, secrecy w
 }
 
 /// Reads at most one byte more than a secret may have.
-outcome read_secret(int file, const std::string& path) {
+outcome read_secret(int file, const std::string& path, secret_form form) {
   std::string text;
   text.reserve(secret_bytes_max + 1); // no reallocation, so that no copy is left behind unwiped
   std::array<char, 4096> chunk{};
@@ -88,7 +98,7 @@ outcome read_secret(int file, const std::string& path) {
     return base::failure{fmt::format("{} cannot be read: {}", path, std::strerror(error))};
   if (text.size() > secret_bytes_max)
     return base::failure{fmt::format("{} is larger than {} bytes: is this the right file?", path, secret_bytes_max)};
-  return checked(std::move(text), path);
+  return checked(std::move(text), path, form);
 }
 
 /// A path as it may be told: the secret itself may have been pasted where its file belongs.
@@ -97,7 +107,7 @@ std::string path_or_secret(const std::string& path) {
   return is_path ? path : "the file that is named (not shown: it may be the secret itself; write ./ before a path)";
 }
 
-outcome from_file(const std::string& path, secrecy wanted) {
+outcome from_file(const std::string& path, secrecy wanted, secret_form form) {
   const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
   if (file < 0)
     return base::failure{fmt::format("{} cannot be opened: {}", path_or_secret(path), std::strerror(errno))};
@@ -105,24 +115,33 @@ outcome from_file(const std::string& path, secrecy wanted) {
   struct stat about {};
 
   auto why = ::fstat(file, &about) == 0 ? refusal(path, about, wanted) : fmt::format("{} cannot be examined", path);
-  auto found = why.empty() ? read_secret(file, path) : outcome{base::failure{std::move(why)}};
+  auto found = why.empty() ? read_secret(file, path, form) : outcome{base::failure{std::move(why)}};
   ::close(file);
   return found;
 }
 
-} // namespace
-
-outcome resolve_secret(const secret_reference& reference) {
+outcome resolve_as(const secret_reference& reference, secret_form form) {
   switch (reference.from) {
   case secret_origin::env:
-    return from_environment(reference.name);
+    return from_environment(reference.name, form);
   case secret_origin::file:
-    return from_file(reference.name, secrecy::group_may_read);
+    return from_file(reference.name, secrecy::group_may_read, form);
   case secret_origin::none:
     break;
   }
   return base::failure{
       std::string{"no secret is configured: write {from: env, name: VARIABLE} or {from: file, path: FILE}"}};
+}
+
+} // namespace
+
+outcome resolve_secret(const secret_reference& reference) {
+  return resolve_as(reference, secret_form::line);
+}
+
+outcome resolve_client_secret(const auth_config& auth) {
+  return resolve_as(auth.client_secret,
+                    auth.method == auth_method::client_signature ? secret_form::line_or_key : secret_form::line);
 }
 
 std::string why_not_private(const std::string& path) {
@@ -133,7 +152,7 @@ std::string why_not_private(const std::string& path) {
 }
 
 outcome read_token(const std::string& path) {
-  auto found = from_file(path, secrecy::owner_only);
+  auto found = from_file(path, secrecy::owner_only, secret_form::line);
   if (!found)
     return found;
   const auto text = found.value().reveal();

@@ -13,6 +13,9 @@ namespace cafnode::conf {
 /// operator that names the variable or file and what to do, never its content.
 [[nodiscard]] base::result<base::secret, std::string> resolve_secret(const secret_reference& reference);
 
+/// The same for a login's `client_secret`. One that only signs, and is never sent, may be a private key in PEM.
+[[nodiscard]] base::result<base::secret, std::string> resolve_client_secret(const auth_config& auth);
+
 /// Empty if the file's mode is one that resolve_secret accepts; else what is wrong and how to mend it.
 [[nodiscard]] std::string why_not_private(const std::string& path);
 

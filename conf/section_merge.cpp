@@ -37,7 +37,8 @@ void merge_section(document_node& base, const document_node& section) {
   for (const auto& member : section.members) {
     const auto known = std::ranges::find(base.members, member.key, &document_member::key);
     const bool is_reference = member.key.ends_with("client_id") || member.key.ends_with("client_secret") ||
-                              member.key == "username" || member.key == "password";
+                              member.key.ends_with("passphrase") || member.key == "username" ||
+                              member.key == "password";
     const bool is_map = member.value.kind == node_kind::map && !is_reference;
     const bool has_entries = member.key == "exchanges" || member.key == "connections" ||
                              member.key.ends_with("proxies") || member.key.ends_with("groups");

@@ -27,7 +27,7 @@ bool is_service_link(std::string_view entry) {
 std::set<std::string> other_variables(const node_config& config) {
   std::set<std::string> names{"CAF_NODE_ALERT"};
   const auto add = [&names](const auth_config& auth) {
-    names.insert({auth.client_id.reference.name, auth.client_secret.name});
+    names.insert({auth.client_id.reference.name, auth.client_secret.name, auth.passphrase.name});
   };
   for (const auto& exchange : config.exchanges) {
     add(exchange.auth);

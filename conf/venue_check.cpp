@@ -2,6 +2,7 @@
 
 #include "conf/schema.hpp"
 #include "conf/venue_profile.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
 
@@ -26,6 +27,9 @@ void check_login(const auth_config& auth, const venue_profile& venue, const std:
   if (auth.method == auth_method::client_credentials && !venue.takes_plain_secret)
     faults.push_back(venue_fault(path + ".auth.method", fmt::format("is a login that {} does not have", venue.title),
                                  "write 'client_signature', or leave it out"));
+  if (auth.passphrase.from != secret_origin::none && !venue.has_passphrase)
+    faults.push_back(venue_fault(path + ".auth.passphrase", fmt::format("has no meaning here at {}", venue.title),
+                                 "its keys have none: leave it out"));
 }
 
 void check_channels(const connection_config& connection, const venue_profile& venue, const std::string& path,
@@ -46,8 +50,9 @@ void check_bybit(const exchange_config& exchange, const std::string& path, std::
   };
   if (coins.empty() || !std::ranges::all_of(coins, is_coin))
     faults.push_back(venue_fault(path + ".bybit.settle_coins", "is no list of coins", "write [USDT], [USDC] or both"));
-  if (exchange.bybit.category != bybit_category::spot)
-    return;
+}
+
+void check_spot(const exchange_config& exchange, const std::string& path, std::vector<fault>& faults) {
   for (const auto& each : exchange.connections)
     if (each.pool.cover != pool_cover::none && each.pool.cover_instrument.empty())
       faults.push_back(venue_fault(fmt::format("{}.connections.{}.pool.cover", path, each.name),
@@ -55,9 +60,93 @@ void check_bybit(const exchange_config& exchange, const std::string& path, std::
                                    "leave it out, or write 'cover: each_fill' with a cover_instrument"));
 }
 
+/// Orders would go to one installation, and the queries about them to another.
+void check_hosts(const exchange_config& exchange, const std::string& path, std::vector<fault>& faults) {
+  const auto& venue = profile_of(exchange.venue);
+  const auto* own = family_of(exchange.venue, exchange.url.host);
+  const auto has = [](const host_family& family, std::string_view written) {
+    const auto host = base::to_lower(written);
+    return host == family.sockets || host == family.rest || host == family.trade;
+  };
+  for (const auto& family : venue.hosts) {
+    if (own == nullptr && has(family, exchange.url.host))
+      return faults.push_back(
+          venue_fault(path + ".url.host", fmt::format("is not where {} has its streams", venue.title),
+                      fmt::format("write wss://{}; the other hosts follow from it", family.sockets)));
+    for (const auto& each : exchange.url.hosts)
+      if (own != nullptr && own->is_test != family.is_test && has(family, each.host) && !has(*own, each.host))
+        faults.push_back(venue_fault(
+            fmt::format("{}.url.{}", path, each.name),
+            fmt::format("is a host for {}, unlike the url", family.is_test ? "tests" : "real money"), "leave it out"));
+  }
+}
+
+void check_okx(const exchange_config& exchange, const std::string& path, std::vector<fault>& faults) {
+  constexpr std::uint16_t closed_port = 8443;
+  const auto& okx = exchange.okx;
+  const bool is_spot = okx.market == okx_market::spot;
+  if (okx.trade_mode == (is_spot ? okx_trade_mode::isolated : okx_trade_mode::cash))
+    faults.push_back(venue_fault(
+        path + ".okx.trade_mode", fmt::format("does not go with 'market: {}'", word_of(okx.market)),
+        is_spot ? "write cash, or cross on an account with multi-currency margin" : "write cross or isolated"));
+  if (exchange.cancel_after.count() % 1000 != 0)
+    faults.push_back(venue_fault(path + ".cancel_after", "must be whole seconds", {}));
+  const auto* family = family_of(exchange.venue, exchange.url.host);
+  if (family != nullptr && family->is_test != okx.demo)
+    faults.push_back(venue_fault(path + ".okx.demo",
+                                 fmt::format("contradicts {}, which is for {}", family->sockets,
+                                             family->is_test ? "demo trading" : "real money"),
+                                 "leave it out, or change the url"));
+  if (family != nullptr && exchange.url.port == closed_port)
+    faults.push_back(
+        venue_fault(path + ".url.port", "is a port that OKX has closed", "leave it out of the url, or write 443"));
+}
+
+bool has_login(const connection_config& connection) {
+  return connection.auth.method != auth_method::none;
+}
+
+void check_binance(const exchange_config& exchange, const std::string& path, std::vector<fault>& faults) {
+  if (exchange.cancel_on_disconnect && !exchange.orders.exclusive_account)
+    faults.push_back(
+        venue_fault(path + ".cancel_on_disconnect", "is Binance's countdown, which cancels the orders of others too",
+                    "set orders.exclusive_account if nothing else trades on the account, or leave it out"));
+}
+
+bool is_one_place(const exchange_config& one, const exchange_config& other) {
+  return one.venue == other.venue && one.url.host == other.url.host && one.url.port == other.url.port;
+}
+
+/// What OKX allows a sub-account. A takeover needs one login more.
+void check_okx_account(const node_config& config, const exchange_config& exchange, const connection_config& entry,
+                       std::vector<fault>& faults) {
+  constexpr std::size_t timers_max = 20;
+  constexpr std::size_t logins_max = 29;
+  std::size_t timers = 0;
+  std::size_t logins = 0;
+  for (const auto& other : config.exchanges)
+    for (const auto& each : other.connections)
+      if (is_one_place(exchange, other) && has_login(each) &&
+          (each.auth.client_id == entry.auth.client_id || (&other == &exchange && each.account == entry.account))) {
+        logins += each.count;
+        timers += other.cancel_on_disconnect ? each.count : 0;
+      }
+  const auto path = fmt::format("exchanges.{}.connections.{}.count", exchange.name, entry.name);
+  if (timers > timers_max)
+    faults.push_back(venue_fault(
+        path, fmt::format("makes {} connections with a cancel timer, and OKX gives an account {}", timers, timers_max),
+        "lower the counts, use sub-accounts, or write 'cancel_on_disconnect: false'"));
+  else if (logins > logins_max)
+    faults.push_back(
+        venue_fault(path,
+                    fmt::format("makes {} logins of an account; OKX allows {}, and a takeover needs one of them",
+                                logins, logins_max + 1),
+                    "lower the counts, or use sub-accounts"));
+}
+
 /// As far as a file can tell: two keys may be of one account.
 bool have_one_key(const exchange_config& one, const exchange_config& other) {
-  if (one.venue != other.venue || one.url.host != other.url.host || one.url.port != other.url.port)
+  if (!is_one_place(one, other))
     return false;
   for (const auto& mine : one.connections)
     for (const auto& theirs : other.connections)
@@ -67,8 +156,11 @@ bool have_one_key(const exchange_config& one, const exchange_config& other) {
   return false;
 }
 
-/// Bybit counts the orders of linear and inverse contracts together, and the queries of all categories.
+/// Bybit counts the orders of linear and inverse contracts together, OKX those of each instrument. Both count the
+/// queries of all markets together.
 bool share_order_limits(const exchange_config& one, const exchange_config& other) {
+  if (one.venue == venue::okx)
+    return one.okx.market == other.okx.market;
   return (one.bybit.category == bybit_category::spot) == (other.bybit.category == bybit_category::spot);
 }
 
@@ -91,6 +183,13 @@ std::vector<fault> check_venue(const exchange_config& exchange, const std::strin
   }
   if (exchange.venue == venue::bybit)
     check_bybit(exchange, path, faults);
+  if (exchange.venue == venue::okx)
+    check_okx(exchange, path, faults);
+  if (exchange.venue == venue::binance)
+    check_binance(exchange, path, faults);
+  if (market_of(exchange) == "spot")
+    check_spot(exchange, path, faults);
+  check_hosts(exchange, path, faults);
   return faults;
 }
 
@@ -98,6 +197,9 @@ std::vector<fault> check_shared_limits(const node_config& config) {
   std::vector<fault> faults;
   const auto& all = config.exchanges;
   for (auto entry = all.begin(); entry != all.end(); ++entry) {
+    for (const auto& each : entry->connections)
+      if (entry->venue == venue::okx && has_login(each) && !has_errors(faults))
+        check_okx_account(config, *entry, each, faults);
     auto orders = entry->rate.use_percent;
     auto queries = orders;
     std::string others;

@@ -14,20 +14,32 @@ namespace {
 constexpr std::array venue_keys{
   key{scope::exchange, "url.rest", value_form::endpoint, 1, 253, apply_effect::restart_child, pushed_by::owner, false,
       [](const scopes& o) -> field { return endpoint_field{&o.exchange->url.hosts, rest_endpoint}; },
-      "Where Bybit's REST API is.", "`url.host`, with `api` for `stream`"},
+      "Where the REST API is. Not for Deribit.", "the one that goes with `url.host`"},
   key{scope::exchange, "url.public", value_form::endpoint, 1, 253, apply_effect::restart_child, pushed_by::owner, false,
       [](const scopes& o) -> field { return endpoint_field{&o.exchange->url.hosts, "public"}; },
-      "Where its socket for market data is.", "`url.host`"},
+      "Where the socket for market data is; Binance: for books.", "`url.host`"},
+  key{scope::exchange, "url.market", value_form::endpoint, 1, 253, apply_effect::restart_child, pushed_by::owner, false,
+      [](const scopes& o) -> field { return endpoint_field{&o.exchange->url.hosts, "market"}; },
+      "Where Binance's socket for other market data is.", "`url.host`"},
   key{scope::exchange, "url.private", value_form::endpoint, 1, 253, apply_effect::restart_child, pushed_by::owner,
       false, [](const scopes& o) -> field { return endpoint_field{&o.exchange->url.hosts, "private"}; },
-      "Where its socket for the account's updates is.", "`url.host`"},
+      "Where the socket for the account's updates is.", "`url.host`"},
   key{scope::exchange, "url.trade", value_form::endpoint, 1, 253, apply_effect::restart_child, pushed_by::owner, false,
       [](const scopes& o) -> field { return endpoint_field{&o.exchange->url.hosts, "trade"}; },
-      "Where its socket for orders is.", "`url.host`"},
+      "Where the socket for orders is, at Bybit and Binance.", "the one that goes with `url.host`"},
+  key{scope::exchange, "auth.passphrase", value_form::secret, 1, 4096, apply_effect::restart_child, pushed_by::owner,
+      false, [](const scopes& o) -> field { return &o.exchange->auth.passphrase; },
+      "Where the passphrase of an OKX key is.", "none"},
+  key{scope::connection, "auth.passphrase", value_form::secret, 1, 4096, apply_effect::restart_child, pushed_by::owner,
+      false, [](const scopes& o) -> field { return &o.connection->auth.passphrase; },
+      "As for the exchange.", "the exchange's `auth`"},
+  key{scope::exchange, "cancel_after", value_form::duration, 3'000, 600'000, apply_effect::restart_child,
+      pushed_by::operate, false, [](const scopes& o) -> field { return &o.exchange->cancel_after; },
+      "At OKX (10s to 2m) and Binance, `cancel_on_disconnect` is a timer that the node renews. It runs this long."},
   key{scope::exchange, "orders.query_lag", value_form::duration, 100, 30'000, apply_effect::restart_child,
       pushed_by::operate, false, [](const scopes& o) -> field { return &o.exchange->orders.query_lag; },
       "How far the exchange's queries may be behind its book. An order in doubt counts as absent only after this "
-      "time; too short a one can double an order.", "`2s`; Bybit: `10s`"},
+      "time; too short a one can double an order.", "`10s`; Deribit: `2s`"},
   key{scope::exchange, "bybit.category", value_form::choice, 0, 0, apply_effect::restart_child, pushed_by::operate,
       false, [](const scopes& o) -> field { return &o.exchange->bybit.category; },
       "The market of this entry; another one needs its own entry. Entries with one key share its limits, so their "
@@ -35,6 +47,22 @@ constexpr std::array venue_keys{
   key{scope::exchange, "bybit.settle_coins", value_form::text_list, 1, 8, apply_effect::restart_child,
       pushed_by::operate, false, [](const scopes& o) -> field { return &o.exchange->bybit.settle_coins; },
       "The coins of the `linear` contracts that are traded. Only where `venue` is `bybit`.", "`[USDT, USDC]`"},
+  key{scope::exchange, "okx.market", value_form::choice, 0, 0, apply_effect::restart_child, pushed_by::operate, false,
+      [](const scopes& o) -> field { return &o.exchange->okx.market; },
+      "The market of this entry; another one needs its own entry. Only where `venue` is `okx`."},
+  key{scope::exchange, "okx.trade_mode", value_form::choice, 0, 0, apply_effect::restart_child, pushed_by::operate,
+      false, [](const scopes& o) -> field { return &o.exchange->okx.trade_mode; },
+      "The `tdMode` of orders. Spot takes `cash`, or `cross` on an account with multi-currency margin. Only where "
+      "`venue` is `okx`.", "`cross`; spot: `cash`"},
+  key{scope::exchange, "okx.demo", value_form::boolean, 0, 0, apply_effect::restart_child, pushed_by::owner, false,
+      [](const scopes& o) -> field { return &o.exchange->okx.demo; },
+      "Whether REST requests are for demo trading. Only where `venue` is `okx`.", "by `url.host`"},
+  key{scope::exchange, "binance.renew_after", value_form::duration, 5'000, 84'600'000, apply_effect::restart_child,
+      pushed_by::operate, false, [](const scopes& o) -> field { return &o.exchange->binance.renew_after; },
+      "A connection is replaced by this age; Binance cuts it at 24 hours. Only where `venue` is `binance`."},
+  key{scope::exchange, "binance.listen_key_every", value_form::duration, 1'000, 1'800'000, apply_effect::restart_child,
+      pushed_by::operate, false, [](const scopes& o) -> field { return &o.exchange->binance.listen_key_every; },
+      "Time between renewals of the listen key, which lasts an hour. Only where `venue` is `binance`."},
 };
 // clang-format on
 
@@ -65,10 +93,11 @@ bool is_foreign(std::string_view path, std::string_view venue) noexcept {
 }
 
 key key_at(venue which, key general) noexcept {
-  if (general.in == scope::exchange && general.path == "heartbeat.interval") {
-    general.low = profile_of(which).heartbeat_min.count();
-    general.high = profile_of(which).heartbeat_max.count();
-  }
+  for (const auto& range : profile_of(which).ranges)
+    if (general.in == scope::exchange && general.path == range.path) {
+      general.low = range.low.count();
+      general.high = range.high.count();
+    }
   return general;
 }
 

@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -16,20 +17,37 @@ struct refused_key {
   std::string_view hint;
 };
 
+/// A duration that has another range at one venue.
+struct venue_range {
+  std::string_view path;
+  std::chrono::milliseconds low;
+  std::chrono::milliseconds high;
+};
+
+/// The hosts of one installation of an exchange: production, a testnet, or that of a region.
+struct host_family {
+  std::string_view sockets; // what `url` names
+  std::string_view rest;
+  std::string_view trade; // of the socket for orders
+  bool is_test = false;
+};
+
 /// What a configuration must know of a venue: one row each.
 struct venue_profile {
   std::string_view title;                 // in messages
   std::string_view testnet_host;          // of its sockets
   void (*set_defaults)(exchange_config&); // where they are not those of the structs
   std::span<const refused_key> refused_keys;
-  std::chrono::milliseconds heartbeat_min;
-  std::chrono::milliseconds heartbeat_max;
+  std::span<const venue_range> ranges;
+  std::span<const host_family> hosts;
   std::size_t sockets_per_address;
   std::size_t sockets_per_login; // of one connection
   bool takes_plain_secret;       // `auth.method: client_credentials`
   bool has_raw_market_data;
   bool has_channels_with_login;
-  /// The host of its REST API, by that of its sockets.
+  bool has_passphrase;
+  bool has_cancel_timer; // `cancel_on_disconnect` is a timer of `cancel_after`
+  /// The host of its REST API, by one of its sockets that is not among `hosts`.
   std::string (*rest_host)(std::string_view socket_host);
   /// What to GET there for its time, and the JSON pointer to the Unix milliseconds in the answer.
   std::string (*time_target)(const exchange_config&);
@@ -44,6 +62,12 @@ struct venue_profile {
 
 /// An entry of a file that names this venue and sets nothing else. Programs that build an entry begin with it.
 [[nodiscard]] exchange_config default_exchange(venue which);
+
+/// Sets the defaults that follow from other keys, but for the keys in `written`.
+void derive_defaults(exchange_config& exchange, const std::set<std::string_view>& written);
+
+/// The installation whose sockets are at this host; null: none that is known.
+[[nodiscard]] const host_family* family_of(venue which, std::string_view socket_host) noexcept;
 
 /// Why this entry cannot have the key: what to do instead. Empty: it can.
 [[nodiscard]] std::string_view refusal_of(const exchange_config& exchange, std::string_view path) noexcept;

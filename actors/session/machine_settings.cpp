@@ -5,6 +5,7 @@
 #include "runtime/base/invariant.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace cafnode::session {
 
@@ -41,6 +42,15 @@ venues::bybit_category category_of(conf::bybit_category category) {
   return venues::bybit_category::linear;
 }
 
+venues::okx_settings okx_settings_of(const conf::okx_config& okx) {
+  // In the order of the configuration's words.
+  constexpr std::array markets{venues::okx_market::swap, venues::okx_market::futures, venues::okx_market::spot};
+  constexpr std::array modes{venues::okx_trade_mode::cross, venues::okx_trade_mode::isolated,
+                             venues::okx_trade_mode::cash};
+  return {markets.at(static_cast<std::size_t>(okx.market)), modes.at(static_cast<std::size_t>(okx.trade_mode)),
+          okx.demo};
+}
+
 } // namespace
 
 const venues::venue& venue_of(const conf::exchange_config& exchange) {
@@ -64,7 +74,10 @@ venues::live_settings live_settings_of(const wanted_connection& wanted) {
 }
 
 venues::venue_settings venue_settings_of(const conf::exchange_config& exchange) {
-  return {{exchange.deribit.scope}, {category_of(exchange.bybit.category), exchange.bybit.settle_coins}};
+  return {{exchange.deribit.scope},
+          {category_of(exchange.bybit.category), exchange.bybit.settle_coins},
+          okx_settings_of(exchange.okx),
+          {exchange.binance.renew_after, exchange.binance.listen_key_every}};
 }
 
 venues::machine_config machine_config_of(const wanted_connection& wanted) {
@@ -74,6 +87,7 @@ venues::machine_config machine_config_of(const wanted_connection& wanted) {
   machine.auth = auth_of(wanted.entry->auth.method);
   machine.heartbeat_interval = std::chrono::duration_cast<std::chrono::seconds>(exchange.heartbeat.interval);
   machine.cancel_on_disconnect = exchange.cancel_on_disconnect;
+  machine.cancel_after = exchange.cancel_after;
   machine.channels = std::move(live.channels);
   machine.answer_deadline = live.answer_deadline;
   machine.query_deadline = live.query_deadline;
@@ -88,9 +102,15 @@ base::result<venues::machine_config, std::string> with_login(venues::machine_con
   auto id = conf::resolve_text(auth.client_id);
   if (!id)
     return base::failure{id.fault()};
-  auto key = conf::resolve_secret(auth.client_secret);
+  auto key = conf::resolve_client_secret(auth);
   if (!key)
     return base::failure{key.fault()};
+  if (auth.passphrase.from != conf::secret_origin::none) {
+    auto passphrase = conf::resolve_secret(auth.passphrase);
+    if (!passphrase)
+      return base::failure{passphrase.fault()};
+    machine.passphrase = std::move(passphrase).value();
+  }
   machine.client_id = std::move(id).value();
   machine.client_secret = std::move(key).value();
   return machine;

@@ -79,14 +79,19 @@ bool blames_position_mode(std::string_view text) {
 }
 
 std::string live_host_of(const conf::exchange_config& exchange) {
-  const auto& venue = conf::profile_of(exchange.venue);
+  const auto is_for_tests = [&exchange](const std::string& host) {
+    return std::ranges::any_of(conf::profile_of(exchange.venue).hosts, [&host](const conf::host_family& each) {
+      return each.is_test && (host == each.sockets || host == each.rest || host == each.trade);
+    });
+  };
+  const auto* family = conf::family_of(exchange.venue, exchange.url.host);
+  const bool is_testnet = family != nullptr && family->is_test; // a REST host may serve real money too
   std::vector<std::string> hosts{exchange.url.host, conf::endpoint_of(exchange, conf::rest_endpoint).host};
   for (const auto& each : exchange.url.hosts)
     hosts.push_back(each.host);
   for (const auto& written : hosts)
-    if (const auto host = base::to_lower(written); !conf::is_loopback_address(host) && host != "localhost" &&
-                                                   host != venue.testnet_host &&
-                                                   host != venue.rest_host(venue.testnet_host))
+    if (const auto host = base::to_lower(written);
+        !conf::is_loopback_address(host) && host != "localhost" && !(is_testnet && is_for_tests(host)))
       return written;
   return {};
 }

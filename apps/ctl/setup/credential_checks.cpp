@@ -66,8 +66,8 @@ finding check_server(const std::string& key, const std::string& file, const std:
           "clients that dial that address reject it: use a name that it has, or issue another"};
 }
 
-finding check_reference(const std::string& what, const conf::secret_reference& reference) {
-  const auto secret = conf::resolve_secret(reference);
+finding check_reference(const std::string& what, const conf::secret_reference& reference, const conf::auth_config& of) {
+  const auto secret = reference == of.client_secret ? conf::resolve_client_secret(of) : conf::resolve_secret(reference);
   if (secret)
     return {"secrets", verdict::ok, what + " can be read, and is private"};
   if (reference.from == conf::secret_origin::env)
@@ -112,13 +112,14 @@ findings check_secrets(const examined_host& host) {
   for (const auto& exchange : host.config.exchanges)
     for (const auto& connection : exchange.connections)
       for (const auto& [what, reference] : {std::pair{"client_id", connection.auth.client_id.reference},
-                                            std::pair{"client_secret", connection.auth.client_secret}}) {
+                                            std::pair{"client_secret", connection.auth.client_secret},
+                                            std::pair{"passphrase", connection.auth.passphrase}}) {
         if (connection.auth.method == conf::auth_method::none || reference.from == conf::secret_origin::none ||
             std::ranges::find(seen, reference) != seen.end())
           continue;
         seen.push_back(reference);
-        found.push_back(
-            check_reference(fmt::format("the {} of {}/{}", what, exchange.name, connection.name), reference));
+        found.push_back(check_reference(fmt::format("the {} of {}/{}", what, exchange.name, connection.name), reference,
+                                        connection.auth));
       }
   return found;
 }

@@ -101,9 +101,12 @@ std::optional<base::wall_time> time_in(const std::string& body, std::string_view
   boost::json::error_code bad;
   const auto answer = boost::json::parse(body, bad);
   const auto* result = answer.find_pointer(pointer, bad);
-  if (result == nullptr || !result->is_int64() || result->get_int64() < 0 || result->get_int64() > latest_ms)
+  std::int64_t ms = result != nullptr && result->is_int64() ? result->get_int64() : -1;
+  if (const auto* digits = result == nullptr ? nullptr : result->if_string())
+    std::from_chars(digits->data(), digits->data() + digits->size(), ms);
+  if (ms < 0 || ms > latest_ms)
     return std::nullopt;
-  return base::wall_time{std::chrono::milliseconds{result->get_int64()}};
+  return base::wall_time{std::chrono::milliseconds{ms}};
 }
 
 using proxy_pointer = std::shared_ptr<const net::proxy_options>;
