@@ -7,6 +7,7 @@
 #include "actors/venues/refusal_reason.hpp"
 #include "runtime/base/time.hpp"
 
+#include <chrono>
 #include <cstdint>
 #include <span>
 #include <string>
@@ -148,15 +149,17 @@ struct edit_failed {
 /// The exchange will end this connection soon. What is under way is finished, and a new one is dialed.
 struct connection_ending {
   std::string text;
+  std::chrono::milliseconds within{0}; // it lasts so much longer, so connections can take turns; 0: not known
 };
 
 /// A cancel timer was set, or a request that sets it is about to leave. Unless it is set again, the exchange cancels
-/// orders between these times of its own clock, in Unix ms.
+/// orders between these times of its own clock, in Unix ms. `latest_ms` allows for the time that cancelling takes.
 struct cancel_timer_set {
   std::string instrument; // empty: all orders of this connection
   std::int64_t earliest_ms = 0;
   std::int64_t latest_ms = 0;
   bool is_confirmed = false; // false: the timer that was set before may still be the one that runs
+  std::int64_t set_ms = 0;   // if confirmed: the exchange had it by then; 0: `cancel_after` before `latest_ms`
 };
 
 struct filled {
@@ -251,7 +254,7 @@ using event = std::variant<stage_reached, test_requested, heartbeat_seen, heartb
                            positions_listed, order_updated, filled, position_changed, ticker, book_changed, book_gap,
                            public_trade, raw_notification, platform_changed, protocol_fault, upkeep_failed,
                            order_acknowledged, instruments_listed, all_cancelled, balances_listed, read_answered,
-                           edit_failed, connection_ending, rate_reported, address_use_reported, cancel_timer_set>;
+                           edit_failed, connection_ending, rate_reported, cancel_timer_set>;
 
 [[nodiscard]] std::string_view to_string(stage value) noexcept;
 [[nodiscard]] std::string_view to_string(fault_kind value) noexcept;

@@ -38,6 +38,7 @@ struct instrument_rules {
   bool is_spread = false;    // its price is a difference: it may be zero or below
   bool is_inverse = false;   // its amounts are in the quote currency
   base::decimal value_min{}; // of an order, in the quote currency
+  base::decimal unit_size{}; // where amounts count contracts: the base coin in one (inverse: the quote currency)
 
   friend bool operator==(const instrument_rules&, const instrument_rules&) = default;
 };

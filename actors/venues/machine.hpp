@@ -75,8 +75,15 @@ public:
   /// asked for what must not wait: heartbeats, the login's renewal.
   [[nodiscard]] virtual bool may_spend(const credits&) { return true; }
 
-  /// Whether this node may send orders on this connection now. A cancel timer is set and renewed only then.
+  /// Whether this connection is this node's now. A cancel timer is set and renewed only then.
   [[nodiscard]] virtual bool may_write() { return true; }
+
+  /// Sends the frame of an order or an edit that was held back, after `place` or `edit` had returned `request`. False,
+  /// and nothing was sent: the lease under which it was decided is over.
+  [[nodiscard]] virtual bool send_held(request_id /*request*/, venues::lane to, std::string_view frame) {
+    send(to, frame);
+    return true;
+  }
 
   /// The connection is of no more use; the machine does nothing further. `retry_after`: how long the exchange asked to
   /// be left alone; zero when it did not say.
@@ -158,7 +165,8 @@ public:
   virtual request_id edit(const edit_request& change, base::moment now, outbox& out) = 0;
 
   // The session names an order by instrument and id. Where the id is enough, a machine may define `cancel`,
-  // `query_order` and `list_fills_of_order` instead of these three.
+  // `query_order` and `list_fills_of_order` instead of these three. Where `proof_rules::cancels_absent`, a cancel may
+  // lack the id: it goes by the label then, and fails as `gone` if no such order is open.
   virtual request_id cancel_order(const order_ref& order, base::moment now, outbox& out) {
     return cancel(order.order_id, now, out);
   }
@@ -193,7 +201,8 @@ public:
     return 0;
   }
 
-  /// One page, the oldest first, from that time on by the exchange's clock; the next begins at `next_ms()`.
+  /// One page, the oldest first, from that time on by the exchange's clock; the next begins at `next_ms()`. Trades
+  /// carry the labels of their orders: where the exchange lists none, the machine finds them among the orders.
   virtual request_id list_fills_since(std::string_view instrument, std::int64_t since_ms, base::moment now,
                                       outbox& out) = 0;
   /// The latest of an instrument that are over. The history (`is_old`) may lack those that never traded.

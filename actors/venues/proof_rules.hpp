@@ -21,6 +21,9 @@ struct proof_rules {
   /// The exchange refuses a label that it has had, also after the order's end. An order that was proven absent is then
   /// sent again under its old label, so that a wrong proof cannot double it.
   bool remembers_labels = false;
+  /// A cancel may name an order by its label alone, and sees the book itself. The label of an order that seems absent
+  /// is cancelled before the order is placed again.
+  bool cancels_absent = false;
 };
 
 } // namespace cafnode::venues

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 namespace cafnode::venues {
 
@@ -27,15 +28,10 @@ struct rate_rule {
 /// What the exchange says of the limit that it has just counted a request against.
 struct rate_reported {
   venues::endpoint endpoint = endpoint_place;
-  std::string instrument{};   // of that request; may be empty where no rule is per instrument
-  std::int64_t limit = 0;     // 0: it did not say
-  std::int64_t remaining = 0; // of the account, in the present window
-};
-
-/// What the exchange has counted of `address_rules::http_requests` for this outgoing address, in the present window.
-struct address_use_reported {
-  std::int64_t used = 0;
-  std::int64_t limit = 0; // 0: it did not say
+  std::string instrument{};            // of that request; may be empty where no rule is per instrument
+  std::int64_t limit = 0;              // 0: it did not say
+  std::int64_t remaining = 0;          // of the account, in the present window
+  std::chrono::milliseconds window{0}; // of the rule that is meant; 0: the first one that counts the request
 };
 
 /// What an exchange allows one outgoing address, whichever accounts use it.
@@ -48,6 +44,7 @@ struct address_rules {
   std::chrono::seconds ban_lasts{}; // at least, from the last request
   std::uint16_t warning_status = 0; // of HTTP: the address is over its limit, and going on earns a ban; 0: none
   std::uint16_t region_status = 0;  // of HTTP: the exchange does not serve the place of this address; 0: none
+  std::string_view used_header{}; // of HTTP answers, in lower case: how much of `http_requests` is used in this window
 };
 
 } // namespace cafnode::venues

@@ -33,9 +33,13 @@ struct account_query {
 struct order_traits {
   bool end_with_connection = true; // cancel-on-disconnect takes the orders of one connection, and no others
   bool has_day_orders = true;
-  bool only_acknowledges = false;  // what a request did is told by the stream alone
-  bool signs_deadline = false;     // `valid_until` goes out as a window from now: once it is over, nothing is sent
-  bool polled_per_account = false; // the open orders are dear: one connection asks for all of its account
+  bool only_acknowledges = false;     // what a request did is told by the stream alone
+  bool signs_deadline = false;        // `valid_until` goes out as a window from now: once it is over, nothing is sent
+  bool polled_per_account = false;    // the open orders are dear: one connection asks for all of its account
+  bool has_cancel_timer = false;      // `cancel_on_disconnect` is a timer that the machine renews
+  bool tells_cancel_cause = true;     // false: a cancel by the timer, or by an edit, is reported as a user's
+  std::chrono::seconds poll_every{5}; // between two routine lists of the open orders, where `polled_per_account`
+  std::chrono::milliseconds list_gap{0}; // at least, between two lists that a connection needs for orders in doubt
 };
 
 /// Round trips and pages that the bounds of a takeover count with. The defaults are Deribit's.
