@@ -1,6 +1,7 @@
 #pragma once
 
 #include "runtime/base/backoff.hpp"
+#include "runtime/base/decimal.hpp"
 #include "runtime/base/secret.hpp"
 
 #include <chrono>
@@ -169,6 +170,28 @@ enum class pool_loss : std::uint8_t { restore = 0, leave = 1, cancel = 2 };
 enum class pool_cover : std::uint8_t { none = 0, on_loss = 1, each_fill = 2 };
 enum class pool_wait : std::uint8_t { hold = 0, refuse = 1 };
 
+enum class price_use : std::uint8_t { none = 0, times = 1, per = 2 };
+
+/// The amount of a hedge: that of the fill, times `times`, divided by `per`, and times or divided by the fill's price.
+struct hedge_size {
+  base::decimal times = base::decimal::from_raw(base::decimal::one);
+  base::decimal per = base::decimal::from_raw(base::decimal::one);
+  price_use price = price_use::none;
+
+  friend bool operator==(const hedge_size&, const hedge_size&) = default;
+};
+
+/// Where a pool's fills in one instrument are hedged.
+struct hedge_rule {
+  std::string instrument;
+  std::string to_pool;
+  std::string to_instrument;
+  hedge_size size{};
+  base::decimal order_max{}; // 0: any amount goes in one order
+
+  friend bool operator==(const hedge_rule&, const hedge_rule&) = default;
+};
+
 /// Connections that belong to the cluster: its master says on which nodes they run, and its log has their orders.
 struct pool_config {
   std::vector<std::string> regions; // empty: all
@@ -183,7 +206,8 @@ struct pool_config {
   pool_loss after_loss = pool_loss::restore;
   pool_wait when_unavailable = pool_wait::hold;
   pool_cover cover = pool_cover::none;
-  std::string cover_instrument; // empty: that of the position
+  std::string cover_instrument;     // empty: that of the position
+  std::vector<hedge_rule> hedges{}; // no part of a pool's version in the log: see pool::hedge_tables
 };
 
 struct connection_config {

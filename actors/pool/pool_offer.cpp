@@ -74,7 +74,8 @@ bool has_same_login(const pool_offer& one, const pool_offer& other) {
     const auto& exchange = *of.each.exchange;
     const auto& url = exchange.url;
     return std::tie(of.each.entry->auth, exchange.venue, url.host, url.port, url.path, url.tls, url.ca_file, url.hosts,
-                    exchange.deribit.scope, exchange.bybit.category, exchange.cancel_on_disconnect);
+                    exchange.deribit.scope, exchange.bybit.category, exchange.okx.market, exchange.okx.demo,
+                    exchange.cancel_on_disconnect);
   };
   return login(one) == login(other);
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/orders/order_filter.hpp"
+#include "actors/pool/state/hedge_tables.hpp"
 #include "actors/pool/state/pool_spec.hpp"
 #include "actors/session/label_block.hpp"
 
@@ -15,7 +16,7 @@ namespace cafnode::pool {
 inline constexpr std::chrono::milliseconds node_lease{3000};
 
 /// The newest format of the pools' entries and checkpoints that this build reads. See pool_tables::format.
-inline constexpr std::uint32_t newest_format = 5;
+inline constexpr std::uint32_t newest_format = 6;
 /// From this one on, pools change while their nodes run.
 inline constexpr std::uint32_t live_change_format = 4;
 
@@ -236,9 +237,15 @@ struct rotated {
   std::string failure{};     // empty: none
 };
 
+// -- format 6, of any node --------------------------------------------------------------------------------------------
+
+struct hedge {
+  hedge_command::any what;
+};
+
 using any = std::variant<enrol, node_report, sign, split, unwanted, cover_ended, connection_report, record, bar,
                          release, define, assign, grant, lapse, grade, checkpoint, cancel_matching, takeover_edit, rule,
-                         offer, key_proof, rotate, rotated>;
+                         offer, key_proof, rotate, rotated, hedge>;
 
 } // namespace command
 

@@ -3,6 +3,7 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/order_stream.hpp"
+#include "actors/pool/state/hedge_book.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/consensus/log/restore_leap.hpp"
 
@@ -44,6 +45,7 @@ pool_news pool_state::apply(const batch& what) {
   if (news_.is_taken)
     for (const auto& each : what.commands)
       std::visit([this](const auto& one) { take(one); }, each);
+  hedge_book{is_, *this, news_.events}.finish(what);
   return std::exchange(news_, {});
 }
 

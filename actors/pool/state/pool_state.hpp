@@ -99,6 +99,7 @@ private:
   void take(const command::takeover_edit& what);
   void take(const command::cover_ended& what);
   void take(const command::rule& what);
+  void take(const command::hedge& what);
   [[nodiscard]] risk::verdict check_risk(const connection_row& row, const std::string& connection,
                                          const orders::command::any& what);
   void enforce(const risk::rule_result& changed);

@@ -2,6 +2,7 @@
 #include "actors/orders/order_stream.hpp"
 #include "actors/orders/rollback.hpp"
 #include "actors/pool/state/claim_editor.hpp"
+#include "actors/pool/state/hedge_book.hpp"
 #include "actors/pool/state/pool_state.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "runtime/base/points.hpp"
@@ -171,8 +172,8 @@ void pool_state::take(const command::takeover_edit& what) {
 /// Entries before this one may be lost, and with them any cancel, fill or later attempt: what looks wanted may not be.
 /// After a restore the orders that rest are adopted, unless their fills would have to be covered.
 void pool_state::give_up_orders(bool is_restored) {
-  const auto adopts = [is_restored](const pool_spec& spec) {
-    return is_restored && spec.rules.cover == conf::pool_cover::none;
+  const auto adopts = [this, is_restored](const pool_spec& spec) {
+    return is_restored && spec.rules.cover == conf::pool_cover::none && hedge_rules_of(is_.hedges, spec.name).empty();
   };
   for (const auto& [name, pool] : is_.pools)
     if (pool.spec.count != 0)
@@ -184,6 +185,7 @@ void pool_state::give_up_orders(bool is_restored) {
                  "fills may be missing",
            {observe::kv("orders", live_orders(name))});
   is_.covers.clear();
+  hedge_book{is_, *this, news_.events}.give_up();
   is_.extension.edits = {};
   if (is_.rules.version() != 0)
     stream()->use_id(is_.revision + 1);
@@ -218,6 +220,7 @@ void pool_state::take_rollback(connection_row& row, std::uint64_t given_up) {
     each.given_up = std::max(each.given_up, each.planned);
   for (auto& [number, cover] : is_.covers) // it may have been placed since the copy
     cover.is_wanted = false;
+  hedge_book{is_, *this, news_.events}.give_up();
   if (is_.rules.version() != 0)
     stream()->use_id(is_.revision + 1);
 }
@@ -266,8 +269,10 @@ void pool_state::count_fill(const connection_row& row, orders::told_fill fill) {
   if (auto* part =
           fill.id.find(own_id_sign) != std::string::npos ? row_of(is_.claims, row.pool + "/" + fill.id) : nullptr)
     part->filled = part->filled + fill.what.amount;
-  if (rules.cover == conf::pool_cover::each_fill && fill.intent > row.given_up && !is_cover(fill.id) &&
-      !CAFNODE_MUTANT(fill_uncovered)) {
+  const bool is_due = fill.intent > row.given_up && (!is_cover(fill.id) || CAFNODE_MUTANT(hedge_hedged_again)) &&
+                      !CAFNODE_MUTANT(fill_uncovered);
+  if (is_due && !hedge_book{is_, *this, news_.events}.count_fill(row.pool, fill) &&
+      rules.cover == conf::pool_cover::each_fill) {
     auto terms = against(rules.cover_instrument.empty() ? fill.instrument : rules.cover_instrument,
                          fill.side == venues::side::buy ? fill.what.amount : -fill.what.amount);
     terms.kind = venues::order_kind::market;
@@ -326,6 +331,10 @@ void pool_state::owe(cover_row cover) {
        text + (cover.until_proven.empty() ? " for a fill" : " until " + cover.until_proven + " is proven"),
        {observe::kv("id", cover_id(++is_.last_cover, cover))});
   is_.covers.emplace(is_.last_cover, std::move(cover));
+}
+
+void pool_state::take(const command::hedge& what) {
+  hedge_book{is_, *this, news_.events}.take(sender_, what.what);
 }
 
 void pool_state::take(const command::cover_ended& what) {

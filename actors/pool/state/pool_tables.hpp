@@ -126,6 +126,7 @@ struct pool_tables {
   risk::rule_book rules;
   risk::rate_meters rates;
   std::map<std::uint64_t, std::string> accounts; // at the exchange, by the identity of a key; format 4
+  hedge_tables hedges;
 
   /// The newest format that every node reads, also those that are down. Nothing newer may be written to the log.
   [[nodiscard]] std::uint32_t format() const noexcept;

@@ -1,6 +1,7 @@
 // How batches and checkpoints are written down: see record_codec.hpp.
 #include "actors/orders/order_stream.hpp"
 #include "actors/orders/written.hpp"
+#include "actors/pool/state/hedge_codec.hpp"
 #include "actors/pool/state/pool_state.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "runtime/consensus/log/bytes.hpp"
@@ -112,6 +113,11 @@ void fields(Archive& all, rotate& of) {
 template<class Archive>
 void fields(Archive& all, rotated& of) {
   all(of.ticket, of.renewed, of.failure);
+}
+
+template<class Archive>
+void fields(Archive& all, hedge& of) {
+  all(of.what);
 }
 
 template<class Archive>
@@ -297,14 +303,16 @@ std::string pool_state::checkpoint() const {
     kept.book().write([&items](std::string_view item) { items.emplace_back(item); });
     to(items);
   }
-  const bool has_accounts = !is_.accounts.empty();                 // format 4
-  const bool has_rules = has_accounts || is_.rules.version() != 0; // format 3
+  const bool has_accounts = is_.hedges.is_used || !is_.accounts.empty(); // format 4
+  const bool has_rules = has_accounts || is_.rules.version() != 0;       // format 3
   if (has_rules || !is_.extension.is_empty())
     to(is_.extension);
   if (has_rules)
     to(risk::written(is_.rules), risk::written(is_.rates), stream()->written());
   if (auto accounts = is_.accounts; has_accounts)
     fields(to, accounts);
+  if (is_.hedges.is_used) // format 6
+    to(is_.hedges);
   return bytes;
 }
 
@@ -342,6 +350,8 @@ std::optional<pool_state> pool_state::recall(std::string_view checkpoint) {
     return std::nullopt;
   if (!from.rest().empty())
     fields(from, made.is_.accounts);
+  if (!from.rest().empty())
+    from(made.is_.hedges);
   return from.at_end() ? std::optional{std::move(made)} : std::nullopt;
 }
 
