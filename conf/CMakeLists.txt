@@ -5,12 +5,14 @@ cafnode_module(conf
           pool_check.hpp endpoint_url.hpp variables.hpp places.hpp cluster_document.hpp section_merge.hpp
           egress_source.hpp
           egress_check.hpp egress_decoder.hpp egress_keys.hpp proxy_check.hpp proxy_ids.hpp proxy_lines.hpp
+          hedge_check.hpp hedge_keys.hpp hedge_size.hpp
           proxy_spelling.hpp proxy_url.hpp venue_check.hpp venue_keys.hpp venue_profile.hpp
   SOURCES check.cpp control_check.cpp decoder.cpp describe.cpp diff.cpp document.cpp excerpt.cpp fault.cpp field.cpp
           fingerprint.cpp
           pool_check.cpp json_schema.cpp loader.cpp loopback.cpp node_config.cpp print.cpp scalar.cpp schema.cpp
           secret_source.cpp source.cpp endpoint_url.cpp variables.cpp places.cpp cluster_document.cpp
           section_merge.cpp egress_check.cpp egress_decoder.cpp egress_keys.cpp egress_source.cpp proxy_check.cpp
+          hedge_check.cpp hedge_keys.cpp hedge_size.cpp
           proxy_ids.cpp proxy_lines.cpp proxy_spelling.cpp proxy_url.cpp venue_check.cpp venue_keys.cpp
           venue_profile.cpp
   DEPS cafnode::base

@@ -81,6 +81,16 @@ const document_member* find_member(const document_node& map, std::string_view ke
   return found == map.members.end() ? nullptr : &*found;
 }
 
+/// All that an entry without connections gets: its heartbeats measure the way to the exchange.
+connection_config probe_of(const exchange_config& exchange) {
+  constexpr std::size_t stem_max = 26; // of the 32 characters of a name
+  connection_config probe;
+  probe.name = exchange.name.substr(0, stem_max) + "-probe";
+  probe.auth.method = auth_method::none;
+  probe.own_auth = true;
+  return probe;
+}
+
 class decoder {
 public:
   decoder(loaded& into, fault_sink& sink, const proxy_rules& rules)
@@ -244,7 +254,7 @@ private:
   void read_list(const document_node& map, const target& to, std::size_t most, Take take) {
     const auto path = joined(to.path, list_key(to.in));
     if (to.list == nullptr) {
-      if (to.in == scope::node) // an exchange without connections is only measured
+      if (to.in == scope::node) // an exchange needs no connections
         sink_->add(fault_code::missing_key, map.at, path, fmt::format("{} is missing", path),
                    "write a list with one entry at least");
       return;
@@ -301,6 +311,8 @@ private:
       exchange.connections.emplace_back();
       read_connection(entry, exchange, exchange.connections.back(), std::move(below));
     });
+    if (exchange.connections.empty() && is_name(exchange.name))
+      exchange.connections.push_back(probe_of(exchange));
   }
 
   void read_connection(const document_node& map, exchange_config& exchange, connection_config& connection,

@@ -1,4 +1,5 @@
 #include "conf/egress_keys.hpp"
+#include "conf/hedge_keys.hpp"
 #include "conf/scalar.hpp"
 #include "conf/schema.hpp"
 
@@ -57,6 +58,8 @@ struct value_writer {
 
   std::string operator()(const std::vector<std::string>* value) const { return write_list(*value); }
 
+  std::string operator()(const std::vector<hedge_rule>* value) const { return write_hedges(*value); }
+
   std::string operator()(const secret_reference* value) const { return write_reference(*value); }
 
   std::string operator()(endpoint_field value) const {
@@ -112,7 +115,10 @@ std::string change_of(const key& key) {
 }
 
 constexpr std::array<std::string_view, 5> scope_titles{
-    "## The node\n", "## Each entry of `exchanges`\n", "## Each entry of `connections` of an exchange\n",
+    "## The node\n", "## Each entry of `exchanges`\n",
+    "## Each entry of `connections` of an exchange\n\nAn exchange without any gets `NAME-probe`, which has no login "
+    "and "
+    "only measures the latency.\n",
     "## Each entry of `egress.proxies`\n\n`url: TYPE://HOST:PORT`, or an entry that is only this URL, stands for three "
     "keys. A password may be written out only\nin a private `egress.file` or list; see [egress.md](egress.md).\n",
     "## Each entry of `egress.groups`\n\nA group also takes a proxy's `type`, and its keys from `source_address` on, "
@@ -198,7 +204,7 @@ std::string write_value(const field& value) {
 }
 
 std::string_view describe_form(value_form form) noexcept {
-  constexpr std::array<std::string_view, 14> names{"true or false",
+  constexpr std::array<std::string_view, 15> names{"true or false",
                                                    "a whole number",
                                                    "a duration",
                                                    "a size",
@@ -211,7 +217,8 @@ std::string_view describe_form(value_form form) noexcept {
                                                    "a text or a reference",
                                                    "a place",
                                                    "an id",
-                                                   "a host"};
+                                                   "a host",
+                                                   "a list"};
   return names[static_cast<std::size_t>(form)];
 }
 
@@ -241,6 +248,7 @@ std::string describe_range(const key& key) {
   case value_form::choice:
     return fmt::format("one of {}", fmt::join(words_of_key(key, blank.all), ", "));
   case value_form::text_list:
+  case value_form::hedge_list:
     return fmt::format("up to {} entries", key.high);
   case value_form::secret:
     return "{from: env, name: VARIABLE} or {from: file, path: FILE}";

@@ -1,6 +1,7 @@
 #include "conf/field.hpp"
 
 #include "conf/endpoint_url.hpp"
+#include "conf/hedge_keys.hpp"
 #include "conf/loopback.hpp"
 #include "conf/places.hpp"
 #include "conf/scalar.hpp"
@@ -136,6 +137,10 @@ void read(const reading& in, size_field into) {
   const auto* value = parsed_or_fail(in, parsed);
   if (value != nullptr && in_range(in, *value))
     *into.bytes = *value;
+}
+
+void read(const reading& in, std::vector<hedge_rule>* into) {
+  read_hedges(in.node, in.path, in.sink, *into);
 }
 
 void read(const reading& in, endpoint_field into) {

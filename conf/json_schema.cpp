@@ -1,5 +1,6 @@
 #include "conf/egress_keys.hpp"
 #include "conf/egress_source.hpp"
+#include "conf/hedge_keys.hpp"
 #include "conf/scalar.hpp"
 #include "conf/schema.hpp"
 #include "runtime/base/json_text.hpp"
@@ -85,8 +86,8 @@ std::string default_json(const key& key, const field& value) {
   if (const auto* const* text = std::get_if<std::string*>(&value))
     return base::json_string(**text);
   const auto written = write_value(value);
-  const bool is_json =
-      key.form == value_form::boolean || key.form == value_form::integer || key.form == value_form::text_list;
+  const bool is_json = key.form == value_form::boolean || key.form == value_form::integer ||
+                       key.form == value_form::text_list || key.form == value_form::hedge_list;
   return is_json ? written : base::json_string(written);
 }
 
@@ -149,6 +150,10 @@ void write_form(object_writer& to, const key& key, const field& value) {
     to.member("items", fmt::format(R"({{"type": "string", "pattern": {}}})", base::json_string(channel_pattern)));
     to.member("maxItems", std::to_string(key.high));
     return to.member("uniqueItems", "true");
+  case value_form::hedge_list:
+    to.text("type", "array");
+    to.member("items", std::string{hedge_rule_schema()});
+    return to.member("maxItems", std::to_string(key.high));
   case value_form::secret:
     return to.member("allOf", fmt::format("[{}]", secret_reference_json));
   case value_form::text_or_secret:

@@ -50,7 +50,7 @@ drain_timeout: 10s         # a stop takes no longer
 
 exchanges:
   - name: deribit
-    venue: deribit         # or bybit: see bybit-test.yaml
+    venue: deribit         # or bybit, okx, binance: see VENUE-test.yaml
     # location: london     # on the map; the venue's site unless set
     url:
       host: 127.0.0.1
@@ -74,6 +74,7 @@ exchanges:
         cap: 30s
         jitter_percent: 50
     cancel_on_disconnect: true
+    # cancel_after: 30s    # at OKX and Binance, where that is a timer
     rate:                  # the account's budgets; these are Deribit's lowest tier
       matching:
         per_second: 5

@@ -1,5 +1,6 @@
 #include "conf/pool_check.hpp"
 
+#include "conf/hedge_check.hpp"
 #include "conf/scalar.hpp"
 #include "conf/secret_source.hpp"
 #include "conf/venue_profile.hpp"
@@ -109,7 +110,7 @@ std::vector<control_fault> check_pools(const node_config& config) {
   for (const auto& exchange : config.exchanges)
     for (const auto& entry : exchange.connections)
       all.push_back({exchange, entry});
-  std::vector<control_fault> faults;
+  auto faults = check_hedges(config);
   std::size_t pools = 0;
   for (const auto& each : all)
     if (each.entry.is_pool && ++pools <= pools_max)

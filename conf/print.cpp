@@ -84,6 +84,8 @@ private:
       return false;
     if (key.path == "orders.query_lag")
       return objects.exchange->orders.query_lag.count() != 0;
+    if (key.form == value_form::hedge_list)
+      return !objects.connection->pool.hedges.empty();
     if (key.form == value_form::endpoint)
       return write_value(key.at(objects)) != "none";
     if (key.in == scope::proxy && key.path == "port")

@@ -1,6 +1,7 @@
 #include "conf/schema.hpp"
 
 #include "conf/egress_keys.hpp"
+#include "conf/hedge_keys.hpp"
 #include "conf/venue_keys.hpp"
 
 #include <array>
@@ -372,7 +373,7 @@ constexpr std::array keys{
 } // namespace
 
 std::span<const key> schema() noexcept {
-  static const auto all = with_egress_keys(with_venue_keys(keys));
+  static const auto all = with_egress_keys(with_venue_keys(with_hedge_keys(keys)));
   return all;
 }
 

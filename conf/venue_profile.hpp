@@ -36,6 +36,7 @@ struct host_family {
 struct venue_profile {
   std::string_view title;                 // in messages
   std::string_view testnet_host;          // of its sockets
+  std::string_view market_key = {};       // in its own section, for `market_of`; empty: it has none
   void (*set_defaults)(exchange_config&); // where they are not those of the structs
   std::span<const refused_key> refused_keys;
   std::span<const venue_range> ranges;

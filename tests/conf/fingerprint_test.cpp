@@ -63,6 +63,8 @@ SCENARIO("every key of an exchange and of a connection is in one of the numbers,
             *value += std::chrono::milliseconds{1};
           else if constexpr (std::is_same_v<type, std::vector<std::string>*>)
             value->emplace_back("x");
+          else if constexpr (std::is_same_v<type, std::vector<hedge_rule>*>)
+            value->push_back({"A", "b", "C"});
           else if constexpr (std::is_same_v<type, secret_reference*>)
             value->name += "x";
           else if constexpr (std::is_same_v<type, text_source*>)
