@@ -21,7 +21,8 @@ const std::array of_cluster{&cluster_nodes,    &member_cpu,         &member_memo
                             &node_role,        &master_known,       &master_epoch,
                             &master_takeovers, &master_lapses,      &master_step,
                             &log_index,        &log_write,          &pool_connections,
-                            &pool_response,    &pool_bound,         &pool_fitness};
+                            &pool_response,    &pool_bound,         &pool_fitness,
+                            &pool_hedge,       &pool_hedge_stuck};
 
 } // namespace
 

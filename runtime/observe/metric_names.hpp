@@ -243,6 +243,16 @@ inline const metric_spec pool_bound{
     metric_kind::gauge, "caf_node_pool_bound_seconds", "After a loss: proven, live_again.", {"pool", "until"}, {}};
 inline const metric_spec pool_fitness{
     metric_kind::gauge, "caf_node_pool_fitness", "Of a node for a pool, 0 to 1.", {"pool", "member"}, {}};
+inline const metric_spec pool_hedge{metric_kind::gauge,
+                                    "caf_node_pool_hedge_amount",
+                                    "Of a hedge rule: owed, open, hedged.",
+                                    {"pool", "instrument", "to", "state"},
+                                    {}};
+inline const metric_spec pool_hedge_stuck{metric_kind::gauge,
+                                          "caf_node_pool_hedge_stuck",
+                                          "1 while a hedge rule needs a person.",
+                                          {"pool", "instrument", "to"},
+                                          {}};
 inline const metric_spec proxy_state{metric_kind::gauge,
                                      "caf_node_proxy_state",
                                      "1 for the state that a proxy is in.",
