@@ -57,7 +57,7 @@ constexpr std::array venue_keys{
   key{scope::exchange, "okx.demo", value_form::boolean, 0, 0, apply_effect::restart_child, pushed_by::owner, false,
       [](const scopes& o) -> field { return &o.exchange->okx.demo; },
       "Whether REST requests are for demo trading. Only where `venue` is `okx`.", "by `url.host`"},
-  key{scope::exchange, "binance.renew_after", value_form::duration, 5'000, 84'600'000, apply_effect::restart_child,
+  key{scope::exchange, "binance.renew_after", value_form::duration, 5'000, 82'800'000, apply_effect::restart_child,
       pushed_by::operate, false, [](const scopes& o) -> field { return &o.exchange->binance.renew_after; },
       "A connection is replaced by this age; Binance cuts it at 24 hours. Only where `venue` is `binance`."},
   key{scope::exchange, "binance.listen_key_every", value_form::duration, 1'000, 1'800'000, apply_effect::restart_child,

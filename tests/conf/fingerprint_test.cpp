@@ -66,7 +66,7 @@ SCENARIO("every key of an exchange and of a connection is in one of the numbers,
           else if constexpr (std::is_same_v<type, std::vector<hedge_rule>*>)
             value->push_back({"A", "b", "C"});
           else if constexpr (std::is_same_v<type, secret_reference*>)
-            value->name += "x";
+            *value = {secret_origin::env, value->name + "x"};
           else if constexpr (std::is_same_v<type, text_source*>)
             value->literal += "x";
           else if constexpr (std::is_enum_v<std::remove_pointer_t<type>>)

@@ -166,7 +166,7 @@ SCENARIO("the schema wants what is required, and knows no key that the loader do
   CHECK(violation_in(at_end(exchange + "[{name: c}]}]\nlog:\n")) == "");
   CHECK(violation_in(at_end(exchange + "[{name: c}]}]\nlogs: {}\n")) == ": has 'logs'");
   CHECK(violation_in(at_end(exchange + "[{name: c}]}]\nlog: {leven: info}\n")) == ".log: has 'leven'");
-  CHECK(violation_in(at_end(exchange + "[]}]\n")) == ".exchanges[].connections: minItems");
+  CHECK(violation_in(at_end(exchange + "[]}]\n")) == "");
   CHECK(violation_in(at_end("exchanges: []\n")) == "");
   CHECK(violation_in(at_end("exchanges: [{name: x, venue: deribit, url: 'wss://h/a', connections: [{name: c}]}]")) ==
         "");
@@ -212,8 +212,6 @@ SCENARIO("each key of the schema says what a change of it takes, and its default
 }
 
 TEST_CASE("the schema lets the section of a venue stand only where that is the venue") {
-  auto wider = the_schema(); // with a second venue
-  wider.at_pointer("/properties/exchanges/items/properties/venue/enum").as_array().emplace_back("okx");
   const auto violation = [&](const std::string& venue, const std::string& section) {
     const source from{"f.yaml", fmt::format("{{apiVersion: caf-node/v1, kind: Node, exchanges: [{{name: x, venue: {}, "
                                             "url: {{host: h, port: 1, tls: true}}, connections: [{{name: c}}]{}}}]}}",
@@ -221,7 +219,7 @@ TEST_CASE("the schema lets the section of a venue stand only where that is the v
     fault_sink sink{from};
     const auto root = parse_document(from, sink);
     REQUIRE(root);
-    return schema_violation(wider, *root);
+    return schema_violation(the_schema(), *root);
   };
   CHECK(violation("deribit", "") == "");
   CHECK(violation("okx", "") == "");

@@ -35,8 +35,9 @@ SCENARIO(
     const bool is_place = key.form == value_form::host || key.form == value_form::text; // a host, a path
     const bool is_of_owner = names_a_secret || is_place || key.path.starts_with("auth.") ||
                              key.path.starts_with("url.") || key.path.starts_with("control.") ||
-                             key.path.starts_with("cluster.") || key.path == "venue" ||
-                             key.path.starts_with("egress") || key.in == scope::proxy || key.in == scope::proxy_group ||
+                             key.path.starts_with("cluster.") || key.path == "venue" || key.path == "okx.demo" ||
+                             key.path == "pool.hedges" || key.path.starts_with("egress") || key.in == scope::proxy ||
+                             key.in == scope::proxy_group ||
                              (key.path.starts_with("gateway.") && key.path != "gateway.sockets_max");
     CHECK_MESSAGE((key.pusher == pushed_by::owner) == is_of_owner, key.path);
   }

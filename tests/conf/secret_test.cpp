@@ -164,6 +164,23 @@ SCENARIO("a file that holds no secret is refused") {
   CHECK(refusal_of({}).find("no secret is configured") != std::string::npos);
 }
 
+SCENARIO("a secret that only signs may be a private key in PEM, and one that is sent may not") {
+  const auto pem = [](const std::string& kind) {
+    return "-----BEGIN " + kind + "-----\r\n" + canary + "\r\n-----END " + kind + "-----";
+  };
+  const secret_file key{pem("PRIVATE KEY") + "\n", 0600};
+  CHECK(resolve_client_secret({auth_method::client_signature, {}, key.reference()}).value().reveal() ==
+        pem("PRIVATE KEY"));
+  CHECK_FALSE(resolve_client_secret({auth_method::client_credentials, {}, key.reference()}).has_value());
+  CHECK(refusal_of(key.reference()).find("one line") != std::string::npos);
+  for (const auto* kind : {"PUBLIC KEY", "ENCRYPTED PRIVATE KEY"}) {
+    const secret_file other{pem(kind), 0600};
+    const auto why = resolve_client_secret({auth_method::client_signature, {}, other.reference()}).fault();
+    CHECK(why.find("no private key without a password") != std::string::npos);
+    CHECK(why.find(canary) == std::string::npos);
+  }
+}
+
 SCENARIO("a client id is written down or referred to") {
   CHECK(resolve_text({"abc", {}}).value() == "abc");
   const secret_file file{"from-file\n", 0600};
