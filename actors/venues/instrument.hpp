@@ -39,6 +39,7 @@ struct instrument_rules {
   bool is_inverse = false;   // its amounts are in the quote currency
   base::decimal value_min{}; // of an order, in the quote currency
   base::decimal unit_size{}; // where amounts count contracts: the base coin in one (inverse: the quote currency)
+  std::string unusable{};    // why no order can be placed, for a person; empty: one can
 
   friend bool operator==(const instrument_rules&, const instrument_rules&) = default;
 };
