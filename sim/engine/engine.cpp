@@ -42,10 +42,24 @@ order_result engine::edit(order& changing, const edit_request& asked, std::uint6
   return outcome;
 }
 
-void engine::cancel(order& open, std::uint64_t by, base::moment now) {
+void engine::cancel(order& open, std::uint64_t by, base::moment now, cancel_reason reason) {
   matching_.serve(by);
-  matching_.cancel(open, cancel_reason::requested, now);
+  matching_.cancel(open, reason, now);
   matching_.serve(std::nullopt);
+}
+
+void engine::cut_to_filled(order& open, std::uint64_t by, base::moment now) {
+  listings_.at(open.on).book.remove(open);
+  orders_.about_to_change(open, now);
+  open.amount = open.filled;
+  open.state = order_state::filled;
+  open.replaced = true;
+  open.updated_ms = base::to_unix_ms(now.wall);
+  matching_.release_margin(open);
+  matching_.serve(by);
+  matching_.announce(order_event::edited, open);
+  matching_.serve(std::nullopt);
+  orders_.retire(open, now);
 }
 
 std::vector<order_report> engine::open_orders() {
@@ -81,12 +95,14 @@ bool engine::cancel_order(const std::string& order_id, std::string_view reason, 
 }
 
 order* engine::find_controlled(const std::string& order_id) {
-  if (rules_.ids != id_scope::instrument)
-    return orders_.find(order_id);
-  for (order* each : orders_.all_live())
-    if (order_id == each->id + "@" + listings_.at(each->on).what.shown_name())
-      return each;
-  return nullptr;
+  std::vector<order*> found;
+  for (const auto& at : listings_.all()) {
+    const std::string suffix = "@" + at->what.shown_name();
+    const std::size_t length = order_id.size() - (order_id.ends_with(suffix) ? suffix.size() : 0);
+    if (order* each = orders_.find(order_id.substr(0, length), at->number); each != nullptr && each->is_live())
+      found.push_back(each);
+  }
+  return found.size() == 1 ? found.front() : nullptr;
 }
 
 } // namespace cafnode::sim

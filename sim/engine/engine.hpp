@@ -29,7 +29,10 @@ public:
   /// Requests of a client. `by` is its connection, 0 over HTTP. Refusals are logged.
   [[nodiscard]] order_result place(order_request asked, base::moment now);
   [[nodiscard]] order_result edit(order& changing, const edit_request& asked, std::uint64_t by, base::moment now);
-  void cancel(order& open, std::uint64_t by, base::moment now);
+  void cancel(order& open, std::uint64_t by, base::moment now, cancel_reason reason = cancel_reason::requested);
+
+  /// Ends a partly filled order as filled: its amount becomes what it has traded.
+  void cut_to_filled(order& open, std::uint64_t by, base::moment now);
 
   /// The exchange cancels an open order by itself.
   void cancel_for(order& open, cancel_reason reason, base::moment now) { matching_.cancel(open, reason, now); }

@@ -48,6 +48,7 @@ struct instrument {
   decimal tick;
   std::vector<tick_step> tick_steps;
   decimal contract;
+  decimal multiplier = whole(1); // of a future whose amounts are contracts: the USD or base coin in one
   decimal min_amount;
   decimal amount_step; // amounts are multiples of it
   decimal max_amount;  // of one order

@@ -13,7 +13,8 @@ decimal add_to(decimal& sum, decimal change) {
 
 /// What `amount` is worth in the settlement currency.
 decimal value_of(const instrument& on, decimal amount, decimal price) {
-  return on.style == pay_style::inverse ? divide(amount, price) : multiply(amount, price);
+  const decimal size = multiply(amount, on.multiplier);
+  return on.style == pay_style::inverse ? divide(size, price) : multiply(size, price);
 }
 
 } // namespace

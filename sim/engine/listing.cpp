@@ -11,9 +11,10 @@ constexpr std::size_t candles_max = 1'440;
 
 /// Both measures of a trade's size: {base coin, quote currency}.
 std::pair<decimal, decimal> sizes_of(const instrument& what, const trade& made) {
+  const decimal size = multiply(made.amount, what.multiplier);
   if (what.style == pay_style::inverse)
-    return {divide(made.amount, made.price), made.amount};
-  return {made.amount, multiply(made.amount, made.price)};
+    return {divide(size, made.price), size};
+  return {size, multiply(size, made.price)};
 }
 
 } // namespace

@@ -38,7 +38,7 @@ public:
   [[nodiscard]] virtual std::vector<label_report> labels_used_twice() = 0;
 
   /// Fills (`amount` zero: all that is left) or cancels an open order as others on the market would; false when there
-  /// is no such open order. Where instruments share order ids, `order_id` is written ID@SYMBOL.
+  /// is no such open order. `order_id` may be written ID@SYMBOL, and must be if two open orders have the id.
   virtual bool fill_order(const std::string& order_id, decimal amount, base::moment now) = 0;
   virtual bool cancel_order(const std::string& order_id, std::string_view reason, base::moment now) = 0;
 };

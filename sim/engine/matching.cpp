@@ -104,6 +104,10 @@ std::string matching::next_trigger_id(const instrument& on, const order& waiting
   return rules_.trigger_id ? rules_.trigger_id(on, waiting, ++triggers_) : next_order_id(on);
 }
 
+std::string matching::next_trade_id(const instrument& on) {
+  return id_of(rules_.trade_id, on, ++trade_numbers_[counter_of(rules_.ids, on)]);
+}
+
 void matching::fill(order& taker, order& maker, decimal amount, base::moment now) {
   auto& at = floor_.at(maker.on);
   const auto price = maker.price;

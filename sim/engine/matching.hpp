@@ -46,6 +46,9 @@ public:
   [[nodiscard]] std::string next_order_id(const instrument& on);
   [[nodiscard]] std::string next_trigger_id(const instrument& on, const order& waiting);
 
+  /// For an execution outside the book, such as a liquidation.
+  [[nodiscard]] std::string next_trade_id(const instrument& on);
+
   [[nodiscard]] std::uint64_t next_key() { return ++keys_; }
 
 private:

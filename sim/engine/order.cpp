@@ -73,13 +73,14 @@ std::string_view name_of(trigger_source value) {
 }
 
 wide cost_of(const instrument& on, decimal amount, decimal price) {
+  const wide size = multiply(amount, on.multiplier).raw();
   if (on.style != pay_style::inverse)
-    return static_cast<wide>(amount.raw()) * price.raw();
-  return price.is_zero() ? 0 : (amount.raw() * cost_one + price.raw() / 2) / price.raw();
+    return size * price.raw();
+  return price.is_zero() ? 0 : (size * cost_one + price.raw() / 2) / price.raw();
 }
 
 decimal average_of(const instrument& on, decimal amount, wide cost) {
-  const wide size = amount.raw() < 0 ? -static_cast<wide>(amount.raw()) : amount.raw();
+  const wide size = absolute(multiply(amount, on.multiplier)).raw();
   const wide paid = cost < 0 ? -cost : cost;
   if (size == 0 || paid == 0)
     return {};

@@ -84,7 +84,7 @@ check_result order_entry::refuse_edit(const order& changing, order_request& wish
 void order_entry::requeue(order& changing, decimal amount, decimal price, base::moment now) {
   auto& book = floor_.at(changing.on).book;
   const bool in_book = changing.state == order_state::open;
-  const bool keeps_place = price == changing.price && amount <= changing.amount;
+  const bool keeps_place = !rules_.edits_lose_place && price == changing.price && amount <= changing.amount;
   if (in_book && keeps_place)
     book.reduce(changing, changing.amount - amount);
   else if (in_book)

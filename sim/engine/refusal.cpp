@@ -61,6 +61,8 @@ std::string_view name_of(cancel_reason reason) {
     return "post_only_reject";
   case cancel_reason::edit_post_only:
     return "edit_post_only_reject";
+  case cancel_reason::edit_below_filled:
+    return "edit_below_filled";
   case cancel_reason::day_ended:
     return "settlement";
   case cancel_reason::by_exchange:

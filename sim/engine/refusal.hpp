@@ -46,11 +46,12 @@ using check_result = std::optional<refusal>;
 
 /// Why an order was cancelled.
 enum class cancel_reason : std::uint8_t {
-  none,           // it is not cancelled, or it is the unfilled rest of an order that may not rest
-  requested,      // by its account
-  disconnect,     // cancel on disconnect, or a dead man's switch
-  post_only,      // taken, and cancelled because it would have traded
-  edit_post_only, // the same after an edit
+  none,              // it is not cancelled, or it is the unfilled rest of an order that may not rest
+  requested,         // by its account
+  disconnect,        // cancel on disconnect, or a dead man's switch
+  post_only,         // taken, and cancelled because it would have traded
+  edit_post_only,    // the same after an edit
+  edit_below_filled, // an edit to no more than what is filled, where that cancels
   self_trade,
   day_ended,
   by_exchange // through the control API; `order::cancel_note` has the reason that was given

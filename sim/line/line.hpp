@@ -101,6 +101,11 @@ public:
   virtual void send_bad(bad_frame kind) = 0;
   virtual void flush() = 0;
 
+  /// Sends a ping frame, which `awaits_pong` until a pong echoes it. A line in memory answers by itself.
+  virtual void ping() {}
+
+  [[nodiscard]] virtual bool awaits_pong() const noexcept { return false; }
+
   /// Sends a close frame, waits for the client's a little (see `expire_close`), then ends.
   virtual void close(int code, std::string_view reason, std::string_view by = "server") = 0;
 

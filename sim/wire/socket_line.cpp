@@ -138,6 +138,8 @@ bool socket_line::on_frame(const ws_message& message) {
     return phase_ == phase::closing; // only the client's close frame counts by now
   if (message.op == opcode::ping)
     put({make_frame(encode_frame(opcode::pong, message.payload))}, true);
+  else if (message.op == opcode::pong && message.payload == ping_)
+    ping_.clear();
   else if (message.too_large)
     events_.on_oversized(*this);
   else if (message.op == opcode::text)
@@ -173,6 +175,11 @@ std::size_t socket_line::outgoing::size() const noexcept {
 
 void socket_line::send(frame_text text, bool flush_now) {
   put({std::move(text), true}, flush_now);
+}
+
+void socket_line::ping() {
+  ping_ = std::to_string(frames_sent_);
+  put({make_frame(encode_frame(opcode::ping, ping_))}, true);
 }
 
 void socket_line::send_bad(bad_frame kind) {

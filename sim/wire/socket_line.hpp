@@ -43,6 +43,10 @@ public:
   void send(frame_text text, bool flush_now = true) override;
   void send_bad(bad_frame kind) override;
   void flush() override;
+  void ping() override;
+
+  [[nodiscard]] bool awaits_pong() const noexcept override { return !ping_.empty(); }
+
   void close(int code, std::string_view reason, std::string_view by = "server") override;
   void finish(std::string_view by) override; // FIN, without a close frame
   void reset(std::string_view by) override;  // RST
@@ -94,6 +98,7 @@ private:
   bool keep_alive_ = true;
   bool close_after_flush_ = false;
   close_report pending_close_;
+  std::string ping_;  // the payload that no pong has echoed yet
   std::string input_; // HTTP bytes that wait for the rest
   std::unique_ptr<http_reader> http_;
   std::unique_ptr<frame_reader> frames_;

@@ -142,6 +142,50 @@ TEST_CASE("two instruments can have one order id") {
   CHECK(reason_text(second) == "risk");
 }
 
+TEST_CASE("a bare id names an order that no other instrument's open order shares it with") {
+  venue_rules rules;
+  rules.ids = id_scope::instrument;
+  engine_rig rig{rules};
+  const order& only = rig.rest(rig.bid("", 1));
+  CHECK_FALSE(rig.market.cancel_order("1@A", "risk", rig.now));
+  CHECK(rig.market.cancel_order("1", "risk", rig.now));
+  CHECK_FALSE(only.is_live());
+}
+
+TEST_CASE("an edit to less keeps its place, unless the venue says otherwise") {
+  for (const bool loses : {false, true}) {
+    venue_rules rules;
+    rules.edits_lose_place = loses;
+    engine_rig rig{rules};
+    order& first = rig.rest(rig.bid());
+    const order& second = rig.rest(rig.bid());
+    edit_request less;
+    less.amount = whole(1);
+    REQUIRE(rig.market.edit(first, less, 1, rig.now));
+    CHECK(rig.market.instruments().at(0).book.first_against(side::sell, first.price) == (loses ? &second : &first));
+  }
+}
+
+TEST_CASE("an order that is cut to its fills ends as filled, and frees its margin") {
+  engine_rig rig{{}};
+  order& cut = rig.rest(rig.bid());
+  REQUIRE(rig.market.fill_order(cut.id, whole(1), rig.now));
+  rig.market.cut_to_filled(cut, 1, rig.now);
+  CHECK(cut.state == order_state::filled);
+  CHECK(cut.amount == whole(1));
+  CHECK(cut.reserved.is_zero());
+  CHECK(rig.market.open_orders().empty());
+  CHECK_FALSE(rig.market.instruments().at(0).book.has(side::buy));
+}
+
+TEST_CASE("contracts cost what they hold") {
+  instrument swap;
+  swap.multiplier = decimal::from_raw(decimal::one / 100);
+  const wide cost = cost_of(swap, whole(3), whole(60'000));
+  CHECK(narrow(cost) == whole(1'800));
+  CHECK(average_of(swap, whole(3), cost) == whole(60'000));
+}
+
 TEST_CASE("a post-only order that would trade is taken and then cancelled, where the venue does so") {
   venue_rules rules;
   rules.cancels_crossing_post_only = true;
