@@ -5,7 +5,7 @@ set(conformance ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/conformanc
 add_test(NAME conformance COMMAND ${conformance} --only a_strategy_trades_and_reads_its_account
                                   orders_outlive_a_dropped_connection)
 set_tests_properties(conformance PROPERTIES LABELS e2e TIMEOUT 200)
-foreach(row deribit bybit-linear bybit-inverse bybit-spot)
+foreach(row deribit bybit-linear bybit-inverse bybit-spot okx-swap okx-futures okx-spot binance)
   add_test(NAME conformance_${row} COMMAND ${conformance} --venue ${row})
   set_tests_properties(conformance_${row} PROPERTIES LABELS "e2e;full" TIMEOUT 900)
 endforeach()
@@ -23,3 +23,9 @@ add_test(NAME address_ban COMMAND ${address_bans} --only a_direct_ban_outlasts_a
 add_test(NAME address_bans_all COMMAND ${address_bans})
 set_tests_properties(address_ban address_bans_all PROPERTIES LABELS e2e TIMEOUT 400 SKIP_RETURN_CODE 77)
 set_tests_properties(address_bans_all PROPERTIES LABELS "e2e;full")
+
+set(hedges ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/hedges.py" --bin $<TARGET_FILE_DIR:caf-node>)
+add_test(NAME hedge_takeover COMMAND ${hedges} --only a_killed_executor_hedges_once)
+add_test(NAME hedges_all COMMAND ${hedges})
+set_tests_properties(hedge_takeover PROPERTIES LABELS e2e TIMEOUT 200)
+set_tests_properties(hedges_all PROPERTIES LABELS "e2e;full" TIMEOUT 900)

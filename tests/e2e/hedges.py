@@ -1,0 +1,165 @@
+#!/usr/bin/env python3
+"""Three real nodes whose pool trades on Deribit and hedges on another exchange. The exchanges' logs are the judges."""
+import contextlib
+import os
+import signal
+from decimal import Decimal
+
+from conformance_rig import FAR, Rig, Simulator, exchange_entry
+from conformance_venues import VENUES
+from master import end, says
+from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO, ground
+from real_processes import check, expect, wait_for
+
+# The nodes dial from one address here, which a cluster's never do.
+SETTINGS = {"okx-swap": {"address_dials_max": 0}}
+
+
+@contextlib.contextmanager
+def hedged(binaries, row="bybit-linear"):
+    """The nodes do not run yet."""
+    first, second = VENUES["deribit"], VENUES[row]
+    with (Simulator(binaries, first, {}) as market, Simulator(binaries, second, SETTINGS.get(row, {})) as other,
+          Rig(binaries, first, market, True) as rig):
+        rig.rules = rig.exchange["connections"][0]["pool"]
+        rig.rules["hedges"] = [{"instrument": first.instrument, "to_pool": "hedger", "to_instrument": second.instrument,
+                                "size": f"amount / price / {second.contract}"}]
+        rig.config["exchanges"].append(exchange_entry("second", second, other, [
+            {"name": "hedger", "account": "main", "count": 1, "pool": {"lost_after": "2s", "rebalance": False}}]))
+        yield rig, market, other
+
+
+def start_trading(rig):
+    """A bid of 10,000 USD rests at 50,000, so 50 USD of it are 0.001 BTC."""
+    rig.start_all()
+    says(rig, TOKYO, "pool show hedger", "1 healthy")
+    wait_for("the log has the rule", lambda: balances(rig))
+    rig.place("bid", lots=1000)
+
+
+def balances(rig):
+    return rig.get("/pools/orders", rig.by)["hedges"]
+
+
+def wait_for_balance(rig, **wanted):
+    def agrees():
+        seen[:] = balances(rig)
+        return seen and wanted.items() <= seen[-1].items()
+    seen = []
+    wait_for((wanted, seen), agrees)
+
+
+def fill(market, amount):
+    """Also if the bid is being placed again."""
+    wait_for("the bid rests", lambda: len(market.resting()) == 1)
+    market.fill(FAR, amount)
+
+
+def expect_sold(other, *amounts):
+    placed = [(each["side"], Decimal(str(each["amount"]))) for each in other.log("order_placed")]
+    expect(placed == [("sell", Decimal(each)) for each in amounts], f"the second exchange took {placed}")
+
+
+def push(rig):
+    rig.ctl(f"config apply --cluster {rig.write('all.yaml', {**rig.config, 'gateway': {}})}")
+
+
+def once_through_a_takeover(binaries, row, contracts_per_coin):
+    def amount(coins):
+        return f"{(Decimal(coins) * contracts_per_coin).normalize():f}"
+
+    with hedged(binaries, row) as (rig, market, other):
+        start_trading(rig)
+        fill(market, 500)
+        wait_for_balance(rig, hedged=amount("-0.01"), owed="0", open="0", fills=1)
+        executor = rig.get("/pools/hedger")["connections"][0]["node"]
+        rig.by = next(name for name in ALL if name != executor)
+        other.fault("delay", params={"ms": 5000})  # the order is carried out, and its node does not hear of that
+        fill(market, 1000)
+        wait_for("the second hedge is at the exchange", lambda: len(other.log("order_placed")) == 2)
+        expect(balances(rig)[0]["open"] == amount("-0.02"), f"its outcome is known: {balances(rig)}")
+        rig.kill(executor)
+        other.heal()
+        fill(market, 1500)
+        wait_for_balance(rig, hedged=amount("-0.06"), owed="0", open="0", fills=3, waits_for="")
+        expect_sold(other, amount("0.01"), amount("0.02"), amount("0.03"))
+        rig.start(executor)
+        says(rig, executor, "pool show orders", "HEDGED IN", f"hedger {VENUES[row].instrument}", amount("-0.06"))
+
+
+def a_killed_executor_hedges_once(binaries, _):
+    once_through_a_takeover(binaries, "bybit-linear", 1)
+
+
+def also_in_contracts_at_okx(binaries, _):
+    once_through_a_takeover(binaries, "okx-swap", 100)
+
+
+def also_at_binance(binaries, _):
+    once_through_a_takeover(binaries, "binance", 1)
+
+
+def nothing_owed_is_lost(binaries, _):
+    with hedged(binaries) as (rig, market, other):
+        start_trading(rig)
+        fill(market, 30)
+        wait_for_balance(rig, owed="-0.0006", orders=0, waits_for="")
+        fill(market, 30)
+        wait_for_balance(rig, owed="-0.0002", hedged="-0.001")
+        metric = 'caf_node_pool_hedge_amount{instrument="BTC-PERPETUAL",pool="orders",state="owed",to="hedger/BTCUSDT"}'
+        expect(f"{metric} -0.0002" in rig.call(TOKYO, "GET", "/metrics")[1], "the metrics lack the remainder")
+
+        rig.ctl("halt --pool hedger --reason test")
+        fill(market, 100)
+        says(rig, TOKYO, "status", "waits to sell 0.0022 BTCUSDT in hedger: pool hedger is halted")
+        expect(len(rig.events("cover_failed")) == 1, "the alarm is raised once")
+        other.fault("reject_next", count=2, params={"code": 110007})
+        rig.ctl("resume --pool hedger")
+        wait_for_balance(rig, owed="-0.0002", hedged="-0.003", orders=4, stuck=False)
+
+        rig.rules["hedges"][0]["size"] = "amount * 2 / price"
+        push(rig)
+        wait_for("the new rule has the remainder", lambda: [each["owed"] for each in balances(rig)] == ["-0.0002"])
+        fill(market, 20)
+        wait_for_balance(rig, size="amount * 2 / price", owed="0", hedged="-0.001")
+
+        rig.ctl("halt --pool hedger")
+        fill(market, 100)
+        wait_for_balance(rig, owed="-0.004")
+        del rig.rules["hedges"]
+        push(rig)
+        wait_for_balance(rig, owed="-0.004", removed=True)
+        rig.ctl("resume --pool hedger")
+        wait_for("the removed rule has finished", lambda: not balances(rig))
+        expect_sold(other, "0.001", "0.002", "0.001", "0.004")
+
+
+def rules_wait_for_the_last_release(binaries, _):
+    """Both pools are on Deribit, which is all that release knows."""
+    if "CAFNODE_RELEASE_BIN" not in os.environ:
+        print("rules_wait_for_the_last_release: skipped, CAFNODE_RELEASE_BIN is not set")
+        return
+    with hedged(binaries, "deribit") as (rig, market, other):
+        rig.config["exchanges"][1]["auth"] = {"client_id": "sim-key-1", "client_secret": {
+            "from": "file", "path": rig.write("secret", "sim-secret-1")}}
+        rules = [{**rig.rules.pop("hedges")[0], "size": "amount"}]
+        ground.start(rig, FRANKFURT, program=os.path.join(os.environ["CAFNODE_RELEASE_BIN"], "caf-node"),
+                     config=rig.write("old.yaml", rig.config), cluster_preferred=None)
+        rig.rules["hedges"] = rules
+        rig.start(TOKYO)
+        rig.start(SINGAPORE)
+        says(rig, TOKYO, "status", f"not hedged by `pool.hedges` yet, as {FRANKFURT} runs an older version")
+        says(rig, FRANKFURT, "pool show orders", "3 healthy")
+        rig.place("bid", lots=1000)
+        wait_for("a person is told", lambda: rig.events("cover_failed"))
+        expect(end(rig, FRANKFURT, signal.SIGTERM) == 0, "the old node has met nothing that it cannot read")
+        rig.start(FRANKFURT)
+        wait_for("the log has the rule", lambda: balances(rig))
+        fill(market, 20)
+        wait_for_balance(rig, hedged="-20")
+        expect_sold(other, "20")
+
+
+if __name__ == "__main__":
+    check("hedges", [a_killed_executor_hedges_once, also_in_contracts_at_okx, also_at_binance, nothing_owed_is_lost,
+                     rules_wait_for_the_last_release])
