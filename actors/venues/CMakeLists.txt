@@ -16,10 +16,11 @@ cafnode_module(venues
     deribit/decode_session.cpp deribit/encode.cpp deribit/errors.cpp deribit/machine.cpp
     deribit/machine_channels.cpp deribit/machine_handshake.cpp deribit/machine_news.cpp deribit/machine_requests.cpp
     deribit/rules.cpp deribit/subscription_table.cpp deribit/account_id.cpp
-    bybit/account_news.cpp bybit/connection.cpp bybit/decode_frame.cpp bybit/decode_market.cpp bybit/decode_rest.cpp
+    bybit/account_news.cpp bybit/decode_frame.cpp bybit/decode_market.cpp bybit/decode_rest.cpp
     bybit/encode.cpp bybit/handshake.cpp bybit/machine.cpp bybit/market_news.cpp bybit/mass_cancel.cpp
     bybit/rest_client.cpp bybit/subscriptions.cpp bybit/venue.cpp rest/pager.cpp rest/ping_watch.cpp
-    rest/request_queue.cpp rest/signature.cpp
+    rest/request_queue.cpp rest/signature.cpp rest/client.cpp rest/connection.cpp rest/fields.cpp rest/json_params.cpp
+    rest/history.cpp rest/order_calls.cpp rest/query_calls.cpp rest/subscriptions.cpp
     wire/exact_number.cpp wire/json_index.cpp wire/json_reader.cpp wire/json_text.cpp
     bybit/queries.cpp
   POINTS

@@ -2,6 +2,7 @@
 
 #include "actors/venues/bybit/decode_account.hpp"
 #include "actors/venues/bybit/decode_market.hpp"
+#include "actors/venues/rest/client.hpp"
 
 #include <optional>
 #include <vector>
@@ -12,12 +13,7 @@ enum class topic_kind : std::uint8_t { none, book, ticker, trades, orders, execu
 
 [[nodiscard]] topic_kind kind_of_topic(std::string_view topic) noexcept;
 
-/// What Bybit says of the limit of an endpoint, in headers of REST and of the trade lane.
-struct limit_status {
-  std::int64_t limit = 0;
-  std::optional<std::int64_t> remaining{};
-  std::int64_t reset_ms = 0;
-};
+using venues::rest::limit_status; // in headers of REST and of the trade lane
 
 /// What stands around the data of a frame: news of a topic, or the answer to an operation.
 struct frame_head {

@@ -11,53 +11,6 @@ constexpr key_set<9> ticker_keys{"ticker",
                                   "indexPrice", "usdIndexPrice"}};
 constexpr key_set<6> trade_keys{"trade", 5, {"s", "S", "p", "v", "T", "seq"}};
 
-/// ["price", "amount"], and perhaps more.
-bool read_level(reader& in, venues::book_level& to) {
-  if (!in.expect('[', "level"))
-    return false;
-  if (in.peek() != ']' && !read_exact(in, "price", to.price))
-    return false;
-  if (in.peek() == ']')
-    return in.fail(fault_kind::wrong_shape, "has too few items", "level");
-  if (!in.expect(',', "level") || !read_exact(in, "amount", to.amount))
-    return false;
-  to.change = to.amount.is_zero() ? venues::level_change::removed : venues::level_change::set;
-  while (in.peek() == ',')
-    if (!step_over(in) || !in.skip())
-      return false;
-  return in.expect(']', "level");
-}
-
-/// Levels as Bybit writes them, straight from the index. False where anything is different: the reader has not moved.
-[[gnu::flatten]] bool read_plain_levels(reader& in, std::vector<venues::book_level>& to) {
-  if (in.peek() != '[')
-    return false;
-  const char* const text = in.bytes();
-  const reader::mark end = in.here() + in.marks_left().size();
-  const auto number_at = [text](reader::mark at, base::decimal& value) {
-    return text[at[0]] == '"' && parse_number({text + at[0] + 1, at[1] - at[0] - 2}, value);
-  };
-  for (reader::mark at = in.here() + 1; end - at >= 6; at += 6) { // [ price , amount ] and what follows
-    base::decimal price;
-    base::decimal amount;
-    if (text[at[0]] != '[' || text[at[2]] != ',' || text[at[4]] != ']' || !number_at(at + 1, price) ||
-        !number_at(at + 3, amount))
-      break;
-    auto& level = to.emplace_back();
-    level.change = amount.is_zero() ? venues::level_change::removed : venues::level_change::set;
-    level.price = price;
-    level.amount = amount;
-    if (text[at[5]] == ',')
-      continue;
-    if (text[at[5]] != ']')
-      break;
-    in.go_to(at + 6);
-    return true;
-  }
-  to.clear();
-  return false;
-}
-
 } // namespace
 
 void ticker_data::apply_to(venues::ticker& whole) const {
@@ -68,16 +21,13 @@ void ticker_data::apply_to(venues::ticker& whole) const {
 }
 
 [[gnu::flatten]] bool read_book(reader& in, book_data& to) {
-  to.bids.clear();
-  to.asks.clear();
   to.sequence = 0;
   return in.walk(book_keys, [&](std::size_t key, std::string_view name) {
     if (key == 0)
       return in.text(name, to.instrument);
     if (key > 2)
       return in.whole(name, key == 3 ? to.update : to.sequence);
-    auto& levels = key == 1 ? to.bids : to.asks;
-    return read_plain_levels(in, levels) || in.each(name, [&] { return read_level(in, levels.emplace_back()); });
+    return read_levels(in, name, key == 1 ? to.bids : to.asks);
   });
 }
 

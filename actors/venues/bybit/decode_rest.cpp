@@ -25,8 +25,7 @@ bool read_filter(reader& in, instrument_row& row) {
   auto& to = row.rules;
   const std::array fields{&to.tick, &to.amount_min, &to.amount_step, &to.amount_step, &to.value_min, &to.value_min};
   return in.walk(filter_keys, [&](std::size_t key, std::string_view name) {
-    const auto parsed = base::decimal::parse(quoted(in));
-    if (parsed.has_value() || parsed.fault() != base::decimal_fault::too_precise)
+    if (!is_too_fine(in))
       return read_exact_or_blank(in, name, *fields[key]);
     row.too_fine = name;
     return true;

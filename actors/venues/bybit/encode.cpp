@@ -1,7 +1,8 @@
 #include "actors/venues/bybit/encode.hpp"
 
 #include "actors/venues/bybit/fields.hpp"
-#include "actors/venues/rest/query_string.hpp"
+#include "actors/venues/rest/client.hpp"
+#include "actors/venues/rest/json_params.hpp"
 #include "actors/venues/rest/signature.hpp"
 #include "runtime/base/json_text.hpp"
 
@@ -9,10 +10,7 @@ namespace cafnode::bybit {
 
 namespace {
 
-void add_text(std::string& to, std::string_view key, std::string_view value) {
-  to.append(",\"").append(key).append("\":");
-  base::append_json_string(to, value);
-}
+using venues::rest::add_text;
 
 std::string begin_trade_frame(const trade_request& head, std::string_view op, std::string_view symbol) {
   std::string frame;
@@ -113,13 +111,7 @@ std::string write_cancel_all(venues::bybit_category category, std::string_view k
 
 venues::http_request write_http(const venues::rest::call& what, const venues::machine_config& config,
                                 receive_window window) {
-  venues::http_request request;
-  request.target = what.query.empty() ? what.path : what.path + '?' + what.query;
-  if (!what.body.empty()) {
-    request.method = "POST";
-    request.body = what.body;
-    request.headers.emplace_back("Content-Type", "application/json");
-  }
+  auto request = venues::rest::unsigned_request(what);
   if (!what.is_signed)
     return request;
   const auto timestamp = std::to_string(window.timestamp_ms);
@@ -131,23 +123,6 @@ venues::http_request write_http(const venues::rest::call& what, const venues::ma
                           {"X-BAPI-RECV-WINDOW", span},
                           {"X-BAPI-SIGN", venues::rest::hmac_sha256_hex(config.client_secret, text)}});
   return request;
-}
-
-std::optional<std::string> query_of(std::string_view json_object) {
-  const auto padded = std::string{json_object} + std::string(64, ' ');
-  reader in;
-  if (!in.start({padded.data(), json_object.size()}) || !in.expect('{', "params"))
-    return std::nullopt;
-  std::string query;
-  for (std::string_view key, value;;) {
-    const auto found = in.next_key(query.empty(), "params", key);
-    if (found != reader::step::key)
-      return found == reader::step::end ? std::optional{query} : std::nullopt;
-    const char first = in.peek();
-    if (first == '{' || first == '[' || !(first == '"' ? in.text(key, value) : in.raw(value)))
-      return std::nullopt;
-    venues::rest::add_parameter(query, key, value);
-  }
 }
 
 } // namespace cafnode::bybit

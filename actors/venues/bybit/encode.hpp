@@ -3,7 +3,6 @@
 #include "actors/venues/machine.hpp"
 #include "actors/venues/rest/request_queue.hpp"
 
-#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -43,8 +42,5 @@ inline constexpr std::string_view ping_frame = R"({"op":"ping"})";
 
 [[nodiscard]] venues::http_request write_http(const venues::rest::call& what, const venues::machine_config& config,
                                               receive_window window);
-
-/// A flat JSON object as the query of a URL; nothing if it is none.
-[[nodiscard]] std::optional<std::string> query_of(std::string_view json_object);
 
 } // namespace cafnode::bybit

@@ -1,79 +1,21 @@
 #pragma once
 
+#include "actors/venues/rest/fields.hpp"
 #include "actors/venues/settings.hpp"
-#include "actors/venues/wire/exact_number.hpp"
-#include "actors/venues/wire/json_reader.hpp"
 
-#include <cstdint>
 #include <string_view>
 
 namespace cafnode::bybit {
 
-// Bybit writes numbers as texts, and an empty text where it has none.
-
-using venues::fault_kind;
-using venues::json::key_set;
-using venues::json::reader;
+using namespace venues::rest::fields;
 
 [[nodiscard]] constexpr std::string_view word_of(venues::bybit_category category) noexcept {
   using enum venues::bybit_category;
   return category == linear ? "linear" : category == inverse ? "inverse" : "spot";
 }
 
-[[nodiscard]] inline bool is_blank(const reader& in) noexcept {
-  const auto found = in.token();
-  return found == R"("")" || found == "null";
-}
-
-/// What stands here without its quotes; empty if it is no text.
-[[nodiscard]] inline std::string_view quoted(const reader& in) noexcept {
-  const auto found = in.token();
-  return found.size() >= 2 && found.front() == '"' ? found.substr(1, found.size() - 2) : std::string_view{};
-}
-
-/// Of a part of the reader's text, which has room behind it.
-inline bool parse_number(std::string_view text, base::decimal& to) noexcept {
-  return venues::parse_short(text, to) || venues::parse_plain(text, to);
-}
-
-inline bool step_over(reader& in) noexcept {
-  in.go_to(in.here() + 1);
-  return true;
-}
-
-inline bool read_exact(reader& in, std::string_view key, base::decimal& to) {
-  return parse_number(quoted(in), to) ? step_over(in) : in.exact(key, to);
-}
-
-/// A blank leaves `to` as it is.
-inline bool read_exact_or_blank(reader& in, std::string_view key, base::decimal& to) {
-  return parse_number(quoted(in), to) || is_blank(in) ? step_over(in) : in.exact(key, to);
-}
-
-/// For what the exchange has computed, and is never sent back. A blank leaves `to` as it is.
-inline bool read_rounded(reader& in, std::string_view key, base::decimal& to) {
-  return parse_number(quoted(in), to) || is_blank(in) ? step_over(in) : in.rounded_or_null(key, to);
-}
-
-/// A blank leaves `to` as it is.
-inline bool read_whole(reader& in, std::string_view key, std::int64_t& to) {
-  return venues::parse_plain_whole(quoted(in), to) || is_blank(in) ? step_over(in) : in.whole(key, to);
-}
-
-/// Null leaves `to` as it is.
-inline bool read_word(reader& in, std::string_view key, std::string_view& to) {
-  if (in.peek() != '"' || in.has_escapes())
-    return in.is_null() ? step_over(in) : in.text(key, to);
-  to = quoted(in);
-  return step_over(in);
-}
-
 inline bool read_side(reader& in, std::string_view key, venues::side& to) {
-  const auto found = quoted(in);
-  to = found == "Buy" ? venues::side::buy : venues::side::sell;
-  if (to == venues::side::sell && found != "Sell")
-    return in.fail(fault_kind::unknown_word, "is neither Buy nor Sell", key, in.token());
-  return step_over(in);
+  return read_side_of(in, key, "Buy", "Sell", to);
 }
 
 } // namespace cafnode::bybit

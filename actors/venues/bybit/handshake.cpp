@@ -11,7 +11,6 @@ namespace cafnode::bybit {
 namespace {
 
 constexpr std::int64_t login_valid_ms = 30'000;
-constexpr std::chrono::seconds last_look{1}; // a process that was stopped reads its sockets first
 constexpr const char* dcp_path = "/v5/account/query-dcp-info";
 constexpr const char* dcp_advice = "cancel_on_disconnect needs Disconnect Cancel Protection (DCP), which Bybit grants "
                                    "to institutional accounts on request; without it, set cancel_on_disconnect: false";
@@ -22,7 +21,7 @@ void handshake::start() {
   if (!link_.config().channels.empty())
     return link_.give_up(venues::give_up::refused, "Bybit serves channels on connections without a login only");
   link_.out().emit(venues::stage_reached{venues::stage::authenticating});
-  rest_.ask(time_call(), [this](const rest_outcome& answer) {
+  rest_.ask(rest_.time_call(), [this](const rest_outcome& answer) {
     if (answer.exchange_ms != 0)
       return log_in();
     link_.give_up(venues::give_up::unavailable,
@@ -46,7 +45,7 @@ void handshake::on_login(venues::lane from, const frame_head& head) {
   if (!head.is_ok() && head.code != code_logged_in_already) {
     const std::string what = from == trade_lane ? "the login of the trade lane" : "the login of the private lane";
     if (head.code)
-      return fail(failure_of(what, *head.code, head.message));
+      return link_.fail_setup(failure_of(what, *head.code, head.message));
     if (tells_too_many_sessions(head.message))
       return link_.give_up(venues::give_up::unavailable, what + ": " + std::string{head.message.substr(0, 160)});
     return link_.give_up(venues::give_up::refused, what + ": " + std::string{head.message.substr(0, 160)} +
@@ -57,7 +56,7 @@ void handshake::on_login(venues::lane from, const frame_head& head) {
   if (lanes_waiting_ != 0)
     return;
   step_ = step::subscription;
-  due_.reset();
+  timer_.stop();
   link_.out().emit(venues::stage_reached{venues::stage::subscribing});
   if (link_.trades())
     subscribe();
@@ -105,7 +104,7 @@ void handshake::subscribe() {
         rest_, {.path = "/v5/position/list", .queries = {std::move(query)}, .rows_enough = 1},
         [this, names_symbol](const list_outcome<venues::position_report>& list) {
           if (list.failure && !(names_symbol && list.failure->breaks_a_rule)) // a site need not list that contract
-            return fail(*list.failure);
+            return link_.fail_setup(*list.failure);
           --checks_left_;
           finish_if_done();
         });
@@ -116,12 +115,12 @@ void handshake::on_dcp_info(const rest_outcome& answer) {
   if (answer.failure) {
     auto failure = *answer.failure;
     failure.text.append("; ").append(dcp_advice);
-    return fail(failure);
+    return link_.fail_setup(failure);
   }
   std::int64_t seconds = 0;
   const std::string product = link_.category() == venues::bybit_category::spot ? "SPOT" : "DERIVATIVES";
   if (!read_dcp_window(*answer.result, product, seconds))
-    return fail(rest_.unreadable(dcp_path, *answer.result));
+    return link_.fail_setup(rest_.unreadable(dcp_path, *answer.result));
   if (seconds == 0)
     return link_.give_up(venues::give_up::refused, "DCP is not on for " + product + ": " + dcp_advice);
   dcp_window_ = std::chrono::seconds{seconds};
@@ -139,19 +138,12 @@ void handshake::on_subscribed(const frame_head& head) {
                          is_dcp ? text + "; " + dcp_advice : text);
   }
   lanes_waiting_ = 0;
-  due_.reset();
+  timer_.stop();
   finish_if_done();
 }
 
-void handshake::fail(const venues::request_failed& failure) {
-  using enum venues::disposition;
-  const bool for_good = failure.disposition == fatal || failure.disposition == reject || failure.disposition == our_bug;
-  link_.give_up(for_good ? venues::give_up::refused : venues::give_up::unavailable, failure.text);
-}
-
 void handshake::await_frames() {
-  due_ = link_.now().steady + link_.config().query_deadline;
-  is_last_look_ = false;
+  timer_.start(link_.now().steady + link_.config().query_deadline);
 }
 
 void handshake::finish_if_done() {
@@ -164,10 +156,7 @@ void handshake::finish_if_done() {
 }
 
 void handshake::tick() {
-  if (!due_ || link_.now().steady < *due_)
-    return;
-  due_ = link_.now().steady + last_look;
-  if (std::exchange(is_last_look_, true))
+  if (timer_.has_run_out(link_.now().steady))
     link_.give_up(venues::give_up::unavailable,
                   std::string{"no answer to the "} + (step_ == step::login ? "login" : "subscription") + " of the " +
                       ((lanes_waiting_ & 1U) != 0 ? "private" : "trade") + " lane within " +

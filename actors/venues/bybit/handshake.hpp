@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/venues/bybit/rest_client.hpp"
+#include "actors/venues/rest/step_timer.hpp"
 
 #include <chrono>
 #include <optional>
@@ -20,7 +21,7 @@ public:
   void on_subscribed(const frame_head& head);
   void tick();
 
-  [[nodiscard]] std::optional<base::time_point> next_due() const noexcept { return due_; }
+  [[nodiscard]] std::optional<base::time_point> next_due() const noexcept { return timer_.next_due(); }
 
   [[nodiscard]] bool is_done() const noexcept { return step_ == step::done; }
 
@@ -37,7 +38,6 @@ private:
   void subscribe();
   [[nodiscard]] std::vector<std::string> position_queries() const;
   void on_dcp_info(const rest_outcome& answer);
-  void fail(const venues::request_failed& failure);
   void await_frames();
   void finish_if_done();
 
@@ -46,8 +46,7 @@ private:
   step step_ = step::time;
   unsigned lanes_waiting_ = 0; // one bit for each
   std::size_t checks_left_ = 0;
-  std::optional<base::time_point> due_;
-  bool is_last_look_ = false;
+  venues::rest::step_timer timer_;
   std::chrono::seconds dcp_window_{0};
 };
 

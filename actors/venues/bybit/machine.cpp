@@ -5,6 +5,7 @@
 #include "actors/venues/bybit/queries.hpp"
 #include "actors/venues/bybit/venue.hpp"
 #include "actors/venues/rest/ping_watch.hpp"
+#include "actors/venues/rest/query_machine.hpp"
 #include "runtime/base/invariant.hpp"
 
 #include <algorithm>
@@ -16,22 +17,6 @@ namespace {
 constexpr std::chrono::seconds ping_interval_max{20}; // as Bybit advises
 constexpr std::chrono::seconds pong_patience_min{5};
 
-/// Marks the thread's scratch memory as in use.
-class scratch_use {
-public:
-  scratch_use() {
-    CAFNODE_INVARIANT(!memory.is_in_use, "a frame was received from inside an outbox call");
-    memory.is_in_use = true;
-  }
-
-  scratch_use(const scratch_use&) = delete;
-  scratch_use& operator=(const scratch_use&) = delete;
-
-  ~scratch_use() { memory.is_in_use = false; }
-
-  scratch& memory = thread_scratch();
-};
-
 std::vector<venues::lane_spec> lanes_of(const connection& link) {
   if (!link.has_login())
     return {{.name = "public", .path = "/v5/public/" + std::string{word_of(link.category())}}};
@@ -41,83 +26,12 @@ std::vector<venues::lane_spec> lanes_of(const connection& link) {
   return all;
 }
 
-/// The calls that go by REST alone.
-class rest_machine : public venues::machine {
+/// Hands each call and each frame to the part whose work it is, and keeps the lanes alive.
+class bybit_machine final : public venues::rest::query_machine<connection, rest_client, queries> {
 public:
   using request_id = venues::request_id;
 
-  explicit rest_machine(venues::machine_config config) : link_{std::move(config)} {}
-
-  request_id cancel_all(std::string_view instrument, base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.cancel_all(instrument) : 0;
-  }
-
-  request_id list_open_orders(base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.open_orders() : 0;
-  }
-
-  request_id look_up_order(const venues::order_ref& order, base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.look_up(order) : 0;
-  }
-
-  request_id query_label(std::string_view label, std::string_view instrument, base::moment now,
-                         venues::outbox& out) override {
-    return may_query(now, out) ? queries_.look_up({instrument, {}, label}) : 0;
-  }
-
-  request_id list_order_fills(const venues::order_ref& order, bool, base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.fills_of(order) : 0;
-  }
-
-  request_id list_fills_since(std::string_view instrument, std::int64_t since_ms, base::moment now,
-                              venues::outbox& out) override {
-    return may_query(now, out) ? queries_.fills_since(instrument, since_ms) : 0;
-  }
-
-  request_id list_closed_orders(std::string_view instrument, bool, base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.closed_orders(instrument, 0) : 0;
-  }
-
-  request_id list_more_closed_orders(std::string_view instrument, std::size_t offset, base::moment now,
-                                     venues::outbox& out) override {
-    return may_query(now, out) ? queries_.closed_orders(instrument, offset) : 0;
-  }
-
-  request_id list_positions(base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.positions() : 0;
-  }
-
-  request_id list_balances(base::moment now, venues::outbox& out) override {
-    return may_query(now, out) ? queries_.balances() : 0;
-  }
-
-  request_id list_instruments(std::string_view, base::moment now, venues::outbox& out) override {
-    return may_read(now, out) ? queries_.instruments() : 0;
-  }
-
-  request_id read(std::string_view method, std::string_view params, base::moment now, venues::outbox& out) override {
-    return may_read(now, out) ? queries_.read(method, params) : 0;
-  }
-
-protected:
-  [[nodiscard]] virtual bool is_resumed() const noexcept = 0;
-
-  bool may_read(base::moment now, venues::outbox& out) {
-    link_.enter(now, out);
-    return is_resumed() && !link_.is_over();
-  }
-
-  bool may_query(base::moment now, venues::outbox& out) { return may_read(now, out) && link_.has_login(); }
-
-  connection link_;
-  rest_client rest_{link_};
-  queries queries_{rest_};
-};
-
-/// Hands each call and each frame to the part whose work it is, and keeps the lanes alive.
-class bybit_machine final : public rest_machine {
-public:
-  explicit bybit_machine(venues::machine_config config) : rest_machine{std::move(config)}, lanes_{lanes_of(link_)} {}
+  explicit bybit_machine(venues::machine_config config) : query_machine{std::move(config)}, lanes_{lanes_of(link_)} {}
 
   [[nodiscard]] std::vector<venues::lane_spec> lanes() const override { return lanes_; }
 
@@ -135,15 +49,15 @@ public:
   void answered(const venues::http_answer& answer, base::moment now, venues::outbox& out) override {
     if (!enter(now, out))
       return;
-    const scratch_use use;
+    const venues::rest::scratch_use use;
     rest_.answered(answer);
   }
 
   void receive(venues::lane from, std::string_view text, base::moment now, venues::outbox& out) override {
     if (!enter(now, out) || from >= lanes_.size())
       return;
-    const scratch_use use;
-    auto& frame = use.memory.frame;
+    const venues::rest::scratch_use use;
+    static thread_local decoded_frame frame;
     if (const auto fault = decode_frame(use.memory.in, text, frame)) {
       link_.complain(*fault);
       return lose_market_news(link_, topics_, frame.head.topic);
@@ -228,14 +142,7 @@ public:
 
   [[nodiscard]] std::int64_t take_exchange_ms() noexcept override { return link_.take_heard_ms(); }
 
-  [[nodiscard]] venues::traffic traffic() const noexcept override {
-    auto sum = queries_.traffic();
-    sum.sent.matching += orders_.traffic().sent.matching;
-    sum.answered.matching += orders_.traffic().answered.matching;
-    sum.sent.other += rest_.asked() * query_credits;
-    sum.answered.other += rest_.settled() * query_credits;
-    return sum;
-  }
+  [[nodiscard]] venues::traffic traffic() const noexcept override { return queries_.traffic_with(orders_.traffic()); }
 
   [[nodiscard]] std::size_t pending() const noexcept override { return orders_.pending() + queries_.pending(); }
 

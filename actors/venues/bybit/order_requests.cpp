@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::int64_t default_window_ms = 5000;
 
-std::string op_of(std::uint8_t kind) {
+std::string_view op_of(venues::endpoint kind) {
   return kind == venues::endpoint_place  ? "order.create"
          : kind == venues::endpoint_edit ? "order.amend"
                                          : "order.cancel";
@@ -38,22 +38,17 @@ std::string why_not_placed(const venues::order_request& order, const venues::byb
 } // namespace
 
 order_requests::order_requests(rest_client& rest)
-    : rest_{rest},
-      link_{rest.link()},
-      ledger_{{link_.config().answer_deadline, link_.config().query_deadline}, link_.config().pending_max} {}
+    : order_calls{rest.link(), "trade", &op_of}, rest_{rest}, link_{rest.link()} {}
 
 std::optional<trade_request> order_requests::begin(venues::endpoint kind, std::string_view instrument,
                                                    std::int64_t valid_until_ms) {
-  if (kind == venues::endpoint_cancel ? !ledger_.has_room() : !ledger_.has_room_for_owner())
+  const auto id = order_calls::begin(kind, instrument, valid_until_ms);
+  if (id == 0)
     return std::nullopt;
   // Timestamp and window add up to `valid_until_ms`, however well the exchange's clock is known.
   receive_window window{link_.exchange_ms(), default_window_ms};
-  if (valid_until_ms != 0 && valid_until_ms <= window.timestamp_ms)
-    return std::nullopt;
   if (valid_until_ms != 0)
     window.window_ms = CAFNODE_MUTANT(bybit_fresh_window) ? 60'000 : valid_until_ms - window.timestamp_ms;
-  const auto id = ledger_.add(kind, {venues::cost_class::matching, 1}, true, link_.now().steady);
-  instruments_.emplace(id, instrument);
   return trade_request{id, window, link_.category()};
 }
 
@@ -62,8 +57,7 @@ order_requests::request_id order_requests::place(const venues::order_request& or
   if (!head)
     return 0;
   if (auto why = why_not_placed(order, link_.config().own.bybit); !why.empty())
-    unsupported_.push_back(
-        {head->id, 0, venues::disposition::reject, std::move(why), false, venues::refusal_reason::bad_request});
+    refuse({head->id, 0, venues::disposition::reject, std::move(why), false, venues::refusal_reason::bad_request});
   else
     link_.send(trade_lane, write_place(*head, order));
   return head->id;
@@ -83,29 +77,20 @@ order_requests::request_id order_requests::cancel(const venues::order_ref& order
   return head ? head->id : 0;
 }
 
-std::string order_requests::take_instrument(request_id id) {
-  auto found = instruments_.extract(id);
-  return found ? std::move(found.mapped()) : std::string{};
-}
-
 void order_requests::on_answer(const frame_head& head) {
   const auto id = head.request_id();
-  const auto request = ledger_.find(id);
   if (!head.code)
     return link_.complain({fault_kind::wrong_shape, "'retCode' is not there: " + std::string{head.op.substr(0, 40)}});
-  deaf_.answered();
+  const auto request = take(id);
   if (!request) {
-    // The owner of a late one was told "unknown", and finds the order by its label.
-    if (!ledger_.take_late(id) && *head.code != code_restarting)
+    if (!was_late(id) && *head.code != code_restarting)
       link_.complain({*head.code == 0 ? fault_kind::unknown_reply : fault_kind::unsolicited_error,
                       failure_of("an answer to no request", *head.code, head.message).text});
     return on_error(head);
   }
-  ledger_.settle(id);
-  const auto instrument = take_instrument(id);
   link_.heard_time(head.exchange_ms, request->sent_at);
   if (head.limits.remaining || *head.code == code_over_rate)
-    link_.out().emit(venues::rate_reported{static_cast<venues::endpoint>(request->kind), instrument, head.limits.limit,
+    link_.out().emit(venues::rate_reported{request->kind, request->instrument, head.limits.limit,
                                            *head.code == code_over_rate ? 0 : *head.limits.remaining});
   if (*head.code == 0)
     return link_.out().emit(venues::order_acknowledged{id, std::string{head.order_id}});
@@ -121,46 +106,6 @@ void order_requests::on_error(const frame_head& head) {
     rest_.refresh_time();
   else if (head.code == code_restarting && !std::exchange(has_told_ending_, true))
     link_.out().emit(venues::connection_ending{"10019: Bybit restarts the service behind the trade lane"});
-}
-
-void order_requests::take_deadlines() {
-  ledger_.set_deadlines({link_.config().answer_deadline, link_.config().query_deadline});
-}
-
-void order_requests::fail_unanswered(const venues::ledger_entry& request, const std::string& why) {
-  take_instrument(request.id);
-  link_.out().emit(
-      venues::request_failed{request.id, 0, venues::disposition::unknown, op_of(request.kind) + ": " + why});
-}
-
-bool order_requests::tick() {
-  for (const auto& refusal : std::exchange(unsupported_, {})) {
-    if (!ledger_.find(refusal.request))
-      continue;
-    ledger_.settle(refusal.request);
-    take_instrument(refusal.request);
-    link_.out().emit(refusal);
-  }
-  bool any = false;
-  while (const auto late = ledger_.take_overdue(link_.now().steady)) {
-    any = true;
-    fail_unanswered(
-        *late, "no answer within " +
-                   std::to_string(std::chrono::ceil<std::chrono::milliseconds>(late->due - late->sent_at).count()) +
-                   " ms");
-    if (deaf_.unanswered(link_.now().steady))
-      link_.give_up(venues::give_up::unavailable, "the trade lane answers no order any more");
-  }
-  return any;
-}
-
-std::optional<base::time_point> order_requests::next_due() const {
-  return unsupported_.empty() ? ledger_.next_deadline() : link_.now().steady;
-}
-
-void order_requests::abandon() {
-  while (const auto left = ledger_.take_any())
-    fail_unanswered(*left, "the connection ended without an answer");
 }
 
 } // namespace cafnode::bybit

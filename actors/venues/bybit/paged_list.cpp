@@ -1,18 +1,14 @@
 #include "actors/venues/bybit/paged_list.hpp"
 
-#include "actors/venues/rest/pager.hpp"
 #include "actors/venues/rest/query_string.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
-#include <memory>
 #include <type_traits>
 
 namespace cafnode::bybit {
 
 namespace {
-
-using venues::rest::pager;
 
 // For each kind of row: what the wire has, what identifies it, and what becomes of it.
 
@@ -109,94 +105,39 @@ std::size_t rows_found(const std::vector<venues::order_report>& rows) {
       rows.begin(), rows.end(), [](const auto& one) { return one.cause() != venues::cancel_cause::duplicate_label; }));
 }
 
-/// Lives as long as one of its requests does.
-template<class Row, class WireRow>
-class list_reader : public std::enable_shared_from_this<list_reader<Row, WireRow>> {
-public:
-  list_reader(rest_client& rest, list_request request, list_handler<Row> done)
-      : rest_{rest},
-        request_{std::move(request)},
-        done_{std::move(done)},
-        pagers_(request_.queries.size(), pager{request_.pages_max, request_.cursor}),
-        parts_left_{pagers_.size()} {}
+template<class Row>
+struct list_format {
+  using row = Row;
+  using wire_row = typename wire_of<Row>::type;
 
-  void start() {
-    for (std::size_t part = 0; part < pagers_.size(); ++part)
-      ask(part, request_.cursor);
+  static bool read(reader& in, const list_request&, venues::rest::page<wire_row>& to) {
+    page<wire_row> found;
+    const bool is_read = read_page(in, found);
+    to = {std::move(found.rows), found.unreadable,
+          std::string{CAFNODE_MUTANT(bybit_first_page_only) ? "" : found.cursor}};
+    return is_read;
   }
 
-private:
-  void ask(std::size_t part, std::string_view cursor) {
-    auto query = request_.queries[part];
-    if (!cursor.empty())
-      venues::rest::add_parameter(query, "cursor", cursor, "%"); // it comes escaped
-    rest_.ask({request_.path, std::move(query), {}, request_.is_signed, request_.is_urgent},
-              [self = this->shared_from_this(), part](const rest_outcome& outcome) { self->on_page(part, outcome); });
+  static void add_cursor(std::string& query, std::string_view cursor) {
+    venues::rest::add_parameter(query, "cursor", cursor, "%"); // it comes escaped
   }
 
-  void on_page(std::size_t part, const rest_outcome& answer) {
-    if (!done_)
-      return;
-    if (answer.failure)
-      return finish(answer.failure);
-    page<WireRow> found;
-    if (!read_page(*answer.result, found))
-      return finish(rest_.unreadable(request_.path, *answer.result));
-    auto& link = rest_.link();
-    link.tell_notes(*answer.result);
-    outcome_.exchange_ms =
-        std::exchange(is_first_, false) ? answer.exchange_ms : std::min(outcome_.exchange_ms, answer.exchange_ms);
-    outcome_.unreadable += found.unreadable;
-    if (found.unreadable != 0)
-      pagers_[part].skipped_rows();
-    for (auto& one : found.rows)
-      if (pagers_[part].is_new(key_of(one)))
-        collect(link, request_, one, outcome_);
-    if (!link.is_over())
-      go_on(part, CAFNODE_MUTANT(bybit_first_page_only) ? std::string_view{} : found.cursor);
+  static std::string key(const wire_row& one) { return key_of(one); }
+
+  static std::size_t count(const std::vector<Row>& rows) { return rows_found(rows); }
+
+  void take(const list_request& request, wire_row& one, list_outcome<Row>& to) const {
+    collect(link, request, one, to);
   }
 
-  void go_on(std::size_t part, std::string_view cursor) {
-    constexpr std::size_t cursor_bytes_max = 1024;
-    const auto fail = [this](const std::string& why) {
-      finish(venues::request_failed{0, 0, venues::disposition::unknown, request_.path + ": " + why});
-    };
-    const auto verdict = pagers_[part].turn(cursor);
-    if (cursor.size() > cursor_bytes_max)
-      return fail("its cursor is too long");
-    outcome_.repeats = verdict == pager::verdict::repeats;
-    if (outcome_.repeats)
-      return fail("its pages repeat");
-    const bool has_enough = request_.rows_enough != 0 && rows_found(outcome_.rows) >= request_.rows_enough;
-    if (verdict == pager::verdict::done || has_enough) {
-      outcome_.cursor = cursor;
-      return --parts_left_ == 0 ? finish(std::nullopt) : void();
-    }
-    if (verdict == pager::verdict::more)
-      return ask(part, cursor);
-    outcome_.is_too_long = true;
-    fail("it has more than " + std::to_string(request_.pages_max) + " pages");
-  }
-
-  void finish(std::optional<venues::request_failed> failure) {
-    outcome_.failure = std::move(failure);
-    std::exchange(done_, nullptr)(std::move(outcome_));
-  }
-
-  rest_client& rest_;
-  list_request request_;
-  list_handler<Row> done_;
-  std::vector<pager> pagers_;
-  std::size_t parts_left_;
-  bool is_first_ = true;
-  list_outcome<Row> outcome_;
+  connection& link;
 };
 
 } // namespace
 
 template<class Row>
 void read_list(rest_client& rest, list_request request, list_handler<Row> done) {
-  std::make_shared<list_reader<Row, typename wire_of<Row>::type>>(rest, std::move(request), std::move(done))->start();
+  venues::rest::read_pages(rest, list_format<Row>{rest.link()}, std::move(request), std::move(done));
 }
 
 template void read_list(rest_client&, list_request, list_handler<venues::order_report>);

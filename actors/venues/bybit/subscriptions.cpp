@@ -2,171 +2,32 @@
 
 #include "actors/venues/bybit/encode.hpp"
 
-#include <algorithm>
-
 namespace cafnode::bybit {
 
-topic& subscriptions::add(const std::string& name) {
-  auto& entry = topics_[name];
-  entry.instrument = name.substr(name.rfind('.') + 1);
-  return entry;
-}
-
-void subscriptions::want(std::span<const std::string> channels) {
-  std::map<std::string, bool> was_wanted;
-  for (auto& [name, one] : topics_) {
-    was_wanted[name] = std::exchange(one.is_wanted, false);
-    one.serves_ticker = false;
-  }
-  for (const auto& name : channels) {
-    auto& one = add(name);
-    // Who is new to a topic needs its snapshot, or to hear that it is missing.
-    if (!std::exchange(one.is_wanted, true) && !was_wanted[name]) {
-      one.is_stale = one.state == topic::status::on || one.state == topic::status::subscribing;
-      one.not_before = std::exchange(one.is_missing, false) ? base::time_point{} : one.not_before;
-    }
-    if (link_.category() == venues::bybit_category::spot && kind_of_topic(name) == topic_kind::ticker)
-      add("orderbook.1." + one.instrument).serves_ticker = true;
-  }
-  std::size_t bytes = 0;
-  for (const auto& [name, one] : topics_)
-    bytes += one.is_needed() ? name.size() : 0;
-  if (bytes > topic_bytes_max)
-    return link_.give_up(venues::give_up::refused,
-                         "the channels of one connection have more than 21000 characters: spread them over several");
-  settle();
-}
-
-topic* subscriptions::find(std::string_view name) {
-  const auto found = topics_.find(name);
-  return found == topics_.end() ? nullptr : &found->second;
-}
-
-void subscriptions::renew(topic& stale) {
-  stale.is_stale = true;
-  send_requests();
-}
-
-void subscriptions::send(bool subscribes, std::vector<std::string>& names) {
-  if (names.empty() || requests_.size() >= requests_max)
-    return names.clear();
-  for (const auto& name : names) {
-    auto& one = topics_.at(name);
-    one.state = subscribes ? topic::status::subscribing : topic::status::unsubscribing;
-    one.is_stale = false;
-    one.feed = {};
-  }
-  link_.send(private_lane, write_topics(subscribes ? "subscribe" : "unsubscribe", ++last_id_, names));
-  requests_.emplace(last_id_,
-                    request{subscribes, std::exchange(names, {}), link_.now().steady + link_.config().query_deadline});
-}
-
-void subscriptions::send_requests() {
-  const auto now = link_.now().steady;
-  std::vector<std::string> joining;
-  std::vector<std::string> leaving;
-  due_.reset();
-  for (auto& [name, one] : topics_) {
-    const bool joins = one.state == topic::status::off && one.is_needed();
-    if (joins && now < one.not_before) {
-      due_ = sooner(due_, one.not_before);
-    } else if (joins && one.goes_alone) {
-      std::vector alone{name};
-      send(true, alone);
-    } else if (joins || (one.state == topic::status::on && (one.is_stale || !one.is_needed()))) {
-      auto& names = joins ? joining : leaving;
-      names.push_back(name);
-      if (names.size() == topics_per_request)
-        send(joins, names);
-    }
-  }
-  send(false, leaving);
-  send(true, joining);
-  for (const auto& [id, asked] : requests_)
-    due_ = sooner(due_, asked.due);
-}
-
 void subscriptions::on_answer(const frame_head& head) {
-  const auto found = requests_.extract(head.request_id());
-  if (!found) {
-    if (head.request_id() == 0 || head.request_id() > last_id_) // else it is late
-      link_.complain(
-          {fault_kind::unknown_reply, "an answer to no request: " + std::string{head.message.substr(0, 100)}});
-    return;
-  }
-  const auto& asked = found.mapped();
-  const bool is_there = asked.topics.size() == 1 && head.message.find("already subscribed") != std::string_view::npos;
-  if (asked.subscribes && !head.is_ok() && !is_there) {
-    on_refused(asked);
-    return settle();
-  }
-  for (const auto& name : asked.topics) {
-    auto& one = topics_.at(name);
-    one.state = asked.subscribes ? topic::status::on : topic::status::off;
-    one.unanswered = 0;
-    one.is_missing = false;
-    one.is_stale = one.is_stale || (is_there && !one.feed.has_snapshot); // its snapshot was missed
-    // A book that breaks again and again is not asked for in a tight loop.
-    if (asked.subscribes && std::exchange(one.was_on, true))
-      one.not_before = link_.now().steady + renewal_gap;
-  }
-  settle();
+  answered(head.request_id(), head.is_ok(), head.message,
+           head.message.find("already subscribed") != std::string_view::npos);
 }
 
-/// One bad topic fails a whole request, so each is then asked for by itself.
-void subscriptions::on_refused(const request& asked) {
-  for (const auto& name : asked.topics) {
-    auto& one = topics_.at(name);
-    one.state = topic::status::off;
-    one.goes_alone = true;
-    if (asked.topics.size() > 1)
-      continue;
-    one.not_before = link_.now().steady + missing_retry;
-    if (!std::exchange(one.is_missing, true) && one.is_wanted)
-      missing_.push_back(name);
-  }
+void subscriptions::send_request(bool subscribes, venues::request_id id, std::span<const std::string> names) {
+  link().send(private_lane, write_topics(subscribes ? "subscribe" : "unsubscribe", id, names));
 }
 
-void subscriptions::on_overdue(const request& asked) {
-  const auto text = std::string{"no answer to the "} +
-                    (asked.subscribes ? "subscription of " : "end of the subscription of ") +
-                    asked.topics.front().substr(0, 100);
-  bool is_hopeless = false;
-  for (const auto& name : asked.topics) {
-    auto& one = topics_.at(name);
-    one.state = topic::status::off;
-    is_hopeless = ++one.unanswered >= unanswered_max || is_hopeless;
-  }
-  if (is_hopeless)
-    link_.give_up(venues::give_up::unavailable, text);
-  else
-    link_.out().emit(venues::upkeep_failed{text, base::duration{1}});
+std::string subscriptions::instrument_of(std::string_view name) const {
+  return std::string{name.substr(name.rfind('.') + 1)};
 }
 
-void subscriptions::tick() {
-  const auto now = link_.now().steady;
-  if (!due_ || now < *due_)
-    return;
-  const auto is_overdue = [now](const auto& one) { return one.second.due <= now; };
-  for (auto at = std::find_if(requests_.begin(), requests_.end(), is_overdue); at != requests_.end();
-       at = std::find_if(requests_.begin(), requests_.end(), is_overdue))
-    on_overdue(requests_.extract(at).mapped());
-  settle();
+/// A spot ticker has its bid and ask from a book.
+std::vector<std::string> subscriptions::helpers_of(std::string_view name) const {
+  if (link().config().own.bybit.category != venues::bybit_category::spot || kind_of_topic(name) != topic_kind::ticker)
+    return {};
+  return {"orderbook.1." + instrument_of(name)};
 }
 
-void subscriptions::settle() {
-  std::erase_if(topics_,
-                [](const auto& one) { return !one.second.is_needed() && one.second.state == topic::status::off; });
-  send_requests();
-  if (!missing_.empty())
-    link_.out().emit(venues::subscription_missing{std::exchange(missing_, {})});
-  const auto is_settled = [](const auto& one) {
-    return one.second.was_on || one.second.is_missing || !one.second.is_needed();
-  };
-  if (is_resumed_ || link_.is_over() || !std::all_of(topics_.begin(), topics_.end(), is_settled))
-    return;
-  is_resumed_ = true;
-  link_.out().emit(venues::stage_reached{venues::stage::resumed});
+std::string_view subscriptions::why_too_many(std::size_t, std::size_t bytes) const {
+  return bytes > topic_bytes_max
+             ? "the channels of one connection have more than 21000 characters: spread them over several"
+             : "";
 }
 
 } // namespace cafnode::bybit

@@ -34,15 +34,21 @@ void request_queue::send(const signer& sign, base::time_point now, outbox& out) 
   for (auto at = waiting_.begin(); at != waiting_.end();) {
     if (sent_.size() + (at->what.is_urgent ? 0 : 1) >= http_requests_max) // the last place is kept for an urgent one
       return;
-    const auto paused = paused_.find(at->what.path);
+    const auto paused = paused_.contains("") ? paused_.find("") : paused_.find(at->what.path);
     if (paused != paused_.end() || at->due <= now) {
       again_at(paused != paused_.end() ? paused->second : at->due);
+      ++at;
+      continue;
+    }
+    if (at->what.needs_permit && !out.may_write()) {
+      again_at(now + ask_again);
       ++at;
       continue;
     }
     auto request = sign(at->what);
     request.request = at->id;
     request.deadline = at->deadline;
+    request.weight = at->what.weight;
     if (!out.ask(request))
       return again_at(now + ask_again);
     at->sent_at = now;

@@ -17,7 +17,13 @@ struct call {
   std::string query = {}; // without the question mark
   std::string body = {};  // not empty: a POST
   bool is_signed = true;
-  bool is_urgent = false; // goes ahead of the others, and finds room when they do not
+  bool is_urgent = false;    // goes ahead of the others, and finds room when they do not
+  std::string method = {};   // empty: as the body says
+  std::int64_t weight = 1;   // against the limit of the address
+  bool needs_permit = false; // it leaves only while `outbox::may_write`
+
+  /// Whether it changes nothing, and so may be sent again.
+  [[nodiscard]] bool only_reads() const noexcept { return method.empty() ? body.empty() : method == "GET"; }
 };
 
 /// The REST requests of one machine, from when they are wanted to their one outcome. They wait while `outbox::ask`
@@ -52,7 +58,7 @@ public:
   /// Sends what may go now.
   void send(const signer& sign, base::time_point now, outbox& out);
 
-  /// Nothing goes to this path before `until`.
+  /// Nothing goes to this path before `until`; to any path, if it is empty.
   void pause(const std::string& path, base::time_point until);
 
   /// The request that an answer belongs to, if it is under way.

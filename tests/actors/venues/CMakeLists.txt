@@ -10,14 +10,29 @@ cafnode_test(venues_tests
 cafnode_test(bybit_tests POINTS
   SOURCES
     bybit_frames_test.cpp bybit_market_test.cpp bybit_orders_test.cpp bybit_queries_test.cpp bybit_setup_test.cpp
-    bybit_damage_test.cpp mutant_switch.cpp rest_parts_test.cpp ../../fuzz/bybit_fuzz.cpp
+    seed_damage_test.cpp mutant_switch.cpp rest_parts_test.cpp ../../fuzz/bybit_fuzz.cpp
   DEPS cafnode::venues LABELS unit)
+target_compile_definitions(bybit_tests PRIVATE CAFNODE_FUZZ_TARGET="bybit_fuzz")
 
 foreach(mutant IN ITEMS dcp_is_user duplicate_is_refusal first_page_only fresh_window unknown_is_refusal)
   add_test(NAME bybit_mutant_${mutant} COMMAND bybit_tests --source-file-exclude=*damage*)
   set_tests_properties(bybit_mutant_${mutant} PROPERTIES LABELS unit TIMEOUT 120
     ENVIRONMENT CAFNODE_TEST_MUTANT=bybit_${mutant} PASS_REGULAR_EXPRESSION "Status: FAILURE")
 endforeach()
+
+file(GLOB binance_draft ${PROJECT_SOURCE_DIR}/actors/venues/binance/*.cpp)
+file(GLOB binance_cost binance_cost_test.cpp)
+cafnode_test(binance_tests POINTS
+  SOURCES
+    binance_countdown_test.cpp binance_frames_test.cpp binance_market_test.cpp binance_orders_test.cpp
+    binance_queries_test.cpp binance_setup_test.cpp binance_signature_test.cpp seed_damage_test.cpp mutant_switch.cpp
+    ../../fuzz/binance_fuzz.cpp ${binance_cost}
+  DEPS cafnode::venues LABELS unit)
+target_compile_definitions(binance_tests PRIVATE CAFNODE_FUZZ_TARGET="binance_fuzz")
+add_library(binance_draft OBJECT EXCLUDE_FROM_ALL ${binance_draft})
+cafnode_unite(binance_draft)
+target_link_libraries(binance_draft PRIVATE cafnode_warnings cafnode::base)
+target_compile_options(binance_draft PRIVATE -O0)
 
 # The same tests once more over the frames in $CAFNODE_FRAMES; skipped without that variable.
 set_tests_properties(venues_tests PROPERTIES ENVIRONMENT_MODIFICATION "CAFNODE_FRAMES=unset:")

@@ -1,36 +1,17 @@
 #include "tests/actors/venues/bybit_rig.hpp"
+#include "tests/actors/venues/real_frames.hpp"
 
-#include <cstdlib>
-#include <filesystem>
-#include <fstream>
 #include <sstream>
 
 namespace cafnode::test::bybit_rig {
 
-// Bybit's documented and recorded frames, from $CAFNODE_FRAMES/bybit.
 namespace {
 
-std::filesystem::path bybit_frames() {
-  const char* named = std::getenv("CAFNODE_FRAMES");
-  return named == nullptr || *named == '\0' ? std::filesystem::path{} : std::filesystem::path{named} / "bybit";
-}
-
-bool lacks_frames() {
-  return !std::filesystem::is_directory(bybit_frames());
-}
-
-/// The frame, with `from` replaced where it is of an account that the machine would not serve.
-std::string frame(const std::string& name, const std::string& from = {}, const std::string& to = {}) {
-  std::stringstream text;
-  text << std::ifstream{bybit_frames() / name}.rdbuf();
-  auto found = text.str();
-  REQUIRE(has(found, from));
-  return found.replace(found.find(from), from.size(), to);
-}
+const real_frames frame{"bybit"};
 
 } // namespace
 
-TEST_CASE("bybit frames: the lanes of an account" * doctest::skip(lacks_frames())) {
+TEST_CASE("bybit frames: the lanes of an account" * doctest::skip(frame.are_missing())) {
   rig one;
   one.answer("{}");
   one.feed(1, frame("trade_auth.json"));
@@ -67,7 +48,7 @@ TEST_CASE("bybit frames: the lanes of an account" * doctest::skip(lacks_frames()
   CHECK(has(one.end_text, "hedge mode"));
 }
 
-TEST_CASE("bybit frames: REST" * doctest::skip(lacks_frames())) {
+TEST_CASE("bybit frames: REST" * doctest::skip(frame.are_missing())) {
   auto config = trading();
   config.cancel_on_disconnect = true;
   config.own.bybit.settle_coins = {"USDT"};
@@ -97,7 +78,7 @@ TEST_CASE("bybit frames: REST" * doctest::skip(lacks_frames())) {
   CHECK((rules.kind == "future" && rules.currency == "USDT" && !rules.is_inverse && rules.expires_ms == 0));
 }
 
-TEST_CASE("bybit frames: a recorded book" * doctest::skip(lacks_frames())) {
+TEST_CASE("bybit frames: a recorded book" * doctest::skip(frame.are_missing())) {
   rig one{watching({"orderbook.50.BTCPERP"})};
   std::stringstream lines{frame("book_snapshot_delta.jsonl")};
   for (std::string line; std::getline(lines, line);)

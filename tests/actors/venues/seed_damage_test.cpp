@@ -1,4 +1,4 @@
-// Runs the fuzzer's target over its seeds with drawn damage, so that builds without libFuzzer test it too.
+// Runs the fuzzer CAFNODE_FUZZ_TARGET over its seeds with drawn damage, so that builds without libFuzzer test it too.
 
 #include "tests/support/source_tree.hpp"
 
@@ -13,12 +13,12 @@
 // NOLINTNEXTLINE(readability-identifier-naming)
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
 
-TEST_CASE("bybit: damaged frames and bodies leave each request with one outcome") {
+TEST_CASE("damaged frames and bodies leave each request with one outcome") {
   constexpr std::array pieces{"",     "\"", ",",    "{",  "}",  "[",     "]",
                               "null", "-",  "\"\"", "\\", "\n", "1e400", "9223372036854775807"};
   std::size_t seeds = 0;
   for (const auto& file :
-       std::filesystem::directory_iterator{cafnode::test::source_tree() + "/tests/fuzz/seeds/bybit_fuzz"}) {
+       std::filesystem::directory_iterator{cafnode::test::source_tree() + "/tests/fuzz/seeds/" CAFNODE_FUZZ_TARGET}) {
     std::stringstream seed;
     seed << std::ifstream{file.path()}.rdbuf();
     std::mt19937 chance{1};
