@@ -30,14 +30,25 @@ std::string node_that_rejects(const pool_tables& tables, const std::string& id) 
 
 /// Whether a risk rule refuses the order as a whole, although each of its parts might pass.
 bool is_over_limit(const keeper_context& at, const pool_spec& pool, const session::place_order& order,
-                   bool is_inverse) {
+                   const venues::instrument_rules& listed) {
   const auto& rules = at.tables().rules;
   auto request = risk::placing(pool.name, {order.id, session::terms_of(order)});
-  auto& evidence = request.evidence.emplace(orders::command::risk_evidence{.is_inverse = is_inverse});
+  auto& evidence = request.evidence.emplace(
+      orders::command::risk_evidence{.is_inverse = listed.is_inverse, .unit_size = listed.unit_size});
   if (const auto& board = at.inputs.depot.risk; board && risk::needs_mark(rules, request))
     evidence.mark = board->marks().ask({pool.exchange, order.instrument}, at.now()).mark;
   const auto refused = risk::check_rules(rules, request);
   return (refused || risk::check_prices(rules, request)) && !CAFNODE_MUTANT(split_unchecked);
+}
+
+/// Whether orders of one pool share this name: some exchanges count their ids per instrument.
+bool is_shared_id(const pool_state& state, const std::vector<std::pair<std::string, std::string>>& holders,
+                  const std::string& name) {
+  if (holders.empty() || state.tables().claim_of(holders.front().first, name) != nullptr)
+    return false;
+  const auto& [pool, connection] = holders.front();
+  return holders.size() > 1 ? pool == holders.back().first
+                            : orders::is_ambiguous(state.ledger(connection)->book(), name);
 }
 
 } // namespace
@@ -119,7 +130,7 @@ void order_router::place_anew(job& one, const pool_spec& pool, session::place_or
   const auto* rules = table ? table->find(order.instrument) : nullptr;
   const bool fits = rules != nullptr &&
                     (order.kind != venues::order_kind::limit || !orders::wrong_price(*rules, order.price)) &&
-                    !is_over_limit(at_, pool, order, rules->is_inverse);
+                    !is_over_limit(at_, pool, order, *rules);
   auto parts = fits ? parts_of(order.amount, *rules, pool.rules.part_lots, ranked) : std::vector<order_part>{};
   if (parts.empty()) {
     one.why_there += rules == nullptr ? "; whole, as this node does not know its lots" : "";
@@ -181,6 +192,11 @@ std::vector<std::pair<std::string, std::string>> order_router::holders_of(const 
 void order_router::change(job& one, const std::string& name) {
   const bool is_cancel = std::holds_alternative<session::cancel_order>(one.wanted.wish);
   const auto holders = holders_of(one, name);
+  if (is_shared_id(at_.picture.state, holders, name))
+    return finish(one, answer_of(request_end::answered, session::refusal_reason::bad_request,
+                                 fmt::format("the exchange has given the id {} to orders in several instruments: "
+                                             "nothing was sent; use your own id or the label",
+                                             name)));
   if (holders.size() > 1)
     return finish(
         one, answer_of(request_end::answered, session::refusal_reason::bad_request,

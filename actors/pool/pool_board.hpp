@@ -26,6 +26,7 @@ struct pool_picture {
   by_name<std::shared_ptr<const orders::instrument_book>> instruments{}; // by exchange
   by_name<std::shared_ptr<session::rate_budget>> budgets{};              // this node's quotas, by account
   by_name<venue_terms> venues{};                                         // of the pools that this node offers
+  by_name<std::string> hedges_held_back{}; // by pool: why the log cannot have the hedge rules of this node
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return state.tables(); }
 

@@ -3,6 +3,8 @@
 #include "actors/egress/board.hpp"
 #include "actors/pool/bulk_canceller.hpp"
 #include "actors/pool/cover_holder.hpp"
+#include "actors/pool/hedge_announcer.hpp"
+#include "actors/pool/hedge_placer.hpp"
 #include "actors/pool/key_rotation.hpp"
 #include "actors/pool/key_watch.hpp"
 #include "actors/pool/move_desk.hpp"
@@ -60,6 +62,8 @@ struct pool_keeper::parts {
   order_desk desk{at, sessions};
   order_router router{at, sessions, desk};
   cover_holder cover{at, router};
+  hedge_announcer hedge_rules{at};
+  hedge_placer hedges{at, router, sessions};
   move_desk moves{at};
   key_watch keys{at.inputs.node, at.offers};
   offer_follower offers{at, sessions};
@@ -147,6 +151,8 @@ void pool_keeper::settle() {
   parts_->rotations.settle();
   parts_->desk.settle();
   parts_->cover.settle();
+  parts_->hedge_rules.settle();
+  parts_->hedges.settle();
   parts_->router.settle();
   parts_->moves.settle();
   parts_->cancels.settle();

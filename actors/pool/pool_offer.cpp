@@ -108,9 +108,16 @@ base::result<std::vector<pool_offer>, std::string> offers_of(const conf::node_co
 }
 
 venue_terms venue_terms_of(const pool_offer& offer) {
-  const auto& venue = session::venue_of(*offer.each.exchange);
-  return {session::proof_rules_of(*offer.each.exchange).lag_max_ms, venue.takeover, !venue.orders.end_with_connection,
-          session::endpoint_budget::per_kilosecond(offer.spec.limits.rules, venues::endpoint_place)};
+  const auto& exchange = *offer.each.exchange;
+  const auto& venue = session::venue_of(exchange);
+  return {session::proof_rules_of(exchange).lag_max_ms,
+          venue.takeover,
+          !venue.orders.end_with_connection,
+          session::endpoint_budget::per_kilosecond(offer.spec.limits.rules, venues::endpoint_place),
+          venue.orders.has_cancel_timer && exchange.cancel_on_disconnect ? exchange.cancel_after
+                                                                         : std::chrono::milliseconds{},
+          venue.orders.list_gap,
+          venue.proof.cancels_absent};
 }
 
 } // namespace cafnode::pool

@@ -1,6 +1,7 @@
 #include "actors/risk/order_check.hpp"
 
 #include "actors/orders/ledger.hpp"
+#include "actors/orders/number_rules.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -96,9 +97,9 @@ verdict check_value(const std::string& scope, decimal limit, const checked_reque
   const auto& terms = request.terms;
   const auto price = std::max(magnitude(is_market(request) ? 0 : terms.price.raw()),
                               values_at_mark(request) ? magnitude(mark.raw()) : 0);
-  const auto value = request.evidence && request.evidence->is_inverse
-                         ? terms.amount.raw()
-                         : (price * terms.amount.raw() + decimal::one - 1) / decimal::one;
+  const units amount = orders::in_units(terms.amount, request.evidence ? request.evidence->unit_size : decimal{}).raw();
+  const auto value =
+      request.evidence && request.evidence->is_inverse ? amount : (price * amount + decimal::one - 1) / decimal::one;
   if (value <= limit.raw())
     return std::nullopt;
   return risk_refusal{refusal_reason::limit_value,

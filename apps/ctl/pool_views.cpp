@@ -77,6 +77,42 @@ std::string adopted_text(const value& pool, const look& how) {
              : tinted("Adopted, so under no cancel-on-disconnect:" + out, tint::warn, how) + "\n";
 }
 
+std::string hedges_text(const value& pool, const look& how) {
+  table rows{{{"FILLS OF"},
+              {"HEDGED IN"},
+              {"SIZE", align::left, 60},
+              {"FILLS", align::right, 50},
+              {"HEDGED", align::right},
+              {"OPEN", align::right},
+              {"OWED", align::right}}};
+  std::string remarks;
+  for (const value& each : list_at(pool, "/hedges")) {
+    const auto at = [&each](const char* pointer) { return text_at(each, pointer); };
+    const bool waits = at("/waits_for") != "-";
+    rows.add({{at("/instrument") + (is_so(each, "/removed") ? " (removed)" : ""), tint::bold},
+              {at("/to_pool") + " " + at("/to_instrument")},
+              {at("/size")},
+              {at("/fills")},
+              {at("/hedged")},
+              {at("/open")},
+              {at("/owed"), waits ? tint::warn : tint::none}});
+    if (waits && !is_so(each, "/stuck")) // else it is among the troubles
+      remarks += tinted("The hedge of " + at("/instrument") + " waits: " + at("/waits_for"), tint::warn, how) + "\n";
+  }
+  return list_at(pool, "/hedges").empty()
+             ? ""
+             : "\n" + rows.text(how) + remarks +
+                   tinted("Sells are negative. What is too little for an order stays owed.", tint::dim, how) + "\n";
+}
+
+std::string resting_text(const value& pool, const look& how) {
+  const auto timer_ms = count_at(pool, "/cancel_after_ms");
+  const auto limit =
+      timer_ms == 0 ? "" : ",\nor the exchange's timer cancels them after " + span_text(timer_ms) + " at most";
+  return tinted("A lost node's orders go on resting and trading until its connections have a new owner" + limit + ".\n",
+                tint::warn, how);
+}
+
 std::string losses_text(const value& pool, const look& how) {
   const bool adopts = is_so(pool, "/orders_outlive_node");
   table rows{{{"IF LOST"}, {"PROVEN", align::right}, {adopts ? "ADOPTED" : "LIVE AGAIN", align::right}, {"AT WORST"}}};
@@ -93,12 +129,7 @@ std::string losses_text(const value& pool, const look& how) {
   }
   return list_at(pool, "/losses").empty()
              ? ""
-             : "\n" + rows.text(how) +
-                   tinted(
-                       adopts
-                           ? "A lost node's orders go on resting and trading until its connections have a new owner.\n"
-                           : "",
-                       tint::warn, how) +
+             : "\n" + rows.text(how) + (adopts ? resting_text(pool, how) : "") +
                    tinted("At worst: no credits are left, and a request was on its way.", tint::dim, how) + "\n";
 }
 
@@ -146,7 +177,8 @@ std::string pool_text(const value& pool, const look& how) {
                   at("/after_loss"), at("/cover"), at("/cover") == "none" ? "" : " (" + at("/cover_owed") + " held)");
   for (const value& each : list_at(pool, "/troubles"))
     out += tinted(text_at(each, ""), tint::bad, how) + "\n";
-  return out + "\n" + members_text(pool, how) + adopted_text(pool, how) + losses_text(pool, how);
+  return out + "\n" + members_text(pool, how) + adopted_text(pool, how) + hedges_text(pool, how) +
+         losses_text(pool, how);
 }
 
 std::string pool_connections_text(const value& pools, const look& how) {

@@ -1,15 +1,48 @@
 #include "control/pools/pool_metrics.hpp"
 
 #include "actors/pool/plan/node_selector.hpp"
+#include "control/pools/hedge_summary.hpp"
 #include "control/pools/pool_summary.hpp"
 #include "runtime/cluster/master/master_board.hpp"
 #include "runtime/observe/metric_names.hpp"
 
 namespace cafnode::control {
 
+namespace {
+
+/// A rule and the one that it has replaced count together where their instruments are the same.
+void add_hedge_readings(observe::registry& to, const pool::hedge_tables& hedges, const std::string& pool) {
+  constexpr std::array states{"owed", "open", "hedged"};
+
+  struct sums {
+    std::array<double, states.size()> amounts{};
+    bool is_stuck = false;
+  };
+
+  std::map<std::pair<std::string, std::string>, sums> all;
+  for (const auto& row : hedges.rows) {
+    if (row.pool != pool)
+      continue;
+    auto& sum = all[{row.rule.instrument, row.rule.to_pool + "/" + row.rule.to_instrument}];
+    for (std::size_t state = 0; const auto amount : {row.owed, open_amount_of(row), row.hedged})
+      sum.amounts.at(state++) += static_cast<double>(amount.raw()) / base::decimal::one;
+    sum.is_stuck = sum.is_stuck || !row.alarm.empty();
+  }
+  for (const auto& [ends, sum] : all) {
+    for (std::size_t state = 0; state < states.size(); ++state)
+      to.add_reading(observe::metric::pool_hedge, {pool, ends.first, ends.second, states.at(state)},
+                     [value = sum.amounts.at(state)] { return value; });
+    to.add_reading(observe::metric::pool_hedge_stuck, {pool, ends.first, ends.second},
+                   [value = sum.is_stuck ? 1.0 : 0.0] { return value; });
+  }
+}
+
+} // namespace
+
 void renew_pool_metrics(observe::registry& to, const node_views& views) {
   namespace metric = observe::metric;
-  to.forget_readings({&metric::pool_connections, &metric::pool_response, &metric::pool_bound, &metric::pool_fitness});
+  to.forget_readings({&metric::pool_connections, &metric::pool_response, &metric::pool_bound, &metric::pool_fitness,
+                      &metric::pool_hedge, &metric::pool_hedge_stuck});
   const auto log = views.master->latest();
   views.pools->read([&](const pool::pool_picture& picture) {
     for (const auto& [name, pool] : picture.tables().pools) {
@@ -19,6 +52,7 @@ void renew_pool_metrics(observe::registry& to, const node_views& views) {
       const auto how = health_of(picture, pool, views.clock->now().steady);
       if (how.state == "unknown" || how.total == 0)
         continue;
+      add_hedge_readings(to, picture.tables().hedges, name);
       put(metric::pool_connections, "total", how.total);
       put(metric::pool_connections, "healthy", how.healthy);
       put(metric::pool_connections, "failed", how.total - how.healthy);

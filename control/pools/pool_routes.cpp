@@ -1,6 +1,7 @@
 #include "actors/pool/plan/coordinator.hpp"
 #include "control/api_call.hpp"
 #include "control/json_writer.hpp"
+#include "control/pools/hedge_summary.hpp"
 #include "control/pools/pool_summary.hpp"
 #include "control/request_reader.hpp"
 #include "runtime/cluster/master/master_board.hpp"
@@ -152,6 +153,8 @@ void write_pool(json_writer& out, const node_views& views, const pool_picture& p
   out.close_array();
   write_members(out, picture, pool);
   out.field("orders_outlive_node", picture.terms_of(pool.name).adopts);
+  out.field("cancel_after_ms", picture.terms_of(pool.name).cancel_after.count());
+  write_hedges(out, picture, pool);
   write_losses(out, losses);
   write_candidates(out, picture, pool);
   out.close_object();

@@ -1,6 +1,7 @@
 #include "control/pools/pool_summary.hpp"
 
 #include "actors/pool/plan/node_selector.hpp"
+#include "control/pools/hedge_summary.hpp"
 
 #include <fmt/format.h>
 
@@ -74,7 +75,7 @@ std::vector<foreseen_loss> losses_of(const pool::pool_picture& picture, const po
 }
 
 std::vector<std::string> troubles_of(const pool::pool_picture& picture, const pool::pool_spec& pool) {
-  std::vector<std::string> all;
+  auto all = hedge_troubles(picture, pool);
   std::map<std::string, bool> has_node;
   for (const auto& [name, node] : picture.tables().nodes) {
     if (!node.has_lapsed)
@@ -121,6 +122,12 @@ std::vector<std::string> warnings_of(const pool::pool_picture& picture, const po
                               "orders.restore_within gives them up after {} s: raise it, or keep fewer orders there",
                               slowest->of, slowest->name, seconds(slowest->bounds->at_rest.live_again),
                               seconds(slowest->bounds->at_worst.live_again), seconds(*limit)));
+  const auto terms = picture.terms_of(pool.name);
+  if (terms.cancel_after.count() != 0 && slowest != losses.end() && slowest->bounds &&
+      slowest->bounds->at_rest.proven >= pool::timer_left_min(terms))
+    all.push_back(fmt::format("if {} {} is lost, its cancel timer may fire before the new owner renews it, and its "
+                              "orders lose their places: raise cancel_after",
+                              slowest->of, slowest->name));
   for (const auto& [name, node] : picture.seen.nodes)
     if (pool.rules.rebalance && node.returns.losses() > 1 && picture.seen.now < node.calm_from)
       all.push_back(fmt::format("{} has lost its connections {} times in a row, and gets none back for {} s", name,

@@ -105,10 +105,9 @@ void raise(loss_bound& bound, const loss_bound& credits, microseconds asking, mi
   bound.live_again = std::max(bound.live_again, asking + placing + credits.live_again);
 }
 
-} // namespace
-
-std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& seen, const pool_spec& pool,
-                                     const std::vector<std::string>& lost, const venue_terms& terms) {
+/// As if no cancel timer ran out.
+std::optional<loss_bounds> plain_bounds(const pool_state& state, const lookout& seen, const pool_spec& pool,
+                                        const std::vector<std::string>& lost, const venue_terms& terms) {
   const auto& tables = state.tables();
   node_selector nodes{tables, seen, pool};
   for (const auto& each : lost)
@@ -133,7 +132,7 @@ std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& see
   loss_bounds worst;
   const auto waves = static_cast<std::int64_t>((loads.size() + coordinator::starts_max - 1) / coordinator::starts_max);
   const std::chrono::milliseconds lag{terms.lag_max_ms};
-  const auto unheard = node_lease + conf::cluster_config{}.order_way +
+  const auto unheard = node_lease + conf::cluster_config{}.order_way + terms.list_gap +
                        lag * (pool.rules.durability == conf::pool_durability::local ? 2 : 1);
   const auto more_pages = more_open_pages(state, pool, terms.costs.open_orders_per_page);
   for (auto& [name, gets] : heirs) {
@@ -156,10 +155,30 @@ std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& see
       const auto asking = notice + (2 * waves - 1) * commit + trips * trip + own_work + rows * work_of_row;
       raise(is_at_rest ? worst.at_rest : worst.at_worst,
             paid(pool, node.share_of(pool.account), proves, is_at_rest, terms), is_at_rest ? asking : asking + unheard,
-            (1 + load.orders / asked_at_once) * round);
+            (1 + load.orders / asked_at_once) * (terms.cancels_absent && !is_at_rest ? 2 * round : round));
     }
   }
   return worst;
+}
+
+} // namespace
+
+std::optional<loss_bounds> bounds_of(const pool_state& state, const lookout& seen, const pool_spec& pool,
+                                     const std::vector<std::string>& lost, const venue_terms& terms) {
+  auto bounds = plain_bounds(state, seen, pool, lost, terms);
+  if (!bounds || terms.cancel_after.count() == 0)
+    return bounds;
+  // The new owner renews the timer before it reconciles, so only a slow start lets it fire: then nothing is adopted.
+  auto fired = terms;
+  fired.adopts = false;
+  const auto restored = plain_bounds(state, seen, pool, lost, fired).value_or(*bounds);
+  const auto follow = [left = timer_left_min(terms)](loss_bound& bound, const loss_bound& after_firing) {
+    if (bound.proven >= left)
+      bound = {std::max(bound.proven, after_firing.proven), std::max(bound.live_again, after_firing.live_again)};
+  };
+  follow(bounds->at_rest, restored.at_rest);
+  follow(bounds->at_worst, restored.at_worst);
+  return bounds;
 }
 
 } // namespace cafnode::pool

@@ -18,6 +18,11 @@ struct loss_bounds {
   loss_bound at_worst; // they have none, and one was
 };
 
+/// What a lost owner leaves of its cancel timer at least, as it renews that within each third.
+[[nodiscard]] inline std::chrono::milliseconds timer_left_min(const venue_terms& terms) noexcept {
+  return terms.cancel_after * 2 / 3;
+}
+
 /// For the orders that the pool has now, if these nodes were lost at once, the master among them: the connections are
 /// placed as the coordinator would, and paid from the shares that their heirs have. docs/pools.md has the formula.
 /// None: nobody could take them. Pure.

@@ -27,13 +27,6 @@ hedge_row* active_row(hedge_tables& tables, std::string_view pool, std::string_v
   return found != tables.rows.end() ? &*found : nullptr;
 }
 
-hedge_rules rules_offered(const hedge_tables& tables, std::string_view node, std::string_view pool) {
-  for (const auto& each : tables.offers)
-    if (each.node == node && each.pool == pool)
-      return each.rules;
-  return {};
-}
-
 /// Also what the exchange has reported and whose trades it does not tell any more.
 base::decimal filled_in_all(const orders::intent& order) {
   base::decimal sum;
@@ -55,6 +48,14 @@ base::decimal capped_sum(base::decimal one, base::decimal other) {
 }
 
 } // namespace
+
+std::vector<conf::hedge_rule> hedge_rules_offered(const hedge_tables& tables, std::string_view node,
+                                                  std::string_view pool) {
+  for (const auto& each : tables.offers)
+    if (each.node == node && each.pool == pool)
+      return each.rules;
+  return {};
+}
 
 std::vector<conf::hedge_rule> hedge_rules_of(const hedge_tables& tables, std::string_view pool) {
   hedge_rules rules;
@@ -224,7 +225,7 @@ void hedge_book::follow_votes(const std::string& pool) {
   std::vector<hedge_rules> votes;
   for (const auto& [name, node] : tables_.nodes)
     if (node.offer(pool) != nullptr)
-      votes.push_back(rules_offered(tables_.hedges, name, pool));
+      votes.push_back(hedge_rules_offered(tables_.hedges, name, pool));
   if (votes.empty() && state_.live_orders(pool) == 0)
     votes.emplace_back();
   const auto before = hedge_rules_of(tables_.hedges, pool);

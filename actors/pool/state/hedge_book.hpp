@@ -44,6 +44,8 @@ private:
 
 /// The rules that are in force for a pool, by instrument.
 [[nodiscard]] std::vector<conf::hedge_rule> hedge_rules_of(const hedge_tables& tables, std::string_view pool);
+[[nodiscard]] std::vector<conf::hedge_rule> hedge_rules_offered(const hedge_tables& tables, std::string_view node,
+                                                                std::string_view pool);
 /// "sell 0.01 BTCUSDT in hedger".
 [[nodiscard]] std::string hedge_words(const conf::hedge_rule& rule, base::decimal amount);
 

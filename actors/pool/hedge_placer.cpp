@@ -1,0 +1,155 @@
+#include "actors/pool/hedge_placer.hpp"
+
+#include "actors/pool/state/hedge_book.hpp"
+#include "actors/risk/risk_board.hpp"
+#include "runtime/cluster/master/master_board.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::pool {
+
+void hedge_placer::settle() {
+  const auto& rows = at_.tables().hedges.rows;
+  std::erase_if(*rules_,
+                [&rows](const auto& each) { return std::ranges::count(rows, each.first, &hedge_row::number) == 0; });
+  if (!at_.picture.has_caught_up)
+    return;
+  by_name<bool> turns;
+  for (const auto& row : rows) {
+    auto& so_far = (*rules_)[row.number];
+    note_times(row, so_far);
+    const auto [turn, is_new] = turns.try_emplace(row.rule.to_pool);
+    if (is_new)
+      turn->second = at_.has_lease() && is_its_turn(row.rule.to_pool);
+    if (turn->second)
+      step(row, so_far);
+    else
+      so_far.stuck_since.reset();
+  }
+}
+
+bool hedge_placer::is_its_turn(const std::string& target) const {
+  const auto log = at_.inputs.master->latest();
+  const auto* chosen = open_connection(at_.tables(), target);
+  for (const auto& each : log.seats)
+    if (each.role == consensus::node_role::hedge && each.is_heard)
+      if (const auto* own = open_connection(at_.tables(), target, each.sits.node))
+        chosen = own;
+  return chosen != nullptr ? chosen->second.node == at_.inputs.node : log.role == consensus::node_role::master;
+}
+
+/// On every node, so that a change of turn neither skips a pause nor prolongs a wait.
+void hedge_placer::note_times(const hedge_row& row, rule_progress& so_far) const {
+  constexpr std::uint32_t doublings_max = 10;
+  const auto now = at_.now();
+  if (std::exchange(so_far.failures, row.failures) != row.failures)
+    so_far.not_before = row.failures == 0
+                            ? now
+                            : now + std::min<base::duration>(
+                                        pause_first * (1U << std::min(row.failures - 1, doublings_max)), pause_max);
+  so_far.retired_since = row.is_retired ? std::optional{so_far.retired_since.value_or(now)} : std::nullopt;
+  std::erase_if(so_far.orders, [&row](const auto& each) {
+    return std::ranges::count(row.open, each.first, &hedge_order::number) == 0;
+  });
+  for (const auto& each : row.open)
+    so_far.orders.try_emplace(each.number, order_progress{now});
+}
+
+std::shared_ptr<const orders::instrument_table> hedge_placer::instruments_of(const std::string& pool) const {
+  const auto* known = row_of(at_.tables().pools, pool);
+  return known != nullptr ? sessions_.instruments(known->spec.exchange) : nullptr;
+}
+
+/// Only where an order has a least value. Without a price the exchange judges that.
+std::optional<base::decimal> hedge_placer::price_of(const hedge_row& row, const orders::instrument_table* table) const {
+  const auto& instrument = row.rule.to_instrument;
+  const auto* listed = table != nullptr ? table->find(instrument) : nullptr;
+  if (listed == nullptr || listed->value_min.is_zero())
+    return std::nullopt;
+  const auto& target = at_.tables().pools.at(row.rule.to_pool);
+  if (const auto& board = at_.inputs.depot.risk)
+    if (const auto mark = board->marks().ask({target.spec.exchange, instrument}, at_.now()).mark)
+      return mark;
+  const auto* last = row_of(target.last_prices, instrument);
+  return last != nullptr ? std::optional{*last} : std::nullopt;
+}
+
+void hedge_placer::step(const hedge_row& row, rule_progress& so_far) {
+  for (const auto& each : row.open)
+    place(row, each, so_far);
+  if (so_far.command > at_.out.committed() ||
+      (row.open.empty() && row.owed == so_far.seen_owed && at_.now() < so_far.next_look))
+    return;
+  so_far.seen_owed = row.owed;
+  so_far.next_look = at_.now() + pool_tick;
+  const auto from = instruments_of(row.pool);
+  const auto to = instruments_of(row.rule.to_pool);
+  const hedge_market market{from.get(), to.get(), price_of(row, to.get())};
+  const auto plan = plan_hedge(at_.tables(), row, market);
+  const auto why = why_stuck(row, so_far, plan);
+  const bool is_over = so_far.retired_since && at_.now() - *so_far.retired_since >= retired_for;
+  const bool is_done = plan.amount.is_zero() && plan.waits_for.empty();
+  const auto room = row.failures == 0 ? hedge_book::open_max : 1;
+  if (row.is_retired && row.open.empty() && (is_done || (is_over && !why.empty())))
+    so_far.command = at_.out.push(command::hedge{hedge_command::close{row.number, row.owed, why}});
+  else if (!plan.amount.is_zero() && row.open.size() < room && at_.now() >= so_far.not_before)
+    so_far.command = at_.out.push(command::hedge{hedge_command::cut{row.number, plan.amount}});
+  else
+    watch(row, so_far, why.empty() && !row.is_retired ? flaw_of(row.rule, market) : why);
+}
+
+/// Once a ledger has the order, its connection sees it through, on whichever node.
+void hedge_placer::place(const hedge_row& row, const hedge_order& order, rule_progress& so_far) {
+  constexpr std::chrono::seconds patience{5};
+  const auto& rule = row.rule;
+  auto& progress = so_far.orders.at(order.number);
+  if (progress.is_asked || at_.now() < progress.not_before ||
+      at_.tables().claim_of(rule.to_pool, order.id()) != nullptr)
+    return;
+  progress.not_before = at_.now() + pause_first;
+  const auto* own = open_connection(at_.tables(), rule.to_pool, at_.inputs.node);
+  if (progress.failure || own == nullptr) {
+    if (so_far.command <= at_.out.committed())
+      so_far.command = at_.out.push(command::hedge{hedge_command::withdraw{
+          row.number, order.number,
+          progress.failure.value_or(fmt::format("no connection of {} is live", rule.to_pool))}});
+    return;
+  }
+  session::place_order wanted{order.id(),
+                              rule.to_instrument,
+                              order.amount > base::decimal{} ? venues::side::buy : venues::side::sell,
+                              venues::order_kind::market,
+                              std::max(order.amount, -order.amount),
+                              {}};
+  wanted.after_loss = orders::after_loss::restore; // an exchange that remembers labels then gets the same one again
+  progress.is_asked = true;
+  router_.ask_own({rule.to_pool, std::move(wanted), at_.now() + patience}, own->first,
+                  [rules = rules_, of = row.number, number = order.number](const pool_answer& answer) {
+                    auto* still = row_of(*rules, of);
+                    if (auto* asked = still != nullptr ? row_of(still->orders, number) : nullptr) {
+                      asked->is_asked = false;
+                      asked->failure = answer.what.text; // counts only if no ledger has the order
+                    }
+                  });
+}
+
+/// Empty: it is not, or owes too little for an order.
+std::string hedge_placer::why_stuck(const hedge_row& row, const rule_progress& so_far, const hedge_plan& plan) const {
+  if (!plan.waits_for.empty())
+    return plan.waits_for;
+  for (const auto& each : row.open)
+    if (at_.now() - so_far.orders.at(each.number).since >= open_alarm_after)
+      return fmt::format("the order {} to {} has no outcome yet", each.id(), hedge_words(row.rule, each.amount));
+  const bool is_due = !plan.amount.is_zero() || !row.open.empty();
+  return is_due && row.failures != 0 ? "its orders do not fill: " + row.failure : "";
+}
+
+/// An alarm keeps its first reason: a refusal may have other words each time.
+void hedge_placer::watch(const hedge_row& row, rule_progress& so_far, const std::string& why) {
+  so_far.stuck_since = why.empty() ? std::nullopt : std::optional{so_far.stuck_since.value_or(at_.now())};
+  const bool is_stuck = so_far.stuck_since && at_.now() - *so_far.stuck_since >= alarm_after;
+  if (row.alarm.empty() ? is_stuck : why.empty())
+    so_far.command = at_.out.push(command::hedge{hedge_command::alarm{row.number, why}});
+}
+
+} // namespace cafnode::pool

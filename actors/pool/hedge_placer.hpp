@@ -1,0 +1,61 @@
+#pragma once
+
+#include "actors/pool/order_router.hpp"
+#include "actors/pool/plan/hedge_plan.hpp"
+
+namespace cafnode::pool {
+
+/// Turns what the log owes by hedge rules into market orders in their target pools. That is the turn of the HEDGE node
+/// if it has a connection of the target pool, else of another node that has one; without any, the master watches. Two
+/// nodes that both do it place each amount once: see hedge_book.
+class hedge_placer {
+public:
+  static constexpr std::chrono::seconds alarm_after{10};       // of a rule that cannot go on
+  static constexpr std::chrono::seconds open_alarm_after{30};  // of an order without an outcome
+  static constexpr std::chrono::seconds retired_for{60};       // then what a removed rule still owes is given up
+  static constexpr std::chrono::milliseconds pause_first{200}; // after an order that filled nothing; doubles
+  static constexpr std::chrono::seconds pause_max{30};
+
+  hedge_placer(keeper_context& context, order_router& router, const tenancy& sessions)
+      : at_{context}, router_{router}, sessions_{sessions} {}
+
+  void settle();
+
+private:
+  struct order_progress {
+    base::time_point since{};
+    base::time_point not_before{};
+    bool is_asked = false;
+    std::optional<std::string> failure{};
+  };
+
+  /// What this node remembers of one rule.
+  struct rule_progress {
+    std::uint64_t command = 0;
+    std::uint32_t failures = 0;
+    base::time_point not_before{};
+    base::decimal seen_owed{};
+    base::time_point next_look{}; // while that is owed and no order is open
+    std::optional<base::time_point> stuck_since{};
+    std::optional<base::time_point> retired_since{};
+    std::map<std::uint64_t, order_progress> orders{};
+  };
+
+  [[nodiscard]] bool is_its_turn(const std::string& target) const;
+  [[nodiscard]] std::shared_ptr<const orders::instrument_table> instruments_of(const std::string& pool) const;
+  [[nodiscard]] std::optional<base::decimal> price_of(const hedge_row& row,
+                                                      const orders::instrument_table* table) const;
+  void note_times(const hedge_row& row, rule_progress& so_far) const;
+  void step(const hedge_row& row, rule_progress& so_far);
+  void place(const hedge_row& row, const hedge_order& order, rule_progress& so_far);
+  [[nodiscard]] std::string why_stuck(const hedge_row& row, const rule_progress& so_far, const hedge_plan& plan) const;
+  void watch(const hedge_row& row, rule_progress& so_far, const std::string& why);
+
+  keeper_context& at_;
+  order_router& router_;
+  const tenancy& sessions_;
+  std::shared_ptr<std::map<std::uint64_t, rule_progress>> rules_ =
+      std::make_shared<std::map<std::uint64_t, rule_progress>>(); // the router may answer last
+};
+
+} // namespace cafnode::pool

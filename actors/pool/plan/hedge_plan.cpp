@@ -1,0 +1,98 @@
+#include "actors/pool/plan/hedge_plan.hpp"
+
+#include "actors/orders/number_rules.hpp"
+#include "actors/risk/order_check.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::pool {
+
+namespace {
+
+const venues::instrument_rules* listed_in(const orders::instrument_table* table, std::string_view instrument) {
+  return table != nullptr ? table->find(instrument) : nullptr;
+}
+
+std::string why_unlisted(const orders::instrument_table* table, const std::string& instrument) {
+  if (table == nullptr || !table->complete() || table->find(instrument) != nullptr)
+    return {};
+  const auto near = table->near(instrument);
+  return fmt::format("its exchange does not list {}{}", instrument,
+                     near.empty() ? "" : fmt::format(" (did you mean {}?)", near.front()));
+}
+
+/// Between USD and coins a size without the price is wrong by a factor of thousands. A fixed rate may be meant.
+std::string why_wrong_unit(const conf::hedge_size& size, const venues::instrument_rules& from,
+                           const venues::instrument_rules& to) {
+  const auto needed = from.is_inverse ? conf::price_use::per : conf::price_use::times;
+  if (from.is_inverse == to.is_inverse || size.price == needed ||
+      (size.price == conf::price_use::none && size.times != size.per))
+    return {};
+  return fmt::format("{} is inverse and {} is not, so `size` needs `{} price`", (from.is_inverse ? from : to).name,
+                     (from.is_inverse ? to : from).name, from.is_inverse ? '/' : '*');
+}
+
+/// Zero: that is less than the instrument takes.
+base::decimal whole_lots(base::decimal amount, const venues::instrument_rules& rules,
+                         std::optional<base::decimal> price) {
+  const auto step = std::max<std::int64_t>(rules.amount_step.raw(), 1);
+  const auto lots = base::decimal::from_raw(amount.raw() / step * step);
+  return lots < rules.amount_min || (price && orders::wrong_value(rules, lots, *price)) ? base::decimal{} : lots;
+}
+
+std::string why_closed(const pool_tables& tables, const conf::hedge_rule& rule) {
+  const auto* target = row_of(tables.pools, rule.to_pool);
+  if (target == nullptr || target->spec.count == 0)
+    return "there is no pool " + rule.to_pool;
+  risk::checked_request request;
+  request.pool = rule.to_pool;
+  request.is_hedge = true;
+  if (const auto refused = risk::check_rules(tables.rules, request))
+    return refused->text;
+  return open_connection(tables, rule.to_pool) == nullptr ? fmt::format("no connection of {} is live", rule.to_pool)
+                                                          : "";
+}
+
+} // namespace
+
+const by_name<connection_row>::value_type* open_connection(const pool_tables& tables, std::string_view pool,
+                                                           std::string_view node) {
+  for (const auto& each : tables.connections)
+    if (const auto& row = each.second; row.pool == pool && row.takes_orders() &&
+                                       row.number <= tables.spec_of(row).count && (node.empty() || row.node == node))
+      return &each;
+  return nullptr;
+}
+
+std::string flaw_of(const conf::hedge_rule& rule, const hedge_market& market) {
+  const auto* from = listed_in(market.from, rule.instrument);
+  const auto* to = listed_in(market.to, rule.to_instrument);
+  if (to == nullptr || from == nullptr)
+    return to == nullptr ? why_unlisted(market.to, rule.to_instrument) : why_unlisted(market.from, rule.instrument);
+  if (!rule.order_max.is_zero() && whole_lots(rule.order_max, *to, market.price).is_zero())
+    return fmt::format("`order_max` is less than an order in {} can be", rule.to_instrument);
+  return why_wrong_unit(rule.size, *from, *to);
+}
+
+hedge_plan plan_hedge(const pool_tables& tables, const hedge_row& row, const hedge_market& market) {
+  const auto& rule = row.rule;
+  const auto owed = std::max(row.owed, -row.owed);
+  if (owed.is_zero())
+    return {};
+  const auto* to = listed_in(market.to, rule.to_instrument);
+  // What an instrument has traded before it expired is still hedged.
+  auto why = to == nullptr || listed_in(market.from, rule.instrument) != nullptr ? flaw_of(rule, market) : "";
+  if (!why.empty())
+    return {{}, std::move(why)};
+  const auto lots =
+      to != nullptr ? whole_lots(rule.order_max.is_zero() ? owed : std::min(owed, rule.order_max), *to, market.price)
+                    : owed;
+  if (lots.is_zero())
+    return {};
+  why = why_closed(tables, rule);
+  if (why.empty() && to == nullptr)
+    why = fmt::format("the lot of {} is not known yet", rule.to_instrument);
+  return why.empty() ? hedge_plan{row.owed > base::decimal{} ? lots : -lots} : hedge_plan{{}, std::move(why)};
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "actors/orders/instrument_table.hpp"
+#include "actors/pool/state/pool_tables.hpp"
+
+namespace cafnode::pool {
+
+/// What one node knows of the two instruments of a hedge rule.
+struct hedge_market {
+  const orders::instrument_table* from = nullptr; // null: it has not read that exchange's list
+  const orders::instrument_table* to = nullptr;
+  std::optional<base::decimal> price{}; // of the target instrument, for its least value
+};
+
+/// With neither an amount nor a reason, what is owed is too little for an order.
+struct hedge_plan {
+  base::decimal amount{}; // of the next order; a sell is negative
+  std::string waits_for{};
+};
+
+/// Why the rule cannot be right, by the exchanges' lists of instruments; empty: it can. Pure.
+[[nodiscard]] std::string flaw_of(const conf::hedge_rule& rule, const hedge_market& market);
+
+/// The whole lots of what is owed, up to the rule's `order_max`, if the target pool can take them now. Pure.
+[[nodiscard]] hedge_plan plan_hedge(const pool_tables& tables, const hedge_row& row, const hedge_market& market);
+
+/// A connection of the pool that takes new orders: one on `node`, or any if that is empty. Null: there is none.
+[[nodiscard]] const by_name<connection_row>::value_type*
+open_connection(const pool_tables& tables, std::string_view pool, std::string_view node = {});
+
+} // namespace cafnode::pool

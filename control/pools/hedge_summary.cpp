@@ -1,0 +1,77 @@
+#include "control/pools/hedge_summary.hpp"
+
+#include "actors/orders/instrument_book.hpp"
+#include "actors/pool/plan/hedge_plan.hpp"
+#include "actors/pool/state/hedge_book.hpp"
+#include "conf/hedge_size.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::control {
+
+namespace {
+
+std::shared_ptr<const orders::instrument_table> listed_for(const pool::pool_picture& picture, const std::string& name) {
+  const auto* known = pool::row_of(picture.tables().pools, name);
+  const auto* book = known != nullptr ? pool::row_of(picture.instruments, known->spec.exchange) : nullptr;
+  return book != nullptr ? (*book)->table() : nullptr;
+}
+
+/// As this node sees it now. The alarm follows later, from the node that places the orders.
+std::string hedge_obstacle(const pool::pool_picture& picture, const pool::hedge_row& row) {
+  const auto from = listed_for(picture, row.pool);
+  const auto to = listed_for(picture, row.rule.to_pool);
+  if (!to)
+    return row.alarm;
+  const pool::hedge_market market{from.get(), to.get()};
+  const auto plan = pool::plan_hedge(picture.tables(), row, market);
+  if (!plan.waits_for.empty())
+    return plan.waits_for;
+  if (row.failures != 0 && (!row.open.empty() || !plan.amount.is_zero()))
+    return "its orders do not fill: " + row.failure;
+  return row.alarm.empty() && !row.is_retired ? pool::flaw_of(row.rule, market) : row.alarm;
+}
+
+} // namespace
+
+base::decimal open_amount_of(const pool::hedge_row& row) {
+  orders::exposure::units sum = 0;
+  for (const auto& each : row.open)
+    sum += each.amount.raw();
+  return orders::to_decimal(sum);
+}
+
+void write_hedges(json_writer& out, const pool::pool_picture& picture, const pool::pool_spec& pool) {
+  out.key("hedges").open_array();
+  for (const auto& row : picture.tables().hedges.rows) {
+    if (row.pool != pool.name)
+      continue;
+    const auto& rule = row.rule;
+    out.open_object().field("instrument", rule.instrument).field("to_pool", rule.to_pool);
+    out.field("to_instrument", rule.to_instrument).field("size", conf::write_hedge_size(rule.size));
+    out.field("order_max", rule.order_max.is_zero() ? "" : rule.order_max.to_string()).field("removed", row.is_retired);
+    out.field("fills", row.fills).field("orders", row.orders).field("hedged", row.hedged.to_string());
+    out.field("open", open_amount_of(row).to_string()).field("owed", row.owed.to_string());
+    out.field("waits_for", hedge_obstacle(picture, row)).field("stuck", !row.alarm.empty()).close_object();
+  }
+  out.close_array();
+}
+
+std::vector<std::string> hedge_troubles(const pool::pool_picture& picture, const pool::pool_spec& pool) {
+  std::vector<std::string> all;
+  const auto& tables = picture.tables();
+  if (const auto* held = pool::row_of(picture.hedges_held_back, pool.name))
+    all.push_back(*held);
+  for (const auto& row : tables.hedges.rows)
+    if (row.pool == pool.name && !row.alarm.empty())
+      all.push_back(fmt::format("the hedge of {} waits{}: {}", row.rule.instrument,
+                                row.owed.is_zero() ? "" : " to " + pool::hedge_words(row.rule, row.owed),
+                                hedge_obstacle(picture, row)));
+  const auto rules = pool::hedge_rules_of(tables.hedges, pool.name);
+  for (const auto& [name, node] : tables.nodes)
+    if (node.offer(pool.name) != nullptr && pool::hedge_rules_offered(tables.hedges, name, pool.name) != rules)
+      all.push_back(name + " has other hedge rules: those of most nodes count");
+  return all;
+}
+
+} // namespace cafnode::control
