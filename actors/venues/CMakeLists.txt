@@ -6,7 +6,7 @@ cafnode_module(venues
     deribit/refusal_reasons.hpp registry.hpp request_ledger.hpp settings.hpp
     deribit/auth.hpp deribit/decode.hpp deribit/encode.hpp deribit/errors.hpp deribit/make_machine.hpp
     deribit/rules.hpp deribit/subscription_table.hpp deribit/account_id.hpp
-    bybit/venue.hpp rest/clock_offset.hpp rest/pager.hpp rest/ping_watch.hpp rest/query_string.hpp
+    bybit/venue.hpp okx/venue.hpp rest/clock_offset.hpp rest/pager.hpp rest/ping_watch.hpp rest/query_string.hpp
     rest/request_queue.hpp rest/signature.hpp
     wire/exact_number.hpp wire/json_text.hpp
   SOURCES
@@ -23,7 +23,11 @@ cafnode_module(venues
     rest/history.cpp rest/order_calls.cpp rest/query_calls.cpp rest/subscriptions.cpp
     wire/exact_number.cpp wire/json_index.cpp wire/json_reader.cpp wire/json_text.cpp
     bybit/queries.cpp
+    okx/account_news.cpp okx/decode_frame.cpp okx/decode_market.cpp okx/decode_rest.cpp okx/encode.cpp okx/handshake.cpp
+    okx/instrument_codes.cpp okx/machine.cpp okx/market_news.cpp okx/mass_cancel.cpp okx/paged_list.cpp okx/queries.cpp
+    okx/rest_client.cpp okx/venue.cpp
   POINTS
     bybit/decode_account.cpp bybit/errors.cpp bybit/order_requests.cpp bybit/paged_list.cpp
+    okx/cancel_timer.cpp okx/decode_account.cpp okx/errors.cpp okx/order_requests.cpp okx/repeat_finder.cpp
   DEPS cafnode::base
   PRIVATE_DEPS simdjson::simdjson OpenSSL::Crypto)

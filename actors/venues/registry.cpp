@@ -4,6 +4,7 @@
 #include "actors/venues/deribit/account_id.hpp"
 #include "actors/venues/deribit/make_machine.hpp"
 #include "actors/venues/deribit/rules.hpp"
+#include "actors/venues/okx/venue.hpp"
 
 #include <algorithm>
 #include <array>
@@ -28,6 +29,7 @@ constexpr std::array venues_known{
           &deribit_channel,
           {"private/get_account_summaries", R"({"extended":true})", &deribit::account_id_in}},
     bybit::registry_row,
+    okx::registry_row,
 };
 
 } // namespace

@@ -34,6 +34,20 @@ cafnode_unite(binance_draft)
 target_link_libraries(binance_draft PRIVATE cafnode_warnings cafnode::base)
 target_compile_options(binance_draft PRIVATE -O0)
 
+cafnode_test(okx_tests POINTS
+  SOURCES
+    okx_frames_test.cpp okx_market_test.cpp okx_orders_test.cpp okx_queries_test.cpp okx_setup_test.cpp
+    okx_timer_test.cpp seed_damage_test.cpp mutant_switch.cpp ../../fuzz/okx_fuzz.cpp
+  DEPS cafnode::venues LABELS unit)
+target_compile_definitions(okx_tests PRIVATE CAFNODE_FUZZ_TARGET="okx_fuzz")
+
+foreach(mutant IN ITEMS unknown_is_refusal timer_is_user no_exp_time order_before_timer timer_without_permit
+    untagged_timer scode_ignored repeat_is_news)
+  add_test(NAME okx_mutant_${mutant} COMMAND okx_tests --source-file-exclude=*damage*)
+  set_tests_properties(okx_mutant_${mutant} PROPERTIES LABELS unit TIMEOUT 120
+    ENVIRONMENT CAFNODE_TEST_MUTANT=okx_${mutant} PASS_REGULAR_EXPRESSION "Status: FAILURE")
+endforeach()
+
 # The same tests once more over the frames in $CAFNODE_FRAMES; skipped without that variable.
 set_tests_properties(venues_tests PROPERTIES ENVIRONMENT_MODIFICATION "CAFNODE_FRAMES=unset:")
 add_test(NAME venues_other_frames

@@ -1,0 +1,54 @@
+#include "actors/venues/okx/account_news.hpp"
+
+namespace cafnode::okx {
+
+void account_news::tell(decoded_frame& frame) {
+  if (frame.head.kind == channel_kind::orders) {
+    for (auto& one : frame.orders)
+      tell_order(one);
+  } else if (frame.head.kind == channel_kind::positions) {
+    for (auto& one : frame.positions)
+      tell_position(one);
+  } else {
+    link_.complain(
+        {fault_kind::foreign_channel, "not subscribed here: " + std::string{frame.head.channel.substr(0, 100)}});
+  }
+}
+
+void account_news::tell_order(order_row& row) {
+  if (row.is_hedged)
+    link_.refuse_hedge_mode();
+  if (link_.is_over())
+    return;
+  if (!repeats_.is_repeat(row)) {
+    if (!row.trade.id.empty())
+      tell_trade(row);
+    if (row.order.cancel_reason == to_string(venues::cancel_cause::connection_lost))
+      timer_.on_fired(row.tag);
+    orders_.on_update(row);
+  }
+  link_.out().emit(venues::order_updated{std::move(row.order)});
+}
+
+void account_news::tell_trade(const order_row& row) {
+  const bool is_forced = row.category == "adl" || row.category.ends_with("liquidation");
+  if (!is_forced && row.category != "delivery" && row.trade.id != "0")
+    return link_.out().emit(venues::filled{row.fill()});
+  // No order of ours made this trade, so nothing else tells of it before positions are compared.
+  if (is_forced)
+    link_.out().emit(venues::upkeep_failed{std::string{row.category == "adl" ? "auto-deleveraging" : "liquidation"} +
+                                           ": OKX has " + (row.order.side == venues::side::buy ? "bought " : "sold ") +
+                                           row.trade.amount.to_string() + " " + row.order.instrument.substr(0, 64) +
+                                           " at " + row.trade.price.to_string() + " to close the account's position (" +
+                                           std::string{row.category.substr(0, 40)} + ")"});
+}
+
+void account_news::tell_position(position_row& row) {
+  if (row.is_hedged && !row.position.size.is_zero())
+    link_.refuse_hedge_mode();
+  const bool is_of_our_mode = row.margin_mode.empty() || row.margin_mode == word_of(link_.config().own.okx.trade_mode);
+  if (!row.is_hedged && is_of_our_mode && !link_.is_over())
+    link_.out().emit(venues::position_changed{std::move(row.position)});
+}
+
+} // namespace cafnode::okx

@@ -1,0 +1,96 @@
+#include "actors/venues/okx/cancel_timer.hpp"
+
+#include "actors/venues/rest/json_params.hpp"
+#include "runtime/base/points.hpp"
+
+#include <algorithm>
+
+namespace cafnode::okx {
+
+namespace {
+
+std::chrono::seconds period_of(const venues::machine_config& config) {
+  return std::chrono::ceil<std::chrono::seconds>(config.cancel_after);
+}
+
+} // namespace
+
+bool cancel_timer::is_wanted() const noexcept {
+  return link_.trades() && link_.config().cancel_on_disconnect && !link_.config().timer_tag.empty();
+}
+
+void cancel_timer::start() {
+  if (is_wanted() && !CAFNODE_MUTANT(okx_order_before_timer))
+    set();
+}
+
+void cancel_timer::tick() {
+  if (due_ && *due_ <= link_.now().steady)
+    set();
+}
+
+void cancel_timer::set() {
+  const auto now = link_.now().steady;
+  if (!link_.out().may_write() && !CAFNODE_MUTANT(okx_timer_without_permit)) {
+    due_ = now + look_again;
+    return;
+  }
+  due_.reset();
+  asked_at_ = now;
+  has_fired_since_asked_ = false;
+  auto body = R"({"timeOut":")" + std::to_string(period_of(link_.config()).count()) + '"';
+  if (!CAFNODE_MUTANT(okx_untagged_timer))
+    venues::rest::add_text(body, "tag", link_.config().timer_tag);
+  rest_.ask({.path = std::string{timer_path}, .body = body + '}', .is_urgent = true},
+            [this](const rest_outcome& answer) { on_answer(answer); });
+}
+
+void cancel_timer::on_answer(const rest_outcome& answer) {
+  const auto now = link_.now().steady;
+  if (!answer.failure) {
+    failures_ = 0;
+    last_failure_.clear();
+    not_before_ = now + request_gap;
+    const base::duration period = period_of(link_.config());
+    // A timer that has fired meanwhile may be the one that was just set.
+    runs_until_ = has_fired_since_asked_ ? std::nullopt : std::optional{asked_at_ + period};
+    due_ = has_fired_since_asked_ ? not_before_ : std::max(not_before_, asked_at_ + period / renewals_per_period);
+    return;
+  }
+  constexpr int quick_tries_max = 5; // they outlast the second in which the last owner's request counts
+  const bool is_too_soon = answer.failure->reason == venues::refusal_reason::over_budget && failures_ < quick_tries_max;
+  failures_ = std::min(failures_ + 1, quick_tries_max);
+  last_failure_ = answer.failure->text;
+  not_before_ = is_too_soon ? now + look_again : std::max(now, asked_at_ + request_gap);
+  due_ = not_before_;
+  if (!is_too_soon)
+    link_.out().emit(venues::upkeep_failed{"the cancel timer was not set: " + last_failure_,
+                                           std::max(not_before_ - now, base::duration{1})});
+}
+
+void cancel_timer::on_fired(std::string_view tag) {
+  if (!is_wanted() || tag != link_.config().timer_tag)
+    return;
+  runs_until_.reset();
+  has_fired_since_asked_ = true;
+  if (due_)
+    due_ = std::max(not_before_, link_.now().steady);
+}
+
+bool cancel_timer::covers_orders() {
+  const auto now = link_.now().steady;
+  const base::duration period = period_of(link_.config());
+  if (!is_wanted() || (runs_until_ && now + std::min<base::duration>(margin, period / 4) < *runs_until_) ||
+      CAFNODE_MUTANT(okx_order_before_timer))
+    return true;
+  if (due_ && not_before_ <= now)
+    set();
+  return false;
+}
+
+std::string cancel_timer::why_not_set() const {
+  return "no order leaves before the cancel timer is set" +
+         (last_failure_.empty() ? std::string{} : ": " + last_failure_);
+}
+
+} // namespace cafnode::okx

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "actors/venues/okx/errors.hpp"
+#include "actors/venues/okx/fields.hpp"
+#include "actors/venues/rest/connection.hpp"
+
+namespace cafnode::okx {
+
+using venues::rest::sooner;
+
+class connection final : public venues::rest::connection {
+public:
+  explicit connection(venues::machine_config config) : venues::rest::connection{std::move(config), "OKX"} {}
+
+  [[nodiscard]] venues::okx_market market() const noexcept { return config().own.okx.market; }
+
+  [[nodiscard]] bool is_spot() const noexcept { return market() == venues::okx_market::spot; }
+
+  /// What the query of each list begins with.
+  [[nodiscard]] std::string market_query() const { return "instType=" + std::string{word_of(market())}; }
+
+  void refuse_hedge_mode() { give_up(venues::give_up::refused, hedge_mode_advice); }
+};
+
+} // namespace cafnode::okx

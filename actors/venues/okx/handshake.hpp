@@ -1,0 +1,52 @@
+#pragma once
+
+#include "actors/venues/okx/cancel_timer.hpp"
+#include "actors/venues/okx/decode_frame.hpp"
+#include "actors/venues/okx/instrument_codes.hpp"
+#include "actors/venues/rest/step_timer.hpp"
+
+namespace cafnode::okx {
+
+/// The way of a connection with a login from `open` to `resumed`, in three round trips: the exchange's time beside the
+/// instruments; the login beside the check of the account; the subscription beside the cancel timer.
+class handshake {
+public:
+  /// The account's settings are asked for so often at most.
+  static constexpr int checks_max = 20;
+
+  handshake(rest_client& rest, instrument_codes& codes, cancel_timer& timer)
+      : rest_{rest}, link_{rest.link()}, codes_{codes}, timer_{timer} {}
+
+  void start();
+
+  /// An event "login", "subscribe" or "error", before the connection is resumed.
+  void on_event(const frame_head& head);
+  void tick();
+
+  [[nodiscard]] std::optional<base::time_point> next_due() const noexcept { return deadline_.next_due(); }
+
+  [[nodiscard]] bool is_done() const noexcept { return step_ == step::done; }
+
+  /// How many REST requests it takes.
+  [[nodiscard]] std::int64_t requests() const;
+
+private:
+  enum class step : std::uint8_t { time, login, subscription, checks, done };
+
+  void log_in();
+  void on_logged_in();
+  void check_account();
+  void on_account(const rest_outcome& answer);
+  void finish_if_done();
+
+  rest_client& rest_;
+  connection& link_;
+  instrument_codes& codes_;
+  cancel_timer& timer_;
+  step step_ = step::time;
+  venues::rest::step_timer deadline_;
+  bool waits_for_account_ = false;
+  int checks_ = 0;
+};
+
+} // namespace cafnode::okx

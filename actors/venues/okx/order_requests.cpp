@@ -1,0 +1,185 @@
+#include "actors/venues/okx/order_requests.hpp"
+
+#include "actors/venues/okx/encode.hpp"
+#include "runtime/base/points.hpp"
+
+#include <algorithm>
+
+namespace cafnode::okx {
+
+namespace {
+
+using venues::disposition;
+using venues::refusal_reason;
+
+std::string_view op_of(venues::endpoint kind) {
+  return kind == venues::endpoint_place ? "order" : kind == venues::endpoint_edit ? "amend-order" : "cancel-order";
+}
+
+} // namespace
+
+order_requests::order_requests(rest_client& rest, instrument_codes& codes, cancel_timer& timer)
+    : link_{rest.link()}, codes_{codes}, timer_{timer}, calls_{link_, "private", &op_of} {}
+
+order_requests::request_id order_requests::place(const venues::order_request& order) {
+  const auto id = calls_.begin(venues::endpoint_place, order.instrument, order.valid_until_ms);
+  if (id == 0)
+    return 0;
+  if (const auto why = unsupported_in(order, link_.market()); !why.empty()) {
+    refuse(id, disposition::reject, refusal_reason::bad_request, std::string{why});
+    return id;
+  }
+  return submit({id, venues::endpoint_place, order.instrument, order.label, place_arguments(order, link_.config()),
+                 order.valid_until_ms});
+}
+
+order_requests::request_id order_requests::amend(const venues::edit_request& change) {
+  const auto id = calls_.begin(venues::endpoint_edit, change.instrument, change.valid_until_ms);
+  if (id == 0)
+    return 0;
+  // With the time, it is no other connection's either.
+  const auto edit_id = std::to_string(link_.exchange_ms()) + 'e' + std::to_string(id);
+  if (edits_.size() >= edits_max) // their callers have long stopped waiting
+    edits_.clear();
+  edits_[change.label] = edit_id;
+  return submit({id, venues::endpoint_edit, change.instrument, change.label, amend_arguments(change, edit_id),
+                 change.valid_until_ms});
+}
+
+order_requests::request_id order_requests::cancel(const venues::order_ref& order) {
+  const auto id = calls_.begin(venues::endpoint_cancel, order.instrument, 0);
+  if (id == 0)
+    return 0;
+  std::erase_if(held_, [&](const operation& one) { // the cancel must not overtake its order
+    const bool is_its = one.kind == venues::endpoint_place && one.label == order.label;
+    if (is_its)
+      refuse(one.id, disposition::reject, refusal_reason::cancelled, "cancelled before it was sent");
+    return is_its;
+  });
+  return submit({id, venues::endpoint_cancel, std::string{order.instrument}, {}, cancel_arguments(order)});
+}
+
+order_requests::request_id order_requests::submit(operation what) {
+  const auto id = what.id;
+  if (codes_.find(what.instrument) == nullptr) // it may have been listed since
+    codes_.refresh();
+  if (!settle(what)) {
+    what.held_until = link_.now().steady + link_.config().answer_deadline / 2; // the rest is for its answer
+    held_.push_back(std::move(what));
+  }
+  return id;
+}
+
+bool order_requests::settle(const operation& what) {
+  const auto* listed = codes_.find(what.instrument);
+  const bool is_place = what.kind == venues::endpoint_place;
+  const bool is_late = what.held_until && (*what.held_until <= link_.now().steady ||
+                                           (what.valid_until_ms != 0 && what.valid_until_ms <= link_.exchange_ms()));
+  if (listed == nullptr) {
+    const auto name = what.instrument.substr(0, 64);
+    if (codes_.is_loading() && !is_late)
+      return false;
+    if (codes_.is_loading() || !codes_.is_current())
+      refuse(what.id, disposition::retry, refusal_reason::not_live, "OKX has not told the instIdCode of " + name);
+    else
+      refuse(what.id, disposition::reject, refusal_reason::unknown_instrument,
+             "OKX lists no " + name + " of the type " + std::string{word_of(link_.market())} + "; see okx.market");
+  } else if (is_place && !listed->unusable.empty()) {
+    refuse(what.id, disposition::reject, refusal_reason::bad_request, listed->unusable);
+  } else if (is_late) {
+    refuse(what.id, disposition::retry, refusal_reason::not_live,
+           is_place ? timer_.why_not_set() : "it was held back for too long");
+  } else if (is_place && !timer_.covers_orders()) {
+    return false;
+  } else {
+    const auto until_ms = what.valid_until_ms != 0 && CAFNODE_MUTANT(okx_no_exp_time) ? link_.exchange_ms() + 60'000
+                                                                                      : what.valid_until_ms;
+    const auto frame = write_operation(what.id, op_of(what.kind), until_ms, listed->code, what.arguments);
+    if (!what.held_until || what.kind == venues::endpoint_cancel)
+      link_.send(venues::first_lane, frame);
+    else if (!link_.out().send_held(what.id, venues::first_lane, frame))
+      refuse(what.id, disposition::retry, refusal_reason::not_master, "the node's lease ended while it was held back");
+  }
+  return true;
+}
+
+void order_requests::refuse(request_id id, disposition how, refusal_reason why, std::string text) {
+  calls_.refuse({id, 0, how, std::move(text), false, why});
+}
+
+void order_requests::release() {
+  std::erase_if(held_,
+                [this](const operation& one) { return link_.is_over() || !calls_.waits(one.id) || settle(one); });
+}
+
+bool order_requests::tick() {
+  release();
+  return calls_.tick();
+}
+
+void order_requests::abandon() {
+  for (const auto& one : std::exchange(held_, {}))
+    refuse(one.id, disposition::retry, refusal_reason::not_live, "the connection ended before it was sent");
+  calls_.abandon();
+}
+
+std::optional<base::time_point> order_requests::next_due() const {
+  return sooner(calls_.next_due(), held_.empty() ? std::nullopt : held_.front().held_until);
+}
+
+void order_requests::on_answer(const decoded_frame& frame) {
+  const auto& head = frame.head;
+  const auto id = number_in(head.request);
+  const auto* result = frame.results.empty() ? nullptr : &frame.results.front();
+  if (!head.code || (*head.code == 0 && result == nullptr)) // it runs into its deadline
+    return link_.complain(
+        {fault_kind::wrong_shape, "an answer without its code: " + std::string{head.op.substr(0, 40)}});
+  const bool has_own_code = result != nullptr && result->code != 0;
+  const int code = !has_own_code ? *head.code : CAFNODE_MUTANT(okx_scode_ignored) ? 0 : result->code;
+  const auto message = has_own_code ? result->message : head.message;
+  if (const auto request = calls_.take(id)) {
+    link_.heard_time(head.exchange_us / 1000, request->sent_at);
+    if (code == 0)
+      return link_.out().emit(venues::order_acknowledged{id, std::string{result->order_id}});
+    auto failure = failure_of(op_of(request->kind), code, message);
+    failure.request = id;
+    on_failure(*request, std::move(failure));
+  } else if (!calls_.was_late(id)) {
+    link_.complain({code == 0 ? fault_kind::unknown_reply : fault_kind::unsolicited_error,
+                    failure_of("an answer to no request", code, message).text});
+  }
+  if (code == code_not_logged_in)
+    link_.give_up(venues::give_up::unavailable, "OKX has ended the login of the private lane");
+}
+
+void order_requests::on_failure(const venues::rest::order_calls::taken& request, venues::request_failed failure) {
+  if (failure.code == code_over_rate || failure.code == code_over_account_rate)
+    link_.out().emit(venues::rate_reported{request.kind, request.instrument});
+  if (const auto* listed = codes_.find(request.instrument); listed != nullptr && failure.code == code_no_instrument) {
+    failure.text += "; OKX had listed " + request.instrument.substr(0, 64) + " with the instIdCode " +
+                    std::to_string(listed->code) + ": check okx.demo, and that the socket and REST are of one site";
+    codes_.refresh();
+  }
+  link_.out().emit(failure);
+}
+
+void order_requests::on_update(const order_row& row) {
+  if (edits_.empty() || (row.edit_result.empty() && row.order.state == venues::order_state::open))
+    return;
+  const auto edit = edits_.find(row.order.label);
+  const bool is_its_result = edit != edits_.end() && edit->second == row.edit_id;
+  if (edit == edits_.end() || (!is_its_result && row.order.state == venues::order_state::open))
+    return;
+  edits_.erase(edit);
+  if (!is_its_result || row.edit_result != "-1")
+    return;
+  const auto code =
+      static_cast<int>(std::min<std::uint64_t>(number_in(row.code.substr(0, row.code.find('_'))), 99'999'999));
+  const auto failure = failure_of("OKX took the edit, and then refused it", code, row.message);
+  link_.out().emit(
+      venues::edit_failed{row.order.label, code,
+                          code == 0 ? "OKX took the edit, and then refused it: the order is as it was" : failure.text,
+                          failure.reason == refusal_reason::none ? refusal_reason::exchange_refused : failure.reason});
+}
+
+} // namespace cafnode::okx

@@ -1,0 +1,229 @@
+#include "actors/venues/okx/queries.hpp"
+
+#include "actors/venues/okx/decode_frame.hpp"
+#include "actors/venues/okx/decode_rest.hpp"
+#include "actors/venues/okx/instrument_codes.hpp"
+#include "actors/venues/okx/mass_cancel.hpp"
+#include "actors/venues/okx/venue.hpp"
+#include "actors/venues/rest/query_string.hpp"
+
+#include <algorithm>
+
+namespace cafnode::okx {
+
+namespace {
+
+using order_list = list_outcome<venues::order_report>;
+using fill_list = list_outcome<venues::fill_report>;
+
+constexpr const char* order_path = "/api/v5/trade/order";
+constexpr const char* history_path = "/api/v5/trade/orders-history";
+constexpr std::size_t orders_per_page = 100;
+constexpr std::size_t open_order_pages_max = 400;
+constexpr std::int64_t archive_kept_ms = std::int64_t{89} * 24 * 3'600'000;
+
+const char* fills_path(bool is_old) noexcept {
+  return is_old ? "/api/v5/trade/fills-history" : "/api/v5/trade/fills";
+}
+
+/// An instrument has one row for each margin mode. False: the sum cannot be held.
+bool add_position(std::vector<venues::position_report>& to, venues::position_report one) {
+  const auto same =
+      std::find_if(to.begin(), to.end(), [&one](const auto& each) { return each.instrument == one.instrument; });
+  if (same == to.end()) {
+    to.push_back(std::move(one));
+    return true;
+  }
+  std::int64_t sum = 0;
+  if (__builtin_add_overflow(same->size.raw(), one.size.raw(), &sum))
+    return false;
+  if (!one.size.is_zero()) // two positions have no one price
+    same->average_price = same->size.is_zero() ? one.average_price : base::decimal{};
+  same->size = base::decimal::from_raw(sum);
+  return true;
+}
+
+} // namespace
+
+queries::queries(rest_client& rest) : query_calls{rest, query_credits}, rest_{rest}, link_{rest.link()} {}
+
+template<class Row, class Listed>
+queries::request_id queries::ask_rows(std::string_view what, venues::rest::call call, Listed listed) {
+  const auto id = begin(what);
+  if (id == 0)
+    return 0;
+  auto done = [this, id, path = call.path, listed](const rest_outcome& outcome) {
+    std::vector<Row> rows;
+    if (outcome.failure || !read_rows(*outcome.result, rows))
+      return answer(id, outcome.failure ? *outcome.failure : rest_.unreadable(path, *outcome.result), {});
+    link_.tell_notes(*outcome.result);
+    const venues::event made = listed(id, rows, outcome.result->passed_over());
+    if (!link_.is_over())
+      answer(id, std::nullopt, made);
+  };
+  rest_.ask(std::move(call), std::move(done));
+  return id;
+}
+
+queries::request_id queries::open_orders() {
+  const auto id = begin("open orders");
+  if (id != 0)
+    read_orders(rest_, {open_orders_path, {page_query(link_, {})}, open_order_pages_max}, [this, id](order_list list) {
+      answer(id, list.failure, venues::orders_listed{id, std::move(list.rows), 0, list.unreadable});
+    });
+  return id;
+}
+
+queries::request_id queries::look_up(const venues::order_ref& order) {
+  const bool is_named = !order.instrument.empty() && !(order.order_id.empty() && order.label.empty());
+  const auto id = is_named ? begin("the look-up of an order") : 0;
+  if (id == 0)
+    return 0;
+  std::string query;
+  venues::rest::add_parameter(query, "instId", order.instrument);
+  venues::rest::add_parameter(query, order.order_id.empty() ? "clOrdId" : "ordId",
+                              order.order_id.empty() ? order.label : order.order_id);
+  const order_search wanted{id, std::string{order.instrument}, std::string{order.order_id}, std::string{order.label}};
+  rest_.ask({order_path, std::move(query)},
+            [this, wanted](const rest_outcome& outcome) { on_looked_up(wanted, outcome); });
+  return id;
+}
+
+void queries::on_looked_up(const order_search& wanted, const rest_outcome& outcome) {
+  const auto code = outcome.failure ? outcome.failure->code : 0;
+  if (code == code_no_instrument)
+    return search_history(wanted);
+  venues::orders_listed found{wanted.id, {}};
+  if (outcome.failure)
+    return answer(wanted.id, code == code_no_order ? std::nullopt : outcome.failure, found);
+  std::vector<order_row> rows;
+  if (!read_rows(*outcome.result, rows))
+    return answer(wanted.id, rest_.unreadable(order_path, *outcome.result), found);
+  link_.tell_notes(*outcome.result);
+  for (auto& one : rows)
+    if (wanted.names(one.order))
+      found.orders.push_back(std::move(one.order));
+  found.unreadable = found.orders.empty() ? 1U : 0U; // only its own code says that there is none
+  answer(wanted.id, std::nullopt, found);
+}
+
+/// An order of an instrument that is not listed any more is in the history alone, which cannot be asked for it by name.
+void queries::search_history(const order_search& wanted) {
+  read_orders(rest_, {history_path, {page_query(link_, {})}}, [this, wanted](order_list list) {
+    std::erase_if(list.rows, [&wanted](const venues::order_report& one) { return !wanted.names(one); });
+    const bool is_found = !list.rows.empty();
+    answer(wanted.id, is_found ? std::nullopt : list.failure,
+           venues::orders_listed{wanted.id, std::move(list.rows), 0, list.unreadable});
+  });
+}
+
+queries::request_id queries::closed_orders(std::string_view instrument, std::size_t offset) {
+  const auto id = begin("closed orders");
+  if (id == 0)
+    return 0;
+  const auto wanted = closed_.begin(id, instrument, offset);
+  list_request request{.path = history_path,
+                       .queries = {page_query(link_, instrument)},
+                       .rows_enough = wanted.skipped + orders_per_page,
+                       .cursor = wanted.cursor};
+  read_orders(rest_, std::move(request),
+              [this, wanted](order_list list) { answer(wanted.id, list.failure, closed_.listed(wanted, list)); });
+  return id;
+}
+
+queries::request_id queries::fills_of(const venues::order_ref& order, bool is_old) {
+  const auto id = order.order_id.empty() ? 0 : begin("the trades of an order");
+  if (id == 0)
+    return 0;
+  auto query = page_query(link_, {}); // its instrument may not be listed any more
+  venues::rest::add_parameter(query, "ordId", order.order_id);
+  read_fills(rest_, {fills_path(is_old), {std::move(query)}},
+             [this, id, name = std::string{order.instrument}](fill_list list) {
+               std::erase_if(list.rows, [&name](const venues::fill_report& one) {
+                 return !name.empty() && one.instrument != name;
+               });
+               answer(id, list.failure, venues::rest::fill_span{id, {}}.listed(list));
+             });
+  return id;
+}
+
+queries::request_id queries::fills_since(std::string_view instrument, std::int64_t since_ms) {
+  const auto id = begin("trades");
+  if (id == 0)
+    return 0;
+  const auto now_ms = link_.exchange_ms();
+  const auto from_ms = std::max({since_ms, now_ms - archive_kept_ms, std::int64_t{1}});
+  // What is too old for the list of three days comes from the archive, up to well within those days.
+  const auto recent_ms = registry_row.proof.trades_kept_ms;
+  const bool is_old = from_ms < now_ms - recent_ms;
+  read_span({id, std::string{instrument}, from_ms, is_old ? now_ms - recent_ms / 2 : 0}, is_old);
+  return id;
+}
+
+void queries::read_span(venues::rest::fill_span span, bool is_old) {
+  // OKX does not say whether the ends of a span belong to it.
+  auto query = page_query(link_, span.instrument) + "&begin=" + std::to_string(span.from_ms - 1);
+  if (span.until_ms != 0)
+    query += "&end=" + std::to_string(span.until_ms);
+  read_fills(rest_, {fills_path(is_old), {std::move(query)}, venues::rest::fill_span::pages_max},
+             [this, span, is_old](fill_list list) mutable {
+               if (span.cut(list, archive_kept_ms))
+                 return read_span(std::move(span), is_old);
+               answer(span.id, list.failure, span.listed(list));
+             });
+}
+
+queries::request_id queries::positions() {
+  if (link_.is_spot())
+    return no_positions();
+  return ask_rows<position_row>("positions", {"/api/v5/account/positions", link_.market_query()},
+                                [this](request_id id, std::vector<position_row>& rows, std::size_t unreadable) {
+                                  venues::positions_listed found{id, {}, 0, unreadable};
+                                  for (auto& one : rows) {
+                                    if (one.is_hedged &&
+                                        one.position.size.is_zero()) // left from before a change of the mode
+                                      continue;
+                                    if (one.is_hedged && link_.trades())
+                                      link_.refuse_hedge_mode();
+                                    if (one.is_hedged || !add_position(found.positions, std::move(one.position)))
+                                      ++found.unreadable;
+                                  }
+                                  return found;
+                                });
+}
+
+queries::request_id queries::balances() {
+  return ask_rows<wallet_row>("balances", {"/api/v5/account/balance"},
+                              [](request_id id, std::vector<wallet_row>& rows, std::size_t) {
+                                venues::balances_listed found{id, {}};
+                                for (const auto& one : rows)
+                                  found.balances.insert(found.balances.end(), one.coins.begin(), one.coins.end());
+                                return found;
+                              });
+}
+
+queries::request_id queries::instruments() {
+  return ask_rows<instrument_row>("instruments", instruments_call(link_),
+                                  [](request_id id, std::vector<instrument_row>& rows, std::size_t unreadable) {
+                                    venues::instruments_listed found{id, {}, {}, unreadable};
+                                    for (auto& one : rows)
+                                      found.instruments.push_back(std::move(one.rules));
+                                    return found;
+                                  });
+}
+
+queries::request_id queries::read(std::string_view path, std::string_view params) {
+  const bool is_public = path.starts_with("/api/v5/public/") || path.starts_with("/api/v5/market/");
+  return read_path("/api/v5/", {.path = std::string{path}, .is_signed = link_.has_login() && !is_public}, params);
+}
+
+queries::request_id queries::cancel_all(std::string_view instrument) {
+  const auto id = begin_cancel_all();
+  if (id != 0)
+    cancel_all_orders(rest_, instrument, [this, id](std::int64_t count, std::optional<venues::request_failed> failure) {
+      end_cancel_all(id, count, std::move(failure));
+    });
+  return id;
+}
+
+} // namespace cafnode::okx
