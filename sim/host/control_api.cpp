@@ -29,7 +29,7 @@ json::value index() {
       {"GET /heartbeats", "per connection: asked, answered, late, worst answer"},
       {"GET /accounts", "names, connections, tokens"},
       {"GET /addresses", "per peer address: open connections, peaks and totals of connections and requests"},
-      {"POST /keys", "{account, client_id, client_secret, addresses}: one more key of an account, or a new secret"},
+      {"POST /keys", "{account, client_id, client_secret, addresses, passphrase}: one more key, or a new secret"},
       {"DELETE /keys/CLIENT_ID", "revokes a key, and closes the connections that use it"},
       {"GET /orders?account=NAME&label=LABEL", "open orders, of all accounts unless one is named"},
       {"GET /labels_used_twice", "labels of more than one order: empty when each order was placed once"},
@@ -315,8 +315,14 @@ control_answer control_api::put_key(const json::object& body) {
   auto addresses = read_allow_list(body);
   if (!addresses)
     return wrong(400, "'addresses' must be a list of at most 1000 IP addresses");
-  const auto fault = host_.keys.put({*text_param(body, "account"), *text_param(body, "client_id"),
-                                     base::secret{*text_param(body, "client_secret")}, false, std::move(*addresses)});
+  account_entry key{*text_param(body, "account"), *text_param(body, "client_id"),
+                    base::secret{*text_param(body, "client_secret")}, false, std::move(*addresses)};
+  if (const auto passphrase = text_param(body, "passphrase")) {
+    if (passphrase->empty() || passphrase->size() > text_max)
+      return wrong(400, "'passphrase' must be a text of 1 to 256 bytes");
+    key.passphrase = base::secret{*passphrase};
+  }
+  const auto fault = host_.keys.put(std::move(key));
   return fault ? wrong(400, *fault) : control_answer{200, json::object{{"done", true}}};
 }
 

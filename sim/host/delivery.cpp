@@ -170,6 +170,8 @@ void note_order_request(host_services& host, const request_tag& request, const o
     fields["label"] = asked.label;
   if (!asked.order_id.empty())
     fields["order_id"] = asked.order_id;
+  if (!asked.tag.empty())
+    fields["tag"] = asked.tag;
   if (asked.deadline_ms)
     fields["deadline_ms"] = *asked.deadline_ms;
   host.audit.record("order_requested", fields);

@@ -58,6 +58,7 @@ struct order_request_record {
   std::string label{};
   std::string order_id{};
   std::optional<std::int64_t> deadline_ms{}; // Unix time after which the exchange is to refuse it
+  std::string tag{};                         // of a cancel timer
 };
 
 /// Logs `order_requested`, where requests are logged. Empty fields are left out. To be called from within

@@ -124,10 +124,15 @@ void exchange_front::on_call(line& from, http_call call) {
 bool exchange_front::refuse_if_banned(client& from) {
   const auto now = host_.clock.now().steady;
   const auto until = host_.limits.banned_until(from.address, now);
-  if (!until && !host_.faults.strike(fault_type::ban, from.line->id(), "", from.address))
+  const auto fault = until ? std::nullopt : host_.faults.strike(fault_type::ban, from.line->id(), "", from.address);
+  if (!until && !fault)
     return false;
   note(host_, "request_while_banned", from, {{"address", from.address}});
-  dialect_->refuse_banned(from, until.value_or(now) - now);
+  if (fault && fault->params.contains("status"))
+    from.line->respond(static_cast<int>(fault->number("status", 0)),
+                       "<html><body>Not available from this address</body></html>", {{"Content-Type", "text/html"}});
+  else
+    dialect_->refuse_banned(from, until.value_or(now) - now);
   return true;
 }
 

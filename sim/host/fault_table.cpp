@@ -19,6 +19,8 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(fault_type::coun
     "forget_orders",
     "funding",
     "liquidate",
+    "announce_close",
+    "fire_timers",
     "mute",
     "freeze",
     "delay",
@@ -113,7 +115,7 @@ std::string check_refusal(const boost::json::object& params) {
 
 std::string check_params(const fault_spec& spec) {
   const std::int64_t status = spec.params.contains("status") ? spec.number("status", 0) : 503;
-  if (spec.type == fault_type::http_error && (status < 200 || status > 599))
+  if ((spec.type == fault_type::http_error || spec.type == fault_type::ban) && (status < 200 || status > 599))
     return "'status' must be a whole number from 200 to 599";
   const std::string execute = spec.text("execute", "true");
   if (spec.type == fault_type::unknown_outcome && execute != "true" && execute != "false")

@@ -25,6 +25,8 @@ enum class fault_type : std::uint8_t {
   forget_orders,
   funding,
   liquidate,
+  announce_close,
+  fire_timers,
   // lasting
   mute,
   freeze,

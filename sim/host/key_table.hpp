@@ -15,7 +15,8 @@ struct account_entry {
   std::string client_id;
   base::secret client_secret;
   bool is_revoked = false;
-  std::vector<std::string> addresses{}; // the allow-list; empty: any address
+  std::vector<std::string> addresses{};     // the allow-list; empty: any address
+  std::optional<base::secret> passphrase{}; // where the venue has them; none: the usual one
 };
 
 /// The accounts and their keys.

@@ -29,6 +29,14 @@ std::string hmac_sha256_hex(std::string_view key, std::string_view text) {
   return hex;
 }
 
+std::string hmac_sha256_base64(std::string_view key, std::string_view text) {
+  std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
+  unsigned size = 0;
+  HMAC(EVP_sha256(), key.data(), static_cast<int>(key.size()), bytes_of(text), text.size(), digest.data(), &size);
+  std::array<unsigned char, 2 * EVP_MAX_MD_SIZE> out{};
+  return {out.begin(), out.begin() + EVP_EncodeBlock(out.data(), digest.data(), static_cast<int>(size))};
+}
+
 std::string decode_base64(std::string_view text) {
   if (text.empty() || text.size() % 4 != 0 || text.size() > 4096)
     return {};
