@@ -1,6 +1,6 @@
 // Trades on exchange-sim with bybit-api as it comes, only the addresses changed.
 import assert from 'node:assert/strict';
-import { http, key, load, secret, step, until, ws } from './bybit_steps.mjs';
+import { http, key, load, secret, step, until, ws } from './steps.mjs';
 
 const { RestClientV5, WebsocketClient } = await load('bybit-api/lib/index.js');
 const rest = new RestClientV5({ key, secret, baseUrl: http, parseAPIRateLimits: true, recv_window: 20_000 });

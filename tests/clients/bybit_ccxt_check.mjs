@@ -1,25 +1,11 @@
 // Trades on exchange-sim with ccxt's Bybit client as it comes, only the addresses changed.
 import assert from 'node:assert/strict';
-import { http, key, load, secret, step, until, ws } from './bybit_steps.mjs';
-
-function pointed(urls) {
-  if (typeof urls === 'string') return urls.replace(/^\w+:\/\/[^/]+/, urls.startsWith('ws') ? ws : http);
-  return Object.fromEntries(Object.entries(urls).map(([name, each]) => [name, pointed(each)]));
-}
+import { collect, key, load, pointed, secret, step, until } from './steps.mjs';
 
 const ccxt = await load('ccxt/js/ccxt.js');
 const bybit = new ccxt.pro.bybit({ apiKey: key, secret, timeout: 20_000, options: { recvWindow: 20_000 } });
 bybit.urls.api = pointed(bybit.urls.api);
 await bybit.loadHttpProxyAgent(); // for ws://
-
-/** Keeps all that a watch method gives. */
-function collect(watch) {
-  const seen = [];
-  (async () => {
-    for (;;) seen.push(...(await watch()).map((each) => ({ ...each })));
-  })();
-  return seen;
-}
 
 await step('markets and balance', async () => {
   await bybit.loadMarkets();

@@ -47,9 +47,10 @@ def provide(folder, packages=CCXT):
     install(folder, packages)
 
 
-def start(simulator, extra):
+def start(simulator, extra, control=False):
     """A simulator on free ports, and its addresses by name."""
-    command = [simulator, "--port", "0", "--no-control", "--seed", "7", *extra]
+    command = [simulator, "--port", "0", "--seed", "7", *extra]
+    command += ["--control-port", "0"] if control else ["--no-control"]
     running = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
     addresses = {}
     for line in running.stdout:

@@ -1,4 +1,4 @@
-foreach(folder IN ITEMS engine host market wire deribit dialects/bybit virtual)
+foreach(folder IN ITEMS engine host market wire deribit dialects virtual)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
     add_subdirectory(${folder})
   endif()

@@ -1,8 +1,8 @@
 cafnode_module(sim_bybit
-  HEADERS access_control.hpp account_records.hpp backend.hpp dcp.hpp encode_account.hpp encode_market.hpp
-    engine_terms.hpp limits.hpp order_gateway.hpp order_params.hpp page.hpp params.hpp private_streams.hpp
-    public_streams.hpp queries.hpp rest_api.hpp rows.hpp session.hpp settings.hpp socket_api.hpp venue.hpp
-  SOURCES access_control.cpp account_records.cpp backend.cpp dcp.cpp encode_account.cpp encode_market.cpp
-    engine_terms.cpp limits.cpp order_gateway.cpp order_params.cpp page.cpp params.cpp private_streams.cpp
-    public_streams.cpp queries.cpp rest_api.cpp settings.cpp socket_api.cpp venue.cpp
-  DEPS cafnode::base cafnode::sim_engine cafnode::sim_host cafnode::sim_line Boost::json fmt::fmt)
+  HEADERS access_control.hpp backend.hpp dcp.hpp encode_account.hpp encode_market.hpp engine_terms.hpp
+    order_gateway.hpp order_params.hpp page.hpp params.hpp private_streams.hpp public_streams.hpp queries.hpp
+    rest_api.hpp rows.hpp session.hpp settings.hpp socket_api.hpp venue.hpp
+  SOURCES access_control.cpp backend.cpp dcp.cpp encode_account.cpp encode_market.cpp engine_terms.cpp
+    order_gateway.cpp order_params.cpp page.cpp params.cpp private_streams.cpp public_streams.cpp queries.cpp
+    rest_api.cpp settings.cpp socket_api.cpp venue.cpp
+  DEPS cafnode::base cafnode::sim_common cafnode::sim_engine cafnode::sim_host cafnode::sim_line Boost::json fmt::fmt)

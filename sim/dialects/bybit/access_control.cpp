@@ -103,8 +103,7 @@ admission access_control::admit(const client& from, const request_tag& request, 
                               : endpoints_.take(key, options_.credits ? most : 0, host_.now().steady);
   if (limit.granted)
     return {refusal_by_fault(from, request), limit};
-  host_.audit.record("too_many_requests",
-                     {{"connection", request.connection}, {"account", request.account}, {"method", request.method}});
+  note_too_many(host_, request);
   return {{10006, "Too many visits. Exceeded the API Rate Limit."}, limit};
 }
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "sim/dialects/bybit/limits.hpp"
 #include "sim/dialects/bybit/params.hpp"
 #include "sim/dialects/bybit/session.hpp"
 #include "sim/dialects/bybit/settings.hpp"
+#include "sim/dialects/common/rolling_limits.hpp"
 #include "sim/host/delivery.hpp"
 #include "sim/host/host_services.hpp"
 

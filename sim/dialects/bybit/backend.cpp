@@ -19,29 +19,6 @@ refusal_words audit_words(const refusal& why) {
   return {status_of(why).code, std::string{name_of(why.kind)}};
 }
 
-template<class Side>
-std::vector<book_level> best_levels(const Side& levels, std::size_t depth) {
-  std::vector<book_level> best;
-  for (auto each = levels.begin(); each != levels.end() && best.size() < depth; ++each)
-    best.push_back({each->first, each->second.total});
-  return best;
-}
-
-/// Gives how much of the position the execution closed.
-decimal move_position(position_row& held, const execution_row& by, const instrument& on) {
-  const decimal before = absolute(held.size);
-  const bool grows = held.size.is_zero() || (held.size > decimal{}) == by.order.is_buy;
-  held.size = held.size + (by.order.is_buy ? by.qty : -by.qty);
-  if (grows) {
-    const wide cost = (before.is_zero() ? 0 : cost_of(on, before, held.entry)) + cost_of(on, by.qty, by.price);
-    held.entry = average_of(on, absolute(held.size), cost);
-    return {};
-  }
-  if (by.qty >= before)
-    held.entry = held.size.is_zero() ? decimal{} : by.price;
-  return std::min(before, by.qty);
-}
-
 } // namespace
 
 backend::backend(host_services& host, const exchange_options& market)
@@ -90,14 +67,6 @@ status backend::refuse(const order_request& asked, refusal why) {
   why.is_spot = asked.at->what.kind == instrument_kind::spot;
   audit_.on_refusal(asked, why);
   return status_of(why);
-}
-
-void backend::log_refusal(const order_request& asked, const status& why) {
-  order_audit{host_.audit,
-              [&why](const refusal&) {
-                return refusal_words{why.code, why.message};
-              }}
-      .on_refusal(asked, {});
 }
 
 void backend::settle_positions(std::string_view account, std::string_view type) {
@@ -149,39 +118,14 @@ void backend::forget_closed(std::string_view account, bool frees_labels) {
   }
 }
 
-std::vector<coin_row> backend::coins_of(const std::string& account) {
-  ledger& money = engine_.accounts();
-  const auto* owner = money.of(account);
-  if (owner == nullptr)
-    return {};
-  const auto marks = engine_.instruments().marks();
-  std::vector<coin_row> coins;
-  for (const auto& [coin, held] : owner->wallets) {
-    const symbol_row* priced = find(category::spot, coin + "USDT");
-    coins.push_back({coin, held.balance, money.unrealized(*owner, coin, marks), held.held,
-                     money.positions_margin(*owner, coin, marks),
-                     priced != nullptr ? listing_of(*priced).index : whole(1)});
-  }
-  return coins;
-}
-
 ticker_row backend::ticker_of(const symbol_row& on) {
   const listing& at = listing_of(on);
-  const decimal last = at.last.is_zero() ? floor_to(at.mark, on.tick) : at.last;
-  ticker_row row{&on,
-                 last,
-                 floor_to(at.mark, decimal::from_raw(decimal::one / 100)),
-                 at.index,
-                 at.candles.empty() ? last : at.candles.front().open,
-                 last,
-                 last};
+  const day_summary day = day_of(at);
   const bool is_inverse = on.group == category::inverse;
-  for (const candle& each : at.candles) {
-    row.high = std::max(row.high, each.high);
-    row.low = std::min(row.low, each.low);
-    row.volume = saturating_add(row.volume, is_inverse ? each.cost : each.volume);
-    row.turnover = saturating_add(row.turnover, is_inverse ? each.volume : each.cost);
-  }
+  ticker_row row{&on,      day.last, floor_to(at.mark, decimal::from_raw(decimal::one / 100)), at.index, day.open,
+                 day.high, day.low};
+  row.volume = is_inverse ? day.cost : day.volume;
+  row.turnover = is_inverse ? day.volume : day.cost;
   row.bid = {at.book.best_price(side::buy), at.book.best_amount(side::buy)};
   row.ask = {at.book.best_price(side::sell), at.book.best_amount(side::sell)};
   row.funding_rate = funding_rate;
@@ -191,8 +135,7 @@ ticker_row backend::ticker_of(const symbol_row& on) {
 }
 
 book_view backend::book_of(const symbol_row& on, std::size_t depth) {
-  const order_book& book = listing_of(on).book;
-  return {best_levels(book.bids(), depth), best_levels(book.asks(), depth)};
+  return best_levels(listing_of(on).book, depth);
 }
 
 void backend::on_order(const order& changed) {
@@ -225,7 +168,8 @@ void backend::on_user_trade(const user_trade& made) {
 
 /// The stream shows only the last state that one step of the engine left an order in.
 void backend::keep_order(const std::string& account, const order_row& row) {
-  state_of(account).records.put(row, host_.now().steady);
+  state_of(account).records.put(row, host_.now().steady, row.reject_reason != "EC_DuplicatedClOrdID",
+                                static_cast<std::size_t>(row.on->group));
   auto& queued = events_[account].orders;
   std::erase_if(queued, [&row](const order_row& each) { return each.on == row.on && each.id == row.id; });
   queued.push_back(row);
@@ -240,7 +184,8 @@ void backend::keep_execution(const std::string& account, execution_row row) {
   if (on.group != category::spot) {
     position_row held = records.position(on, row.order.position_idx, now);
     if (row.type != "Funding")
-      row.closed = move_position(held, row, listing_of(on).what);
+      row.closed =
+          apply_fill(held.size, held.entry, row.order.is_buy ? row.qty : -row.qty, row.price, listing_of(on).what);
     held.realized = saturating_add(held.realized, saturating_add(row.profit, -row.fee));
     held.mark = row.mark;
     held.updated_ms = row.at_ms;

@@ -1,15 +1,18 @@
 #pragma once
 
-#include "sim/dialects/bybit/account_records.hpp"
 #include "sim/dialects/bybit/encode_market.hpp"
 #include "sim/dialects/bybit/settings.hpp"
+#include "sim/dialects/common/order_records.hpp"
+#include "sim/dialects/common/requests.hpp"
 #include "sim/engine/engine.hpp"
-#include "sim/host/host_services.hpp"
 #include "sim/host/order_audit.hpp"
 
 #include <set>
 
 namespace cafnode::sim::bybit {
+
+using account_records = order_records<order_row, execution_row, position_row>;
+using order_record = account_records::order_record;
 
 /// What has happened to one account and is not on its streams yet.
 struct account_events {
@@ -49,9 +52,6 @@ public:
   /// Logs a refusal, and gives it in Bybit's words.
   status refuse(const order_request& asked, refusal why);
 
-  /// Logs a refusal for which the engine has no word.
-  void log_refusal(const order_request& asked, const status& why);
-
   /// Queues a row for the order stream alone.
   void push(const std::string& account, order_row row) { events_[account].orders.push_back(std::move(row)); }
 
@@ -62,7 +62,8 @@ public:
   /// What a restart does: order/realtime loses the closed orders.
   void forget_closed(std::string_view account, bool frees_labels);
 
-  [[nodiscard]] std::vector<coin_row> coins_of(const std::string& account);
+  [[nodiscard]] std::vector<coin_row> coins_of(const std::string& account) { return balances_of(engine_, account); }
+
   [[nodiscard]] ticker_row ticker_of(const symbol_row& on);
   [[nodiscard]] book_view book_of(const symbol_row& on, std::size_t depth);
 
@@ -99,10 +100,6 @@ private:
 /// The settings of a host that serves Bybit.
 [[nodiscard]] inline const settings& settings_of(const host_services& host) {
   return static_cast<const settings&>(host.options);
-}
-
-[[nodiscard]] inline std::int64_t now_ms(const host_services& host) {
-  return base::to_unix_ms(host.now().wall);
 }
 
 } // namespace cafnode::sim::bybit

@@ -36,18 +36,6 @@ decimal value_of(const symbol_row& on, decimal qty, decimal price) {
   return on.group == category::inverse ? divide(qty, price) : multiply(qty, price);
 }
 
-std::string padded(decimal value, decimal step) {
-  std::size_t places = decimal::places;
-  for (std::int64_t raw = step.raw(); places > 0 && raw % 10 == 0; raw /= 10)
-    --places;
-  std::string text = value.to_string();
-  const std::size_t point = text.find('.');
-  const std::size_t shown = point == std::string::npos ? 0 : text.size() - point - 1;
-  if (shown < places)
-    text.append(shown == 0 ? "." : "").append(places - shown, '0');
-  return text;
-}
-
 std::string uuid_of(std::uint64_t number) {
   base::rng mix{number}; // its first output is a bijection of the seed
   const std::uint64_t unique = mix.next();

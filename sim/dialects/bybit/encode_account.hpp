@@ -13,9 +13,6 @@ enum class medium : std::uint8_t { rest, stream };
 /// What a quantity is worth in the settlement coin.
 [[nodiscard]] decimal value_of(const symbol_row& on, decimal qty, decimal price);
 
-/// With as many places as `step` has, as Bybit pads them: `0.10`.
-[[nodiscard]] std::string padded(decimal value, decimal step);
-
 /// An id in the shape of a UUID. Different numbers give different ids, in no order.
 [[nodiscard]] std::string uuid_of(std::uint64_t number);
 

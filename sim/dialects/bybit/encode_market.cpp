@@ -5,29 +5,9 @@
 
 #include <fmt/format.h>
 
-#include <functional>
-
 namespace cafnode::sim::bybit {
 
 namespace {
-
-template<class Better>
-std::vector<book_level> changed_levels(const std::vector<book_level>& before, const std::vector<book_level>& after,
-                                       Better better) {
-  std::vector<book_level> changed;
-  auto old = before.begin();
-  for (const book_level& level : after) {
-    for (; old != before.end() && better(old->price, level.price); ++old)
-      changed.push_back({old->price, {}});
-    const bool was_there = old != before.end() && old->price == level.price;
-    if (!was_there || old->size != level.size)
-      changed.push_back(level);
-    old += was_there ? 1 : 0;
-  }
-  for (; old != before.end(); ++old)
-    changed.push_back({old->price, {}});
-  return changed;
-}
 
 std::string encode_levels(const symbol_row& on, const std::vector<book_level>& levels) {
   std::string text;
@@ -51,11 +31,6 @@ std::string encode_spot_instrument(const symbol_row& on) {
 }
 
 } // namespace
-
-book_view changes_between(const book_view& before, const book_view& after) {
-  return {changed_levels(before.bids, after.bids, std::greater<>{}),
-          changed_levels(before.asks, after.asks, std::less<>{})};
-}
 
 std::string encode_book(const symbol_row& on, const book_view& book, std::uint64_t update, std::uint64_t seq) {
   return fmt::format(R"("s":"{}","b":[{}],"a":[{}],"u":{},"seq":{})", on.symbol, encode_levels(on, book.bids),

@@ -8,17 +8,6 @@
 
 namespace cafnode::sim::bybit {
 
-/// The best levels of a book, best first.
-struct book_view {
-  std::vector<book_level> bids;
-  std::vector<book_level> asks;
-
-  [[nodiscard]] bool empty() const { return bids.empty() && asks.empty(); }
-};
-
-/// The levels that turn `before` into `after`; one that is gone has size zero.
-[[nodiscard]] book_view changes_between(const book_view& before, const book_view& after);
-
 /// The members `s`, `b`, `a`, `u` and `seq`, without braces.
 [[nodiscard]] std::string encode_book(const symbol_row& on, const book_view& book, std::uint64_t update,
                                       std::uint64_t seq);

@@ -9,16 +9,6 @@ namespace cafnode::sim::bybit {
 
 namespace {
 
-std::uint64_t socket_of(const request_tag& tag) {
-  return tag.over_http ? 0 : tag.connection;
-}
-
-/// A parameter for the audit log: whatever is wrong with it is found later.
-std::string logged(const params& given, std::string_view name) {
-  const auto* found = given.find(name);
-  return found != nullptr && found->is_string() ? std::string{std::string_view{found->get_string()}.substr(0, 64)} : "";
-}
-
 std::string_view audit_op(std::string_view method) {
   if (method == "order.create" || method == "order.amend")
     return method == "order.create" ? "place" : "edit";
@@ -43,19 +33,23 @@ bool would_trade(const listing& at, const order& open, decimal price) {
 
 } // namespace
 
+order_gateway::order_gateway(host_services& host, backend& exchange, access_control& access)
+    : host_{host},
+      exchange_{exchange},
+      access_{access},
+      options_{settings_of(host)},
+      pipeline_{host, options_.engine_delay_ms, [this] { publish_private(host_, exchange_); }} {}
+
 void order_gateway::serve(client& from, order_call call) {
-  const std::string label = logged(call.given, "orderLinkId");
+  const std::string label = call.given.logged("orderLinkId");
   note_order_request(host_, call.tag,
-                     {audit_op(call.tag.method), logged(call.given, "symbol"), label, logged(call.given, "orderId"),
+                     {audit_op(call.tag.method), call.given.logged("symbol"), label, call.given.logged("orderId"),
                       call.timestamp_ms + call.window_ms});
   admission admitted{access_.check_window(call.timestamp_ms, call.window_ms)};
   if (admitted.outcome.failed())
-    host_.audit.record("request_expired", {{"connection", socket_of(call.tag)},
-                                           {"account", call.tag.account},
-                                           {"method", call.tag.method},
-                                           {"label", label}});
+    note_expired(host_, call.tag, label);
   else
-    admitted = access_.admit(from, call.tag, logged(call.given, "category") == "spot");
+    admitted = access_.admit(from, call.tag, call.given.logged("category") == "spot");
   if (admitted.outcome.failed())
     return call.answer(from, admitted, "{}");
   decision decided = decide(call);
@@ -77,54 +71,22 @@ order_gateway::decision order_gateway::decide(order_call& call) {
   if (decided.outcome.failed())
     return decided;
   decided.result = encode_order_ids(named.value().row.id, named.value().row.label);
-  decided.execute = [before = named.value().under_way, work = std::move(decided.execute)] {
-    const auto taken = before.lock();
-    if (!taken || taken->has_arrived)
-      work();
-    else if (taken->followers.size() < followers_max)
-      taken->followers.push_back(work);
-  };
+  decided.execute = pipeline::behind(named.value().under_way, std::move(decided.execute));
   return decided;
 }
 
 void order_gateway::pass_on(const order_call& call, const admission& admitted, decision decided) {
-  const auto is_answered = std::make_shared<bool>(false);
-  const auto answer_with = [this, &call, is_answered](const admission& outcome, const std::string& result) {
-    return [this, tag = call.tag, answer = call.answer, outcome, result, is_answered] {
-      *is_answered = true;
+  const auto answer_with = [this, &call](const admission& outcome, const std::string& result) {
+    return [this, tag = call.tag, answer = call.answer, outcome, result] {
       deliver_reply(host_, tag, [answer, outcome, result](client& to) { answer(to, outcome, result); });
-    };
-  };
-  const auto in_turn = [this, &call, is_answered](std::function<void()> work) {
-    return [this, account = call.tag.account, is_answered, work = std::move(work)] {
-      run_in_turn(account, !*is_answered, work);
     };
   };
   admission unknown{{10000, "Server Timeout"}, admitted.limit};
   const auto* fault = host_.faults.look(fault_type::unknown_outcome, call.tag.connection, call.tag.account);
   if (fault != nullptr && fault->number("code", host_.chance.chance(1, 2) ? 10000 : 10016) == 10016)
     unknown.outcome = {10016, "Internal server error"};
-  order_steps steps{in_turn(std::move(decided.execute)), answer_with(admitted, decided.result),
-                    answer_with(unknown, "{}")};
-  if (decided.fail_late)
-    steps.fail_late = in_turn(std::move(decided.fail_late));
-  pass_to_engine(host_, call.tag, std::move(steps));
-}
-
-/// The engine takes an account's requests in the order in which they reach it.
-void order_gateway::run_in_turn(const std::string& account, bool at_once, std::function<void()> work) {
-  account_queue& queue = queues_[account];
-  const base::time_point now = host_.now().steady;
-  const std::chrono::microseconds delay{at_once ? 0 : host_.chance.between(0, options_.engine_delay_ms * 1'000)};
-  auto task = [this, &queue, work = std::move(work)] {
-    --queue.waiting;
-    work();
-    publish_private(host_, exchange_);
-  };
-  if (++queue.waiting == 1 && delay.count() == 0)
-    return task();
-  queue.last_due = std::max(queue.last_due, now + delay);
-  host_.at(queue.last_due, std::move(task));
+  pipeline_.pass_on(call.tag, {std::move(decided.execute), answer_with(admitted, decided.result),
+                               answer_with(unknown, "{}"), std::move(decided.fail_late)});
 }
 
 order_gateway::decision order_gateway::create(order_call& call) {
@@ -145,9 +107,9 @@ order_gateway::decision order_gateway::create(order_call& call) {
   if (options_.engine_checks_window)
     asked.valid_until_ms = call.timestamp_ms + call.window_ms;
   asked.id = row.id = exchange_.core().reserve_order_id(at);
-  const auto taken = std::make_shared<in_flight>(in_flight{row});
-  queues_[asked.account].orders.push_back(taken);
-  return {{}, encode_order_ids(row.id, row.label), [this, asked, taken] { arrive(asked, *taken); }};
+  return {{},
+          encode_order_ids(row.id, row.label),
+          pipeline_.enter(asked.account, row, [this, asked](const order_row& taken) { arrive(asked, taken); })};
 }
 
 status order_gateway::check_new(const order_request& asked, const order_row& row) {
@@ -158,7 +120,7 @@ status order_gateway::check_new(const order_request& asked, const order_row& row
     return {10001, "position idx not match position mode"};
   std::int64_t open = records.open_count(on);
   bool is_used = is_label_used(asked.account, row.label);
-  for (const auto& each : under_way(asked.account)) {
+  for (const auto& each : pipeline_.under_way(asked.account)) {
     open += each->row.on == &on ? 1 : 0;
     is_used = is_used || (!row.label.empty() && each->row.label == row.label);
   }
@@ -173,31 +135,17 @@ status order_gateway::check_new(const order_request& asked, const order_row& row
     return exchange_.refuse(asked, *why);
   status low = row.reduce_only ? status{} : check_value(on, row.qty, row.is_market ? asked.at->mark : row.price);
   if (low.failed())
-    exchange_.log_refusal(asked, low);
+    note_rejected(host_, asked, low);
   return low;
 }
 
-void order_gateway::arrive(const order_request& asked, in_flight& taken) {
-  taken.has_arrived = true;
+void order_gateway::arrive(const order_request& asked, const order_row& row) {
   if (is_label_used(asked.account, asked.label)) {
     exchange_.refuse(asked, {refusal_kind::duplicate_label});
-    exchange_.reject(asked.account, taken.row, "EC_DuplicatedClOrdID");
+    exchange_.reject(asked.account, row, "EC_DuplicatedClOrdID");
   } else {
-    exchange_.place(asked, taken.row);
+    exchange_.place(asked, row);
   }
-  for (const auto& follower : std::exchange(taken.followers, {})) {
-    publish_private(host_, exchange_);
-    follower();
-  }
-}
-
-std::vector<std::shared_ptr<order_gateway::in_flight>> order_gateway::under_way(const std::string& account) {
-  std::vector<std::shared_ptr<in_flight>> all;
-  auto& orders = queues_[account].orders;
-  std::erase_if(orders, [](const auto& each) { return each.expired() || each.lock()->has_arrived; });
-  for (const auto& each : orders)
-    all.push_back(each.lock());
-  return all;
 }
 
 bool order_gateway::is_label_used(const std::string& account, const std::string& label) {
@@ -223,9 +171,9 @@ base::result<order_gateway::target, status> order_gateway::find_target(order_cal
   if (known != nullptr && known->row.latest().is_open() && known->row.latest().on == on)
     return target{known->row.latest()};
   if (options_.cancel_follows_orders)
-    for (const auto& each : under_way(call.tag.account))
+    for (const auto& each : pipeline_.under_way(call.tag.account))
       if (each->row.on == on && (id.empty() ? each->row.label == label : each->row.id == id)) {
-        if (each->followers.size() >= followers_max)
+        if (each->followers.size() >= pipeline::followers_max)
           return base::failure{status{110079, "The order is processing and can not be operated"}};
         return target{each->row, each};
       }
@@ -244,7 +192,7 @@ order_gateway::decision order_gateway::amend(order_call& call, const target& nam
     total.amount = saturating_add(*asked.amount, row.filled);
   const decimal qty = total.amount.value_or(row.qty);
   const decimal price = total.price.value_or(row.price);
-  if (qty == row.qty && price == row.price && queues_[call.tag.account].waiting == 0)
+  if (qty == row.qty && price == row.price && pipeline_.is_idle(call.tag.account))
     return {{10001, "The order remains unchanged as the parameters entered match the existing ones."}};
   if (const order* open = in_engine(row))
     if (const auto why = exchange_.core().check_edit(*open, total, host_.now());

@@ -2,6 +2,7 @@
 
 #include "sim/dialects/bybit/access_control.hpp"
 #include "sim/dialects/bybit/backend.hpp"
+#include "sim/dialects/common/order_pipeline.hpp"
 
 #include <functional>
 #include <memory>
@@ -21,26 +22,12 @@ struct order_call {
 /// Checks order requests and answers "taken". The engine acts later, and only the streams tell how it went.
 class order_gateway {
 public:
-  order_gateway(host_services& host, backend& exchange, access_control& access)
-      : host_{host}, exchange_{exchange}, access_{access}, options_{settings_of(host)} {}
+  order_gateway(host_services& host, backend& exchange, access_control& access);
 
   void serve(client& from, order_call call);
 
 private:
-  static constexpr std::size_t followers_max = 64;
-
-  /// An order between gateway and engine. The task that will place it owns it.
-  struct in_flight {
-    order_row row;
-    std::vector<std::function<void()>> followers{}; // amends and cancels that wait for it
-    bool has_arrived = false;
-  };
-
-  struct account_queue {
-    std::vector<std::weak_ptr<in_flight>> orders;
-    base::time_point last_due{};
-    std::size_t waiting = 0;
-  };
+  using pipeline = order_pipeline<order_row>;
 
   /// What the gateway has decided: a refusal, or the answer and the engine's work.
   struct decision {
@@ -53,7 +40,7 @@ private:
   /// The order that an amend or a cancel names.
   struct target {
     order_row row;
-    std::weak_ptr<in_flight> under_way{};
+    std::weak_ptr<pipeline::in_flight> under_way{};
   };
 
   [[nodiscard]] decision decide(order_call& call);
@@ -63,7 +50,6 @@ private:
   [[nodiscard]] decision cancel_all(order_call& call);
   [[nodiscard]] status check_new(const order_request& asked, const order_row& row);
   [[nodiscard]] base::result<target, status> find_target(order_call& call);
-  [[nodiscard]] std::vector<std::shared_ptr<in_flight>> under_way(const std::string& account);
   [[nodiscard]] bool is_label_used(const std::string& account, const std::string& label);
 
   [[nodiscard]] order* in_engine(const order_row& row) {
@@ -71,8 +57,7 @@ private:
   }
 
   void pass_on(const order_call& call, const admission& admitted, decision decided);
-  void run_in_turn(const std::string& account, bool at_once, std::function<void()> work);
-  void arrive(const order_request& asked, in_flight& taken);
+  void arrive(const order_request& asked, const order_row& row);
   void amend_now(const request_tag& by, const order_row& row, edit_request asked);
   void push_unchanged(const std::string& account, const order_row& row, std::string_view reason);
 
@@ -80,7 +65,7 @@ private:
   backend& exchange_;
   access_control& access_;
   const settings& options_;
-  std::map<std::string, account_queue> queues_;
+  pipeline pipeline_;
 };
 
 } // namespace cafnode::sim::bybit

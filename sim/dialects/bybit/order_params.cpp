@@ -9,18 +9,6 @@ bool is_label(std::string_view text) {
   return text.size() <= 36 && text.find_first_not_of(allowed) == std::string_view::npos;
 }
 
-/// One of `words`, as the literal. The first is the default of a parameter that is not required.
-std::string_view read_word(params& given, std::string_view name, std::initializer_list<std::string_view> words,
-                           bool is_required) {
-  const std::string_view text = given.text(name);
-  const auto* found = std::find(words.begin(), words.end(), text);
-  if (found != words.end())
-    return *found;
-  if (is_required || !text.empty())
-    given.refuse(std::string{name} + " invalid");
-  return *words.begin();
-}
-
 } // namespace
 
 const symbol_row* read_symbol(params& given, const backend& exchange) {
@@ -35,9 +23,9 @@ order_row read_new_order(params& given, const symbol_row& on, decimal mark) {
   order_row row{.on = &on, .label = std::string{given.text("orderLinkId")}};
   if (!is_label(row.label))
     given.refuse("orderLinkId must be at most 36 letters, digits, - and _");
-  row.is_buy = read_word(given, "side", {"Buy", "Sell"}, true) == "Buy";
-  row.is_market = read_word(given, "orderType", {"Limit", "Market"}, true) == "Market";
-  row.time_in_force = read_word(given, "timeInForce", {"GTC", "IOC", "FOK", "PostOnly"}, false);
+  row.is_buy = given.word("side", {"Buy", "Sell"}, true) == "Buy";
+  row.is_market = given.word("orderType", {"Limit", "Market"}, true) == "Market";
+  row.time_in_force = given.word("timeInForce", {"GTC", "IOC", "FOK", "PostOnly"}, false);
   row.reduce_only = given.flag("reduceOnly") && on.group != category::spot;
   row.position_idx = static_cast<int>(std::clamp<std::int64_t>(given.integer("positionIdx").value_or(0), -1, 3));
   row.qty = given.number("qty").value_or(decimal{});

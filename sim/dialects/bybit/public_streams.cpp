@@ -44,14 +44,14 @@ void public_streams::subscribe(client& to, const std::string& name) {
     if (of.kind == feed::ticker)
       of.ticker = fields_of(exchange_.ticker_of(*of.on), group != category::spot);
   }
-  of.subscribers.insert(to.line->id());
+  of.subscribers.add(to);
   if (of.kind != feed::trades)
     deliver(host_, to, of.kind == feed::book ? book_frame(of, "snapshot", of.book) : ticker_frame(of, {}));
 }
 
 void public_streams::unsubscribe(const client& from, const std::string& name) {
   if (const auto found = streams_.find({session_of(from).group, name}); found != streams_.end())
-    found->second.subscribers.erase(from.line->id());
+    found->second.subscribers.remove(from);
 }
 
 void public_streams::publish() {
@@ -82,20 +82,6 @@ frame_text public_streams::ticker_frame(const stream& of, const ticker_fields& b
                                 exchange_.book_seq(*of.on), now_ms(host_)));
 }
 
-/// A copy, since sending may end a connection and with it its subscription.
-std::vector<client*> public_streams::listeners(const stream& of) {
-  std::vector<client*> all;
-  for (const std::uint64_t id : of.subscribers)
-    if (client* found = host_.find(id))
-      all.push_back(found);
-  return all;
-}
-
-void public_streams::send_all(const stream& of, const frame_text& frame) {
-  for (client* each : listeners(of))
-    deliver(host_, *each, frame);
-}
-
 void public_streams::publish_book(stream& of) {
   const base::time_point now = host_.clock.now().steady;
   const bool repeats = of.depth == 1 && now - of.sent >= std::chrono::seconds{3};
@@ -111,17 +97,10 @@ void public_streams::publish_book(stream& of) {
   if (!changes.empty())
     of.update += static_cast<std::uint64_t>(host_.chance.between(1, settings_of(host_).book_u_step_max));
   const frame_text frame = of.depth == 1 ? book_frame(of, "snapshot", of.book) : book_frame(of, "delta", changes);
-  bool restarts = false;
-  for (client* each : listeners(of)) {
-    if (const auto gap = host_.faults.strike(fault_type::gap, each->line->id(), ""))
-      restarts = restarts || gap->text("how", "") == "restart";
-    else
-      deliver(host_, *each, frame);
-  }
-  if (!restarts)
+  if (!of.subscribers.send_update(host_, frame))
     return;
   of.update = 1;
-  send_all(of, book_frame(of, "snapshot", of.book));
+  of.subscribers.send(host_, book_frame(of, "snapshot", of.book));
 }
 
 void public_streams::publish_ticker(stream& of) {
@@ -129,7 +108,7 @@ void public_streams::publish_ticker(stream& of) {
   of.due = host_.clock.now().steady + std::chrono::milliseconds{100};
   const ticker_fields before = std::exchange(of.ticker, fields_of(exchange_.ticker_of(*of.on), !is_spot));
   if (before != of.ticker)
-    send_all(of, ticker_frame(of, is_spot ? ticker_fields{} : before));
+    of.subscribers.send(host_, ticker_frame(of, is_spot ? ticker_fields{} : before));
 }
 
 void public_streams::publish_trades(const stream& of, const std::vector<trade>& trades) {
@@ -144,8 +123,8 @@ void public_streams::publish_trades(const stream& of, const std::vector<trade>& 
                      each.amount.to_string(), padded(each.price, of.on->tick),
                      ticks.at(static_cast<std::size_t>(each.tick_direction)), each.id, each.seq);
   if (!rows.empty())
-    send_all(of, make_frame(fmt::format(R"({{"topic":"{}","type":"snapshot","ts":{},"data":[{}]}})", of.name,
-                                        now_ms(host_), rows)));
+    of.subscribers.send(host_, make_frame(fmt::format(R"({{"topic":"{}","type":"snapshot","ts":{},"data":[{}]}})",
+                                                      of.name, now_ms(host_), rows)));
 }
 
 } // namespace cafnode::sim::bybit

@@ -2,6 +2,7 @@
 
 #include "sim/dialects/bybit/backend.hpp"
 #include "sim/dialects/bybit/session.hpp"
+#include "sim/dialects/common/subscriber_set.hpp"
 
 namespace cafnode::sim::bybit {
 
@@ -27,7 +28,7 @@ private:
     const symbol_row* on = nullptr;
     std::string name{};
     std::size_t depth = 0;
-    std::set<std::uint64_t> subscribers{};
+    subscriber_set subscribers{};
     base::time_point due{};
     base::time_point sent{};
     book_view book{}; // as the subscribers have it
@@ -39,8 +40,6 @@ private:
   [[nodiscard]] std::optional<stream> parse(category group, std::string_view name) const;
   [[nodiscard]] frame_text book_frame(const stream& of, std::string_view type, const book_view& levels) const;
   [[nodiscard]] frame_text ticker_frame(const stream& of, const ticker_fields& before) const;
-  [[nodiscard]] std::vector<client*> listeners(const stream& of);
-  void send_all(const stream& of, const frame_text& frame);
   void publish_book(stream& of);
   void publish_ticker(stream& of);
   void publish_trades(const stream& of, const std::vector<trade>& trades);

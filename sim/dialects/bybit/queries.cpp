@@ -20,12 +20,6 @@ page open_page(query& asked, std::int64_t usual, std::int64_t most, bool may_end
   return made;
 }
 
-/// The moment whose state a query shows.
-base::time_point seen_at(query& asked, std::int64_t lag_max_ms) {
-  const std::chrono::milliseconds drawn{lag_max_ms == 0 ? 0 : asked.host.chance.between(0, lag_max_ms)};
-  return asked.host.now().steady - std::min<base::duration>(std::max(asked.lag, drawn), versions<order_row>::lag_max);
-}
-
 /// Which orders a list is about: `orderId` stands over `orderLinkId`, and both over the symbols.
 struct order_filter {
   explicit order_filter(query& asked)
@@ -141,7 +135,7 @@ std::string list_realtime(query& asked) {
   const bool wants_closed = asked.given.integer("openOnly").value_or(0) != 0;
   const settings& options = settings_of(asked.host);
   const account_records& records = asked.exchange.state_of(asked.account).records;
-  return list_orders(asked, filter, seen_at(asked, options.realtime_lag_ms),
+  return list_orders(asked, filter, seen_at(asked.host, asked.lag, options.realtime_lag_ms),
                      [&](const order_record& record, const order_row& seen) {
                        return (filter.names_one() || seen.is_open() != wants_closed) &&
                               (seen.is_open() || records.is_recent(record, options.recent_closed_max));
@@ -154,7 +148,7 @@ std::string list_history(query& asked) {
   const std::string_view state = asked.given.text("orderStatus");
   const settings& options = settings_of(asked.host);
   const std::int64_t kept_from_ms = now_ms(asked.host) - options.unfilled_history_ms;
-  return list_orders(asked, filter, seen_at(asked, options.history_lag_ms),
+  return list_orders(asked, filter, seen_at(asked.host, asked.lag, options.history_lag_ms),
                      [&](const order_record&, const order_row& seen) {
                        return !seen.is_open() && span.has(seen.created_ms) && (state.empty() || state == seen.status) &&
                               (!seen.filled.is_zero() || seen.updated_ms > kept_from_ms);
@@ -165,7 +159,7 @@ std::string list_executions(query& asked) {
   const order_filter filter{asked};
   const time_span span{asked};
   const std::string_view type = asked.given.text("execType");
-  const base::time_point then = seen_at(asked, settings_of(asked.host).history_lag_ms);
+  const base::time_point then = seen_at(asked.host, asked.lag, settings_of(asked.host).history_lag_ms);
   page rows = open_page(asked, 50, 100, true);
   const auto& all = asked.exchange.state_of(asked.account).records.executions();
   for (auto each = all.rbegin(); each != all.rend() && !rows.is_full(); ++each)
@@ -182,7 +176,7 @@ std::string list_positions(query& asked) {
     asked.given.refuse("category only supports linear, inverse or option");
   if (filter.group == category::linear && filter.symbol.empty() && filter.settle.empty())
     asked.given.refuse("symbol or settleCoin is required");
-  const base::time_point then = seen_at(asked, settings_of(asked.host).realtime_lag_ms);
+  const base::time_point then = seen_at(asked.host, asked.lag, settings_of(asked.host).realtime_lag_ms);
   const account_records& records = asked.exchange.state_of(asked.account).records;
   page rows = open_page(asked, 20, 200, false);
   std::uint64_t key = asked.exchange.symbols().size() * 3;

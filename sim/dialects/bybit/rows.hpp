@@ -1,6 +1,8 @@
 #pragma once
 
-#include "runtime/base/decimal.hpp"
+#include "sim/dialects/common/api_status.hpp"
+#include "sim/dialects/common/holdings.hpp"
+#include "sim/dialects/common/market_view.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -8,8 +10,6 @@
 #include <string_view>
 
 namespace cafnode::sim::bybit {
-
-using base::decimal;
 
 enum class category : std::uint8_t { linear, inverse, spot };
 
@@ -94,22 +94,6 @@ struct position_row {
   std::uint64_t seq = 0;
 };
 
-struct coin_row {
-  std::string coin{};
-  decimal balance{};
-  decimal unrealized{};
-  decimal order_margin{};
-  decimal position_margin{};
-  decimal usd_price{};
-};
-
-struct book_level {
-  decimal price{};
-  decimal size{};
-
-  friend bool operator==(const book_level&, const book_level&) = default;
-};
-
 struct ticker_row {
   const symbol_row* on = nullptr;
   decimal last{};
@@ -126,12 +110,7 @@ struct ticker_row {
   std::int64_t next_funding_ms = 0;
 };
 
-/// A `retCode` with its `retMsg`; 0 is success.
-struct status {
-  int code = 0;
-  std::string message = "OK";
-
-  [[nodiscard]] bool failed() const { return code != 0; }
-};
+/// A `retCode` with its `retMsg`.
+using status = api_status;
 
 } // namespace cafnode::sim::bybit

@@ -55,7 +55,8 @@ public:
 
   void watch_sessions() override {
     dcp_.watch();
-    pay_funding();
+    if (funding_.is_due(base::to_unix_ms(host_.clock.now().wall), settings_of(host_).funding_every_ms))
+      exchange_.settle_positions("", "Funding");
     const base::time_point now = host_.now().steady;
     if (now - scanned_ < std::chrono::milliseconds{settings_of(host_).idle_scan_ms})
       return;
@@ -82,18 +83,17 @@ public:
   void on_fault(const fault_spec& fault, bool begins) override {
     if (!begins)
       return;
-    const client* one = host_.find(fault.target.connection);
-    const std::string account{one != nullptr ? one->account() : std::string_view{fault.target.account}};
     if (fault.type == fault_type::maintenance)
       access_.on_maintenance();
-    if (fault.target.connection != 0 && account.empty())
+    const auto account = account_hit(host_, fault);
+    if (!account)
       return;
     if (const auto* labels = fault.params.if_contains("labels"); fault.type == fault_type::forget_orders)
-      exchange_.forget_closed(account, labels != nullptr && *labels == true);
+      exchange_.forget_closed(*account, labels != nullptr && *labels == true);
     if (fault.type == fault_type::funding)
-      exchange_.settle_positions(account, "Funding");
+      exchange_.settle_positions(*account, "Funding");
     if (fault.type == fault_type::liquidate)
-      exchange_.settle_positions(account, fault.text("how", "") == "adl" ? "AdlTrade" : "BustTrade");
+      exchange_.settle_positions(*account, fault.text("how", "") == "adl" ? "AdlTrade" : "BustTrade");
     publish_private(host_, exchange_);
   }
 
@@ -107,14 +107,6 @@ public:
   }
 
 private:
-  void pay_funding() {
-    const std::int64_t every = settings_of(host_).funding_every_ms;
-    const std::int64_t now = base::to_unix_ms(host_.clock.now().wall);
-    const std::int64_t before = std::exchange(watched_ms_, now);
-    if (every > 0 && before != 0 && now / every > before / every)
-      exchange_.settle_positions("", "Funding");
-  }
-
   host_services& host_;
   backend exchange_;
   access_control access_{host_};
@@ -124,49 +116,8 @@ private:
   rest_api rest_{host_, exchange_, access_, orders_, dcp_};
   socket_api sockets_{host_, access_, orders_, market_, dcp_};
   base::time_point scanned_{};
-  std::int64_t watched_ms_ = 0;
+  funding_clock funding_;
 };
-
-/// All but those about Deribit's tokens and about heartbeats that the exchange asks for.
-std::vector<fault_type> honoured_faults() {
-  using enum fault_type;
-  return {close,
-          garble,
-          mute,
-          freeze,
-          delay,
-          drop_acks,
-          duplicate_replies,
-          delay_events,
-          duplicate_events,
-          reorder_events,
-          lose_events,
-          refuse_auth,
-          refuse_upgrade,
-          ignore_upgrade,
-          rate_limit,
-          reject_next,
-          late_cod,
-          no_cod,
-          query_lag,
-          maintenance,
-          settlement,
-          gap,
-          ignore_test,
-          execute_late,
-          clock_offset,
-          ban,
-          http_error,
-          hold_orders,
-          unknown_outcome,
-          fail_edits,
-          delay_queries,
-          hedge_mode,
-          bad_pages,
-          forget_orders,
-          funding,
-          liquidate};
-}
 
 } // namespace
 
@@ -174,7 +125,7 @@ const venue& describe() {
   static const venue described{"bybit",
                                "/v5/private",
                                "",
-                               honoured_faults(),
+                               usual_faults(),
                                [] { return std::make_unique<settings>(); },
                                [](host_services& host, const exchange_options& market) {
                                  return std::make_unique<bybit_dialect>(host, market);

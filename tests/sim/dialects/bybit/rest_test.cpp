@@ -1,5 +1,5 @@
-#include "sim/dialects/bybit/account_records.hpp"
-#include "sim/dialects/bybit/limits.hpp"
+#include "sim/dialects/bybit/backend.hpp"
+#include "sim/dialects/common/rolling_limits.hpp"
 #include "tests/sim/dialects/bybit/bybit_bench.hpp"
 
 #include <set>

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace cafnode::sim::bybit {
+namespace cafnode::sim {
 
 /// What is left of a limit after a request.
 struct allowance {
@@ -35,4 +35,4 @@ private:
   std::map<std::string, std::deque<base::time_point>> used_;
 };
 
-} // namespace cafnode::sim::bybit
+} // namespace cafnode::sim

@@ -1,6 +1,6 @@
-#include "sim/dialects/bybit/limits.hpp"
+#include "sim/dialects/common/rolling_limits.hpp"
 
-namespace cafnode::sim::bybit {
+namespace cafnode::sim {
 
 allowance rolling_limits::take(const std::string& key, std::int64_t limit, base::time_point now) {
   if (limit <= 0)
@@ -19,4 +19,4 @@ void rolling_limits::prune(base::time_point now) {
   std::erase_if(used_, [this, now](const auto& each) { return each.second.back() + window_ <= now; });
 }
 
-} // namespace cafnode::sim::bybit
+} // namespace cafnode::sim

@@ -1,8 +1,9 @@
-// What the checks of Bybit's clients share. Arguments: the simulator's HTTP root.
+// What the checks of public clients share. Arguments: the roots of the simulator's HTTP API and control API.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 
 export const http = process.argv[2];
+export const control = process.argv[3];
 export const ws = http.replace('http', 'ws');
 export const key = 'sim-key';
 export const secret = 'sim-secret';
@@ -30,4 +31,19 @@ export async function until(what, find) {
 export async function step(name, run) {
   await within(run(), `end of '${name}'`);
   console.log(`ok  ${name}`);
+}
+
+/** ccxt's `urls.api` with every origin replaced. */
+export function pointed(urls) {
+  if (typeof urls === 'string') return urls.replace(/^\w+:\/\/[^/]+/, urls.startsWith('ws') ? ws : http);
+  return Object.fromEntries(Object.entries(urls).map(([name, each]) => [name, pointed(each)]));
+}
+
+/** Keeps all that a watch method gives. */
+export function collect(watch) {
+  const seen = [];
+  (async () => {
+    for (;;) seen.push(...(await watch()).map((each) => ({ ...each })));
+  })();
+  return seen;
 }

@@ -1,0 +1,40 @@
+#include "sim/dialects/common/holdings.hpp"
+
+#include "sim/engine/engine.hpp"
+
+namespace cafnode::sim {
+
+std::vector<coin_row> balances_of(engine& core, const std::string& account) {
+  ledger& money = core.accounts();
+  const auto* owner = money.of(account);
+  if (owner == nullptr)
+    return {};
+  const auto marks = core.instruments().marks();
+  std::vector<coin_row> coins;
+  for (const auto& [coin, held] : owner->wallets) {
+    decimal usd_price = whole(1);
+    for (const auto& each : core.instruments().all())
+      if (each->what.base == coin)
+        usd_price = each->index;
+    coins.push_back({coin, held.balance, money.unrealized(*owner, coin, marks), held.held,
+                     money.positions_margin(*owner, coin, marks), usd_price});
+  }
+  return coins;
+}
+
+decimal apply_fill(decimal& size, decimal& entry, decimal change, decimal price, const instrument& on) {
+  const decimal before = absolute(size);
+  const decimal amount = absolute(change);
+  const bool grows = size.is_zero() || (size > decimal{}) == (change > decimal{});
+  size = size + change;
+  if (grows) {
+    const wide cost = (before.is_zero() ? 0 : cost_of(on, before, entry)) + cost_of(on, amount, price);
+    entry = average_of(on, absolute(size), cost);
+    return {};
+  }
+  if (amount >= before)
+    entry = size.is_zero() ? decimal{} : price;
+  return std::min(before, amount);
+}
+
+} // namespace cafnode::sim
