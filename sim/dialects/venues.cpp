@@ -1,8 +1,10 @@
 #include "sim/dialects/venues.hpp"
 
 #include "runtime/base/invariant.hpp"
+#include "sim/dialects/binance/venue.hpp"
 #include "sim/dialects/bybit/venue.hpp"
 #include "sim/dialects/deribit/venue.hpp"
+#include "sim/dialects/okx/venue.hpp"
 
 #include <vector>
 
@@ -11,7 +13,7 @@ namespace cafnode::sim {
 namespace {
 
 std::vector<const venue*> all_venues() {
-  return {&describe_deribit(), &bybit::describe()};
+  return {&describe_deribit(), &bybit::describe(), &okx::describe(), &binance::describe()};
 }
 
 } // namespace

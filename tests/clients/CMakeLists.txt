@@ -15,8 +15,15 @@ add_test(NAME shadow_api
   COMMAND ${CAFNODE_CLIENT_PYTHON} "${PROJECT_SOURCE_DIR}/tests/e2e/shadow_api.py" --bin $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(shadow_api PROPERTIES LABELS e2e TIMEOUT 300)
 
-# Bybit's clients. Skipped, too, where there are no network namespaces.
-add_test(NAME clients.bybit
-  COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/bybit_clients.py"
-    $<TARGET_FILE:exchange-sim> "${CMAKE_BINARY_DIR}/clients/bybit")
-set_tests_properties(clients.bybit PROPERTIES LABELS clients SKIP_RETURN_CODE 77 TIMEOUT 500)
+# A venue's clients from npm. Skipped, too, where there are no network namespaces.
+function(cafnode_clients_test venue packages)
+  add_test(NAME clients.${venue}
+    COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/venue_clients.py"
+      $<TARGET_FILE:exchange-sim> "${CMAKE_BINARY_DIR}/clients/${venue}" ${venue} "${packages}" ${ARGN})
+  set_tests_properties(clients.${venue} PROPERTIES LABELS clients SKIP_RETURN_CODE 77 TIMEOUT 500)
+endfunction()
+
+cafnode_clients_test(bybit "bybit-api@4.7.7 ccxt@4.5.92" bybit_api_check.mjs bybit_ccxt_check.mjs)
+cafnode_clients_test(binance "binance@3.6.5 @binance/derivatives-trading-usds-futures@38.1.1 ccxt@4.5.92"
+  binance_api_check.mjs binance_connector_check.mjs binance_ccxt_check.mjs)
+cafnode_clients_test(okx "okx-api@3.2.3 ccxt@4.5.92" okx_api_check.mjs okx_ccxt_check.mjs)

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "sim/dialects/okx/rows.hpp"
+#include "sim/engine/order_entry.hpp"
+#include "sim/engine/venue_rules.hpp"
+
+#include <vector>
+
+namespace cafnode::sim::okx {
+
+/// What is traded, in the order of the engine's indexes.
+[[nodiscard]] std::vector<instrument_row> traded_instruments();
+
+/// Order ids rise over all instruments; trade ids count per instrument.
+[[nodiscard]] venue_rules rules_for(const std::vector<instrument_row>& rows);
+
+/// A refusal of the engine in OKX's words.
+[[nodiscard]] api_status status_of(const refusal& why);
+
+/// An order for the engine.
+[[nodiscard]] order_request request_of(const order_row& row, listing& at);
+
+/// Copies what the engine may change of an order into its row.
+void update_row(order_row& row, const order& from, const instrument& on);
+
+} // namespace cafnode::sim::okx

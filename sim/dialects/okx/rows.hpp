@@ -1,0 +1,119 @@
+#pragma once
+
+#include "sim/dialects/common/api_status.hpp"
+#include "sim/engine/number.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace cafnode::sim::okx {
+
+/// One listed instrument. Sizes are contracts, or the base coin on spot.
+struct instrument_row {
+  std::string_view type{}; // SWAP, FUTURES or SPOT
+  std::string id{};
+  std::int64_t code = 0; // instIdCode
+  std::string base{};
+  std::string quote{};
+  decimal contract_value{}; // in the base coin, or in USD if it is inverse
+  decimal tick{};
+  decimal lot{};
+  decimal size_min{};
+  std::int64_t expires_ms = 0;
+  std::size_t number = 0; // the engine's index
+
+  [[nodiscard]] bool is_spot() const { return type == "SPOT"; }
+
+  [[nodiscard]] bool is_inverse() const { return quote == "USD"; }
+
+  [[nodiscard]] const std::string& settle() const { return is_inverse() ? base : quote; }
+
+  [[nodiscard]] std::string family() const { return base + "-" + quote; }
+
+  /// What `size` is worth in the quote currency, and in the one that it settles in.
+  [[nodiscard]] decimal notional(decimal size, decimal price) const {
+    return is_inverse() ? multiply(size, contract_value) : multiply(multiply(size, contract_value), price);
+  }
+
+  [[nodiscard]] decimal settled_value(decimal size, decimal price) const {
+    return is_inverse() ? divide(notional(size, price), price) : notional(size, price);
+  }
+};
+
+/// One fill of an order. A fee that is paid is negative.
+struct fill_part {
+  std::string trade_id{};
+  decimal price{};
+  decimal size{};
+  decimal fee{};
+  decimal fee_rate{};
+  decimal profit{};
+  decimal mark{};
+  decimal index{};
+  bool is_maker = false;
+  std::int64_t at_ms = 0;
+};
+
+/// An order in OKX's words. The views point to literals.
+struct order_row {
+  const instrument_row* on = nullptr;
+  std::string id{};
+  std::string label{};
+  std::string tag{};
+  bool is_buy = true;
+  bool reduce_only = false;
+  int position_idx = 0; // 0 net, 1 long, 2 short
+  std::string_view type = "limit";
+  std::string_view mode = "cross";
+  std::string_view state = "live";
+  std::string_view category = "normal";
+  std::string cancel_source{};
+  decimal price{};
+  decimal size{};
+  decimal filled{};
+  decimal average{};
+  decimal fee{};
+  decimal profit{};
+  fill_part last{};
+  std::int64_t created_ms = 0;
+  std::int64_t updated_ms = 0;
+
+  [[nodiscard]] bool is_open() const { return state == "live" || state == "partially_filled"; }
+
+  [[nodiscard]] bool has_price() const { return type != "market" && type != "optimal_limit_ioc"; }
+};
+
+/// One message of the orders channel.
+struct order_update {
+  order_row order{};
+  bool has_fill = false; // `order.last` is news
+  std::string request_id{};
+  std::string_view amend_result{};
+  api_status failure{};
+};
+
+/// The fill is `order.last`.
+struct fill_row {
+  order_row order{};
+  std::uint64_t bill_id = 0;
+  int sub_type = 0;
+};
+
+struct position_row {
+  const instrument_row* on = nullptr;
+  int position_idx = 0;
+  decimal size{}; // below zero when short
+  decimal entry{};
+  decimal profit{};
+  decimal fee{};
+  decimal funding{};
+  std::string_view mode = "cross";
+  std::string trade_id{};
+  std::int64_t created_ms = 0;
+  std::int64_t updated_ms = 0;
+};
+
+inline constexpr decimal funding_rate = decimal::from_raw(10'000); // 0.01 %
+inline constexpr int leverage = 10;
+
+} // namespace cafnode::sim::okx
