@@ -26,13 +26,10 @@ cafnode_test(binance_tests POINTS
   SOURCES
     binance_countdown_test.cpp binance_frames_test.cpp binance_market_test.cpp binance_orders_test.cpp
     binance_queries_test.cpp binance_setup_test.cpp binance_signature_test.cpp seed_damage_test.cpp mutant_switch.cpp
-    ../../fuzz/binance_fuzz.cpp ${binance_cost}
+    ../../fuzz/binance_fuzz.cpp ${binance_cost} ${binance_draft}
   DEPS cafnode::venues LABELS unit)
 target_compile_definitions(binance_tests PRIVATE CAFNODE_FUZZ_TARGET="binance_fuzz")
-add_library(binance_draft OBJECT EXCLUDE_FROM_ALL ${binance_draft})
-cafnode_unite(binance_draft)
-target_link_libraries(binance_draft PRIVATE cafnode_warnings cafnode::base)
-target_compile_options(binance_draft PRIVATE -O0)
+add_custom_target(binance_draft DEPENDS binance_tests)
 
 cafnode_test(okx_tests POINTS
   SOURCES

@@ -1,0 +1,57 @@
+#pragma once
+
+#include "actors/venues/binance/active_symbols.hpp"
+#include "actors/venues/binance/decode_account.hpp"
+#include "actors/venues/binance/errors.hpp"
+#include "actors/venues/binance/signer.hpp"
+#include "actors/venues/rest/connection.hpp"
+
+namespace cafnode::binance {
+
+// With a login:
+inline constexpr venues::lane trade_lane = 0;
+inline constexpr venues::lane private_lane = 1;
+// Without:
+inline constexpr venues::lane public_lane = 0;
+inline constexpr venues::lane market_lane = 1;
+
+using venues::rest::sooner;
+
+/// What the parts of one machine share, beyond what any exchange with REST needs.
+class connection final : public venues::rest::connection {
+public:
+  explicit connection(venues::machine_config config) : venues::rest::connection{std::move(config), "Binance"} {}
+
+  [[nodiscard]] const signer& secret() const noexcept { return secret_; }
+
+  [[nodiscard]] active_symbols& symbols() noexcept { return symbols_; }
+
+  [[nodiscard]] bool has_countdown() const noexcept {
+    return trades() && config().cancel_on_disconnect && !config().timer_tag.empty();
+  }
+
+  /// Takes note of an order, whichever way it was told. One that lives in hedge mode ends a connection that trades.
+  void heard(const order_row& row) {
+    if (row.is_hedged && row.order.state == venues::order_state::open)
+      refuse_hedge_mode();
+    else if (trades())
+      symbols_.heard(row.order, now().steady);
+  }
+
+  void refuse_hedge_mode() {
+    if (trades())
+      give_up(venues::give_up::refused, hedge_mode_advice);
+  }
+
+  /// Binance has warned the address: until then only cancels leave.
+  void hold_until(base::time_point end) noexcept { held_until_ = std::max(held_until_, end); }
+
+  [[nodiscard]] bool is_held() const noexcept { return now().steady < held_until_; }
+
+private:
+  signer secret_{config().client_secret};
+  active_symbols symbols_{has_countdown()};
+  base::time_point held_until_{};
+};
+
+} // namespace cafnode::binance

@@ -1,0 +1,106 @@
+#include "actors/venues/binance/countdown.hpp"
+
+#include "runtime/base/points.hpp"
+
+#include <algorithm>
+
+namespace cafnode::binance {
+
+namespace {
+
+constexpr const char* countdown_path = "/fapi/v1/countdownCancelAll";
+constexpr key_set<1> countdown_keys{"answer", 1, {"countdownTime"}};
+constexpr std::chrono::milliseconds permit_looked_at{100};
+constexpr std::chrono::seconds countdown_retry_max{1};
+constexpr std::int64_t firing_ms = 1000; // for all orders of a symbol to be cancelled
+
+} // namespace
+
+bool countdown::covers(std::string_view symbol) const {
+  const auto found = timers_.find(symbol);
+  return found != timers_.end() && found->second.confirmed &&
+         link_.now().steady < *found->second.confirmed + 2 * period();
+}
+
+bool countdown::start(const std::string& symbol) {
+  if (timers_.size() >= active_symbols::symbols_max && !timers_.contains(symbol))
+    return false;
+  auto& of = timers_[symbol];
+  const bool is_started = of.under_way != 0 || set(symbol, of);
+  due_ = sooner(due_, of.due);
+  return is_started;
+}
+
+bool countdown::set(const std::string& symbol, timer& of) {
+  const auto now = link_.now();
+  const bool checks_permit = !CAFNODE_MUTANT(binance_timer_without_permit);
+  if ((checks_permit && !link_.out().may_write()) || link_.is_held() || !rest_.has_room(true)) {
+    of.due = now.steady + permit_looked_at;
+    return false;
+  }
+  of.due = now.steady + period();
+  ++of.under_way;
+  const auto after_ms = link_.config().cancel_after.count();
+  const auto now_ms = link_.exchange_ms();
+  const auto on_its_way = link_.config().answer_deadline + rest_.write_window(); // in our queue, then signed
+  link_.out().emit(
+      venues::cancel_timer_set{symbol, now_ms + after_ms, now_ms + on_its_way.count() + after_ms + firing_ms, false});
+  auto what = symbol_call(countdown_path, symbol, 10, "countdownTime=" + std::to_string(after_ms));
+  what.method = "POST";
+  what.is_urgent = true;
+  what.needs_permit = checks_permit;
+  rest_.ask(std::move(what), [this, symbol, now](const rest_outcome& answer) { on_answer(symbol, now, answer); });
+  return true;
+}
+
+void countdown::on_answer(const std::string& symbol, base::moment asked, const rest_outcome& answer) {
+  auto& of = timers_.at(symbol);
+  --of.under_way;
+  auto failure = answer.failure;
+  if (!failure && !answer.result->walk(countdown_keys, [](std::size_t, std::string_view) { return true; }))
+    failure = rest_.unreadable(countdown_path, *answer.result);
+  const auto now = link_.now().steady;
+  if (!failure) {
+    of.confirmed = std::max(of.confirmed.value_or(asked.steady), asked.steady);
+    of.has_failed = false;
+    // Our reading of the exchange's clock is behind by a round trip at most.
+    const auto took_ms = std::chrono::ceil<std::chrono::milliseconds>(now - asked.steady).count();
+    const auto fires_ms = link_.exchange_ms() + link_.config().cancel_after.count();
+    link_.out().emit(venues::cancel_timer_set{symbol, fires_ms - took_ms, fires_ms + took_ms + firing_ms, true,
+                                              link_.exchange_ms() + took_ms});
+  } else if (failure->code == code_unknown_symbol) {
+    of.due = now + 2 * active_symbols::doubt_lasts; // it can have no orders
+  } else {
+    const auto retry_in = std::min<base::duration>(period(), countdown_retry_max);
+    of.due = std::min(of.due, now + retry_in);
+    due_ = sooner(due_, of.due);
+    if (!std::exchange(of.has_failed, true))
+      link_.out().emit(
+          venues::upkeep_failed{"the countdown of " + symbol.substr(0, 40) +
+                                    " was not renewed; if it runs out, Binance cancels the orders: " + failure->text,
+                                retry_in});
+  }
+  on_outcome_(symbol, failure);
+}
+
+void countdown::tick() {
+  const auto now = link_.now().steady;
+  if (const auto due = next_due(); !due || now < *due || link_.is_over())
+    return;
+  const auto active = link_.symbols().names(now);
+  link_.symbols().forget_news();
+  std::erase_if(timers_, [&](const auto& one) { return one.second.under_way == 0 && !active.contains(one.first); });
+  due_.reset();
+  for (const auto& symbol : active) {
+    auto& of = timers_.try_emplace(symbol, timer{.due = now}).first->second;
+    if (of.due <= now)
+      static_cast<void>(set(symbol, of));
+    due_ = sooner(due_, of.due);
+  }
+}
+
+std::optional<base::time_point> countdown::next_due() const {
+  return link_.has_countdown() && link_.symbols().has_news() ? link_.now().steady : due_;
+}
+
+} // namespace cafnode::binance

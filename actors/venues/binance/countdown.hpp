@@ -1,0 +1,51 @@
+#pragma once
+
+#include "actors/venues/binance/rest_client.hpp"
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+namespace cafnode::binance {
+
+/// Keeps `countdownCancelAll` running in each active symbol, while this node may write. A countdown is never switched
+/// off: that of a symbol without orders runs out.
+class countdown {
+public:
+  /// A request for a symbol has its outcome.
+  using listener = std::function<void(const std::string& symbol, const std::optional<venues::request_failed>& failure)>;
+
+  countdown(rest_client& rest, listener on_outcome)
+      : rest_{rest}, link_{rest.link()}, on_outcome_{std::move(on_outcome)} {}
+
+  /// Whether an order may leave now: the countdown runs, and will not fire before its next renewal can arrive.
+  [[nodiscard]] bool covers(std::string_view symbol) const;
+
+  /// Sets it for an order that waits, unless a request for that is under way. False: that cannot be done now.
+  [[nodiscard]] bool start(const std::string& symbol);
+
+  void tick();
+  [[nodiscard]] std::optional<base::time_point> next_due() const;
+
+private:
+  struct timer {
+    std::optional<base::time_point> confirmed{}; // when the latest request that has worked was made
+    base::time_point due{};
+    int under_way = 0;
+    bool has_failed = false;
+  };
+
+  [[nodiscard]] bool set(const std::string& symbol, timer& of);
+  void on_answer(const std::string& symbol, base::moment asked, const rest_outcome& answer);
+
+  [[nodiscard]] base::duration period() const noexcept { return base::duration{link_.config().cancel_after} / 3; }
+
+  rest_client& rest_;
+  connection& link_;
+  listener on_outcome_;
+  std::map<std::string, timer, std::less<>> timers_;
+  std::optional<base::time_point> due_;
+};
+
+} // namespace cafnode::binance

@@ -1,0 +1,206 @@
+#include "actors/venues/binance/order_requests.hpp"
+
+#include "actors/venues/binance/venue.hpp"
+#include "runtime/base/points.hpp"
+
+#include <algorithm>
+
+namespace cafnode::binance {
+
+namespace {
+
+constexpr std::int64_t default_window_ms = 5000;
+constexpr std::int64_t window_max_ms = 60'000;
+
+std::string_view method_of(venues::endpoint kind) {
+  return kind == venues::endpoint_place  ? "order.place"
+         : kind == venues::endpoint_edit ? "order.modify"
+                                         : "order.cancel";
+}
+
+} // namespace
+
+order_requests::order_requests(rest_client& rest)
+    : rest_{rest},
+      link_{rest.link()},
+      calls_{link_, "trade", &method_of},
+      countdown_{rest, [this](const std::string& symbol, const auto& failure) { release(symbol, failure); }} {}
+
+std::string order_requests::frame_of(request_id id, std::string_view method, parameters all,
+                                     std::int64_t valid_until_ms) const {
+  // Timestamp and window add up to `valid_until_ms`, however well the exchange's clock is known.
+  receive_window window{link_.exchange_ms(), default_window_ms};
+  if (valid_until_ms != 0)
+    window.window_ms = CAFNODE_MUTANT(binance_fresh_window)
+                           ? window_max_ms
+                           : std::min(valid_until_ms - window.timestamp_ms, window_max_ms);
+  return write_signed(id, method, std::move(all), link_.config().client_id, link_.secret(), window);
+}
+
+void order_requests::send(request_id id, std::string_view method, parameters all, std::int64_t valid_until_ms) {
+  link_.send(trade_lane, frame_of(id, method, std::move(all), valid_until_ms));
+}
+
+void order_requests::not_sent(request_id id, std::string why, venues::refusal_reason reason) {
+  calls_.refuse({id, 0, venues::disposition::retry, "not sent: " + std::move(why), false, reason});
+}
+
+bool order_requests::refuse_if_held(request_id id) {
+  if (link_.is_held())
+    not_sent(id, "Binance has warned this outgoing address (429), and going on would get it banned",
+             venues::refusal_reason::over_budget);
+  return link_.is_held();
+}
+
+order_requests::request_id order_requests::place(const venues::order_request& order) {
+  const auto id = calls_.begin(venues::endpoint_place, order.instrument, order.valid_until_ms);
+  if (id == 0 || refuse_if_held(id))
+    return id;
+  if (const auto why = unsupported_in(order); !why.empty()) {
+    calls_.refuse({id, 0, venues::disposition::reject, std::string{why}, false, venues::refusal_reason::bad_request});
+    return id;
+  }
+  link_.symbols().placing(order.instrument, link_.now().steady);
+  if (!link_.has_countdown() || countdown_.covers(order.instrument) || CAFNODE_MUTANT(binance_order_before_timer))
+    send(id, method_of(venues::endpoint_place), place_parameters(order), order.valid_until_ms);
+  else if (countdown_.start(order.instrument))
+    waiting_.push_back({id, order, link_.now().steady + link_.config().answer_deadline});
+  else
+    not_sent(id, "the countdown of its symbol cannot be set now", venues::refusal_reason::not_live);
+  return id;
+}
+
+void order_requests::release(const std::string& symbol, const std::optional<venues::request_failed>& failure) {
+  for (auto& one : std::exchange(waiting_, {})) {
+    const auto valid_until_ms = one.order.valid_until_ms;
+    if (one.order.instrument != symbol)
+      waiting_.push_back(std::move(one));
+    else if (failure && failure->code == code_unknown_symbol)
+      calls_.refuse({one.id, failure->code, failure->disposition, failure->text, true, failure->reason});
+    else if (failure)
+      not_sent(one.id, "the countdown was not set: " + failure->text, venues::refusal_reason::not_live);
+    else if (one.due <= link_.now().steady || (valid_until_ms != 0 && valid_until_ms <= link_.exchange_ms()) ||
+             !countdown_.covers(symbol))
+      not_sent(one.id, "the countdown was set too late", venues::refusal_reason::expired);
+    else if (!refuse_if_held(one.id) && !link_.out().send_held(one.id, trade_lane,
+                                                               frame_of(one.id, method_of(venues::endpoint_place),
+                                                                        place_parameters(one.order), valid_until_ms)))
+      not_sent(one.id, "this node's lease has run out", venues::refusal_reason::not_live);
+  }
+}
+
+order_requests::request_id order_requests::modify(const venues::edit_request& change) {
+  const auto id = calls_.begin(venues::endpoint_edit, change.instrument, change.valid_until_ms);
+  if (id == 0 || refuse_if_held(id))
+    return id;
+  edits_.emplace(id, sent_edit{change, link_.now().steady + link_.config().answer_deadline});
+  send(id, method_of(venues::endpoint_edit), modify_parameters(change), change.valid_until_ms);
+  return id;
+}
+
+order_requests::request_id order_requests::cancel(const venues::order_ref& order) {
+  const auto id = calls_.begin(venues::endpoint_cancel, order.instrument, 0);
+  if (id != 0)
+    send(id, method_of(venues::endpoint_cancel), order_parameters(order), 0);
+  return id;
+}
+
+/// Binance refuses an edit that changes nothing. The order is what was asked for, so it is the answer.
+bool order_requests::ask_if_unchanged(const answer_frame& answer) {
+  const auto edit = answer.error.code == code_no_change ? edits_.find(answer.id) : edits_.end();
+  if (edit == edits_.end())
+    return false;
+  const auto& change = edit->second.change;
+  if (!std::exchange(edit->second.changed_nothing, true))
+    send(answer.id, "order.status", order_parameters({change.instrument, change.order_id, change.label}), 0);
+  return true;
+}
+
+void order_requests::on_answer(const answer_frame& answer, reader& in) {
+  if (!answer.has_error && answer.result == nullptr)
+    return link_.complain({fault_kind::wrong_shape, "an answer has neither a result nor an error"});
+  if (std::ranges::count(waiting_, answer.id, &waiting_order::id) != 0)
+    return link_.complain({fault_kind::unknown_reply, "an answer to a request that was not sent"});
+  if (ask_if_unchanged(answer))
+    return;
+  const auto edit = edits_.extract(answer.id);
+  const auto request = calls_.take(answer.id);
+  if (answer.error.code == code_outside_window || answer.error.code == code_late_at_engine)
+    rest_.refresh_time();
+  if (!request && !calls_.was_late(answer.id))
+    link_.complain(
+        {answer.has_error ? fault_kind::unsolicited_error : fault_kind::unknown_reply,
+         answer.has_error ? failure_of("an answer to no request", answer.error).text : "an answer to no request"});
+  if (!request)
+    return;
+  tell_order_counts(answer, *request);
+  if (!answer.has_error) {
+    in.go_to(answer.result);
+    return tell_result(answer.id, request->kind, edit && !edit.mapped().changed_nothing, in);
+  }
+  auto failure = failure_of(method_of(request->kind), answer.error);
+  failure.request = answer.id;
+  link_.out().emit(failure);
+}
+
+void order_requests::tell_result(request_id id, venues::endpoint kind, bool may_cancel, reader& in) {
+  order_row row;
+  bool is_usable = false;
+  if (!in.record(is_usable, [&] { return read_row(in, row); }) || !is_usable)
+    return link_.out().emit(venues::request_failed{id, 0, venues::disposition::unknown,
+                                                   std::string{method_of(kind)} + ": the answer cannot be read"});
+  auto& order = row.order;
+  const auto cause = order.cause();
+  if (may_cancel && (cause == venues::cancel_cause::user || cause == venues::cancel_cause::other))
+    order.cancel_reason = to_string(venues::cancel_cause::edit);
+  if (kind == venues::endpoint_place && order.post_only && row.is_expired && order.filled.is_zero())
+    return link_.out().emit(venues::request_failed{id, 0, venues::disposition::reprice,
+                                                   "order.place: the post-only order would have traded at once", false,
+                                                   venues::refusal_reason::would_cross});
+  if (kind == venues::endpoint_place && order.created_ms == 0)
+    order.created_ms = order.updated_ms;
+  link_.heard(row);
+  link_.out().emit(venues::order_accepted{id, std::move(order), {}});
+}
+
+void order_requests::tell_order_counts(const answer_frame& answer, const venues::rest::order_calls::taken& request) {
+  if (request.kind == venues::endpoint_cancel)
+    return;
+  bool is_full = false;
+  for (const auto& [use, rule] :
+       {std::pair{answer.orders_per_10s, rate_rules[0]}, std::pair{answer.orders_per_minute, rate_rules[1]}}) {
+    if (use.limit <= 0)
+      continue;
+    is_full = is_full || use.count >= use.limit;
+    link_.out().emit(venues::rate_reported{request.kind, request.instrument, use.limit,
+                                           std::max<std::int64_t>(use.limit - use.count, 0), rule.window});
+  }
+  if (answer.error.code == code_too_many_orders && !is_full)
+    link_.out().emit(venues::rate_reported{request.kind, request.instrument, 0, 0, rate_rules[0].window});
+}
+
+bool order_requests::tick() {
+  const auto now = link_.now().steady;
+  std::erase_if(edits_, [now](const auto& one) { return one.second.due <= now; });
+  std::erase_if(waiting_, [this, now](const waiting_order& one) {
+    if (one.due <= now)
+      not_sent(one.id, "the countdown of its symbol was not set in time", venues::refusal_reason::expired);
+    return one.due <= now;
+  });
+  countdown_.tick();
+  return calls_.tick();
+}
+
+std::optional<base::time_point> order_requests::next_due() const {
+  return sooner(calls_.next_due(), countdown_.next_due());
+}
+
+void order_requests::abandon() {
+  for (const auto& one : std::exchange(waiting_, {}))
+    not_sent(one.id, "the connection ended before the countdown of its symbol was set",
+             venues::refusal_reason::not_live);
+  calls_.tick(); // tells those that were not sent
+  calls_.abandon();
+}
+
+} // namespace cafnode::binance

@@ -1,0 +1,244 @@
+#include "actors/venues/binance/queries.hpp"
+
+#include "actors/venues/binance/decode_market.hpp"
+#include "actors/venues/binance/trade_history.hpp"
+#include "actors/venues/binance/venue.hpp"
+#include "actors/venues/rest/query_string.hpp"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+
+namespace cafnode::binance {
+
+namespace {
+
+constexpr const char* open_orders_path = "/fapi/v1/openOrders";
+constexpr const char* order_path = "/fapi/v1/order";
+constexpr const char* all_orders_path = "/fapi/v1/allOrders";
+constexpr const char* positions_path = "/fapi/v3/positionRisk";
+constexpr const char* balances_path = "/fapi/v3/balance";
+constexpr const char* instruments_path = "/fapi/v1/exchangeInfo";
+constexpr const char* cancel_all_path = "/fapi/v1/allOpenOrders";
+constexpr std::size_t orders_per_page = 1000;
+constexpr key_set<1> cancelled_keys{"answer", 1, {"code"}};
+
+venues::rest::call open_orders_call(std::string_view symbol) {
+  return symbol_call(open_orders_path, symbol, symbol.empty() ? 40 : 1);
+}
+
+/// The state of a mass cancel, which is one request for each symbol.
+struct mass_cancel {
+  std::size_t waiting = 0;
+  std::int64_t count = 0;
+  bool has_effect = false;
+  std::optional<venues::request_failed> failure;
+};
+
+} // namespace
+
+queries::queries(rest_client& rest) : query_calls{rest, query_credits}, rest_{rest}, link_{rest.link()} {}
+
+venues::orders_listed queries::listing_of(request_id id, row_list<order_row>& list) {
+  venues::orders_listed listed{id, {}, 0, list.unreadable};
+  for (auto& row : list.rows) {
+    link_.heard(row);
+    listed.orders.push_back(std::move(row.order));
+  }
+  return listed;
+}
+
+queries::request_id queries::open_orders() {
+  const auto id = begin("open orders");
+  if (id != 0)
+    rest_.ask(open_orders_call({}), [this, id, asked = link_.now().steady](const rest_outcome& outcome) {
+      auto list = rows_of<order_row>(rest_, open_orders_path, outcome);
+      auto listed = listing_of(id, list);
+      if (!list.failure && list.unreadable == 0)
+        link_.symbols().listed(asked);
+      answer(id, list.failure, std::move(listed));
+    });
+  return id;
+}
+
+queries::request_id queries::look_up(const venues::order_ref& order) {
+  const auto id = order.order_id.empty() && order.label.empty() ? 0 : begin("the look-up of an order");
+  if (id == 0)
+    return 0;
+  const bool by_id = !order.order_id.empty();
+  const std::string name{by_id ? order.order_id : order.label};
+  auto what = symbol_call(order_path, order.instrument, 1);
+  venues::rest::add_parameter(what.query, by_id ? "orderId" : "origClientOrderId", name);
+  rest_.ask(std::move(what),
+            [this, id, by_id, name, symbol = std::string{order.instrument}](const rest_outcome& outcome) {
+              row_list<order_row> list{outcome.failure, {}};
+              if (list.failure && list.failure->code == code_no_such_order &&
+                  list.failure->disposition == venues::disposition::gone)
+                list.failure.reset();
+              auto* in = outcome.result;
+              bool is_usable = false;
+              if (in != nullptr && !in->record(is_usable, [&] { return read_row(*in, list.rows.emplace_back()); }))
+                list.failure = rest_.unreadable(order_path, *in);
+              if (in != nullptr)
+                link_.tell_notes(*in);
+              // An answer with another order has not looked for ours, and proves nothing.
+              list.unreadable = std::erase_if(list.rows, [&](const order_row& row) {
+                return !is_usable ||
+                       (by_id ? row.order.order_id != name || row.order.instrument != symbol : row.order.label != name);
+              });
+              answer(id, list.failure, listing_of(id, list));
+            });
+  return id;
+}
+
+/// The latest orders by their creation. A later page ends where the one before began.
+queries::request_id queries::closed_orders(std::string_view instrument, std::size_t offset) {
+  const auto id = begin("closed orders");
+  if (id == 0)
+    return 0;
+  auto what = symbol_call(all_orders_path, instrument, 5, "limit=1000");
+  const auto next_page = offset == 0 ? next_pages_.end() : next_pages_.find(instrument);
+  const auto cursor = next_page == next_pages_.end() ? std::string{} : next_page->second;
+  if (!cursor.empty())
+    venues::rest::add_parameter(what.query, "endTime", cursor);
+  rest_.ask(std::move(what), [this, id, cursor, symbol = std::string{instrument}](const rest_outcome& outcome) {
+    auto list = rows_of<order_row>(rest_, all_orders_path, outcome);
+    const auto oldest = std::ranges::min_element(list.rows, {}, [](const auto& row) { return row.order.created_ms; });
+    const bool is_full = list.rows.size() + list.unreadable >= orders_per_page && oldest != list.rows.end();
+    const auto next = is_full && oldest->order.created_ms > 0 ? std::to_string(oldest->order.created_ms) : cursor;
+    std::erase_if(list.rows, [](const order_row& row) { return row.order.state == venues::order_state::open; });
+    auto listed = listing_of(id, list);
+    listed.has_more = next != cursor && !listed.orders.empty();
+    if (listed.has_more)
+      next_pages_[symbol] = next;
+    answer(id, list.failure, std::move(listed));
+  });
+  return id;
+}
+
+queries::request_id queries::fills_of(const venues::order_ref& order, bool is_old) {
+  const auto id = order.order_id.empty() ? 0 : begin("the trades of an order");
+  if (id != 0)
+    read_trades_of(rest_, order, is_old, [this, id](venues::fills_listed listed, auto failure) {
+      listed.request = id;
+      answer(id, std::move(failure), std::move(listed));
+    });
+  return id;
+}
+
+queries::request_id queries::fills_since(std::string_view instrument, std::int64_t since_ms) {
+  const auto id = begin("trades");
+  if (id != 0)
+    read_trades_since(rest_, std::string{instrument}, since_ms, [this, id](venues::fills_listed listed, auto failure) {
+      listed.request = id;
+      answer(id, std::move(failure), std::move(listed));
+    });
+  return id;
+}
+
+queries::request_id queries::positions() {
+  const auto id = begin("positions");
+  if (id != 0)
+    rest_.ask(symbol_call(positions_path, {}, 5), [this, id](const rest_outcome& outcome) {
+      auto list = rows_of<position_row>(rest_, positions_path, outcome);
+      venues::positions_listed listed{id, {}, 0, list.unreadable};
+      for (auto& row : list.rows) {
+        if (!row.is_hedged) {
+          listed.positions.push_back(std::move(row.position));
+        } else if (!row.position.size.is_zero()) { // one side of two is not the position
+          ++listed.unreadable;
+          link_.refuse_hedge_mode();
+        }
+      }
+      answer(id, list.failure, std::move(listed));
+    });
+  return id;
+}
+
+queries::request_id queries::balances() {
+  const auto id = begin("balances");
+  if (id != 0)
+    rest_.ask(symbol_call(balances_path, {}, 5), [this, id](const rest_outcome& outcome) {
+      auto list = rows_of<venues::balance_report>(rest_, balances_path, outcome);
+      answer(id, list.failure, venues::balances_listed{id, std::move(list.rows)});
+    });
+  return id;
+}
+
+queries::request_id queries::instruments() {
+  const auto id = begin("instruments");
+  if (id == 0)
+    return 0;
+  rest_.ask({.path = instruments_path, .is_signed = false}, [this, id](const rest_outcome& outcome) {
+    venues::instruments_listed listed{id, {}, {}};
+    if (outcome.failure || !read_instruments(*outcome.result, listed.instruments))
+      return answer(id, outcome.failure ? *outcome.failure : rest_.unreadable(instruments_path, *outcome.result),
+                    listed);
+    link_.tell_notes(*outcome.result);
+    listed.unreadable = outcome.result->passed_over();
+    answer(id, std::nullopt, std::move(listed));
+  });
+  return id;
+}
+
+/// The weight of an endpoint that this version does not use is not known, and is taken for the highest of a read.
+queries::request_id queries::read(std::string_view path, std::string_view params) {
+  constexpr std::array<std::string_view, 4> light{balances_path, positions_path, all_orders_path,
+                                                  "/fapi/v1/accountConfig"};
+  const bool is_light = std::ranges::find(light, path) != light.end();
+  return read_path("/fapi/", {.path = std::string{path}, .is_signed = link_.has_login(), .weight = is_light ? 5 : 40},
+                   params);
+}
+
+/// The open orders say which symbols there are, and how many orders: the answer to the cancel does not.
+queries::request_id queries::cancel_all(std::string_view instrument) {
+  const auto id = begin_cancel_all();
+  if (id == 0)
+    return 0;
+  auto what = open_orders_call(instrument);
+  what.is_urgent = true;
+  rest_.ask(std::move(what), [this, id, symbol = std::string{instrument}](const rest_outcome& outcome) {
+    cancel_symbols(id, symbol, rows_of<order_row>(rest_, open_orders_path, outcome));
+  });
+  return id;
+}
+
+void queries::cancel_symbols(request_id id, const std::string& instrument, row_list<order_row> open) {
+  std::map<std::string, std::int64_t> counts;
+  for (const auto& symbol : instrument.empty() ? link_.symbols().names(link_.now().steady) : std::set{instrument})
+    counts[symbol];
+  for (const auto& row : open.rows)
+    if (row.order.instrument.empty())
+      ++open.unreadable;
+    else if (instrument.empty() || row.order.instrument == instrument)
+      ++counts[row.order.instrument];
+  const auto all = std::make_shared<mass_cancel>();
+  all->waiting = counts.size();
+  if (instrument.empty() && (open.failure || open.unreadable != 0))
+    all->failure = open.failure.value_or(venues::request_failed{
+        0, 0, venues::disposition::unknown, std::string{open_orders_path} + ": some open orders cannot be read"});
+  if (counts.empty())
+    return end_cancel_all(id, 0, all->failure);
+  for (const auto& [symbol, count] : counts) {
+    auto what = symbol_call(cancel_all_path, symbol, 1);
+    what.method = "DELETE";
+    what.is_urgent = true;
+    rest_.ask(std::move(what), [this, id, all, orders = count,
+                                is_named = !instrument.empty()](const rest_outcome& outcome) {
+      auto failure = outcome.failure;
+      if (!failure && !outcome.result->walk(cancelled_keys, [](std::size_t, std::string_view) { return true; }))
+        failure = rest_.unreadable(cancel_all_path, *outcome.result);
+      all->has_effect = all->has_effect || !failure;
+      all->count += failure ? 0 : orders;
+      if (failure && (is_named || failure->code != code_unknown_symbol)) // an order may have been tried in no symbol
+        all->failure = std::move(failure);
+      if (--all->waiting != 0)
+        return;
+      if (all->failure && all->has_effect)
+        all->failure->disposition = venues::disposition::unknown; // it has happened in part
+      end_cancel_all(id, all->count, all->failure);
+    });
+  }
+}
+
+} // namespace cafnode::binance

@@ -1,0 +1,37 @@
+#pragma once
+
+#include "actors/venues/binance/rest_client.hpp"
+#include "actors/venues/rest/query_calls.hpp"
+
+namespace cafnode::binance {
+
+/// What the machine's owner asks by REST. No answer is dated: Binance does not say when it read its content.
+class queries final : public venues::rest::query_calls {
+public:
+  using request_id = venues::request_id;
+
+  explicit queries(rest_client& rest);
+
+  request_id open_orders();
+
+  /// By its id, or by its label if it has none.
+  request_id look_up(const venues::order_ref& order);
+  request_id closed_orders(std::string_view instrument, std::size_t offset);
+  request_id fills_of(const venues::order_ref& order, bool is_old = false);
+  request_id fills_since(std::string_view instrument, std::int64_t since_ms);
+  request_id positions();
+  request_id balances();
+  request_id instruments();
+  request_id read(std::string_view path, std::string_view params);
+  request_id cancel_all(std::string_view instrument);
+
+private:
+  venues::orders_listed listing_of(request_id id, row_list<order_row>& list);
+  void cancel_symbols(request_id id, const std::string& instrument, row_list<order_row> open);
+
+  rest_client& rest_;
+  connection& link_;
+  std::map<std::string, std::string, std::less<>> next_pages_; // by symbol: the time up to which closed orders go on
+};
+
+} // namespace cafnode::binance

@@ -1,0 +1,26 @@
+#include "actors/venues/binance/venue.hpp"
+
+#include <simdjson.h>
+
+#include <algorithm>
+
+namespace cafnode::binance {
+
+std::string channel_of(venues::market_feed feed, std::string_view instrument, bool) {
+  using venues::market_feed;
+  std::string name{instrument};
+  std::transform(name.begin(), name.end(), name.begin(),
+                 [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
+  return name.append(feed == market_feed::ticker ? "@ticker"
+                     : feed == market_feed::book ? "@depth@100ms"
+                                                 : "@aggTrade");
+}
+
+std::string account_id_in(std::string_view result) {
+  simdjson::dom::parser parser;
+  std::string_view alias;
+  const auto fault = parser.parse(result.data(), result.size()).at(0)["accountAlias"].get(alias);
+  return fault == simdjson::SUCCESS ? std::string{alias.substr(0, 64)} : std::string{};
+}
+
+} // namespace cafnode::binance

@@ -1,0 +1,132 @@
+#include "tests/actors/venues/binance_rig.hpp"
+
+namespace cafnode::test::binance_rig {
+
+namespace {
+
+constexpr const char* countdown_answer = R"({"symbol":"BTCUSDT","countdownTime":"30000"})";
+
+machine_config with_countdown() {
+  auto config = trading();
+  config.cancel_on_disconnect = true;
+  config.timer_tag = "tag";
+  return config;
+}
+
+/// Lets time pass, and confirms each request. Gives how many there were.
+int renewals_in(rig& one, std::chrono::seconds span) {
+  int count = 0;
+  for (; span > 0s; --span)
+    for (one.pass(1s); !one.asked.empty(); ++count)
+      CHECK(
+          one.answer(countdown_answer).starts_with("/fapi/v1/countdownCancelAll?symbol=BTCUSDT&countdownTime=30000&"));
+  return count;
+}
+
+} // namespace
+
+TEST_CASE("binance: the first order of a symbol waits for its countdown, and keeps its deadline") {
+  rig one{with_countdown()};
+  one.go_live();
+  one.place(start_ms + 2000);
+  one.place(start_ms + 2000);
+  const auto announced = one.take<cancel_timer_set>();
+  REQUIRE(one.asked.size() == 1);
+  CHECK((one.sent[0].empty() && !announced.is_confirmed && one.asked[0].weight == 10 && one.asked[0].method == "POST"));
+  one.pass(100ms);
+  one.answer(countdown_answer);
+  const auto set = one.take<cancel_timer_set>();
+  CHECK((set.is_confirmed && set.instrument == "BTCUSDT" && set.earliest_ms <= start_ms + 30'000 &&
+         set.latest_ms > start_ms + 30'100));
+  CHECK((announced.earliest_ms <= set.earliest_ms && announced.latest_ms >= set.latest_ms));
+  CHECK((one.sent[0].size() == 2 && has(one.sent[0].at(0), R"("recvWindow":1901,)")));
+  one.place();
+  one.place(0, "ETHUSDT");
+  CHECK((one.sent[0].size() == 3 && has(one.asked.at(0).target, "ETHUSDT")));
+}
+
+TEST_CASE("binance: an order whose countdown is not set in time is not sent, and that is known") {
+  rig one{with_countdown()};
+  one.go_live();
+  one.place(start_ms + 2000);
+  SUBCASE("it fails") {
+    one.answer("", 502);
+  }
+  SUBCASE("it comes after the order's deadline") {
+    one.pass(3s);
+    one.answer(countdown_answer);
+  }
+  SUBCASE("it never comes") {
+    one.pass(5s);
+  }
+  SUBCASE("the lease is over") {
+    one.is_writer = false;
+    one.answer(countdown_answer);
+  }
+  SUBCASE("the connection ends") {
+    one.venue->abandon(one.now, one);
+  }
+  one.pass(1ms);
+  CHECK((one.take<request_failed>().disposition == disposition::retry && one.sent[0].empty() &&
+         one.venue->pending() == 0));
+}
+
+TEST_CASE("binance: a countdown is renewed while its symbol has orders, adopted ones too, and is never switched off") {
+  rig one{with_countdown()};
+  one.go_live();
+  CHECK(renewals_in(one, 30s) == 0);
+  one.venue->list_open_orders(one.now, one);
+  one.answer("[" + order_row() + "]");
+  CHECK(renewals_in(one, 295s) == 30);
+  one.feed(1, update({{"X", "CANCELED"}}));
+  CHECK(renewals_in(one, 300s) == 0);
+}
+
+TEST_CASE("binance: an order whose end was not told is forgotten by a later list") {
+  rig one{with_countdown()};
+  one.go_live();
+  one.feed(1, update());
+  CHECK(renewals_in(one, 95s) == 10);
+  one.venue->list_open_orders(one.now, one);
+  one.answer("[]");
+  CHECK(renewals_in(one, 60s) == 0);
+}
+
+TEST_CASE("binance: a node that may not write renews no countdown") {
+  rig one{with_countdown()};
+  one.go_live();
+  one.feed(1, update());
+  one.takes_requests = false;
+  one.pass(1s);
+  one.is_writer = false;
+  one.takes_requests = true;
+  CHECK(renewals_in(one, 40s) == 0);
+  one.is_writer = true;
+  CHECK(renewals_in(one, 1s) == 1);
+}
+
+TEST_CASE("binance: a renewal that fails is told once, and no order leaves under a countdown that is about to fire") {
+  rig one{with_countdown()};
+  one.go_live();
+  one.feed(1, update());
+  CHECK(renewals_in(one, 1s) == 1);
+  for (int second = 0; second < 20; ++second)
+    for (one.pass(1s); !one.asked.empty();)
+      one.answer("", 502);
+  CHECK(has(one.take<upkeep_failed>().text, "the countdown of BTCUSDT was not renewed"));
+  one.place();
+  CHECK(one.sent[0].empty());
+  one.answer(countdown_answer);
+  CHECK(one.sent[0].size() == 1);
+}
+
+TEST_CASE("binance: without a tag there is no countdown") {
+  auto config = with_countdown();
+  config.timer_tag.clear();
+  rig one{config};
+  one.go_live();
+  one.accept(one.place(), order_row());
+  CHECK((renewals_in(one, 30s) == 0 && one.sent[0].size() == 1));
+}
+
+} // namespace cafnode::test::binance_rig

@@ -1,0 +1,190 @@
+#include "tests/actors/venues/binance_rig.hpp"
+
+namespace cafnode::test::binance_rig {
+
+namespace {
+
+template<class Row>
+std::string rows(int count, Row row) {
+  std::string text;
+  for (int at = 0; at < count; ++at)
+    text += (at == 0 ? "[" : ",") + row(at);
+  return text + "]";
+}
+
+} // namespace
+
+TEST_CASE("binance: open orders come in one dear answer, in which two symbols may share an id") {
+  rig one;
+  one.go_live();
+  one.venue->list_open_orders(one.now, one);
+  CHECK(one.asked.at(0).weight == 40);
+  one.answer("[" + order_row() + "," + order_row({{"symbol", "ETHUSDT"}, {"clientOrderId", "b"}}) + ",7]");
+  const auto listed = one.take<orders_listed>();
+  CHECK((listed.orders.size() == 2 && listed.unreadable == 1 && listed.exchange_ms == 0));
+}
+
+TEST_CASE("binance: what is no list is never taken for an empty one") {
+  rig one;
+  one.go_live();
+  for (const auto* body : {"", "null", "{}", "[", "<html>", R"({"code":-1007,"msg":"x"})"}) {
+    one.venue->list_open_orders(one.now, one);
+    one.answer(body);
+    CHECK(one.take<request_failed>().disposition == disposition::unknown);
+  }
+}
+
+TEST_CASE("binance: only -2013 says that an order is not there") {
+  rig one;
+  one.go_live();
+  one.venue->query_label("a", "BTCUSDT", one.now, one);
+  CHECK(one.answer(error_body(-2013), 400).starts_with("/fapi/v1/order?symbol=BTCUSDT&origClientOrderId=a&"));
+  const auto absent = one.take<orders_listed>();
+  CHECK((absent.orders.empty() && absent.unreadable == 0));
+  one.venue->look_up_order({"ETHUSDT", "11", "b"}, one.now, one);
+  one.answer(order_row());
+  const auto another = one.take<orders_listed>();
+  CHECK((another.orders.empty() && another.unreadable == 1));
+  one.venue->look_up_order({"BTCUSDT", "11", "a"}, one.now, one);
+  one.answer(order_row());
+  CHECK(one.take<orders_listed>().orders.size() == 1);
+}
+
+// ccxt/ccxt#6615: an order that the look-up denies is still named by its trade.
+TEST_CASE("binance: trades take their labels from their orders") {
+  rig one;
+  one.go_live();
+  one.venue->list_fills_since("BTCUSDT", start_ms - 1000, one.now, one);
+  one.answer("[" + trade_row(2, 11) + "," + trade_row(1, 9, start_ms - 5) + "]");
+  CHECK(one.answer("[" + order_row() + "]").starts_with("/fapi/v1/allOrders?symbol=BTCUSDT&limit=1000&orderId=9&"));
+  CHECK(one.asked.at(0).target.starts_with("/fapi/v1/order?symbol=BTCUSDT&orderId=9&"));
+  SUBCASE("one that is too old for the list is asked for by itself") {
+    one.answer(order_row({{"orderId", "=9"}, {"clientOrderId", "old"}}));
+    const auto listed = one.take<fills_listed>();
+    CHECK((listed.fills.at(0).label == "old" && listed.fills.at(1).label == "a" && listed.unreadable == 0 &&
+           !listed.has_more));
+  }
+  SUBCASE("a trade without an order leaves the list no proof") {
+    one.answer(error_body(-2013), 400);
+    CHECK(one.take<fills_listed>().unreadable == 1);
+  }
+}
+
+TEST_CASE("binance: a span of trades is cut until it fits a page, and goes on from there") {
+  rig one;
+  one.go_live();
+  one.venue->list_fills_since("BTCUSDT", start_ms - 2000, one.now, one);
+  const auto full = rows(1000, [](int at) { return trade_row(at, 11, start_ms - 2000 + at); });
+  one.answer(full);
+  SUBCASE("it fits") {
+    CHECK(has(one.answer("[]"), "&endTime=" + std::to_string(start_ms - 1501) + "&"));
+    const auto listed = one.take<fills_listed>();
+    CHECK((listed.has_more && listed.next_ms() == start_ms - 1500));
+  }
+  SUBCASE("it never does") {
+    for (int pages = 0; !one.asked.empty(); one.answer(full))
+      REQUIRE(++pages < 20);
+    CHECK(has(one.take<request_failed>().text, "do not end"));
+  }
+}
+
+TEST_CASE("binance: the search for labels is bounded, and the next page gets further") {
+  rig one;
+  one.go_live();
+  one.venue->list_fills_since("BTCUSDT", start_ms - 2000, one.now, one);
+  one.answer(rows(40, [](int at) { return trade_row(at, at, start_ms - 1000 + at); }));
+  for (int id = 0; !one.asked.empty(); ++id)
+    one.answer("[" + order_row({{"orderId", "=" + std::to_string(id)}}) + "]");
+  const auto listed = one.take<fills_listed>();
+  CHECK((listed.fills.size() == 24 && listed.has_more && listed.next_ms() == start_ms - 976));
+}
+
+TEST_CASE("binance: old trades are read in spans of seven days") {
+  rig one;
+  one.go_live();
+  one.venue->list_fills_since("BTCUSDT", 0, one.now, one);
+  one.answer("[]");
+  CHECK(one.take<fills_listed>().next_ms() == start_ms - 1 - std::int64_t{82} * 86'400'000);
+  one.venue->list_order_fills({"BTCUSDT", "11", "a"}, true, one.now, one);
+  int spans = 0;
+  for (; !one.asked.empty(); ++spans)
+    CHECK(has(one.answer("[" + trade_row(1, 11) + (spans == 0 ? "," + trade_row(2, 12) : "") + "]"), "orderId=11"));
+  const auto listed = one.take<fills_listed>();
+  CHECK((spans == 13 && listed.fills.size() == 1 && listed.fills[0].label == "a" && listed.unreadable == 1));
+}
+
+TEST_CASE("binance: closed orders page backwards, and end where a page repeats") {
+  rig one;
+  one.go_live();
+  const auto page = rows(1000, [](int at) {
+    return order_row({{"orderId", "=" + std::to_string(at)},
+                      {"time", "=" + std::to_string(500 + at)},
+                      {"status", at == 3 ? "NEW" : "FILLED"}});
+  });
+  one.venue->list_closed_orders("BTCUSDT", false, one.now, one);
+  one.answer(page);
+  const auto first = one.take<orders_listed>();
+  CHECK((first.orders.size() == 999 && first.has_more));
+  one.venue->list_more_closed_orders("BTCUSDT", 999, one.now, one);
+  CHECK(has(one.answer(page), "endTime=500&"));
+  CHECK(!one.take<orders_listed>().has_more);
+}
+
+TEST_CASE("binance: a mass cancel names each symbol, also one whose order no list shows yet") {
+  rig one;
+  one.go_live();
+  one.place(0, "ETHUSDT");
+  one.venue->cancel_all({}, one.now, one);
+  one.answer("[" + order_row() + "," + order_row({{"orderId", "=12"}}) + "]");
+  CHECK(one.asked.at(0).method == "DELETE");
+  CHECK(one.answer(error_body(200)).starts_with("/fapi/v1/allOpenOrders?symbol=BTCUSDT&"));
+  SUBCASE("done") {
+    CHECK(has(one.answer(error_body(200)), "ETHUSDT"));
+    CHECK(one.take<all_cancelled>().count == 2);
+  }
+  SUBCASE("done in part") {
+    one.answer(error_body(-1008), 503);
+    CHECK(one.take<request_failed>().disposition == disposition::unknown);
+  }
+}
+
+TEST_CASE("binance: the mass cancel of a symbol leaves although its orders cannot be listed") {
+  rig one;
+  one.go_live();
+  one.venue->cancel_all("BTCUSDT", one.now, one);
+  one.answer("", 502);
+  one.answer(error_body(200));
+  CHECK(one.take<all_cancelled>().count == 0);
+}
+
+TEST_CASE("binance: balances, and the account's name among them") {
+  const std::string body =
+      R"([{"accountAlias":"SgsR","asset":"USDT","balance":"100","crossUnPnl":"-1.5","availableBalance":"80"}])";
+  rig one;
+  one.go_live();
+  one.venue->list_balances(one.now, one);
+  one.answer(body);
+  const auto balance = one.take<balances_listed>().balances.at(0);
+  CHECK((balance.currency == "USDT" && balance.equity == number("98.5") && balance.available == number("80")));
+  one.venue->read(binance::registry_row.account.method, "{}", one.now, one);
+  one.answer(body);
+  CHECK(binance::account_id_in(one.shown) == "SgsR");
+  CHECK(one.venue->read("/sapi/v1/capital", "{}", one.now, one) == 0);
+}
+
+TEST_CASE("binance: an instrument that is too fine is refused by name, and the rest stay") {
+  rig one{watching({})};
+  one.venue->list_instruments({}, one.now, one);
+  one.answer(
+      R"({"symbols":[{"symbol":"TINY","status":"TRADING","filters":[{"tickSize":"0.000000001","filterType":"PRICE_FILTER"}]},)"
+      R"({"symbol":"A_270326","status":"SETTLING","deliveryDate":1806048000000,"filters":[)"
+      R"({"filterType":"LOT_SIZE","stepSize":"0.1","minQty":"1"},{"stepSize":"5","filterType":"MARKET_LOT_SIZE"}]}]})");
+
+  const auto listed = one.take<instruments_listed>();
+  CHECK(listed.instruments.at(0).unusable == "its tickSize has more than eight places");
+  const auto& rules = listed.instruments.at(1);
+  CHECK((rules.unusable.empty() && rules.amount_step == number("0.1") && rules.expires_ms == 1'806'048'000'000 &&
+         rules.state == instrument_state::paused));
+}
+
+} // namespace cafnode::test::binance_rig
