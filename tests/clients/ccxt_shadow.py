@@ -95,7 +95,8 @@ def check_audit(market, orders):
 
 
 def at_cluster(binaries, folder, orders, is_master):
-    with trading_nodes(binaries) as nodes:
+    stay = ("balance: regions", "balance: regions\n          rebalance: false")  # or one returns to the bot's node
+    with trading_nodes(binaries, changes=[stay]) as nodes:
         for name, holder in holders(nodes).items():
             if holder == TOKYO:  # the bot's node must not get the order
                 nodes.ctl(f"conn move {name} {SINGAPORE}")
