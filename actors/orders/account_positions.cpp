@@ -304,6 +304,12 @@ std::vector<venues::fill_report> account_positions::to_learn(std::uint64_t& plac
 
 // -- what is known ----------------------------------------------------------------------------------------------------
 
+void account_positions::each_ledger(const std::function<void(const ledger&)>& look) const {
+  const std::lock_guard guard{mutex_};
+  for (const auto* each : ledgers_)
+    each->read(std::cref(look));
+}
+
 std::set<std::string> account_positions::expired() const {
   const std::lock_guard guard{mutex_};
   return expired_;

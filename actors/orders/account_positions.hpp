@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <set>
@@ -19,6 +20,7 @@
 namespace cafnode::orders {
 
 class kept_ledger;
+class ledger;
 class order_records;
 
 /// A position as it is shown.
@@ -76,6 +78,9 @@ public:
   // -- what is known --------------------------------------------------------------------------------------------------
 
   [[nodiscard]] const std::string& name() const noexcept { return name_; }
+
+  /// Shows each ledger of the account while nothing changes in it. The caller holds none of them.
+  void each_ledger(const std::function<void(const ledger&)>& look) const;
 
   /// Instruments that have ended and that some ledger still held at the last comparison.
   [[nodiscard]] std::set<std::string> expired() const;

@@ -198,7 +198,7 @@ std::optional<errand> caretaker::take(lane from, std::uint64_t number, const led
   if (is_list({0, *what})) { // one for all who wait for it
     set_due(number, of, from, now.steady + of.pauses.next(chance_));
     if (!is_listing_)
-      list_due_ = now.steady;
+      list_due_ = std::max(now.steady, list_free_at_);
     return std::nullopt;
   }
   of.is_under_way = true;
@@ -224,6 +224,7 @@ std::optional<errand> caretaker::next(lane from, const ledger& book, base::momen
   if (!found && lists_now()) {
     list_due_.reset();
     is_listing_ = true;
+    list_free_at_ = now.steady + limits_.list_gap;
     found = errand{};
   }
   under_way_ += asks && found ? 1 : 0;
@@ -326,6 +327,9 @@ void caretaker::answered(const errand& which, const answer_worth& worth, const l
     if (const auto found = courses_.find(which.intent); found != courses_.end())
       add_evidence(found->second.known, asked, worth, at_ms);
   }
+  if (const auto found = courses_.find(which.intent); found != courses_.end() && cancels_label(which.what))
+    found->second.known.label_cancels =
+        worth.is_whole ? label_cancels_max : static_cast<std::uint8_t>(found->second.known.label_cancels + 1);
   if (asked.kind == question_kind::closed_orders) {
     if (worth.is_whole)
       scans_.listed(asked, at_ms);

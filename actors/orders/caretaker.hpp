@@ -29,6 +29,8 @@ struct care_limits {
   std::size_t many = 4;
   /// After midnight UTC: the exchange cancels good-til-day orders.
   std::chrono::minutes day_ends_at{0};
+  /// At least, from one list of the open orders to the next that an order in doubt asks for.
+  std::chrono::milliseconds list_gap{0};
 };
 
 /// What kind of budget an errand needs, and whom it waits behind.
@@ -132,10 +134,11 @@ private:
   refused_questions refusals_;
   std::optional<base::time_point> list_due_;
   base::backoff list_pauses_;
-  bool is_listed_ = false;     // since the connection began
-  bool is_listing_ = false;    // the question is under way
-  std::int64_t listed_ms_ = 0; // when the exchange last listed all open orders, by its clock
-  std::size_t under_way_ = 0;  // questions
+  base::time_point list_free_at_{}; // see care_limits::list_gap
+  bool is_listed_ = false;          // since the connection began
+  bool is_listing_ = false;         // the question is under way
+  std::int64_t listed_ms_ = 0;      // when the exchange last listed all open orders, by its clock
+  std::size_t under_way_ = 0;       // questions
 };
 
 } // namespace cafnode::orders

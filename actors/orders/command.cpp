@@ -13,11 +13,23 @@ void fields(Archive& all, risk_evidence& of) {
   all(of.at_ms, of.mark, of.is_inverse);
 }
 
+static bool counts_contracts(const std::optional<risk_evidence>& evidence) noexcept {
+  return evidence && !evidence->unit_size.is_zero();
+}
+
+/// Stands last in its record.
+template<class Archive>
+void unit_size_field(Archive& all, std::optional<risk_evidence>& evidence) {
+  if (evidence && has_tail(all, counts_contracts(evidence)))
+    all(evidence->unit_size);
+}
+
 template<class Archive>
 void fields(Archive& all, place& of) {
   all(of.id, of.terms, of.at_ms, of.valid_until_ms);
   if (has_tail(all, !of.origin.key.empty() || of.evidence.has_value()))
     all(of.origin, of.evidence);
+  unit_size_field(all, of.evidence);
 }
 
 template<class Archive>
@@ -25,8 +37,9 @@ void fields(Archive& all, place_again& of) {
   all(of.intent, of.at_ms, of.valid_until_ms);
   if (has_tail(all, of.evidence.has_value() || of.keeps_label))
     all(of.evidence);
-  if (has_tail(all, of.keeps_label))
+  if (has_tail(all, of.keeps_label || counts_contracts(of.evidence)))
     all(of.keeps_label);
+  unit_size_field(all, of.evidence);
 }
 
 template<class Archive>
@@ -69,6 +82,7 @@ void fields(Archive& all, edit& of) {
   all(of.label, of.to);
   if (has_tail(all, of.evidence.has_value()))
     all(of.evidence);
+  unit_size_field(all, of.evidence);
 }
 
 template<class Archive>
@@ -134,6 +148,16 @@ void fields(Archive& all, leg_traded& of) {
 template<class Archive>
 void fields(Archive& all, expired& of) {
   all(of.instrument);
+}
+
+template<class Archive>
+void fields(Archive& all, timer_set& of) {
+  all(of.instrument, of.earliest_ms, of.latest_ms, of.set_ms);
+}
+
+template<class Archive>
+void fields(Archive& all, label_cancelled& of) {
+  all(of.label, of.earliest_ms, of.latest_ms);
 }
 
 namespace {

@@ -16,6 +16,7 @@ struct risk_evidence {
   std::int64_t at_ms = 0;        // by the exchange's clock
   std::optional<decimal> mark{}; // none: no limit needed it, or there was no fresh one
   bool is_inverse = false;       // the amount is in the quote currency
+  decimal unit_size{};           // as of venues::instrument_rules; unless it is zero, the command is of format 6
 };
 
 /// A user wants an order. Its number is the ledger's next.
@@ -161,9 +162,29 @@ struct expired {
   std::string instrument;
 };
 
+// -- format 6 ---------------------------------------------------------------------------------------------------------
+
+inline constexpr std::uint32_t loss_window_format = 6;
+
+/// A cancel timer was set, or may have been, at an exchange that does not tell why an order was cancelled. Times are
+/// the exchange's.
+struct timer_set {
+  std::string instrument;       // empty: all
+  std::int64_t earliest_ms = 0; // of its firing
+  std::int64_t latest_ms = 0;
+  std::int64_t set_ms = 0; // the exchange had it by then; 0: it has not confirmed that
+};
+
+/// The label of an order that seems absent is being cancelled. If that hits it, the order is lost and still wanted.
+struct label_cancelled {
+  std::string label;
+  std::int64_t earliest_ms = 0; // by the exchange's clock
+  std::int64_t latest_ms = 0;
+};
+
 using any = std::variant<place, place_again, unsent, refused, acknowledged, reported, traded, lost, doubted, edit,
                          edit_settled, absent, forgotten, trades_lost, unwanted, wanted_after_all, started, place_ahead,
-                         named, amended, errored, leg_traded, expired>;
+                         named, amended, errored, leg_traded, expired, timer_set, label_cancelled>;
 
 /// Writes a command behind what is there.
 void append_to(std::string& text, const any& command);

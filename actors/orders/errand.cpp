@@ -161,6 +161,17 @@ bool can_be_cancelled(const attempt& which, const evidence& known) noexcept {
   return which.standing == standing::open && !is_filled_and_open(which);
 }
 
+/// Queries may lag by more than anybody thought, and a cancel takes the way of orders: it is the last witness against
+/// an order that would be placed again.
+step with_label_cancelled(step next, const intent& one, const evidence& known, const proof_rules& rules) {
+  if (rules.cancels_absent && next.act == step::act::conclude &&
+      std::holds_alternative<command::absent>(next.conclusion) && one.is_wanted &&
+      one.asked.after_loss == after_loss::restore && known.label_cancels < label_cancels_max &&
+      !CAFNODE_MUTANT(absent_label_not_cancelled))
+    next.act = step::act::cancel;
+  return next;
+}
+
 } // namespace
 
 std::optional<step> next_step(const intent& one, const evidence& known, const proof_rules& rules) {
@@ -182,7 +193,8 @@ std::optional<step> next_step(const intent& one, const evidence& known, const pr
     }
   for (const auto& each : one.attempts) {
     if (each.standing == standing::in_doubt)
-      return find_out(each, known, more_patient(one, each, rules), extra_lag_ms(rules));
+      return with_label_cancelled(find_out(each, known, more_patient(one, each, rules), extra_lag_ms(rules)), one,
+                                  known, rules);
     if (is_filled_and_open(each)) // the news of its end was lost
       return ask(each, kind::by_id);
     if (each.is_known() && each.lacks_trades() && !CAFNODE_MUTANT(missing_fills_not_asked))

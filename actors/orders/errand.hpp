@@ -44,7 +44,11 @@ struct evidence {
   std::int64_t unclear_ms = 0;     // an answer did name it, in a state that this version does not know
   std::int64_t cancelled_ms = 0;   // the `unclear_ms` after which it was last tried to cancel it
   bool sought_trades = false;      // those of this order were asked for, whatever came of that
+  std::uint8_t label_cancels = 0;  // that the exchange got; `label_cancels_max` once it has said that none is open
 };
+
+/// A label is cancelled until the exchange says that no order has it, but not more often than this.
+inline constexpr std::uint8_t label_cancels_max = 3;
 
 using venues::proof_rules;
 
@@ -61,11 +65,16 @@ struct step {
   step::act act = act::ask;
   question ask;
   std::string label;         // of the attempt that it is about
-  std::string order_id;      // to cancel
+  std::string order_id;      // to cancel; empty: by the label
   command::any conclusion{}; // what is proven
   std::int64_t from_ms = 0;  // by the exchange's clock: an answer before that proves nothing; 0: now
   bool goes_first = false;   // it takes risk away
 };
+
+/// Whether it cancels an order that seems absent.
+[[nodiscard]] inline bool cancels_label(const step& what) noexcept {
+  return what.act == step::act::cancel && what.order_id.empty();
+}
 
 /// None: nothing, but to wait for news. The unknown is never dead: what ends a doubt without the exchange's word on the
 /// order itself are answers to several questions, each given when the order could not be on its way any more.

@@ -79,6 +79,8 @@ std::optional<std::string> instrument_table::why_not(const checked_order& order,
     return order.stands ? std::nullopt : unknown(order.instrument, now.steady);
   if (auto wrong = over(*rules, now))
     return wrong;
+  if (!rules->unusable.empty())
+    return rules->unusable;
   if (auto wrong = wrong_amount(*rules, order.amount))
     return wrong;
   if (auto wrong = order.price ? wrong_price(*rules, *order.price) : std::nullopt)

@@ -23,6 +23,11 @@ constexpr widths spoken{{9, 8, 5, 4}, 4};
 constexpr widths packed{{9, 6, 3, 2}, 3};
 constexpr std::size_t code_digits = 8;
 
+// Intents are numbered by the age of their ledger too, and outgrow their packed digits after two years. Their high bits
+// then stand in those of the birth, which has no need of them before the year 2109.
+constexpr unsigned packed_intent_bits = 30;
+constexpr unsigned birth_bits = 42;
+
 std::string base32(std::uint64_t number, std::size_t digits_min) {
   std::string text;
   do {
@@ -100,6 +105,11 @@ std::uint32_t label_shape::mark_of(std::string_view id) const {
   return static_cast<std::uint32_t>(1 + hash_of(id, system_) % marks);
 }
 
+std::string label_shape::tag() const {
+  constexpr std::size_t tag_digits = 12;
+  return "c" + code_of(hash_of(head_, system_), tag_digits);
+}
+
 std::string label_shape::order_name(std::string_view label) const {
   if (sign_.empty())
     return std::string{label.substr(0, head_.size() + packed.parts[0] + packed.parts[1])};
@@ -115,8 +125,9 @@ std::string label_shape::first_label(std::string_view order_name) const {
 }
 
 std::string label_shape::write(const label_parts& parts) const {
-  const std::array<std::uint64_t, 4> numbers{static_cast<std::uint64_t>(parts.birth_ms), parts.intent, parts.epoch,
-                                             parts.attempt};
+  const auto high = sign_.empty() ? parts.intent >> packed_intent_bits : 0;
+  const std::array<std::uint64_t, 4> numbers{static_cast<std::uint64_t>(parts.birth_ms) | high << birth_bits,
+                                             parts.intent - (high << packed_intent_bits), parts.epoch, parts.attempt};
   auto label = head_;
   for (std::size_t i = 0; i < numbers.size(); ++i) {
     const auto text = base32(numbers[i], sign_.empty() || i == 0 ? packed.parts[i] : 1);
@@ -143,7 +154,9 @@ std::optional<label_parts> label_shape::read(std::string_view label) const {
   }
   if (!left.empty())
     return std::nullopt;
-  return label_parts{static_cast<std::int64_t>(numbers[0]), numbers[1], static_cast<std::uint32_t>(numbers[2]),
+  const auto high = sign_.empty() ? numbers[0] >> birth_bits : 0;
+  return label_parts{static_cast<std::int64_t>(numbers[0] - (high << birth_bits)),
+                     numbers[1] | high << packed_intent_bits, static_cast<std::uint32_t>(numbers[2]),
                      static_cast<std::uint32_t>(numbers[3])};
 }
 

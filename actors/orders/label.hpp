@@ -49,6 +49,9 @@ public:
   /// A sum of a user's id that fits into a label; never 0.
   [[nodiscard]] std::uint32_t mark_of(std::string_view id) const;
 
+  /// 13 letters and digits that stand for the connection in its system, on every node and in every run.
+  [[nodiscard]] std::string tag() const;
+
 private:
   [[nodiscard]] std::string check_of(std::string_view text) const;
 

@@ -279,6 +279,16 @@ applied ledger::apply(const command::started& what) {
   return {true, 0, {}};
 }
 
+applied ledger::apply(const command::timer_set& what) {
+  losses_.add(what);
+  return {true, 0, {}};
+}
+
+applied ledger::apply(const command::label_cancelled& what) {
+  losses_.add(what);
+  return {true, 0, {}};
+}
+
 applied ledger::apply(const command::any& what) {
   return std::visit([this](const auto& one) { return apply(one); }, what);
 }
@@ -314,6 +324,13 @@ std::uint64_t ledger::number_of(std::string_view name) const {
 
 std::uint64_t ledger::number_of_order(std::string_view instrument, std::string_view order_id) const {
   return locate({}, order_id, instrument).intent;
+}
+
+bool ledger::is_shared_id(std::string_view order_id) const {
+  const auto [first, end] = order_ids_.equal_range(order_id);
+  return std::any_of(first, end, [this, one = first](const auto& each) {
+    return !is_on(live_.at(each.second.intent), live_.at(one->second.intent).asked.instrument);
+  });
 }
 
 std::optional<intent> ledger::find_unnamed(std::string_view id) const {

@@ -8,6 +8,7 @@
 #include "actors/orders/intent.hpp"
 #include "actors/orders/label.hpp"
 #include "actors/orders/leg_book.hpp"
+#include "actors/orders/loss_windows.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -85,6 +86,8 @@ public:
   applied apply(const command::errored& what);
   applied apply(const command::leg_traded& what);
   applied apply(const command::expired& what);
+  applied apply(const command::timer_set& what);
+  applied apply(const command::label_cancelled& what);
 
   // -- what is known --------------------------------------------------------------------------------------------------
 
@@ -106,6 +109,9 @@ public:
 
   /// The number of the intent that has an order with this id of the exchange's on that instrument; 0: none.
   [[nodiscard]] std::uint64_t number_of_order(std::string_view instrument, std::string_view order_id) const;
+
+  /// Whether unsettled orders on several instruments have this id of the exchange's.
+  [[nodiscard]] bool is_shared_id(std::string_view order_id) const;
 
   /// The order that was found with the mark of this user's id, and has no name yet.
   [[nodiscard]] std::optional<intent> find_unnamed(std::string_view id) const;
@@ -131,6 +137,8 @@ public:
 
   /// What combinations have traded in their legs. `positions` counts the combinations themselves.
   [[nodiscard]] const leg_book& legs() const noexcept { return legs_; }
+
+  [[nodiscard]] const loss_windows& losses() const noexcept { return losses_; }
 
   [[nodiscard]] const label_shape& labels() const noexcept { return labels_; }
 
@@ -186,6 +194,7 @@ private:
   ended_shelf ended_;
   edit_history edits_;
   leg_book legs_;
+  loss_windows losses_;
   exposure_book exposures_;
   std::map<std::string, std::uint64_t, std::less<>> ids_;       // of users, of the unsettled
   std::multimap<std::string, place_of, std::less<>> order_ids_; // of the unsettled; some count per instrument

@@ -41,7 +41,8 @@ void ledger::shelve(std::uint64_t number) {
 
 namespace {
 
-enum class item_kind : std::uint8_t { head, live, ended, legs, key_positions }; // legs: format 2; the last: 3
+/// `legs` is of format 2, `key_positions` of 3, `losses` of 6.
+enum class item_kind : std::uint8_t { head, live, ended, legs, key_positions, losses };
 
 struct position {
   std::string instrument;
@@ -88,6 +89,11 @@ void ledger::write(const std::function<void(std::string_view)>& item) const {
     begin(item_kind::key_positions);
     item(text.append(positions_of_keys));
   }
+  if (!losses_.is_empty()) {
+    begin(item_kind::losses);
+    losses_.append_to(text);
+    item(text);
+  }
 }
 
 bool ledger::recall(std::string_view item) {
@@ -101,6 +107,8 @@ bool ledger::recall(std::string_view item) {
     return legs_.read_from(rest);
   if (kind == item_kind::key_positions)
     return exposures_.read_from(rest);
+  if (kind == item_kind::losses)
+    return losses_.read_from(rest);
   record_reader from{rest};
   if (kind == item_kind::live) {
     intent one;

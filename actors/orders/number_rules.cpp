@@ -85,11 +85,20 @@ std::optional<std::string> wrong_amount(const venues::instrument_rules& rules, d
 std::optional<std::string> wrong_value(const venues::instrument_rules& rules, decimal amount, decimal price) {
   __extension__ using wide = __int128;
   constexpr wide unit = decimal::one;
-  const wide value = rules.is_inverse ? wide{amount.raw()} * unit : wide{amount.raw()} * price.raw();
+  const wide value = wide{in_units(amount, rules.unit_size).raw()} * (rules.is_inverse ? unit : wide{price.raw()});
   if (rules.value_min <= decimal{} || price <= decimal{} || value >= wide{rules.value_min.raw()} * unit)
     return std::nullopt;
   return fmt::format("{} at {} is worth less than {} takes: {} at least", amount.to_string(), price.to_string(),
                      rules.name, rules.value_min.to_string());
+}
+
+decimal in_units(decimal amount, decimal unit_size) noexcept {
+  __extension__ using wide = __int128;
+  constexpr wide most = std::numeric_limits<std::int64_t>::max();
+  if (unit_size.is_zero())
+    return amount;
+  const wide units = (wide{amount.raw()} * unit_size.raw() + decimal::one - 1) / decimal::one;
+  return decimal::from_raw(static_cast<std::int64_t>(std::clamp(units, -most, most)));
 }
 
 } // namespace cafnode::orders

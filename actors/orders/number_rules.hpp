@@ -18,4 +18,8 @@ namespace cafnode::orders {
 [[nodiscard]] std::optional<std::string> wrong_value(const venues::instrument_rules& rules, base::decimal amount,
                                                      base::decimal price);
 
+/// So many contracts in the base coin, or in the quote currency if they are inverse: rounded up, and at most what a
+/// decimal holds. The amount itself where `unit_size` is zero.
+[[nodiscard]] base::decimal in_units(base::decimal amount, base::decimal unit_size) noexcept;
+
 } // namespace cafnode::orders

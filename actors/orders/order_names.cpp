@@ -25,4 +25,8 @@ std::uint64_t number_at_exchange(const ledger& book, std::string_view name) {
   return live != 0 ? live : book.ended().number_of_order(name);
 }
 
+bool is_ambiguous(const ledger& book, std::string_view name) {
+  return book.is_shared_id(name) && book.number_of_id(name) == 0;
+}
+
 } // namespace cafnode::orders

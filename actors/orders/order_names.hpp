@@ -18,4 +18,7 @@ class ledger;
 /// The order that the exchange means by a label or by its own ID; 0: none.
 [[nodiscard]] std::uint64_t number_at_exchange(const ledger& book, std::string_view name);
 
+/// Whether a user's name fits several orders: some exchanges count their IDs per instrument.
+[[nodiscard]] bool is_ambiguous(const ledger& book, std::string_view name);
+
 } // namespace cafnode::orders

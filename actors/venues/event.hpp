@@ -159,7 +159,7 @@ struct cancel_timer_set {
   std::int64_t earliest_ms = 0;
   std::int64_t latest_ms = 0;
   bool is_confirmed = false; // false: the timer that was set before may still be the one that runs
-  std::int64_t set_ms = 0;   // if confirmed: the exchange had it by then; 0: `cancel_after` before `latest_ms`
+  std::int64_t set_ms = 0;   // if confirmed: the exchange had it by then; 0: by now
 };
 
 struct filled {
