@@ -18,18 +18,18 @@ cafnode_module(session PRECOMPILED caf
           instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp gate/rollback_checker.hpp
     endpoint_budget.hpp open_order_poll.hpp rate_slot.hpp gate/order_restorer.hpp
     account_request.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
-    path_calls.hpp
+    path_calls.hpp renewal_turn.hpp gate/cancel_explainer.hpp
   SOURCES
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp
     exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp http_calls.cpp
     instrument_check.cpp io_seats.cpp lane_links.cpp link_pulse.cpp notice.cpp order_owner.cpp
     phase.cpp round_trips.cpp login_check.cpp connection_sockets.cpp standby_connection.cpp
-    path_calls.cpp
+    path_calls.cpp renewal_turn.cpp
     instrument_reader.cpp session_context.cpp spender.cpp spent_note.cpp wanted.cpp
-    gate/commit_barrier.cpp gate/edit_echoes.cpp gate/ledger_writer.cpp gate/outcomes.cpp gate/position_monitor.cpp
+    gate/commit_barrier.cpp gate/edit_echoes.cpp gate/outcomes.cpp gate/position_monitor.cpp
     gate/request_check.cpp gate/risk_check.cpp cancel_while_down.cpp order_gate.cpp
   POINTS
-    endpoint_budget.cpp gate/order_restorer.cpp
+    endpoint_budget.cpp gate/order_restorer.cpp gate/cancel_explainer.cpp gate/ledger_writer.cpp
     credit_pool.cpp depot.cpp dial_pace.cpp exchange_client.cpp exchange_client_orders.cpp exchange_client_setup.cpp
     gate_policy.cpp heartbeat_manager.cpp login_hold.cpp rate_budget.cpp setup_queue.cpp client_path.cpp
     gate/admission_queue.cpp gate/block_sweeper.cpp gate/cancel_queue.cpp gate/edit_table.cpp gate/gate_core.cpp

@@ -11,6 +11,10 @@ namespace {
 /// The exchange's window may be a little longer by our clock.
 constexpr std::chrono::milliseconds window_margin{10};
 
+/// Nobody can wait for all of a window that is longer than this.
+constexpr std::chrono::seconds short_window_max{2};
+constexpr std::chrono::milliseconds growth_step{50};
+
 void drop_free(std::deque<base::time_point>& free_at, base::time_point now) {
   while (!free_at.empty() && free_at.front() <= now)
     free_at.pop_front();
@@ -42,6 +46,8 @@ void endpoint_budget::share(std::uint32_t permille, base::time_point now) {
   }
   share_ = permille;
   share_before_ = std::min(share_before_, share_);
+  for (auto& each : rules_)
+    each.told_share = std::min(each.told_share, share_);
 }
 
 bool endpoint_budget::counts(const charge& what) const noexcept {
@@ -51,22 +57,40 @@ bool endpoint_budget::counts(const charge& what) const noexcept {
 
 std::int64_t endpoint_budget::slots(const rule_state& of, base::time_point now) const noexcept {
   const auto limit = of.told_limit != 0 ? std::min(of.rule.limit, of.told_limit) : of.rule.limit;
-  return std::max<std::int64_t>(1, limit * (now < grown_at_ + of.rule.window ? share_before_ : share_) / 1000);
+  std::int64_t usable = share_;
+  if (now < grown_at_ + of.rule.window) {
+    usable = std::max(share_before_, of.told_share);
+    if (of.rule.window > short_window_max)
+      usable += (share_ - usable) * (now - grown_at_) / of.rule.window;
+  }
+  return std::max<std::int64_t>(1, limit * usable / 1000);
+}
+
+base::duration endpoint_budget::wait_for(const rule_state& rule, window& held, base::time_point now) const {
+  drop_free(held.free_at, now);
+  const auto over = held.unanswered + std::ssize(held.free_at) - slots(rule, now);
+  if (over < 0 || CAFNODE_MUTANT(endpoint_limit_ignored))
+    return {};
+  auto free = over < std::ssize(held.free_at) ? held.free_at[static_cast<std::size_t>(over)] : now + rule.rule.window;
+  if (const auto grows = grown_at_ + rule.rule.window; now < grows)
+    free = std::min(free, rule.rule.window > short_window_max && rule.told_share < share_ ? now + growth_step : grows);
+  return free - now;
 }
 
 base::duration endpoint_budget::wait_for(const charge& what, base::time_point now) {
   base::duration longest{};
-  for_each(what, [&](const rule_state& rule, window& held) {
-    drop_free(held.free_at, now);
-    const auto over = held.unanswered + std::ssize(held.free_at) - slots(rule, now);
-    if (over < 0 || CAFNODE_MUTANT(endpoint_limit_ignored))
-      return;
-    auto free = over < std::ssize(held.free_at) ? held.free_at[static_cast<std::size_t>(over)] : now + rule.rule.window;
-    if (const auto grows = grown_at_ + rule.rule.window; now < grows)
-      free = std::min(free, grows);
-    longest = std::max(longest, free - now);
-  });
+  for_each(what, [&](const rule_state& rule, window& held) { longest = std::max(longest, wait_for(rule, held, now)); });
   return longest;
+}
+
+bool endpoint_budget::waits_for_instrument(const charge& what, base::time_point now) {
+  bool own_is_full = false;
+  bool common_is_full = false;
+  for_each(what, [&](const rule_state& rule, window& held) {
+    if (wait_for(rule, held, now) > base::duration{})
+      (rule.rule.per_instrument ? own_is_full : common_is_full) = true;
+  });
+  return own_is_full && !common_is_full;
 }
 
 void endpoint_budget::take(const charge& what) {
@@ -91,8 +115,10 @@ void endpoint_budget::answered(const charge& what, base::time_point now) {
 void endpoint_budget::correct(const venues::rate_reported& told, base::time_point now) {
   bool is_first = true; // the narrowest rule comes first, and is the one that an exchange speaks of
   for_each({told.endpoint, told.instrument}, [&](rule_state& rule, window& held) {
-    if (!std::exchange(is_first, false))
+    const bool has_window = told.window.count() != 0;
+    if ((has_window && told.window != rule.rule.window) || !std::exchange(is_first, false))
       return;
+    rule.told_share = has_window ? share_ : rule.told_share;
     rule.told_limit = told.limit > 0 ? told.limit : rule.told_limit;
     drop_free(held.free_at, now);
     const auto free = slots(rule, now) - held.unanswered - std::ssize(held.free_at);

@@ -28,13 +28,17 @@ public:
   void use(std::vector<venues::rate_rule> rules);
 
   /// This node's part of each limit, in thousandths; one slot at least. What a share grows by is there one window
-  /// later, since another node or process may just have used it.
+  /// later, since another node or process may just have used it. Where a window is long, it comes gradually, and all of
+  /// it once the exchange has told what is left of that window.
   void share(std::uint32_t permille, base::time_point now);
 
   [[nodiscard]] bool counts(const charge& what) const noexcept;
 
   /// The shortest time after which there is a slot; zero: now.
   [[nodiscard]] base::duration wait_for(const charge& what, base::time_point now);
+
+  /// Whether only a rule of its own instrument has no slot for it.
+  [[nodiscard]] bool waits_for_instrument(const charge& what, base::time_point now);
 
   void take(const charge& what);
   void answered(const charge& what, base::time_point now);
@@ -54,11 +58,13 @@ private:
 
   struct rule_state {
     venues::rate_rule rule;
-    std::int64_t told_limit = 0;                        // 0: the exchange has not said
+    std::int64_t told_limit = 0;  // 0: the exchange has not said
+    std::uint32_t told_share = 0; // the share at which the exchange last told what is left of this window
     std::map<std::string, window, std::less<>> windows; // by instrument, or one; those that hold nothing are dropped
   };
 
   [[nodiscard]] std::int64_t slots(const rule_state& of, base::time_point now) const noexcept;
+  [[nodiscard]] base::duration wait_for(const rule_state& rule, window& held, base::time_point now) const;
 
   /// Calls `act(rule, window)` for each rule that counts the request.
   template<class Act>

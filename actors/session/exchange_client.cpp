@@ -62,6 +62,10 @@ caf::behavior exchange_client::behave() {
           on_reconciled(known.summary);
       },
       [this](const order_command& command) { on_command(command); },
+      [this](orders_drained) {
+        awaits_gate_ = false;
+        finish_if_drained();
+      },
       [this](const private_stream_muted& muted) { on_stream_muted(muted); },
       [this](settings_changed) { on_settings_changed(); },
       [this](const account_request& request) { on_account_request(request); },
@@ -91,8 +95,7 @@ void exchange_client::on_frame(venues::lane from) {
   // The machine may have given the connection up.
   if (links_)
     links_.read_next(from);
-  if (stopping_ && machine_->pending() == 0)
-    finish_stop();
+  finish_if_drained();
 }
 
 void exchange_client::on_gone(const link_gone& gone) {
@@ -243,7 +246,7 @@ void exchange_client::handle(const Answer& answer) {
   const auto found = tokens_.find(answer.request);
   if (found == tokens_.end())
     return; // a request of the machine's own
-  const auto [token, asked_ms] = found->second;
+  const auto [token, asked_ms, epoch] = found->second;
   tokens_.erase(found);
   auto dated = answer;
   if constexpr (requires { dated.exchange_ms; })
@@ -330,10 +333,15 @@ void exchange_client::on_stop(const caf::error& reason) {
   }
   stopping_ = reason;
   advance(phase::draining, process::text_of(reason));
+  awaits_gate_ = gate_ && is_moving_ && context_->config.traits.only_acknowledges;
   if (gate_)
-    process::tell(*this, gate_, orders_allowed{false});
+    process::tell(*this, gate_, orders_allowed{false, awaits_gate_});
   drain_timer_ = after(context_->config.drain_max, [this] { finish_stop(); });
-  if (machine_->pending() == 0)
+  finish_if_drained();
+}
+
+void exchange_client::finish_if_drained() {
+  if (stopping_ && !awaits_gate_ && machine_->pending() == 0)
     finish_stop();
 }
 

@@ -22,8 +22,8 @@ namespace cafnode::session {
 /// ends when the first of them does, and its supervisor starts the next. HTTP requests of the machine end with it.
 ///
 /// Accepts: the links' callbacks as messages; manager_up, answer_heartbeat, send_probe, connection_silent (manager);
-///          gate_up, reconcile_waits, reconciled, private_stream_muted, order_command (gate); close_connection,
-///          settings_changed (operator); account_request (pools).
+///          gate_up, reconcile_waits, reconciled, private_stream_muted, order_command, orders_drained (gate);
+///          close_connection, settings_changed (operator); account_request (pools).
 /// Sends:   test_request_seen (manager); begin_reconcile, orders_allowed, order_news, news_ended (gate); limits_changed
 ///          (both).
 /// Stops:   with peer_unavailable when the connection is lost or silent or gets no further in a phase, refused when the
@@ -43,6 +43,8 @@ private:
   bool ask(const venues::http_request& request) override;
   void open_lane(venues::lane lane, const venues::lane_spec& where) override;
   bool may_spend(const venues::credits& cost) override;
+  bool may_write() override;
+  bool send_held(venues::request_id request, venues::lane to, std::string_view frame) override;
   void emit(const venues::event& happened) override;
   void close(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) override;
 
@@ -94,6 +96,7 @@ private:
   void handle(const venues::edit_failed& failed) { tell_gate({0, failed}); }
 
   void handle(const venues::rate_reported& told);
+  void handle(const venues::cancel_timer_set& timer);
   template<class MarketData>
   void handle(const MarketData& data);
 
@@ -116,6 +119,7 @@ private:
   void watch_path();
   void change_path();
   void hand_over(std::string cause, const std::string& why);
+  void renew_in_turn(const std::string& why, base::time_point at_latest);
   void settle_standby();
   void drop_standby();
 
@@ -163,6 +167,7 @@ private:
                bool at_home = false);
   [[nodiscard]] std::string at_peer(std::string_view text) const;
   void finish_stop();
+  void finish_if_drained();
   void close_link(std::uint16_t code, std::string_view text);
 
   std::shared_ptr<session_context> context_;
@@ -201,6 +206,7 @@ private:
   struct gate_request {
     std::uint64_t token = 0;
     std::int64_t asked_ms = 0; // of a query, by the exchange's clock
+    std::uint64_t epoch = 0;   // under which it was decided
   };
 
   std::map<venues::request_id, gate_request> tokens_; // requests of the gate; bounded by the machine's pending_max
@@ -210,7 +216,8 @@ private:
   process::timer instruments_timer_;
   std::pair<venues::request_id, account_request> account_request_; // the latest
   std::optional<caf::error> stopping_;
-  bool closing_ = false; // the stop has come as far as closing the link
+  bool closing_ = false;     // the stop has come as far as closing the link
+  bool awaits_gate_ = false; // for the reports of requests that were only acknowledged
   process::timer drain_timer_;
 };
 

@@ -11,6 +11,7 @@ namespace {
 
 constexpr std::chrono::milliseconds path_looked_at{500};
 constexpr std::chrono::seconds standby_max{8};
+constexpr std::chrono::milliseconds turn_looked_at{50};
 
 } // namespace
 
@@ -64,8 +65,7 @@ void exchange_client::on_http_answered(const venues::http_answer& answer) {
   machine_->answered(answer, at, *this);
   after_input(at);
   arm_tick();
-  if (stopping_ && machine_->pending() == 0)
-    finish_stop();
+  finish_if_drained();
 }
 
 void exchange_client::after_input(base::moment at) {
@@ -75,11 +75,25 @@ void exchange_client::after_input(base::moment at) {
 }
 
 void exchange_client::handle(const venues::connection_ending& ending) {
+  if (ending_timer_.armed())
+    return;
+  const auto patience = ending.within / 2;
+  const auto delay =
+      context_->outside.tenure ? renewal_delay(context_->config.name, patience) : std::chrono::milliseconds{};
   // Not from inside the machine, which the drain calls.
-  ending_timer_ = after({}, [this, why = "the exchange will end it: " + ending.text] {
-    if (!stopping_)
-      hand_over("ending", why);
-  });
+  ending_timer_ = after(delay, [this, why = "the exchange will end it: " + ending.text,
+                                at_latest = now().steady + patience] { renew_in_turn(why, at_latest); });
+}
+
+void exchange_client::renew_in_turn(const std::string& why, base::time_point at_latest) {
+  if (stopping_)
+    return;
+  const auto& budget = context_->outside.budget;
+  const auto at = now().steady;
+  if (budget && at < at_latest && !budget->renewals().take(context_.get(), at))
+    ending_timer_ = after(turn_looked_at, [this, why, at_latest] { renew_in_turn(why, at_latest); });
+  else
+    hand_over("ending", why);
 }
 
 /// Without a proxy it waits, and keeps nothing of its account's budget from others meanwhile.

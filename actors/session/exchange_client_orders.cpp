@@ -46,6 +46,8 @@ void exchange_client::on_reconciled(const reconcile_summary& summary) {
   context_->was_live = true;
   context_->refusals.accepted();
   context_->spending.end_turn(now().steady);
+  if (const auto& budget = context_->outside.budget)
+    budget->renewals().give_back(context_.get());
   // Before others can see that it is live: what they ask for then finds the gate open.
   if (gate_)
     process::tell(*this, gate_, orders_allowed{true});
@@ -74,7 +76,7 @@ void exchange_client::on_command(const order_command& command) {
   const auto exchange_ms = is_query || context_->config.traits.signs_deadline ? context_->exchange.ms(now()) : 0;
   const bool is_expired = has_expired(command, exchange_ms);
   const auto request = may && !is_deposed && !is_expired && !CAFNODE_MAYBE("client.machine_full") ? submit(command) : 0;
-  epoch_ = 0;
+  const auto epoch = std::exchange(epoch_, 0);
   const auto cost = is_query ? venues::credits{0, context_->config.query_credits, 0} : venues::credits{1, 0, 0};
   context_->spending.handed_on(cost, request != 0, now().steady);
   settle_spending();
@@ -89,7 +91,7 @@ void exchange_client::on_command(const order_command& command) {
                                        is_expired}});
     return;
   }
-  tokens_.emplace(request, gate_request{command.token, exchange_ms});
+  tokens_.emplace(request, gate_request{command.token, exchange_ms, epoch});
   arm_tick();
 }
 
@@ -162,6 +164,34 @@ void exchange_client::handle(const venues::read_answered& answer) {
 void exchange_client::handle(const venues::rate_reported& told) {
   if (const auto& budget = context_->spending.budget())
     budget->correct(told, now().steady);
+}
+
+/// Nobody takes over a node's own connection, so that needs no lease for its timer.
+bool exchange_client::may_write() {
+  const auto& outside = context_->outside;
+  return is_current() && permit_.holds() &&
+         (!outside.tenure || !outside.master.lease || outside.master.lease->left().epoch != 0);
+}
+
+bool exchange_client::send_held(venues::request_id request, venues::lane to, std::string_view frame) {
+  const auto found = tokens_.find(request);
+  const auto epoch = found != tokens_.end() ? found->second.epoch : epoch_;
+  if (!links_ || !permit_.holds(epoch))
+    return false;
+  const auto outer = std::exchange(epoch_, epoch);
+  send(to, frame);
+  epoch_ = outer;
+  return true;
+}
+
+/// Written here, since the gate may be away.
+void exchange_client::handle(const venues::cancel_timer_set& timer) {
+  if (context_->config.traits.tells_cancel_cause || !is_current() ||
+      !context_->writes_format(orders::command::loss_window_format) || CAFNODE_MUTANT(timer_not_journaled))
+    return;
+  const auto set_ms = timer.set_ms != 0 ? timer.set_ms : context_->exchange.ms(now());
+  context_->orders->apply(orders::command::timer_set{timer.instrument, timer.earliest_ms, timer.latest_ms,
+                                                     timer.is_confirmed ? set_ms : 0});
 }
 
 void exchange_client::tell_gate(order_news news) {

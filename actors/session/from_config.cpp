@@ -10,12 +10,12 @@ namespace cafnode::session {
 
 namespace {
 
-/// Wide enough not to bind before the rules do, also with its reserve for cancels.
+/// Wide enough not to bind before the rules do, also with its reserve for cancels, and soon full: it starts empty.
 base::token_bucket_config bucket_above(const std::vector<venues::rate_rule>& rules) {
   base::token_bucket_config bucket{0, 0};
   for (const auto& rule : rules) {
     bucket.pool += 2 * rule.limit;
-    bucket.per_second += (rule.limit * 1000 + rule.window.count() - 1) / rule.window.count();
+    bucket.per_second += std::max(rule.limit, (rule.limit * 1000 + rule.window.count() - 1) / rule.window.count());
   }
   return bucket;
 }
@@ -43,6 +43,7 @@ session_config session_config_of(const wanted_connection& wanted) {
   session.instruments_bytes_max = exchange.limits.instruments_bytes_max;
   session.query_credits = venue.query_credits;
   session.care.day_ends_at = venue.day_ends_at;
+  session.care.list_gap = venue.orders.list_gap;
   session.care.proof = proof_rules_of(exchange);
   session.gate.in_flight_max = exchange.orders.in_flight_max;
   session.gate.valid_for = exchange.orders.valid_for;

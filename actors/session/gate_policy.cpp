@@ -48,6 +48,7 @@ bool gate_policy::has_slot(const charge& what, base::time_point now, base::time_
   if (slot.is_taken)
     slot_ = rate_slot{budget, what};
   free_at = now + slot.wait;
+  is_instrument_full_ = slot.is_of_instrument;
   return slot.wait == base::duration{};
 }
 

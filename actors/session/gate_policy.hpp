@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 
 namespace cafnode::session {
 
@@ -51,6 +52,9 @@ public:
   /// The slot of the request that was admitted last, for whoever sends it.
   [[nodiscard]] rate_slot take_slot() noexcept { return std::move(slot_); }
 
+  /// Whether the request that was last turned down waits only for a limit of its own instrument. Says so once.
+  [[nodiscard]] bool take_instrument_full() noexcept { return std::exchange(is_instrument_full_, false); }
+
   /// A query that costs `credits`: may use the reserve.
   gate_verdict admit_query(std::int64_t credits, base::time_point now);
 
@@ -89,6 +93,7 @@ private:
   rate_slot slot_;
   base::time_point order_slot_at_{};
   base::time_point cancel_slot_at_{};
+  bool is_instrument_full_ = false;
 };
 
 } // namespace cafnode::session

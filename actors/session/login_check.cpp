@@ -115,7 +115,7 @@ private:
         how.reserve_socket = [way = inputs_->through] { return way->reserve_socket(); };
       return inputs_->seat->ask_http(std::move(how), question_of(request), std::move(then));
     };
-    return guard_.ask(timers_.lend(), make, std::move(may_write), std::move(done));
+    return guard_.ask(timers_.lend(), make, std::move(may_write), std::move(done), request.weight);
   }
 
   void on_event(const venues::event& happened) override {

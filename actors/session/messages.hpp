@@ -100,7 +100,11 @@ struct private_stream_muted {
 /// Orders may flow, or may not. Client to gate.
 struct orders_allowed {
   bool allowed = false;
+  bool drains = false; // the client waits for `orders_drained`
 };
+
+/// No request waits for an answer or a report any more. Gate to client.
+struct orders_drained {};
 
 struct cancel_by_id {
   std::string order_id;
@@ -191,6 +195,7 @@ CAFNODE_LOCAL_MESSAGE(cafnode::session::reconcile_waits)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::reconciled)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::private_stream_muted)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::orders_allowed)
+CAFNODE_LOCAL_MESSAGE(cafnode::session::orders_drained)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::order_command)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::order_news)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::news_ended)

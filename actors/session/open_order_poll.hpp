@@ -19,12 +19,12 @@ public:
   /// A little less than the time between two looks of a gate.
   static constexpr std::chrono::milliseconds every{4500};
 
-  /// True: it is this caller's turn to ask.
-  [[nodiscard]] bool take_turn(key login, base::time_point now) {
+  /// True: it is this caller's turn to ask, `pause` after the last one's.
+  [[nodiscard]] bool take_turn(key login, base::time_point now, std::chrono::milliseconds pause = every) {
     const std::lock_guard guard{mutex_};
-    std::erase_if(polls_, [now](const auto& each) { return now - each.second.asked > 4 * every; });
+    std::erase_if(polls_, [now, pause](const auto& each) { return now - each.second.asked > 4 * pause; });
     const auto [poll, is_new] = polls_.try_emplace(login);
-    if (!is_new && now - poll->second.asked < every)
+    if (!is_new && now - poll->second.asked < pause)
       return false;
     poll->second.asked = now;
     return true;

@@ -1,6 +1,7 @@
 #include "actors/session/order_gate.hpp"
 
 #include "actors/session/gate/admission_queue.hpp"
+#include "actors/session/gate/outcomes.hpp"
 #include "actors/session/gate/position_monitor.hpp"
 #include "actors/session/gate/reconciler.hpp"
 #include "runtime/process/tell.hpp"
@@ -21,6 +22,7 @@ struct order_gate::parts {
   explicit parts(order_gate& self)
       : core{self, *self.context_, [&self] {
                self.attend();
+               self.tell_if_drained();
                self.end_if_idle();
              }} {}
 
@@ -52,7 +54,10 @@ caf::behavior order_gate::behave() {
   look();
   const auto admit = [this](const auto& wanted) {
     auto promise = make_response_promise();
-    parts_->admission.ask(wanted, promise);
+    if (const auto wrong = gate::why_ambiguous(parts_->core.book(), wanted))
+      promise.deliver(*wrong);
+    else
+      parts_->admission.ask(wanted, promise);
     refresh_counters();
     return promise;
   };
@@ -64,6 +69,7 @@ caf::behavior order_gate::behave() {
       [this](const order_news& news) { on_news(news); },
       [this](news_ended) {
         has_client_ = false;
+        drains_ = false;
         parts_->in_flight.on_news_ended();
         parts_->core.attend();
       },
@@ -83,7 +89,11 @@ caf::behavior order_gate::behave() {
       },
       [this](limits_changed) { parts_->core.policy.use(context_->config.gate); },
       [this](begin_reconcile) { on_begin_reconcile(); },
-      [this](orders_allowed now) { allow(now.allowed && !stopping_); },
+      [this](orders_allowed now) {
+        allow(now.allowed && !stopping_);
+        drains_ = now.drains;
+        tell_if_drained();
+      },
   };
 }
 
@@ -171,6 +181,11 @@ void order_gate::refresh_counters() {
                             std::memory_order_relaxed);
   counters.matching_left.store(parts_->core.policy.matching_left(at.steady), std::memory_order_relaxed);
   counters.credits_left.store(parts_->core.policy.credits_left(at.steady), std::memory_order_relaxed);
+}
+
+void order_gate::tell_if_drained() {
+  if (parts_->in_flight.empty() && std::exchange(drains_, false))
+    process::tell(*this, context_->client, orders_drained{});
 }
 
 void order_gate::end_if_idle() {

@@ -16,8 +16,8 @@ namespace cafnode::session {
 /// Accepts: place_order, edit_order, cancel_order, cancel_orders (requests, from anybody); begin_reconcile,
 ///          orders_allowed, order_news, news_ended, limits_changed (from the client); orders_kept (from the journal);
 ///          orders_held, look_now, cancels_written (from operators and pools).
-/// Sends:   gate_up, order_command, reconcile_waits, reconciled, private_stream_muted (to the client); order_outcome,
-///          orders_marked (answers).
+/// Sends:   gate_up, order_command, reconcile_waits, reconciled, private_stream_muted, orders_drained (to the client);
+///          order_outcome, orders_marked (answers).
 /// Stops:   when asked, after the answers that are still awaited; safe to kill: the next one finds everything out anew.
 class order_gate final : public process::process_base {
 public:
@@ -40,11 +40,13 @@ private:
   void attend();
   void look();
   void end_if_idle();
+  void tell_if_drained();
   void refresh_counters();
 
   std::shared_ptr<session_context> context_;
   std::unique_ptr<parts> parts_;
   bool attends_ = false;
+  bool drains_ = false;     // the client waits for orders_drained
   bool has_client_ = false; // that has begun a reconciliation, and has not ended since
   process::timer look_timer_;
   std::optional<caf::error> stopping_;

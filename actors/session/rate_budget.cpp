@@ -116,7 +116,7 @@ rate_budget::slot_answer rate_budget::take_slot(const charge& what, base::time_p
   const auto wait = endpoints_.wait_for(what, latest(now));
   if (wait == base::duration{})
     endpoints_.take(what);
-  return {wait == base::duration{}, wait};
+  return {wait == base::duration{}, wait, wait > base::duration{} && endpoints_.waits_for_instrument(what, latest_)};
 }
 
 void rate_budget::free_slot(const charge& what, bool was_sent, base::time_point now) {

@@ -3,6 +3,7 @@
 #include "actors/session/credit_pool.hpp"
 #include "actors/session/endpoint_budget.hpp"
 #include "actors/session/open_order_poll.hpp"
+#include "actors/session/renewal_turn.hpp"
 #include "actors/session/setup_queue.hpp"
 #include "actors/session/spent_note.hpp"
 #include "actors/venues/machine.hpp"
@@ -61,7 +62,8 @@ public:
 
   struct slot_answer {
     bool is_taken = false;
-    base::duration wait{}; // above zero: there is none now
+    base::duration wait{};         // above zero: there is none now
+    bool is_of_instrument = false; // requests for other instruments need not wait
   };
 
   /// Takes a slot of the rules that count this request, if there are any: see endpoint_budget.
@@ -71,6 +73,8 @@ public:
   void use_rules(std::vector<venues::rate_rule> rules);
 
   [[nodiscard]] open_order_poll& polls() noexcept { return polls_; }
+
+  [[nodiscard]] renewal_turn& renewals() noexcept { return renewals_; }
 
   /// A query that costs `credits`.
   bool take_query(std::int64_t credits, base::time_point now);
@@ -153,6 +157,7 @@ private:
   mutable credit_pool subscribe_;
   mutable endpoint_budget endpoints_;
   open_order_poll polls_;
+  renewal_turn renewals_;
   setup_queue queue_;
   spent_note spent_;
   std::function<void(const refills&)> keep_; // empty: nobody wants to know

@@ -212,7 +212,7 @@ void admission_queue::serve() {
   const auto at = core_.now().steady;
   if (expires_ < at)
     expire(at - base::duration{1});
-  std::vector<turn> passed_over; // they wait for a mark price, and keep their places
+  std::vector<turn> passed_over; // they wait for a mark price or their instrument's limit, and keep their places
   while (!line_.empty()) {
     const auto* intent = std::get_if<std::uint64_t>(&line_.front());
     const bool is_due = intent == nullptr || (edits_.find(*intent) != nullptr && is_editable(*intent));
@@ -222,16 +222,14 @@ void admission_queue::serve() {
       break;
     }
     const auto risk = is_due && core_.is_live ? look_at_risk(line_.front()) : risk_check::preview{};
-    if (risk.may_wait) {
+    const auto verdict = is_due && !risk.refusal && !risk.may_wait ? admit(line_.front(), at) : gate_verdict::pass;
+    if (risk.may_wait || verdict == gate_verdict::over_rate) {
+      wake_by(at + (risk.may_wait ? base::duration{risk_check::retry_after} : core_.policy.order_wait(at)));
+      if (!risk.may_wait && !core_.policy.take_instrument_full())
+        break;
       passed_over.push_back(std::move(line_.front()));
       line_.pop_front();
-      wake_by(at + risk_check::retry_after);
       continue;
-    }
-    const auto verdict = is_due && !risk.refusal ? admit(line_.front(), at) : gate_verdict::pass;
-    if (verdict == gate_verdict::over_rate) {
-      wake_by(at + core_.policy.order_wait(at));
-      break;
     }
     const auto next = std::move(line_.front());
     if (intent != nullptr)

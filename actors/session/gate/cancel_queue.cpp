@@ -16,6 +16,10 @@ namespace {
 constexpr std::chrono::milliseconds mass_cancel_wait_max{1000};
 constexpr std::chrono::milliseconds mass_reports_wait_max{500};
 
+/// Around the leaving of a label's cancel: within this span the end of that order is our own doing.
+constexpr std::int64_t label_cancel_early_ms = 100;
+constexpr std::int64_t label_cancel_late_ms = 30'000;
+
 order_outcome still_queued() {
   return refusal_of(refusal_reason::over_budget, "it waits for the rate budget");
 }
@@ -124,8 +128,9 @@ bool cancel_queue::has_room() const noexcept {
 
 void cancel_queue::serve() {
   timer_.cancel();
-  while (!queue_.empty()) {
-    const auto intent = queue_.front();
+  std::set<std::string, std::less<>> full; // instruments whose own limit is used up: their cancels keep their places
+  for (std::size_t place = 0; place < queue_.size();) {
+    const auto intent = queue_[place];
     const auto* one = core_.find_live(intent);
     const bool is_under_way = in_flight_.has(in_flight_table::kind::cancel, intent);
     const bool is_due = core_.is_live && one != nullptr && !one->latest().is_over() && !is_under_way;
@@ -134,30 +139,50 @@ void cancel_queue::serve() {
       return;
     if (is_due && !has_room())
       return; // an answer makes room
-    if (is_due &&
+    if (is_due && !full.contains(one->asked.instrument) &&
         core_.policy.admit_cancel(true, at, core_.charge_of(venues::endpoint_cancel, intent)) != gate_verdict::pass) {
       timer_ = core_.self.after(core_.policy.cancel_wait(at), core_.attend);
-      return;
+      if (!core_.policy.take_instrument_full())
+        return;
+      full.insert(one->asked.instrument);
     }
-    queue_.pop_front();
+    if (is_due && full.contains(one->asked.instrument)) {
+      ++place;
+      continue;
+    }
+    queue_.erase(queue_.begin() + static_cast<std::ptrdiff_t>(place));
     queued_.erase(intent);
     if (is_due)
       send(core_.care.begin_cancel(intent, one->latest()), true);
     else if (!is_under_way) // the reconciler sends it when the connection is live
       answer(intent, core_.is_live ? order_outcome{} : refusal_for(gate_verdict::not_live));
   }
-  if (!awaits_mass_cancel())
+  if (queue_.empty() && !awaits_mass_cancel())
     mass_.reset();
 }
 
 void cancel_queue::send(orders::errand task, bool by_user) {
+  const bool by_label = !by_user && orders::cancels_label(task.what);
+  if (by_label && !core_.context.writes_format(orders::command::loss_window_format)) {
+    core_.policy.unsent(core_.now().steady); // a new owner would take this cancel for a person's
+    return core_.care.answered(task, {}, core_.book(), core_.now());
+  }
+  if (by_label) {
+    const auto now_ms = core_.context.exchange.ms(core_.now());
+    core_.apply(orders::command::label_cancelled{task.what.label, now_ms - label_cancel_early_ms,
+                                                 now_ms + label_cancel_late_ms});
+  }
   const std::string instrument{core_.charge_of(venues::endpoint_cancel, task.intent).instrument};
   order_command command{0, cancel_by_id{task.what.order_id, instrument, task.what.label}};
   // In a pool this gate may have a successor already, whose orders are not this one's to cancel unless a user says so.
-  const bool waits = !by_user && core_.context.outside.tenure;
+  const bool waits = by_label || (!by_user && core_.context.outside.tenure);
   in_flight_table::request request{in_flight_table::kind::cancel, task.what.label, task.intent, waits, {}};
-  request.done = [this, task = std::move(task)](const order_outcome& said) {
-    core_.care.answered(task, {}, core_.book(), core_.now());
+  request.done = [this, by_label, task = std::move(task)](const order_outcome& said) {
+    const bool is_gone = said.outcome == outcome::refused && said.reason == refusal_reason::order_in_doubt;
+    if (by_label && (said.sent == was_sent::no || said.reason == refusal_reason::over_budget))
+      core_.care.failed(task, core_.book(), core_.now());
+    else
+      core_.care.answered(task, {0, !by_label || is_gone}, core_.book(), core_.now());
     answer(task.intent, said);
   };
   in_flight_.send(std::move(request), std::move(command));

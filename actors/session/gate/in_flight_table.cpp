@@ -156,8 +156,11 @@ bool in_flight_table::take(const order_news& news) {
     at->second.slot.answered(core_.now().steady);
   if (const auto* taken = std::get_if<venues::order_acknowledged>(&news.what)) {
     // Of an order that is sent again under its label, the first one may be what lives: only a report tells the id.
-    if (const auto* sent = core_.book().find_attempt(what.label);
-        what.kind == kind::place && (sent == nullptr || !sent->may_again))
+    const auto* sent = core_.book().find_attempt(what.label);
+    const bool has_hit_label = what.kind == kind::cancel && sent != nullptr && !sent->is_known();
+    if (has_hit_label && taken->order_id.empty())
+      core_.apply(orders::command::errored{what.label, std::string{orders::label_taken_note} + "it took its cancel"});
+    else if (has_hit_label || (what.kind == kind::place && (sent == nullptr || !sent->may_again)))
       core_.apply(orders::command::acknowledged{what.label, taken->order_id});
     await_report(at);
   } else if (const auto* unsent = std::get_if<not_sent>(&news.what)) {

@@ -4,6 +4,7 @@
 #include "actors/orders/rollback.hpp"
 #include "actors/orders/rollback_mark.hpp"
 #include "actors/session/order_owner.hpp"
+#include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
 
@@ -94,11 +95,13 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
     report.amount = before->report.amount;
     report.price = before->report.price;
   }
+  const auto finding = cancels_.explain(report, before);
   const bool is_quiet = only_confirms_edit(before, report); // a quoting bot would flood the event log
   const auto taken = core_.apply(orders::command::reported{report, asked_ms});
   if (!taken.changed)
     return false;
   raise_alarm(taken, report.order_id);
+  cancels_.tell(finding, report);
   const auto* known = core_.book().find_attempt(taken.label);
   const auto& shown = known != nullptr ? known->report : report;
   if (!is_quiet)
@@ -127,6 +130,22 @@ void ledger_writer::learn(const venues::fill_report& fill) {
   if ((fill.lacks & venues::field_price) == 0) // a combination may trade at zero
     seen.price = fill.price;
   barrier_.publish(core_.context.make_notice(std::move(seen), core_.now(), "filled"));
+  if (core_.context.config.care.proof.cancels_absent && !CAFNODE_MUTANT(double_left_resting))
+    stop_double(*taken.fill);
+}
+
+/// An attempt is replaced only when all its fills are known. One more makes the replacement too large.
+void ledger_writer::stop_double(const orders::told_fill& fill) {
+  const auto one = core_.book().find(fill.intent);
+  if (!one || fill.what.attempt >= one->latest().number)
+    return;
+  const std::string why = "this order has traded after it was taken for gone and placed again: the exchange's queries "
+                          "lag by more than orders.query_lag";
+  if (one->is_wanted && !one->latest().is_over())
+    give_up(one->number, why + ". The second order is cancelled");
+  else
+    core_.context.notify(fact::order_alarm{fill.label, fill.what.order_id}, core_.now(),
+                         why + ". Compare the position");
 }
 
 void ledger_writer::raise_alarm(const orders::applied& taken, const std::string& order_id) {

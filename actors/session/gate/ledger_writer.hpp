@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/session/gate/cancel_explainer.hpp"
 #include "actors/session/gate/commit_barrier.hpp"
 #include "actors/session/gate/edit_echoes.hpp"
 
@@ -32,6 +33,7 @@ public:
 private:
   bool take(venues::order_report report, std::string_view source, std::int64_t asked_ms, bool answers_edit);
   void raise_alarm(const orders::applied& taken, const std::string& order_id);
+  void stop_double(const orders::told_fill& fill);
   [[nodiscard]] bool is_bygone(const std::string& label) const;
   /// Whether the ledger has to take in what the exchange says under this label, although it never gave it out.
   bool adopts_after_rollback(const std::string& label, const std::string& instrument, std::int64_t at_ms);
@@ -39,6 +41,7 @@ private:
   gate_core& core_;
   commit_barrier& barrier_;
   edit_echoes echoes_;
+  cancel_explainer cancels_{core_};
   std::uint64_t skipped_ = 0; // order numbers up to this were left out after a rollback
 };
 

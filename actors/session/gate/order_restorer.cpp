@@ -20,8 +20,15 @@ constexpr std::chrono::milliseconds mark_retry_after{50};
 
 bool keeps_label(const gate_core& core, const orders::intent* lost) {
   return lost != nullptr && lost->latest().ending == orders::ending::absent &&
-         core.context.config.care.proof.remembers_labels &&
+         (core.context.config.care.proof.remembers_labels || CAFNODE_MUTANT(label_sent_again)) &&
          core.context.writes_format(orders::command::same_label_format) && !CAFNODE_MUTANT(absent_gets_new_label);
+}
+
+/// An exchange forgets an order that was cancelled unfilled, so that it cannot be told from one that never arrived.
+bool may_be_forgotten(const gate_core& core, const orders::intent& one, const base::moment& at) {
+  const auto& proof = core.context.config.care.proof;
+  return proof.cancels_absent && one.latest().ending == orders::ending::absent &&
+         base::to_unix_ms(at.wall) - one.latest().planned_ms > proof.closed_kept_ms;
 }
 
 bool is_past_its_day(const gate_core& core, const orders::intent& one, const base::moment& at) {
@@ -56,8 +63,9 @@ bool order_restorer::is_too_small(const orders::intent& one) const {
 }
 
 const char* order_restorer::why_not_again(const orders::intent& one, const base::moment& at) const {
-  return is_past_its_day(core_, one, at) ? "a loss took this day order, and its day is over"
-         : is_lost_for_long(one)         ? "it was lost too long ago to be placed again"
+  return is_past_its_day(core_, one, at)    ? "a loss took this day order, and its day is over"
+         : is_lost_for_long(one)            ? "it was lost too long ago to be placed again"
+         : may_be_forgotten(core_, one, at) ? "the exchange may have had this order, and forgotten who cancelled it"
          : rollback_.is_from_before(one)
              ? "it is from a backup or a copy of the state, and may have been cancelled since"
          : is_too_small(one) ? "a loss took it, and what is left of it is less than the exchange takes"

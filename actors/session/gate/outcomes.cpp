@@ -1,5 +1,6 @@
 #include "actors/session/gate/outcomes.hpp"
 
+#include "actors/orders/order_names.hpp"
 #include "actors/session/asked_again.hpp"
 
 namespace cafnode::session::gate {
@@ -106,6 +107,14 @@ refusal_reason reason_of(const venues::request_failed& failed) noexcept {
   default:
     return refusal_reason::exchange_refused;
   }
+}
+
+std::optional<order_outcome> why_ambiguous(const orders::ledger& book, const std::string& name) {
+  if (!orders::is_ambiguous(book, name))
+    return std::nullopt;
+  return refusal_of(refusal_reason::bad_request,
+                    "orders on several instruments have the exchange's id " + name +
+                        ": nothing was sent; name the order by your own id or by its label");
 }
 
 } // namespace cafnode::session::gate

@@ -25,4 +25,15 @@ namespace cafnode::session::gate {
 
 [[nodiscard]] refusal_reason reason_of(const venues::request_failed& failed) noexcept;
 
+/// The refusal of a request that names its order by an ID which several orders have. None: it does not.
+[[nodiscard]] std::optional<order_outcome> why_ambiguous(const orders::ledger& book, const std::string& name);
+
+template<class Request>
+[[nodiscard]] std::optional<order_outcome> why_ambiguous(const orders::ledger& book, const Request& wanted) {
+  if constexpr (requires { wanted.name; })
+    return why_ambiguous(book, wanted.name);
+  else
+    return std::nullopt;
+}
+
 } // namespace cafnode::session::gate

@@ -15,6 +15,9 @@ namespace cafnode::session::gate {
 
 namespace {
 
+/// The gate looks in steps, and must not miss one by a moment.
+constexpr std::chrono::milliseconds poll_margin{500};
+
 /// Whether a refused question is answered all the same: there is no such order, or the exchange has no such instrument.
 /// Any other refusal speaks of the question, and what was never looked for is not proven absent.
 bool tells_that_none_is_there(const orders::question& asked, const venues::request_failed& failed,
@@ -96,7 +99,7 @@ bool reconciler::conclude_proven() {
   const auto conclusions = core_.care.take_conclusions();
   for (const auto& proven : conclusions) {
     writer_.conclude(proven);
-    if (core_.context.config.care.proof.remembers_labels)
+    if (const auto& proof = core_.context.config.care.proof; proof.remembers_labels || proof.cancels_absent)
       watches_until_ = core_.now().steady + watch_for;
   }
   return !conclusions.empty();
@@ -280,7 +283,9 @@ bool reconciler::check_stream() {
   const auto shared = poll != nullptr ? poll->newer_than(login, listed_ms_) : nullptr;
   if (shared)
     listed({}, *shared);
-  if (!context.spending.can_spare(context.config.query_credits, at) || (poll != nullptr && !poll->take_turn(login, at)))
+  const auto pause = context.config.traits.poll_every - poll_margin;
+  if (!context.spending.can_spare(context.config.query_credits, at) ||
+      (poll != nullptr && !poll->take_turn(login, at, pause)))
     return shared != nullptr;
   core_.care.list_again(at);
   return true;

@@ -33,8 +33,11 @@ bool risk_check::add_evidence(const risk::rule_book& rules, risk::checked_reques
   const auto now = core_.now();
   const auto table = context.outside.instruments ? context.outside.instruments->table() : nullptr;
   const auto* listed = table ? table->find(request.terms.instrument) : nullptr;
-  auto& evidence = request.evidence.emplace(
-      orders::command::risk_evidence{context.exchange.ms(now), {}, listed != nullptr && listed->is_inverse});
+  auto& evidence =
+      request.evidence.emplace(orders::command::risk_evidence{context.exchange.ms(now),
+                                                              {},
+                                                              listed != nullptr && listed->is_inverse,
+                                                              listed != nullptr ? listed->unit_size : base::decimal{}});
   if (!risk::needs_mark(rules, request))
     return false;
   const auto read = context.outside.risk->marks().ask({context.config.exchange, request.terms.instrument}, now.steady);
@@ -70,6 +73,8 @@ risk_check::clearance risk_check::clear(risk::checked_request request) const {
     return {};
   if (context.outside.tenure) {
     add_evidence(*board->rules(), request);
+    if (request.evidence && !context.writes_format(orders::command::loss_window_format))
+      request.evidence->unit_size = {};
     return {{}, request.evidence};
   }
   auto lock = board->admit();

@@ -1,0 +1,98 @@
+#include "actors/session/gate/cancel_explainer.hpp"
+
+#include "actors/orders/account_positions.hpp"
+#include "runtime/base/points.hpp"
+
+#include <algorithm>
+
+namespace cafnode::session::gate {
+
+namespace {
+
+constexpr std::chrono::seconds timer_warning_every{5};
+
+/// Whether the edit under way is one that an exchange answers with a cancel.
+bool edit_may_cancel(const orders::intent& one, const venues::order_report& report) {
+  const auto& known = one.latest();
+  return known.edit && !known.edit->amount.is_zero() &&
+         ((one.asked.post_only && known.edit->price != known.report.price) || known.edit->amount <= report.filled);
+}
+
+} // namespace
+
+/// A timer may be the account's, and held off or set last by any of its connections.
+bool cancel_explainer::is_at_deadline(const std::string& instrument, std::int64_t at_ms) const {
+  const auto each_ledger = [this](const std::function<void(const orders::ledger&)>& look) {
+    look(core_.book());
+    if (core_.context.positions != nullptr)
+      core_.context.positions->each_ledger(look);
+  };
+  std::optional<std::int64_t> from_ms;
+  each_ledger([&](const orders::ledger& book) {
+    if (const auto from = book.losses().fired_from(instrument, at_ms))
+      from_ms = std::min(from_ms.value_or(*from), *from);
+  });
+  bool was_held = false;
+  if (from_ms)
+    each_ledger([&](const orders::ledger& book) {
+      was_held = was_held || book.losses().was_held(instrument, *from_ms, at_ms);
+    });
+  return from_ms && !was_held;
+}
+
+cancel_explainer::finding cancel_explainer::explain(venues::order_report& report, const orders::attempt* known) const {
+  using venues::cancel_cause;
+  const auto& config = core_.context.config;
+  const bool needs_look =
+      config.traits.has_cancel_timer || !config.traits.tells_cancel_cause || config.care.proof.cancels_absent;
+  if (!needs_look || report.state != venues::order_state::cancelled || known == nullptr)
+    return finding::none;
+  const auto* one = core_.find_live(core_.book().number_of(report.label));
+  if (one == nullptr || !one->is_wanted || known != &one->latest() ||
+      (known->is_known() && known->report.order_id != report.order_id))
+    return finding::none; // we have cancelled it
+  const auto by_timer = known->standing == orders::standing::open && config.traits.has_cancel_timer
+                            ? finding::timer_while_live
+                            : finding::none;
+  if (report.cause() != cancel_cause::user && report.cause() != cancel_cause::none)
+    return report.cause() == cancel_cause::connection_lost ? by_timer : finding::none;
+  if (core_.book().losses().was_cancelling(report.label, report.updated_ms)) {
+    report.cancel_reason = venues::to_string(cancel_cause::connection_lost);
+    return finding::label_hit;
+  }
+  if (config.traits.tells_cancel_cause)
+    return finding::none;
+  if (is_at_deadline(one->asked.instrument, report.updated_ms) ||
+      (config.cancel_on_disconnect && CAFNODE_MUTANT(any_cancel_is_timer))) {
+    if (CAFNODE_MUTANT(timer_cancel_is_user))
+      return finding::none;
+    report.cancel_reason = venues::to_string(cancel_cause::connection_lost);
+    return by_timer;
+  }
+  if (edit_may_cancel(*one, report))
+    report.cancel_reason = venues::to_string(cancel_cause::edit);
+  return config.cancel_on_disconnect && config.traits.has_cancel_timer ? finding::unexplained : finding::none;
+}
+
+void cancel_explainer::tell(finding found, const venues::order_report& report) {
+  if (found == finding::none)
+    return;
+  const auto& context = core_.context;
+  const auto now = core_.now();
+  if (found == finding::label_hit)
+    context.notify(fact::order_alarm{report.label, report.order_id}, now,
+                   "the exchange had this order although its queries denied it: they lag by more than "
+                   "orders.query_lag. It is cancelled, and what is left of it is placed again");
+  if (found == finding::unexplained)
+    context.notify(fact::order_alarm{report.label, report.order_id}, now,
+                   "this order was cancelled unasked, and not at a known deadline of the cancel timer: it is not "
+                   "placed again; place a new order if it is still wanted");
+  if (found == finding::timer_while_live && now.steady >= quiet_until_) {
+    quiet_until_ = now.steady + timer_warning_every;
+    context.notify(fact::upkeep_failed{{}}, now,
+                   "the exchange's cancel timer ran out while the connection was up: it was not renewed within "
+                   "cancel_after. The orders that it has cancelled count as lost");
+  }
+}
+
+} // namespace cafnode::session::gate

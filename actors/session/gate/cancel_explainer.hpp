@@ -1,0 +1,35 @@
+#pragma once
+
+#include "actors/session/gate/gate_core.hpp"
+
+#include <cstdint>
+
+namespace cafnode::session::gate {
+
+/// Says why an order was cancelled where the exchange's word is not enough, and tells a person what follows from that.
+/// A cancel that nothing of ours explains is a person's, and its order is never placed again.
+class cancel_explainer {
+public:
+  enum class finding : std::uint8_t {
+    none,
+    timer_while_live, // the timer ran out although the connection is up
+    label_hit,        // our cancel of an absent order's label has found the order
+    unexplained,      // a timer runs, and this is not its deadline
+  };
+
+  explicit cancel_explainer(gate_core& core) : core_{core} {}
+
+  /// Gives the report its true cause. `known` is its attempt before the report, or null.
+  [[nodiscard]] finding explain(venues::order_report& report, const orders::attempt* known) const;
+
+  /// Once the ledger has taken the report as news.
+  void tell(finding found, const venues::order_report& report);
+
+private:
+  [[nodiscard]] bool is_at_deadline(const std::string& instrument, std::int64_t at_ms) const;
+
+  gate_core& core_;
+  base::time_point quiet_until_{}; // one warning stands for all orders that a timer takes
+};
+
+} // namespace cafnode::session::gate
