@@ -40,7 +40,9 @@ SIM_HOST = "sim/host"
 DIALECTS = "sim/dialects"
 DERIBIT = "sim/dialects/deribit"
 BYBIT = "sim/dialects/bybit"
-SIMULATED = {LINE, ENGINE, SIM_HOST, DIALECTS, DERIBIT, BYBIT}
+COMMON_DIALECT = "sim/dialects/common"
+REST_DIALECTS = {BYBIT, "sim/dialects/okx", "sim/dialects/binance"}
+SIMULATED = {LINE, ENGINE, SIM_HOST, DIALECTS, DERIBIT, COMMON_DIALECT, *REST_DIALECTS}
 WIRE = "sim/wire"
 VIRTUAL_SIM = "sim/virtual"
 WAYS = "chaos/ways"
@@ -85,7 +87,8 @@ EDGES = {
     ENGINE: {BASE},
     SIM_HOST: {BASE, LINE, ENGINE},
     DERIBIT: {BASE, LINE, ENGINE, SIM_HOST},
-    BYBIT: {BASE, LINE, ENGINE, SIM_HOST},
+    COMMON_DIALECT: {BASE, LINE, ENGINE, SIM_HOST},
+    **{dialect: {BASE, LINE, ENGINE, SIM_HOST, COMMON_DIALECT} for dialect in REST_DIALECTS},
     DIALECTS: {BASE, *SIMULATED} - {DIALECTS},
     WIRE: {BASE, LINE},
     VIRTUAL_SIM: {BASE, LINE, ENGINE, SIM_HOST, DIALECTS},
@@ -107,7 +110,7 @@ ALONE = {EXAMPLES}  # projects of their own: they include their own headers as t
 WALLS = {
     "Beast": (r"boost/beast", {NET, WIRE, "bench"}),
     "Asio": (r"boost/asio", {NET, CLUSTER, HOST, CONTROL, SESSION, "apps", WIRE, "sim", SHIM, "bench"}),
-    "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", SIM_HOST, DIALECTS, DERIBIT, BYBIT, VIRTUAL_SIM, "sim",
+    "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", *(SIMULATED - {LINE, ENGINE}), VIRTUAL_SIM, "sim",
                                    "chaos", "bench", GATEWAY}),
     "CAF": (r"caf/", {PROCESS, VIRTUAL, SUPERVISORS, FAULTS, CLUSTER, HOST, SESSION, CONTROL, EXAMPLES, "apps", "chaos",
                       POOL, "bench", GATEWAY, EGRESS}),
@@ -115,7 +118,8 @@ WALLS = {
     "spdlog": (r"spdlog/", {OBSERVE}),
     "prometheus-cpp": (r"prometheus/", {OBSERVE}),
     "c-ares": (r"ares\.h", {NET}),
-    "OpenSSL": (r"openssl/", {VENUES, IDENTITY, CLUSTER, NET, CONFIG_STORE, SIM_HOST, DERIBIT, BYBIT, WIRE, "bench"}),
+    "OpenSSL": (r"openssl/", {VENUES, IDENTITY, CLUSTER, NET, CONFIG_STORE, SIM_HOST, DERIBIT, *REST_DIALECTS, WIRE,
+                              "bench"}),
     "SQLite": (r"sqlite3\.h", {CONFIG_STORE, "chaos"}), # there it gets a disk in memory
     "CLI11": (r"CLI/", {"apps", "sim", "chaos", "bench"}),
     "doctest": (r"doctest/", set()),
