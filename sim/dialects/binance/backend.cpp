@@ -1,0 +1,183 @@
+#include "sim/dialects/binance/backend.hpp"
+
+#include "runtime/base/invariant.hpp"
+#include "sim/dialects/binance/encode_account.hpp"
+#include "sim/dialects/binance/engine_terms.hpp"
+#include "sim/dialects/binance/errors.hpp"
+#include "sim/dialects/common/requests.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::sim::binance {
+
+namespace {
+
+refusal_words audit_words(const refusal& why) {
+  return {error_of(why).code, std::string{name_of(why.kind)}};
+}
+
+} // namespace
+
+backend::backend(host_services& host, const exchange_options& market)
+    : host_{host},
+      options_{settings_of(host)},
+      symbols_{listed_symbols()},
+      audit_{host.audit, audit_words},
+      engine_{market_for(market, options_), rules_for(symbols_, options_), *this, audit_},
+      book_ids_(symbols_.size(), last_book_id_) {
+  for (const symbol_row& each : symbols_)
+    listing_of(each).book.listen([this, &each](side of, decimal price, decimal, decimal) {
+      book_ids_[each.number] = ++last_book_id_;
+      if (on_level_)
+        on_level_(each, of, price, last_book_id_);
+    });
+}
+
+const symbol_row* backend::read_symbol(request_params& given) const {
+  const std::string symbol = lower_case(given.text("symbol"));
+  for (const symbol_row& each : symbols_)
+    if (lower_case(each.symbol) == symbol)
+      return &each;
+  const api_status why = symbol.empty() ? bad_parameter("symbol") : error_of(-1121);
+  given.refuse(why.code, why.message);
+  return nullptr;
+}
+
+market_state backend::market_of(const symbol_row& on) {
+  const std::int64_t now = now_ms(host_);
+  const std::int64_t every = options_.funding_every_ms;
+  return {on, listing_of(on), book_ids_[on.number], now, every > 0 ? (now / every + 1) * every : 0};
+}
+
+bool backend::is_hedged(const std::string& account) {
+  return state_of(account).is_hedged || host_.faults.look(fault_type::hedge_mode, 0, account) != nullptr;
+}
+
+order_result backend::place(const order_request& asked, const order_row& row) {
+  placing_ = &row;
+  order_result outcome = engine_.place(asked, host_.now());
+  placing_ = nullptr;
+  return outcome;
+}
+
+order_result backend::edit(order& open, const edit_request& asked, std::uint64_t by,
+                           std::optional<std::int64_t> modify_id) {
+  modify_id_ = modify_id;
+  order_result outcome = engine_.edit(open, asked, by, host_.now());
+  modify_id_.reset();
+  return outcome;
+}
+
+std::vector<std::pair<std::string, position_row>> backend::open_positions(std::string_view account) const {
+  std::vector<std::pair<std::string, position_row>> all;
+  for (const auto& [name, state] : accounts_)
+    for (const symbol_row& on : symbols_)
+      for (int idx = 0; idx <= 2 && (account.empty() || account == name); ++idx)
+        if (const auto held = state.records.position(on, idx, base::time_point::max()); !held.size.is_zero())
+          all.emplace_back(name, held);
+  return all;
+}
+
+void backend::pay_funding(std::string_view account) {
+  for (const auto& [name, held] : open_positions(account)) {
+    const decimal fee = multiply(multiply(held.size, listing_of(*held.on).mark), funding_rate);
+    decimal& balance = engine_.accounts().of(name)->wallets[held.on->quote].balance;
+    balance = saturating_add(balance, -fee);
+    host_.audit.record("funding_paid", {{"account", name},
+                                        {"instrument", held.on->symbol},
+                                        {"position", held.size.to_string()},
+                                        {"fee", fee.to_string()}});
+    report_position(name, held, -fee);
+  }
+}
+
+void backend::liquidate(std::string_view account, bool is_adl) {
+  for (const auto& [name, held] : open_positions(account)) {
+    listing& at = listing_of(*held.on);
+    const std::int64_t now = now_ms(host_);
+    order_row row{.on = held.on,
+                  .id = engine_.reserve_order_id(at),
+                  .label = is_adl ? "adl_autoclose" : fmt::format("autoclose-{}", now),
+                  .is_buy = held.size < decimal{},
+                  .position_idx = held.position_idx,
+                  .time_in_force = "IOC",
+                  .price = floor_to(at.mark, held.on->tick),
+                  .qty = absolute(held.size),
+                  .created_ms = now,
+                  .updated_ms = now};
+    report_order(name, row, "NEW");
+    row.status = "FILLED";
+    row.filled = row.qty;
+    row.average = row.price;
+    row.filled_value = multiply(row.qty, row.price);
+    ledger& money = engine_.accounts();
+    const auto booked =
+        money.book(*money.of(name), at.number, row.is_buy ? side::buy : side::sell, row.qty, row.price, false);
+    const std::string trade_id = engine_.matcher().next_trade_id(at.what);
+    host_.audit.record("liquidated", {{"account", name},
+                                      {"instrument", held.on->symbol},
+                                      {"trade_id", trade_id},
+                                      {"position", held.size.to_string()},
+                                      {"fee", booked.fee.to_string()}});
+    state_of(name).records.put(row, host_.now().steady);
+    report_trade(name, {row, trade_id, row.price, row.qty, booked.fee, booked.profit, false});
+  }
+}
+
+void backend::forget_closed(std::string_view account) {
+  for (auto& [name, state] : accounts_)
+    if (account.empty() || account == name)
+      state.records.forget_recent();
+}
+
+void backend::on_order(const order& changed) {
+  const symbol_row& on = symbols_[changed.on];
+  account_records& records = state_of(changed.account).records;
+  const auto* known = records.with_id(on, changed.id);
+  CAFNODE_INVARIANT(known != nullptr || placing_ != nullptr, "the engine has an order that the gateway never took");
+  order_row row = known != nullptr ? known->row.latest() : *placing_;
+  const bool has_traded = row.filled != changed.filled;
+  update_row(row, changed, listing_of(on).what, options_);
+  if (has_traded)
+    return records.put(row, host_.now().steady); // its trade comes next, and is reported with it
+  if (known == nullptr || !row.is_open())
+    return report_order(changed.account, row, row.status == "EXPIRED_IN_MATCH" ? "EXPIRED" : row.status);
+  records.put(row, host_.now().steady);
+  row.modify_id = modify_id_;
+  events_.push_back({changed.account, "ORDER_TRADE_UPDATE", encode_order_update({row}, "AMENDMENT")});
+}
+
+void backend::on_user_trade(const user_trade& made) {
+  const order_row& row = state_of(made.account).records.with_id(symbols_[made.what.on], made.order_id)->row.latest();
+  report_trade(made.account, {row, made.what.id, made.what.price, made.what.amount, made.fee, made.profit, made.maker});
+}
+
+void backend::report_order(const std::string& account, const order_row& row, std::string_view execution) {
+  state_of(account).records.put(row, host_.now().steady);
+  events_.push_back({account, "ORDER_TRADE_UPDATE", encode_order_update({row}, execution)});
+}
+
+void backend::report_trade(const std::string& account, trade_row made) {
+  const order_row& of = made.order;
+  const base::time_point now = host_.now().steady;
+  account_records& records = state_of(account).records;
+  position_row held = records.position(*of.on, of.position_idx, now);
+  apply_fill(held.size, held.entry, of.is_buy ? made.qty : -made.qty, made.price, listing_of(*of.on).what);
+  held.realized = saturating_add(held.realized, made.profit);
+  held.updated_ms = of.updated_ms;
+  records.put(held, now);
+  events_.push_back({account, "TRADE_LITE", encode_trade_lite(made)});
+  report_position(account, held, std::nullopt);
+  // Binance promises no order between the two types.
+  events_.insert(events_.end() - host_.chance.between(0, 1),
+                 user_event{account, "ORDER_TRADE_UPDATE", encode_order_update(made, "TRADE")});
+  records.put(std::move(made), now);
+}
+
+void backend::report_position(const std::string& account, const position_row& held, std::optional<decimal> funding) {
+  const decimal balance = wallet_of(*engine_.accounts().of(account), held.on->quote).balance;
+  events_.push_back({account, "ACCOUNT_UPDATE",
+                     encode_account_update(held, listing_of(*held.on).mark, balance, funding, now_ms(host_))});
+}
+
+} // namespace cafnode::sim::binance

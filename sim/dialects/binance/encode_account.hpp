@@ -1,0 +1,28 @@
+#pragma once
+
+#include "sim/dialects/binance/rows.hpp"
+#include "sim/dialects/common/holdings.hpp"
+
+namespace cafnode::sim::binance {
+
+/// The answer to a place, an edit or a cancel.
+[[nodiscard]] std::string encode_answer(const order_row& row, bool with_averages);
+
+/// An order as queries show it.
+[[nodiscard]] std::string encode_order(const order_row& row);
+[[nodiscard]] std::string encode_trade(const trade_row& row);
+[[nodiscard]] std::string encode_position(const position_row& row, decimal mark);
+[[nodiscard]] std::string encode_balance(const coin_row& row, const std::string& account);
+
+/// An asset of /fapi/v3/account.
+[[nodiscard]] std::string encode_asset(const coin_row& row);
+
+/// ORDER_TRADE_UPDATE. `execution` is its `x`; without a trade, only `made.order` is set.
+[[nodiscard]] std::string encode_order_update(const trade_row& made, std::string_view execution);
+[[nodiscard]] std::string encode_trade_lite(const trade_row& made);
+
+/// ACCOUNT_UPDATE for the quote coin of `held`. One that tells of `funding` shows no position.
+[[nodiscard]] std::string encode_account_update(const position_row& held, decimal mark, decimal balance,
+                                                std::optional<decimal> funding, std::int64_t at_ms);
+
+} // namespace cafnode::sim::binance

@@ -1,0 +1,74 @@
+#pragma once
+
+#include "sim/engine/number.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace cafnode::sim::binance {
+
+/// One perpetual. Quantities are in the base coin.
+struct symbol_row {
+  std::string symbol{};
+  std::string base{};
+  std::string quote{};
+  decimal tick{};
+  decimal step{}; // also the least quantity
+  decimal qty_max{};
+  std::size_t number = 0; // the engine's index
+};
+
+/// The `positionSide` of each `position_idx`.
+[[nodiscard]] constexpr std::string_view position_side(int position_idx) {
+  return position_idx == 0 ? "BOTH" : position_idx == 1 ? "LONG" : "SHORT";
+}
+
+/// An order in Binance's words. The views point to literals; the label needs no escapes in JSON.
+struct order_row {
+  const symbol_row* on = nullptr;
+  std::string id{}; // digits
+  std::string label{};
+  bool is_buy = true;
+  bool reduce_only = false;
+  int position_idx = 0;
+  std::string_view type = "LIMIT";
+  std::string_view time_in_force = "GTC";
+  std::string_view status = "NEW";
+  int expiry_reason = 0;
+  decimal price{}; // zero for a market order
+  decimal qty{};
+  decimal filled{};
+  decimal filled_value{};
+  decimal average{};
+  std::int64_t created_ms = 0;
+  std::int64_t updated_ms = 0;
+  std::optional<std::int64_t> modify_id{}; // of the edit that is being reported
+
+  [[nodiscard]] bool is_open() const { return status == "NEW" || status == "PARTIALLY_FILLED"; }
+
+  [[nodiscard]] std::string_view side_name() const { return is_buy ? "BUY" : "SELL"; }
+};
+
+/// One execution.
+struct trade_row {
+  order_row order{}; // as it was right after
+  std::string id = "0";
+  decimal price{};
+  decimal qty{};
+  decimal fee{};
+  decimal profit{};
+  bool is_maker = false;
+};
+
+struct position_row {
+  const symbol_row* on = nullptr;
+  int position_idx = 0;
+  decimal size{}; // below zero when short
+  decimal entry{};
+  decimal realized{};
+  std::int64_t updated_ms = 0;
+};
+
+} // namespace cafnode::sim::binance
