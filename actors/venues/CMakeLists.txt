@@ -8,7 +8,7 @@ cafnode_module(venues
     deribit/rules.hpp deribit/subscription_table.hpp deribit/account_id.hpp
     bybit/venue.hpp okx/venue.hpp rest/clock_offset.hpp rest/pager.hpp rest/ping_watch.hpp rest/query_string.hpp
     rest/request_queue.hpp rest/signature.hpp
-    wire/exact_number.hpp wire/json_text.hpp
+    binance/venue.hpp wire/exact_number.hpp wire/json_text.hpp
   SOURCES
     fault_meter.cpp names.cpp registry.cpp request_ledger.cpp
     deribit/auth.cpp deribit/decode_account.cpp deribit/decode_envelope.cpp deribit/decode_instruments.cpp
@@ -26,7 +26,12 @@ cafnode_module(venues
     okx/account_news.cpp okx/decode_frame.cpp okx/decode_market.cpp okx/decode_rest.cpp okx/encode.cpp okx/handshake.cpp
     okx/instrument_codes.cpp okx/machine.cpp okx/market_news.cpp okx/mass_cancel.cpp okx/paged_list.cpp okx/queries.cpp
     okx/rest_client.cpp okx/venue.cpp
+    binance/account_news.cpp binance/active_symbols.cpp binance/book_sync.cpp binance/decode_account.cpp
+    binance/decode_answer.cpp binance/decode_market.cpp binance/encode.cpp binance/handshake.cpp binance/machine.cpp
+    binance/market_feeds.cpp binance/probes.cpp binance/queries.cpp binance/rest_client.cpp binance/signer.cpp
+    binance/trade_history.cpp binance/venue.cpp
   POINTS
+    binance/countdown.cpp binance/errors.cpp binance/listen_key.cpp binance/order_requests.cpp
     bybit/decode_account.cpp bybit/errors.cpp bybit/order_requests.cpp bybit/paged_list.cpp
     okx/cancel_timer.cpp okx/decode_account.cpp okx/errors.cpp okx/order_requests.cpp okx/repeat_finder.cpp
   DEPS cafnode::base

@@ -1,5 +1,6 @@
 #include "actors/venues/registry.hpp"
 
+#include "actors/venues/binance/venue.hpp"
 #include "actors/venues/bybit/venue.hpp"
 #include "actors/venues/deribit/account_id.hpp"
 #include "actors/venues/deribit/make_machine.hpp"
@@ -30,6 +31,7 @@ constexpr std::array venues_known{
           {"private/get_account_summaries", R"({"extended":true})", &deribit::account_id_in}},
     bybit::registry_row,
     okx::registry_row,
+    binance::registry_row,
 };
 
 } // namespace

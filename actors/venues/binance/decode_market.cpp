@@ -104,7 +104,7 @@ bool read_filter(reader& in, venues::instrument_rules& to) {
     return is_read;
   }
   if (!too_fine.empty())
-    to.unusable = "its " + std::string{too_fine} + " has more than eight places";
+    to.unusable = "its " + std::string{too_fine} + " has more than eight decimal places";
   return is_read;
 }
 
@@ -117,6 +117,8 @@ bool read_symbol(reader& in, venues::instrument_rules& rules) {
   });
   const auto status = words[1];
   rules.name = words[0];
+  if (!rules.unusable.empty())
+    rules.unusable.insert(0, rules.name.substr(0, 64) + " cannot be traded: ");
   rules.kind = "future";
   rules.currency = words[4];
   constexpr std::int64_t year_2100_ms =

@@ -20,16 +20,20 @@ foreach(mutant IN ITEMS dcp_is_user duplicate_is_refusal first_page_only fresh_w
     ENVIRONMENT CAFNODE_TEST_MUTANT=bybit_${mutant} PASS_REGULAR_EXPRESSION "Status: FAILURE")
 endforeach()
 
-file(GLOB binance_draft ${PROJECT_SOURCE_DIR}/actors/venues/binance/*.cpp)
 file(GLOB binance_cost binance_cost_test.cpp)
 cafnode_test(binance_tests POINTS
   SOURCES
     binance_countdown_test.cpp binance_frames_test.cpp binance_market_test.cpp binance_orders_test.cpp
     binance_queries_test.cpp binance_setup_test.cpp binance_signature_test.cpp seed_damage_test.cpp mutant_switch.cpp
-    ../../fuzz/binance_fuzz.cpp ${binance_cost} ${binance_draft}
+    ../../fuzz/binance_fuzz.cpp ${binance_cost}
   DEPS cafnode::venues LABELS unit)
 target_compile_definitions(binance_tests PRIVATE CAFNODE_FUZZ_TARGET="binance_fuzz")
-add_custom_target(binance_draft DEPENDS binance_tests)
+
+foreach(mutant IN ITEMS fresh_window key_deleted order_before_timer timer_without_permit unknown_is_refusal)
+  add_test(NAME binance_mutant_${mutant} COMMAND binance_tests --source-file-exclude=*damage*)
+  set_tests_properties(binance_mutant_${mutant} PROPERTIES LABELS unit TIMEOUT 120
+    ENVIRONMENT CAFNODE_TEST_MUTANT=binance_${mutant} PASS_REGULAR_EXPRESSION "Status: FAILURE")
+endforeach()
 
 cafnode_test(okx_tests POINTS
   SOURCES

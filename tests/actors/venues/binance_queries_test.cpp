@@ -181,7 +181,7 @@ TEST_CASE("binance: an instrument that is too fine is refused by name, and the r
       R"({"filterType":"LOT_SIZE","stepSize":"0.1","minQty":"1"},{"stepSize":"5","filterType":"MARKET_LOT_SIZE"}]}]})");
 
   const auto listed = one.take<instruments_listed>();
-  CHECK(listed.instruments.at(0).unusable == "its tickSize has more than eight places");
+  CHECK(listed.instruments.at(0).unusable == "TINY cannot be traded: its tickSize has more than eight decimal places");
   const auto& rules = listed.instruments.at(1);
   CHECK((rules.unusable.empty() && rules.amount_step == number("0.1") && rules.expires_ms == 1'806'048'000'000 &&
          rules.state == instrument_state::paused));
