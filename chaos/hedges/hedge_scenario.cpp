@@ -1,0 +1,139 @@
+#include "chaos/hedges/hedge_scenario.hpp"
+
+#include "chaos/life/node_text.hpp"
+#include "chaos/plan/chance.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
+#include "chaos/pool_life/pool_plan.hpp"
+
+#include <array>
+
+namespace cafnode::chaos {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+template<class List>
+auto one_of(base::rng& chance, const List& all) {
+  return all[chance.next() % all.size()];
+}
+
+conf::venue venue_but(base::rng& chance, std::optional<conf::venue> taken) {
+  for (;;)
+    if (const auto venue = static_cast<conf::venue>(chance.next() % conf::words_of(conf::venue{}).size());
+        venue != taken)
+      return venue;
+}
+
+/// So many hundredths of the fill's value.
+conf::hedge_size size_between(const simulated_market& from, const simulated_market& to, std::int64_t percent) {
+  const bool from_usd = from.units_per_coin == 0;
+  const bool to_usd = to.units_per_coin == 0;
+  const auto times = (from_usd ? from.plan_units : 1) * (to_usd ? 1 : to.units_per_coin);
+  const auto per = (from_usd ? 1 : from.units_per_coin) * (to_usd ? to.plan_units : 1);
+  return {base::decimal::from_raw(times * percent * (base::decimal::one / 100)),
+          base::decimal::from_raw(per * base::decimal::one),
+          from_usd == to_usd ? conf::price_use::none
+          : from_usd         ? conf::price_use::per
+                             : conf::price_use::times};
+}
+
+world_plan draw_target(const world_plan& first, conf::venue venue, base::rng& chance) {
+  world_plan target{chance.next(), 0};
+  target.venue = venue;
+  target.travel_most = one_of(chance, std::array{500us, 5'000us, 40'000us});
+  target.orders_per_second = std::max<std::int64_t>(30, simulated(venue).lowest_tier);
+  target.orders_burst = 50;
+  target.nodes = first.nodes;
+  target.cluster = first.cluster;
+  target.pool = pool_plan{static_cast<std::uint32_t>(chance.between(1, 3))};
+  target.pool->rules.durability = chance.chance(1, 3) ? conf::pool_durability::local : conf::pool_durability::quorum;
+  simulated(venue).draw_settings(target, 1, chance);
+  return target;
+}
+
+/// The target pool has a rule for the instrument of the hedges, which must never see a fill.
+void link_pools(hedge_scenario& plan, base::rng& chance) {
+  const auto& from = market_of(plan.world);
+  const auto& to = market_of(plan.target);
+  auto& rules = plan.world.pool->rules;
+  rules.cover = conf::pool_cover::none;
+  rules.cover_instrument.clear();
+  rules.hedges = {{std::string{from.instrument}, std::string{target_pool}, std::string{to.instrument},
+                   size_between(from, to, one_of(chance, std::array<std::int64_t, 4>{100, 100, 50, 337}))}};
+  if (chance.chance(1, 4))
+    rules.hedges.front().order_max = to.amount_of(base::decimal::from_raw(30 * base::decimal::one));
+  if (!from.hedge_instrument.empty())
+    plan.target.pool->rules.hedges = {{std::string{to.instrument}, std::string{pool_name},
+                                       std::string{from.hedge_instrument}, size_between(to, from, 100)}};
+  auto exchange = node_config_of(plan.target, plan.target.nodes.front()).exchanges.front();
+  exchange.url.port = target_port;
+  exchange.connections.back().name = target_pool;
+  plan.world.more_exchanges = {std::move(exchange)};
+}
+
+hedge_step draw_hedge_trouble(base::rng& chance, const world_plan& target) {
+  const auto& venue = simulated(target.venue);
+  const auto lasts = 1ms * (chance.chance(1, 4) ? chance.between(3'000, 15'000) : chance.between(20, 1'500));
+  switch (chance.between(0, 9)) {
+  case 0:
+  case 1:
+  case 2:
+    return {
+        {},
+        hedge_step_kind::executor_fault,
+        {one_of(chance, std::array{"kill_node", "kill_node", "freeze_node", "stop_node", "net_cut"}), "", {}, lasts}};
+  case 3:
+    return {{},
+            hedge_step_kind::fault,
+            {"kill_actor",
+             "**/" + std::string{target_pool} + "-1/" + one_of(chance, std::array{"order_gate", "exchange_client"})}};
+  case 4:
+    return {{}, hedge_step_kind::halt, {"", "", {}, lasts}};
+  case 5:
+    return {{},
+            hedge_step_kind::target_fault,
+            {std::string{venue.late_execution}, "", {{"ms", std::to_string(chance.between(50, 4'000))}}, lasts}};
+  case 6:
+    return {{},
+            chance.chance(1, 2) ? hedge_step_kind::change_order_max : hedge_step_kind::target_fault,
+            {"exchange_reject_next", "", {}, lasts}};
+  default:
+    break;
+  }
+  const auto drawn = one_of(chance, venue.pool_faults);
+  hedge_step step{{}, hedge_step_kind::target_fault, {std::string{drawn.type}, "", {}, lasts}};
+  if (!drawn.param.empty())
+    step.fault.params.emplace(drawn.param, drawn.value);
+  return step;
+}
+
+} // namespace
+
+hedge_scenario draw_hedge_scenario(std::uint64_t seed, std::optional<conf::venue> from, std::optional<conf::venue> to) {
+  auto chance = stream(seed, "hedges");
+  const auto source = from ? *from : venue_but(chance, to);
+  auto first = draw_pool_life(seed, source);
+  first.world.proxies.reset();
+  hedge_scenario plan{seed, std::move(first.world), {}, first.span, std::move(first.operations)};
+  plan.target = draw_target(plan.world, to ? *to : venue_but(chance, source), chance);
+  link_pools(plan, chance);
+  for (auto& [at, fault] : first.faults)
+    if (fault.lasts < 1min)
+      plan.steps.push_back({at, hedge_step_kind::fault, std::move(fault)});
+  // Most trouble comes while the hedge of a fill is on its way.
+  for (int fills = 0; fills < 12; ++fills) {
+    const auto at = 1us * chance.between(300'000, plan.span / 1us);
+    plan.steps.push_back(
+        {at, hedge_step_kind::fault, {"others_fill", "", {{"amount", chance.chance(1, 2) ? "10" : "30"}}}});
+    if (!chance.chance(1, 4))
+      continue;
+    auto& trouble = plan.steps.emplace_back(draw_hedge_trouble(chance, plan.target));
+    trouble.at = trouble.kind == hedge_step_kind::target_fault
+                     ? at
+                     : at + 1us * chance.between(0, one_of(chance, std::array{20'000, 100'000, 900'000}));
+  }
+  return plan;
+}
+
+} // namespace cafnode::chaos
