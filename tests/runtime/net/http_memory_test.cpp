@@ -7,6 +7,8 @@
 
 #include <doctest/doctest.h>
 
+#include <future>
+
 using namespace cafnode;
 using namespace cafnode::test;
 
@@ -30,10 +32,11 @@ base::wiped_text request_with_token() {
 } // namespace
 
 TEST_CASE("a token leaves the server's memory with the request that carried it") {
-  std::size_t while_asked = 0;
+  std::promise<std::size_t> searched;
+  auto while_asked = searched.get_future();
   const auto handler = [&](const net::http_request& request, const std::shared_ptr<net::http_reply>& reply) {
     if (request.path == "/x") {
-      while_asked = copies_in_memory(shifted_token);
+      searched.set_value(copies_in_memory(shifted_token));
       CHECK(request.header("authorization").empty());
       CHECK(request.authorization.size() == 1);
     }
@@ -45,8 +48,10 @@ TEST_CASE("a token leaves the server's memory with the request that carried it")
   const auto mine = copies_in_memory(shifted_token);
   REQUIRE(mine == 1); // or the search finds nothing at all
   client.write(request);
+  // Under the sanitizers a search can take longer than the client waits for an answer.
+  REQUIRE(while_asked.wait_for(std::chrono::minutes{2}) == std::future_status::ready);
   CHECK(client.read_until("\r\n\r\n").find(" 200 ") != std::string::npos);
-  CHECK(while_asked == mine + 1); // the request's own: neither the buffer nor the parser has it any more
+  CHECK(while_asked.get() == mine + 1); // the request's own: neither the buffer nor the parser has it any more
   // The connection stays open; once it has answered again, it is done with the first request.
   client.write("GET /y HTTP/1.1\r\nHost: localhost\r\n\r\n");
   CHECK(client.read_until("\r\n\r\n").find(" 200 ") != std::string::npos);
