@@ -16,6 +16,7 @@ from real_cluster import ROOT
 from real_processes import PATIENCE_SECONDS, expect, failed, wait_for
 
 ELIDED = "..."
+TRY_AGAIN = "nothing was sent; try again"
 DEMO_ORDERS = 12
 CHANGES_SOMETHING = re.compile(r"kill |cafctl (halt|resume) |cafctl \w+ (move|place|edit|cancel)\b")
 # What differs from run to run, and what stands for it on both sides of a comparison.
@@ -70,7 +71,9 @@ class terminal:
         """A command that only looks is repeated until it agrees, since a reader is slower than this test."""
         try:
             if CHANGES_SOMETHING.match(command):
-                expect(self.shows(command, shown), "it differs")
+                verdict = wait_for("the rate budget allows it", lambda: (
+                    "agrees" if self.shows(command, shown) else "" if TRY_AGAIN in self.printed else "differs"))
+                expect(verdict == "agrees", "it differs")
             else:
                 wait_for("it agrees", lambda: self.shows(command, shown))
         except failed:
