@@ -36,3 +36,6 @@ cafnode_module(venues
     okx/cancel_timer.cpp okx/decode_account.cpp okx/errors.cpp okx/order_requests.cpp okx/repeat_finder.cpp
   DEPS cafnode::base
   PRIVATE_DEPS simdjson::simdjson OpenSSL::Crypto)
+# In one batch with these, a flattened decoder would take in their slow paths too, and compile for minutes.
+set_source_files_properties(wire/json_reader.cpp wire/exact_number.cpp wire/json_index.cpp rest/fields.cpp
+                            PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
