@@ -16,11 +16,12 @@ std::chrono::seconds period_of(const venues::machine_config& config) {
 } // namespace
 
 bool cancel_timer::is_wanted() const noexcept {
-  return link_.trades() && link_.config().cancel_on_disconnect && !link_.config().timer_tag.empty();
+  return link_.trades() && link_.config().cancel_on_disconnect && !link_.config().timer_tag.empty() &&
+         !CAFNODE_MUTANT(okx_order_before_timer);
 }
 
 void cancel_timer::start() {
-  if (is_wanted() && !CAFNODE_MUTANT(okx_order_before_timer))
+  if (is_wanted())
     set();
 }
 
@@ -41,7 +42,9 @@ void cancel_timer::set() {
   auto body = R"({"timeOut":")" + std::to_string(period_of(link_.config()).count()) + '"';
   if (!CAFNODE_MUTANT(okx_untagged_timer))
     venues::rest::add_text(body, "tag", link_.config().timer_tag);
-  rest_.ask({.path = std::string{timer_path}, .body = body + '}', .is_urgent = true},
+  // One answer that is lost must leave time for another request.
+  const auto patience = link_.config().cancel_after / 3;
+  rest_.ask({.path = std::string{timer_path}, .body = body + '}', .is_urgent = true, .deadline_max = patience},
             [this](const rest_outcome& answer) { on_answer(answer); });
 }
 
@@ -80,8 +83,7 @@ void cancel_timer::on_fired(std::string_view tag) {
 bool cancel_timer::covers_orders() {
   const auto now = link_.now().steady;
   const base::duration period = period_of(link_.config());
-  if (!is_wanted() || (runs_until_ && now + std::min<base::duration>(margin, period / 4) < *runs_until_) ||
-      CAFNODE_MUTANT(okx_order_before_timer))
+  if (!is_wanted() || (runs_until_ && now + std::min<base::duration>(margin, period / 4) < *runs_until_))
     return true;
   if (due_ && not_before_ <= now)
     set();

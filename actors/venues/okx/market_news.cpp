@@ -7,6 +7,10 @@
 namespace cafnode::okx {
 
 void market_news::send_request(bool subscribes, venues::request_id id, std::span<const std::string> names) {
+  requested_at_.push_back(link_.now().steady);
+  while (requested_at_.back() - requested_at_.front() > std::chrono::hours{1})
+    requested_at_.pop_front();
+  set_request_gap(requested_at_.size() < quick_requests_max ? std::chrono::seconds{} : slow_gap);
   link_.send(venues::first_lane, write_topics(subscribes ? "subscribe" : "unsubscribe", id, names));
 }
 

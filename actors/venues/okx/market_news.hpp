@@ -4,6 +4,8 @@
 #include "actors/venues/okx/decode_frame.hpp"
 #include "actors/venues/rest/subscriptions.hpp"
 
+#include <chrono>
+#include <deque>
 #include <string>
 
 namespace cafnode::okx {
@@ -12,6 +14,11 @@ namespace cafnode::okx {
 class market_news final : public venues::rest::subscriptions {
 public:
   static constexpr std::size_t topics_per_request = 20;
+
+  /// OKX takes 480 requests an hour on one socket. After so many within an hour the others keep `slow_gap` apart, so
+  /// that a book that breaks again and again leaves some for the rest.
+  static constexpr std::size_t quick_requests_max = 230;
+  static constexpr std::chrono::seconds slow_gap{15};
 
   explicit market_news(connection& link) : subscriptions{link, topics_per_request}, link_{link} {}
 
@@ -36,6 +43,7 @@ private:
 
   connection& link_;
   std::string name_;
+  std::deque<base::time_point> requested_at_; // within the last hour
 };
 
 } // namespace cafnode::okx

@@ -1,5 +1,6 @@
 #include "actors/venues/rest/client.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace cafnode::venues::rest {
@@ -15,7 +16,8 @@ http_request unsigned_request(const call& what) {
 }
 
 void client::ask(call what, handler done, int tries) {
-  const auto deadline = what.only_reads() ? shared_.config().query_deadline : shared_.config().answer_deadline;
+  const auto& config = shared_.config();
+  const auto deadline = std::min(what.only_reads() ? config.query_deadline : config.answer_deadline, what.deadline_max);
   waiters_.emplace(queue_.add(std::move(what), deadline, shared_.now().steady), waiter{std::move(done), tries});
   ++asked_;
   send();

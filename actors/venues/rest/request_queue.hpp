@@ -21,6 +21,7 @@ struct call {
   std::string method = {};   // empty: as the body says
   std::int64_t weight = 1;   // against the limit of the address
   bool needs_permit = false; // it leaves only while `outbox::may_write`
+  std::chrono::milliseconds deadline_max = std::chrono::milliseconds::max(); // if the configured one is too long
 
   /// Whether it changes nothing, and so may be sent again.
   [[nodiscard]] bool only_reads() const noexcept { return method.empty() ? body.empty() : method == "GET"; }

@@ -140,7 +140,8 @@ void subscriptions::on_refused(const request& asked) {
     one.goes_alone = true;
     if (asked.topics.size() > 1)
       continue;
-    one.not_before = link_.now().steady + missing_retry;
+    // Where requests are scarce, a topic that is missing must not take them all.
+    one.not_before = link_.now().steady + std::max<base::duration>(missing_retry, request_gap_ * 40);
     if (!std::exchange(one.is_missing, true) && one.is_wanted)
       missing_.push_back(name);
   }

@@ -92,6 +92,8 @@ protected:
 
   virtual void on_resumed() { link_.out().emit(stage_reached{stage::resumed}); }
 
+  void set_request_gap(base::duration gap) noexcept { request_gap_ = gap; }
+
   [[nodiscard]] connection& link() const noexcept { return link_; }
 
 private:

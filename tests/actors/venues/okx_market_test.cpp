@@ -68,6 +68,20 @@ TEST_CASE("okx: a gap or a frame that cannot be read gets the book a new snapsho
   CHECK(one.take<book_changed>().change_id == 20);
 }
 
+TEST_CASE("okx: a book that always breaks stays within the 480 requests of an hour") {
+  rig one{watching({"books.X"})};
+  std::size_t answered = 0;
+  for (int second = 0; second < 3600; ++second) {
+    while (answered < one.sent[0].size()) {
+      const bool leaves = has(one.sent[0][answered], "unsubscribe");
+      confirm(one, static_cast<int>(++answered), "books", leaves ? "unsubscribe" : "subscribe");
+      push_book(one, 12, 13);
+    }
+    one.pass(1s);
+  }
+  CHECK((answered > 400 && answered <= 480 && !one.ended));
+}
+
 TEST_CASE("okx: a ticker has the mark price of its own channel, and on spot the last price") {
   const std::string prices = R"({"instId":"X","ts":"7","bidPx":"1","bidSz":"2","askPx":"","askSz":"","last":"3"})";
   rig one{watching({"tickers.X"})};

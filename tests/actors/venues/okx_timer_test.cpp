@@ -7,6 +7,7 @@ TEST_CASE("okx: the timer has the tag, is set before the first order, and is ren
   one.go_live();
   REQUIRE(one.asked.size() == 1);
   CHECK((one.asked[0].method == "POST" && one.asked[0].body == R"({"timeOut":"10","tag":"mm1"})"));
+  CHECK(one.asked[0].deadline == 3333ms);
   one.place(start_ms + 3000);
   one.pass(100ms);
   CHECK(one.sent[0].empty());
@@ -117,7 +118,7 @@ TEST_CASE("okx: a timer whose renewals fail covers no order near its end") {
   one.answer();
   one.takes_requests = false;
   one.pass(9100ms);
-  CHECK(has(one.take<upkeep_failed>().text, "cancel timer"));
+  CHECK(has(one.all<upkeep_failed>().at(0).text, "cancel timer"));
   one.place();
   CHECK(one.sent[0].empty());
 }
