@@ -13,7 +13,10 @@ from real_processes import check, expect, wait_for
 
 UNCHECKED = {"deribit": {"duplicate_while_open", "duplicate_after_end", "rate_limit", "dead_man_switch",
                          "amend_includes_fills"},
-             "bybit": {"dead_man_switch", "amend_includes_fills"}}
+             "bybit": {"dead_man_switch", "amend_includes_fills"},
+             "okx": {"duplicate_while_open", "duplicate_after_end", "rate_limit", "amend_includes_fills"},
+             "binance": {"duplicate_while_open", "duplicate_after_end", "amend_includes_fills", "dead_man_switch",
+                         "timer_spares_others"}}
 
 
 class Trial(Simulator):
@@ -24,7 +27,8 @@ class Trial(Simulator):
         self.binaries, self.secret = binaries, "sim-secret"
         self.entry = {**VENUES[row].entry, "name": "x", "url": self.url, "connections": [{"name": "alpha"}],
                       "orders": {"query_lag": "2s"},
-                      "auth": {"client_id": "sim-key", "client_secret": {"from": "env", "name": "CHECK_SECRET"}}}
+                      "auth": {"client_id": "sim-key", "client_secret": {"from": "env", "name": "CHECK_SECRET"},
+                               **VENUES[row].auth}}
         self.config = {"apiVersion": "caf-node/v1", "kind": "Node", "control": {"socket": "off"},
                        "exchanges": [self.entry]}
 
@@ -44,8 +48,8 @@ class Trial(Simulator):
         self.report = json.loads(out or '{"findings": []}')
         return {each["check"]: each for each in self.report["findings"]}, errors
 
-    def expect_failed(self, code, *names):
-        found, _ = self.finish(self.start(), code)
+    def expect_failed(self, code, *names, words=()):
+        found, _ = self.finish(self.start(*words), code)
         expect(with_result(found, "failed") == set(names), f"not exactly {names} have failed: {found}")
         return found
 
@@ -56,10 +60,11 @@ def with_result(found, result):
 
 def expect_all_held(binaries, row):
     with Trial(binaries, row) as trial:
-        found = trial.expect_failed(0)
+        found = trial.expect_failed(0, words=("--instrument", VENUES[row].instrument) if row == "okx-futures" else ())
         expect(with_result(found, "not_checked") == UNCHECKED[VENUES[row].simulator], f"{row}: {found}")
         placed = trial.log("order_placed")
-        expect(len(placed) == 2 and all(each["post_only"] for each in placed), f"{row}: {placed}")
+        count = 4 if VENUES[row].simulator == "okx" else 2  # its timer takes two
+        expect(len(placed) == count and all(each["post_only"] for each in placed), f"{row}: {placed}")
         expect(len(trial.log("order_edited")) == 1 and not trial.log("order_filled"), f"{row}: no amend, or a fill")
 
 
@@ -87,6 +92,38 @@ def what_deribit_does_otherwise_fails(binaries, _):
         trial.fault("no_cod")
         trial.fault("lose_events")
         trial.expect_failed(1, "lost_connection", "stream")
+
+
+def what_okx_does_otherwise_fails(binaries, _):
+    with Trial(binaries, "okx-swap") as trial:
+        trial.fault("no_cod")
+        trial.expect_failed(1, "dead_man_switch")
+        trial.fault("hedge_mode")
+        trial.expect_failed(4, "login", "position_mode")
+    with Trial(binaries, "okx-futures", passphrase="another") as trial:
+        expect("--instrument" in trial.finish(trial.start(), 2)[1], "no word of --instrument")
+        found = trial.expect_failed(4, "login", words=("--instrument", VENUES["okx-futures"].instrument))
+        expect("passphrase" in found["login"]["message"].lower() and "sim-passphrase" not in str(found), str(found))
+
+
+def what_binance_does_otherwise_fails(binaries, _):
+    with Trial(binaries, "binance", orders_per_minute=600) as trial:
+        trial.fault("clock_offset", params={"ms": 4000})
+        trial.expect_failed(1, "rate_limit", "clock")
+        trial.fault("hedge_mode")
+        trial.expect_failed(4, "login", "position_mode")
+    with Trial(binaries, "binance") as trial:
+        trial.fault("refuse_upgrade", params={"status": 451})
+        trial.expect_failed(4, "login")
+
+
+def binances_countdown_is_seen_to_fire_or_missed(binaries, _):
+    with Trial(binaries, "binance") as trial:
+        trial.entry.update(VENUES["binance"].cancel_timer)
+        found = trial.expect_failed(0)
+        expect(found["dead_man_switch"]["result"] == "held" and trial.log("cancelled_on_disconnect"), str(found))
+        trial.fault("no_cod")
+        trial.expect_failed(1, "dead_man_switch")
 
 
 def the_dead_man_switch_is_confirmed_or_missed(binaries, _):
@@ -156,16 +193,18 @@ def everything_goes_through_the_proxy(binaries, _):
         expect(list(trial.addresses()) == [proxy.address], f"the exchange saw {trial.addresses()}")
 
 
-def the_doctor_and_init_know_bybit(binaries, _):
-    with Trial(binaries, "bybit-linear") as trial:
-        trial.url.update(port=free_ports(1)[0], rest=f"127.0.0.1:{trial.port}")
-        said = trial.start(command=("doctor", "--config")).communicate(timeout=60)[0]
-        expect(f"x at 127.0.0.1:{trial.port} answers without TLS" in said and "this clock is" in said, said)
-        folder = trial.folder / "made"
-        for words in (["cluster", "init", "one", "a,tokyo,127.0.0.1", "--venue", "bybit", "--folder", folder],
-                      ["config", "validate", folder / "cluster.yaml"]):
-            subprocess.run([binaries / "cafctl", *words], check=True, stdout=subprocess.DEVNULL)
-        expect("category: linear" in (folder / "cluster.yaml").read_text(), "init has written no entry of Bybit")
+def the_doctor_and_init_know_each_venue(binaries, _):
+    for row, written in ("bybit-linear", "category: linear"), ("okx-swap", "okx.passphrase"), ("binance", "demo-"):
+        with Trial(binaries, row) as trial:
+            trial.url.update(port=free_ports(1)[0], rest=f"127.0.0.1:{trial.port}")
+            said = trial.start(command=("doctor", "--config")).communicate(timeout=60)[0]
+            expect(f"x at 127.0.0.1:{trial.port} answers without TLS" in said and "this clock is" in said, said)
+            expect(("the passphrase of x/alpha" in said) == bool(VENUES[row].auth), said)
+            folder, venue = trial.folder / "made", VENUES[row].simulator
+            for words in (["cluster", "init", "one", "a,tokyo,127.0.0.1", "--venue", venue, "--folder", folder],
+                          ["config", "validate", folder / "cluster.yaml"]):
+                subprocess.run([binaries / "cafctl", *words], check=True, stdout=subprocess.DEVNULL)
+            expect(written in (folder / "cluster.yaml").read_text(), f"init has written no entry of {venue}")
 
 
 if __name__ == "__main__":
@@ -173,5 +212,6 @@ if __name__ == "__main__":
     check("exchange_check", [all_holds_at_bybit, all_holds_at_the_other_markets, what_bybit_does_otherwise_fails,
                              what_deribit_does_otherwise_fails, the_dead_man_switch_is_confirmed_or_missed,
                              no_order_is_left_behind_unsaid, an_order_that_its_cancel_overtakes_is_cancelled_too,
-                             it_stops_before_what_is_not_meant,
-                             everything_goes_through_the_proxy, the_doctor_and_init_know_bybit])
+                             it_stops_before_what_is_not_meant, what_okx_does_otherwise_fails,
+                             what_binance_does_otherwise_fails, binances_countdown_is_seen_to_fire_or_missed,
+                             everything_goes_through_the_proxy, the_doctor_and_init_know_each_venue])

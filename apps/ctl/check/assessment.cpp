@@ -73,6 +73,21 @@ assessment assess_refusal(const std::optional<venues::request_failed>& failure, 
   return {verdict::not_checked, "the order failed for another cause: " + failure->text};
 }
 
+assessment assess_firing(const venues::order_report& order, const timer_span& due, bool tells_cause) {
+  if (order.state != venues::order_state::cancelled)
+    return {verdict::failed, "the order was not cancelled after the timer had run out"};
+  if (tells_cause)
+    return order.cause() == venues::cancel_cause::connection_lost
+               ? assessment{verdict::held, "the timer cancelled the order, and the exchange said so"}
+               : assessment{verdict::failed, "the timer's cancel was told as another: " + order.cancel_reason};
+  if (order.updated_ms < due.earliest_ms || order.updated_ms > due.latest_ms)
+    return {verdict::failed,
+            fmt::format("the order was cancelled {} ms {} than the timer allows, so a node would not place it again",
+                        std::max(due.earliest_ms - order.updated_ms, order.updated_ms - due.latest_ms),
+                        order.updated_ms < due.earliest_ms ? "earlier" : "later")};
+  return {verdict::held, "the timer cancelled the order when it was due"};
+}
+
 bool blames_position_mode(std::string_view text) {
   const auto words = base::to_lower(text);
   return words.find("hedge") != std::string::npos || words.find("position mode") != std::string::npos;
@@ -102,7 +117,8 @@ std::optional<far_order> far_order_of(const venues::instrument_rules& rules, bas
   const auto step = rules.amount_step.is_zero() ? rules.amount_min.raw() : rules.amount_step.raw();
   if (amended <= 0 || step <= 0 || rules.is_spread)
     return std::nullopt;
-  const wide_int value = rules.value_min.raw();
+  const wide_int unit = rules.unit_size.is_zero() ? base::decimal::one : rules.unit_size.raw();
+  const wide_int value = (wide_int{rules.value_min.raw()} * base::decimal::one + unit - 1) / unit;
   const wide_int for_value = rules.is_inverse ? value : (value * base::decimal::one + amended - 1) / amended;
   const wide_int amount = (std::max<wide_int>({for_value, rules.amount_min.raw(), step}) + step - 1) / step * step;
   if (amount > INT64_MAX)

@@ -48,6 +48,15 @@ struct clock_sample {
 [[nodiscard]] assessment assess_refusal(const std::optional<venues::request_failed>& failure, bool is_expected,
                                         bool is_in_book);
 
+/// When a cancel timer runs out, in Unix ms of the exchange's clock.
+struct timer_span {
+  std::int64_t earliest_ms = 0;
+  std::int64_t latest_ms = 0;
+};
+
+/// Of an order that was left to a cancel timer. Unless the exchange tells the cause, the time is all that shows it.
+[[nodiscard]] assessment assess_firing(const venues::order_report& order, const timer_span& due, bool tells_cause);
+
 /// Whether what an exchange said when it refused a login or an order is about the position mode.
 [[nodiscard]] bool blames_position_mode(std::string_view text);
 

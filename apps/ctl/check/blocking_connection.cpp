@@ -1,5 +1,6 @@
 #include "apps/ctl/check/blocking_connection.hpp"
 
+#include "actors/egress/venue_bans.hpp"
 #include "actors/session/machine_settings.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
@@ -9,6 +10,10 @@ namespace cafnode::exchange_check {
 
 bool blocking_connection::open(venues::machine_config config, base::duration within) {
   drop();
+  constexpr std::int64_t dials_of_a_check = 20; // at most
+  if (const auto& rules = session::venue_of(settings_.exchange).address;
+      rules.dials != 0 && rules.dials < dials_of_a_check)
+    pause(2 * base::duration{rules.dial_window} / rules.dials);
   end_ = {};
   replies_.clear();
   config.nonce_seed = static_cast<std::uint64_t>(settings_.clock.now().wall.time_since_epoch().count());
@@ -72,8 +77,7 @@ void blocking_connection::on_give_up(venues::give_up why, std::string_view text,
 }
 
 void blocking_connection::on_closed(const net::close_info& info) {
-  const auto ban_status = session::venue_of(settings_.exchange).address.ban_status;
-  const bool is_banned = ban_status != 0 && info.http_status == ban_status;
+  const bool is_banned = egress::closes_address(session::venue_of(settings_.exchange).address, info.http_status);
   if (end_.text.empty())
     end_ = {fmt::format(
                 "{}: {}{}", net::to_string(info.cause), info.detail,

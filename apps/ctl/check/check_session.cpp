@@ -1,8 +1,11 @@
 #include "apps/ctl/check/check_session.hpp"
 
 #include "actors/session/machine_settings.hpp"
+#include "conf/venue_keys.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 namespace cafnode::exchange_check {
 
@@ -30,15 +33,32 @@ public:
 check_session::check_session(check_settings settings)
     : settings_{std::move(settings)},
       connection_{{settings_.exchange, settings_.clock, settings_.proxy, [this] { return is_interrupted(); },
-                   [this](const venues::event& happened) {
-                     tracker_.note(happened);
-                     if (const auto* told = std::get_if<venues::rate_reported>(&happened);
-                         told != nullptr && told->endpoint == venues::endpoint_place)
-                       limit_told_ = std::max(limit_told_, told->limit);
-                   }}} {
+                   [this](const venues::event& happened) { on_event(happened); }}} {
   settings_.login.channels.clear();
   settings_.login.query_deadline = settings_.timeout;
   settings_.login.answer_deadline = settings_.timeout + late_window + late_by;
+}
+
+void check_session::on_event(const venues::event& happened) {
+  tracker_.note(happened);
+  if (const auto* told = std::get_if<venues::rate_reported>(&happened);
+      told != nullptr && told->endpoint == venues::endpoint_place &&
+      (told->window == 0ms || told->window == rate_window()))
+    limit_told_ = std::max(limit_told_, told->limit);
+  if (const auto* timer = std::get_if<venues::cancel_timer_set>(&happened))
+    timer_due_ = {timer->is_confirmed ? timer->earliest_ms : timer_due_.earliest_ms,
+                  std::max(timer_due_.latest_ms, timer->latest_ms)};
+}
+
+std::chrono::milliseconds check_session::rate_window() const {
+  const auto rules = session::venue_of(settings_.exchange).rate_rules;
+  const auto configured = std::ranges::find(rules, 0, &venues::rate_rule::limit);
+  return configured == rules.end() ? 1000ms : configured->window;
+}
+
+std::chrono::milliseconds check_session::timer_length() const {
+  const auto key = *std::ranges::find(conf::schema(), "cancel_after", &conf::key::path);
+  return std::chrono::milliseconds{conf::key_at(settings_.exchange.venue, key).low};
 }
 
 bool check_session::log_in(bool cancel_on_disconnect) {
@@ -46,6 +66,10 @@ bool check_session::log_in(bool cancel_on_disconnect) {
     return false;
   auto login = settings_.login;
   login.cancel_on_disconnect = cancel_on_disconnect;
+  if (cancel_on_disconnect && session::venue_of(settings_.exchange).orders.has_cancel_timer) {
+    login.timer_tag = "exchangecheck";
+    login.cancel_after = timer_length();
+  }
   tracker_.connection_lost();
   return connection_.open(std::move(login), settings_.exchange.connect.deadline + 2 * settings_.timeout);
 }
@@ -69,16 +93,30 @@ reply check_session::ask_by_label(const std::string& label) {
   });
 }
 
-reply check_session::read_clock(clock_sample& sample) {
-  sample.asked_ms = base::to_unix_ms(settings_.clock.now().wall);
-  auto listed = ask(&venues::machine::list_open_orders);
-  sample.answered_ms = base::to_unix_ms(settings_.clock.now().wall);
-  if (const auto* orders = listed.as<venues::orders_listed>())
-    sample.exchange_ms = orders->exchange_ms;
-  connection_.send([&sample](auto& machine, auto, auto&) -> venues::request_id {
-    sample.exchange_ms = std::max(sample.exchange_ms, machine.take_exchange_ms());
+reply check_session::ask_timed(const blocking_connection::sender& request, clock_sample& sample) {
+  const auto take_time = [&sample](auto& machine, auto, auto&) -> venues::request_id {
+    sample.exchange_ms = machine.take_exchange_ms();
     return 0;
-  });
+  };
+  connection_.send(take_time); // that of an earlier answer
+  sample = {.asked_ms = base::to_unix_ms(settings_.clock.now().wall)};
+  auto answer = ask(request);
+  sample.answered_ms = base::to_unix_ms(settings_.clock.now().wall);
+  connection_.send(take_time);
+  return answer;
+}
+
+reply check_session::read_clock(clock_sample& sample) {
+  auto listed = ask_timed(&venues::machine::list_open_orders, sample);
+  if (const auto* orders = listed.as<venues::orders_listed>())
+    sample.exchange_ms = std::max(sample.exchange_ms, orders->exchange_ms);
+  if (sample.exchange_ms == 0 && !listed.failure) { // its lists are not dated
+    const auto path = conf::profile_of(settings_.exchange.venue).time_target(settings_.exchange);
+    const auto told =
+        ask_timed([&path](auto& machine, auto now, auto& out) { return machine.read(path, "{}", now, out); }, sample);
+    if (const auto digits = told.result.find_first_of("0123456789"); digits != std::string::npos) // it has no others
+      std::from_chars(told.result.data() + digits, told.result.data() + told.result.size(), sample.exchange_ms);
+  }
   offset_ms_ = sample.offset_ms();
   return listed;
 }

@@ -23,13 +23,14 @@ class check_session {
 public:
   explicit check_session(check_settings settings);
 
-  /// Drops the connection that there is. Never dials again after a ban or a refusal.
+  /// Drops the connection that there is. Never dials again after a ban or a refusal. A cancel timer is the shortest
+  /// that the venue has.
   [[nodiscard]] bool log_in(bool cancel_on_disconnect);
 
   [[nodiscard]] reply ask(const blocking_connection::sender& request);
   [[nodiscard]] reply ask_by_label(const std::string& label);
 
-  /// Lists the open orders, and learns the exchange's clock by that.
+  /// Lists the open orders, and learns the exchange's clock.
   [[nodiscard]] reply read_clock(clock_sample& sample);
 
   /// A post-only buy, the last of `orders()`. With `is_late` it is held back until its deadline has passed.
@@ -46,7 +47,14 @@ public:
 
   [[nodiscard]] const std::vector<tracked_order>& orders() const noexcept { return tracker_.orders(); }
 
-  /// On new orders; 0: the exchange has told none.
+  [[nodiscard]] std::chrono::milliseconds timer_length() const;
+
+  [[nodiscard]] const timer_span& timer_due() const noexcept { return timer_due_; }
+
+  /// The window in which `rate.matching.per_second` is counted.
+  [[nodiscard]] std::chrono::milliseconds rate_window() const;
+
+  /// On new orders in that window; 0: the exchange has told none.
   [[nodiscard]] std::int64_t limit_told() const noexcept { return limit_told_; }
 
   [[nodiscard]] blocking_connection& connection() noexcept { return connection_; }
@@ -54,6 +62,8 @@ public:
   [[nodiscard]] const check_settings& settings() const noexcept { return settings_; }
 
 private:
+  void on_event(const venues::event& happened);
+  reply ask_timed(const blocking_connection::sender& request, clock_sample& sample);
   void pace();
   void settle(std::size_t index);
   [[nodiscard]] std::int64_t exchange_ms() const;
@@ -64,6 +74,7 @@ private:
   base::time_point next_order_at_{};
   std::int64_t offset_ms_ = 0;
   std::int64_t limit_told_ = 0;
+  timer_span timer_due_;
   bool is_cleaning_ = false;
 };
 

@@ -102,6 +102,9 @@ exit_code check_exchange(const options& chosen, const exchange_check_request& re
   const auto& venue = conf::profile_of(exchange.venue);
   const auto instrument =
       request.instrument.empty() ? std::string{venue.usual_instrument(exchange)} : request.instrument;
+  if (instrument.empty())
+    return fail(chosen, ctl_fault{exit_code::usage, "usage", "this market has no instrument that is always there",
+                                  "name one with --instrument"});
   const auto tell = [&chosen](const std::string& line) {
     if (!chosen.as_json)
       base::write_error(printable(line) + "\n");

@@ -2,6 +2,7 @@
 
 #include "actors/session/machine_settings.hpp"
 #include "apps/ctl/check/book_check.hpp"
+#include "apps/ctl/check/timer_check.hpp"
 
 #include <fmt/format.h>
 
@@ -63,19 +64,22 @@ public:
         label_{fmt::format("check{:x}n", session_.settings().clock.now().wall.time_since_epoch().count())} {
     for (const auto* name : assumptions)
       report_.findings.push_back({name, {verdict::not_checked, "the check ended before"}});
+    if (venue_.orders.has_cancel_timer)
+      report_.findings.push_back({"timer_spares_others", {verdict::not_checked, "the check ended before"}});
     note("amend_includes_fills", {verdict::not_checked, "it takes a partly filled order, and the check never trades"});
   }
 
   check_report run() {
-    for (const auto step : {&procedure::log_in, &procedure::read_account, &procedure::read_instruments,
-                            &procedure::read_price, &procedure::follow_book, &procedure::place, &procedure::amend,
-                            &procedure::cancel, &procedure::send_late, &procedure::lose_connection})
+    for (const auto step :
+         {&procedure::log_in, &procedure::read_account, &procedure::read_instruments, &procedure::read_price,
+          &procedure::follow_book, &procedure::place, &procedure::amend, &procedure::cancel, &procedure::send_late,
+          &procedure::lose_connection, &procedure::try_timer})
       if (session_.is_interrupted() || !(this->*step)())
         break;
     if (!lags_.empty())
       note("query_lag", assess_lag(lags_, session_.lag()));
     session_.clean_up();
-    if (session_.settings().interruptions() == 0)
+    if (session_.settings().interruptions() == 0 && !venue_.orders.has_cancel_timer)
       confirm_switch();
     report_.orders = session_.orders();
     return std::move(report_);
@@ -150,13 +154,18 @@ private:
     return fail("login", report_.login_failure->text);
   }
 
-  bool read_account() {
+  assessment read_account_id() {
     const auto& query = venue_.account;
+    if (query.method.empty())
+      return {verdict::not_checked, "this exchange does not say which account a key has"};
     const auto answer = session_.ask(
         [&query](auto& machine, auto at, auto& out) { return machine.read(query.method, query.params, at, out); });
     const auto id = answer.failure ? "" : query.id_in(answer.result);
-    note("account",
-         held_if(!id.empty(), "its ID is " + id, answer.failure ? answer.failure->text : "the answer has no ID"));
+    return held_if(!id.empty(), "its ID is " + id, answer.failure ? answer.failure->text : "the answer has no ID");
+  }
+
+  bool read_account() {
+    note("account", read_account_id());
     note("balances", assess_list(session_.ask(&venues::machine::list_balances), &venues::balances_listed::balances));
     note("positions",
          assess_list(session_.ask(&venues::machine::list_positions), &venues::positions_listed::positions));
@@ -237,7 +246,8 @@ private:
                    fmt::format("post-only buy of {} at {}", order_.amount.to_string(), order_.price.to_string())});
     note("position_mode", {verdict::held, "the account takes one-way orders in " + instrument()});
     if (!venue_.rate_rules.empty())
-      note("rate_limit", assess_limit(session_.limit_told(), exchange().rate.matching_per_second));
+      note("rate_limit", assess_limit(session_.limit_told(),
+                                      exchange().rate.matching_per_second * session_.rate_window().count() / 1000));
     else
       note("rate_limit", {verdict::not_checked, "this exchange does not tell its limit with an answer"});
     find_by_label("label_while_open", false, since);
@@ -326,6 +336,15 @@ private:
       return note(name, {verdict::not_checked, "its cancel failed: " + answer.failure->text});
     return note(name, held_if(!answer.failure, "the order went on resting, and a new connection cancelled it",
                               "the order did not outlive its connection"));
+  }
+
+  bool try_timer() {
+    if (venue_.orders.has_cancel_timer) {
+      auto found = check_timer(session_, order_, label_);
+      note("dead_man_switch", std::move(found.fires));
+      note("timer_spares_others", std::move(found.spares_others));
+    }
+    return true;
   }
 
   /// A switch for the whole account fires after the check has gone, so it is armed only where it can take nothing.

@@ -66,10 +66,10 @@ exchanges:
   - name: {venue}
     venue: {venue}
     url: {url}{section}
-    auth: # every host needs these two files, of one line each
+    auth: # every host needs these files, of one line each
       method: client_signature
       client_id: {{from: file, path: {folder}/{venue}.id}}
-      client_secret: {{from: file, path: {folder}/{venue}.secret}}
+      client_secret: {{from: file, path: {folder}/{venue}.secret}}{passphrase}
     connections:
       - name: quotes
         count: {count}
@@ -188,12 +188,15 @@ std::string cluster_file_text(const cluster_layout& cluster) {
   const auto entry = conf::default_exchange(cluster.venue);
   const auto venue = conf::word_of(cluster.venue);
   const auto path = conf::refusal_of(entry, "url.path").empty() ? entry.url.path : "";
-  const auto market = conf::market_of(entry);
-  return fmt::format(
-      fmt::runtime(cluster_file), fmt::arg("name", cluster.name), fmt::arg("venue", venue),
-      fmt::arg("url", fmt::format("wss://{}{}", conf::profile_of(cluster.venue).testnet_host, path)),
-      fmt::arg("section", market.empty() ? "" : fmt::format("\n    {}:\n      category: {}", venue, market)),
-      fmt::arg("folder", common_folder(cluster)), fmt::arg("count", cluster.hosts.size()));
+  const auto& profile = conf::profile_of(cluster.venue);
+  const auto folder = common_folder(cluster);
+  const auto section = fmt::format("\n    {}:\n      {}: {}", venue, profile.market_key, conf::market_of(entry));
+  const auto passphrase = fmt::format("\n      passphrase: {{from: file, path: {}/{}.passphrase}}", folder, venue);
+  return fmt::format(fmt::runtime(cluster_file), fmt::arg("name", cluster.name), fmt::arg("venue", venue),
+                     fmt::arg("url", fmt::format("wss://{}{}", profile.testnet_host, path)),
+                     fmt::arg("section", profile.market_key.empty() ? "" : section),
+                     fmt::arg("passphrase", profile.has_passphrase ? passphrase : ""), fmt::arg("folder", folder),
+                     fmt::arg("count", cluster.hosts.size()));
 }
 
 std::string environment_file_text(const cluster_layout& cluster, const std::string& folder) {

@@ -59,6 +59,27 @@ SCENARIO("only loopback and the venue's own testnet are no live hosts, for every
   }
 }
 
+SCENARIO("a REST host that also serves real money is a testnet's only beside its sockets") {
+  auto exchange = conf::default_exchange(conf::venue::okx);
+  exchange.url.host = "wspap.okx.com";
+  CHECK(live_host_of(exchange).empty());
+  exchange.url.host = "127.0.0.1";
+  exchange.url.hosts = {{"rest", "openapi.okx.com", 0}};
+  CHECK(live_host_of(exchange) == "openapi.okx.com");
+}
+
+SCENARIO("a timer's cancel is known by its cause, or else by its time") {
+  venues::order_report order;
+  order.state = venues::order_state::cancelled;
+  order.updated_ms = 1500;
+  CHECK(assess_firing(order, {1000, 2000}, false).verdict == verdict::held);
+  CHECK(assess_firing(order, {1501, 2000}, false).verdict == verdict::failed);
+  CHECK(assess_firing(order, {1000, 1499}, false).verdict == verdict::failed);
+  CHECK(assess_firing(order, {1000, 2000}, true).verdict == verdict::failed);
+  order.state = venues::order_state::open;
+  CHECK(assess_firing(order, {1000, 2000}, false).verdict == verdict::failed);
+}
+
 SCENARIO("a lag or an offset fails only by what is certain") {
   CHECK(assess_lag(std::vector<lag_sample>{{900ms, 5000ms}}, 1s).verdict == verdict::held);
   CHECK(assess_lag(std::vector<lag_sample>{{0ms, 10ms}, {1001ms, 1300ms}}, 1s).verdict == verdict::failed);
