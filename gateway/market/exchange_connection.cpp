@@ -12,6 +12,20 @@ constexpr std::chrono::seconds metered_probe_after_min{2}; // each probe is char
 
 } // namespace
 
+struct exchange_connection::lane_socket final : net::ws_link_handler {
+  lane_socket(exchange_connection& of, venues::lane number) : owner{&of}, lane{number} {}
+
+  void on_link_open() override { owner->on_lane_open(); }
+
+  void on_link_frame() override { owner->on_lane_frame(*this); }
+
+  void on_link_closed(const net::close_info& info) override { owner->on_lane_closed(info); }
+
+  exchange_connection* owner;
+  venues::lane lane;
+  std::unique_ptr<net::ws_link> link;
+};
+
 exchange_connection::exchange_connection(const event_loop& loop, const source_spec& spec,
                                          std::unique_ptr<venues::machine> machine, exchange_route route,
                                          std::function<void()> on_input)
@@ -23,9 +37,15 @@ exchange_connection::exchange_connection(const event_loop& loop, const source_sp
       spending_{spec.budget},
       silence_{is_metered() ? std::max<base::duration>(spec.probe_after, metered_probe_after_min) : spec.probe_after,
                2 * spec.probe_after},
-      machine_{std::move(machine)},
-      link_{route_.link(machine_->lanes().front(), *this)} {
-  link_->open();
+      machine_{std::move(machine)} {
+  for (const auto& lane : machine_->lanes())
+    if (!lane.later) { // only the account's stream is, which is not followed here
+      auto& socket =
+          *sockets_.emplace_back(std::make_unique<lane_socket>(*this, static_cast<venues::lane>(sockets_.size())));
+      socket.link = route_.link(lane, socket);
+    }
+  for (const auto& each : sockets_)
+    each->link->open();
 }
 
 exchange_connection::~exchange_connection() {
@@ -36,11 +56,16 @@ void exchange_connection::tick() {
   if (!is_open_ || failure_)
     return;
   const auto now = loop_.clock->now();
-  const bool is_held = is_metered() && link_->queued_bytes() != 0;
+  bool is_held = false;
+  std::uint64_t received = 0;
+  for (const auto& each : sockets_) {
+    is_held = is_held || (is_metered() && each->link->queued_bytes() != 0);
+    received += each->link->bytes_received();
+  }
   was_held_ = was_held_ || is_held;
   if (const auto due = machine_->next_due(); due && *due <= now.steady)
     machine_->tick(now, *this);
-  const auto verdict = silence_.look(link_->bytes_received(), is_held, now.steady);
+  const auto verdict = silence_.look(received, is_held, now.steady);
   if (verdict == silence_watch::verdict::probe)
     probe();
   else if (verdict == silence_watch::verdict::silent)
@@ -100,33 +125,35 @@ void exchange_connection::abandon() {
     machine_->abandon(loop_.clock->now(), *this);
 }
 
-void exchange_connection::on_link_open() {
-  if (failure_)
+void exchange_connection::on_lane_open() {
+  if (failure_ || ++opened_ != sockets_.size())
     return;
   is_open_ = true;
   silence_.start(loop_.now());
   machine_->open(loop_.clock->now(), *this);
-  link_->read_next();
+  for (const auto& each : sockets_)
+    each->link->read_next();
 }
 
-void exchange_connection::on_link_frame() {
+void exchange_connection::on_lane_frame(const lane_socket& from) {
   if (failure_)
     return;
-  frame_ = link_->frame();
-  machine_->receive(frame_, loop_.clock->now(), *this);
+  frame_ = from.link->frame();
+  machine_->receive(from.lane, frame_, loop_.clock->now(), *this);
   frame_ = {};
   on_input_();
-  link_->read_next();
+  from.link->read_next();
 }
 
-void exchange_connection::on_link_closed(const net::close_info& info) {
+void exchange_connection::on_lane_closed(const net::close_info& info) {
   fail(fmt::format("{}: {}", net::to_string(info.cause), info.reason.empty() ? info.detail : info.reason),
        info.retry_after);
   on_input_();
 }
 
-void exchange_connection::send(venues::lane /*to*/, std::string_view frame) {
-  link_->send(frame);
+void exchange_connection::send(venues::lane to, std::string_view frame) {
+  if (to < sockets_.size())
+    sockets_[to]->link->send(frame);
 }
 
 bool exchange_connection::ask(const venues::http_request& request) {
@@ -150,6 +177,8 @@ void exchange_connection::close(venues::give_up why, std::string_view text, std:
     way()->over_rate(retry_after);
   else if (why == venues::give_up::over_rate)
     spending_.drain(loop_.now());
+  else if (why == venues::give_up::banned)
+    route_.banned(retry_after);
   fail(std::string{text}, why == venues::give_up::refused ? refused_pause : retry_after);
 }
 
@@ -157,7 +186,10 @@ void exchange_connection::emit(const venues::event& happened) {
   if (const auto* reached = std::get_if<venues::stage_reached>(&happened);
       reached != nullptr && reached->stage == venues::stage::resumed) {
     is_resumed_ = true;
-    link_->proven();
+    for (const auto& each : sockets_)
+      each->link->proven();
+  } else if (std::holds_alternative<venues::connection_ending>(happened)) {
+    is_ending_ = true;
   } else if (std::holds_alternative<venues::test_requested>(happened)) {
     owes_heartbeat_ = true;
   } else if (const auto* answered = std::get_if<venues::heartbeat_acknowledged>(&happened)) {

@@ -27,15 +27,15 @@ struct connection_failure {
 
 using read_answers = std::vector<std::pair<on_read, read_result>>;
 
-/// One socket to an exchange, from its dial to its end, with the protocol on it. It keeps itself alive, and gathers
-/// what it hears for its owner.
-class exchange_connection final : private net::ws_link_handler, private venues::outbox {
+/// One connection to an exchange, from its dial to its end, with the protocol on it. It keeps itself alive, and gathers
+/// what it hears for its owner. It ends with the first of its sockets.
+class exchange_connection final : private venues::outbox {
 public:
   static constexpr std::chrono::seconds query_deadline{10};
   /// Of reads that a proxy's address is charged for. A heartbeat waits behind no more than these.
   static constexpr std::size_t metered_reads_max = 4;
 
-  /// Dials the machine's first lane. `on_input` is called after each frame or HTTP answer and at the link's end, and
+  /// Dials the machine's lanes. `on_input` is called after each frame or HTTP answer and at the link's end, and
   /// must not destroy the connection.
   exchange_connection(const event_loop& loop, const source_spec& spec, std::unique_ptr<venues::machine> machine,
                       exchange_route route, std::function<void()> on_input);
@@ -80,10 +80,15 @@ public:
   /// Whether a message has waited for the address's budget since the latest heartbeat was sent.
   [[nodiscard]] bool was_held() const noexcept { return was_held_; }
 
+  /// Whether the exchange is about to end it.
+  [[nodiscard]] bool is_ending() const noexcept { return is_ending_; }
+
 private:
-  void on_link_open() override;
-  void on_link_frame() override;
-  void on_link_closed(const net::close_info& info) override;
+  struct lane_socket;
+
+  void on_lane_open();
+  void on_lane_frame(const lane_socket& from);
+  void on_lane_closed(const net::close_info& info);
   void send(venues::lane to, std::string_view frame) override;
   void emit(const venues::event& happened) override;
   bool ask(const venues::http_request& request) override;
@@ -100,7 +105,8 @@ private:
   session::spender spending_;
   silence_watch silence_;
   std::unique_ptr<venues::machine> machine_;
-  std::unique_ptr<net::ws_link> link_;
+  std::vector<std::unique_ptr<lane_socket>> sockets_; // by lane
+  std::size_t opened_ = 0;
   std::string_view frame_; // that is being read
   std::map<venues::request_id, on_read> asked_;
   read_answers answers_;
@@ -111,6 +117,7 @@ private:
   bool is_resumed_ = false;
   bool owes_heartbeat_ = false;
   bool was_held_ = false;
+  bool is_ending_ = false;
 };
 
 /// After a refusal that another dial would not mend.

@@ -51,7 +51,8 @@ bool exchange_route::ask(const venues::http_request& request, on_answer done) {
         done(answer);
     });
   };
-  (*requests_)[request.request] = guard_.ask(loop_->post_after, maker_of(request), {}, std::move(finish));
+  (*requests_)[request.request] =
+      guard_.ask(loop_->post_after, maker_of(request), {}, std::move(finish), request.weight);
   return true;
 }
 

@@ -27,6 +27,8 @@ public:
   /// Why nothing may be dialed now; none: go ahead.
   [[nodiscard]] std::optional<egress::no_way> hindrance() const { return guard_.hindrance(); }
 
+  void banned(base::duration retry_after) const { guard_.banned(retry_after); }
+
   [[nodiscard]] std::unique_ptr<net::ws_link> link(const venues::lane_spec& lane, net::ws_link_handler& handler) const;
 
   /// False while `venues::http_requests_max` are under way. `done` is called once and later, unless the request is

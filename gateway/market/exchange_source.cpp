@@ -133,7 +133,7 @@ void exchange_source::look_for_successor() {
     return;
   }
   auto way = is_in_group && current_->way() ? current_->way()->successor() : nullptr;
-  if (is_in_group && !way)
+  if (is_in_group && !way && !current_->is_ending())
     return;
   auto channels = publisher_.channels();
   const bool has_channels = !channels.empty();

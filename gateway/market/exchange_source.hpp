@@ -12,7 +12,7 @@
 namespace cafnode::gateway {
 
 /// Keeps a connection to an exchange that carries no orders, while its topics or reads need one. It dials again when
-/// that breaks, and changes its proxy by setting up a successor first.
+/// that breaks. It sets up a successor first when its proxy changes, or the exchange is about to end it.
 class exchange_source final {
 public:
   static constexpr std::size_t reads_max = 128;
