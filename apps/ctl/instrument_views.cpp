@@ -44,6 +44,8 @@ std::string instrument_rules_text(const value& each, const look& how) {
   line("prices", "multiples of " + ticks_text(each));
   line("amounts", fmt::format("{} at least, in steps of {}; a contract is {}", text_at(each, "/amount_min"),
                               text_at(each, "/amount_step"), text_at(each, "/contract")));
+  if (const std::string unit = text_at(each, "/unit_size"); unit != "-")
+    line("unit", "amounts count contracts, each of " + unit);
   if (const std::string least = text_at(each, "/value_min"); least != "-")
     line("value", least + " at least, in the quote currency");
   line("currency", text_at(each, "/currency"));

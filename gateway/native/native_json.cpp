@@ -118,7 +118,8 @@ void write_instrument(json_writer& out, const venues::instrument_rules& rules) {
   out.close_array()
       .field("amount_min", unless_zero(rules.amount_min))
       .field("amount_step", unless_zero(rules.amount_step))
-      .field("value_min", unless_zero(rules.value_min));
+      .field("value_min", unless_zero(rules.value_min))
+      .field("unit_size", unless_zero(rules.unit_size));
   out.field("expires_ms", rules.expires_ms == 0 ? std::nullopt : std::optional{rules.expires_ms}).close_object();
 }
 

@@ -151,6 +151,7 @@ class Instrument:
     amount_step: Decimal | None
     expires_ms: int | None
     value_min: Decimal | None = None  # of an order, in the quote currency
+    unit_size: Decimal | None = None  # where amounts count contracts: the base coin in one; inverse: the quote currency
 
     def round_price(self, price: Number, side: Side) -> Decimal:
         """To a valid price, away from the market: down for a buy, up for a sell."""
@@ -160,6 +161,13 @@ class Instrument:
         if not tick:
             return price
         return (price / tick).to_integral_value(rounding) * tick
+
+    def least_amount(self, price: Number) -> Decimal:
+        """The smallest order that is taken at this price."""
+        unit_value = (self.unit_size or Decimal(1)) * (1 if self.inverse else Decimal(str(price)))
+        amount = max(self.amount_min or Decimal(0), (self.value_min or 0) / unit_value)
+        step = self.amount_step or self.amount_min
+        return max((amount / step).to_integral_value(ROUND_CEILING), Decimal(1)) * step if step else amount
 
 
 Event = Order | Fill | Snapshot | LeaseEnded | Ticker | Book | Trades | Stale

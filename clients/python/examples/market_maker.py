@@ -1,6 +1,7 @@
 """Quotes on both sides of the mark, and leans against its position. An example, not a way to earn.
 
-    market_maker.py [INSTRUMENT AMOUNT]    at the exchange of the key's first pool; by default BTC-PERPETUAL 10
+    market_maker.py [INSTRUMENT [AMOUNT]]    at the exchange of the key's first pool; by default BTC-PERPETUAL, and the
+                                             least amount that the instrument takes
 """
 import asyncio
 import sys
@@ -8,18 +9,20 @@ from decimal import Decimal
 
 from cafnode import Client, Error, Fill, Instrument, Side, Stale, Ticker
 
-if len(sys.argv) not in (1, 3):
-    sys.exit("usage: market_maker.py [INSTRUMENT AMOUNT]")
-NAME, AMOUNT = (sys.argv[1].upper(), Decimal(sys.argv[2])) if sys.argv[1:] else ("BTC-PERPETUAL", Decimal(10))
-SPREAD, LEAN = Decimal("0.0004"), Decimal("0.00004") / AMOUNT
+if len(sys.argv) > 3:
+    sys.exit("usage: market_maker.py [INSTRUMENT [AMOUNT]]")
+NAME = sys.argv[1].upper() if sys.argv[1:] else "BTC-PERPETUAL"
+AMOUNT = Decimal(sys.argv[2]) if sys.argv[2:] else None
+SPREAD, LEAN = Decimal("0.0004"), Decimal("0.00004")
 SIDES: dict[Side, int] = {"buy": -1, "sell": 1}
 
 
 async def quote(client: Client, instrument: Instrument, side: Side, mark: Decimal) -> None:
-    price = instrument.round_price(mark * (1 + SIDES[side] * SPREAD - LEAN * client.positions[NAME]), side)
+    amount = AMOUNT or instrument.least_amount(mark * Decimal("0.98"))  # still enough after a fall
+    price = instrument.round_price(mark * (1 + SIDES[side] * SPREAD - LEAN * client.positions[NAME] / amount), side)
     order = next((each for each in client.orders.values() if each.side == side and not each.cancelling), None)
     if order is None:
-        await client.place(NAME, side, AMOUNT, price, post_only=True)
+        await client.place(NAME, side, amount, price, post_only=True)
     elif order.price != price:
         await client.edit(order.id, price=price)
 
@@ -30,8 +33,8 @@ async def main() -> None:
         await client.subscribe("ticker", NAME, interval_ms=1000)
         async for event in client.events():
             try:
-                if isinstance(event, Ticker) and event.mark:
-                    await asyncio.gather(*(quote(client, instrument, side, event.mark) for side in SIDES))
+                if isinstance(event, Ticker) and (mark := event.mark or event.last):  # spot has no mark
+                    await asyncio.gather(*(quote(client, instrument, side, mark) for side in SIDES))
                 elif isinstance(event, Stale):
                     await client.cancel_all()
                 elif isinstance(event, Fill):
