@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <set>
 
 namespace cafnode::ctl {
 
@@ -57,6 +58,13 @@ std::string time_at(const value& from, std::string_view pointer) {
   return micro_text(count_at(from, pointer));
 }
 
+std::string exchanges_text(const value& node) {
+  std::string out;
+  for (const value& each : list_at(node, "/health/exchanges"))
+    out += fact_line("latency", way_text(each) + " to " + text_at(each, "/name") + " and back");
+  return out;
+}
+
 std::string health_text(const value& node) {
   std::string out =
       fact_line("connections", fmt::format("{} total, {} live, {} failed", text_at(node, "/health/connections"),
@@ -71,8 +79,7 @@ std::string health_text(const value& node) {
                                       ? "not known: nothing sets its clock"
                                       : time_at(node, "/health/clock_error_us") + " at most");
   out += fact_line("lateness", time_at(node, "/health/lateness_us") + " at worst, of its own heartbeats");
-  for (const value& each : list_at(node, "/health/exchanges"))
-    out += fact_line("latency", way_text(each) + " to " + text_at(each, "/name") + " and back");
+  out += exchanges_text(node);
   for (const value& each : list_at(node, "/sees"))
     if (text_at(each, "/how") == "alive")
       out += fact_line("latency", way_text(each) + " to " + text_at(each, "/node") + " and back");
@@ -109,6 +116,32 @@ cell matrix_cell(const value& from, const std::string& to) {
     if (text_at(each, "/node") == to && is_fresh(from))
       return text_at(each, "/how") == "alive" ? cell{way_text(each), tint::good} : cell{sight_text(each), tint::warn};
   return {text_at(from, "/name") == to ? "-" : "?", tint::dim};
+}
+
+cell exchange_cell(const value& from, const std::string& exchange) {
+  for (const value& each : list_at(from, "/health/exchanges"))
+    if (text_at(each, "/name") == exchange && is_fresh(from))
+      return {way_text(each), tint::good};
+  return {"?", tint::dim};
+}
+
+/// Empty while no node has measured any.
+std::string exchange_matrix_text(const value& nodes, const look& how) {
+  std::set<std::string> exchanges;
+  for (const value& node : list_at(nodes, "/nodes"))
+    for (const value& each : list_at(node, "/health/exchanges"))
+      exchanges.insert(text_at(each, "/name"));
+  std::vector<column> columns{{"FROM \\ EXCHANGE"}};
+  for (const auto& name : exchanges)
+    columns.push_back({name, align::right, essential - 1});
+  table rows{std::move(columns)};
+  for (const value& from : list_at(nodes, "/nodes")) {
+    std::vector<cell> row{{text_at(from, "/name"), tint::bold}};
+    for (const auto& name : exchanges)
+      row.push_back(exchange_cell(from, name));
+    rows.add(std::move(row));
+  }
+  return exchanges.empty() ? "" : "\n" + rows.text(how);
 }
 
 /// What an operator has to do something about.
@@ -179,7 +212,7 @@ std::string node_text(const value& nodes, const std::string& name, const look& h
                                   tinted(state, tint_of(state), how),
                                   is_self ? "" : " for " + span_text(count_at(each, "/state_ms")));
     if (!is_so(nodes, "/clustered"))
-      return out + "it is in no cluster\n";
+      return out + "it is in no cluster\n" + exchanges_text(each);
     for (const value& by : list_at(each, "/seen_by"))
       out += fact_line("seen by", text_at(by, "/node") + " as " + sight_text(by));
     out += fact_line("role", text_at(each, "/role") == "-"
@@ -222,7 +255,7 @@ std::string matrix_text(const value& nodes, const look& how) {
       row.push_back(matrix_cell(from, text_at(to, "/name")));
     rows.add(std::move(row));
   }
-  return rows.text(how) + trouble_text(nodes, how);
+  return rows.text(how) + exchange_matrix_text(nodes, how) + trouble_text(nodes, how);
 }
 
 } // namespace cafnode::ctl

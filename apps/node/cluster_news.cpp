@@ -1,10 +1,10 @@
 #include "apps/node/cluster_news.hpp"
 
+#include "control/cluster/exchange_latencies.hpp"
 #include "control/cluster/member_event.hpp"
 #include "runtime/observe/log.hpp"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 namespace cafnode::node {
@@ -30,7 +30,6 @@ struct mean_time {
 
 void add_connections(cluster::health& how, const session::board& board) {
   mean_time answers;
-  std::map<std::string, mean_time> ways; // by exchange
   for (const auto& record : board.all()) {
     const auto view = record->view();
     const bool is_live = view.phase == session::phase::live;
@@ -39,13 +38,10 @@ void add_connections(cluster::health& how, const session::board& board) {
     how.failed += !is_live && !view.closed.cause.empty() ? 1 : 0;
     const auto& times = record->counters.answer_time;
     answers.add(times);
-    ways[view.exchange].add(record->counters.round_trip);
     how.answer_p99_us = std::max(how.answer_p99_us, static_cast<std::uint32_t>(times.quantile_us(990)));
   }
   how.answer_mean_us = answers.us();
-  for (const auto& [exchange, way] : ways)
-    if (way.count != 0)
-      how.exchanges.push_back({exchange, way.us()});
+  how.exchanges = control::exchange_latencies(board);
 }
 
 void tell_member(control::telemetry& told, const cluster::member_row& row, std::optional<member_state> before,

@@ -1,4 +1,5 @@
 #include "control/api_call.hpp"
+#include "control/cluster/exchange_latencies.hpp"
 #include "control/cluster/member_event.hpp"
 #include "control/cluster/relay.hpp"
 #include "control/json_writer.hpp"
@@ -88,6 +89,7 @@ std::shared_ptr<const cluster::cluster_view> view_of(const node_views& views) {
   alone.about.node = views.facts.name;
   alone.about.region = views.facts.region;
   alone.about.version = views.facts.version;
+  alone.about.health.exchanges = exchange_latencies(*views.board);
   alone.is_self = true;
   return view;
 }

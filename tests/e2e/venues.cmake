@@ -17,6 +17,13 @@ add_test(NAME exchange_check_full COMMAND ${exchange_check})
 set_tests_properties(exchange_check PROPERTIES LABELS e2e TIMEOUT 120 SKIP_RETURN_CODE 77)
 set_tests_properties(exchange_check_full PROPERTIES LABELS "e2e;full" TIMEOUT 600 SKIP_RETURN_CODE 77)
 
+set(four_exchanges ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/four_exchanges.py"
+                   --bin $<TARGET_FILE_DIR:caf-node>)
+add_test(NAME four_exchanges COMMAND ${four_exchanges} --only each_node_measures_each_exchange)
+add_test(NAME four_exchanges_full COMMAND ${four_exchanges})
+set_tests_properties(four_exchanges PROPERTIES LABELS e2e TIMEOUT 120)
+set_tests_properties(four_exchanges_full PROPERTIES LABELS "e2e;full" TIMEOUT 400)
+
 set(address_bans ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/address_bans.py"
                  --bin $<TARGET_FILE_DIR:caf-node>)
 add_test(NAME address_ban COMMAND ${address_bans} --only a_direct_ban_outlasts_a_restart)
