@@ -1,5 +1,7 @@
 #include "control/push/config_plan.hpp"
 
+#include "conf/venue_profile.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -109,7 +111,9 @@ private:
         exchange, after);
     auto& child = plan_.children.back();
     child.restarts_change = restarts_differ(*before.exchange, *after.exchange);
-    child.cancels = child.effect == child_effect::restart && before.exchange->cancel_on_disconnect;
+    const bool renews_timer =
+        conf::profile_of(after.exchange->venue).has_cancel_timer && after.exchange->cancel_on_disconnect;
+    child.cancels = child.effect == child_effect::restart && before.exchange->cancel_on_disconnect && !renews_timer;
   }
 
   void add(child_effect effect, const std::string& exchange, const wanted_connection& connection) {

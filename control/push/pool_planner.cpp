@@ -63,7 +63,8 @@ planned_pool plan_pool(const pool_offer* before, const pool_offer* after, const 
   const bool stays = before != nullptr && after != nullptr;
   planned.orders_live = state.live_orders(planned.name);
   planned.checks_login = after != nullptr && (before == nullptr || !pool::has_same_login(*before, *after));
-  planned.needs_majority = stays && before->spec.version != after->spec.version;
+  planned.needs_majority =
+      stays && (before->spec.version != after->spec.version || before->spec.rules.hedges != after->spec.rules.hedges);
   std::size_t bound = 0;
   for (const auto& [name, row] : state.tables().connections) {
     if (row.pool != planned.name)
