@@ -1,5 +1,6 @@
 #include "control/orders/order_finder.hpp"
 
+#include "actors/orders/order_names.hpp"
 #include "control/pools/pool_orders.hpp"
 
 #include <fmt/format.h>
@@ -36,6 +37,10 @@ reading<held_order> find_order(const node_views& views, const std::string& conne
     auto one = holder.orders ? holder.orders->find(name) : std::nullopt;
     if (!one || (waiting && one->id != name)) // the user's ID wins over the exchange's, also while its order waits
       continue;
+    if (holder.orders->read([&name](const orders::ledger& book) { return orders::is_ambiguous(book, name); }))
+      return base::failure{api_fault{
+          409, "ambiguous", fmt::format("orders on several instruments have the exchange's id {}", shown(name)),
+          "name the order by its own id or its label"}};
     if (found) // exchanges number their orders each by itself
       return base::failure{api_fault{409, "ambiguous",
                                      fmt::format("{} and {} both have an order that is called {}",
