@@ -1,8 +1,11 @@
 #!/usr/bin/env python3
 """Three real nodes whose pool trades on Deribit and hedges on another exchange. The exchanges' logs are the judges."""
 import contextlib
+import json
 import os
+import re
 import signal
+import time
 from decimal import Decimal
 
 from conformance_rig import FAR, Rig, Simulator, exchange_entry
@@ -106,8 +109,9 @@ def nothing_owed_is_lost(binaries, _):
         wait_for_balance(rig, owed="-0.0006", orders=0, waits_for="")
         fill(market, 30)
         wait_for_balance(rig, owed="-0.0002", hedged="-0.001")
-        metric = 'caf_node_pool_hedge_amount{instrument="BTC-PERPETUAL",pool="orders",state="owed",to="hedger/BTCUSDT"}'
-        expect(f"{metric} -0.0002" in rig.call(TOKYO, "GET", "/metrics")[1], "the metrics lack the remainder")
+        metric = r'caf_node_pool_hedge_amount\{.*to="hedger/BTCUSDT",state="owed"\} (.*)'
+        shown = re.findall(metric, rig.call(TOKYO, "GET", "/metrics")[1])
+        expect([float(each) for each in shown] == [-0.0002], f"the metrics have a remainder of {shown}")
 
         rig.ctl("halt --pool hedger --reason test")
         fill(market, 100)
@@ -134,6 +138,23 @@ def nothing_owed_is_lost(binaries, _):
         expect_sold(other, "0.001", "0.002", "0.001", "0.004")
 
 
+def a_wrong_size_is_never_placed(binaries, _):
+    with hedged(binaries) as (rig, market, other):
+        rig.rules["hedges"][0]["size"] = "amount"
+        start_trading(rig)
+        fill(market, 100)
+        says(rig, TOKYO, "status", "waits to sell 100 BTCUSDT in hedger", "`size` needs `/ price`")
+        rig.rules["hedges"][0]["size"] = "amount / price"
+        push(rig)
+        fill(market, 50)
+        wait_for_balance(rig, hedged="-0.001")
+        deadline = time.monotonic() + 150  # a removed rule has a minute
+        while len(balances(rig)) > 1 and time.monotonic() < deadline:
+            time.sleep(1)
+        says(rig, TOKYO, "status", "is gone, and it is left to you to sell 100 BTCUSDT in hedger")
+        expect_sold(other, "0.001")
+
+
 def rules_wait_for_the_last_release(binaries, _):
     """Both pools are on Deribit, which is all that release knows."""
     if "CAFNODE_RELEASE_BIN" not in os.environ:
@@ -143,8 +164,9 @@ def rules_wait_for_the_last_release(binaries, _):
         rig.config["exchanges"][1]["auth"] = {"client_id": "sim-key-1", "client_secret": {
             "from": "file", "path": rig.write("secret", "sim-secret-1")}}
         rules = [{**rig.rules.pop("hedges")[0], "size": "amount"}]
+        text = re.sub(r'"(\ds)"', r"\1", json.dumps(rig.config))  # it takes no duration in quotes
         ground.start(rig, FRANKFURT, program=os.path.join(os.environ["CAFNODE_RELEASE_BIN"], "caf-node"),
-                     config=rig.write("old.yaml", rig.config), cluster_preferred=None)
+                     config=rig.write("old.yaml", text), cluster_preferred=None)
         rig.rules["hedges"] = rules
         rig.start(TOKYO)
         rig.start(SINGAPORE)
@@ -162,4 +184,4 @@ def rules_wait_for_the_last_release(binaries, _):
 
 if __name__ == "__main__":
     check("hedges", [a_killed_executor_hedges_once, also_in_contracts_at_okx, also_at_binance, nothing_owed_is_lost,
-                     rules_wait_for_the_last_release])
+                     a_wrong_size_is_never_placed, rules_wait_for_the_last_release])
