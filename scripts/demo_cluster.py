@@ -12,17 +12,38 @@ from typing import NamedTuple, Sequence
 import demo_paths
 import regions
 
-ENVIRONMENT = {"CAF_DERIBIT_CLIENT_ID": "sim-key", "CAF_DERIBIT_CLIENT_SECRET": "sim-secret", **regions.POOL_SECRET}
+ENVIRONMENT = {"CAF_DERIBIT_CLIENT_ID": "sim-key", "CAF_DERIBIT_CLIENT_SECRET": "sim-secret", **regions.POOL_SECRET,
+               "CAF_OKX_PASSPHRASE": "sim-passphrase"}
 
-BYBIT = """  - name: bybit
-    venue: bybit
-    bybit: {{category: linear}}
+ENTRY = """  - name: {venue}
+    venue: {venue}
     url: {{host: 127.0.0.1, port: {port}, tls: false}}
-    auth: {{client_id: sim-key-1, client_secret: {{from: env, name: CAF_POOL_SECRET}}}}
+    auth: {{client_id: sim-key-1, client_secret: {{from: env, name: CAF_POOL_SECRET}}{auth}}}
     connections:
-      - {{name: usdt, account: pooled{pool}}}
+      - {{name: {pool}, account: pooled{rules}}}
 """
-BYBIT_POOL = ", count: 3, pool: {durability: quorum}"
+POOL_RULES = ", count: 3, pool: {durability: quorum}"
+
+
+class Exchange(NamedTuple):
+    """One simulator, and the pool at it."""
+
+    title: str
+    site: str  # as the shim calls it
+    pool: str
+    auth: str = ""  # beside the key and its secret
+    settings: tuple[str, ...] = ()  # of the simulator
+
+    @property
+    def venue(self) -> str:
+        return self.title.lower()
+
+
+# All nodes dial from one address here, so OKX's limit on that is off.
+EXCHANGES = (Exchange("Deribit", "exchange", "quotes"), Exchange("Bybit", "singapore", "usdt"),
+             Exchange("OKX", "hong-kong", "swaps", ", passphrase: {from: env, name: CAF_OKX_PASSPHRASE}",
+                      ("--set", "address_dials_max=0")),
+             Exchange("Binance", "tokyo", "perps"))
 
 
 class Maker(NamedTuple):
@@ -36,7 +57,9 @@ class Maker(NamedTuple):
 
 
 MAKERS = {"market maker": Maker("maker", "quotes", "alpha", "BTC-PERPETUAL", Decimal(10)),
-          "usdt maker": Maker("usdt-maker", "usdt", "usdt", "BTCUSDT", Decimal("0.001"))}
+          "usdt maker": Maker("usdt-maker", "usdt", "usdt", "BTCUSDT", Decimal("0.001")),
+          "swaps maker": Maker("swaps-maker", "swaps", "swaps", "BTC-USDT-SWAP", Decimal("0.1")),
+          "perps maker": Maker("perps-maker", "perps", "perps", "ETHUSDT", Decimal("0.01"))}
 
 
 def client_python() -> str:
@@ -69,17 +92,19 @@ class DemoCluster:
         with open(self.token, "w", encoding="ascii", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
             file.write(secrets.token_hex(32))
 
-    def shim_arguments(self, deribit_port: int, bybit_port: int) -> list[str]:
-        return [f"{deribit_port},{bybit_port}", str(self.link_port), str(self.front_port),
+    def shim_arguments(self, exchange_ports: Sequence[int]) -> list[str]:
+        return [",".join(map(str, exchange_ports)), str(self.link_port), str(self.front_port),
                 *(each.region for each in self.plan.members)]
 
     def socket_of(self, number: int) -> pathlib.Path:
         """Of all nodes but the first, whose socket is where cafctl looks by itself."""
         return self.plan.folder / f"{self.names[number]}.sock"
 
-    def config_text(self, number: int, exchange_port: int, bybit_port: int) -> str:
+    def config_text(self, number: int, exchange_port: int, *other_ports: int) -> str:
         pool = regions.POOL if self.has_pool else ""
-        pool += BYBIT.format(port=bybit_port, pool=BYBIT_POOL if self.has_pool else "")
+        for each, port in zip(EXCHANGES[1:], other_ports):
+            pool += ENTRY.format(venue=each.venue, port=port, auth=each.auth, pool=each.pool,
+                                 rules=POOL_RULES if self.has_pool else "")
         gateway_port = self.gateway_ports[number]
         token = "'" + str(self.token).replace("'", "''") + "'"
         tokens = f"tokens: {{operate: {token}, trade: {token}}}"
@@ -98,7 +123,7 @@ class DemoCluster:
         return [*flags, "--cluster-address", addresses[number],
                 "--cluster-advertise", f"{addresses[number]}:{self.front_port}"]
 
-    def node_command(self, number: int, exchange_ports: tuple[int, int], control_port: int) -> list[str]:
+    def node_command(self, number: int, exchange_ports: Sequence[int], control_port: int) -> list[str]:
         """Also writes the node's configuration."""
         name = self.names[number]
         config = self.plan.folder / f"{name}.yaml"

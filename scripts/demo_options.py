@@ -30,7 +30,7 @@ def node_count(text: str) -> int:
 
 def read_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
-        prog="caf-node demo", description="Runs a cluster against simulators of Deribit and Bybit on this machine, "
+        prog="caf-node demo", description="Runs a cluster against simulators of four exchanges on this machine, "
         "with order flow, an example strategy and the map, until Ctrl-C.")
     parser.add_argument("--bin", required=True, type=pathlib.Path, help=argparse.SUPPRESS)
     parser.add_argument("--libexec", type=pathlib.Path, help=argparse.SUPPRESS)

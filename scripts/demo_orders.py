@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The order flow of the demo: twelve resting quotes that are edited in turn, and small trades on both exchanges.
+"""The order flow of the demo: twelve resting quotes that are edited in turn, and small trades on all exchanges.
 
     demo_orders.py SOCKET... --connections NAME...
 
@@ -19,7 +19,9 @@ QUOTES = 12
 STEP_SECONDS = 1.5
 PAUSE_AFTER_CANCEL_SECONDS = 30
 ORDER = {"instrument": "BTC-PERPETUAL", "amount": "10"}
-BYBIT_ORDER = {"connection": "usdt", "instrument": "BTCUSDT", "amount": "0.001"}
+OTHER_ORDERS = ({"connection": "usdt", "instrument": "BTCUSDT", "amount": "0.001"},
+                {"connection": "swaps", "instrument": "BTC-USDT-SWAP", "amount": "0.1"},
+                {"connection": "perps", "instrument": "ETHUSDT", "amount": "0.01"})
 
 
 def is_over(answer: dict[str, Any]) -> bool:
@@ -74,7 +76,8 @@ class OrderFlow:
     def trade(self, step: int) -> None:
         terms = {"side": "buy" if step % 10 < (4 if step % 20 < 10 else 2) else "sell", "type": "market"}
         self.send("POST", {**ORDER, **terms, "id": f"trade-{step + 1}", "connection": self.connection_for(step)})
-        self.send("POST", {**BYBIT_ORDER, **terms, "id": f"usdt-trade-{step + 1}"})
+        for order in OTHER_ORDERS:
+            self.send("POST", {**order, **terms, "id": f"{order['connection']}-trade-{step + 1}"})
 
     def run(self) -> None:
         for step in itertools.count():

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Starts two exchange simulators and caf-node on loopback, shows how they do, and stops them together.
+"""Starts the exchange simulators and caf-node on loopback, shows how they do, and stops them together.
 
 Called by `caf-node demo`. Python's standard library only.
 """
@@ -32,7 +32,7 @@ LOG_TAIL_LINES = 15
 UNREACHABLE = 3  # cafctl's exit code
 TEMPORARY_FAILURE = 75  # of a node whose disk is full, for one; a service manager starts it again
 PR_SET_PDEATHSIG = 1
-HELPERS = 3  # the parts that start first and stop last: two simulators and the shim
+HELPERS = len(demo_cluster.EXCHANGES) + 1  # the parts that start first and stop last: the simulators and the shim
 
 
 def say(text=""):
@@ -154,10 +154,9 @@ class launch:
         self.shim = (arguments.libexec if is_installed else self.bin) / "demo-shim"
 
     def choose_ports(self):
-        self.port = choose_port(9443, "exchange simulator")
-        self.sim_control = choose_port(9444, "the simulator's control API")
-        self.bybit_port = choose_port(9445, "the Bybit simulator")
-        self.bybit_control = choose_port(9446, "the Bybit simulator's control API")
+        self.simulators = {each: (choose_port(9443 + 2 * number, f"the {each.title} simulator"),
+                                  choose_port(9444 + 2 * number, f"the {each.title} simulator's control API"))
+                           for number, each in enumerate(demo_cluster.EXCHANGES)}
         self.control = choose_port(7601, "caf-node's control API")
         # The last node serves the page, so that it goes on when the first, the master, is killed.
         self.page = choose_port(7602, "the page") if self.arguments.nodes > 1 else self.control
@@ -189,22 +188,23 @@ class launch:
         self.parts.append(part(*arguments, **options))
         return self.parts[-1]
 
-    def start_simulator(self, name, venue, port, control, audit_name):
-        audit = self.folder / "sim" / audit_name
+    def start_simulator(self, exchange, port, control):
+        ending = "" if exchange is demo_cluster.EXCHANGES[0] else f"-{exchange.venue}"
+        name, audit = f"exchange-sim{ending}", self.folder / "sim" / f"audit{ending}.jsonl"
         if audit.exists():
             audit.replace(audit.with_suffix(".jsonl.1"))
         sim = self.start(name, [
-            self.bin / "exchange-sim", "--venue", venue, "--port", str(port), "--control-port", str(control),
-            "--audit", audit, "--state-dir", self.folder / "sim", "--seed", str(self.arguments.seed)],
-            log=self.fresh_log(name))
+            self.bin / "exchange-sim", "--venue", exchange.venue, "--port", str(port), "--control-port", str(control),
+            "--audit", audit, "--state-dir", self.folder / "sim", "--seed", str(self.arguments.seed),
+            *exchange.settings], log=self.fresh_log(name))
         self.wait_for(sim, f"http://127.0.0.1:{control}/status")
 
     def start_shim(self):
         """Gives, for each node, the ports that lead to the exchanges from as far away as the node's region is."""
-        shim = self.start("demo-shim", [self.shim, *self.cluster.shim_arguments(self.port, self.bybit_port)],
-                          log=self.fresh_log("demo-shim"))
-        return list(zip(*(map(int, self.find_in_log(shim, rf"{what} ports ([\d ]+)\n", "its ports").split())
-                          for what in ("exchange", "singapore"))))
+        words = self.cluster.shim_arguments([port for port, _ in self.simulators.values()])
+        shim = self.start("demo-shim", [self.shim, *words], log=self.fresh_log("demo-shim"))
+        return list(zip(*(map(int, self.find_in_log(shim, rf"{each.site} ports ([\d ]+)\n", "its ports").split())
+                          for each in self.simulators)))
 
     def start_nodes(self, exchange_ports):
         self.nodes = ["caf-node", *self.cluster.names[1:]]
@@ -261,8 +261,9 @@ class launch:
         say(f"\nOpen the map:  {self.link}\n")
         say(f"log in again   {cafctl} {page_node}ui   (a link logs in once)")
         say(f"ask it         {address}{cafctl} status | sup tree | conn ls | event tail; see the tutorial")
-        say(f"ports          control API {self.control}, gateway {self.cluster.gateway_ports[0]}, "
-            f"Deribit simulator {self.port} and {self.sim_control}, Bybit {self.bybit_port} and {self.bybit_control}")
+        say(f"ports          control API {self.control}, gateway {self.cluster.gateway_ports[0]}")
+        say("simulators     " + ", ".join(f"{each.title} {port} and {control}"
+                                          for each, (port, control) in self.simulators.items()))
         say(f"logs in        {demo_paths.shown(self.folder / 'log')}")
         say()
 
@@ -321,8 +322,8 @@ class launch:
         self.check_programs(self.bin / "cafctl", self.shim)
         self.claim_folder()
         self.choose_ports()
-        self.start_simulator("exchange-sim", "deribit", self.port, self.sim_control, "audit.jsonl")
-        self.start_simulator("exchange-sim-bybit", "bybit", self.bybit_port, self.bybit_control, "audit-bybit.jsonl")
+        for exchange, ports in self.simulators.items():
+            self.start_simulator(exchange, *ports)
         self.cluster.prepare()
         self.start_nodes(self.start_shim())
         self.make_link()

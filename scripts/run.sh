@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds caf-node and runs `caf-node demo`: three nodes as far apart as Tokyo, Singapore and Frankfurt against
-# simulators of Deribit and Bybit on this machine, a pool at each with some order flow, and the map.
+# simulators of four exchanges on this machine, a pool at each with some order flow, and the map.
 #
 #   scripts/run.sh            a cluster in three regions, until Ctrl-C; --nodes N for another number
 #   scripts/run.sh --smoke    unattended: breaks things on purpose, waits until they heal, ends with 0 if all did

@@ -1,6 +1,6 @@
 // demo-shim: the distances of scripts/run.sh. `caf-chaos shim` does more, but takes minutes to compile.
 //
-//   demo-shim LONDON_PORT[,SINGAPORE_PORT] LINK_PORT FRONT_PORT REGION...
+//   demo-shim LONDON_PORT[,SINGAPORE_PORT[,HONG_KONG_PORT[,TOKYO_PORT]]] LINK_PORT FRONT_PORT REGION...
 //
 // Node N (from 1) is in the Nth region, listens at 127.0.0.(N+1):LINK_PORT and advertises FRONT_PORT there. For each
 // exchange, one line of output gives each node's port that leads there. It runs until it is killed.
@@ -13,6 +13,7 @@
 #include <array>
 #include <cstdio>
 #include <deque>
+#include <sstream>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -23,8 +24,14 @@ namespace {
 
 /// One way, in the order of region_names: half of the round trips that clouds publish.
 using delays_ms = std::array<int, region_names.size()>;
-constexpr delays_ms to_london{106, 84, 7};
-constexpr delays_ms to_singapore{35, 1, 78};
+
+struct exchange_site {
+  std::string_view name; // in the output
+  delays_ms delays;
+};
+
+constexpr std::array exchange_sites{exchange_site{"exchange", {106, 84, 7}}, exchange_site{"singapore", {35, 1, 78}},
+                                    exchange_site{"hong-kong", {24, 18, 94}}, exchange_site{"tokyo", {1, 35, 112}}};
 
 std::uint16_t port_argument(const std::string& digits) {
   const auto port = std::stoul(digits);
@@ -35,7 +42,7 @@ std::uint16_t port_argument(const std::string& digits) {
 
 void run_demo_shim(const std::vector<std::string>& words) {
   if (words.size() < 4)
-    throw std::invalid_argument{"usage: demo-shim LONDON_PORT[,SINGAPORE_PORT] LINK_PORT FRONT_PORT REGION..."};
+    throw std::invalid_argument{"usage: demo-shim EXCHANGE_PORT[,...] LINK_PORT FRONT_PORT REGION..."};
   boost::asio::io_context io{1};
   std::deque<distant_exchange> exchanges;
   std::vector<shim_node> nodes;
@@ -57,9 +64,10 @@ void run_demo_shim(const std::vector<std::string>& words) {
           exchanges.emplace_back(io, port_argument(port), std::chrono::milliseconds{delays[region]}).port());
     fmt::print("{} ports {}\n", what, fmt::join(ports, " "));
   };
-  lead_to("exchange", words[0], to_london);
-  if (const auto comma = words[0].find(','); comma != std::string::npos)
-    lead_to("singapore", words[0].substr(comma + 1), to_singapore);
+  std::istringstream exchange_ports{words[0]};
+  for (const auto& site : exchange_sites)
+    if (std::string port; std::getline(exchange_ports, port, ','))
+      lead_to(site.name, port, site.delays);
   std::fflush(stdout);
   io.run();
 }

@@ -46,7 +46,7 @@ def each_node_measures_each_exchange(binaries, _):
         wait_for("the map has them", lambda: on_the_map(rig) == pairs)
         table = rig.ctl("link matrix").partition("EXCHANGE")[2]
         expect(table.split()[:4] == sorted(NAMES) and "?" not in table, f"link matrix says: {table}")
-        metric = r'caf_node_member_exchange_latency_seconds\{(?=.*node="([^"]+)")(?=.*exchange="([^"]+)")'
+        metric = r'caf_node_member_exchange_latency_seconds\{(?=.*member="([^"]+)")(?=.*exchange="([^"]+)")'
         expect(set(re.findall(metric, rig.call(TOKYO, "GET", "/metrics")[1])) == pairs, "the metrics lack some")
         expect(not any(each.log("authenticated") for each in others.values()), "a probe has logged in")
 

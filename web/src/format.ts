@@ -54,6 +54,8 @@ export function title(slug: string): string {
   return slug.replace(/(^|-)(.)/g, (_, dash: string, letter: string) => (dash && " ") + letter.toUpperCase());
 }
 
+export const venueTitle = (venue: string): string => (venue === "okx" ? "OKX" : title(venue));
+
 export function sum(values: Maybe[]): number {
   return values.reduce<number>((total, each) => total + (each ?? 0), 0);
 }

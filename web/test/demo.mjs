@@ -24,7 +24,7 @@ export async function startDemo() {
   const socketOf = (node) => join(folder, node === "tokyo-1" ? "caf-node" : "var/cluster", `${node}.sock`);
   const cafctl = (node, ...words) =>
     execFileSync(join(BIN, "cafctl"), ["--addr", socketOf(node), ...words], {env, encoding: "utf8"});
-  const simulatorPort = /simulator \d+ and (\d+)/.exec(printed)[1];
+  const simulatorPort = /Deribit \d+ and (\d+)/.exec(printed)[1];
   return {
     folder,
     cafctl,

@@ -12,7 +12,7 @@ const VIEWS = [
   ["map", "map", /is master/],
   ["node", "map?select=node:singapore-1", /network latency/],
   ["globe", "map?mode=globe&select=exchange:deribit", /Deribit in London/],
-  ["bybit", "map?select=exchange:bybit", /Bybit in Singapore/],
+  ["okx", "map?select=exchange:okx", /OKX in Hong Kong/],
   ["table", "map?mode=table&select=link:singapore-1%2Btokyo-1", /Each node measures/],
   ["tree", "tree?node=singapore-1&select=singapore/deribit/prices/heartbeat_manager", /restart completed/],
   ["pools", "pools", /node tokyo-1|node singapore-1/],
@@ -94,7 +94,7 @@ async function clusterIsWell() {
     },
     60,
   );
-  await page.getByRole("link", {name: "Connections live 19 of 19"}).waitFor();
+  await page.getByRole("link", {name: "Connections live 31 of 31"}).waitFor();
 }
 
 const steps = {
@@ -102,16 +102,21 @@ const steps = {
     assert.equal(demo.addresses.length, 1);
     await marker("tokyo-1").getByText("MASTER").waitFor();
     await page.getByRole("link", {name: /^2\d\d ms, frankfurt-1 to tokyo-1/}).waitFor();
-    await page.getByRole("link", {name: /^2\d\d ms, tokyo-1 to deribit/}).waitFor();
-    await page.getByRole("link", {name: /^\d+ ms, tokyo-1 to bybit/}).waitFor();
+    for (const [name, trip] of Object.entries({
+      deribit: /2\d\d\sms/,
+      bybit: /\d\sms/,
+      okx: /\d\sms/,
+      binance: /\d\sms/,
+    }))
+      await page.locator(`[data-marker="exchange:${name}"]`).getByText(trip).waitFor();
     await eventually("12 orders are open", async () =>
       page.getByRole("link", {name: `Orders open ${12 + (await keyedOrders()).length}`}).isVisible(),
     );
     await sees("All nodes are up, and all connections are live.");
-    assert.equal(await page.locator(".marker").count(), 5);
-    await eventually("both exchanges trade", async () => {
+    assert.equal(await page.locator(".marker").count(), 7);
+    await eventually("all exchanges trade", async () => {
       const traded = (await read("fills")).fills.map(({instrument}) => instrument);
-      return traded.includes("BTC-PERPETUAL") && traded.includes("BTCUSDT");
+      return ["BTC-PERPETUAL", "BTCUSDT", "BTC-USDT-SWAP", "ETHUSDT"].every((name) => traded.includes(name));
     });
     assert.doesNotMatch(page.url(), /login/);
   },

@@ -16,6 +16,7 @@ const {halt, resume} = await load("actions/trading");
 const {Subscription} = await load("api/subscription");
 const {overlaps, placeCards, placePins, Room} = await load("map/layout");
 const {flatLens, globeLens} = await load("map/projection");
+const {labelledArcs} = await load("map/scene");
 const {activeText, describeProxies, toneOfProxies} = await load("map/proxy_text");
 const {causeOf, subjectOf, toneOfEvent} = await load("pages/event_text");
 const {haltsAround, keyState, toneOfUse, widestFirst} = await load("strategies/rules");
@@ -208,4 +209,15 @@ test("a line sums up the proxies that it does not name, and a ban is bad news", 
   assert.deepEqual([toneOfProxies(link), toneOfProxies({...link, serving: false})], ["warn", "bad"]);
   assert.equal(toneOfEvent({kind: "egress_banned", fields: {}}), "bad");
   assert.equal(toneOfEvent({kind: "egress_changed", fields: {to: "ejected"}}), "bad");
+});
+
+test("with many arcs, only those between nodes have labels, and with more none", () => {
+  const arcsOf = (nodes, exchanges) =>
+    nodes.flatMap((from, at) => [
+      ...nodes.slice(at + 1).map((to) => ({from, to, toExchange: false})),
+      ...exchanges.map((to) => ({from, to, toExchange: true})),
+    ]);
+  assert.equal(labelledArcs(arcsOf([..."abc"], [..."wx"])).length, 9);
+  assert.equal(labelledArcs(arcsOf([..."abc"], [..."wxyz"])).length, 3);
+  assert.equal(labelledArcs(arcsOf([..."abcde"], [..."w"])).length, 0);
 });

@@ -11,9 +11,8 @@ import {type Box, curveBetween, pathOf, placeCards, type Placed, placeLabel, pla
 import {flatLens, globeLens, type Lens, type Point} from "./projection";
 import {ProxyLabel} from "./proxies";
 import {describeProxies} from "./proxy_text";
-import {type Arc, arcsOf, type Marker, markersOf, nodeKey} from "./scene";
+import {type Arc, arcsOf, labelledArcs, type Marker, markersOf, nodeKey} from "./scene";
 
-const ALL_LABELLED_MAX = 10; // arcs; beyond it each card has its round trip from the selection, or the master
 const MOVE_SHOWN_MS = 2600;
 const LABEL_SIZE: Point = [58, 24];
 const PROXY_LABEL_SIZE: Point = [160, 40];
@@ -23,7 +22,7 @@ interface Drawing {
   arcs: Map<string, {path: string; label?: Box}>;
 }
 
-function draw(markers: Marker[], arcs: Arc[], lens: Lens, size: Point, cardSize: Point): Drawing {
+function draw(markers: Marker[], arcs: Arc[], labelled: Arc[], lens: Lens, size: Point, cardSize: Point): Drawing {
   const room = new Room(size);
   room.take({x: size[0] / 2, y: size[1] - 22, width: size[0], height: 44}); // the legend and the zoom buttons
   room.take({x: 110, y: 26, width: 220, height: 52}); // the choice of map, globe or table
@@ -32,9 +31,10 @@ function draw(markers: Marker[], arcs: Arc[], lens: Lens, size: Point, cardSize:
     const [from, to] = [placed.get(arc.from), placed.get(arc.to)];
     return from && to ? [{arc, curve: curveBetween(from, to, lens, arc.toExchange ? -0.13 : 0.15)}] : [];
   });
-  placeCards(placed.values(), cardSize, room, curves.length <= ALL_LABELLED_MAX ? curves.map(({curve}) => curve) : []);
+  const avoided = curves.flatMap(({arc, curve}) => (labelled.includes(arc) ? [curve] : []));
+  placeCards(placed.values(), cardSize, room, avoided);
   const drawn = curves.map(({arc, curve}) => {
-    const labelSize = arc.proxies ? PROXY_LABEL_SIZE : arcs.length <= ALL_LABELLED_MAX ? LABEL_SIZE : undefined;
+    const labelSize = arc.proxies ? PROXY_LABEL_SIZE : labelled.includes(arc) ? LABEL_SIZE : undefined;
     return [arc.key, {path: pathOf(curve), label: labelSize && placeLabel(curve, labelSize, room)}] as const;
   });
   return {placed, arcs: new Map(drawn)};
@@ -124,10 +124,15 @@ export function Chart({dashboard, isGlobe, selected}: Props): VNode {
   const moves = useMoves(dashboard);
   const [markers, arcs] = [markersOf(dashboard), arcsOf(dashboard)];
   const focus = markers.some(({key}) => key === selected) ? selected : nodeKey(dashboard.cluster.master ?? "");
-  const isCrowded = arcs.length > ALL_LABELLED_MAX;
-  const stressed = arcs.filter(({key, from, to}) => !isCrowded || [from, to].includes(focus) || key === selected);
+  const labelled = labelledArcs(arcs);
+  const isCrowded = labelled.length === 0 && arcs.length > 0;
+  const stressed = arcs.filter(
+    (arc) => labelled.includes(arc) || [arc.from, arc.to].includes(focus) || arc.key === selected,
+  );
   const tripTo = (key: string): string | undefined =>
-    isCrowded && key !== focus ? stressed.find(({from, to}) => from === key || to === key)?.label : undefined;
+    key === focus
+      ? undefined
+      : stressed.find((arc) => !labelled.includes(arc) && [arc.from, arc.to].includes(key))?.label;
   const isCompact = isCrowded || markers.length > 7 || size[0] < 640;
   const places = markers.flatMap(({place}) => place ?? []);
   const lens = useMemo(
@@ -135,7 +140,7 @@ export function Chart({dashboard, isGlobe, selected}: Props): VNode {
     [JSON.stringify(places), size, camera],
   );
   const drawing = useMemo(
-    () => draw(markers, arcs, lens, size, isCompact ? [isCrowded ? 130 : 104, 40] : [176, 74]),
+    () => draw(markers, arcs, labelled, lens, size, isCompact ? [isCrowded ? 130 : 104, 40] : [176, 74]),
     [lens, [...markers, ...arcs].map(({key}) => key).join(), arcs.map(({proxies}) => !proxies).join()],
   );
   const unnamed = markers.filter(({key}) => size[0] > 0 && !drawing.placed.get(key)?.card).length;
@@ -209,7 +214,7 @@ export function Chart({dashboard, isGlobe, selected}: Props): VNode {
       })}
       <Legend
         note={
-          isCrowded
+          labelled.length < arcs.length
             ? `Round trips from ${focus.replace(/^\w+:/, "") || "the node that you select"}`
             : "Arcs show round trips"
         }

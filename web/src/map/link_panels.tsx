@@ -1,6 +1,6 @@
 import type {VNode} from "preact";
 import type {ClusterNode, Exchange, ExchangeLink} from "../api/types";
-import {title, UNKNOWN} from "../format";
+import {title, UNKNOWN, venueTitle} from "../format";
 import {RoleBadge} from "../parts/badges";
 import {Panel} from "../parts/controls";
 import {type Column, DataTable} from "../parts/data_table";
@@ -22,7 +22,7 @@ export function ExchangePanel({exchange}: {exchange: Exchange}): VNode {
       <p class="standing">
         <RoleBadge role="EXCHANGE" />
         <span class="muted">
-          {title(exchange.venue ?? "")}
+          {venueTitle(exchange.venue ?? "")}
           {where}
         </span>
       </p>

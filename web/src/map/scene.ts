@@ -91,3 +91,11 @@ export function arcsOf({nodes, exchanges}: Dashboard): Arc[] {
     ),
   ];
 }
+
+const LABELS_MAX = 10;
+
+/** All arcs if they are few; else those between nodes, if there are few of these; else none. */
+export function labelledArcs(arcs: Arc[]): Arc[] {
+  const betweenNodes = arcs.filter(({toExchange}) => !toExchange);
+  return arcs.length <= LABELS_MAX ? arcs : betweenNodes.length < LABELS_MAX ? betweenNodes : [];
+}
