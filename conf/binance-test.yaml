@@ -8,7 +8,7 @@ kind: Node
 exchanges:
   - name: binance
     venue: binance
-    url: wss://demo-fstream.binance.com    # real money: fstream.binance.com. The hosts of REST and orders follow from it
+    url: wss://demo-fstream.binance.com    # real money: fstream.binance.com. The other hosts follow from it
     auth:
       client_id: {from: env, name: CAF_BINANCE_API_KEY}
       client_secret: {from: env, name: CAF_BINANCE_API_SECRET}    # or a file with an Ed25519 private key
