@@ -27,6 +27,7 @@ for (const symbol of ['BTC/USDT:USDT', 'BTC/USDC:USDC']) {
     }
     assert.ok((await binance.watchTrades(symbol))[0].price > 50_000);
     assert.ok((await binance.watchTicker(symbol)).last > 50_000);
+    assert.ok((await binance.watchTicker(symbol, { name: 'ticker' })).vwap > 50_000);
     assert.ok((await binance.fetchTicker(symbol)).last > 50_000);
   });
 

@@ -53,14 +53,16 @@ std::string best_members(const market_state& now, const std::array<std::string_v
       keys[3], padded(book.best_amount(side::sell), now.on.step));
 }
 
-/// The same for the figures of a day, which REST and the stream name differently.
+/// The same for the figures of a day, which REST and the streams name differently. One without a key is left out.
 std::string day_members(const market_state& now, const std::array<std::string_view, 10>& keys) {
   const day_summary day = day_of(now.at);
+  decimal last_qty;
+  now.at.trades.each([&last_qty](const trade& made) { last_qty = made.amount; });
   const std::array<decimal, 10> values{day.last - day.open,
                                        divide(scale(day.last - day.open, 100, 1), day.open),
                                        divide(day.cost, day.volume),
                                        day.last,
-                                       decimal{},
+                                       last_qty,
                                        day.open,
                                        day.high,
                                        day.low,
@@ -68,7 +70,8 @@ std::string day_members(const market_state& now, const std::array<std::string_vi
                                        day.cost};
   std::string text;
   for (std::size_t i = 0; i < keys.size(); ++i)
-    add_row(text, fmt::format(R"("{}":"{}")", keys.at(i), values.at(i).to_string()));
+    if (!keys.at(i).empty())
+      add_row(text, fmt::format(R"("{}":"{}")", keys.at(i), values.at(i).to_string()));
   return text;
 }
 
@@ -133,7 +136,10 @@ std::string encode_best_prices_event(const market_state& now) {
                      best_members(now, {"b", "B", "a", "A"}), now.at_ms, now.at_ms);
 }
 
-std::string encode_day_event(const market_state& now) {
+std::string encode_day_event(const market_state& now, bool is_short) {
+  if (is_short)
+    return fmt::format(R"({{"e":"24hrMiniTicker","E":{},"s":"{}",{}}})", now.at_ms, now.on.symbol,
+                       day_members(now, {"", "", "", "c", "", "o", "h", "l", "v", "q"}));
   return fmt::format(R"({{"e":"24hrTicker","E":{},"s":"{}",{},"O":{},"C":{},"F":0,"L":0,"n":{}}})", now.at_ms,
                      now.on.symbol, day_members(now, {"p", "P", "w", "c", "Q", "o", "h", "l", "v", "q"}),
                      now.at_ms - day_ms, now.at_ms, now.at.trade_seq);

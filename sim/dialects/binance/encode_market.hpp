@@ -28,7 +28,7 @@ struct market_state {
 [[nodiscard]] std::string encode_depth_event(const market_state& now, const book_view& levels, std::uint64_t first_id,
                                              std::uint64_t previous_id);
 [[nodiscard]] std::string encode_best_prices_event(const market_state& now);
-[[nodiscard]] std::string encode_day_event(const market_state& now);
+[[nodiscard]] std::string encode_day_event(const market_state& now, bool is_short);
 [[nodiscard]] std::string encode_mark_event(const market_state& now);
 [[nodiscard]] std::string encode_trade_event(const market_state& now, const trade& made, bool is_aggregate);
 

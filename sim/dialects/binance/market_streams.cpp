@@ -8,7 +8,7 @@ namespace {
 
 using feed = market_streams::feed;
 
-constexpr std::array<market_streams::stream_type, 19> stream_types{{
+constexpr std::array<market_streams::stream_type, 20> stream_types{{
     {"depth", feed::diffs, socket_kind::books, 250},
     {"depth@100ms", feed::diffs, socket_kind::books, 100},
     {"depth@250ms", feed::diffs, socket_kind::books, 250},
@@ -28,6 +28,7 @@ constexpr std::array<market_streams::stream_type, 19> stream_types{{
     {"markPrice", feed::mark, socket_kind::market, 3'000},
     {"markPrice@1s", feed::mark, socket_kind::market, 1'000},
     {"ticker", feed::day, socket_kind::market, 2'000},
+    {"miniTicker", feed::short_day, socket_kind::market, 2'000},
 }};
 
 } // namespace
@@ -81,9 +82,10 @@ void market_streams::publish() {
     if (each.due > now)
       continue;
     each.due = now + std::chrono::milliseconds{each.type->pace_ms};
-    if (kind == feed::mark || kind == feed::day) {
+    if (kind == feed::mark || kind == feed::day || kind == feed::short_day) {
       const market_state state = exchange_.market_of(*each.on);
-      send(name, each, kind == feed::mark ? encode_mark_event(state) : encode_day_event(state));
+      send(name, each,
+           kind == feed::mark ? encode_mark_event(state) : encode_day_event(state, kind == feed::short_day));
     } else if (kind == feed::trades || kind == feed::aggregate_trades) {
       for (const trade& made : trades)
         if (made.on == each.on->number)

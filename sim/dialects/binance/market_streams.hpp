@@ -18,7 +18,7 @@ public:
   void unsubscribe(const client& from, const std::string& name);
   void publish();
 
-  enum class feed : std::uint8_t { diffs, top_levels, best_prices, trades, aggregate_trades, mark, day };
+  enum class feed : std::uint8_t { diffs, top_levels, best_prices, trades, aggregate_trades, mark, day, short_day };
 
   /// What follows the symbol in a stream's name, and what it means.
   struct stream_type {
