@@ -1,6 +1,7 @@
 #include "chaos/simulation_commands.hpp"
 
 #include "chaos/group/consensus_simulation.hpp"
+#include "chaos/hedges/hedge_simulation.hpp"
 #include "chaos/members/members_simulation.hpp"
 #include "chaos/members_command.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
@@ -31,6 +32,7 @@ simulation_list all_simulations() {
   auto all = plain_simulations();
   all.insert(all.begin(), {std::make_shared<node_simulation>(batch_options{}), std::make_shared<members_simulation>()});
   all.push_back(std::make_shared<pool_simulation>());
+  all.push_back(std::make_shared<hedge_simulation>());
   return all;
 }
 
@@ -66,6 +68,22 @@ void add_pools_command(CLI::App& app, std::function<int()>& chosen) {
   command.callback([options, venue, &chosen] {
     chosen = [options, venue] {
       pool_simulation subject{*venue};
+      return driver::search(subject, *options, standard_console());
+    };
+  });
+}
+
+void add_hedges_command(CLI::App& app, std::function<int()>& chosen) {
+  const auto options = std::make_shared<driver::search_options>();
+  const auto venues = std::make_shared<std::pair<std::string, std::string>>();
+  auto& command = add_search_command(app, hedge_simulation{}.info(), *options);
+  command.add_option("--venue", venues->first, "The exchange of the fills; by default any")->check(why_no_venue);
+  command.add_option("--to", venues->second, "The exchange of the hedges; by default any other")->check(why_no_venue);
+  command.callback([options, venues, &chosen] {
+    if (!venues->first.empty() && venue_named(venues->first) == venue_named(venues->second))
+      throw CLI::ValidationError{"--to", "name another exchange than --venue"};
+    chosen = [options, venues] {
+      hedge_simulation subject{venue_named(venues->first), venue_named(venues->second)};
       return driver::search(subject, *options, standard_console());
     };
   });
@@ -138,6 +156,7 @@ void add_simulation_commands(CLI::App& app, std::function<int()>& chosen) {
     });
   }
   add_pools_command(app, chosen);
+  add_hedges_command(app, chosen);
   add_mutants_command(app, chosen);
 }
 

@@ -71,12 +71,19 @@ bool was_under_way(const order_file& file, const told_answer& answer, std::int64
   });
 }
 
+/// Whether the exchange itself showed a post-only order as open before it rejected it.
+bool was_shown_open(const order_file& file, const logged_order& order) {
+  return order.reason == "post_only_reject" && std::ranges::any_of(file.events, [](const told_event* event) {
+           return field_of(event->what, "state") == "open" && field_of(event->what, "source") == "stream";
+         });
+}
+
 bool was_done(const order_file& file, const told_answer& answer) {
   if (file.logged.empty()) // a cancel is done, too, when the exchange has nothing of it
     return answer.act == user_act::cancel;
   const auto& order = *file.logged.front();
   if (answer.act == user_act::place)
-    return order.placed_us <= answer.at_us && order.end != "rejected";
+    return order.placed_us <= answer.at_us && (order.end != "rejected" || was_shown_open(file, order));
   if (answer.act == user_act::cancel)
     return !order.lived_at(answer.at_us);
   // A lost order is placed again with the terms of the edit that waits for it.

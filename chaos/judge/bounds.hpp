@@ -25,6 +25,15 @@ struct bounds {
   bool client_pings = false;        // the exchange asks for no sign of life
   bool reports_limits = false;      // a request beyond a limit is refused, and the connection stays
   std::int64_t ban_us = 0;          // how long an address stays away after a ban; 0: the venue has none
+  bool warns_of_bans = false;       // an address is told that it is over its limit before it is banned
+  bool has_listen_key = false;
+  bool announces_restarts = false;
+  std::string_view timer_path{};    // of the request that sets a cancel timer; empty: the venue has none
+  bool tells_timer_cancels = false; // else they look like a person's
+  std::int64_t cancel_after_us = 0; // of the nodes' timers; 0: they are not known to set any
+
+  /// Whether a second order may get the label of one that has ended, and orders outlive their connection.
+  [[nodiscard]] bool frees_labels() const noexcept { return !remembers_labels && !ends_with_connection; }
 
   /// How many of so many requests may be refused for their rate.
   [[nodiscard]] std::size_t overruns_max(std::size_t requests) const noexcept {
@@ -49,6 +58,7 @@ struct bounds {
 };
 
 /// For nodes that trade on the venue of this name, which exists. `query_lag` is their setting; zero: the venue's own.
-[[nodiscard]] bounds bounds_on(std::string_view venue, std::chrono::milliseconds query_lag = {});
+[[nodiscard]] bounds bounds_on(std::string_view venue, std::chrono::milliseconds query_lag = {},
+                               std::chrono::milliseconds cancel_after = {});
 
 } // namespace cafnode::chaos

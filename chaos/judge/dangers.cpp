@@ -173,6 +173,39 @@ bool remembers_labels(const bounds& limits) {
   return limits.remembers_labels;
 }
 
+bool outlives_connection(const bounds& limits) {
+  return !limits.ends_with_connection;
+}
+
+bool has_timers(const bounds& limits) {
+  return !limits.timer_path.empty();
+}
+
+bool hides_timer_cancels(const bounds& limits) {
+  return has_timers(limits) && !limits.tells_timer_cancels;
+}
+
+bool has_listen_key(const bounds& limits) {
+  return limits.has_listen_key;
+}
+
+bool announces_restarts(const bounds& limits) {
+  return limits.announces_restarts;
+}
+
+std::size_t restored_losses(const case_file& all) {
+  return count_orders(all, [&all](const order_file& file, const logged_order& order) {
+    const auto next = all.orders().upper_bound(file.label);
+    return order.reason == "cancel_on_disconnect" && next != all.orders().end() && !next->second.logged.empty() &&
+           intent_of_label(next->first) == intent_of_label(file.label);
+  });
+}
+
+std::size_t shared_ids(const case_file& all) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      all.exchange().orders, [](const auto& each) { return each.first != each.second.order_id; }));
+}
+
 bool exchange_pings(const bounds& limits) {
   return !limits.client_pings;
 }
@@ -259,8 +292,17 @@ constexpr std::array dangers{
            only_acknowledges},
     danger{"post_only_ended", "a post-only order is acknowledged, then rejected", 300, late_post_only_ends,
            only_acknowledges},
-    danger{"lag_beyond_setting", "the exchange lags by more than `orders.query_lag`", 300, long_lags, remembers_labels},
+    danger{"lag_beyond_setting", "the exchange lags by more than `orders.query_lag`", 300, long_lags,
+           outlives_connection},
     danger{"label_refused", "an order is sent again, and its label stops it", 1000, repeated_labels, remembers_labels},
+    danger{"timer_fired_live", "a cancel timer fires while the connection is live", 100, cancels_after_return,
+           has_timers},
+    danger{"timer_loss_restored", "an order that a cancel timer took is placed again", 100, restored_losses,
+           has_timers},
+    danger{"id_shared", "orders of two instruments have one id", 100, shared_ids, hides_timer_cancels},
+    danger{"listen_key_expired", "a listen key expires", 200, logged<"listen_key_expired">, has_listen_key},
+    danger{"restart_announced", "the exchange says that it will close a socket", 200, logged<"upgrade_announced">,
+           announces_restarts},
 };
 
 // -- how far things went ----------------------------------------------------------------------------------------------

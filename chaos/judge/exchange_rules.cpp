@@ -1,5 +1,6 @@
 #include "chaos/judge/labels.hpp"
 #include "chaos/judge/rules.hpp"
+#include "chaos/judge/venue_rules.hpp"
 
 #include <fmt/format.h>
 
@@ -53,7 +54,7 @@ bool was_touched(const logged_order& order, const logged_step& step) {
 void find_overruns(const case_file& all, findings& out) {
   auto overruns = all.exchange().too_many_us;
   std::erase_if(overruns, [&all](std::int64_t at_us) { return was_ordered(all, at_us); });
-  const auto allowed = all.limits().overruns_max(all.exchange().count("order_requested"));
+  const auto allowed = overruns_allowed(all.exchange(), all.limits());
   for (auto place = allowed; place < overruns.size(); ++place)
     out.push_back({{}, overruns[place], "the exchange answered: too many requests"});
 }

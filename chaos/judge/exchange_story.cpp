@@ -48,9 +48,9 @@ constexpr auto other_kinds = std::to_array<std::string_view>({"started",
                                                               "tokens_expired",
                                                               "outcome_hidden",
                                                               "edit_failed_late",
-                                                              "banned",
+                                                              "upgrade_announced",
                                                               "http_error_sent",
-
+                                                              "request_while_warned",
                                                               "funding_paid",
                                                               "orders_forgotten"});
 
@@ -85,26 +85,31 @@ std::int64_t unix_ms_of(const json::object& line) {
   std::tm parts{};
   std::istringstream text{text_of(line, "at")};
   text >> std::get_time(&parts, "%Y-%m-%dT%H:%M:%S");
-  return text ? std::int64_t{::timegm(&parts)} * 1000 : 0;
+  double fraction = 0;
+  text >> fraction;
+  return text ? std::int64_t{::timegm(&parts)} * 1000 + static_cast<std::int64_t>(fraction * 1000) : 0;
 }
 
 // -- orders -----------------------------------------------------------------------------------------------------------
 
 logged_order& order_of(exchange_story& story, const json::object& line) {
   const auto id = text_of(line, "order_id");
-  auto [found, is_new] = story.orders.try_emplace(id);
+  const auto instrument = text_of(line, "instrument");
+  const auto first = story.orders.find(id);
+  const auto key = first == story.orders.end() || first->second.instrument == instrument ? id : instrument + "/" + id;
+  auto [found, is_new] = story.orders.try_emplace(key);
   auto& order = found->second;
   if (!is_new)
     return order;
   order.order_id = id;
   order.account = text_of(line, "account");
   order.label = text_of(line, "label");
-  order.instrument = text_of(line, "instrument");
+  order.instrument = instrument;
   order.buys = text_of(line, "side") == "buy";
   order.connection = number_in(line, "connection").value_or(0);
   order.placed_us = time_of(line);
   if (!order.label.empty())
-    story.ids_by_label[order.label].push_back(id);
+    story.ids_by_label[order.label].push_back(key);
   return order;
 }
 
@@ -174,8 +179,9 @@ bool take_fault(exchange_story& story, const json::object& line, std::string_vie
     open[id] = story.troubles.size();
     if (const auto* params = line.if_contains("params");
         params != nullptr && params->is_object() && text_of(line, "type") == "query_lag")
-      story.lags.push_back(
-          {time_of(line), static_cast<std::int64_t>(number_in(params->get_object(), "ms").value_or(0)) * 1000, false});
+      story.lags.push_back({time_of(line),
+                            static_cast<std::int64_t>(number_in(params->get_object(), "ms").value_or(0)) * 1000, false,
+                            true});
     story.troubles.push_back(
         {time_of(line), strikes_once ? time_of(line) : -1, "exchange_" + text_of(line, "type"), target_of(line)});
     return true;
@@ -189,10 +195,10 @@ bool take_fault(exchange_story& story, const json::object& line, std::string_vie
 
 void take_request(exchange_story& story, const json::object& line) {
   if (const auto op = text_of(line, "op"); op == "place" || op == "edit")
-    story.requests.push_back({time_of(line), number_in(line, "connection").value_or(0),
-                              number_in(line, "message").value_or(0), text_of(line, "label"),
-                              static_cast<std::int64_t>(number_in(line, "deadline_ms").value_or(0)), op == "edit",
-                              unix_ms_of(line)});
+    story.requests.push_back(
+        {time_of(line), number_in(line, "connection").value_or(0), number_in(line, "message").value_or(0),
+         text_of(line, "label"), static_cast<std::int64_t>(number_in(line, "deadline_ms").value_or(0)), op == "edit",
+         unix_ms_of(line), text_of(line, "account"), text_of(line, "instrument"), text_of(line, "tag")});
 }
 
 /// A lag outlasts the fault that began it.
@@ -208,6 +214,31 @@ void take_refusal(exchange_story& story, const json::object& line) {
     ++story.refusals_by_reason[text_of(line, "reason")];
 }
 
+void take_ban(exchange_story& story, const json::object& line) {
+  const auto at_us = time_of(line);
+  if (std::ranges::none_of(story.troubles, [at_us](const trouble& each) {
+        return each.type == "exchange_ban" && each.from_us == at_us;
+      }))
+    story.earned_bans.push_back({at_us, text_of(line, "address")});
+}
+
+void take_listen_key(exchange_story& story, const json::object& line) {
+  const auto operation = text_of(line, "op");
+  ++story.counts["listen_key_" + operation];
+  if (operation == "deleted")
+    story.keys_deleted_us.push_back(time_of(line));
+}
+
+void take_overrun(exchange_story& story, const json::object& line) {
+  story.too_many_us.push_back(time_of(line));
+  ++story.too_many_by_method[text_of(line, "method")];
+}
+
+void take_timer(exchange_story& story, const json::object& line) {
+  story.timers.push_back({time_of(line), static_cast<std::int64_t>(number_in(line, "ms").value_or(0)) * 1000,
+                          text_of(line, "account"), text_of(line, "tag"), text_of(line, "instrument")});
+}
+
 void take_line(exchange_story& story, const json::object& line, std::string_view text, open_faults& open) {
   const auto kind = text_of(line, "kind");
   ++story.counts[kind];
@@ -217,7 +248,12 @@ void take_line(exchange_story& story, const json::object& line, std::string_view
     return;
   if (kind == "order_rejected")
     take_refusal(story, line);
-
+  else if (kind == "banned")
+    take_ban(story, line);
+  else if (kind == "listen_key")
+    take_listen_key(story, line);
+  else if (kind == "cancel_timer_set")
+    take_timer(story, line);
   else if (kind == "request_expired")
     ++story.refusals_by_reason["timed_out"];
   else if (kind == "order_requested")
@@ -227,7 +263,7 @@ void take_line(exchange_story& story, const json::object& line, std::string_view
   else if (kind == "request_while_banned")
     story.knocks.push_back({time_of(line), text_of(line, "address")});
   else if (kind == "too_many_requests")
-    story.too_many_us.push_back(time_of(line));
+    take_overrun(story, line);
   else if (std::ranges::find(other_kinds, kind) == other_kinds.end())
     story.unread.emplace_back(text);
 }
@@ -247,6 +283,11 @@ std::size_t exchange_story::count(std::string_view kind) const {
 std::size_t exchange_story::refused(std::string_view reason) const {
   const auto found = refusals_by_reason.find(reason);
   return found == refusals_by_reason.end() ? 0 : found->second;
+}
+
+std::size_t exchange_story::overruns_of(std::string_view method) const {
+  const auto found = too_many_by_method.find(method);
+  return method.empty() || found == too_many_by_method.end() ? 0 : found->second;
 }
 
 exchange_story read_audit(std::string_view log) {

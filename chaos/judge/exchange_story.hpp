@@ -73,7 +73,10 @@ struct logged_request {
   std::string label;
   std::int64_t deadline_ms = 0; // Unix time; 0: it has none
   bool is_edit = false;
-  std::int64_t arrived_ms = 0; // Unix time, rounded down to a second
+  std::int64_t arrived_ms = 0; // Unix time
+  std::string account{};
+  std::string instrument{};
+  std::string tag{};
 };
 
 /// Something that the exchange kept back on purpose: an order before its engine, or what a query shows.
@@ -81,6 +84,7 @@ struct logged_lag {
   std::int64_t at_us = 0;
   std::int64_t lasts_us = 0;
   bool is_of_order = false;
+  bool is_stale = false; // a query shows the past; else its answer is only late
 };
 
 /// A request from an address that was banned.
@@ -89,9 +93,18 @@ struct logged_knock {
   std::string address;
 };
 
+/// A cancel timer was set, for the orders with a tag or for those of an instrument.
+struct logged_timer {
+  std::int64_t at_us = 0;
+  std::int64_t lasts_us = 0; // 0: it was switched off
+  std::string account;
+  std::string tag;
+  std::string instrument;
+};
+
 /// What the exchange's audit log says of a whole life.
 struct exchange_story {
-  std::map<std::string, logged_order, std::less<>> orders;                   // by id
+  std::map<std::string, logged_order, std::less<>> orders; // by id; by instrument and id if that is taken
   std::map<std::string, std::vector<std::string>, std::less<>> ids_by_label; // labels that were given
   std::map<std::uint64_t, logged_session> sessions;                          // by connection
   std::map<std::string, std::size_t, std::less<>> counts;                    // of lines, by kind
@@ -103,12 +116,19 @@ struct exchange_story {
   std::vector<logged_lag> lags{};
   std::vector<logged_knock> knocks{};
   std::map<std::string, std::size_t, std::less<>> refusals_by_reason{};
+  std::vector<logged_timer> timers{};
+  std::vector<logged_knock> earned_bans{};     // that no fault has ordered
+  std::vector<std::int64_t> keys_deleted_us{}; // when a listen key was
+  std::map<std::string, std::size_t, std::less<>> too_many_by_method{};
 
   /// How many lines of this kind there are.
   [[nodiscard]] std::size_t count(std::string_view kind) const;
 
   /// How many requests were refused for this reason: "timed_out", "duplicate_label".
   [[nodiscard]] std::size_t refused(std::string_view reason) const;
+
+  /// How many requests of this method or path were refused for their rate.
+  [[nodiscard]] std::size_t overruns_of(std::string_view method) const;
 
   /// The order of this label; null: never placed. The first, if there are several.
   [[nodiscard]] const logged_order* find(std::string_view label) const;

@@ -45,6 +45,29 @@ std::int64_t again_us(const case_file& all, const logged_order& order) {
   return 0;
 }
 
+/// Whether the node had to know that its timer took this order: the latest one ran out just then, nothing was wrong
+/// when that was set, and no disk has lost anything.
+bool was_due(const case_file& all, const logged_order& order) {
+  const logged_timer* latest = nullptr;
+  for (const auto& each : all.exchange().timers)
+    if (each.account == order.account && each.instrument == order.instrument && each.at_us < order.over_us)
+      latest = &each;
+  const auto hides = [](const trouble& one) {
+    return one.type.starts_with("disk_") || one.type == "put_back_state" || one.type.find("clock") != std::string::npos;
+  };
+  const auto late_us = latest != nullptr ? order.over_us - latest->at_us - latest->lasts_us : -1;
+  return late_us >= 0 && late_us < log_second / 2 &&
+         all.quiet().quiet_for(latest->at_us + log_second) > 2 * log_second &&
+         std::ranges::none_of(all.told().troubles, hides) && std::ranges::none_of(all.exchange().troubles, hides);
+}
+
+/// Whether the node has left the order, since it could not tell its timer from a person.
+bool was_left(const case_file& all, const logged_order& order) {
+  return std::ranges::any_of(all.find(order.label)->events, [](const told_event* event) {
+    return event->what.kind == "order_alarm" && event->what.cause.find("cancelled unasked") != std::string::npos;
+  });
+}
+
 /// Whether somebody was called to look after it.
 bool was_given_up(const case_file& all, std::string_view intent) {
   return std::ranges::any_of(all.orders(), [intent](const auto& file) {
@@ -135,7 +158,7 @@ void find_unrestored(const case_file& all, findings& out) {
         std::min(all.settled_for(all.placer_of(last.label), all.told().rest_us), all.told().rest_us - last.over_us);
     if (last.lives() || last.reason != "cancel_on_disconnect" || settled <= bound || was_cancelled(all, intent))
       continue;
-    if (!was_given_up(all, intent))
+    if (!was_given_up(all, intent) || (was_left(all, last) && was_due(all, last)))
       out.push_back({last.label, all.told().rest_us,
                      fmt::format("it was cancelled with its connection {:.3f} s ago, and is not placed again",
                                  static_cast<double>(all.told().rest_us - last.over_us) / 1e6)});

@@ -1,5 +1,6 @@
 #include "chaos/judge/judge.hpp"
 
+#include "chaos/judge/conduct_rules.hpp"
 #include "chaos/judge/order_tale.hpp"
 #include "chaos/judge/rollback_rules.hpp"
 #include "chaos/judge/rules.hpp"
@@ -108,13 +109,18 @@ constexpr std::array rules{
 } // namespace
 
 std::span<const rule> all_rules() noexcept {
-  return rules;
+  static const auto all = [] {
+    std::vector<rule> joined{rules.begin(), rules.end()};
+    joined.insert(joined.end(), conduct_rules().begin(), conduct_rules().end());
+    return joined;
+  }();
+  return all;
 }
 
 judgement judge(const exchange_story& exchange, const testimony& told, const bounds& limits) {
   const case_file all{exchange, told, limits};
   judgement sum{{}, count_dangers(all)};
-  for (const auto& rule : rules) {
+  for (const auto& rule : all_rules()) {
     if (rule.applies == nullptr || rule.applies(all))
       sum.dangers.checked.emplace(rule.name, rule.checked(all));
     findings found;

@@ -77,6 +77,15 @@ struct told_write {
   std::int64_t valid_us = 0; // its `valid_until`, less what the node allows for the way
 };
 
+/// A POST request, as a node of a cluster handed it to its REST connection.
+struct told_post {
+  std::string node;
+  std::string connection;
+  std::string target;
+  std::int64_t at_us = 0;
+  bool may_write = true; // the node had the lease that it needs for orders, and owned the connection
+};
+
 /// A message that a process has got from one on another node.
 struct told_letter {
   std::int64_t at_us = 0;
@@ -112,6 +121,7 @@ struct testimony {
   std::vector<told_lease> leases;   // by their beginnings; only in a simulated cluster
   std::vector<told_write> writes;   // likewise
   std::int64_t rest_us = 0;         // what the exchange logged later need not be known yet
+  std::vector<told_post> posts{};   // only in a simulated cluster
 };
 
 } // namespace cafnode::chaos

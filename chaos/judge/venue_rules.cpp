@@ -1,5 +1,7 @@
 #include "chaos/judge/venue_rules.hpp"
 
+#include "chaos/judge/labels.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -28,6 +30,35 @@ bool may_be_unknown(const case_file& all, std::int64_t heard_us, std::int64_t kn
   return std::ranges::any_of(all.told().troubles, hides) || std::ranges::any_of(all.exchange().troubles, hides);
 }
 
+/// Whether queries could still deny this order when its deadline and the whole of `orders.query_lag` were over.
+bool was_hidden_too_long(const case_file& all, const logged_order& order) {
+  const auto request = std::ranges::find(all.exchange().requests, order.label, &logged_request::label);
+  if (request == all.exchange().requests.end())
+    return false;
+  std::int64_t stale_us = 0;
+  for (const auto& each : all.exchange().lags)
+    stale_us = each.is_stale ? std::max(stale_us, each.lasts_us) : stale_us;
+  const auto deadline_us = request->at_us + (request->deadline_ms - request->arrived_ms) * 1000;
+  return order.placed_us + stale_us > deadline_us + all.limits().absence_margin_us;
+}
+
+/// Where labels are freed, nothing stops a second order if the first is hidden for too long. The node has to raise an
+/// alarm then, and leave one of them at most.
+bool is_admitted_double(const case_file& all, std::string_view label) {
+  bool was_hidden = false;
+  bool has_alarm = false;
+  std::size_t living = 0;
+  for (const auto& [name, file] : all.orders()) {
+    if (intent_of_label(name) != intent_of_label(label) || file.logged.empty())
+      continue;
+    was_hidden = was_hidden || was_hidden_too_long(all, *file.logged.front());
+    has_alarm = has_alarm || std::ranges::any_of(
+                                 file.events, [](const told_event* each) { return each->what.kind == "order_alarm"; });
+    living += file.logged.front()->lives() ? 1U : 0U;
+  }
+  return all.limits().frees_labels() && was_hidden && has_alarm && living <= 1;
+}
+
 } // namespace
 
 void find_knocks(const case_file& all, findings& out) {
@@ -48,11 +79,17 @@ void find_knocks(const case_file& all, findings& out) {
   }
 }
 
+std::size_t overruns_allowed(const exchange_story& exchange, const bounds& limits) {
+  return limits.overruns_max(exchange.count("order_requested")) + exchange.overruns_of(limits.timer_path);
+}
+
 bool is_excused_by_lag(const case_file& all, std::string_view rule, const finding& found) {
   if (rule == "position_alarm") // a list that was too old has dated the last agreement
     return std::ranges::any_of(all.exchange().lags, [&](const logged_lag& each) {
       return !each.is_of_order && each.lasts_us > all.limits().absence_margin_us && each.at_us <= found.at_us;
     });
+  if (rule == "two_at_once" || rule == "overfilled")
+    return is_admitted_double(all, found.label);
   const auto* file = std::ranges::count(rules_of_proof, rule) != 0 ? all.find(found.label) : nullptr;
   const auto is_wrong_proof = [&all](const told_event* event) {
     return field_of(event->what, "source") == "proof" &&

@@ -75,7 +75,7 @@ std::vector<exchange_desk::open_order> exchange_desk::open_orders(const std::str
   if (!answer.body.is_array())
     return orders; // nobody answers
   for (const auto& order : answer.body.get_array())
-    orders.push_back({text_at(order, "order_id"), text_at(order, "label")});
+    orders.push_back({text_at(order, "order_id"), text_at(order, "label"), text_at(order, "instrument_name")});
   return orders;
 }
 

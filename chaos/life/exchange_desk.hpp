@@ -29,6 +29,10 @@ public:
   struct open_order {
     std::string id;
     std::string label;
+    std::string instrument;
+
+    /// For `fill` and `cancel`: ids may count per instrument.
+    [[nodiscard]] std::string name() const { return id + "@" + instrument; }
   };
 
   explicit exchange_desk(ask_function ask, fault_owner who = {}) : ask_{std::move(ask)}, who_{std::move(who)} {}

@@ -26,6 +26,15 @@ std::unique_ptr<world> made_with(point_table& points, const world_plan& plan) {
   return std::make_unique<world>(plan);
 }
 
+/// An outage that is to fire a cancel timer is longer than the time in which users ask.
+base::duration span_of(const life_plan& plan) {
+  base::duration span = plan.size.span;
+  for (const auto& each : plan.faults)
+    if (plan.world.cancel_after.count() != 0 && each.what.type != "exchange_ban")
+      span = std::max<base::duration>(span, each.at + each.what.lasts);
+  return span;
+}
+
 bool is_all_live(world& where) {
   for (std::size_t place = 0; place < where.computers().size(); ++place)
     for (const auto& connection : where.plan().nodes[place].connections) {
@@ -110,7 +119,7 @@ void life::forget() {
   faults_.heal_all();
   auto desk = world_->desk();
   for (const auto& order : desk.open_orders(""))
-    static_cast<void>(desk.cancel(order.id));
+    static_cast<void>(desk.cancel(order.name()));
   world_->time().pass(between_looks);
   world_->exchange().forget_audit();
   for (const auto& each : world_->computers())
@@ -125,7 +134,7 @@ void life::forget() {
 void life::live_chapter() {
   arm();
   const auto proxy_span = proxies_ ? proxies_->arm() : base::duration{};
-  world_->time().pass(std::max<base::duration>(plan_.size.span, proxy_span));
+  world_->time().pass(std::max(span_of(plan_), proxy_span));
   faults_.heal_all("exchange_ban");
   points_.silence();
   world_->time().pass_to(std::max(banned_until_, world_->time().now()));

@@ -16,7 +16,13 @@ std::string variable_name(std::size_t account) {
   return fmt::format("CAF_CHAOS_SECRET_{}", account);
 }
 
-conf::auth_config auth_of(conf::auth_config auth, std::size_t account) {
+conf::auth_config auth_of(const conf::exchange_config& exchange, std::size_t account) {
+  constexpr const char* passphrase_variable = "CAF_CHAOS_PASSPHRASE";
+  auto auth = exchange.auth;
+  if (conf::profile_of(exchange.venue).has_passphrase) {
+    ::setenv(passphrase_variable, std::string{simulated_passphrase}.c_str(), 0);
+    auth.passphrase = {conf::secret_origin::env, passphrase_variable};
+  }
   ::setenv(variable_name(account).c_str(), account_secret(account).c_str(), 0);
   auth.client_id.literal = account_name(account);
   auth.client_secret = {conf::secret_origin::env, variable_name(account)};
@@ -62,7 +68,7 @@ conf::node_config node_config_of(const world_plan& world, const node_plan& plan)
     conf::connection_config connection;
     connection.name = each.name;
     connection.account = account_name(each.account);
-    connection.auth = auth_of(exchange.auth, each.account);
+    connection.auth = auth_of(exchange, each.account);
     connection.own_auth = true;
     connection.channels = each.channels;
     exchange.connections.push_back(std::move(connection));
@@ -83,7 +89,7 @@ conf::node_config node_config_of(const world_plan& world, const node_plan& plan)
     config.cluster.lease = world.pool->master_lease;
     exchange.connections.push_back({std::string{pool_name},
                                     account_name(0),
-                                    auth_of(exchange.auth, 0),
+                                    auth_of(exchange, 0),
                                     true,
                                     {},
                                     world.pool->count,
@@ -96,6 +102,7 @@ conf::node_config node_config_of(const world_plan& world, const node_plan& plan)
     config.outgoing_address = "127.0.0.1"; // so that nodes share their bans
   if (!exchange.connections.empty())
     config.exchanges.push_back(std::move(exchange));
+  config.exchanges.insert(config.exchanges.end(), world.more_exchanges.begin(), world.more_exchanges.end());
   return config;
 }
 

@@ -17,6 +17,8 @@ std::string order_of(std::string_view answer, std::string_view pointer) {
   boost::json::error_code wrong;
   const auto read = boost::json::parse(answer, wrong);
   const auto* id = read.find_pointer(pointer, wrong);
+  if (id != nullptr && id->is_number())
+    return boost::json::serialize(*id);
   return id != nullptr && id->is_string() ? std::string{id->get_string()} : std::string{};
 }
 
@@ -28,7 +30,9 @@ void other_person::ask(const other_operation& wanted) {
   waiting_.push_back(wanted);
   if (waiting_.size() > 1)
     return;
-  client_ = exchange_.connect(*this, std::string{protocol_.address});
+  const bool has_own_address = protocol_.address != foreign_protocol{}.address; // then each has another
+  client_ =
+      exchange_.connect(*this, std::string{protocol_.address} + (has_own_address ? std::to_string(account_ % 10) : ""));
   client_->upgrade(std::string{protocol_.path});
 }
 
@@ -60,7 +64,7 @@ std::string other_person::request_for(const other_operation& wanted) const {
                             market_of(world_).amount_of(wanted.amount).to_string(),
                             price_at(wanted.buys, wanted.ticks_away).to_string(), wanted.label,
                             wanted.act == user_act::place ? "" : ids_[ids_.size() - 1 - wanted.aims_at % ids_.size()],
-                            base::to_unix_ms(exchange_.now().wall)});
+                            base::to_unix_ms(exchange_.now().wall), account_name(account_), account_secret(account_)});
 }
 
 } // namespace cafnode::chaos

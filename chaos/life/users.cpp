@@ -15,7 +15,10 @@ namespace {
 
 constexpr std::chrono::seconds patience{5}; // of a user, for an answer
 
-std::string instrument_of(const world_plan& plan, traded_kind kind) {
+/// Every third amount goes to the market's twin, if it has one.
+std::string instrument_of(const world_plan& plan, traded_kind kind, const user_operation& wanted) {
+  if (const auto twin = market_of(plan).twin_instrument; !twin.empty() && wanted.amount.raw() % 3 == 0)
+    return std::string{twin};
   if (kind != traded_kind::spread)
     return kind == traded_kind::linear ? "BTC_USDC-PERPETUAL" : std::string{market_of(plan).instrument};
   const auto listed = sim::default_instruments(world::beginning, {});
@@ -36,7 +39,7 @@ base::decimal price_of(traded_kind kind, const user_operation& wanted) {
 
 session::place_order placing(const world_plan& plan, traded_kind kind, const user_operation& wanted) {
   session::place_order asked;
-  asked.instrument = instrument_of(plan, kind);
+  asked.instrument = instrument_of(plan, kind, wanted);
   asked.side = wanted.buys ? venues::side::buy : venues::side::sell;
   asked.amount = amount_of(plan, kind, wanted);
   asked.reduce_only = wanted.reduce_only;

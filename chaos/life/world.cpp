@@ -19,6 +19,12 @@ namespace {
 constexpr int market_levels = 4;
 constexpr std::int64_t market_tick_ms = 200;
 
+computer_traits traits_of(const node_plan& plan) {
+  return {{plan.drift_ppm, plan.ahead}, plan.seed, plan.order, plan.messages_per_turn, plan.orders_remembered};
+}
+
+} // namespace
+
 sim::virtual_options exchange_options_of(const world_plan& plan) {
   sim::virtual_options options;
   options.start = world::beginning;
@@ -39,12 +45,6 @@ sim::virtual_options exchange_options_of(const world_plan& plan) {
   options.own.self_trades = static_cast<sim::self_trade_mode>(plan.self_trades);
   return options;
 }
-
-computer_traits traits_of(const node_plan& plan) {
-  return {{plan.drift_ppm, plan.ahead}, plan.seed, plan.order, plan.messages_per_turn, plan.orders_remembered};
-}
-
-} // namespace
 
 world::world(const world_plan& plan)
     : plan_{plan},

@@ -57,7 +57,9 @@ public:
   void trace_http(std::multimap<std::int64_t, std::string>& lines);
 
   /// What the checker allows these nodes.
-  [[nodiscard]] bounds limits() const { return bounds_on(conf::word_of(plan_.venue), plan_.query_lag); }
+  [[nodiscard]] bounds limits() const {
+    return bounds_on(conf::word_of(plan_.venue), plan_.query_lag, plan_.cancel_after);
+  }
 
   /// Since the beginning, in microseconds: what the exchange's audit log calls `t_us`.
   [[nodiscard]] std::int64_t age_us() const;
@@ -71,5 +73,8 @@ private:
   std::unique_ptr<proxy_network> proxies_;
   std::vector<std::unique_ptr<computer>> computers_;
 };
+
+/// Of the exchange of such a world.
+[[nodiscard]] sim::virtual_options exchange_options_of(const world_plan& plan);
 
 } // namespace cafnode::chaos

@@ -158,9 +158,9 @@ world_faults::blow world_faults::strike_market(const fault_order& order) {
   const auto& one = open[static_cast<std::size_t>(chance_.between(0, static_cast<std::int64_t>(open.size()) - 1))];
   if (order.type == "others_fill"
           ? exchange_.fill(
-                one.id,
+                one.name(),
                 market_of(world_.plan()).amount_of(base::decimal::parse(value_of(order, "amount")).value()).to_string())
-          : exchange_.cancel(one.id))
+          : exchange_.cancel(one.name()))
     done.hits.push_back(one.id);
   return done;
 }

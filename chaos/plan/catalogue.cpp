@@ -70,6 +70,8 @@ constexpr std::array<std::string_view, 2> flag_words{"true", "false"};
 constexpr std::array execute_param{
     fault_param{"execute", word, "true", "whether they are carried out", 0, 0, flag_words}};
 constexpr std::array offset_param{fault_param{"ms", count, "3000", "ahead, or behind with a minus", -day, day}};
+constexpr std::array retry_param{
+    fault_param{"retry_after_s", count, "1", "where an address is told to wait", 1, 3'600}};
 
 constexpr std::array all_kinds{
     // -- actors -------------------------------------------------------------------------------------------------------
@@ -113,6 +115,7 @@ constexpr std::array all_kinds{
     fault_kind{"others_cancel", connection, once, true, true, {}, "the exchange cancels one open order"},
     fault_kind{"others_fill", connection, once, true, true, amount_param, "somebody trades against an open order"},
     // -- the exchange: as docs/simulator.md has them ------------------------------------------------------------------
+    fault_kind{"exchange_announce_close", exchange, once, true, true, ms_5000, "it says that it will close sockets"},
     fault_kind{"exchange_bad_pages", exchange, lasts, true, true, {}, "pages of lists repeat"},
     fault_kind{"exchange_ban", exchange, lasts, true, true, {}, "dials and HTTP requests are forbidden"},
     fault_kind{"exchange_clock_offset", exchange, lasts, true, true, offset_param, "its clock is wrong"},
@@ -124,8 +127,9 @@ constexpr std::array all_kinds{
     fault_kind{"exchange_duplicate_events", exchange, lasts, true, true, {}, "account events come twice"},
     fault_kind{"exchange_duplicate_replies", exchange, lasts, true, true, {}, "answers come twice"},
     fault_kind{"exchange_execute_late", exchange, lasts, true, true, ms_1000, "requests are carried out later"},
-    fault_kind{"exchange_expire_tokens", exchange, once, true, true, {}, "logins are over"},
+    fault_kind{"exchange_expire_tokens", exchange, once, true, true, {}, "logins or listen keys are over"},
     fault_kind{"exchange_fail_edits", exchange, lasts, true, true, {}, "edits are acknowledged, and fail"},
+    fault_kind{"exchange_fire_timers", exchange, once, true, true, {}, "cancel timers run out at once"},
     fault_kind{"exchange_forget_orders", exchange, once, true, true, {}, "it forgets recently closed orders"},
     fault_kind{"exchange_freeze", exchange, lasts, true, true, {}, "it reads nothing"},
     fault_kind{"exchange_funding", exchange, once, true, true, {}, "positions pay funding"},
@@ -141,7 +145,7 @@ constexpr std::array all_kinds{
     fault_kind{"exchange_mute", exchange, lasts, true, true, {}, "it sends nothing, and closes nothing"},
     fault_kind{"exchange_no_cod", exchange, lasts, true, true, {}, "cancel-on-disconnect never comes"},
     fault_kind{"exchange_query_lag", exchange, lasts, true, true, ms_1000, "queries show the past"},
-    fault_kind{"exchange_rate_limit", exchange, lasts, true, true, {}, "requests are answered 10028"},
+    fault_kind{"exchange_rate_limit", exchange, lasts, true, true, retry_param, "requests are refused for their rate"},
     fault_kind{"exchange_refuse_auth", exchange, lasts, true, true, auth_params, "logins fail"},
     fault_kind{"exchange_refuse_upgrade", exchange, lasts, true, true, status_param, "dials get an HTTP error"},
     fault_kind{"exchange_reject_next", exchange, lasts, true, true, reject_params, "order requests fail"},

@@ -102,7 +102,8 @@ fault_order order_of(const drawn_kind& drawn, const world_plan& world, base::rng
   order.target = draw_target(*find_fault_kind(drawn.type), world, chance);
   if (!drawn.param.empty())
     order.params.emplace(drawn.param, drawn.value);
-  if (world.keeps_lag && drawn.param == "ms" && drawn.value.size() > 3 && drawn.value.front() != '-')
+  if (world.keeps_lag && drawn.param == "ms" && drawn.type != "exchange_announce_close" && drawn.value.size() > 3 &&
+      drawn.value.front() != '-')
     order.params["ms"] = "1000";
   return order;
 }
@@ -175,6 +176,19 @@ bool asks_nobody(planned_fault& then, const planned_fault& first, base::rng& cha
   return true;
 }
 
+/// The nodes or their REST requests are away for about as long as a cancel timer runs. So it fires while they are
+/// away, while their sockets are open, just after they have adopted their orders, or not at all.
+void add_timer_outage(std::vector<planned_fault>& faults, std::chrono::microseconds at, base::rng& chance,
+                      const world_plan& world) {
+  constexpr std::array types{"kill_node", "kill_node", "freeze_node", "exchange_http_error", "exchange_http_error"};
+  const auto lasts = world.cancel_after * chance.between(60, 120) / 100;
+  faults.push_back({at, {one_of(types, chance), {}, {}, lasts}});
+  if (chance.chance(1, 3))
+    faults.push_back({at, {std::string{simulated(world.venue).late_cancel}, {}, {{"ms", "3000"}}, lasts + 1s}});
+  if (chance.chance(1, 2))
+    faults.push_back({at + some_time(chance, 1ms, lasts), {"others_cancel", connections_of(world).front().name}});
+}
+
 /// Faults that are too long to be drawn like the others: a ban, which a restart or a new dial may meet, an absence that
 /// fires a dead-man switch, and orders of which nothing is heard or found until they are sent again.
 void add_outages(std::vector<planned_fault>& faults, base::rng chance, std::chrono::milliseconds span,
@@ -185,11 +199,14 @@ void add_outages(std::vector<planned_fault>& faults, base::rng chance, std::chro
     faults.push_back({at + 10ms, {"cut_link", connections_of(world).front().name}});
     if (chance.chance(1, 2))
       faults.push_back({at + some_time(chance, 4s, 5s), {"kill_node", world.nodes.front().name, {}, 100ms}});
+  } else if (world.cancel_after != 0ms) {
+    if (chance.chance(2, 3))
+      add_timer_outage(faults, at, chance, world);
   } else if (world.has_switch) {
     faults.push_back({at, {"kill_node", {}, {}, 1ms * chance.between(2'500, 5'000)}});
     if (chance.chance(1, 2))
       faults.push_back({at - 1ms, {std::string{simulated(world.venue).late_cancel}, {}, {{"ms", "3000"}}, span / 2}});
-  } else if (row_of(world).proof.remembers_labels && !world.keeps_lag && chance.chance(1, 8)) {
+  } else if (!row_of(world).orders.end_with_connection && !world.keeps_lag && chance.chance(1, 8)) {
     faults.push_back({span / 5, {"exchange_query_lag", {}, {{"ms", "20000"}}, span}});
     for (const auto* type : {"exchange_drop_acks", "exchange_lose_events"})
       faults.push_back({span / 5, {type, {}, {}, 500ms}});

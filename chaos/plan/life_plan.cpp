@@ -119,7 +119,8 @@ life_plan plan_of(std::uint64_t seed, const life_size& size) {
   plan.world = draw_world(seed, plan.size);
   const flow_frame frame{plan.size.operations, std::min(settling, plan.size.span / 3), plan.size.span};
   plan.operations = draw_operations(seed, frame, plan.world);
-  plan.others = draw_others(seed, frame, plan.world);
+  if (!plan.world.is_exclusive)
+    plan.others = draw_others(seed, frame, plan.world);
   // Nobody could say whether an order of others was touched or met.
   if (!plan.others.empty() && plan.world.self_trades == self_trade_rule::cancel_maker)
     plan.world.self_trades = self_trade_rule::allow;

@@ -82,10 +82,14 @@ struct world_plan {
   std::optional<pool_plan> pool{};
   std::optional<proxy_plan> proxies{}; // none: nodes dial directly
   conf::venue venue = conf::venue::deribit;
-  std::size_t market = 0;                 // its place among the venue's markets
-  bool has_switch = false;                // the nodes ask for a dead-man switch where the venue's is optional
-  std::chrono::milliseconds query_lag{0}; // `orders.query_lag`; zero: the venue's own
-  bool keeps_lag = false;                 // no fault makes the exchange lag by more than that
+  std::size_t market = 0;                    // its place among the venue's markets
+  bool has_switch = false;                   // the nodes ask for a dead-man switch where the venue's is optional
+  std::chrono::milliseconds query_lag{0};    // `orders.query_lag`; zero: the venue's own
+  bool keeps_lag = false;                    // no fault makes the exchange lag by more than that
+  std::chrono::milliseconds cancel_after{0}; // where that switch is a timer; zero: it is none, or it is off
+  std::chrono::milliseconds socket_age{0};   // at which the exchange ends a socket; zero: at none within a run
+  bool is_exclusive = false;                 // nobody but the nodes trades on their accounts
+  std::vector<conf::exchange_config> more_exchanges{}; // of each node; see link_weather::exchanges
 };
 
 [[nodiscard]] inline std::vector<std::string> node_names(const world_plan& plan) {

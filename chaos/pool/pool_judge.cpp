@@ -1,6 +1,7 @@
 #include "chaos/pool/pool_judge.hpp"
 
 #include "chaos/judge/labels.hpp"
+#include "chaos/judge/venue_rules.hpp"
 
 #include <fmt/format.h>
 
@@ -68,7 +69,7 @@ public:
     covered();
     if (told_.lists.empty())
       blame("I8_unaccounted", nullptr, told_.rest_us, "no node shows the orders");
-    if (exchange_.too_many_us.size() > told_.limits.overruns_max(exchange_.count("order_requested")) &&
+    if (exchange_.too_many_us.size() > overruns_allowed(exchange_, told_.limits) &&
         std::ranges::none_of(exchange_.troubles, [](const trouble& each) { return each.type.ends_with("rate_limit"); }))
       blame("I11_account_overdrawn", nullptr, exchange_.too_many_us.front(),
             "the exchange has answered: too many requests");
@@ -175,9 +176,11 @@ private:
       ++times[{each.trade_id, each.order_id}];
     for (const auto& [id, order] : exchange_.orders)
       for (const auto& step : order.steps)
-        if (step.what == order_step::filled && step.at_us <= told_.rest_us && times[{step.trade_id, id}] != 1)
+        if (step.what == order_step::filled && step.at_us <= told_.rest_us &&
+            times[{step.trade_id, order.order_id}] != 1)
           blame("I9_fill_not_once", owners_[order.label], step.at_us,
-                fmt::format("{} tells the trade {} {} times", lists.node, step.trade_id, times[{step.trade_id, id}]));
+                fmt::format("{} tells the trade {} {} times", lists.node, step.trade_id,
+                            times[{step.trade_id, order.order_id}]));
     const auto& first = told_.lists.front();
     if (const auto [one, other] = std::ranges::mismatch(lists.fills, first.fills);
         one != lists.fills.end() && other != first.fills.end())

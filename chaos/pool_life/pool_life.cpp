@@ -2,6 +2,7 @@
 
 #include "actors/pool/plan/loss_bounds.hpp"
 #include "actors/pool/pool_board.hpp"
+#include "chaos/life/conduct_check.hpp"
 #include "chaos/life/point_table.hpp"
 #include "chaos/life/pool_desk.hpp"
 #include "chaos/life/proxy_operator.hpp"
@@ -78,6 +79,8 @@ public:
     judge_at_rest();
     if (proxies_)
       check_proxy_rules();
+    for (auto& each : check_conduct(world_, story_, verdict_.teeth))
+      verdict_.violations.push_back(std::move(each));
     count_teeth();
     if (tells)
       tell();
@@ -293,7 +296,7 @@ private:
     const bool sends_ahead = world.pool && world.pool->rules.durability == conf::pool_durability::local;
     return check_strategies(story_, strategies_->at_rest(),
                             {plan_.mood != pool_mood::storm, sends_ahead, commit_us, commit_us + 100'000,
-                             3 * log_second, outages_, market_of(world).instrument});
+                             3 * log_second, outages_, market_of(world)});
   }
 
   void count_teeth() {

@@ -73,6 +73,8 @@ void draw_venue(pool_life_plan& plan, conf::venue venue) {
   world.venue = venue;
   world.orders_per_second = std::max(world.orders_per_second, simulated(venue).lowest_tier);
   simulated(venue).draw_settings(world, 1, chance);
+  if (plan.mood != pool_mood::storm) // their bounds allow for no renewal
+    world.socket_age = {};
   if (rules.cover != conf::pool_cover::none || has_strategies(plan.seed))
     world.market = 0;
   if (rules.cover == conf::pool_cover::each_fill)
@@ -175,6 +177,7 @@ void add_strategies(pool_life_plan& plan) {
   const bool is_storm = plan.mood == pool_mood::storm;
   plan.trading =
       draw_strategies(plan.seed, {world.nodes.size(), is_storm, world.pool->rules.cover == conf::pool_cover::on_loss});
+  scale_to(market_of(world), plan.trading);
   world.pool->log_scale = 5; // or a checkpoint with the stream has so many pieces that the next is due at once
   if (!is_storm || chance.chance(1, 2))
     world.orders_per_second = world.orders_burst = 200;
@@ -215,7 +218,16 @@ void add_pushes(pool_life_plan& plan) {
 void add_blackout(pool_life_plan& plan) {
   auto chance = stream(plan.seed, "blackout");
   const auto at = 1ms * chance.between(1'000, plan.span.count());
-  plan.faults.emplace_back(at, fault_order{"refuse_dials", "", {}, 1ms * chance.between(2'500, 4'000)});
+  if (const auto timer = plan.world.cancel_after; timer != 0ms) { // a timer also fires when only REST is away
+    if (chance.chance(1, 2))
+      return;
+    const auto* type = chance.chance(1, 2) ? "refuse_dials" : "exchange_http_error";
+    plan.faults.emplace_back(at, fault_order{type, "", {}, timer * chance.between(60, 120) / 100});
+    if (chance.chance(1, 2))
+      return;
+  } else {
+    plan.faults.emplace_back(at, fault_order{"refuse_dials", "", {}, 1ms * chance.between(2'500, 4'000)});
+  }
   plan.faults.emplace_back(at + 1ms, fault_order{"cut_link", ""});
 }
 

@@ -1,5 +1,6 @@
 #include "chaos/pool_life/pool_simulation.hpp"
 
+#include "chaos/judge/conduct_rules.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/pool_life/pool_life.hpp"
 #include "chaos/pool_life/pool_mutants.hpp"
@@ -106,6 +107,9 @@ std::string pool_simulation::summary(const driver::sweep_totals& totals) const {
   text += "\nchecked:";
   for (const auto each : pool_checks)
     text += fmt::format(" {} {}", each, totals.count(each));
+  for (const auto& each : conduct_rules())
+    if (const auto found = totals.counters.find(std::string{each.name}); found != totals.counters.end())
+      text += fmt::format(" {} {}", each.name, found->second);
   return text + "\n" + summarize_proxy_hazards(totals.counters);
 }
 
@@ -117,6 +121,10 @@ std::vector<std::string> pool_simulation::problems(const driver::sweep_totals& t
   for (const auto each : pool_checks)
     if (totals.runs >= runs_for_every_rule && totals.count(each) == 0)
       found.push_back(fmt::format("{} had nothing to check in {} lives", each, totals.runs));
+  for (const auto& each : conduct_rules()) // one that does not apply has no counter
+    if (totals.runs >= runs_for_every_danger && totals.counters.contains(std::string{each.name}) &&
+        totals.count(each.name) == 0)
+      found.push_back(fmt::format("{} had nothing to check in {} lives", each.name, totals.runs));
   return found;
 }
 

@@ -127,8 +127,8 @@ void connection_injector::strike_order(const fault_order& order, injected_fault&
   std::erase_if(open, [&candidates](const exchange_desk::open_order& each) { return !candidates.contains(each.id); });
   if (open.empty())
     done.refusal = order_prefix_.empty() ? "there is no open order" : "the workload has no open order there";
-  else if (order.type == "others_fill" ? control.fill(open.back().id, value_of(order, "amount"))
-                                       : control.cancel(open.back().id))
+  else if (order.type == "others_fill" ? control.fill(open.back().name(), value_of(order, "amount"))
+                                       : control.cancel(open.back().name()))
     done.hits.push_back(open.back().label);
   else
     done.refusal = "the order was over already";

@@ -26,6 +26,9 @@ world_plan plan_of(const script_stage& wanted, std::uint64_t seed) {
   world_plan plan;
   plan.venue = wanted.venue;
   plan.orders_per_second = simulated(wanted.venue).lowest_tier;
+  if (const auto usual = conf::default_exchange(wanted.venue);
+      usual.cancel_on_disconnect && conf::profile_of(wanted.venue).has_cancel_timer)
+    plan.cancel_after = usual.cancel_after;
   plan.exchange_seed = chance.next();
   plan.order_seed = chance.next();
   plan.travel_most = std::chrono::microseconds{500}; // as on loopback

@@ -135,6 +135,58 @@ inline constexpr std::array mutants{
         .on("bybit"),
     mutant{"ban_not_shared", "actors/egress/share_agent.cpp", "does not read the bans of other nodes", "ban_knocked", 3}
         .on("bybit"),
+    // OKX and Binance.
+    mutant{"label_sent_again", "actors/session/gate/order_restorer.cpp",
+           "sends what was proven absent under its old label", "label_sent_twice"}
+        .on("okx"),
+    mutant{"absent_label_not_cancelled", "actors/orders/errand.cpp",
+           "does not cancel the label of an order that seems absent"}
+        .on("okx"),
+    mutant{"double_left_resting", "actors/session/gate/ledger_writer.cpp",
+           "keeps the replacement of an absent order that has traded"}
+        .on("okx"),
+    mutant{"okx_unknown_is_refusal", "actors/venues/okx/errors.cpp", "reads 50004 and 51149 as refusals"}.on("okx"),
+    mutant{"okx_scode_ignored", "actors/venues/okx/order_requests.cpp", "reads no `sCode`"}.on("okx"),
+    mutant{"okx_no_exp_time", "actors/venues/okx/order_requests.cpp",
+           "sends an `expTime` a minute ahead, whatever the deadline", "placed_late"}
+        .on("okx"),
+    mutant{"okx_repeat_is_news", "actors/venues/okx/repeat_finder.cpp", "takes a repeated update for the latest state"}
+        .on("okx"),
+    mutant{"okx_timer_is_user", "actors/venues/okx/decode_account.cpp", "takes a cancel by the timer for a user's",
+           "not_restored"}
+        .on("okx"),
+    mutant{"okx_order_before_timer", "actors/venues/okx/cancel_timer.cpp", "sends orders without a timer",
+           "timer_missing"}
+        .on("okx"),
+    mutant{"okx_untagged_timer", "actors/venues/okx/cancel_timer.cpp", "sets the timer of the whole account",
+           "timer_missing"}
+        .on("okx"),
+    mutant{"okx_timer_without_permit", "actors/venues/okx/cancel_timer.cpp", "renews the timer without the lease",
+           "timer_unpermitted", 3}
+        .on("okx"),
+    mutant{"any_cancel_is_timer", "actors/session/gate/cancel_explainer.cpp",
+           "takes a person's cancel for the countdown's", "cancel_overruled"}
+        .on("binance"),
+    mutant{"timer_cancel_is_user", "actors/session/gate/cancel_explainer.cpp",
+           "takes the countdown's cancel for a person's", "not_restored"}
+        .on("binance"),
+    mutant{"timer_not_journaled", "actors/session/exchange_client_orders.cpp",
+           "does not journal the countdown's deadline", "not_restored"}
+        .on("binance"),
+    mutant{"binance_unknown_is_refusal", "actors/venues/binance/errors.cpp", "reads -1007 and 503 as refusals"}.on(
+        "binance"),
+    mutant{"binance_fresh_window", "actors/venues/binance/order_requests.cpp",
+           "signs a window of a minute, whatever the deadline", "placed_late"}
+        .on("binance"),
+    mutant{"binance_key_deleted", "actors/venues/binance/listen_key.cpp", "deletes the listen key",
+           "listen_key_deleted"}
+        .on("binance"),
+    mutant{"binance_order_before_timer", "actors/venues/binance/order_requests.cpp", "sends orders without a countdown",
+           "timer_missing"}
+        .on("binance"),
+    mutant{"binance_timer_without_permit", "actors/venues/binance/countdown.cpp",
+           "renews the countdown without the lease", "timer_unpermitted", 3}
+        .on("binance"),
     // Proxies.
     mutant{"egress_falls_back_to_direct", "actors/session/client_path.cpp", "dials directly when it gets no proxy",
            "egress_direct"}

@@ -295,7 +295,7 @@ process_stage::begun process_stage::strike_account(const fault_order& order) {
     return base::failure{std::string{"there is no open order"}};
   const auto& which = orders.back();
   const bool done =
-      order.type == "others_fill" ? desk_->fill(which.id, value_of(order, "amount")) : desk_->cancel(which.id);
+      order.type == "others_fill" ? desk_->fill(which.name(), value_of(order, "amount")) : desk_->cancel(which.name());
   if (!done)
     return base::failure{std::string{"the order was over already"}};
   return begun_fault{0, 0, {which.label}};

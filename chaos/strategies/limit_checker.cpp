@@ -77,7 +77,7 @@ void check_terms(run_evidence& run, const arrival& one, const std::string& scope
   const bool may_be_part = user != run.history.users.end() && one.step == &one.order->attempts.front()->steps.front();
   const auto amount = may_be_part ? std::max(one.amount, user->second.amount) : one.amount;
   hold("risk_amount", amount, limit_of(&limit_set::amount));
-  hold("risk_value", amount, limit_of(&limit_set::value));
+  hold("risk_value", run.bounds.market.value_of(amount, one.step->price), limit_of(&limit_set::value));
   if (const auto limit = limit_of(&limit_set::position); one.grows && !limit.is_zero()) {
     const auto worst = worst_position(run, scope, one.order->attempts.front()->buys, at_us);
     hold("risk_position", worst, limit);

@@ -81,7 +81,7 @@ run_evidence::run_evidence(const exchange_story& exchange, const strategy_histor
   found.teeth = told.teeth;
   for (const auto& [id, each] : exchange.orders) {
     const auto* owner = owner_of(each, exchange, told);
-    if (each.instrument != allowed.instrument || (owner == nullptr && each.steps.front().reduce_only))
+    if (each.instrument != allowed.market.instrument || (owner == nullptr && each.steps.front().reduce_only))
       continue;
     const auto name = order_name_in(each.label);
     orders.try_emplace(name, traced_order{name, owner}).first->second.attempts.push_back(&each);

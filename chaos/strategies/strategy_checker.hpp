@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/judge/judge.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/strategies/strategy_history.hpp"
 
 #include <array>
@@ -34,7 +35,7 @@ struct strategy_bounds {
 
   /// From and to: a connection may not be live.
   std::vector<std::pair<std::int64_t, std::int64_t>> outages{};
-  std::string_view instrument{}; // that strategies and users trade; it is inverse, so an order's value is its amount
+  simulated_market market{}; // that strategies and users trade
 };
 
 struct strategy_findings {

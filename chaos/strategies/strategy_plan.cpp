@@ -1,5 +1,6 @@
 #include "chaos/strategies/strategy_plan.hpp"
 
+#include "chaos/life/prices.hpp"
 #include "chaos/plan/chance.hpp"
 #include "chaos/plan/world_plan.hpp"
 
@@ -136,6 +137,17 @@ strategy_plan draw_strategies(std::uint64_t seed, const strategy_setting& settin
   if (setting.is_storm && chance.chance(1, 6))
     plan.marks_stop_at = time_within(chance, 500ms, 1'500ms);
   return plan;
+}
+
+void scale_to(const simulated_market& market, strategy_plan& plan) {
+  for (auto* changes : {&plan.setup, &plan.changes})
+    for (auto& each : *changes) {
+      each.limits.amount = market.amount_of(each.limits.amount);
+      each.limits.position = market.amount_of(each.limits.position);
+      each.limits.value = market.value_of(market.amount_of(each.limits.value), price_at(true, 0));
+    }
+  for (auto& each : plan.steps)
+    each.amount = market.amount_of(each.amount);
 }
 
 } // namespace cafnode::chaos

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "runtime/base/decimal.hpp"
 
 #include <chrono>
@@ -88,5 +89,8 @@ struct strategy_setting {
 };
 
 [[nodiscard]] strategy_plan draw_strategies(std::uint64_t seed, const strategy_setting& setting);
+
+/// Turns the amounts of a plan that was just drawn into those of this market.
+void scale_to(const simulated_market& market, strategy_plan& plan);
 
 } // namespace cafnode::chaos

@@ -39,7 +39,7 @@ void strategy_trader::act(const strategy_step& step) {
   } else if (step.act == strategy_act::fill) {
     auto exchange = world_.desk();
     if (const auto open = exchange.open_orders(account_name(0)); !open.empty())
-      static_cast<void>(exchange.fill(open[step.pick % open.size()].id, step.amount.to_string()));
+      static_cast<void>(exchange.fill(open[step.pick % open.size()].name(), step.amount.to_string()));
   } else if (session_.may_trade()) {
     trade(step);
   }
@@ -63,7 +63,7 @@ void strategy_trader::trade(const strategy_step& step) {
     send(both, via + 1);
   } else if (step.act == strategy_act::burst) {
     auto small = step;
-    small.amount = base::decimal::from_raw(10 * base::decimal::one);
+    small.amount = market_of(world_.plan()).amount_of(base::decimal::from_raw(10 * base::decimal::one));
     for (std::size_t each = 0; each < burst_size; ++each)
       send(new_order(small, connection(each)), via + each % 2);
   } else if (!resting_.empty()) {

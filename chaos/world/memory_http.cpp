@@ -218,7 +218,8 @@ std::shared_ptr<memory_http::line> memory_http::dial(const std::shared_ptr<reque
   auto* record = weather_.proxies != nullptr ? &weather_.proxies->begin_dial({origin_.node, {}}, proxy) : nullptr;
   if (record != nullptr)
     record->requests_us.clear(); // HTTP has a window of its own at the exchange
-  auto ways = record == nullptr || proxy.empty() ? exchange_.accept(std::string{direct_address}).link
+  auto& exchange = weather_.exchange_at(wanted->options.where.port, exchange_);
+  auto ways = record == nullptr || proxy.empty() ? exchange.accept(std::string{direct_address}).link
                                                  : weather_.proxies->connect(*record);
   if (ways)
     return lines_.emplace_back(std::make_shared<line>(*this, std::move(*ways), proxy, std::move(place), record));

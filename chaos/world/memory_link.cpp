@@ -24,7 +24,7 @@ constexpr int not_utf8 = 1007;
 memory_link::memory_link(sim::virtual_exchange& exchange, sim::agenda& time, const link_weather& weather,
                          net::dial_options options, net::link_limits limits, net::ws_link_handler& handler,
                          dial_origin origin)
-    : exchange_{exchange},
+    : exchange_{weather.exchange_at(options.port, exchange)},
       time_{time},
       weather_{weather},
       options_{std::move(options)},

@@ -7,6 +7,7 @@
 
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 
@@ -33,6 +34,11 @@ struct link_weather {
   std::function<void(const sent_message&)> tap{};    // sees all that is sent; may be empty
   proxy_network* proxies = nullptr;                  // null: the world has none
   std::function<void(const std::string&)> on_http{}; // hears of each finished request, for a story; may be empty
+  std::map<std::uint16_t, sim::virtual_exchange*> exchanges{}; // beside the world's own, by port; dialed directly
+
+  [[nodiscard]] sim::virtual_exchange& exchange_at(std::uint16_t port, sim::virtual_exchange& own) const {
+    return exchanges.contains(port) ? *exchanges.at(port) : own;
+  }
 };
 
 /// A node's link to the virtual exchange: what Beast's link does, in memory. Calls to its handler come out of the

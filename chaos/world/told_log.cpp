@@ -59,6 +59,7 @@ void told_log::forget() {
   of_cluster = {};
   letters = {};
   sent = {};
+  posts = {};
 }
 
 } // namespace cafnode::chaos

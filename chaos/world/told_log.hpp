@@ -54,8 +54,9 @@ public:
   std::vector<told_letter> letters;                                       // a few per second and node
   std::vector<told_lease> leases;                                         // bounded by the faults
   std::map<std::pair<std::uint64_t, std::uint64_t>, fenced_message> sent; // by connection and number
-  std::size_t transitions = 0;                                            // of supervisors
-  std::function<void(const supervision::event&)> on_transition;           // who wants to hear each; may be null
+  std::vector<told_post> posts;                                 // in a cluster; a few per second and connection
+  std::size_t transitions = 0;                                  // of supervisors
+  std::function<void(const supervision::event&)> on_transition; // who wants to hear each; may be null
   std::size_t lost = 0;
 
 private:

@@ -207,6 +207,16 @@ void virtual_member::note_sent(const sent_message& sent) {
                                                          breach ? std::string{sent.text} : ""};
 }
 
+void virtual_member::note_post(const std::string& connection, const std::string& target) {
+  if (parts_->is_sealed)
+    return;
+  const auto& lease = parts_->master->lease;
+  bool may_write = !parts_->settings.orders_need_lease || lease.left().epoch != 0;
+  if (const auto* row = pools().offered.empty() ? nullptr : pool::row_of(pools().tables().connections, connection))
+    may_write = row->node == parts_->name && lease.now() < pools().lease_until;
+  parts_->told.posts.push_back({parts_->name, connection, target, parts_->told.us(parts_->io.now().steady), may_write});
+}
+
 const pool::pool_picture& virtual_member::pools() const {
   return *parts_->pools->read([](const pool::pool_picture& picture) { return &picture; });
 }

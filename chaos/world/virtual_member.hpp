@@ -71,6 +71,7 @@ public:
 
   /// Sees what the node sends to the exchange.
   void note_sent(const sent_message& sent);
+  void note_post(const std::string& connection, const std::string& target);
 
   /// Good until its node has its next turn.
   [[nodiscard]] const pool::pool_picture& pools() const;

@@ -83,6 +83,8 @@ public:
                                           std::function<void(net::http_outcome)> done) override {
     if (node_.around_.weather.sealed)
       http_->sever();
+    else if (node_.member_ && question.method == "POST")
+      node_.member_->note_post(name_, question.target);
     return http_->ask(std::move(options), std::move(question), std::move(done));
   }
 

@@ -8,7 +8,7 @@ cafnode_test(chaos_tests POINTS PRECOMPILED caf
     memory_link_test.cpp point_table_test.cpp skewed_clock_test.cpp timeline_test.cpp virtual_disk_test.cpp
     virtual_journal_test.cpp world_test.cpp search/job_pool_test.cpp search/mutant_hunt_test.cpp
     search/search_test.cpp search/shrink_test.cpp proxy_checker_test.cpp proxy_network_test.cpp
-    bybit_reports_test.cpp
+    bybit_reports_test.cpp venue_reports_test.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_life cafnode::chaos_search cafnode::chaos_world Boost::json fmt::fmt
   LABELS unit TIMEOUT 400)
 add_subdirectory(script)
@@ -68,6 +68,11 @@ endforeach()
 set_tests_properties(some_pools PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(lives_of_pools pool_mutants lives lives_of_clusters lives_of_three lives_of_logs long_life
   PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+add_test(NAME some_hedges COMMAND caf-chaos hedges --seeds 12)
+add_test(NAME many_hedges COMMAND caf-chaos hedges --seeds 1000)
+add_test(NAME hedge_mutants COMMAND caf-chaos hedges --mutants)
+set_tests_properties(some_hedges PROPERTIES LABELS chaos TIMEOUT 600)
+set_tests_properties(many_hedges hedge_mutants PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 # Every run from seed 30,000,000 has proxies.
 add_test(NAME some_proxies COMMAND caf-chaos sim --first 30000100 --seeds 30 --shrink 0)
 add_test(NAME some_pools_with_proxies COMMAND caf-chaos pools --first 30000020 --seeds 10)
@@ -85,6 +90,17 @@ add_test(NAME bybit_proxies COMMAND caf-chaos sim --venue bybit --first 30000000
 set_tests_properties(some_bybit_lives some_bybit_pools PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(bybit_lives bybit_pools bybit_lives_of_three bybit_proxies
   PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+foreach(venue IN ITEMS okx binance)
+  add_test(NAME some_${venue}_lives COMMAND caf-chaos sim --venue ${venue} --seeds 60 --shrink 0)
+  add_test(NAME some_${venue}_pools COMMAND caf-chaos pools --venue ${venue} --seeds 30)
+  add_test(NAME ${venue}_lives COMMAND caf-chaos sim --venue ${venue} --first 61 --seeds 1000 --shrink 0)
+  add_test(NAME ${venue}_pools COMMAND caf-chaos pools --venue ${venue} --first 31 --seeds 1000)
+  add_test(NAME ${venue}_lives_of_three COMMAND caf-chaos sim --venue ${venue} --nodes 3 --seeds 60 --shrink 0)
+  add_test(NAME ${venue}_proxies COMMAND caf-chaos sim --venue ${venue} --first 30000000 --seeds 60 --shrink 0)
+  set_tests_properties(some_${venue}_lives some_${venue}_pools PROPERTIES LABELS chaos TIMEOUT 600)
+  set_tests_properties(${venue}_lives ${venue}_pools ${venue}_lives_of_three ${venue}_proxies
+    PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+endforeach()
 # Runs on Bybit that once broke a rule.
 foreach(seed IN ITEMS 842 1227 2789 3546 3834 5150 5195 5502 7716)
   add_test(NAME bybit_life_${seed} COMMAND caf-chaos sim --venue bybit --replay ${seed})

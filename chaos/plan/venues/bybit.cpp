@@ -1,3 +1,4 @@
+#include "chaos/plan/venues/common_draws.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "runtime/net/signing.hpp"
 
@@ -10,80 +11,11 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::array bybit_markets{simulated_market{"BTCUSD", "ETHUSD", 1, "order.inverse"},
-                                   simulated_market{"BTCUSDT", {}, 10'000, "order.linear"},
-                                   simulated_market{"BTCUSDT", {}, 100'000, "order.spot"}};
+                                   simulated_market{"BTCUSDT", {}, 10'000, "order.linear", {}, 1},
+                                   simulated_market{"BTCUSDT", {}, 100'000, "order.spot", {}, 1}};
 constexpr std::array bybit_categories{conf::bybit_category::inverse, conf::bybit_category::linear,
                                       conf::bybit_category::spot};
 constexpr std::array<std::string_view, 1> bybit_orders{"order.create"};
-
-// Orders are valid for 5 s, and `orders.query_lag` is 2 s or 10 s: each lag is drawn within both, and beyond them.
-constexpr std::array bybit_faults{
-    drawn_kind{"exchange_close", "how", "code"},
-    drawn_kind{"exchange_close", "how", "rst"},
-    drawn_kind{"exchange_garble", "shape", "half_frame"},
-    drawn_kind{"exchange_garble", "shape", "not_json"},
-    drawn_kind{"exchange_garble", "shape", "reply_to_nobody"},
-    drawn_kind{"exchange_mute"},
-    drawn_kind{"exchange_freeze"},
-    drawn_kind{"exchange_delay", "ms", "300"},
-    drawn_kind{"exchange_drop_acks"},
-    drawn_kind{"exchange_duplicate_replies"},
-    drawn_kind{"exchange_delay_events", "ms", "700"},
-    drawn_kind{"exchange_duplicate_events"},
-    drawn_kind{"exchange_lose_events"},
-    drawn_kind{"exchange_reorder_events"},
-    drawn_kind{"exchange_refuse_auth", "code", "10003"},
-    drawn_kind{"exchange_query_lag"},
-
-    drawn_kind{"exchange_maintenance"},
-    drawn_kind{"exchange_reject_next", "code", "10019"},
-    drawn_kind{"exchange_rate_limit"},
-    drawn_kind{"exchange_ignore_upgrade"},
-    drawn_kind{"exchange_refuse_upgrade"},
-    drawn_kind{"exchange_hold_orders", "ms", "1500"},
-    drawn_kind{"exchange_hold_orders", "ms", "6000"},
-    drawn_kind{"exchange_hold_orders", "ms", "20000"},
-    drawn_kind{"exchange_delay_queries", "ms", "1500"},
-    drawn_kind{"exchange_delay_queries", "ms", "4000"},
-    drawn_kind{"exchange_unknown_outcome", "execute", "true"},
-    drawn_kind{"exchange_unknown_outcome", "execute", "false"},
-    drawn_kind{"exchange_fail_edits"},
-    drawn_kind{"exchange_ignore_test"},
-    drawn_kind{"exchange_execute_late", "ms", "1500"},
-    drawn_kind{"exchange_forget_orders"},
-    drawn_kind{"exchange_funding"},
-    drawn_kind{"exchange_http_error"},
-    drawn_kind{"exchange_bad_pages"},
-    drawn_kind{"exchange_clock_offset", "ms", "3000"},
-    drawn_kind{"exchange_clock_offset", "ms", "-3000"},
-};
-
-constexpr std::array bybit_pool_faults{
-    drawn_kind{"exchange_close"},
-    drawn_kind{"exchange_delay"},
-    drawn_kind{"exchange_delay_events"},
-    drawn_kind{"exchange_drop_acks"},
-    drawn_kind{"exchange_duplicate_events"},
-    drawn_kind{"exchange_duplicate_replies"},
-    drawn_kind{"exchange_freeze"},
-    drawn_kind{"exchange_garble"},
-    drawn_kind{"exchange_lose_events"},
-    drawn_kind{"exchange_maintenance"},
-    drawn_kind{"exchange_mute"},
-    drawn_kind{"exchange_query_lag"},
-    drawn_kind{"exchange_rate_limit"},
-    drawn_kind{"exchange_refuse_upgrade"},
-    drawn_kind{"exchange_reorder_events"},
-    drawn_kind{"exchange_delay_queries"},
-    drawn_kind{"exchange_unknown_outcome", "execute", "true"},
-    drawn_kind{"exchange_unknown_outcome", "execute", "false"},
-    drawn_kind{"exchange_fail_edits"},
-    drawn_kind{"exchange_forget_orders"},
-    drawn_kind{"exchange_funding"},
-    drawn_kind{"exchange_http_error"},
-    drawn_kind{"exchange_bad_pages"},
-    drawn_kind{"exchange_reject_next", "code", "10019"},
-};
 
 void configure_bybit(const world_plan& world, conf::exchange_config& exchange) {
   exchange.bybit.category = bybit_categories[world.market];
@@ -101,27 +33,26 @@ void draw_bybit(world_plan& world, std::size_t accounts, base::rng& chance) {
   world.query_lag = std::chrono::seconds{chance.chance(2, 3) ? 2 : 0};
   world.has_switch = chance.chance(1, 4);
   world.keeps_lag = chance.chance(1, 4);
-  auto text = fmt::format(R"({{"step_ms":50,"accounts":{})", accounts);
-  const auto set = [&text](std::string_view name, auto value) { text += fmt::format(R"(,"{}":{})", name, value); };
+  settings_text settings{accounts};
   for (const auto* name :
        {"engine_checks_window", "gateway_checks_label", "cancel_follows_orders", "crossing_amend_cancels",
         "failed_amend_is_told", "post_only_is_rejected", "double_filled", "cursor_on_last_page"})
-    set(name, chance.chance(1, 2));
-  set("shuffle_ms", chance.between(0, 20));
-  set("engine_delay_ms", chance.between(0, 10));
-  set("realtime_lag_ms", chance.chance(1, 2) ? chance.between(0, 300) : 0);
-  set("history_lag_ms", chance.chance(1, 2) ? chance.between(0, 900) : 0);
-  set("page_rows_max", chance.chance(1, 3) ? 8 : 0);
-  set("recent_closed_max", chance.chance(1, 4) ? 3 : 500);
-  set("funding_every_ms", chance.chance(1, 3) ? 7'000 : 28'800'000);
+    settings.set(name, chance.chance(1, 2));
+  settings.set("shuffle_ms", chance.between(0, 20));
+  settings.set("engine_delay_ms", chance.between(0, 10));
+  settings.set("realtime_lag_ms", chance.chance(1, 2) ? chance.between(0, 300) : 0);
+  settings.set("history_lag_ms", chance.chance(1, 2) ? chance.between(0, 900) : 0);
+  settings.set("page_rows_max", chance.chance(1, 3) ? 8 : 0);
+  settings.set("recent_closed_max", chance.chance(1, 4) ? 3 : 500);
+  settings.set("funding_every_ms", chance.chance(1, 3) ? 7'000 : 28'800'000);
   if (world.keeps_lag)
-    set("label_memory_ms", 0);
+    settings.set("label_memory_ms", 0);
   if (world.has_switch) {
-    set("dcp_accounts", R"("all")");
-    set("dcp_window_ms", 3'000);
-    set("dcp_cancel_every_ms", chance.chance(1, 2) ? 100 : 0);
+    settings.set("dcp_accounts", R"("all")");
+    settings.set("dcp_window_ms", 3'000);
+    settings.set("dcp_cancel_every_ms", chance.chance(1, 2) ? 100 : 0);
   }
-  world.exchange_settings = text + "}";
+  world.exchange_settings = settings.text();
 }
 
 std::string bybit_login(std::string_view key, std::string_view secret, std::int64_t now_ms) {
@@ -155,8 +86,8 @@ constinit const simulated_venue simulated_bybit{
     .configure = configure_bybit,
     .limit_settings = bybit_limits,
     .draw_settings = draw_bybit,
-    .faults = bybit_faults,
-    .pool_faults = bybit_pool_faults,
+    .faults = common_faults,
+    .pool_faults = common_pool_faults,
     .late_execution = "exchange_hold_orders",
     .late_cancel = "exchange_late_cod",
     .login_text = R"("auth")",

@@ -9,7 +9,8 @@
 namespace cafnode::chaos {
 
 const simulated_venue& simulated(conf::venue venue) noexcept {
-  static constexpr std::array all{&simulated_deribit, &simulated_bybit}; // in the order of conf::venue
+  static constexpr std::array all{&simulated_deribit, &simulated_bybit, &simulated_okx,
+                                  &simulated_binance}; // in the order of conf::venue
   return *all[static_cast<std::size_t>(venue)];
 }
 

@@ -13,15 +13,27 @@
 
 namespace cafnode::chaos {
 
+/// Of each account of the simulator, where keys have one.
+inline constexpr std::string_view simulated_passphrase = "sim-passphrase";
+
 /// What one exchange entry of a node trades. Its price begins at 60,000, and moves in steps that divide 0.5.
 struct simulated_market {
   std::string_view instrument;
   std::string_view hedge_instrument{}; // has the same lot; empty: there is none, and pools do not hedge
   std::int64_t plan_units = 1;         // plans count amounts in contracts of 10; so many of their units are one here
   std::string_view channel{}; // that only its logged-in connections subscribe to; empty: the venue has one market
+  std::string_view twin_instrument{}; // has the same lot and price, and may have the same order ids; empty: none
+  std::int64_t units_per_coin = 0;    // of its amounts; 0: it is inverse, and an amount in a plan is the order's value
 
   [[nodiscard]] base::decimal amount_of(base::decimal planned) const {
     return base::decimal::from_raw(planned.raw() / plan_units);
+  }
+
+  /// In USD, rounded down.
+  [[nodiscard]] base::decimal value_of(base::decimal amount, base::decimal price) const {
+    return base::decimal::from_raw(units_per_coin == 0
+                                       ? amount.raw() * plan_units
+                                       : amount.raw() / units_per_coin * (price.raw() / base::decimal::one));
   }
 };
 
@@ -42,6 +54,8 @@ struct foreign_request {
   std::string label;    // may be empty
   std::string order_id; // of an edit or a cancel
   std::int64_t now_ms = 0;
+  std::string key{}; // of the account, where each request is signed
+  std::string secret{};
 };
 
 /// How such a trader speaks, over one socket.
@@ -57,7 +71,7 @@ struct foreign_protocol {
 /// All that simulations and scripts need of a venue beside its rows in the product. A new venue is a file beside this
 /// one, and an entry in simulated_venue.cpp.
 struct simulated_venue {
-  std::span<const simulated_market> markets; // the first is inverse: an order's value is its amount
+  std::span<const simulated_market> markets; // hedges and strategies trade the first
   bool has_spreads = false;                  // and lists them in one entry with its other instruments
   bool has_thin_books = false;               // its lots, and so the quotes of the simulated market, are small
   std::int64_t lowest_tier = 5;              // orders a second
@@ -75,10 +89,15 @@ struct simulated_venue {
   std::string_view login_text;                   // what a proxy sees in a login
   std::span<const std::string_view> order_texts; // and in a new order
   foreign_protocol foreign;
+  std::string_view timer_path{}; // of the REST request that sets a cancel timer; empty: the venue has none
+  bool has_listen_key = false;
+  bool announces_restarts = false; // some time before it closes sockets
 };
 
 extern const simulated_venue simulated_deribit;
 extern const simulated_venue simulated_bybit;
+extern const simulated_venue simulated_okx;
+extern const simulated_venue simulated_binance;
 
 [[nodiscard]] const simulated_venue& simulated(conf::venue venue) noexcept;
 

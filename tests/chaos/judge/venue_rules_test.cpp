@@ -57,6 +57,67 @@ SCENARIO("a lag beyond the setting excuses no second order") {
   CHECK(std::ranges::count(broken_on("bybit", one), "placed_twice") == 1);
 }
 
+SCENARIO("a label may be sent twice only to an exchange that remembers it") {
+  told_life one;
+  const auto request = fmt::format(R"("op":"place","label":"{}")", told_life::label);
+  one.log_line(2 * log_second, "order_requested", request);
+  one.log_line(9 * log_second, "order_requested", request);
+  CHECK(broken_on("bybit", one).empty());
+  CHECK(broken_on("okx", one) == rules_broken{"label_sent_twice"});
+}
+
+SCENARIO("where labels are freed, two orders at once are excused only beyond the lag, and with an alarm") {
+  const auto is_blamed = [](std::int64_t lag_ms, bool has_alarm) {
+    told_life one;
+    one.log_line(log_second, "fault_began", fmt::format(R"("type":"query_lag","params":{{"ms":{}}})", lag_ms));
+    one.log_line(2 * log_second, "order_requested",
+                 fmt::format(R"("op":"place","deadline_ms":5000,"label":"{}")", told_life::label));
+    one.order_id = "o2";
+    one.order_label = "c0.01hq2x3ya.1.1.2.7k2m";
+    one.log_order(18 * log_second, "order_placed", "open");
+    one.log_order(19 * log_second, "order_cancelled", "cancelled");
+    if (has_alarm)
+      one.tell(19 * log_second, "order_alarm", {observe::kv("label", one.order_label)});
+    return std::ranges::count(broken_on("okx", one), "two_at_once") != 0;
+  };
+  CHECK(is_blamed(14'000, true));
+  CHECK_FALSE(is_blamed(16'000, true));
+  CHECK(is_blamed(16'000, false));
+}
+
+SCENARIO("an order needs a timer of its own tag") {
+  const auto broken_with = [](std::string_view tag) {
+    told_life one;
+    one.log_line(log_second, "cancel_timer_set", fmt::format(R"("account":"a","ms":10000,"tag":"{}")", tag));
+    one.log_line(2 * log_second, "order_requested",
+                 fmt::format(R"("op":"place","account":"a","tag":"ours","label":"{}")", told_life::label));
+    return judge(read_audit(one.log), one.told, bounds_on("okx", {}, std::chrono::seconds{10})).violations;
+  };
+  CHECK(broken_with("ours").empty());
+  CHECK(broken_with("theirs").at(0).rule == "timer_missing");
+  CHECK(broken_with("").at(0).rule == "timer_missing");
+}
+
+SCENARIO("a ban is the node's fault unless a fault has ordered it") {
+  told_life one;
+  one.log_line(10 * log_second, "fault_began", R"("id":0,"type":"ban")");
+  one.log_line(10 * log_second, "banned", R"("address":"")");
+  CHECK(broken_on("binance", one).empty());
+  one.log_line(20 * log_second, "banned", R"("address":"a")");
+  CHECK(broken_on("binance", one) == rules_broken{"ban_earned"});
+}
+
+SCENARIO("orders of two instruments with one id are two orders") {
+  told_life one;
+  one.order_label = "c0.01hq2x3ya.2.1.1.7k2m";
+  one.log_order(7 * log_second, "order_placed", "open", R"(,"instrument":"other")");
+  one.log_order(8 * log_second, "order_cancelled", "cancelled", R"(,"instrument":"other")");
+  const auto story = read_audit(one.log);
+  CHECK(story.find(told_life::label)->lives());
+  CHECK_FALSE(story.find(one.order_label)->lives());
+  CHECK(story.find(one.order_label)->order_id == "o1");
+}
+
 SCENARIO("a sweep names each rule that applies and had nothing to check") {
   const told_life life;
   const auto reasons_on = [&life](std::string_view venue) {

@@ -79,8 +79,9 @@ SCENARIO("the simulation has every fault that the catalogue says it has") {
     if (!kind.in_simulation || kind.type == "move_connection") // pool-moves.yaml has that
       continue;
     CAPTURE(kind.type);
-    const bool is_bybits = why_not_on(conf::venue::deribit, {std::string{kind.type}, {}}).has_value();
-    virtual_stage on{{.nodes = 2, .venue = is_bybits ? conf::venue::bybit : conf::venue::deribit}, 1};
+    constexpr std::array venues{conf::venue::deribit, conf::venue::bybit, conf::venue::okx};
+    const auto has_it = [&kind](conf::venue each) { return !why_not_on(each, {std::string{kind.type}, {}}); };
+    virtual_stage on{{.nodes = 2, .venue = *std::ranges::find_if(venues, has_it)}, 1};
     on.wait_until(2'000'000);
     user_operation rests;
     rests.ticks_away = 4000;

@@ -1,0 +1,204 @@
+// What other connectors got wrong on exchanges of this kind, each as a fixed plan for a whole node.
+#include "tests/chaos/report_rig.hpp"
+
+#include <boost/json.hpp>
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <set>
+#include <sstream>
+
+using namespace cafnode;
+using namespace cafnode::chaos;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr std::array rest_venues{conf::venue::bybit, conf::venue::okx, conf::venue::binance};
+constexpr std::array timer_venues{conf::venue::okx, conf::venue::binance};
+
+} // namespace
+
+SCENARIO("an order that was signed and then waited past its window is refused, and placed once") {
+  for (const auto venue : rest_venues) {
+    CAPTURE(conf::word_of(venue));
+    const auto run = clean_run(one_order(venue, 1000, {{2900ms, {"exchange_freeze", "", {}, 6s}}}));
+    CHECK(run.exchange.refused("timed_out") == 1);
+    REQUIRE(run.exchange.orders.size() == 1);
+    CHECK(run.exchange.orders.begin()->second.placed_us > 9 * log_second);
+  }
+}
+
+SCENARIO("a client that stalls does not prolong an order's deadline") {
+  for (const auto venue : rest_venues) {
+    CAPTURE(conf::word_of(venue));
+    const auto run = clean_run(one_order(venue, 1000, {{2990ms, {"freeze_actor", "**/exchange_client", {}, 1s}}}));
+    REQUIRE(run.exchange.requests.size() == 1);
+    const auto& request = run.exchange.requests.front();
+    CHECK(request.at_us > 3'900'000);
+    CHECK(request.deadline_ms - base::to_unix_ms(world::beginning.wall) <= 8'050);
+  }
+}
+
+SCENARIO("an order is not sent again after an unknown answer, even if it filled at once") {
+  for (const auto venue : rest_venues) {
+    CAPTURE(conf::word_of(venue));
+    for (const auto ticks_away : {1000, -200}) {
+      const auto run = clean_run(one_order(venue, ticks_away, {{2900ms, {"exchange_unknown_outcome", "", {}, 1s}}}));
+      CHECK(run.exchange.count("outcome_hidden") == 1);
+      CHECK(run.exchange.requests.size() == 1);
+      CHECK(run.exchange.orders.size() == 1);
+    }
+  }
+}
+
+SCENARIO("a connection subscribes only after its login, and hears of fills after it has dialed again") {
+  for (const auto venue : rest_venues) {
+    CAPTURE(conf::word_of(venue));
+    life run{one_order(
+        venue, 1000,
+        {{4s, {"exchange_delay", "", {{"ms", "300"}}, 8s}}, {5s, {"exchange_close", ""}}, {15s, {"others_fill", ""}}})};
+    run.run();
+    std::set<std::int64_t> logged_in;
+    std::set<std::int64_t> subscribed;
+    std::istringstream audit{run.world().exchange().audit()};
+    for (std::string text; std::getline(audit, text);) {
+      const auto line = boost::json::parse(text);
+      if (line.at("kind") == "authenticated")
+        logged_in.insert(line.at("connection").as_int64());
+      if (line.at("kind") == "subscribed")
+        CHECK(logged_in.contains(*subscribed.insert(line.at("connection").as_int64()).first));
+    }
+    CHECK(subscribed.size() >= 2);
+    const auto told = run.told();
+    CHECK(std::ranges::any_of(
+        told.events, [](const told_event& each) { return each.what.kind == "fill_seen" && each.at_us < 15'100'000; }));
+  }
+}
+
+SCENARIO("where labels are freed, a lag beyond the setting raises an alarm, and the second order is cancelled") {
+  for (const auto venue : timer_venues) {
+    CAPTURE(conf::word_of(venue));
+    const auto run = live_through(one_order(venue, 1000,
+                                            {{2900ms, {"exchange_query_lag", "", {{"ms", "20000"}}, 20s}},
+                                             {2900ms, {"exchange_lose_events", "", {}, 1s}},
+                                             {2900ms, {"exchange_drop_acks", "", {}, 1s}}}))
+                         .written;
+    CHECK(run.exchange.orders.size() == 2);
+    CHECK(run.exchange.ids_by_label.size() == 2);
+    CHECK(times_told(run, "order_alarm") > 0);
+    CHECK(live_orders(run) == 1);
+  }
+}
+
+SCENARIO("an order that a cancel timer takes while the sockets are open is placed again, once") {
+  for (const auto venue : timer_venues) {
+    CAPTURE(conf::word_of(venue));
+    const auto run = clean_run(one_timed_order(venue, {{4s, {"exchange_http_error", "", {}, 12s}}}));
+    CHECK(run.exchange.count("cancelled_on_disconnect") == 1);
+    CHECK(run.exchange.orders.size() == 2);
+    CHECK(live_orders(run) == 1);
+  }
+}
+
+SCENARIO("an order that a cancel timer takes while its node is dead is placed again, once") {
+  for (const auto venue : timer_venues) {
+    CAPTURE(conf::word_of(venue));
+    const auto run = clean_run(one_timed_order(venue, {{4s, {"kill_node", "", {}, 15s}}}));
+    CHECK(run.exchange.orders.size() == 2);
+    CHECK(live_orders(run) == 1);
+  }
+}
+
+SCENARIO("a new process carries a cancel timer on, and its order keeps its place") {
+  for (const auto venue : timer_venues) {
+    CAPTURE(conf::word_of(venue));
+    const auto run = clean_run(one_timed_order(venue, {{4s, {"kill_node", "", {}, 1s}}}));
+    CHECK(run.exchange.orders.size() == 1);
+    CHECK(live_orders(run) == 1);
+  }
+}
+
+SCENARIO("under a cancel timer, an order that a person cancels stays cancelled") {
+  for (const auto venue : timer_venues) {
+    CAPTURE(conf::word_of(venue));
+    const auto run = clean_run(one_timed_order(venue, {{5s, {"others_cancel", ""}}}));
+    CHECK(run.exchange.orders.size() == 1);
+    CHECK(live_orders(run) == 0);
+  }
+}
+
+SCENARIO("on OKX, an order that the timer takes after its adoption is placed again, once") {
+  const auto run = clean_run(one_timed_order(
+      conf::venue::okx, {{4s, {"kill_node", "", {}, 11s}}, {4s, {"exchange_late_cod", "", {{"ms", "8000"}}, 20s}}}));
+  CHECK(
+      std::ranges::any_of(run.told.events, [](const told_event& each) { return number_of(each.what, "adopted") > 0; }));
+  CHECK(run.exchange.orders.size() == 2);
+  CHECK(live_orders(run) == 1);
+}
+
+SCENARIO("on OKX, an order that ended so long ago that it is forgotten is not placed again") {
+  auto plan = one_order(conf::venue::okx, 1000, {{4s, {"kill_node", "", {}, 125min}}, {5s, {"others_cancel", ""}}});
+  plan.size.span = 126min;
+  plan.world.exchange_settings = R"({"step_ms":1000})";
+  const auto run = live_through(plan).written;
+  CHECK(std::ranges::any_of(run.told.events,
+                            [](const told_event& each) { return number_of(each.what, "forgotten") > 0; }));
+  CHECK(run.exchange.orders.size() == 1);
+  CHECK_FALSE(run.told.looks.back().orders.at(0).is_live);
+}
+
+SCENARIO("on OKX, an order with a published code that the socket refuses is refused clearly, and not sent again") {
+  auto plan = one_order(conf::venue::okx, 1000, {});
+  plan.world.exchange_settings = R"({"step_ms":50,"listed_code_offset":7})";
+  const auto run = clean_run(plan);
+  REQUIRE(run.told.answers.size() == 1);
+  CHECK(run.told.answers.front().outcome == "refused");
+  CHECK(run.told.answers.front().text.find("51001") != std::string::npos);
+  CHECK(run.exchange.count("order_requested") == 1);
+  CHECK(times_told(run, "link_closed") == 0);
+}
+
+SCENARIO("on OKX, notice 64008 renews the connection with no order in doubt") {
+  const auto run = clean_run(one_order(conf::venue::okx, 1000,
+                                       {{2900ms, {"exchange_delay", "", {{"ms", "300"}}, 1s}},
+                                        {2950ms, {"exchange_announce_close", "", {{"ms", "20000"}}}}}));
+  REQUIRE(run.exchange.count("upgrade_announced") > 0);
+  CHECK(run.told.answers.at(0).outcome == "done");
+  CHECK(times_told(run, "order_in_doubt") == 0);
+  CHECK(run.exchange.count("authenticated") == 2);
+  CHECK(run.exchange.orders.size() == 1);
+  CHECK(live_orders(run) == 1);
+}
+
+SCENARIO("on Binance, a failed renewal of the listen key is told, and a fill after its expiry is caught up") {
+  auto plan = one_order(conf::venue::binance, 1000,
+                        {{14s, {"exchange_http_error", "", {{"status", "404"}}, 8s}}, {21s, {"others_fill", ""}}});
+  plan.world.exchange_settings = R"({"step_ms":50,"listen_key_life_ms":20000})";
+  const auto run = clean_run(plan);
+  REQUIRE(run.exchange.count("listen_key_expired") == 1);
+  CHECK(times_told(run, "upkeep_failed", "listen key") > 0);
+  CHECK(times_told(run, "fill_seen") == 1);
+}
+
+SCENARIO("on Binance, nothing leaves an address after a 429, not even after a restart, and no 418 comes") {
+  const auto run = clean_run(one_order(conf::venue::binance, 1000,
+                                       {{4s, {"exchange_rate_limit", "", {{"retry_after_s", "25"}}, 6s}},
+                                        {12s, {"cut_link", ""}},
+                                        {15s, {"kill_node", "", {}, 1s}}}));
+  REQUIRE_FALSE(run.exchange.too_many_us.empty());
+  CHECK(run.exchange.count("request_while_warned") == 0);
+  CHECK(run.exchange.count("banned") == 0);
+  CHECK(run.told.looks.back().orders.at(0).is_live);
+}
+
+SCENARIO("on Binance, a connection is renewed before the exchange ends its sockets") {
+  auto plan = one_order(conf::venue::binance, 1000, {});
+  plan.world.socket_age = 20s;
+  const auto run = clean_run(plan);
+  CHECK(run.exchange.sessions.size() >= 6);
+  for (const auto& [number, session] : run.exchange.sessions)
+    CHECK(session.closed_us - session.opened_us < 19 * log_second);
+  CHECK(times_told(run, "order_in_doubt") == 0);
+  CHECK(run.exchange.orders.size() == 1);
+}
