@@ -96,6 +96,21 @@ TEST_CASE_FIXTURE(check_fixture, "a hedge order is held to halts and not to limi
   CHECK(check(placing("q", hedge)) == "halted");
 }
 
+TEST_CASE_FIXTURE(check_fixture,
+                  "contracts are valued by what they stand for, and other limits count them as they are") {
+  limit({.amount = dec("20"), .value = dec("1000")});
+  const auto contracts = [](std::string_view amount, std::string_view unit_size, bool is_inverse) {
+    auto made = buy(amount, "50000");
+    made.evidence = {1'000, {}, is_inverse, dec(unit_size)};
+    return made;
+  };
+  CHECK(check(contracts("2", "0.01", false)) == "passes");
+  CHECK(check(contracts("2.01", "0.01", false)) == "limit_value");
+  CHECK(check(contracts("10", "100", true)) == "passes");
+  CHECK(check(contracts("10.1", "100", true)) == "limit_value");
+  CHECK(check(contracts("21", "0.0001", false)) == "limit_amount");
+}
+
 TEST_CASE_FIXTURE(check_fixture, "an order is valued at the worst price that it may get") {
   limit({.value = dec("1000")});
   CHECK(check(buy("20", "50")) == "passes");
