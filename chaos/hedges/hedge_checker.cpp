@@ -71,9 +71,11 @@ std::vector<violation> check_hedges(const exchange_story& first, const exchange_
   };
   const auto fills = fills_in(first, told.rule.instrument, told.rule.size);
   const auto hedges = fills_in(second, told.rule.to_instrument, {});
+  // What is owed is rounded to eight places, so with a lot of that size each change of side may cost one.
+  const auto rounding = 2 * tolerance * static_cast<real>(fills.size());
   for (const auto& each : hedges)
     if (const auto hedged = gross_until(hedges, each.at_us), filled = gross_until(fills, each.at_us);
-        hedged > filled + tolerance)
+        hedged > filled + rounding)
       blame("hedge_too_much", each.at_us, fmt::format("{:.8f} were hedged for fills of {:.8f}", hedged, filled));
   for (const auto& [id, order] : first.orders)
     if (order.instrument != told.rule.instrument)
