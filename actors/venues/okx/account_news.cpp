@@ -27,7 +27,9 @@ void account_news::tell_order(order_row& row) {
       timer_.on_fired(row.tag);
     orders_.on_update(row);
   }
-  link_.out().emit(venues::order_updated{std::move(row.order)});
+  // OKX shows even an order that cannot rest as live. Its end follows at once, and is what its caller waits for.
+  if (row.may_rest || row.order.state != venues::order_state::open)
+    link_.out().emit(venues::order_updated{std::move(row.order)});
 }
 
 void account_news::tell_trade(const order_row& row) {

@@ -163,6 +163,7 @@ void complete_order(order_row& row, const order_words& words) {
   const bool is_market = words.type == "market" || words.type == "optimal_limit_ioc";
   order.kind = is_market ? venues::order_kind::market : venues::order_kind::limit;
   order.post_only = words.type.ends_with("post_only");
+  row.may_rest = !is_market && words.type != "ioc" && words.type != "fok";
   if (is_market)
     order.price = {};
   if (is_market && words.unit == "quote_ccy") {

@@ -27,6 +27,7 @@ struct order_row {
   std::string_view edit_result;
   std::string_view code, message;
   bool is_hedged = false;
+  bool may_rest = true; // false: a market, IOC or FOK order
 
   [[nodiscard]] venues::fill_report fill() const;
 };

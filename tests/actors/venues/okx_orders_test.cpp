@@ -187,6 +187,17 @@ TEST_CASE("okx: why an order ended") {
   CHECK(one.take<order_updated>().order.lacks == field_state);
 }
 
+TEST_CASE("okx: of an order that cannot rest only the fills and the end are told") {
+  rig one;
+  one.go_live();
+  one.push("orders", order_row({{"ordType", "ioc"}}));
+  one.push("orders", order_row({{"ordType", "ioc"}, {"state", "partially_filled"}, {"tradeId", "5"}, {"fillSz", "1"}}));
+  CHECK(one.all<order_updated>().empty());
+  one.take<filled>();
+  one.push("orders", order_row({{"ordType", "ioc"}, {"state", "canceled"}, {"accFillSz", "1"}}));
+  CHECK(one.take<order_updated>().order.filled == number("1"));
+}
+
 TEST_CASE("okx: a liquidation is a warning, and no fill") {
   rig one;
   one.go_live();
