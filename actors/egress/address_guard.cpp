@@ -5,6 +5,7 @@
 #include "actors/egress/way.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <utility>
 
 namespace cafnode::egress {
@@ -17,8 +18,8 @@ struct guarded_address {
   outgoing_address from;
   egress::purpose purpose = purpose::other;
 
-  [[nodiscard]] address_use use(const egress_state& state, bool is_dial) const {
-    return {is_dial, purpose, through ? state.holds.all().at(hold).on->budget->part().permille : 1000};
+  [[nodiscard]] address_use use(const egress_state& state, bool is_dial, std::int64_t weight = 1) const {
+    return {is_dial, purpose, through ? state.holds.all().at(hold).on->budget->part().permille : 1000, weight};
   }
 
   [[nodiscard]] std::optional<ban_view> running_ban() const {
@@ -26,9 +27,9 @@ struct guarded_address {
         [this](const egress_state& state, base::moment now) { return state.addresses.view(from, now.steady); });
   }
 
-  void banned(base::duration retry_after) const {
+  void banned(base::duration retry_after, std::uint16_t status = 0) const {
     owner->with([&](egress_state& state, base::moment now) {
-      state.addresses.banned(from, retry_after, now);
+      state.addresses.banned(from, retry_after, now, status);
       state.routes.tick(now.steady);
       state.holds.tick(now.steady);
       state.save_bans(now);
@@ -45,8 +46,8 @@ constexpr std::chrono::milliseconds guard_asked_again{250}; // a ban may be lift
 /// One dial or request, from its wait for the address to the exchange's answer.
 class passage {
 public:
-  passage(std::shared_ptr<const guarded_address> at, address_guard::timers after, bool is_dial)
-      : at_{std::move(at)}, after_{std::move(after)}, is_dial_{is_dial} {}
+  passage(std::shared_ptr<const guarded_address> at, address_guard::timers after, bool is_dial, std::int64_t weight = 1)
+      : at_{std::move(at)}, after_{std::move(after)}, is_dial_{is_dial}, weight_{std::max<std::int64_t>(weight, 1)} {}
 
   passage(const passage&) = delete;
   passage& operator=(const passage&) = delete;
@@ -71,9 +72,9 @@ public:
 
   /// 0: there was no answer. Gives whether it is a ban.
   bool answered(int status, base::duration retry_after = {}) {
-    const bool is_ban = status != 0 && status == at_->from.rules.ban_status;
+    const bool is_ban = closes_address(at_->from.rules, status);
     if (is_ban)
-      at_->banned(retry_after);
+      at_->banned(retry_after, static_cast<std::uint16_t>(status));
     if (std::exchange(is_first_try_, false))
       at_->owner->with([&](egress_state& state, base::moment now) {
         state.addresses.end_first_try(at_->from, status != 0 && !is_ban, now.steady);
@@ -81,23 +82,35 @@ public:
     return is_ban;
   }
 
+  /// Takes what the exchange has counted of the address, if the answer says.
+  void read_count(const net::http_reply_read& answer) const {
+    for (const auto& [name, value] : answer.headers) {
+      std::int32_t used = 0;
+      if (!name.empty() && name == at_->from.rules.used_header &&
+          std::from_chars(value.data(), value.data() + value.size(), used).ec == std::errc{})
+        at_->owner->with(
+            [&](egress_state& state, base::moment) { state.addresses.counted(at_->from, used, left_at_); });
+    }
+  }
+
   [[nodiscard]] const guarded_address& at() const noexcept { return *at_; }
 
 private:
-  std::optional<hold_up> take(egress_state& state, base::time_point now) {
-    const auto use = at_->use(state, is_dial_);
+  std::optional<hold_up> take(egress_state& state, base::moment at) {
+    const auto now = at.steady;
+    const auto use = at_->use(state, is_dial_, weight_);
     if (auto held = state.addresses.hindrance(at_->from, use, now))
       return held;
     if (at_->through && !is_dial_) // its link pays for a dial
       if (const auto wait = state.holds.take_request(at_->hold, now); wait > base::duration::zero())
         return hold_up{"the budget of requests of the proxy " + at_->from.proxy + " is spent", wait};
     is_first_try_ = state.addresses.take(at_->from, use, now);
+    left_at_ = at;
     return std::nullopt;
   }
 
   void try_to_leave() {
-    const auto held =
-        at_->owner->with([this](egress_state& state, base::moment now) { return take(state, now.steady); });
+    const auto held = at_->owner->with([this](egress_state& state, base::moment now) { return take(state, now); });
     if (!held)
       return leave_();
     waited_ += held->wait;
@@ -110,6 +123,8 @@ private:
   std::shared_ptr<const guarded_address> at_;
   address_guard::timers after_;
   bool is_dial_;
+  std::int64_t weight_;
+  base::moment left_at_{};
   bool is_first_try_ = false;
   base::duration waited_{};
   std::function<void()> leave_;
@@ -199,8 +214,8 @@ private:
 class guarded_ask final : public net::http_ask {
 public:
   guarded_ask(std::shared_ptr<const guarded_address> at, address_guard::timers after, address_guard::ask_maker make,
-              std::function<bool()> may_write, address_guard::on_outcome done)
-      : passage_{std::move(at), std::move(after), false},
+              std::function<bool()> may_write, address_guard::on_outcome done, std::int64_t weight)
+      : passage_{std::move(at), std::move(after), false, weight},
         make_{std::move(make)},
         may_write_{std::move(may_write)},
         done_{std::move(done)} {
@@ -219,10 +234,12 @@ private:
 
   /// `done_` may drop this request.
   void end(net::http_outcome outcome) {
-    if (outcome)
+    if (outcome) {
+      passage_.read_count(outcome.value());
       passage_.answered(outcome.value().status, outcome.value().retry_after);
-    else
+    } else {
       passage_.answered(0);
+    }
     std::exchange(done_, nullptr)(std::move(outcome));
   }
 
@@ -278,11 +295,11 @@ std::unique_ptr<net::ws_link> address_guard::link(timers after, const link_maker
 }
 
 std::unique_ptr<net::http_ask> address_guard::ask(timers after, ask_maker make, std::function<bool()> may_write,
-                                                  on_outcome done) const {
+                                                  on_outcome done, std::int64_t weight) const {
   if (!address_)
     return make(std::move(may_write), std::move(done));
   return std::make_unique<guarded_ask>(address_, std::move(after), std::move(make), std::move(may_write),
-                                       std::move(done));
+                                       std::move(done), weight);
 }
 
 } // namespace cafnode::egress

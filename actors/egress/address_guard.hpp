@@ -56,7 +56,7 @@ public:
   /// The request that `make` begins, at once or within two seconds; if it may not leave, it fails with the reason as
   /// not sent. An answer that is a ban arrives as it is.
   [[nodiscard]] std::unique_ptr<net::http_ask> ask(timers after, ask_maker make, std::function<bool()> may_write,
-                                                   on_outcome done) const;
+                                                   on_outcome done, std::int64_t weight = 1) const;
 
 private:
   std::shared_ptr<const guarded_address> address_;

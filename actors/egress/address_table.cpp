@@ -12,6 +12,10 @@ namespace {
 
 constexpr std::chrono::milliseconds look_again{50};
 constexpr std::chrono::seconds first_try_awaited{30};
+constexpr std::chrono::seconds window_end_margin{1}; // the exchange's clock may be behind ours
+// Of the exchange's own count. The rest is for requests of others that it has not told of yet.
+constexpr std::int64_t counted_percent_orders = 90;
+constexpr std::int64_t counted_percent_others = 75;
 
 struct window_rule {
   std::int64_t limit = 0;
@@ -69,7 +73,34 @@ std::optional<hold_up> address_table::hindrance(const outgoing_address& from, ad
         return hold_up{fmt::format("the ban of {} is over, and one connection tries first", address_text(from)),
                        look_again};
   }
+  if (auto held = near_limit(from, use, now))
+    return held;
   return over_budget(from, use, now);
+}
+
+std::optional<hold_up> address_table::near_limit(const outgoing_address& from, address_use use,
+                                                 base::time_point now) const {
+  const auto found = counts_.find(from.requests);
+  if (use.is_dial || found == counts_.end() || found->second.until <= now)
+    return std::nullopt;
+  const auto percent = use.purpose == purpose::orders ? counted_percent_orders : counted_percent_others;
+  if (found->second.used + use.weight <= from.rules.http_requests * percent / 100)
+    return std::nullopt;
+  return hold_up{fmt::format("{} has counted {} of the {} that {} may use in {} s, perhaps of other programs too",
+                             from.exchange, found->second.used, from.rules.http_requests, address_text(from),
+                             from.rules.http_window.count()),
+                 found->second.until - now};
+}
+
+void address_table::counted(const outgoing_address& from, std::int64_t used, base::moment sent) {
+  const std::chrono::milliseconds window = from.rules.http_window;
+  const auto until =
+      sent.steady + window - std::chrono::milliseconds{base::to_unix_ms(sent.wall)} % window + window_end_margin;
+  auto& known = counts_[from.requests];
+  if (until > known.until + window / 2)
+    known = {used, until};
+  else if (until > known.until - window / 2) // answers overtake each other
+    known.used = std::max(known.used, used);
 }
 
 std::optional<hold_up> address_table::over_budget(const outgoing_address& from, address_use use,
@@ -81,23 +112,32 @@ std::optional<hold_up> address_table::over_budget(const outgoing_address& from, 
   const auto all = std::max<std::int64_t>(1, rule.limit * from.percent * use.permille / 100'000);
   const auto allowed = static_cast<std::size_t>(use.purpose == purpose::orders ? all : all - all / 4);
   const auto& ends = found->second;
-  if (ends.size() < allowed || ends[ends.size() - allowed] <= now)
+  // What is heavier than the whole budget leaves when the window is empty.
+  const auto beside = allowed - std::min(allowed, static_cast<std::size_t>(use.weight));
+  if (ends.size() <= beside || ends[ends.size() - beside - 1] <= now)
     return std::nullopt;
   return hold_up{fmt::format("{} has used its budget at {}: {} {} in {} s", address_text(from), from.exchange, allowed,
-                             use.is_dial ? "dials" : "requests", rule.length / std::chrono::seconds{1}),
-                 ends[ends.size() - allowed] - now};
+                             use.is_dial                      ? "dials"
+                             : from.rules.used_header.empty() ? "requests"
+                                                              : "of request weight",
+                             rule.length / std::chrono::seconds{1}),
+                 ends[ends.size() - beside - 1] - now};
 }
 
 bool address_table::take(const outgoing_address& from, address_use use, base::time_point now) {
   if (now >= sweeps_at_) {
     sweeps_at_ = now + std::chrono::minutes{1};
     std::erase_if(windows_, [now](const auto& each) { return each.second.back() <= now; });
+    std::erase_if(counts_, [now](const auto& each) { return each.second.until <= now; });
   }
   if (const auto rule = window_of(from.rules, use); rule.limit != 0) {
     auto& ends = windows_[{use.is_dial ? from.dials : from.requests, use.is_dial}];
     ends.erase(ends.begin(), std::ranges::upper_bound(ends, now));
-    ends.push_back(now + rule.length + rule.length / 10); // the exchange counts arrivals, which may bunch
+    // The exchange counts arrivals, which may bunch.
+    ends.insert(ends.end(), static_cast<std::size_t>(use.weight), now + rule.length + rule.length / 10);
   }
+  if (const auto found = counts_.find(from.requests); !use.is_dial && found != counts_.end())
+    found->second.used += use.weight;
   const bool is_first = std::ranges::any_of(from.names, [this](budget_id name) {
     const auto* over = bans_.latest(name);
     return over != nullptr && over->tried == first_try::due;
@@ -118,10 +158,11 @@ void address_table::end_first_try(const outgoing_address& from, bool has_passed,
     tell_of(events_, happened::recovered, from, fmt::format("{} serves {} again", from.exchange, address_text(from)));
 }
 
-void address_table::banned(const outgoing_address& from, base::duration retry_after, base::moment now) {
+void address_table::banned(const outgoing_address& from, base::duration retry_after, base::moment now,
+                           std::uint16_t status) {
   const bool is_new = !view(from, now.steady);
   for (const auto name : from.names)
-    bans_.add(name, from.rules, retry_after, now);
+    bans_.add(name, from.rules, retry_after, now, status);
   if (auto running = view(from, now.steady); running && is_new)
     tell_of(events_, happened::banned, from, std::move(running->cause),
             {observe::kv("status", running->status), observe::kv("retry_in_ms", running->left_ms)});

@@ -16,6 +16,7 @@ struct address_use {
   bool is_dial = false; // of a socket; else an HTTP request
   egress::purpose purpose = purpose::other;
   std::uint32_t permille = 1000; // this node's part of an address that nodes divide
+  std::int64_t weight = 1;       // of a request
 };
 
 /// Why it may not leave now.
@@ -46,7 +47,12 @@ public:
   /// `has_passed`: the exchange has answered it with something other than a ban.
   void end_first_try(const outgoing_address& from, bool has_passed, base::time_point now);
 
-  void banned(const outgoing_address& from, base::duration retry_after, base::moment now);
+  /// `status` as for `venue_bans::add`.
+  void banned(const outgoing_address& from, base::duration retry_after, base::moment now, std::uint16_t status = 0);
+
+  /// The exchange has counted so much weight of everybody at this address, in the window in which a request left at
+  /// `sent`. Near its limit, nothing leaves until that window is over.
+  void counted(const outgoing_address& from, std::int64_t used, base::moment sent);
 
   /// False: it is not banned.
   bool lift(const outgoing_address& from, base::moment now);
@@ -63,12 +69,21 @@ public:
 private:
   using window_key = std::pair<budget_id, bool>; // and whether it counts dials
 
+  struct exchange_count {
+    std::int64_t used = 0; // with what has left since
+    base::time_point until{};
+  };
+
+  [[nodiscard]] std::optional<hold_up> near_limit(const outgoing_address& from, address_use use,
+                                                  base::time_point now) const;
+
   [[nodiscard]] std::optional<hold_up> over_budget(const outgoing_address& from, address_use use,
                                                    base::time_point now) const;
 
   venue_bans& bans_;
   event_queue& events_;
   std::map<window_key, std::deque<base::time_point>> windows_; // when each use stops counting; at most its limit
+  std::map<budget_id, exchange_count> counts_;
   base::time_point log_awaited_until_{};
   base::time_point sweeps_at_{};
 };

@@ -15,7 +15,7 @@ struct ban {
   std::uint32_t count = 0;                      // in a row
   std::uint16_t status = 0;                     // of HTTP
   std::set<std::string, std::less<>> waiting{}; // connections that were there, and take no other address meanwhile
-  bool is_by_rule = false;                      // the status is the venue's own for a ban
+  bool is_by_rule = false;                      // the status is one of the venue's address rules
   std::int64_t until_ms = 0;                    // of such a ban: its end in Unix time, for people
 
   /// The exchange does not serve the address at all, rather than for a while.

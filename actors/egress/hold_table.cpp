@@ -228,7 +228,7 @@ void hold_table::close_socket(number which, bool is_side, bool was_open, const n
   if (how == nullptr || how->at_home || how->cause == by_us || how->cause == by_peer)
     return;
   if (how->cause == upgrade_refused) {
-    if (how->http_status == on.rules.ban_status && on.rules.ban_status != 0) // the address_guard records it
+    if (closes_address(on.rules, how->http_status)) // the address_guard records it
       return;
     if (is_ban_status(how->http_status))
       banned(which, how->http_status, how->retry_after, now);

@@ -27,7 +27,7 @@ struct outgoing_address {
 
 /// Whether the exchange counts or bans addresses by rules of its own.
 [[nodiscard]] constexpr bool has_any(const venues::address_rules& rules) noexcept {
-  return rules.ban_status != 0 || rules.http_requests != 0 || rules.dials != 0;
+  return rules.ban_status != 0 || rules.region_status != 0 || rules.http_requests != 0 || rules.dials != 0;
 }
 
 [[nodiscard]] bool has_address_rules(const conf::node_config& config);

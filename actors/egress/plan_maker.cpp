@@ -21,8 +21,10 @@ group_user user_of(std::shared_ptr<const conf::connection_config> entry) {
     return made;
   if (const auto id = conf::resolve_text(auth.client_id))
     made.login = id.value();
-  if (const auto secret = conf::resolve_secret(auth.client_secret))
+  if (const auto secret = conf::resolve_client_secret(auth))
     made.secret_mark = std::hash<std::string_view>{}(secret.value().reveal());
+  if (const auto phrase = conf::resolve_secret(auth.passphrase))
+    made.secret_mark ^= std::hash<std::string_view>{}(phrase.value().reveal()) << 1U;
   return made;
 }
 

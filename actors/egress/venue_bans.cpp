@@ -12,6 +12,7 @@ namespace cafnode::egress {
 namespace {
 
 constexpr std::chrono::hours doubled_ban_max{1};
+constexpr std::chrono::minutes region_refusal_lasts{10};
 constexpr std::chrono::milliseconds venue_ban_max = std::chrono::hours{73};
 constexpr std::chrono::hours venue_bans_remembered{1};
 constexpr std::chrono::seconds same_end{1}; // clocks are compared no better
@@ -36,9 +37,37 @@ std::int64_t next_version_ms(const ban& known, base::moment now) {
   return std::max(known.since_ms + 1, base::to_unix_ms(now.wall));
 }
 
+/// A warning lasts as the exchange says, or else until its window is over.
+base::duration least_wait(const venues::address_rules& rules, std::uint16_t status, base::duration retry_after) {
+  if (status == rules.ban_status)
+    return rules.ban_lasts;
+  if (status == rules.region_status)
+    return region_refusal_lasts;
+  return retry_after > base::duration::zero() ? std::min<base::duration>(retry_after, rules.http_window)
+                                              : rules.http_window;
+}
+
+std::string_view meaning_of(std::uint16_t status) {
+  switch (status) {
+  case 403:
+    return ". 403 may also mean that the exchange does not serve that place";
+  case 429:
+    return ". 429 warns of too many requests, and going on would earn a longer ban";
+  case 451:
+    return ". 451 means that the exchange does not serve that place";
+  default:
+    return "";
+  }
+}
+
 } // namespace
 
-bool venue_bans::add(budget_id name, const venues::address_rules& rules, base::duration retry_after, base::moment now) {
+bool venue_bans::add(budget_id name, const venues::address_rules& rules, base::duration retry_after, base::moment now,
+                     std::uint16_t status) {
+  if (status == 0) {
+    const bool is_short = retry_after > base::duration::zero() && retry_after <= rules.http_window;
+    status = is_short && rules.warning_status != 0 ? rules.warning_status : rules.ban_status;
+  }
   auto& known = bans_[name];
   const bool is_new = !known.runs_at(now.steady);
   if (is_new) {
@@ -46,14 +75,14 @@ bool venue_bans::add(budget_id name, const venues::address_rules& rules, base::d
     known.until = now.steady;
     known.waiting.clear();
   }
-  const auto doubled =
-      std::min<base::duration>(rules.ban_lasts * (1U << std::min(known.count - 1, 8U)), doubled_ban_max);
-  const auto lasts = std::min<base::duration>(std::max<base::duration>({rules.ban_lasts, doubled, retry_after}),
-                                              venue_ban_max - margin);
+  const auto least = least_wait(rules, status, retry_after);
+  const auto doubled = std::min<base::duration>(least * (1U << std::min(known.count - 1, 8U)), doubled_ban_max);
+  const auto lasts = std::min<base::duration>(std::max({least, doubled, retry_after}), venue_ban_max - margin);
+  if (now.steady + lasts + margin >= known.until)
+    known.status = status;
   known.until = std::max(known.until, now.steady + lasts + margin);
   known.until_ms = base::to_unix_ms((now + (known.until - now.steady)).wall);
   known.since_ms = next_version_ms(known, now);
-  known.status = rules.ban_status;
   known.is_by_rule = true;
   known.is_lifted = false;
   known.tried = first_try::due;
@@ -161,6 +190,7 @@ void venue_bans::merge_one(budget_id name, venue_ban other, base::time_point now
     if (other.until >= known.until) {
       known.until = other.until;
       known.until_ms = other.until_ms;
+      known.status = other.status;
       known.tries_from = other.until + others_wait;
     }
     known.since_ms = std::max(known.since_ms, other.since_ms);
@@ -175,12 +205,11 @@ void venue_bans::merge_one(budget_id name, venue_ban other, base::time_point now
 }
 
 std::string terms_of(const ban& running) {
-  constexpr std::uint16_t forbidden = 403;
   return fmt::format(
       "with status {} until {:%Y-%m-%d %H:%M:%S} UTC: nothing is dialed or asked from it, and no other is taken{}. "
       "`cafctl egress lift` ends the wait",
       running.status, fmt::gmtime(static_cast<std::time_t>((running.until_ms + 999) / 1000)),
-      running.status == forbidden ? ". 403 may also mean that the exchange does not serve that place" : "");
+      meaning_of(running.status));
 }
 
 } // namespace cafnode::egress

@@ -21,6 +21,12 @@ struct venue_ban : ban {
   [[nodiscard]] bool runs_at(base::time_point now) const noexcept { return !is_lifted && until > now; }
 };
 
+/// Whether this HTTP status is the venue's ban, its warning of one, or its refusal of a place. Each is waited out
+/// alike.
+[[nodiscard]] constexpr bool closes_address(const venues::address_rules& rules, int status) noexcept {
+  return status != 0 && (status == rules.ban_status || status == rules.warning_status || status == rules.region_status);
+}
+
 /// Bans by the rules of a venue (venues::address_rules), of direct and proxied addresses. Copies merge in any order.
 /// Pure.
 class venue_bans {
@@ -31,8 +37,10 @@ public:
   static constexpr std::chrono::seconds others_wait{3}; // the node that heard the ban tries first
 
   /// It lasts from now, as the rules or the exchange say; twice as long, up to an hour, each time that the first try
-  /// meets it again. False: it was running already.
-  bool add(budget_id name, const venues::address_rules& rules, base::duration retry_after, base::moment now);
+  /// meets it again. `status` is one for which `closes_address` holds; 0: it was told in a message, and is a warning if
+  /// it ends within the window. False: it was running already.
+  bool add(budget_id name, const venues::address_rules& rules, base::duration retry_after, base::moment now,
+           std::uint16_t status = 0);
 
   /// False: none is running.
   bool lift(budget_id name, base::moment now);

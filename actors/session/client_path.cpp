@@ -146,7 +146,7 @@ call_maker client_path::calls_on(const std::shared_ptr<egress::way>& way, bool i
   return [guard = std::move(guard), after = timers_.lend(),
           make = std::move(make)](const venues::http_request& request, std::function<bool()> may_write,
                                   egress::address_guard::on_outcome done) {
-    return guard.ask(after, std::bind_front(make, request), std::move(may_write), std::move(done));
+    return guard.ask(after, std::bind_front(make, request), std::move(may_write), std::move(done), request.weight);
   };
 }
 

@@ -12,6 +12,10 @@ struct played_request {
     done(net::http_reply_read{status, "<html>", retry_after});
   }
 
+  void answer_with_count(std::string used) const {
+    done(net::http_reply_read{200, "{}", {}, {{"x-mbx-used-weight-1m", std::move(used)}}});
+  }
+
   [[nodiscard]] bool has_left() const { return done != nullptr; }
 
   [[nodiscard]] std::string failure() const {
@@ -24,11 +28,12 @@ struct played_request {
   std::unique_ptr<net::http_ask> ask;
 };
 
-/// A node with one exchange of the venue Bybit, and its note on disk.
+/// A node with one exchange that has address rules, and its note on disk.
 struct guard_rig : egress_rig {
-  explicit guard_rig(std::size_t count = 0, std::string node = "tokyo-1", std::string address = {})
+  explicit guard_rig(std::size_t count = 0, std::string node = "tokyo-1", std::string address = {},
+                     conf::venue venue = conf::venue::bybit)
       : egress_rig{count, std::move(node)} {
-    exchange = conf::default_exchange(conf::venue::bybit);
+    exchange = conf::default_exchange(venue);
     exchange.name = "deribit"; // as the requests for proxies name it
     exchange.url.host = "stream.test";
     exchange.url.hosts = {{"rest", "api.test"}};
@@ -62,15 +67,16 @@ struct guard_rig : egress_rig {
     return made;
   }
 
-  [[nodiscard]] std::unique_ptr<played_request> ask(const address_guard& by) {
+  [[nodiscard]] std::unique_ptr<played_request> ask(const address_guard& by, std::int64_t weight = 1) {
     auto made = std::make_unique<played_request>();
     const auto play = [one = made.get()](std::function<bool()> may_write, address_guard::on_outcome done) {
       one->may_write = std::move(may_write);
       one->done = std::move(done);
       return std::make_unique<net::http_ask>();
     };
-    made->ask = by.ask(timers(), play, {},
-                       [one = made.get()](net::http_outcome outcome) { one->outcome = std::move(outcome); });
+    made->ask = by.ask(
+        timers(), play, {}, [one = made.get()](net::http_outcome outcome) { one->outcome = std::move(outcome); },
+        weight);
     return made;
   }
 

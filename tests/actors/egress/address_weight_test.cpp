@@ -1,0 +1,112 @@
+#include "tests/actors/egress/guard_rig.hpp"
+
+namespace cafnode::egress {
+
+namespace {
+
+struct weight_rig : guard_rig {
+  explicit weight_rig(std::size_t count = 0) : guard_rig{count, "tokyo-1", {}, conf::venue::binance} {}
+
+  /// How many requests of this weight leave at once.
+  int leaving(std::int64_t weight, purpose use = purpose::orders) {
+    int count = 0;
+    while (count < 10'000 && ask(guard(nullptr, use), weight)->has_left())
+      ++count;
+    return count;
+  }
+};
+
+} // namespace
+
+TEST_CASE("requests count by their weight, and a quarter is kept for orders") {
+  weight_rig rig;
+  CHECK(rig.leaving(40, purpose::other) == 36); // three quarters of 80 % of 2,400
+  CHECK(rig.leaving(40) == 12);
+  const auto late = rig.ask(rig.guard());
+  rig.pass(1s);
+  CHECK(says(late->failure(), "1920 of request weight in 60 s"));
+  rig.pass(65s);
+  CHECK(rig.leaving(1000) == 1);
+}
+
+TEST_CASE("a request that is heavier than the whole budget leaves alone") {
+  weight_rig rig;
+  CHECK(rig.leaving(2000) == 1);
+  CHECK(rig.leaving(1) == 0);
+}
+
+TEST_CASE("what others have used of the address holds requests until the exchange's minute is over") {
+  weight_rig rig;
+  rig.pass(30s);
+  const auto slow = rig.ask(rig.guard());
+  rig.ask(rig.guard())->answer_with_count("2100");
+  slow->answer_with_count("5");
+  CHECK(rig.leaving(1, purpose::other) == 0);
+  CHECK(rig.leaving(10) == 6);
+  CHECK(rig.open(rig.guard())->peer->is_dialed);
+  const auto held = rig.ask(rig.guard());
+  rig.pass(1s);
+  CHECK(says(held->failure(), "has counted 2160 of the 2400"));
+  rig.pass(19s);
+  CHECK(rig.leaving(1) == 0);
+  rig.pass(1s);
+  CHECK(rig.leaving(100) == 18);
+}
+
+TEST_CASE("a count of the last minute, or one that is no number, holds nothing") {
+  weight_rig rig;
+  rig.pass(49s);
+  const auto slow = rig.ask(rig.guard());
+  rig.pass(3s);
+  rig.ask(rig.guard())->answer_with_count("1");
+  slow->answer_with_count("2399");
+  for (const auto* text : {"", "many", "-5", "99999999999999999999"})
+    rig.ask(rig.guard())->answer_with_count(text);
+  CHECK(rig.leaving(100) == 19);
+}
+
+TEST_CASE("after a 429 nothing leaves the address, also after a restart, so that no 418 comes") {
+  weight_rig rig;
+  const auto unwritten = rig.ask(rig.guard());
+  rig.ask(rig.guard())->answer(429, 20s);
+  CHECK(!unwritten->may_write());
+  CHECK(rig.ban_left() == 25s);
+  weight_rig restarted;
+  restarted.read(rig.note);
+  CHECK(says(restarted.hindrance(), "429 warns of too many requests"));
+  CHECK(restarted.leaving(1) == 0);
+  rig.pass(25s);
+  rig.ask(rig.guard())->answer(429);
+  CHECK_MESSAGE(rig.ban_left() == 125s, "a whole window, doubled since the first try has met it again");
+}
+
+TEST_CASE("a 418 lasts as the exchange says, and a late 429 neither shortens nor renames it") {
+  weight_rig rig;
+  const auto slow = rig.ask(rig.guard());
+  rig.ask(rig.guard())->answer(418, 72h);
+  slow->answer(429, 5s);
+  CHECK(rig.ban_left() == 72h + 5s);
+  CHECK(says(rig.hindrance(), "status 418"));
+}
+
+TEST_CASE("a wait that is told in a message is a warning if it is short, and else a ban") {
+  weight_rig rig;
+  rig.guard().banned(20s);
+  CHECK(rig.ban_left() == 25s);
+  CHECK(says(rig.hindrance(), "status 429"));
+  rig.guard().banned({});
+  CHECK(rig.ban_left() == 125s);
+  CHECK(says(rig.hindrance(), "status 418"));
+}
+
+TEST_CASE("a 451 at the upgrade raises an alert that names the place, and is not knocked at") {
+  weight_rig rig;
+  const auto socket = rig.open(rig.guard());
+  socket->end(net::close_cause::upgrade_refused, 451);
+  CHECK(
+      says(socket->closed.value_or(net::close_info{}).detail, "451 means that the exchange does not serve that place"));
+  CHECK(rig.events() == std::vector<std::string>{"egress_banned!"});
+  CHECK(rig.ban_left() == 605s);
+}
+
+} // namespace cafnode::egress
