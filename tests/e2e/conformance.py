@@ -7,9 +7,12 @@ import sys
 import time
 import traceback
 
+import conformance_denials  # noqa: F401
 import conformance_failures  # noqa: F401
+import conformance_lifetimes  # noqa: F401
 import conformance_orders  # noqa: F401
 import conformance_strategies  # noqa: F401
+import conformance_timers  # noqa: F401
 from conformance_rig import SCENARIOS
 from conformance_venues import VENUES
 

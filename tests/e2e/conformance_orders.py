@@ -39,7 +39,8 @@ def a_wrong_key_is_told_and_not_tried_again_at_once(binaries, venue):
         answer = rig.request("POST", "/orders", rig.order_body("a"))[1]
         expect(reason_of(answer) == "not_live", f"an order is not refused: {answer}")
         logins = market.log("authenticated")
-        expect(1 <= len(logins) <= 2 and not any(each["ok"] for each in logins), f"one try a socket, not {logins}")
+        tries = (0,) if venue.has_listen_key else (1, 2)  # with a listen key no socket logs in
+        expect(len(logins) in tries and not any(each["ok"] for each in logins), f"one try a socket, not {logins}")
         expect("not-the-secret" not in rig.log("tokyo-1"), "the secret is in the log")
 
 
@@ -74,7 +75,7 @@ def instrument_rules_refuse_before_sending(binaries, venue):
         listed = f"/instruments/{venue.instrument}?exchange=first"
         wait_for("the instruments are read", lambda: rig.request("GET", listed)[0] == 200)
         refusals = [rig.refused("off_tick", "tick", f"{FAR}.00001"),
-                    rig.refused("bad_amount", "lot", amount=str(venue.lot + Decimal("0.00000001"))),
+                    rig.refused("bad_amount", "lot", amount=str(venue.off_lot or venue.lot + Decimal("0.00000001"))),
                     rig.refused("unknown_instrument", "name", instrument="NOSUCH")]
         if venue.cheap_lot:
             instrument, amount = venue.cheap_lot
@@ -130,8 +131,9 @@ def a_liquidation_is_a_warning_and_explains_the_position(binaries, venue):
     with trading(binaries, venue) as (rig, market):
         rig.place("long", price=None, lots=3)
         rig.wait_for_order("long", "filled", 3)
-        order = rig.get("/orders?all=1")["orders"][0]
-        expect(Decimal(order["price"]) == 0 < Decimal(order["average_price"]), f"a market order has a price: {order}")
+        order = wait_for("its average price is known", lambda: [
+            each for each in rig.get("/orders?all=1")["orders"] if Decimal(each["average_price"]) > 0])[0]
+        expect(Decimal(order["price"]) == 0, f"a market order has a price: {order}")
         wait_for("the position is compared", lambda: rig.get("/positions")["positions"][0]["agree"])
         market.fault(**venue.liquidation)
         wait_for("the liquidation is named", lambda: "liquidation" in str(rig.events("upkeep_failed")))

@@ -18,7 +18,8 @@ FAR = 50_000  # a bid at this price rests
 ALARMS = ("order_alarm", "position_differs", "protocol_fault")
 EARLY = ("over_budget", "not_live", "not_master", "stale_mark", "too_many_requests")
 SCENARIOS = []
-os.environ.update(CONFORMANCE_SECRET="sim-secret", CONFORMANCE_WRONG_SECRET="not-the-secret")
+os.environ.update(CONFORMANCE_SECRET="sim-secret", CONFORMANCE_WRONG_SECRET="not-the-secret",
+                  CONFORMANCE_PASSPHRASE="sim-passphrase")
 
 
 def scenario(is_basic=False, needs=lambda venue: True):
@@ -86,7 +87,8 @@ def left_of(order):
 
 def exchange_entry(name, venue, market, connections):
     return {"name": name, **venue.entry, "url": market.url, "connect": {"backoff": {"cap": "1s"}},
-            "auth": {"client_id": "sim-key", "client_secret": {"from": "env", "name": "CONFORMANCE_SECRET"}},
+            "auth": {"client_id": "sim-key", "client_secret": {"from": "env", "name": "CONFORMANCE_SECRET"},
+                     **venue.auth},
             "connections": connections}
 
 

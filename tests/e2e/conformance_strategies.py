@@ -87,7 +87,7 @@ async def limits_count_with_the_mark_price(binaries, venue):
         await socket.refused("limit_collar", "order.place", **order, amount=str(venue.lot), price=FAR)
         await socket.refused("limit_position", "order.place", **order, amount=str(2 * venue.lot), price=near)
         is_inverse = (await socket.call("instruments", name=venue.instrument))["instruments"][0]["inverse"]
-        value = venue.lot * (1 if is_inverse else near)
+        value = venue.lot * venue.contract * (1 if is_inverse else near)
         valued = await rig.strategy("valued", f"--pool orders --max-value {value * Decimal('1.5'):f}")
         await place(valued, venue, "small", near)
         await valued.refused("limit_value", "order.place", **order, amount=str(2 * venue.lot), price=near)
@@ -101,7 +101,7 @@ def the_example_strategy_quotes(binaries, venue):
                        "CAF_SECRET": rig.key("maker"), "CAF_GATEWAY": f"127.0.0.1:{rig.gateways[TOKYO]}"}
         rig.allowed_alarms = ("order_alarm",)  # the market may run into an edited quote
         with subprocess.Popen([sys.executable, "-B", ROOT / "clients/python/examples/market_maker.py",
-                               venue.instrument, str(venue.lot)], env=environment) as maker:
+                               venue.instrument], env=environment) as maker:
             try:
                 wait_for("it quotes both sides",
                          lambda: {each["side"] for each in market.log("order_placed")} == {"buy", "sell"})
@@ -192,7 +192,7 @@ async def two_exchanges_in_one_node_stay_apart(binaries, venue):
         status, found = rig.request("GET", f"/market/ticker?instrument={other.instrument}")
         expect("name the exchange" in str(found) if venue.instrument == other.instrument else status == 200,
                f"the ticker of a symbol without its exchange is {found}")
-        if venue.instrument == other.instrument:  # one position and one limit would stand for two instruments
+        if venue.has_positions != other.has_positions:  # one position and one limit would stand for spot and a future
             await both.refused("not_permitted", "order.place", instrument=venue.instrument, side="buy",
                                amount=str(venue.lot), price=FAR)
         else:
