@@ -37,7 +37,9 @@ chaos::script_stage stage_for(const std::string& name) {
   chaos::script_stage stage;
   stage.nodes = name.starts_with("region") ? 5 : 3;
   stage.apart = name.ends_with("continents") ? chaos::distances::continents : chaos::distances::metro;
-  stage.venue = name.starts_with("bybit") ? conf::venue::bybit : conf::venue::deribit;
+  const auto& venues = conf::words_of(conf::venue{});
+  if (const auto named = std::ranges::find(venues, name.substr(0, name.find('_'))); named != venues.end())
+    stage.venue = static_cast<conf::venue>(named - venues.begin());
   stage.pool.emplace().rebalance = false;
   return stage;
 }

@@ -13,6 +13,8 @@ struct pools_options {
                                  "master_killed_continents",
                                  "region_lost_continents",
                                  "bybit_node_killed",
+                                 "okx_node_killed",
+                                 "binance_node_killed",
                                  "move",
                                  "placement",
                                  "big_takeover",
