@@ -6,12 +6,14 @@
 #include "actors/egress/way.hpp"
 #include "actors/session/from_config.hpp"
 #include "actors/session/machine_runner.hpp"
+#include "runtime/base/rng.hpp"
 #include "runtime/net/tls_source.hpp"
 #include "runtime/process/process_base.hpp"
 #include "runtime/process/spawn.hpp"
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace cafnode::session {
@@ -19,6 +21,8 @@ namespace cafnode::session {
 namespace {
 
 constexpr std::chrono::seconds answers_within{5};
+constexpr std::uint16_t too_many_dials = 429;
+constexpr int redials_max = 3;
 
 struct check_inputs {
   std::shared_ptr<connection_seat> seat;
@@ -85,7 +89,7 @@ private:
     if (exchange.url.tls)
       trust_ = std::make_shared<net::tls_source>(net::tls_client_options{exchange.url.ca_file, true});
     const auto step = [this] { guarded([this] { runner_->step(); }); };
-    runner_.emplace(venue_of(exchange).make(std::move(inputs_->login)),
+    runner_.emplace(venue_of(exchange).make(inputs_->login),
                     runner_tools{std::bind_front(&login_check::make_link, this),
                                  std::bind_front(&login_check::make_call, this), [this] { return now(); }, step,
                                  [this, step](base::duration wait) { tick_ = after(wait, step); }},
@@ -137,7 +141,23 @@ private:
   }
 
   void on_closed(const net::close_info& info) override {
-    end(fmt::format("{}: {}", net::to_string(info.cause), info.detail));
+    auto why = fmt::format("{}: {}", net::to_string(info.cause), info.detail);
+    const bool counts_dials = venue_of(*inputs_->wanted.exchange).address.dials != 0;
+    if (info.http_status != too_many_dials || !counts_dials || !inputs_->done || ++redials_ > redials_max)
+      return end(std::move(why));
+    overdue_ = std::move(why);
+    dial_again(info.retry_after);
+  }
+
+  /// All nodes check a key at once, and may share an address whose dials the exchange counts.
+  void dial_again(std::chrono::milliseconds asked_for) {
+    base::rng chance{inputs_->login.nonce_seed + std::hash<std::string>{}(inputs_->wanted.node)};
+    inputs_->login.nonce_seed = chance.next();
+    retry_ = after(std::max(asked_for, std::chrono::milliseconds{chance.between(1000, 2000)}), [this] {
+      tick_.cancel();
+      runner_.reset();
+      dial();
+    });
   }
 
   [[nodiscard]] const venues::account_query& query() const { return venue_of(*inputs_->wanted.exchange).account; }
@@ -174,6 +194,7 @@ private:
   process::timer retry_;
   process::timer deadline_;
   venues::request_id request_ = 0;
+  int redials_ = 0;
 };
 
 } // namespace
