@@ -1,3 +1,4 @@
+#include "actors/session/connection_key.hpp"
 #include "actors/session/exchange_client.hpp"
 #include "actors/session/path_calls.hpp"
 
@@ -90,7 +91,7 @@ void exchange_client::renew_in_turn(const std::string& why, base::time_point at_
     return;
   const auto& budget = context_->outside.budget;
   const auto at = now().steady;
-  if (budget && at < at_latest && !budget->renewals().take(context_.get(), at))
+  if (budget && at < at_latest && !budget->renewals().take(connection_key(context_->config.path), at))
     ending_timer_ = after(turn_looked_at, [this, why, at_latest] { renew_in_turn(why, at_latest); });
   else
     hand_over("ending", why);

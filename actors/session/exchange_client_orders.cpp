@@ -1,3 +1,4 @@
+#include "actors/session/connection_key.hpp"
 #include "actors/session/counting.hpp"
 #include "actors/session/exchange_client.hpp"
 #include "runtime/base/points.hpp"
@@ -47,7 +48,7 @@ void exchange_client::on_reconciled(const reconcile_summary& summary) {
   context_->refusals.accepted();
   context_->spending.end_turn(now().steady);
   if (const auto& budget = context_->outside.budget)
-    budget->renewals().give_back(context_.get());
+    budget->renewals().give_back(connection_key(context_->config.path));
   // Before others can see that it is live: what they ask for then finds the gate open.
   if (gate_)
     process::tell(*this, gate_, orders_allowed{true});

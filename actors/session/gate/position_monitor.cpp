@@ -3,6 +3,7 @@
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/restore_rules.hpp"
+#include "actors/session/connection_key.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -12,6 +13,10 @@
 namespace cafnode::session::gate {
 
 namespace {
+
+orders::account_positions::comparer key_of(const gate_core& core) {
+  return connection_key(core.context.config.path);
+}
 
 /// Whether an instrument can be held, by what the exchange lists: what expires is settled, which is no trade.
 std::function<bool(std::string_view)> holdable(const session_outside& outside, const orders::position_sizes& listed,
@@ -63,18 +68,18 @@ void position_monitor::compare() {
     return;
   const auto pause =
       core_.context.positions->use_lag(std::chrono::milliseconds{core_.context.config.care.proof.lag_max_ms});
-  const auto question = core_.context.positions->next(&core_.context, at);
+  const auto question = core_.context.positions->next(key_of(core_), at);
   if (!question) {
     // A long pause outlasts several calls, which must not put off its end.
     const bool is_timed = pause > orders::account_positions::pause && at < timer_due_;
-    if (core_.context.positions->is_at_it(&core_.context) && !is_timed) {
+    if (core_.context.positions->is_at_it(key_of(core_)) && !is_timed) {
       timer_due_ = at + pause;
       timer_ = core_.self.after(pause, [this] { compare(); });
     }
     return;
   }
   if (refusals_.wait(*question, at) != base::duration{} || core_.policy.admit_query(credits, at) != gate_verdict::pass)
-    return core_.context.positions->failed(&core_.context, at);
+    return core_.context.positions->failed(key_of(core_), at);
   asked_ = *question;
   token_ = core_.ask(*question);
 }
@@ -99,13 +104,13 @@ bool position_monitor::take(const order_news& news) {
     all.at_ms = sizes->exchange_ms != 0 ? sizes->exchange_ms : core_.context.exchange.ms(core_.now());
     all.has_positions = holdable(core_.context.outside, all.sizes, all.at_ms);
     all.has_ended = ended(core_.context.outside, all.at_ms, core_.now());
-    shared.listed(&core_.context, all, core_.now().steady);
+    shared.listed(key_of(core_), all, core_.now().steady);
   } else if (trades != nullptr) {
-    if (const auto found = shared.traded(&core_.context, *trades, core_.now().steady))
+    if (const auto found = shared.traded(key_of(core_), *trades, core_.now().steady))
       publish(*found);
     learn_found_trades();
   } else {
-    shared.failed(&core_.context, core_.now().steady);
+    shared.failed(key_of(core_), core_.now().steady);
     return true;
   }
   compare(); // what else there is to ask
