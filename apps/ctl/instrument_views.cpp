@@ -33,6 +33,11 @@ std::string expiry_text(const value& instrument) {
                      minutes % 60);
 }
 
+std::string contract_text(const value& instrument) {
+  const std::string unit = text_at(instrument, "/unit_size");
+  return unit == "-" ? text_at(instrument, "/contract") : unit;
+}
+
 std::string instrument_rules_text(const value& each, const look& how) {
   const std::string state = text_at(each, "/state");
   std::string out =
@@ -42,10 +47,11 @@ std::string instrument_rules_text(const value& each, const look& how) {
     out += fmt::format("{:<10}{}\n", title, text);
   };
   line("prices", "multiples of " + ticks_text(each));
-  line("amounts", fmt::format("{} at least, in steps of {}; a contract is {}", text_at(each, "/amount_min"),
-                              text_at(each, "/amount_step"), text_at(each, "/contract")));
-  if (const std::string unit = text_at(each, "/unit_size"); unit != "-")
-    line("unit", "amounts count contracts, each of " + unit);
+  line("amounts", fmt::format("{}{} at least, in steps of {}; a contract is {}", text_at(each, "/amount_min"),
+                              text_at(each, "/unit_size") == "-" ? "" : " contracts", text_at(each, "/amount_step"),
+                              contract_text(each)));
+  if (const std::string why = text_at(each, "/unusable"); why != "-")
+    line("unusable", why);
   if (const std::string least = text_at(each, "/value_min"); least != "-")
     line("value", least + " at least, in the quote currency");
   line("currency", text_at(each, "/currency"));
@@ -66,7 +72,7 @@ std::string instruments_text(const value& instruments, const look& how) {
               {"CONTRACT", align::right, 20},
               {"EXPIRES", align::left, 50}}};
   for (const value& each : list_at(instruments, "/instruments")) {
-    const std::string state = text_at(each, "/state");
+    const std::string state = text_at(each, "/unusable") == "-" ? text_at(each, "/state") : "unusable";
     rows.add({{text_at(each, "/name"), tint::bold},
               {text_at(each, "/exchange")},
               {text_at(each, "/kind")},
@@ -74,7 +80,7 @@ std::string instruments_text(const value& instruments, const look& how) {
               {ticks_text(each)},
               {text_at(each, "/amount_min")},
               {text_at(each, "/amount_step")},
-              {text_at(each, "/contract")},
+              {contract_text(each)},
               {expiry_text(each)}});
   }
   std::string out = rows.text(how);
