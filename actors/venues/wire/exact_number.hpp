@@ -47,6 +47,13 @@ namespace cafnode::venues {
   return true;
 }
 
+/// The number of eight digits, each given by its value in one byte, the first in the lowest.
+[[nodiscard]] constexpr std::uint64_t join_eight_digits(std::uint64_t digits) noexcept {
+  digits = (digits * 10 + (digits >> 8U)) & 0x00FF'00FF'00FF'00FF;
+  digits = (digits * 100 + (digits >> 16U)) & 0x0000'FFFF'0000'FFFF;
+  return (digits * 10'000 + (digits >> 32U)) & 0xFFFF'FFFF;
+}
+
 /// Reads digits with at most one point between them, one to eight characters in all, in one step. It loads eight bytes
 /// from the start of `text`, however short that is. False, and `to` left alone, for anything else.
 [[nodiscard]] inline bool parse_short(std::string_view text, base::decimal& to) noexcept {
@@ -67,10 +74,7 @@ namespace cafnode::venues {
     digits = (digits >> (point + 8) << (point + 8)) | (digits & ((std::uint64_t{1} << point) - 1)) << 8U;
     places = 7 - point / 8;
   }
-  digits = (digits * 10 + (digits >> 8U)) & 0x00FF'00FF'00FF'00FF;
-  digits = (digits * 100 + (digits >> 16U)) & 0x0000'FFFF'0000'FFFF;
-  digits = (digits * 10'000 + (digits >> 32U)) & 0xFFFF'FFFF;
-  to = base::decimal::from_raw(static_cast<std::int64_t>(digits * scale[places]));
+  to = base::decimal::from_raw(static_cast<std::int64_t>(join_eight_digits(digits) * scale[places]));
   return true;
 }
 
@@ -78,6 +82,19 @@ namespace cafnode::venues {
 [[nodiscard]] inline bool parse_plain_whole(std::string_view text, std::int64_t& to) noexcept {
   if (text.empty() || text.size() > 18 || (text.front() == '0' && text.size() > 1))
     return false;
+  if (std::endian::native == std::endian::little && text.size() > 8 && text.size() <= 16) { // times and ids
+    constexpr std::uint64_t each_byte = 0x0101'0101'0101'0101;
+    std::uint64_t high = 0;
+    std::uint64_t low = 0;
+    std::memcpy(&high, text.data(), sizeof high);
+    std::memcpy(&low, text.data() + text.size() - sizeof low, sizeof low);
+    high = (high ^ each_byte * '0') << (8 * (16 - text.size()));
+    low ^= each_byte * '0';
+    if ((((high + each_byte * 0x76) | high | (low + each_byte * 0x76) | low) & each_byte * 0x80) != 0)
+      return false;
+    to = static_cast<std::int64_t>(join_eight_digits(high) * 100'000'000 + join_eight_digits(low));
+    return true;
+  }
   std::int64_t value = 0;
   for (const char c : text) {
     const unsigned digit = static_cast<unsigned char>(c) - unsigned{'0'};

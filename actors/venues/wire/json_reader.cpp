@@ -32,7 +32,8 @@ bool reader::start(std::string_view text) {
   field_fault_.reset();
   notes_.clear();
   passed_over_ = 0;
-  unescaped_.clear();
+  if (!unescaped_.empty())
+    unescaped_.clear();
   text_ = text;
   has_escapes_ = text.find('\\') != std::string_view::npos;
   const char* why = nullptr;
@@ -114,6 +115,19 @@ bool reader::lacks(char c, std::string_view where) {
   return fail(fault_kind::not_json, c == '\0' ? std::string{"lacks a value"} : std::string{"lacks a "} + c, where);
 }
 
+reader::step reader::next_spaced_key(bool first, std::string_view where, std::string_view& key) {
+  if (!first && !expect(',', where))
+    return step::fault;
+  const auto name = token();
+  if (name.size() < 2 || name.front() != '"' || name.back() != '"') {
+    lacks('"', where);
+    return step::fault;
+  }
+  key = name.substr(1, name.size() - 2);
+  ++at_;
+  return expect(':', where) ? step::key : step::fault;
+}
+
 bool reader::skip_rest() {
   for (std::size_t depth = 1; depth > 0; ++at_) {
     if (at_end())
@@ -164,10 +178,15 @@ bool reader::unescape(std::string_view escaped, std::string_view key, std::strin
 
 bool reader::number(std::string_view key, base::decimal& to, bool round) {
   const auto found = token();
-  if (parse_plain(found, to)) {
-    ++at_;
-    return true;
-  }
+  const bool has_leading_zero = found.size() > 1 && found[0] == '0' && found[1] != '.'; // no number of JSON
+  if (has_leading_zero || !(parse_short(found, to) || parse_plain(found, to)))
+    return unusual_number(key, to, round);
+  ++at_;
+  return true;
+}
+
+[[gnu::noinline]] bool reader::unusual_number(std::string_view key, base::decimal& to, bool round) {
+  const auto found = token();
   const auto digits = without_quotes(found);
   const auto parsed = round ? base::decimal::parse_rounded(digits) : base::decimal::parse(digits);
   if (parsed.has_value() || (parsed.fault() == base::decimal_fault::too_precise && parse_noisy(digits, to))) {
@@ -180,15 +199,15 @@ bool reader::number(std::string_view key, base::decimal& to, bool round) {
   return fail(fault_kind::bad_number, "cannot be held exactly", key, found);
 }
 
-bool reader::exact(std::string_view key, base::decimal& to) {
+[[gnu::flatten]] bool reader::exact(std::string_view key, base::decimal& to) {
   return number(key, to, false);
 }
 
-bool reader::exact_or_null(std::string_view key, base::decimal& to) {
+[[gnu::flatten]] bool reader::exact_or_null(std::string_view key, base::decimal& to) {
   return is_null() || number(key, to, false);
 }
 
-bool reader::rounded_or_null(std::string_view key, base::decimal& to) {
+[[gnu::flatten]] bool reader::rounded_or_null(std::string_view key, base::decimal& to) {
   return is_null() || number(key, to, true);
 }
 

@@ -51,7 +51,7 @@ public:
   }
 
   /// The index of `key`; N when it is not known.
-  [[nodiscard]] std::size_t find(std::string_view key) const noexcept {
+  [[nodiscard, gnu::always_inline]] std::size_t find(std::string_view key) const noexcept {
     if (key.empty())
       return N;
     std::size_t i = first_[slot_of(key)];
@@ -79,7 +79,8 @@ private:
 };
 
 /// Walks over a JSON text by its structure index and keeps the first thing that is wrong. It stands before one value at
-/// a time; reading the value moves behind it. Every function gives false when something is wrong.
+/// a time; reading the value moves behind it. Every function gives false when something is wrong. What runs for each
+/// key is inlined by force: in a large batch of sources the compiler stops inlining by itself.
 class reader {
 public:
   using mark = const std::uint32_t*;
@@ -130,7 +131,7 @@ public:
   [[nodiscard]] char peek_at(mark there) const noexcept { return there == end_ ? '\0' : text_[*there]; }
 
   /// What stands here if it is no object and no array, quotes included.
-  [[nodiscard]] std::string_view token() const noexcept {
+  [[nodiscard, gnu::always_inline]] std::string_view token() const noexcept {
     if (at_end())
       return {};
     const char* first = text_.data() + *at_;
@@ -143,19 +144,19 @@ public:
   [[nodiscard]] bool is_null() const noexcept { return token() == "null"; }
 
   static bool begins_value(char c) noexcept {
-    return c == '{' || c == '[' || c == '"' || c == '-' || (c >= '0' && c <= '9') || c == 't' || c == 'f' || c == 'n';
+    return c == '"' || (c >= '0' && c <= '9') || c == '{' || c == '[' || c == '-' || c == 't' || c == 'f' || c == 'n';
   }
 
   /// Moves behind whatever stands here.
-  bool skip() {
-    if (at_end() || !begins_value(peek()))
-      return lacks('\0', "frame");
+  [[gnu::always_inline]] bool skip() {
     const char c = peek();
+    if (!begins_value(c))
+      return lacks('\0', "frame");
     ++at_;
     return (c != '{' && c != '[') || skip_rest();
   }
 
-  bool expect(char c, std::string_view where) {
+  [[gnu::always_inline]] bool expect(char c, std::string_view where) {
     if (peek() != c)
       return lacks(c, where);
     ++at_;
@@ -179,21 +180,19 @@ public:
   /// The next key of an object and the colon behind it; `first` right behind the opening bracket.
   enum class step { key, end, fault };
 
-  step next_key(bool first, std::string_view where, std::string_view& key) {
-    if (peek() == '}') {
-      ++at_;
-      return step::end;
+  [[gnu::always_inline]] step next_key(bool first, std::string_view where, std::string_view& key) {
+    const char* const text = text_.data();
+    const mark name = first ? at_ : at_ + 1;
+    if (end_ - at_ >= 3 && (first || text[*at_] == ',') && text[name[0]] == '"' && text[name[1]] == ':' &&
+        text[name[1] - 1] == '"') {
+      key = {text + name[0] + 1, name[1] - name[0] - 2};
+      at_ = name + 2;
+      return step::key;
     }
-    if (!first && !expect(',', where))
-      return step::fault;
-    const auto name = token();
-    if (name.size() < 2 || name.front() != '"' || name.back() != '"') {
-      lacks('"', where);
-      return step::fault;
-    }
-    key = name.substr(1, name.size() - 2);
+    if (peek() != '}')
+      return next_spaced_key(first, where, key);
     ++at_;
-    return expect(':', where) ? step::key : step::fault;
+    return step::end;
   }
 
   /// Reads an object: calls `read(index, name)` before each value whose key is known, and passes over what was not
@@ -336,6 +335,7 @@ private:
   // Control characters that are no space never come this far: the index refuses them, or starts a token with them.
   static bool is_space(char c) noexcept { return static_cast<unsigned char>(c) <= ' '; }
 
+  step next_spaced_key(bool first, std::string_view where, std::string_view& key);
   bool skip_rest();
   bool lacks(char c, std::string_view where);
 
@@ -346,6 +346,7 @@ private:
   }
 
   bool number(std::string_view key, base::decimal& to, bool round);
+  bool unusual_number(std::string_view key, base::decimal& to, bool round);
   bool unescape(std::string_view escaped, std::string_view key, std::string_view& to);
 
   std::string_view text_;

@@ -3,7 +3,7 @@ cafnode_test(venues_tests
     deribit_auth_test.cpp deribit_bad_input_test.cpp deribit_change_drawn_test.cpp deribit_change_test.cpp
     deribit_deaf_test.cpp deribit_frames_test.cpp
     deribit_handshake_test.cpp deribit_instruments_test.cpp deribit_mutation_test.cpp deribit_orders_test.cpp
-    deribit_account_test.cpp deribit_rig.cpp frame_files.cpp
+    deribit_account_test.cpp deribit_rig.cpp frame_files.cpp wire_test.cpp
     deribit_subscription_test.cpp deribit_tables_test.cpp deribit_tomorrow_test.cpp deribit_upkeep_test.cpp
   DEPS cafnode::venues LABELS unit)
 
@@ -20,12 +20,11 @@ foreach(mutant IN ITEMS dcp_is_user duplicate_is_refusal first_page_only fresh_w
     ENVIRONMENT CAFNODE_TEST_MUTANT=bybit_${mutant} PASS_REGULAR_EXPRESSION "Status: FAILURE")
 endforeach()
 
-file(GLOB binance_cost binance_cost_test.cpp)
 cafnode_test(binance_tests POINTS
   SOURCES
     binance_countdown_test.cpp binance_frames_test.cpp binance_market_test.cpp binance_orders_test.cpp
     binance_queries_test.cpp binance_setup_test.cpp binance_signature_test.cpp seed_damage_test.cpp mutant_switch.cpp
-    ../../fuzz/binance_fuzz.cpp ${binance_cost}
+    ../../fuzz/binance_fuzz.cpp
   DEPS cafnode::venues LABELS unit)
 target_compile_definitions(binance_tests PRIVATE CAFNODE_FUZZ_TARGET="binance_fuzz")
 
