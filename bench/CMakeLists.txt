@@ -1,6 +1,7 @@
 cafnode_program(caf-bench PRECOMPILED caf
   SOURCES bare_client.cpp bare_disk.cpp bare_writer.cpp bench_main.cpp cluster_bench.cpp config_bed.cpp
-          config_bench.cpp connections_bench.cpp contestant.cpp decode_bench.cpp heartbeat_bench.cpp ledger_bench.cpp
+          config_bench.cpp connections_bench.cpp contestant.cpp decode_bench.cpp decode_machine.cpp
+          heartbeat_bench.cpp ledger_bench.cpp
           order_exchange.cpp order_source.cpp order_wire.cpp orders_bench.cpp place_bench.cpp processor.cpp report.cpp
           scratch_folder.cpp session_bed.cpp sim_bench.cpp simulator.cpp storm_bench.cpp stub_exchange.cpp
           supervise_bare.cpp supervise_bed.cpp supervise_bench.cpp supervise_otp.cpp supervise_ours.cpp

@@ -236,6 +236,9 @@ int run(int argc, char** argv) {
 
   auto* decode = app.add_subcommand("decode", "Frames per second through the protocol machine, beside JSON libraries");
   decode->add_option("--frames", sizes.decode.frames, "Folder of Deribit frames")->capture_default_str();
+  decode->add_option("--rounds", sizes.decode.rounds, "Of each case; few suffice under callgrind")
+      ->check(CLI::Range(1, 100'000))
+      ->capture_default_str();
   decode->callback([&] { bench = [&] { return decode_report(sizes.decode); }; });
 
   add_supervise(app, &sizes.supervise, bench);
