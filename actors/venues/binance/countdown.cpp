@@ -26,7 +26,7 @@ bool countdown::start(const std::string& symbol) {
   if (timers_.size() >= active_symbols::symbols_max && !timers_.contains(symbol))
     return false;
   auto& of = timers_[symbol];
-  const bool is_started = of.under_way != 0 || set(symbol, of);
+  const bool is_started = of.under_way != 0 || ((!of.has_failed || link_.now().steady >= of.due) && set(symbol, of));
   due_ = sooner(due_, of.due);
   return is_started;
 }
@@ -71,7 +71,8 @@ void countdown::on_answer(const std::string& symbol, base::moment asked, const r
   } else if (failure->code == code_unknown_symbol) {
     of.due = now + 2 * active_symbols::doubt_lasts; // it can have no orders
   } else {
-    const auto retry_in = std::min<base::duration>(period(), countdown_retry_max);
+    // Only the first retry is quick: in an outage these requests would spend all the weight of the address.
+    const auto retry_in = of.has_failed ? period() : std::min<base::duration>(period(), countdown_retry_max);
     of.due = std::min(of.due, now + retry_in);
     due_ = sooner(due_, of.due);
     if (!std::exchange(of.has_failed, true))

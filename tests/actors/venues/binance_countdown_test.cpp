@@ -110,10 +110,16 @@ TEST_CASE("binance: a renewal that fails is told once, and no order leaves under
   one.go_live();
   one.feed(1, update());
   CHECK(renewals_in(one, 1s) == 1);
+  int requests = 0;
   for (int second = 0; second < 20; ++second)
-    for (one.pass(1s); !one.asked.empty();)
+    for (one.pass(1s); !one.asked.empty(); ++requests)
       one.answer("", 502);
+  CHECK(requests == 2);
   CHECK(has(one.take<upkeep_failed>().text, "the countdown of BTCUSDT was not renewed"));
+  one.place();
+  one.pass(1ms);
+  CHECK((one.take<request_failed>().disposition == disposition::retry && one.sent[0].empty() && one.asked.empty()));
+  one.pass(2s);
   one.place();
   CHECK(one.sent[0].empty());
   one.answer(countdown_answer);

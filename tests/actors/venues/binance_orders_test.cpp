@@ -205,9 +205,8 @@ TEST_CASE("binance: words and events that are not known are faults, and cost not
 TEST_CASE("binance: a position is signed, and one in hedge mode stops the connection") {
   rig one;
   one.go_live();
-  one.feed(
-      1,
-      R"({"a":{"P":[{"s":"BTCUSDT","pa":"-2","ep":"9","ps":"BOTH"},{"s":"BTCUSDT","pa":"0","ps":"LONG"}]},"e":"ACCOUNT_UPDATE"})");
+  one.feed(1, R"({"a":{"P":[{"s":"BTCUSDT","pa":"-2","ep":"9","ps":"BOTH"},)"
+              R"({"s":"BTCUSDT","pa":"0","ps":"LONG"}]},"e":"ACCOUNT_UPDATE"})");
   CHECK((one.take<position_changed>().position.size == number("-2") && !one.ended));
   SUBCASE("a position") {
     one.feed(1, R"({"e":"ACCOUNT_UPDATE","a":{"P":[{"s":"BTCUSDT","pa":"1","ps":"LONG"}]}})");

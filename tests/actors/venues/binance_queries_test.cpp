@@ -176,7 +176,8 @@ TEST_CASE("binance: an instrument that is too fine is refused by name, and the r
   rig one{watching({})};
   one.venue->list_instruments({}, one.now, one);
   one.answer(
-      R"({"symbols":[{"symbol":"TINY","status":"TRADING","filters":[{"tickSize":"0.000000001","filterType":"PRICE_FILTER"}]},)"
+      R"({"symbols":[{"symbol":"TINY","status":"TRADING","filters":[)"
+      R"({"tickSize":"0.000000001","filterType":"PRICE_FILTER"}]},)"
       R"({"symbol":"A_270326","status":"SETTLING","deliveryDate":1806048000000,"filters":[)"
       R"({"filterType":"LOT_SIZE","stepSize":"0.1","minQty":"1"},{"stepSize":"5","filterType":"MARKET_LOT_SIZE"}]}]})");
 
