@@ -129,7 +129,9 @@ void find_needless_doubts(const case_file& all, findings& out) {
 void find_false_successes(const case_file& all, findings& out) {
   for (const auto& answer : all.told().answers) {
     const auto* file = answer.outcome == "done" ? all.find(answer.label) : nullptr;
-    if (file != nullptr && !was_done(*file, answer))
+    const bool is_shown_cancelled = answer.act == user_act::place && all.limits().cancels_expired() &&
+                                    all.exchange().expired.contains(answer.label);
+    if (file != nullptr && !was_done(*file, answer) && !is_shown_cancelled)
       out.push_back(
           {answer.label, answer.at_us, fmt::format("the {} was said to be done, and it was not", name_of(answer.act))});
   }

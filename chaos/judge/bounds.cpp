@@ -21,10 +21,12 @@ bounds bounds_on(std::string_view venue, std::chrono::milliseconds query_lag, st
   limits.reports_limits = !row.rate_rules.empty();
   limits.ban_us = std::chrono::microseconds{row.address.ban_lasts}.count();
   limits.warns_of_bans = row.address.warning_status != 0;
+  limits.weight_window_us = limits.warns_of_bans ? std::chrono::microseconds{row.address.http_window}.count() : 0;
   const auto& own = simulated(venue_named(venue).value_or(conf::venue{}));
   limits.has_listen_key = own.has_listen_key;
   limits.announces_restarts = own.announces_restarts;
   limits.timer_path = own.timer_path;
+  limits.account_path = own.account_path;
   limits.tells_timer_cancels = row.orders.tells_cancel_cause;
   limits.cancel_after_us = std::chrono::microseconds{cancel_after}.count();
   return limits;

@@ -19,21 +19,26 @@ struct bounds {
   std::int64_t order_us = 250'000;            // one order: 5 come back each second, of which a node leaves some
 
   // From the venue's row.
-  bool ends_with_connection = true; // cancel-on-disconnect takes the orders of one connection
-  bool only_acknowledges = false;   // what a request did is told later, by the stream
-  bool remembers_labels = false;    // so an order that was proven absent is sent again under its label
-  bool client_pings = false;        // the exchange asks for no sign of life
-  bool reports_limits = false;      // a request beyond a limit is refused, and the connection stays
-  std::int64_t ban_us = 0;          // how long an address stays away after a ban; 0: the venue has none
-  bool warns_of_bans = false;       // an address is told that it is over its limit before it is banned
+  bool ends_with_connection = true;  // cancel-on-disconnect takes the orders of one connection
+  bool only_acknowledges = false;    // what a request did is told later, by the stream
+  bool remembers_labels = false;     // so an order that was proven absent is sent again under its label
+  bool client_pings = false;         // the exchange asks for no sign of life
+  bool reports_limits = false;       // a request beyond a limit is refused, and the connection stays
+  std::int64_t ban_us = 0;           // how long an address stays away after a ban; 0: the venue has none
+  bool warns_of_bans = false;        // an address is told that it is over its limit before it is banned
+  std::int64_t weight_window_us = 0; // in which it counts the weight of requests then
   bool has_listen_key = false;
   bool announces_restarts = false;
   std::string_view timer_path{};    // of the request that sets a cancel timer; empty: the venue has none
+  std::string_view account_path{};  // of the request by which a new connection checks its account
   bool tells_timer_cancels = false; // else they look like a person's
   std::int64_t cancel_after_us = 0; // of the nodes' timers; 0: they are not known to set any
 
   /// Whether a second order may get the label of one that has ended, and orders outlive their connection.
   [[nodiscard]] bool frees_labels() const noexcept { return !remembers_labels && !ends_with_connection; }
+
+  /// Whether an order that was taken, and then found too old by the engine, is shown as cancelled by the exchange.
+  [[nodiscard]] bool cancels_expired() const noexcept { return frees_labels() && only_acknowledges; }
 
   /// How many of so many requests may be refused for their rate.
   [[nodiscard]] std::size_t overruns_max(std::size_t requests) const noexcept {

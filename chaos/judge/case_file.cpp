@@ -9,8 +9,14 @@ namespace cafnode::chaos {
 namespace {
 
 /// Whoever meets a ban stays away for as long as bans last, whenever the exchange lifts it.
-std::vector<trouble> troubles_of(const exchange_story& exchange, const bounds& limits) {
+/// What mending a fault has spent of an address's weight is missing until its window has passed.
+std::vector<trouble> troubles_of(const exchange_story& exchange, const testimony& told, const bounds& limits) {
   auto all = exchange.troubles;
+  const quiet_times quiet{told.troubles, exchange.troubles};
+  for (const auto& each : told.events)
+    if (limits.weight_window_us > 0 && is_out_of_weight(each.what.cause) &&
+        quiet.quiet_for(each.at_us) < std::min(each.at_us, limits.weight_window_us + limits.look_every_us))
+      all.push_back({each.at_us, each.at_us + limits.query_deadline_us, "address_spent", {}});
   for (const auto& each : exchange.knocks)
     all.push_back({each.at_us, each.at_us + limits.ban_us + limits.query_deadline_us, "exchange_ban", {}});
   return all;
@@ -26,6 +32,11 @@ bool case_file::has_restarted(std::int64_t from_us, std::int64_t to_us) const {
   return std::ranges::any_of(told_.troubles, [&](const trouble& one) {
     return ends_nodes(one) && one.from_us <= to_us && (one.to_us < 0 || one.to_us >= from_us);
   });
+}
+
+bool is_out_of_weight(std::string_view cause) noexcept {
+  return cause.find("has used its budget") != std::string_view::npos ||
+         cause.find(" has counted ") != std::string_view::npos;
 }
 
 std::string_view field_of(const observe::event& from, std::string_view key) noexcept {
@@ -49,7 +60,7 @@ std::string_view connection_of(const observe::event& from) noexcept {
 }
 
 case_file::case_file(const exchange_story& exchange, const testimony& told, const bounds& limits)
-    : exchange_{exchange}, told_{told}, limits_{limits}, quiet_{told.troubles, troubles_of(exchange, limits)} {
+    : exchange_{exchange}, told_{told}, limits_{limits}, quiet_{told.troubles, troubles_of(exchange, told, limits)} {
   const auto file_of = [this](std::string_view label) -> order_file& {
     auto& file = orders_[label];
     file.label = label;

@@ -81,6 +81,9 @@ private:
   std::map<std::string, std::string_view, std::less<>> names_; // of connections, by their code in packed labels
 };
 
+/// Whether this cause says that a request was not sent, since its address had nothing left.
+[[nodiscard]] bool is_out_of_weight(std::string_view cause) noexcept;
+
 /// The text of a field of an event; empty: it has none.
 [[nodiscard]] std::string_view field_of(const observe::event& from, std::string_view key) noexcept;
 

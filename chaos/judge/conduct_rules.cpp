@@ -1,7 +1,6 @@
 #include "chaos/judge/conduct_rules.hpp"
 
 #include "chaos/judge/labels.hpp"
-#include "chaos/judge/subjects.hpp"
 
 #include <fmt/format.h>
 
@@ -136,8 +135,9 @@ std::size_t timer_requests(const case_file& all) {
       std::ranges::count_if(all.told().posts, [&all](const told_post& each) { return is_timer_request(all, each); }));
 }
 
-bool sets_timers_in_cluster(const case_file& all) {
-  return sets_timers(all) && (subjects::is_cluster(all) || !all.told().leases.empty());
+/// Only a pool's connections change their owner. Its lists are not in the testimony.
+bool sets_timers_in_pool(const case_file& all) {
+  return sets_timers(all) && all.told().looks.empty() && !all.told().leases.empty();
 }
 
 void find_unpermitted_timers(const case_file& all, findings& out) {
@@ -200,8 +200,9 @@ constexpr std::array rules_of_conduct{
          plant_undone_cancel, cancels_by_others, labels_are_freed},
     rule{"timer_missing", "an order was placed without a cancel timer, or a timer was switched off",
          find_missing_timers, plant_missing_timer, new_orders, sets_timers},
-    rule{"timer_unpermitted", "a node that may not send orders set a cancel timer", find_unpermitted_timers,
-         plant_unpermitted_timer, timer_requests, sets_timers_in_cluster},
+    rule{"timer_unpermitted",
+         "a node set the cancel timer of a pool's connection without the lease, or as its old owner",
+         find_unpermitted_timers, plant_unpermitted_timer, timer_requests, sets_timers_in_pool},
     rule{"ban_earned", "an address was banned for going on after a warning", find_earned_bans, plant_earned_ban,
          warnings, has_warnings},
     rule{"listen_key_deleted", "a listen key was deleted", find_deleted_keys, plant_deleted_key, listen_key_calls,

@@ -68,6 +68,13 @@ bool was_left(const case_file& all, const logged_order& order) {
   });
 }
 
+/// Whether the exchange took its replacement, and showed that as cancelled.
+bool has_expired(const case_file& all, const logged_order& order) {
+  const auto next = all.exchange().expired.upper_bound(order.label);
+  return all.limits().cancels_expired() && next != all.exchange().expired.end() &&
+         intent_of_label(next->first) == intent_of_label(order.label);
+}
+
 /// Whether somebody was called to look after it.
 bool was_given_up(const case_file& all, std::string_view intent) {
   return std::ranges::any_of(all.orders(), [intent](const auto& file) {
@@ -156,7 +163,8 @@ void find_unrestored(const case_file& all, findings& out) {
     const auto& last = *orders.back();
     const auto settled =
         std::min(all.settled_for(all.placer_of(last.label), all.told().rest_us), all.told().rest_us - last.over_us);
-    if (last.lives() || last.reason != "cancel_on_disconnect" || settled <= bound || was_cancelled(all, intent))
+    if (last.lives() || last.reason != "cancel_on_disconnect" || settled <= bound || was_cancelled(all, intent) ||
+        has_expired(all, last))
       continue;
     if (!was_given_up(all, intent) || (was_left(all, last) && was_due(all, last)))
       out.push_back({last.label, all.told().rest_us,

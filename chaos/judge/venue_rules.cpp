@@ -80,7 +80,8 @@ void find_knocks(const case_file& all, findings& out) {
 }
 
 std::size_t overruns_allowed(const exchange_story& exchange, const bounds& limits) {
-  return limits.overruns_max(exchange.count("order_requested")) + exchange.overruns_of(limits.timer_path);
+  return limits.overruns_max(exchange.count("order_requested")) + exchange.overruns_of(limits.timer_path) +
+         exchange.overruns_of(limits.account_path);
 }
 
 bool is_excused_by_lag(const case_file& all, std::string_view rule, const finding& found) {

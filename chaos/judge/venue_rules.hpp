@@ -9,7 +9,8 @@ namespace cafnode::chaos {
 /// No request leaves an address once the nodes have had time to learn of its ban.
 void find_knocks(const case_file& all, findings& out);
 
-/// How many requests may be refused for their rate. A new connection cannot know when the last one renewed the timer.
+/// How many requests may be refused for their rate. A new connection cannot know when the last one renewed the timer,
+/// or how many others check their account.
 [[nodiscard]] std::size_t overruns_allowed(const exchange_story& exchange, const bounds& limits);
 
 /// Whether the exchange lagged by more than the nodes are told it can, which explains this finding. That explains a

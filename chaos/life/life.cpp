@@ -1,5 +1,6 @@
 #include "chaos/life/life.hpp"
 
+#include "chaos/judge/case_file.hpp"
 #include "chaos/plan/chance.hpp"
 #include "runtime/observe/event.hpp"
 
@@ -33,6 +34,12 @@ base::duration span_of(const life_plan& plan) {
     if (plan.world.cancel_after.count() != 0 && each.what.type != "exchange_ban")
       span = std::max<base::duration>(span, each.at + each.what.lasts);
   return span;
+}
+
+bool ran_out_of_weight(world& where) {
+  return std::ranges::any_of(where.computers(), [](const auto& node) {
+    return std::ranges::any_of(node->told().notices, [](const auto& each) { return is_out_of_weight(each.cause); });
+  });
 }
 
 bool is_all_live(world& where) {
@@ -144,6 +151,9 @@ void life::live_chapter() {
     strike(*plan_.lasting);
   world_->time().pass(quiet +
                       2 * std::chrono::microseconds{world_->limits().absence_margin_us - bounds{}.absence_margin_us});
+  if (const std::chrono::microseconds window{world_->limits().weight_window_us};
+      window.count() > 0 && ran_out_of_weight(*world_))
+    world_->time().pass(2 * window);
   observer_.look();
 }
 

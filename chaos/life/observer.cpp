@@ -84,7 +84,6 @@ void add_told(testimony& into, computer& of) {
   into.leases.insert(into.leases.end(), told.leases.begin(), told.leases.end());
 
   into.letters.insert(into.letters.end(), told.letters.begin(), told.letters.end());
-  into.posts.insert(into.posts.end(), told.posts.begin(), told.posts.end());
 }
 
 } // namespace

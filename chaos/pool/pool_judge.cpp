@@ -93,6 +93,12 @@ private:
     return !wish.is_immediate && wish.after_loss.value_or(told_.rules.after_loss) == conf::pool_loss::restore;
   }
 
+  [[nodiscard]] bool has_expired(const pool_order& wish) const {
+    return told_.limits.cancels_expired() && std::ranges::any_of(exchange_.expired, [&wish](const auto& each) {
+             return each.second == wish.price || each.second == wish.edited_price;
+           });
+  }
+
   void once(const pool_order& wish) {
     const auto& orders = logged_[&wish];
     const auto most = std::max(wish.amount, std::ranges::max(amounts_of(wish)));
@@ -139,7 +145,7 @@ private:
     const bool is_given_up = std::ranges::any_of(orders, [this](const auto* each) {
       return was_lost(*each) && told_.given_up.contains(intent_in(each->label));
     });
-    if (is_owed && !has_ended && !may_stay_lost && !is_given_up &&
+    if (is_owed && !has_ended && !has_expired(wish) && !may_stay_lost && !is_given_up &&
         (wish.cancel == last_word::never_asked || wish.cancel == last_word::refused) &&
         std::ranges::count(amounts_of(wish), at_stake(orders, INT64_MAX)) == 0)
       blame("I3_lost", &wish, told_.rest_us,
@@ -174,10 +180,14 @@ private:
     std::map<std::pair<std::string, std::string>, int> times;
     for (const auto& each : lists.fills)
       ++times[{each.trade_id, each.order_id}];
+    std::map<std::pair<std::string, std::string>, int> made; // both ids may count per instrument
+    for (const auto& [id, order] : exchange_.orders)
+      for (const auto& step : order.steps)
+        made[{step.trade_id, order.order_id}] += step.what == order_step::filled && step.at_us <= told_.rest_us ? 1 : 0;
     for (const auto& [id, order] : exchange_.orders)
       for (const auto& step : order.steps)
         if (step.what == order_step::filled && step.at_us <= told_.rest_us &&
-            times[{step.trade_id, order.order_id}] != 1)
+            times[{step.trade_id, order.order_id}] != made[{step.trade_id, order.order_id}])
           blame("I9_fill_not_once", owners_[order.label], step.at_us,
                 fmt::format("{} tells the trade {} {} times", lists.node, step.trade_id,
                             times[{step.trade_id, order.order_id}]));

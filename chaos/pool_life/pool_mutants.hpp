@@ -63,6 +63,12 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"egress_claims_ignored", "actors/egress/share_ledger.cpp",
                 "takes the whole share of an address on each node", "egress_requests"}
         .from_seed(proxy_seeds_from),
+    pool_mutant{"okx_timer_without_permit", "actors/venues/okx/cancel_timer.cpp", "renews the timer without the lease",
+                "timer_unpermitted"}
+        .on("okx"),
+    pool_mutant{"binance_timer_without_permit", "actors/venues/binance/countdown.cpp",
+                "renews the countdown without the lease", "timer_unpermitted"}
+        .on("binance"),
 };
 
 } // namespace cafnode::chaos

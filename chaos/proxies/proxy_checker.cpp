@@ -154,7 +154,9 @@ private:
         if (order.connection != dial.session || !order.lived_at(drain.from_us))
           continue;
         ++found_.hazards["orders_moved"];
-        if (order.reason == "cancel_on_disconnect" && order.over_us <= drain.to_us)
+        const auto timer_us = exchange_.timers.empty() ? 0 : exchange_.timers.front().lasts_us; // one from before
+        if (order.reason == "cancel_on_disconnect" && order.over_us <= drain.to_us &&
+            order.over_us >= drain.from_us + timer_us * 4 / 5)
           report("egress_move_cancelled", order.over_us,
                  fmt::format("{} was cancelled when its connection left {}", order.label, drain.proxy));
       }

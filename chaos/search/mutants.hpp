@@ -161,9 +161,6 @@ inline constexpr std::array mutants{
     mutant{"okx_untagged_timer", "actors/venues/okx/cancel_timer.cpp", "sets the timer of the whole account",
            "timer_missing"}
         .on("okx"),
-    mutant{"okx_timer_without_permit", "actors/venues/okx/cancel_timer.cpp", "renews the timer without the lease",
-           "timer_unpermitted", 3}
-        .on("okx"),
     mutant{"any_cancel_is_timer", "actors/session/gate/cancel_explainer.cpp",
            "takes a person's cancel for the countdown's", "cancel_overruled"}
         .on("binance"),
@@ -183,9 +180,6 @@ inline constexpr std::array mutants{
         .on("binance"),
     mutant{"binance_order_before_timer", "actors/venues/binance/order_requests.cpp", "sends orders without a countdown",
            "timer_missing"}
-        .on("binance"),
-    mutant{"binance_timer_without_permit", "actors/venues/binance/countdown.cpp",
-           "renews the countdown without the lease", "timer_unpermitted", 3}
         .on("binance"),
     // Proxies.
     mutant{"egress_falls_back_to_direct", "actors/session/client_path.cpp", "dials directly when it gets no proxy",

@@ -208,13 +208,10 @@ void virtual_member::note_sent(const sent_message& sent) {
 }
 
 void virtual_member::note_post(const std::string& connection, const std::string& target) {
-  if (parts_->is_sealed)
-    return;
-  const auto& lease = parts_->master->lease;
-  bool may_write = !parts_->settings.orders_need_lease || lease.left().epoch != 0;
-  if (const auto* row = pools().offered.empty() ? nullptr : pool::row_of(pools().tables().connections, connection))
-    may_write = row->node == parts_->name && lease.now() < pools().lease_until;
-  parts_->told.posts.push_back({parts_->name, connection, target, parts_->told.us(parts_->io.now().steady), may_write});
+  const bool has_pool = !parts_->is_sealed && !pools().offered.empty();
+  if (const auto* row = has_pool ? pool::row_of(pools().tables().connections, connection) : nullptr)
+    parts_->told.posts.push_back({parts_->name, connection, target, parts_->told.us(parts_->io.now().steady),
+                                  row->node == parts_->name && parts_->master->lease.now() < pools().lease_until});
 }
 
 const pool::pool_picture& virtual_member::pools() const {

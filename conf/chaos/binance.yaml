@@ -1,7 +1,7 @@
 apiVersion: caf-node/v1
 kind: Chaos
 name: binance
-description: Orders on Binance meet unknown answers, a 429, an expired listen key and a lost node. None is lost or doubled.
+description: Orders on Binance survive unknown answers, a 429, an expired listen key and a lost node.
 venue: binance
 
 stage: {connections: 2}

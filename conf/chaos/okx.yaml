@@ -1,7 +1,7 @@
 apiVersion: caf-node/v1
 kind: Chaos
 name: okx
-description: Orders on OKX meet unknown answers, late edit failures, a restart, a fired timer and a lost node. None is lost or doubled.
+description: Orders on OKX survive unknown answers, late edit failures, a restart, a fired timer and a lost node.
 venue: okx
 
 stage: {connections: 2}

@@ -47,7 +47,7 @@ void draw_binance(world_plan& world, std::size_t accounts, base::rng& chance) {
   world.query_lag = std::chrono::seconds{chance.chance(2, 3) ? 2 : 0};
   world.keeps_lag = chance.chance(2, 3);
   world.is_exclusive = world.has_switch = chance.chance(1, 2);
-  world.cancel_after = std::chrono::seconds{world.has_switch ? 15 : 0};
+  world.cancel_after = std::chrono::seconds{world.has_switch ? 30 : 0};
   world.socket_age = std::chrono::seconds{chance.chance(1, 6) ? 40 : 0};
   settings_text settings{accounts};
   for (const auto* name : {"engine_checks_socket_window", "cancel_follows_orders", "cancelling_edit_is_refused",

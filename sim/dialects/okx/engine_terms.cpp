@@ -37,15 +37,15 @@ instrument instrument_of(const instrument_row& row) {
 std::string cancel_source_of(const order& from) {
   if (from.cancelled_for == cancel_reason::none)
     return from.tif == time_in_force::fill_or_kill ? "13" : "14";
-  const std::string_view reason = reason_text(from);
+  const std::string_view note = from.cancel_note;
   for (const auto& [known, source] : {std::pair{cancel_reason::requested, "1"},
                                       {cancel_reason::disconnect, "20"},
                                       {cancel_reason::post_only, "31"},
                                       {cancel_reason::edit_post_only, "31"},
                                       {cancel_reason::self_trade, "32"}})
-    if (reason == name_of(known))
+    if (from.cancelled_for == known || note == name_of(known))
       return source;
-  return std::to_string(read_integer(reason).value_or(0));
+  return std::to_string(read_integer(note).value_or(0));
 }
 
 } // namespace
