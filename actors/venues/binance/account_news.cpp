@@ -64,7 +64,7 @@ bool read_event(reader& in, event_head& head, order_update& update) {
 
 venues::request_id account_news::receive(std::string_view text, reader& in) {
   event_head head;
-  order_update update;
+  order_update update{std::get<venues::order_updated>(news_).order};
   if (!in.start(text) || !read_event(in, head, update) || (head.type == account_event && !read_positions(in))) {
     complain(fault_of(in), text);
     if (head.type == "listenKeyExpired")
@@ -100,7 +100,7 @@ void account_news::tell_order(order_update& update, reader& in) {
 
   link_.heard(update);
   if (!link_.is_over())
-    link_.out().emit(venues::order_updated{std::move(order)});
+    link_.out().emit(news_);
 }
 
 /// An account in one-way mode may be told of the two empty sides of hedge mode too.

@@ -20,6 +20,7 @@ private:
 
   connection& link_;
   listen_key& key_;
+  venues::event news_{venues::order_updated{}}; // each update is read into it
 };
 
 } // namespace cafnode::binance

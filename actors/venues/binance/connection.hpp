@@ -31,7 +31,8 @@ public:
   }
 
   /// Takes note of an order, whichever way it was told. One that lives in hedge mode ends a connection that trades.
-  void heard(const order_row& row) {
+  template<class Row>
+  void heard(const Row& row) {
     if (row.is_hedged && row.order.state == venues::order_state::open)
       refuse_hedge_mode();
     else if (trades())

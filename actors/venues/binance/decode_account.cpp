@@ -3,6 +3,7 @@
 #include "actors/venues/wire/json_plain.hpp"
 
 #include <array>
+#include <type_traits>
 
 namespace cafnode::binance {
 
@@ -67,8 +68,8 @@ bool read_hedged(reader& in, std::string_view name, bool& to) {
   return is_read;
 }
 
-template<bool IsUpdate>
-bool read_order_field(reader& in, std::size_t key, std::string_view name, order_row& row, order_words& words) {
+template<class Row>
+bool read_order_field(reader& in, std::size_t key, std::string_view name, Row& row, order_words& words) {
   auto& to = row.order;
   switch (key) {
   case 0:
@@ -101,14 +102,14 @@ bool read_order_field(reader& in, std::size_t key, std::string_view name, order_
   case 13:
     return read_hedged(in, name, row.is_hedged);
   case 14:
-    return IsUpdate ? read_word(in, name, words.execution) : in.whole(name, to.created_ms);
+    return std::is_same_v<Row, order_update> ? read_word(in, name, words.execution) : in.whole(name, to.created_ms);
   default:
     return read_whole(in, name, words.expiry_reason);
   }
 }
 
 /// A cancel by the countdown looks like anybody's.
-cancel_cause cause_of(const order_row& row, const order_words& words) {
+cancel_cause cause_of(const venues::order_report& order, const order_words& words) {
   const auto reason = words.expiry_reason;
   if (reason == 1 || reason == 3 || words.status == "EXPIRED_IN_MATCH")
     return cancel_cause::self_trade;
@@ -121,18 +122,16 @@ cancel_cause cause_of(const order_row& row, const order_words& words) {
   if (words.status == "CANCELED")
     return cancel_cause::user;
   const bool was_not_to_rest =
-      row.order.kind == venues::order_kind::market || words.time_in_force == "IOC" || words.time_in_force == "FOK";
-  return was_not_to_rest && row.is_expired ? cancel_cause::not_filled : cancel_cause::other;
+      order.kind == venues::order_kind::market || words.time_in_force == "IOC" || words.time_in_force == "FOK";
+  return was_not_to_rest && words.status == "EXPIRED" ? cancel_cause::not_filled : cancel_cause::other;
 }
 
-template<bool IsUpdate, std::size_t N>
-bool read_order(reader& in, const key_set<N>& keys, order_row& to, order_words& words) {
+template<class Row, std::size_t N>
+bool read_order(reader& in, const key_set<N>& keys, Row& to, order_words& words) {
   auto& order = to.order;
-  const auto read = [&](std::size_t key, std::string_view name) {
-    return read_order_field<IsUpdate>(in, key, name, to, words);
-  };
+  const auto read = [&](std::size_t key, std::string_view name) { return read_order_field(in, key, name, to, words); };
   if (!venues::json::walk_plain(in, keys, read)) {
-    to = {};
+    order = {};
     words = {};
     const auto lacking = [&order](std::size_t key) {
       if (key < order_fields.size())
@@ -147,7 +146,7 @@ bool read_order(reader& in, const key_set<N>& keys, order_row& to, order_words& 
   if (order.state != order_state::cancelled && order.state != order_state::rejected)
     return true;
   to.is_expired = words.status == "EXPIRED";
-  const auto cause = cause_of(to, words);
+  const auto cause = cause_of(order, words);
   order.cancel_reason = cause == cancel_cause::other ? words.status : to_string(cause);
   return true;
 }
@@ -195,16 +194,21 @@ bool read_trade(reader& in, const key_set<10>& keys, venues::fill_report& to) {
 
 bool read_row(reader& in, order_row& to) {
   order_words words;
-  return read_order<false>(in, order_keys, to, words);
+  return read_order(in, order_keys, to, words);
 }
 
 [[gnu::flatten]] bool read_row(reader& in, order_update& to) {
   order_words words;
   to.begin = in.here();
-  const bool is_read = read_order<true>(in, update_keys, to, words);
+  auto& order = to.order; // what an update need not have
+  order.kind = venues::order_kind::limit;
+  order.average_price = {};
+  order.cancel_reason.clear();
+  order.reduce_only = false;
+  order.lacks = 0;
+  const bool is_read = read_order(in, update_keys, to, words);
   to.execution = words.execution;
-  if (words.execution == "NEW")
-    to.order.created_ms = to.order.updated_ms;
+  order.created_ms = words.execution == "NEW" ? order.updated_ms : 0;
   return is_read;
 }
 

@@ -20,10 +20,13 @@ struct order_row {
   bool is_expired = false; // Binance has ended it by itself
 };
 
-/// An ORDER_TRADE_UPDATE: the order, and the trade that has changed it.
-struct order_update : order_row {
-  std::string_view execution; // NEW, TRADE, CALCULATED, ...
-  venues::json::reader::mark begin = nullptr;
+/// An ORDER_TRADE_UPDATE. Its order is read into a report that is used again, as that saves allocations.
+struct order_update {
+  venues::order_report& order;
+  bool is_hedged = false;
+  bool is_expired = false;
+  std::string_view execution{}; // NEW, TRADE, CALCULATED, ...
+  reader::mark begin = nullptr;
 };
 
 struct position_row {

@@ -7,48 +7,67 @@
 
 namespace cafnode::venues::json {
 
-/// Finds the value of each known key of the object before which the reader stands. Gives the mark behind the object;
-/// nullptr where anything is unusual: white space behind a key, a key that comes twice, broken JSON.
+/// Where the values of an object's known keys stand.
 template<std::size_t N>
-reader::mark locate_values(const reader& in, const key_set<N>& keys, std::array<reader::mark, N>& values) noexcept {
-  if (in.peek() != '{')
-    return nullptr;
-  const char* const text = in.bytes();
-  const reader::mark end = in.here() + in.marks_left().size();
-  for (reader::mark at = in.here() + 1;;) {
-    if (end - at < 4 || text[at[0]] != '"' || text[at[1]] != ':' || text[at[1] - 1] != '"')
-      return nullptr;
-    const auto index = keys.find({text + at[0] + 1, at[1] - at[0] - 2});
-    if (index != N && std::exchange(values[index], at + 2) != nullptr)
-      return nullptr;
-    const char first = text[at[2]];
-    at += 3;
-    if (first != '"') {
-      if (!reader::begins_value(first))
-        return nullptr;
-      for (int depth = first == '{' || first == '[' ? 1 : 0; depth > 0 && at != end; ++at) {
-        const char c = text[*at];
-        depth += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
-      }
-      if (at == end)
-        return nullptr;
-    }
-    if (const char next = text[*at++]; next != ',')
-      return next == '}' ? at : nullptr;
+struct value_marks {
+  std::uint32_t seen = 0;            // a bit for each key
+  std::array<reader::mark, N> marks; // only those that are seen are set: clearing all would cost more than a key
+};
+
+/// The mark behind the value at `at`; `end` where none begins there.
+inline reader::mark behind_value(const char* text, reader::mark at, reader::mark end) noexcept {
+  const char first = text[*at++];
+  if (first != '{' && first != '[')
+    return reader::begins_value(first) ? at : end;
+  for (int depth = 1; depth > 0 && at != end; ++at) {
+    const char c = text[*at];
+    depth += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
   }
+  return at;
+}
+
+/// Finds the value of each known key of the object before which the reader stands. Gives the mark behind the object;
+/// nullptr where anything is unusual: white space around a key, a key that comes twice, broken JSON.
+template<std::size_t N>
+reader::mark locate_values(const reader& in, const key_set<N>& keys, value_marks<N>& values) noexcept {
+  const char* const text = in.bytes();
+  const auto is_at = [](const char* there, const char* two) { return std::memcmp(there, two, 2) == 0; };
+  const reader::mark end = in.here() + in.marks_left().size();
+  reader::mark at = in.here(); // of the bracket or the comma before a key
+  if (end - at < 5 || !is_at(text + *at, "{\""))
+    return nullptr;
+  std::uint32_t seen = 0;
+  for (const reader::mark last = end - 5; at <= last;) {
+    const char* const key = text + *at + 2;
+    const char* const quote = text + at[2] - 1;
+    if (!is_at(quote, "\":"))
+      return nullptr;
+    if (const auto index = keys.find({key, static_cast<std::size_t>(quote - key)}); index != N) {
+      if ((seen >> index & 1U) != 0)
+        return nullptr;
+      seen |= 1U << index;
+      values.marks[index] = at + 3;
+    }
+    at = quote[2] == '"' ? at + 4 : behind_value(text, at + 3, end);
+    if (is_at(text + *at, ",\"")) // behind the last mark stands the size of the text, which has room behind it
+      continue;
+    values.seen = seen;
+    return at != end && text[*at] == '}' ? at + 1 : nullptr;
+  }
+  return nullptr;
 }
 
 /// A quicker `reader::walk` for a record with many keys and no fault: it finds the values first, and then reads them in
 /// the order of `keys`. False: the reader stands where it stood, and the record is to be read anew by a full walk.
 template<std::size_t N, class Read>
 [[gnu::flatten]] bool walk_plain(reader& in, const key_set<N>& keys, Read read) {
-  std::array<reader::mark, N> values{};
+  value_marks<N> values;
   const auto before = in.here();
   const auto behind = locate_values(in, keys, values);
   const auto read_one = [&](std::size_t index) {
-    if (values[index] == nullptr)
+    if ((values.seen >> index & 1U) == 0)
       return (keys.required() >> index & 1U) == 0;
-    in.go_to(values[index]);
+    in.go_to(values.marks[index]);
     return read(index, keys.name(index));
   };
   const auto read_all = [&]<std::size_t... Index>(std::index_sequence<Index...>) {

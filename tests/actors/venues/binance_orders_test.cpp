@@ -180,6 +180,17 @@ TEST_CASE("binance: an order that has ended says why, and no cancel is taken for
   }
 }
 
+TEST_CASE("binance: an update keeps nothing of the one before") {
+  rig one;
+  one.go_live();
+  one.feed(1, update({{"X", "CANCELED"}, {"ap", "9"}, {"R", "=true"}, {"f", "GTX"}, {"p", "x"}}));
+  CHECK(one.take<order_updated>().order.lacks == field_price);
+  one.feed(1, update({{"x", "AMENDMENT"}}));
+  const auto order = one.take<order_updated>().order;
+  CHECK((order.cancel_reason.empty() && order.average_price.is_zero() && order.created_ms == 0));
+  CHECK((!order.reduce_only && !order.post_only && order.lacks == 0));
+}
+
 TEST_CASE("binance: a liquidation is a warning, and no fill") {
   rig one;
   one.go_live();

@@ -58,10 +58,10 @@ TEST_CASE("okx: the code of the order decides, and timeouts and unknown codes le
                                                  {"59999", disposition::unknown},     {"51016", disposition::duplicate},
                                                  {"51008_1001", disposition::reject}, {"50036", disposition::retry},
                                                  {"51400", disposition::gone},        {"51006", disposition::reprice}};
-  for (const auto& [code, meaning] : cases) {
-    CAPTURE(code);
-    one.answer_order(one.place(), code);
-    CHECK(one.take<request_failed>().disposition == meaning);
+  for (const auto& each : cases) {
+    CAPTURE(each.first);
+    one.answer_order(one.place(), each.first);
+    CHECK(one.take<request_failed>().disposition == each.second);
   }
   CHECK(one.sent[0].size() == cases.size());
   one.answer_order(one.place(), "50011");
