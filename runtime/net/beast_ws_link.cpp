@@ -9,6 +9,7 @@
 #include <boost/beast/http/field.hpp>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace cafnode::net {
@@ -24,6 +25,21 @@ constexpr std::size_t write_buffer_bytes = 2048;
 constexpr std::chrono::seconds close_limit{2};
 constexpr std::chrono::seconds broken_limit{1}; // for what the peer had sent before the connection broke
 constexpr std::size_t reason_bytes_max = 123;   // RFC 6455, 5.5.1
+
+/// The query of a path may hold a secret, such as a listen key, and a server may quote it, whole or cut short.
+void hide_query(std::string& text, std::string_view path) {
+  constexpr std::size_t secret_min = 8;
+  for (auto at = path.find('=', path.find('?')); at != std::string_view::npos; at = path.find('=', at + 1)) {
+    const auto value = path.substr(at + 1, path.find('&', at) - at - 1);
+    if (value.size() < secret_min)
+      continue;
+    const auto head = value.substr(0, secret_min);
+    for (auto found = text.find(head); found != std::string::npos; found = text.find(head, found + 1)) {
+      const auto quoted = std::string_view{text}.substr(found);
+      text.replace(found, static_cast<std::size_t>(std::ranges::mismatch(value, quoted).in1 - value.begin()), "...");
+    }
+  }
+}
 
 } // namespace
 
@@ -103,7 +119,7 @@ bool link_core::declined() {
   const bool refused = answer != nullptr && answer->where() == upgrade_head::state::refused;
   if (!refused && (answer == nullptr || answer->where() != upgrade_head::state::broken))
     return false;
-  const auto who = fmt::format("{}, path {},", where(), options_.path);
+  const auto who = fmt::format("{}, path {},", where(), options_.path.substr(0, options_.path.find('?')));
   close_info info;
   info.cause = refused ? close_cause::upgrade_refused : close_cause::protocol_error;
   info.code = refused ? answer->status() : std::uint16_t{0};
@@ -270,6 +286,8 @@ void link_core::finish(close_info info) {
   if (phase_ == phase::closed)
     return;
   drop();
+  hide_query(info.detail, options_.path);
+  hide_query(info.reason, options_.path);
   asio::post(io_.get_executor(), [self = shared_from_this(), info = std::move(info)] {
     if (auto* handler = std::exchange(self->handler_, nullptr))
       handler->on_link_closed(info);

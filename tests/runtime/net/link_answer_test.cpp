@@ -67,6 +67,20 @@ TEST_CASE("the head of a refusal is the answer, at once, though its body never e
       }
 }
 
+TEST_CASE("the query of a path is in no text, also where the server quotes it") {
+  net_peer peer{[](net_conn& conn) {
+    conn.read_until("\r\n\r\n");
+    conn.write("HTTP/1.1 400 No key pqia91ma19a5s61 (pqia91ma19)\r\n\r\n");
+  }};
+  auto options = dial_local(peer.port());
+  options.path = "/private/ws?a=b&listenKey=pqia91ma19a5s61";
+  link_probe probe{options};
+  probe.link->open();
+  REQUIRE(probe.run_until_closed());
+  CHECK(probe.closed->detail.find("path /private/ws,") != std::string::npos);
+  CHECK(probe.closed->detail.find("No key ... (...)") != std::string::npos);
+}
+
 TEST_CASE("a refusal whose head does not end keeps its status when the time is over") {
   const auto info = answered("HTTP/1.1 502 Bad Gateway\r\nRetry-After: 3\r\nX: ", false, nullptr, 200ms);
   CHECK(info.cause == net::close_cause::upgrade_refused);
