@@ -157,6 +157,21 @@ SCENARIO("where orders outlive their node, the stated time is that of adopting t
   CHECK(bounds(adopting).at_worst.proven > 13s);                                                 // a lease and the lag
 }
 
+SCENARIO("where a cancel timer may fire before the new owner has started, the stated time is that of placing again") {
+  pool_rig rig;
+  rig.spec.count = 2;
+  rig.join({"a1", "b1"});
+  rig.pass(2s);
+  for (int i = 0; i < 120; ++i)
+    rig.write("q-1", pool_rig::order(std::to_string(i)));
+  const auto bounds = [&rig](std::chrono::milliseconds cancel_after) {
+    return bounds_of(rig.state, rig.seen, rig.spec, {"a1"}, {10'000, {9, 50}, true, 8'000, cancel_after}).value();
+  };
+  CHECK(bounds(120s).at_worst.live_again == bounds(0s).at_worst.live_again);
+  CHECK(bounds(10s).at_rest.live_again == bounds(0s).at_rest.live_again);
+  CHECK(bounds(10s).at_worst.live_again > bounds(0s).at_worst.live_again + 10s);
+}
+
 SCENARIO("the stated time grows by what the heir's share pays for an order") {
   pool_rig rig;
   rig.spec.count = 2;

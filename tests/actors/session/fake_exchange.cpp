@@ -26,6 +26,8 @@ void fake_machine::open(base::moment, outbox& out) {
 }
 
 void fake_machine::receive(lane, std::string_view frame, base::moment, outbox& out) {
+  if (on_frame)
+    on_frame(out);
   if (frame == "welcome")
     out.emit(stage_reached{stage::subscribing});
   else if (frame == "subscribed")

@@ -1,0 +1,93 @@
+#include "actors/pool/plan/hedge_plan.hpp"
+#include "actors/risk/rule_codec.hpp"
+#include "tests/actors/pool/hedge_rig.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::pool {
+
+namespace {
+
+orders::instrument_table listing(const std::string& name, bool is_inverse) {
+  venues::instrument_rules rules;
+  rules.name = name;
+  rules.tick = whole(1);
+  rules.amount_step = number("0.001");
+  rules.amount_min = number("0.002");
+  rules.value_min = whole(100);
+  rules.is_inverse = is_inverse;
+  return {{rules}, true, {}};
+}
+
+struct planning : hedge_rig {
+  orders::instrument_table from = listing("BTC", true);
+  orders::instrument_table to = listing("BTCUSDT", false);
+  hedge_market market{&from, &to};
+  hedge_row owing{1, "q", rule_of("amount / price")};
+
+  hedge_plan plan(std::string_view owed) {
+    owing.owed = number(owed);
+    return plan_hedge(state.tables(), owing, market);
+  }
+
+  bool is_too_little(std::string_view owed) { return plan(owed).amount.is_zero() && plan(owed).waits_for.empty(); }
+};
+
+} // namespace
+
+SCENARIO("a hedge order has whole lots that the instrument takes, and no more than is owed") {
+  planning rig;
+  CHECK(rig.plan("-0.01099999").amount == number("-0.01"));
+  CHECK(rig.plan("0.0025").amount == number("0.002"));
+  CHECK(rig.is_too_little("0.0019"));
+  rig.market.price = whole(30'000);
+  CHECK(rig.is_too_little("0.0039"));
+  CHECK(rig.plan("0.004").amount == number("0.004"));
+  rig.owing.rule.order_max = number("0.0105");
+  CHECK(rig.plan("-7").amount == number("-0.01"));
+}
+
+SCENARIO("a hedge waits with its cause") {
+  planning rig;
+  std::string cause;
+  GIVEN("a halt of the target pool") {
+    rig.say("a1", command::rule{1, risk::written(risk::command::any{risk::command::halt{"pool:h"}})});
+    cause = "pool h is halted";
+  }
+  GIVEN("no live connection") {
+    rig.say(rig.row("h-1").node, command::connection_report{"h-1", rig.row("h-1").epoch});
+    cause = "no connection of h is live";
+  }
+  GIVEN("no such pool") {
+    rig.owing.rule.to_pool = "gone";
+    cause = "there is no pool gone";
+  }
+  GIVEN("no list of instruments") {
+    rig.market.to = nullptr;
+    cause = "the lot of BTCUSDT is not known yet";
+  }
+  GIVEN("a misspelt instrument") {
+    rig.owing.rule.to_instrument = "BTCUSTD";
+    cause = "its exchange does not list BTCUSTD (did you mean BTCUSDT?)";
+  }
+  GIVEN("USD that would be taken for coins") {
+    rig.owing.rule = rule_of("amount");
+    cause = "BTC is inverse and BTCUSDT is not, so `size` needs `/ price`";
+  }
+  GIVEN("a largest order below the least") {
+    rig.owing.rule.order_max = number("0.001");
+    cause = "`order_max` is less than an order in BTCUSDT can be";
+  }
+  CHECK(rig.plan("1").waits_for == cause);
+  CHECK(rig.plan("1").amount.is_zero());
+}
+
+SCENARIO("fills of an instrument that is listed no more are still hedged, and a halt of their own pool stops nothing") {
+  planning rig;
+  rig.owing.rule.instrument = "BTC-25DEC26";
+  rig.say("a1", command::rule{1, risk::written(risk::command::any{risk::command::halt{"pool:q"}})});
+  CHECK(flaw_of(rig.owing.rule, rig.market).starts_with("its exchange does not list BTC-25DEC26"));
+  CHECK(rig.plan("1").amount == whole(1));
+}
+
+} // namespace cafnode::pool
