@@ -1,5 +1,6 @@
 #include "chaos/search/long_life.hpp"
 
+#include "actors/orders/fill_feed.hpp"
 #include "chaos/life/life.hpp"
 
 #include <algorithm>
@@ -15,7 +16,7 @@ namespace {
 constexpr std::size_t told_max = 100;
 
 // A node keeps the latest 100,000 fills for those who read them, and no day of a life has as many.
-constexpr std::size_t fill_bytes = 256;
+constexpr std::size_t fill_bytes = sizeof(orders::told_fill) + 64; // with its label and the allocator's share
 
 /// A chapter is judged by itself, and a rollback reaches into the next one.
 life_plan chapter_of(std::uint64_t seed, const life_size& size) {
