@@ -15,11 +15,8 @@
 namespace cafnode::conf {
 
 enum class log_level : std::uint8_t { trace = 0, debug = 1, info = 2, warn = 3, error = 4 };
-
-/// `automatic` is text on a terminal and JSON lines otherwise.
+enum class log_format : std::uint8_t { automatic = 0, json = 1, text = 2 }; // automatic: text on a terminal, else JSON
 enum class placement : std::uint8_t { spread = 0, metro = 1 };
-enum class log_format : std::uint8_t { automatic = 0, json = 1, text = 2 };
-
 enum class venue : std::uint8_t { deribit = 0, bybit = 1, okx = 2, binance = 3 };
 
 /// How a session proves who it is; `none` sees public data only.

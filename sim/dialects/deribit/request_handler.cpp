@@ -54,21 +54,21 @@ std::int64_t since_ms(base::duration span) {
 void request_handler::on_message(client& from, std::string_view text) {
   auto reading = read_request(text);
   const auto now = core_.host.now();
-  if (!session_of(from).who)
+  if (!rpc_session_of(from).who)
     count_request(core_.host, from);
   request_origin origin;
   origin.connection = from.line->id();
   origin.in = now.wall;
   if (auto* refused = std::get_if<rpc_refusal>(&reading)) {
     origin.id = std::move(refused->id);
-    session_of(from).beat.client_spoke(false, now.steady);
+    rpc_session_of(from).beat.client_spoke(false, now.steady);
     return send_reply(origin, {nullptr, std::move(refused->error)});
   }
   auto& request = std::get<rpc_request>(reading);
   const bool is_test = request.method == "public/test";
   if (is_test && core_.host.faults.strike(fault_type::ignore_test, origin.connection, from.account()))
     return;
-  if (const auto delay = session_of(from).beat.client_spoke(is_test, now.steady)) {
+  if (const auto delay = rpc_session_of(from).beat.client_spoke(is_test, now.steady)) {
     ++from.ws->beats.answered;
     from.ws->beats.worst_answer = std::max(from.ws->beats.worst_answer, *delay);
     from.ws->beats.late += since_ms(*delay) > core_.options.hb_late_ms ? 1U : 0U;
@@ -162,8 +162,8 @@ bool request_handler::identify(client& from, request_origin& origin, const boost
     who = core_.accounts.find(*token, on, now);
     if (who == nullptr)
       return false;
-  } else if (from.ws && session_of(from).who) {
-    who = core_.accounts.find(session_of(from).who->access_token, on, now);
+  } else if (from.ws && rpc_session_of(from).who) {
+    who = core_.accounts.find(rpc_session_of(from).who->access_token, on, now);
     if (who == nullptr && std::string_view{origin.method}.starts_with("private/"))
       return false; // expired or voided
   }

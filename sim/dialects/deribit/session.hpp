@@ -24,7 +24,7 @@ struct session final : socket_session {
 };
 
 /// Of a client that is upgraded.
-[[nodiscard]] inline session& session_of(const client& one) {
+[[nodiscard]] inline session& rpc_session_of(const client& one) {
   return static_cast<session&>(*one.ws);
 }
 

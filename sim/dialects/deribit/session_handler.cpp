@@ -64,7 +64,7 @@ std::optional<rpc_answer> session_handler::call(client& who, std::string_view ac
   if (method == "public/set_heartbeat")
     return set_heartbeat(who, params);
   if (method == "public/disable_heartbeat") {
-    session_of(who).beat.disable(core_.host.now().steady);
+    rpc_session_of(who).beat.disable(core_.host.now().steady);
     return succeeded("ok");
   }
   if (method != "private/logout")
@@ -101,11 +101,11 @@ rpc_answer session_handler::auth(client& who, const boost::json::object& params)
     result["state"] = *state;
   if (who.ws) {
     const auto inherited = core_.account_cod.find(done.account);
-    if (!session_of(who).who && inherited != core_.account_cod.end() && inherited->second)
+    if (!rpc_session_of(who).who && inherited != core_.account_cod.end() && inherited->second)
       who.ws->cancel_on_disconnect = true;
     who.ws->account = done.account;
     who.ws->client_id = done.client_id;
-    session_of(who).who = std::move(done);
+    rpc_session_of(who).who = std::move(done);
   }
   line["ok"] = true;
   note(core_.host, "authenticated", who, line);
@@ -136,7 +136,7 @@ rpc_answer session_handler::set_heartbeat(client& who, const boost::json::object
   if (*interval < core_.options.hb_interval_min_s)
     return invalid_param("interval", "value must be >= " + std::to_string(core_.options.hb_interval_min_s));
   const std::int64_t seconds = std::min<std::int64_t>(*interval, 86'400);
-  session_of(who).beat.set_interval(std::chrono::seconds{seconds}, core_.host.now().steady);
+  rpc_session_of(who).beat.set_interval(std::chrono::seconds{seconds}, core_.host.now().steady);
   note(core_.host, "heartbeat_set", who, {{"interval_s", seconds}});
   return succeeded("ok");
 }
@@ -156,9 +156,9 @@ rpc_answer session_handler::cancel_on_disconnect(client& who, std::string_view a
 }
 
 void session_handler::logout(client& who, const boost::json::object& params) {
-  if (session_of(who).who && text_param(params, "invalidate_token").value_or("true") != "false")
-    core_.accounts.revoke(std::string{session_of(who).who->access_token});
-  session_of(who).logged_out = true;
+  if (rpc_session_of(who).who && text_param(params, "invalidate_token").value_or("true") != "false")
+    core_.accounts.revoke(std::string{rpc_session_of(who).who->access_token});
+  rpc_session_of(who).logged_out = true;
   note(core_.host, "logged_out", who);
   who.line->close(1000, "logout");
 }
@@ -180,9 +180,9 @@ void session_handler::check_session(client& one, base::time_point now) {
     return core_.host.faults.look(type, id, one.account()) != nullptr;
   };
   if (hit(fault_type::mute) || hit(fault_type::freeze) || hit(fault_type::stop_heartbeats))
-    return session_of(one).beat.restart(now); // a connection that is held still must not be closed for it
+    return rpc_session_of(one).beat.restart(now); // a connection that is held still must not be closed for it
   const bool subscribed = core_.subscriptions.count_of(id) > 0;
-  const beat_verdict due = session_of(one).beat.check(now, subscribed);
+  const beat_verdict due = rpc_session_of(one).beat.check(now, subscribed);
   if (due.close_unanswered) {
     note(core_.host, "heartbeat_missed", one);
     return one.line->close(static_cast<int>(core_.options.hb_close_code), core_.options.hb_close_reason);
@@ -199,7 +199,7 @@ void session_handler::check_session(client& one, base::time_point now) {
 }
 
 void session_handler::after_close(const client& gone) {
-  if (!gone.ws || !session_of(gone).who || !gone.ws->cancel_on_disconnect || session_of(gone).logged_out)
+  if (!gone.ws || !rpc_session_of(gone).who || !gone.ws->cancel_on_disconnect || rpc_session_of(gone).logged_out)
     return;
   const std::uint64_t id = gone.line->id();
   const std::string account{gone.account()};

@@ -102,7 +102,7 @@ private:
         if (to == nullptr || !to->ws)
           return;
         ++to->ws->beats.asked;
-        session_of(*to).beat.asked_at(host.now().steady);
+        rpc_session_of(*to).beat.asked_at(host.now().steady);
         note(host, "heartbeat_asked", *to, {{"storm", true}});
         deliver(host, *to, frame);
       });
