@@ -44,7 +44,7 @@ sanitized_suite() { build asan-ubsan && ctest --preset asan-ubsan --parallel "$J
 
 # Sockets, disks, exchanges' frames and configuration files.
 sanitized_readers() {
-  local -a tests=(net_tests store_tests venues_tests bybit_tests okx_tests conf_tests)
+  local -a tests=(net_tests store_tests venues_tests bybit_tests okx_tests binance_tests conf_tests)
   configure asan-ubsan && cmake --build --preset asan-ubsan --parallel "$JOBS" --target "${tests[@]}" &&
     ctest --preset asan-ubsan --parallel "$JOBS" -R "^($(IFS='|' && echo "${tests[*]}"))\$"
 }
