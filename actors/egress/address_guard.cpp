@@ -18,8 +18,10 @@ struct guarded_address {
   outgoing_address from;
   egress::purpose purpose = purpose::other;
 
-  [[nodiscard]] address_use use(const egress_state& state, bool is_dial, std::int64_t weight = 1) const {
-    return {is_dial, purpose, through ? state.holds.all().at(hold).on->budget->part().permille : 1000, weight};
+  [[nodiscard]] address_use use(const egress_state& state, address_use what) const {
+    what.purpose = purpose;
+    what.permille = through ? state.holds.all().at(hold).on->budget->part().permille : 1000;
+    return what;
   }
 
   [[nodiscard]] std::optional<ban_view> running_ban() const {
@@ -46,8 +48,8 @@ constexpr std::chrono::milliseconds guard_asked_again{250}; // a ban may be lift
 /// One dial or request, from its wait for the address to the exchange's answer.
 class passage {
 public:
-  passage(std::shared_ptr<const guarded_address> at, address_guard::timers after, bool is_dial, std::int64_t weight = 1)
-      : at_{std::move(at)}, after_{std::move(after)}, is_dial_{is_dial}, weight_{std::max<std::int64_t>(weight, 1)} {}
+  passage(std::shared_ptr<const guarded_address> at, address_guard::timers after, address_use what)
+      : at_{std::move(at)}, after_{std::move(after)}, what_{what} {}
 
   passage(const passage&) = delete;
   passage& operator=(const passage&) = delete;
@@ -98,10 +100,10 @@ public:
 private:
   std::optional<hold_up> take(egress_state& state, base::moment at) {
     const auto now = at.steady;
-    const auto use = at_->use(state, is_dial_, weight_);
+    const auto use = at_->use(state, what_);
     if (auto held = state.addresses.hindrance(at_->from, use, now))
       return held;
-    if (at_->through && !is_dial_) // its link pays for a dial
+    if (at_->through && !what_.is_dial) // its link pays for a dial
       if (const auto wait = state.holds.take_request(at_->hold, now); wait > base::duration::zero())
         return hold_up{"the budget of requests of the proxy " + at_->from.proxy + " is spent", wait};
     is_first_try_ = state.addresses.take(at_->from, use, now);
@@ -114,7 +116,7 @@ private:
     if (!held)
       return leave_();
     waited_ += held->wait;
-    if (held->is_ban || waited_ > (is_dial_ ? guarded_dial_wait : guarded_request_wait))
+    if (held->is_ban || waited_ > (what_.is_dial ? guarded_dial_wait : guarded_request_wait))
       later({}, [refuse = refuse_, why = held->why] { refuse(why); });
     else
       later(held->wait, [this] { try_to_leave(); });
@@ -122,8 +124,7 @@ private:
 
   std::shared_ptr<const guarded_address> at_;
   address_guard::timers after_;
-  bool is_dial_;
-  std::int64_t weight_;
+  address_use what_;
   base::moment left_at_{};
   bool is_first_try_ = false;
   base::duration waited_{};
@@ -136,7 +137,7 @@ class guarded_link final : public net::ws_link, private net::ws_link_handler {
 public:
   guarded_link(std::shared_ptr<const guarded_address> at, address_guard::timers after,
                const address_guard::link_maker& make, net::ws_link_handler& handler)
-      : passage_{std::move(at), std::move(after), true}, handler_{handler}, link_{make(*this)} {}
+      : passage_{std::move(at), std::move(after), {.is_dial = true}}, handler_{handler}, link_{make(*this)} {}
 
   void open() override {
     passage_.begin(
@@ -214,8 +215,8 @@ private:
 class guarded_ask final : public net::http_ask {
 public:
   guarded_ask(std::shared_ptr<const guarded_address> at, address_guard::timers after, address_guard::ask_maker make,
-              std::function<bool()> may_write, address_guard::on_outcome done, std::int64_t weight)
-      : passage_{std::move(at), std::move(after), false, weight},
+              std::function<bool()> may_write, address_guard::on_outcome done, address_use what)
+      : passage_{std::move(at), std::move(after), what},
         make_{std::move(make)},
         may_write_{std::move(may_write)},
         done_{std::move(done)} {
@@ -271,7 +272,7 @@ std::optional<no_way> address_guard::hindrance() const {
   if (!address_)
     return std::nullopt;
   auto held = address_->owner->with([this](const egress_state& state, base::moment now) {
-    return state.addresses.hindrance(address_->from, address_->use(state, true), now.steady);
+    return state.addresses.hindrance(address_->from, address_->use(state, {.is_dial = true}), now.steady);
   });
   if (!held)
     return std::nullopt;
@@ -295,11 +296,12 @@ std::unique_ptr<net::ws_link> address_guard::link(timers after, const link_maker
 }
 
 std::unique_ptr<net::http_ask> address_guard::ask(timers after, ask_maker make, std::function<bool()> may_write,
-                                                  on_outcome done, std::int64_t weight) const {
+                                                  on_outcome done, std::int64_t weight, bool is_urgent) const {
   if (!address_)
     return make(std::move(may_write), std::move(done));
-  return std::make_unique<guarded_ask>(address_, std::move(after), std::move(make), std::move(may_write),
-                                       std::move(done), weight);
+  return std::make_unique<guarded_ask>(
+      address_, std::move(after), std::move(make), std::move(may_write), std::move(done),
+      address_use{.weight = std::max<std::int64_t>(weight, 1), .is_urgent = is_urgent});
 }
 
 } // namespace cafnode::egress

@@ -54,9 +54,10 @@ public:
                                                    net::ws_link_handler& handler) const;
 
   /// The request that `make` begins, at once or within two seconds; if it may not leave, it fails with the reason as
-  /// not sent. An answer that is a ban arrives as it is.
+  /// not sent. An answer that is a ban arrives as it is. An urgent one may use a reserve, but passes no ban.
   [[nodiscard]] std::unique_ptr<net::http_ask> ask(timers after, ask_maker make, std::function<bool()> may_write,
-                                                   on_outcome done, std::int64_t weight = 1) const;
+                                                   on_outcome done, std::int64_t weight = 1,
+                                                   bool is_urgent = false) const;
 
 private:
   std::shared_ptr<const guarded_address> address_;

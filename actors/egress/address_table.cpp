@@ -16,6 +16,7 @@ constexpr std::chrono::seconds window_end_margin{1}; // the exchange's clock may
 // Of the exchange's own count. The rest is for requests of others that it has not told of yet.
 constexpr std::int64_t counted_percent_orders = 90;
 constexpr std::int64_t counted_percent_others = 75;
+constexpr std::int64_t urgent_percent = 97; // of the exchange's limit, by its count and by ours
 
 struct window_rule {
   std::int64_t limit = 0;
@@ -83,7 +84,9 @@ std::optional<hold_up> address_table::near_limit(const outgoing_address& from, a
   const auto found = counts_.find(from.requests);
   if (use.is_dial || found == counts_.end() || found->second.until <= now)
     return std::nullopt;
-  const auto percent = use.purpose == purpose::orders ? counted_percent_orders : counted_percent_others;
+  const auto percent = use.is_urgent                    ? urgent_percent
+                       : use.purpose == purpose::orders ? counted_percent_orders
+                                                        : counted_percent_others;
   if (found->second.used + use.weight <= from.rules.http_requests * percent / 100)
     return std::nullopt;
   return hold_up{fmt::format("{} has counted {} of the {} that {} may use in {} s, perhaps of other programs too",
@@ -109,7 +112,9 @@ std::optional<hold_up> address_table::over_budget(const outgoing_address& from, 
   const auto found = windows_.find({use.is_dial ? from.dials : from.requests, use.is_dial});
   if (found == windows_.end())
     return std::nullopt;
-  const auto all = std::max<std::int64_t>(1, rule.limit * from.percent * use.permille / 100'000);
+  const bool may_pass_share = use.is_urgent && from.proxy.empty(); // the rest of a proxy is promised to others
+  const auto percent = std::max<std::int64_t>(from.percent, may_pass_share ? urgent_percent : 0);
+  const auto all = std::max<std::int64_t>(1, rule.limit * percent * use.permille / 100'000);
   const auto allowed = static_cast<std::size_t>(use.purpose == purpose::orders ? all : all - all / 4);
   const auto& ends = found->second;
   // What is heavier than the whole budget leaves when the window is empty.

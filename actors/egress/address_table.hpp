@@ -17,6 +17,7 @@ struct address_use {
   egress::purpose purpose = purpose::other;
   std::uint32_t permille = 1000; // this node's part of an address that nodes divide
   std::int64_t weight = 1;       // of a request
+  bool is_urgent = false;        // it cancels orders or keeps them, and may use what is left over for others
 };
 
 /// Why it may not leave now.

@@ -71,7 +71,8 @@ bool venue_bans::add(budget_id name, const venues::address_rules& rules, base::d
   auto& known = bans_[name];
   const bool is_new = !known.runs_at(now.steady);
   if (is_new) {
-    known.count = known.tried == first_try::passed ? 1 : known.count + 1;
+    const bool follows_warning = known.status == rules.warning_status && status != known.status;
+    known.count = known.tried == first_try::passed || follows_warning ? 1 : known.count + 1;
     known.until = now.steady;
     known.waiting.clear();
   }

@@ -29,6 +29,18 @@ TEST_CASE("requests count by their weight, and a quarter is kept for orders") {
   CHECK(rig.leaving(1000) == 1);
 }
 
+TEST_CASE("cancels and cancel timers have a reserve that queries cannot spend") {
+  weight_rig rig;
+  CHECK(rig.leaving(40) == 48);
+  CHECK(rig.ask(rig.guard(), 400, true)->has_left());
+  CHECK(!rig.ask(rig.guard(), 10, true)->has_left()); // 97 % of 2,400
+  weight_rig shared;
+  shared.ask(shared.guard())->answer_with_count("2200");
+  CHECK(shared.leaving(1) == 0);
+  CHECK(shared.ask(shared.guard(), 120, true)->has_left());
+  CHECK(!shared.ask(shared.guard(), 10, true)->has_left());
+}
+
 TEST_CASE("a request that is heavier than the whole budget leaves alone") {
   weight_rig rig;
   CHECK(rig.leaving(2000) == 1);
@@ -78,6 +90,14 @@ TEST_CASE("after a 429 nothing leaves the address, also after a restart, so that
   rig.pass(25s);
   rig.ask(rig.guard())->answer(429);
   CHECK_MESSAGE(rig.ban_left() == 125s, "a whole window, doubled since the first try has met it again");
+}
+
+TEST_CASE("a warning does not double the ban that follows it") {
+  weight_rig rig;
+  rig.ask(rig.guard())->answer(429, 1s);
+  rig.pass(6s);
+  rig.ask(rig.guard())->answer(418);
+  CHECK(rig.ban_left() == 125s);
 }
 
 TEST_CASE("a 418 lasts as the exchange says, and a late 429 neither shortens nor renames it") {

@@ -67,7 +67,8 @@ struct guard_rig : egress_rig {
     return made;
   }
 
-  [[nodiscard]] std::unique_ptr<played_request> ask(const address_guard& by, std::int64_t weight = 1) {
+  [[nodiscard]] std::unique_ptr<played_request> ask(const address_guard& by, std::int64_t weight = 1,
+                                                    bool is_urgent = false) {
     auto made = std::make_unique<played_request>();
     const auto play = [one = made.get()](std::function<bool()> may_write, address_guard::on_outcome done) {
       one->may_write = std::move(may_write);
@@ -76,7 +77,7 @@ struct guard_rig : egress_rig {
     };
     made->ask = by.ask(
         timers(), play, {}, [one = made.get()](net::http_outcome outcome) { one->outcome = std::move(outcome); },
-        weight);
+        weight, is_urgent);
     return made;
   }
 
