@@ -58,6 +58,10 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "The pool {{ $labels.pool }} has failed connections."}
+      - alert: CafNodeHedgeStuck
+        expr: max by (job, pool, instrument) (caf_node_pool_hedge_stuck) > 0
+        labels: {severity: critical}
+        annotations: {summary: "Fills of {{ $labels.instrument }} in {{ $labels.pool }} are not hedged."}
       - alert: CafNodeTradingHalted
         expr: max by (job) (caf_node_halts) > 0
         labels: {severity: warning}

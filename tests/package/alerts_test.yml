@@ -141,6 +141,17 @@ tests:
             exp_annotations: {summary: "The pool p has failed connections."}
   - interval: 1m
     input_series:
+      - series: caf_node_pool_hedge_stuck{job="caf-node",instance="a",pool="quotes",instrument="BTCUSDT"}
+        values: 0 0 1
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodeHedgeStuck}
+      - eval_time: 2m
+        alertname: CafNodeHedgeStuck
+        exp_alerts:
+          - exp_labels: {job: caf-node, pool: quotes, instrument: BTCUSDT, severity: critical}
+            exp_annotations: {summary: "Fills of BTCUSDT in quotes are not hedged."}
+  - interval: 1m
+    input_series:
       - series: caf_node_halts{job="caf-node",instance="a"}
         values: 0 0 1
       - series: caf_node_halts{job="caf-node",instance="b"}

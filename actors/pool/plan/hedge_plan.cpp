@@ -2,6 +2,7 @@
 
 #include "actors/orders/number_rules.hpp"
 #include "actors/risk/order_check.hpp"
+#include "conf/hedge_size.hpp"
 
 #include <fmt/format.h>
 
@@ -30,6 +31,42 @@ std::string why_wrong_unit(const conf::hedge_size& size, const venues::instrumen
     return {};
   return fmt::format("{} is inverse and {} is not, so `size` needs `{} price`", (from.is_inverse ? from : to).name,
                      (from.is_inverse ? to : from).name, from.is_inverse ? '/' : '*');
+}
+
+/// Whether its price is in USD or a coin that stands for it. Only names tell that.
+bool is_priced_in_usd(const venues::instrument_rules& rules) {
+  const auto has = [&rules](std::string_view word) { return rules.name.find(word) != std::string::npos; };
+  return !rules.kind.starts_with("option") && (rules.is_inverse || has("USD") || has("PERP"));
+}
+
+std::string_view coin_of(std::string_view name) {
+  return name.substr(0, std::min({name.find_first_of("-_"), name.find("USD", 1), name.find("PERP", 1)}));
+}
+
+/// A size that is far from the fill's value has a wrong `price`, or lacks the size of a contract.
+std::string why_wrong_value(const conf::hedge_size& size, const venues::instrument_rules& from,
+                            const venues::instrument_rules& to) {
+  __extension__ using wide = __int128;
+  constexpr int times_max = 5;
+  constexpr int parts_max = 20;
+  const auto unit_of = [](const venues::instrument_rules& rules) {
+    return rules.unit_size.is_zero() ? conf::hedge_size{}.times : rules.unit_size;
+  };
+  if (!is_priced_in_usd(from) || !is_priced_in_usd(to))
+    return {};
+  if (from.is_inverse == to.is_inverse && size.price != conf::price_use::none)
+    return fmt::format("{} and {} both count {}, so `size` takes no `price`", from.name, to.name,
+                       from.is_inverse ? "USD" : "coins");
+  const bool has_fixed_rate = from.is_inverse != to.is_inverse && size.price == conf::price_use::none;
+  if (has_fixed_rate || (!to.is_inverse && coin_of(from.name) != coin_of(to.name)))
+    return {}; // that depends on prices
+  const auto hedged = wide{size.times.raw()} * unit_of(to).raw();
+  const auto filled = wide{size.per.raw()} * unit_of(from).raw();
+  if (hedged / times_max <= filled && hedged >= filled / parts_max)
+    return {};
+  return fmt::format("`size` makes the hedge worth {} of the fill; the same value is `{}`",
+                     hedged > filled ? "more than five times that" : "less than a twentieth",
+                     conf::write_hedge_size({unit_of(from), unit_of(to), size.price}));
 }
 
 /// Zero: that is less than the instrument takes.
@@ -71,7 +108,8 @@ std::string flaw_of(const conf::hedge_rule& rule, const hedge_market& market) {
     return to == nullptr ? why_unlisted(market.to, rule.to_instrument) : why_unlisted(market.from, rule.instrument);
   if (!rule.order_max.is_zero() && whole_lots(rule.order_max, *to, market.price).is_zero())
     return fmt::format("`order_max` is less than an order in {} can be", rule.to_instrument);
-  return why_wrong_unit(rule.size, *from, *to);
+  const auto why = why_wrong_unit(rule.size, *from, *to);
+  return why.empty() ? why_wrong_value(rule.size, *from, *to) : why;
 }
 
 hedge_plan plan_hedge(const pool_tables& tables, const hedge_row& row, const hedge_market& market) {

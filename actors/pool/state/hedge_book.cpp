@@ -3,6 +3,7 @@
 #include "actors/orders/exposure_book.hpp"
 #include "actors/pool/state/claim_editor.hpp"
 #include "actors/pool/state/hedge_amount.hpp"
+#include "conf/hedge_size.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -151,8 +152,8 @@ void hedge_book::step(hedge_row& row, const hedge_command::close& what) {
     next->owed = capped_sum(next->owed, row.owed);
   else if (!row.owed.is_zero())
     tell(what.why.empty() ? happened::cover_ended : happened::cover_failed, row,
-         fmt::format("the rule for {} is gone, and it is left to you to {}: {}", row.rule.instrument,
-                     hedge_words(row.rule, row.owed),
+         fmt::format("the rule for {} was changed or removed. If its size `{}` was right, it is left to you to {}: {}",
+                     row.rule.instrument, conf::write_hedge_size(row.rule.size), hedge_words(row.rule, row.owed),
                      what.why.empty() ? "that is too little for an order" : what.why.substr(0, text_max)));
   std::erase_if(tables_.hedges.rows, [&what](const hedge_row& each) { return each.number == what.row; });
 }

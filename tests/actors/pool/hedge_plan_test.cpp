@@ -82,6 +82,37 @@ SCENARIO("a hedge waits with its cause") {
   CHECK(rig.plan("1").amount.is_zero());
 }
 
+SCENARIO("a size that is far from the fill's value is a flaw, and the right one is named") {
+  const auto contracts = [](const std::string& name, bool is_inverse, std::string_view unit) {
+    auto rules = *listing(name, is_inverse).find(name);
+    rules.unit_size = number(unit);
+    return orders::instrument_table{{rules}, true, {}};
+  };
+  const auto flaw = [&](const std::string& from, std::string_view size, const std::string& to) {
+    const auto table_of = [&](const std::string& name) {
+      return name == "BTC-USD-SWAP"    ? contracts(name, true, "100")
+             : name == "BTC-USDT-SWAP" ? contracts(name, false, "0.01")
+                                       : listing(name, name == "BTC-PERPETUAL");
+    };
+    const auto source = table_of(from);
+    const auto target = table_of(to);
+    auto rule = rule_of(size);
+    rule.instrument = from;
+    rule.to_instrument = to;
+    return flaw_of(rule, {&source, &target});
+  };
+  CHECK(flaw("ETHUSDC", "amount * price", "BTC-USD-SWAP").ends_with("the same value is `amount * price / 100`"));
+  CHECK(flaw("BTC-USDT-SWAP", "amount", "BTCUSDT").ends_with("the same value is `amount * 0.01`"));
+  CHECK(flaw("BTC-PERPETUAL", "amount / price", "BTC-USDT-SWAP").find("less than a twentieth") != std::string::npos);
+  CHECK(flaw("ETHUSDC", "amount * price", "ETHUSDT").ends_with("both count coins, so `size` takes no `price`"));
+  CHECK(
+      flaw("BTC-PERPETUAL", "amount / price", "BTC-USD-SWAP").ends_with("both count USD, so `size` takes no `price`"));
+  CHECK(flaw("BTCPERP", "amount * 5 / 0.01", "BTC-USDT-SWAP").empty());
+  CHECK(flaw("BTCUSDT", "amount * price / 2000", "BTC-USD-SWAP").empty());
+  CHECK(flaw("BTCUSDT", "amount * 20", "ETHUSDT").empty());
+  CHECK(flaw("ETHBTC", "amount * price", "BTCUSDT").empty());
+}
+
 SCENARIO("fills of an instrument that is listed no more are still hedged, and a halt of their own pool stops nothing") {
   planning rig;
   rig.owing.rule.instrument = "BTC-25DEC26";
