@@ -71,8 +71,8 @@ std::optional<std::string> wrong_price(const venues::instrument_rules& rules, de
 
 std::optional<std::string> wrong_amount(const venues::instrument_rules& rules, decimal amount) {
   if (amount < rules.amount_min)
-    return fmt::format("amount {} is less than {} takes: {} at least", amount.to_string(), rules.name,
-                       rules.amount_min.to_string());
+    return fmt::format("amount {} is less than {} takes: {}{} at least", amount.to_string(), rules.name,
+                       rules.amount_min.to_string(), rules.unit_size.is_zero() ? "" : " contracts");
   if (rules.amount_step <= decimal{} || amount.is_multiple_of(rules.amount_step))
     return std::nullopt;
   auto right = around(amount, rules.amount_step);

@@ -60,6 +60,8 @@ order_report completed(order_report news, const order_report& known) {
     news.lacks = static_cast<std::uint16_t>(news.lacks & ~unsigned{venues::field_filled});
   }
   keep(venues::field_filled, news.filled, known.filled);
+  if (news.average_price.is_zero() && news.filled == known.filled) // some answers have none
+    news.average_price = known.average_price;
   if (is_over(news.state) && lacks(news, venues::field_filled))
     news.state = order_state::unknown;
   return news;

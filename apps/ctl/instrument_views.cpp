@@ -35,7 +35,9 @@ std::string expiry_text(const value& instrument) {
 
 std::string contract_text(const value& instrument) {
   const std::string unit = text_at(instrument, "/unit_size");
-  return unit == "-" ? text_at(instrument, "/contract") : unit;
+  if (unit == "-")
+    return text_at(instrument, "/contract");
+  return unit + (text_at(instrument, "/inverse") == "yes" ? " of the quote currency" : " of the base coin");
 }
 
 std::string instrument_rules_text(const value& each, const look& how) {

@@ -39,7 +39,7 @@ std::string reason_text(const std::string& reason) {
 std::string end_text(const value& attempt) {
   const std::string by = text_at(attempt, "/ended_by"), refusal = text_at(attempt, "/refusal");
   if (by == "refused")
-    return "the exchange refused it: " + refusal;
+    return "it was refused: " + refusal;
   if (by == "unsent")
     return "its request was never sent";
   if (by == "absent")

@@ -70,6 +70,7 @@ void write_instrument(json_writer& out, std::string_view exchange, const venues:
   out.field("expires_ms", each.expires_ms == 0 ? std::nullopt : std::optional{each.expires_ms});
   out.field("value_min", each.value_min.is_zero() ? std::nullopt : std::optional{each.value_min.to_string()});
   out.field("unit_size", each.unit_size.is_zero() ? std::nullopt : std::optional{each.unit_size.to_string()});
+  out.field("inverse", each.is_inverse);
   out.field("unusable", each.unusable.empty() ? std::nullopt : std::optional{each.unusable});
 }
 

@@ -160,6 +160,8 @@ void write_intent(json_writer& out, std::string_view connection, const intent& o
   seen.state = state_of(one);
   if (one.attempts.size() > 1 || one.filled != latest.traded) // placed again, or distributed
     session::tell_whole_history(seen, one);
+  else if (seen.average_price.is_zero())
+    seen.average_price = orders::average_price_of(one).value_or(seen.average_price);
   out.field("connection", connection).field("id", one.id).field("number", one.number);
   write_order(out, seen);
   out.field("remainder", (seen.amount - seen.filled).to_string()).field("tif", word_in(times_in_force, one.asked.tif));

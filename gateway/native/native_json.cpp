@@ -67,7 +67,8 @@ void write_order(json_writer& out, const orders::order_view& order, std::string_
       .field("amount", terms.amount.to_string());
   out.field("price", is_limit ? std::optional{terms.price.to_string()} : std::nullopt)
       .field("filled", order.filled.to_string());
-  out.field("average_price", order.filled.is_zero() ? std::nullopt : std::optional{order.average_price.to_string()});
+  const bool lacks_average = order.filled.is_zero() || order.average_price.is_zero(); // its fills may be on their way
+  out.field("average_price", lacks_average ? std::nullopt : std::optional{order.average_price.to_string()});
   out.field("status", to_string(order.status))
       .field("in_doubt", order.is_in_doubt)
       .field("cancelling", order.is_cancelling);
