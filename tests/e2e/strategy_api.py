@@ -170,6 +170,18 @@ async def a_hung_strategy_loses_its_orders(binaries):
         await eventually("and so does a logout", lambda: not nodes.book(), 10)
 
 
+async def waiting_for_the_exchange_is_no_hang(binaries):
+    with trading_nodes(binaries, is_alone=True) as nodes:
+        async with cafnode.Client(nodes.url(), "bot", nodes.key("bot"), lease=2) as client:
+            await client.place(BTC, "buy", 10, 50_000)
+            nodes.tell_exchange("/faults", type="delay", params={"ms": 2800}, for_ms=1000)
+            began = time.monotonic()
+            await client.place(BTC, "buy", 10, 50_001)
+            expect(time.monotonic() - began > 2, "the answer has taken longer than the lease")
+            await client.place(BTC, "buy", 10, 50_002)
+            expect(len(nodes.book()) == 3, "the lease has held")
+
+
 async def bad_input_costs_its_sender_alone(binaries):
     with trading_nodes(binaries, is_alone=True) as nodes:
         secret = nodes.key("bot")
@@ -253,4 +265,5 @@ async def the_manuals_strategy_runs(binaries):
 if __name__ == "__main__":
     check_async("strategy_api", [every_method_is_as_described, keys_keep_strategies_apart, limits_stop_orders_and_edits,
                                  a_halt_outlives_a_restart, a_hung_strategy_loses_its_orders,
-                                 bad_input_costs_its_sender_alone, off_loopback_needs_tls, the_manuals_strategy_runs])
+                                 waiting_for_the_exchange_is_no_hang, bad_input_costs_its_sender_alone,
+                                 off_loopback_needs_tls, the_manuals_strategy_runs])

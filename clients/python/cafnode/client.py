@@ -92,18 +92,15 @@ class Client:
     async def events(self) -> AsyncIterator[Event]:
         """Own orders and fills, each once and in order, and the newest market data.
 
-        Asking for the next event renews the lease. Nothing else does in the background, so that a strategy that
-        hangs loses its orders.
+        Asking for the next event renews the lease, and so does waiting for a place or an edit. Nothing does in the
+        background, so that a strategy that hangs loses its orders.
         """
         inbox = self._session.inbox
         while True:
             await asyncio.sleep(0)  # lets the socket be read while events are waiting
             if self._session.failure:
                 raise self._session.failure
-            pause = self._session.welcome["lease_ms"] / 1000 / RENEWALS_PER_LEASE or IDLE_RENEWAL_SECONDS
-            if time.monotonic() - self._renewed_at >= pause and (self._renewal is None or self._renewal.done()):
-                self._renewed_at = time.monotonic()
-                self._renewal = asyncio.create_task(self._renew_quietly(2 * pause))
+            pause = self._renew_if_due()
             if (event := inbox.take()) is not None:
                 yield event
                 continue
@@ -194,6 +191,7 @@ class Client:
     async def _change(self, method: str, params: Fields) -> Order:
         request = object()
         self._requests[request] = method, params
+        renewals = asyncio.create_task(self._renew_while_waiting())
         try:
             with self._session.inbox.watching(params["id"]) as watch:
                 result = await self._session.call(method, params | {"timeout_ms": 0}, self._timeout,
@@ -205,11 +203,29 @@ class Client:
                 await watch.wait_for(order)
                 return order
         finally:
+            renewals.cancel()
             self._requests.pop(request, None)
 
     def _supersede(self, matches: Callable[[str, Fields], bool]) -> None:
         """A repetition must not undo a later request."""
         self._requests = {key: each for key, each in self._requests.items() if not matches(*each)}
+
+    def _renewal_pause(self) -> float:
+        return float(self._session.welcome.get("lease_ms", 0) / 1000 / RENEWALS_PER_LEASE or IDLE_RENEWAL_SECONDS)
+
+    def _renew_if_due(self) -> float:
+        """Gives the time between two renewals."""
+        pause = self._renewal_pause()
+        if time.monotonic() - self._renewed_at >= pause and (self._renewal is None or self._renewal.done()):
+            self._renewed_at = time.monotonic()
+            self._renewal = asyncio.create_task(self._renew_quietly(2 * pause))
+        return pause
+
+    async def _renew_while_waiting(self) -> None:
+        """An exchange may take longer than the lease to answer. The request's timeout bounds this."""
+        while True:
+            await asyncio.sleep(self._renewal_pause())
+            self._renew_if_due()
 
     async def _renew(self, seconds: float) -> None:
         self._session.inbox.note_lease((await self._session.call("lease.renew", {}, seconds))["lease"])

@@ -43,4 +43,9 @@ async def main() -> None:
                 print(why, flush=True)
 
 
-asyncio.run(main())
+try:
+    asyncio.run(main())
+except Error as fault:
+    sys.exit(str(fault))
+except KeyboardInterrupt:
+    pass
