@@ -55,9 +55,9 @@ std::optional<venues::lane> probes::tick() {
   const auto now = link_.now().steady;
   if (const auto silent = watch_.silent_lane(now))
     return silent;
-  for (venues::lane on = 0; on < lanes_.size(); ++on)
+  for (std::size_t on = 0; on < lanes_.size(); ++on)
     if (lanes_[on].owed && now >= *lanes_[on].owed)
-      ask(on, true);
+      ask(static_cast<venues::lane>(on), true);
   if (now >= beat_due()) {
     last_beat_ = now;
     owes_beat_ = true;

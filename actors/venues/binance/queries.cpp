@@ -121,7 +121,7 @@ queries::request_id queries::fills_of(const venues::order_ref& order, bool is_ol
   if (id != 0)
     read_trades_of(rest_, order, is_old, [this, id](venues::fills_listed listed, auto failure) {
       listed.request = id;
-      answer(id, std::move(failure), std::move(listed));
+      answer(id, std::move(failure), venues::event{std::move(listed)});
     });
   return id;
 }
@@ -131,7 +131,7 @@ queries::request_id queries::fills_since(std::string_view instrument, std::int64
   if (id != 0)
     read_trades_since(rest_, std::string{instrument}, since_ms, [this, id](venues::fills_listed listed, auto failure) {
       listed.request = id;
-      answer(id, std::move(failure), std::move(listed));
+      answer(id, std::move(failure), venues::event{std::move(listed)});
     });
   return id;
 }

@@ -16,6 +16,7 @@ constexpr std::string_view time_path = "/fapi/v1/time";
 constexpr milliseconds read_window_min{5000};
 constexpr milliseconds rest_window_max{60'000};
 constexpr milliseconds firewall_pause{5000};
+constexpr milliseconds notice_pause{5000};
 
 } // namespace
 
@@ -60,10 +61,21 @@ rest_outcome rest_client::unread(const std::string& path, reader& in) {
   return {venues::request_failed{0, 0, venues::disposition::unknown, path + ": the answer cannot be read"}};
 }
 
+/// The look-up of an order is repeated in silence, and may wait a minute for the weight of its address.
+rest_outcome rest_client::unanswered(const entry& request, const venues::http_answer& answer) {
+  rest_outcome outcome{http_failure(request.what.path, answer)};
+  const auto now = link_.now().steady;
+  if (!answer.sent && request.what.query.starts_with("symbol=") && request.what.only_reads() && now >= next_notice_) {
+    next_notice_ = now + notice_pause;
+    link_.out().emit(venues::upkeep_failed{"a query waits: " + outcome.failure->text, {}});
+  }
+  return outcome;
+}
+
 rest_outcome rest_client::outcome_of(const entry& request, const venues::http_answer& answer) {
   const auto& path = request.what.path;
   if (answer.status == 0)
-    return {http_failure(path, answer)};
+    return unanswered(request, answer);
   auto& memory = venues::rest::thread_scratch();
   auto& in = memory.in;
   error_report error{answer.status};

@@ -30,8 +30,10 @@ private:
   [[nodiscard]] rest_outcome outcome_of(const entry& request, const venues::http_answer& answer) override;
   [[nodiscard]] rest_outcome failed(const entry& request, const venues::http_answer& answer, error_report error);
   [[nodiscard]] rest_outcome unread(const std::string& path, reader& in);
+  [[nodiscard]] rest_outcome unanswered(const entry& request, const venues::http_answer& answer);
 
   connection& link_;
+  base::time_point next_notice_{};         // of queries that cannot leave
   std::chrono::milliseconds told_wait_{0}; // of the last warning
 };
 
