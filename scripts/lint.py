@@ -74,6 +74,8 @@ class Linters:
         groups: dict[str, list[str]] = {}
         for name in files:
             folder = os.path.dirname(name) if name.startswith(("tests/", "chaos/judge/")) else ""
+            if not folder and re.search(r'#include "chaos/judge/\w*rules', (self.root / name).read_text("utf-8")):
+                folder = "chaos/judge"
             groups.setdefault(name if name.endswith("_fuzz.cpp") else folder, []).append(name)
         batches = []
         for names in groups.values():

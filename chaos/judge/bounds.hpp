@@ -37,7 +37,7 @@ struct bounds {
   /// Whether a second order may get the label of one that has ended, and orders outlive their connection.
   [[nodiscard]] bool frees_labels() const noexcept { return !remembers_labels && !ends_with_connection; }
 
-  /// Whether an order that was taken, and then found too old by the engine, is shown as cancelled by the exchange.
+  /// Whether an order that was taken, and then dropped by the engine, is shown as cancelled by the exchange.
   [[nodiscard]] bool cancels_expired() const noexcept { return frees_labels() && only_acknowledges; }
 
   /// How many of so many requests may be refused for their rate.

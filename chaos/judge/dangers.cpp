@@ -268,7 +268,7 @@ constexpr std::array dangers{
     danger{"outlived_connection", "an order outlives its connection by more than 10 s", 2000, outlived_connection},
     danger{"adopted", "an order is found open after its connection came back", 100, adoptions},
     danger{"absent_proven", "it is proven that an order was never placed", 500, absences},
-    danger{"budget_empty", "a request is refused since the account's budget is spent", 100, empty_budgets},
+    danger{"budget_empty", "a request is refused since the account's budget is spent", 1000, empty_budgets},
     danger{"too_late", "the exchange refuses an order that came to it too late", 1000, late_orders},
     danger{"partly_filled_end", "an order is cancelled after a part of it was filled", 500, partial_ends},
     danger{"others_orders", "somebody else has orders on the account", 100, others_orders},

@@ -18,9 +18,18 @@ constexpr std::int64_t heartbeat_answer_us = 2'000'000;
 
 /// Whether the exchange answered so because it was told to.
 bool was_ordered(const case_file& all, std::int64_t at_us) {
-  return std::ranges::any_of(all.exchange().troubles, [at_us](const trouble& one) {
-    return one.type == "exchange_rate_limit" && one.from_us <= at_us && (one.to_us < 0 || at_us <= one.to_us);
+  const auto after_us = all.limits().warns_of_bans ? log_second / 10 : 0; // what was under way meets the warning, too
+  return std::ranges::any_of(all.exchange().troubles, [&](const trouble& one) {
+    return one.type == "exchange_rate_limit" && one.from_us <= at_us &&
+           (one.to_us < 0 || at_us <= one.to_us + after_us);
   });
+}
+
+/// A node that has just started does not know the dials of its last run.
+std::size_t dials_forgotten(const case_file& all) {
+  const auto starts = std::ranges::count_if(
+      all.told().troubles, [](const trouble& one) { return one.type == "kill_node" || one.type == "stop_node"; });
+  return std::min(all.exchange().overruns_of("upgrade"), 3 * static_cast<std::size_t>(starts));
 }
 
 /// Whether some open connection belonged to nobody any more then: its node had given it up, and the exchange had not
@@ -54,7 +63,7 @@ bool was_touched(const logged_order& order, const logged_step& step) {
 void find_overruns(const case_file& all, findings& out) {
   auto overruns = all.exchange().too_many_us;
   std::erase_if(overruns, [&all](std::int64_t at_us) { return was_ordered(all, at_us); });
-  const auto allowed = overruns_allowed(all.exchange(), all.limits());
+  const auto allowed = overruns_allowed(all.exchange(), all.limits()) + dials_forgotten(all);
   for (auto place = allowed; place < overruns.size(); ++place)
     out.push_back({{}, overruns[place], "the exchange answered: too many requests"});
 }

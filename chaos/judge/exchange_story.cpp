@@ -210,7 +210,7 @@ void take_lag(exchange_story& story, const json::object& line, bool is_of_order)
 
 void take_refusal(exchange_story& story, const json::object& line) {
   ++story.refusals[code_of(line)];
-  if (text_of(line, "reason") == "timed_out")
+  if (const auto reason = text_of(line, "reason"); reason == "timed_out" || reason == "nothing_to_reduce")
     story.expired.emplace(text_of(line, "label"), amount_of(line, "price"));
   if (is_node_label(text_of(line, "label")))
     ++story.refusals_by_reason[text_of(line, "reason")];

@@ -120,7 +120,7 @@ struct exchange_story {
   std::vector<logged_knock> earned_bans{};     // that no fault has ordered
   std::vector<std::int64_t> keys_deleted_us{}; // when a listen key was
   std::map<std::string, std::size_t, std::less<>> too_many_by_method{};
-  std::map<std::string, base::decimal, std::less<>> expired{}; // by label: prices of orders found too old
+  std::map<std::string, base::decimal, std::less<>> expired{}; // by label: prices of orders that the engine dropped
 
   /// How many lines of this kind there are.
   [[nodiscard]] std::size_t count(std::string_view kind) const;

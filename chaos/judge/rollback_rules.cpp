@@ -58,6 +58,15 @@ bool is_searched(const case_file& all, const rollback& by, const logged_order& o
   });
 }
 
+/// Whether it closed just before its connection looked, and may have been in neither list.
+bool was_between_lists(const case_file& all, const logged_order& order) {
+  return all.limits().frees_labels() && !order.lives() &&
+         std::ranges::any_of(all.phases_of(all.placer_of(order.label)), [&](const auto& each) {
+           return each.second && order.over_us <= each.first &&
+                  each.first <= order.over_us + all.limits().absence_margin_us;
+         });
+}
+
 /// One connection's alarm speaks for its node.
 bool is_noticed(const case_file& all, const rollback& by, std::int64_t until_us) {
   return std::ranges::any_of(all.told().events, [&](const told_event& each) {
@@ -129,7 +138,8 @@ void find_unnoticed_rollbacks(const case_file& all, findings& out) {
       const auto& order = entry.second;
       const auto connection = all.placer_of(order.label);
       const auto proves = [&](const logged_order& each) {
-        return all.placer_of(each.label) == connection && is_lost(all, by, each) && is_searched(all, by, each);
+        return all.placer_of(each.label) == connection && is_lost(all, by, each) && is_searched(all, by, each) &&
+               !was_between_lists(all, each);
       };
       if (is_node_label(order.label) && order.placed_us > by.put_back_us + all.limits().valid_for_us &&
           !is_noticed(all, by, order.placed_us) && any_order(all, proves))

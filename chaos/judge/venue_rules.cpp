@@ -42,8 +42,15 @@ bool was_hidden_too_long(const case_file& all, const logged_order& order) {
   return order.placed_us + stale_us > deadline_us + all.limits().absence_margin_us;
 }
 
+/// Whether it had ended before the node was told anything of it, so that only its proof of absence was known.
+bool ended_unseen(const order_file& file) {
+  return !file.logged.front()->lives() && std::ranges::none_of(file.events, [](const told_event* each) {
+    return each->what.kind == "order_changed" && field_of(each->what, "source") != "proof";
+  });
+}
+
 /// Where labels are freed, nothing stops a second order if the first is hidden for too long. The node has to raise an
-/// alarm then, and leave one of them at most.
+/// alarm once it hears of the first, and leave one of them at most.
 bool is_admitted_double(const case_file& all, std::string_view label) {
   bool was_hidden = false;
   bool has_alarm = false;
@@ -51,9 +58,10 @@ bool is_admitted_double(const case_file& all, std::string_view label) {
   for (const auto& [name, file] : all.orders()) {
     if (intent_of_label(name) != intent_of_label(label) || file.logged.empty())
       continue;
-    was_hidden = was_hidden || was_hidden_too_long(all, *file.logged.front());
-    has_alarm = has_alarm || std::ranges::any_of(
-                                 file.events, [](const told_event* each) { return each->what.kind == "order_alarm"; });
+    const auto is_alarm = [](const told_event* each) { return each->what.kind == "order_alarm"; };
+    const bool is_hidden = was_hidden_too_long(all, *file.logged.front());
+    was_hidden = was_hidden || is_hidden;
+    has_alarm = has_alarm || (is_hidden && ended_unseen(file)) || std::ranges::any_of(file.events, is_alarm);
     living += file.logged.front()->lives() ? 1U : 0U;
   }
   return all.limits().frees_labels() && was_hidden && has_alarm && living <= 1;
@@ -89,7 +97,7 @@ bool is_excused_by_lag(const case_file& all, std::string_view rule, const findin
     return std::ranges::any_of(all.exchange().lags, [&](const logged_lag& each) {
       return !each.is_of_order && each.lasts_us > all.limits().absence_margin_us && each.at_us <= found.at_us;
     });
-  if (rule == "two_at_once" || rule == "overfilled")
+  if (rule == "two_at_once" || rule == "overfilled" || rule == "cancel_overruled")
     return is_admitted_double(all, found.label);
   const auto* file = std::ranges::count(rules_of_proof, rule) != 0 ? all.find(found.label) : nullptr;
   const auto is_wrong_proof = [&all](const told_event* event) {

@@ -13,8 +13,9 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::chrono::seconds between_looks{1};
-constexpr std::chrono::seconds quiet{40};       // at the end: longer than anything may be in doubt
-constexpr std::chrono::seconds ban_noticed{20}; // a node counts a ban from when it meets it
+constexpr std::chrono::seconds quiet{40};          // at the end: longer than anything may be in doubt
+constexpr std::chrono::seconds second_refusal{60}; // the wait after a login was refused twice
+constexpr std::chrono::seconds ban_noticed{20};    // a node counts a ban from when it meets it
 
 std::uint64_t mixed(std::uint64_t hash, std::string_view text) {
   for (const char letter : text)
@@ -40,6 +41,10 @@ bool ran_out_of_weight(world& where) {
   return std::ranges::any_of(where.computers(), [](const auto& node) {
     return std::ranges::any_of(node->told().notices, [](const auto& each) { return is_out_of_weight(each.cause); });
   });
+}
+
+bool was_refused(const life_plan& plan) {
+  return std::ranges::any_of(plan.faults, [](const auto& each) { return each.what.type == "exchange_refuse_auth"; });
 }
 
 bool is_all_live(world& where) {
@@ -152,8 +157,17 @@ void life::live_chapter() {
   world_->time().pass(quiet +
                       2 * std::chrono::microseconds{world_->limits().absence_margin_us - bounds{}.absence_margin_us});
   if (const std::chrono::microseconds window{world_->limits().weight_window_us};
-      window.count() > 0 && ran_out_of_weight(*world_))
+      window.count() > 0 && ran_out_of_weight(*world_)) {
     world_->time().pass(2 * window);
+    if (!is_all_live(*world_)) { // the share is too small for so many connections: as the manual advises
+      strike({"push_config",
+              "",
+              {{"change", fmt::format("exchanges.{}.rate.use_percent=90", conf::word_of(plan_.world.venue))}}});
+      world_->time().pass(2 * window);
+    }
+  }
+  if (was_refused(plan_) && !is_all_live(*world_))
+    world_->time().pass(second_refusal);
   observer_.look();
 }
 

@@ -16,7 +16,7 @@ steps:
   - id: notice                   # 64008: the node dials anew long before the socket is closed
     fault: {type: exchange_announce_close, ms: 60000}
     expect:
-      - {event: link_closed, of: c0, within: 10s}
+      - {event: reconciled, of: c0, within: 10s}
       - {connection: all, is: live, within: 20s}
   - id: adoption                 # the new process carries the timers on
     fault: {type: kill_node, for: 1s}

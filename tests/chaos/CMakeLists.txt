@@ -101,9 +101,13 @@ foreach(venue IN ITEMS okx binance)
   set_tests_properties(${venue}_lives ${venue}_pools ${venue}_lives_of_three ${venue}_proxies
     PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 endforeach()
-# Runs on Bybit that once broke a rule.
+# Runs that once broke a rule.
 foreach(seed IN ITEMS 842 1227 2789 3546 3834 5150 5195 5502 7716)
   add_test(NAME bybit_life_${seed} COMMAND caf-chaos sim --venue bybit --replay ${seed})
+endforeach()
+foreach(run IN ITEMS okx-998 okx-1107 okx-1131 okx-1209 binance-1937 binance-4099 binance-8686)
+  string(REPLACE "-" ";--replay;" words ${run})
+  add_test(NAME life_${run} COMMAND caf-chaos sim --venue ${words})
 endforeach()
 foreach(seed IN ITEMS 32 79)
   add_test(NAME bybit_pool_life_${seed} COMMAND caf-chaos pools --venue bybit --first ${seed} --seeds 1)

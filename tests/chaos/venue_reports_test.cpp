@@ -142,8 +142,7 @@ SCENARIO("on OKX, an order that ended so long ago that it is forgotten is not pl
   plan.size.span = 126min;
   plan.world.exchange_settings = R"({"step_ms":1000})";
   const auto run = live_through(plan).written;
-  CHECK(std::ranges::any_of(run.told.events,
-                            [](const told_event& each) { return number_of(each.what, "forgotten") > 0; }));
+  CHECK(times_told(run, "order_alarm") == 1);
   CHECK(run.exchange.orders.size() == 1);
   CHECK_FALSE(run.told.looks.back().orders.at(0).is_live);
 }

@@ -48,7 +48,7 @@ void draw_binance(world_plan& world, std::size_t accounts, base::rng& chance) {
   world.keeps_lag = chance.chance(2, 3);
   world.is_exclusive = world.has_switch = chance.chance(1, 2);
   world.cancel_after = std::chrono::seconds{world.has_switch ? 30 : 0};
-  world.socket_age = std::chrono::seconds{chance.chance(1, 6) ? 40 : 0};
+  world.socket_age = std::chrono::seconds{!chance.chance(1, 6) ? 0 : world.has_switch ? 120 : 40}; // both cost weight
   settings_text settings{accounts};
   for (const auto* name : {"engine_checks_socket_window", "cancel_follows_orders", "cancelling_edit_is_refused",
                            "edit_cancels_as_expired", "answers_have_averages", "lists_keep_newest",
