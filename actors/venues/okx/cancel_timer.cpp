@@ -62,6 +62,10 @@ void cancel_timer::on_answer(const rest_outcome& answer) {
   }
   constexpr int quick_tries_max = 5; // they outlast the second in which the last owner's request counts
   const bool is_too_soon = answer.failure->reason == venues::refusal_reason::over_budget && failures_ < quick_tries_max;
+  first_failure_ = failures_ == 0 ? now : first_failure_;
+  if (now - first_failure_ >= 2 * period_of(link_.config())) // it has long fired, so no cancel needs the socket
+    return link_.give_up(venues::give_up::unavailable,
+                         "no order can leave, since the cancel timer cannot be set: " + answer.failure->text);
   failures_ = std::min(failures_ + 1, quick_tries_max);
   last_failure_ = answer.failure->text;
   not_before_ = is_too_soon ? now + look_again : std::max(now, asked_at_ + request_gap);

@@ -49,6 +49,7 @@ private:
   std::optional<base::time_point> runs_until_;
   bool has_fired_since_asked_ = false;
   int failures_ = 0; // in a row
+  base::time_point first_failure_{};
   std::string last_failure_;
 };
 

@@ -123,4 +123,17 @@ TEST_CASE("okx: a timer whose renewals fail covers no order near its end") {
   CHECK(one.sent[0].empty());
 }
 
+TEST_CASE("okx: a connection whose timer cannot be set ends, but only long after that has fired") {
+  auto config = timed();
+  config.heartbeat_interval = 300s;
+  rig one{config};
+  one.go_live();
+  one.answer();
+  one.takes_requests = false;
+  one.pass(20s);
+  CHECK(!one.ended);
+  one.pass(10s);
+  CHECK(one.ended == give_up::unavailable);
+}
+
 } // namespace cafnode::test::okx_rig
