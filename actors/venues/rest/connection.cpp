@@ -26,9 +26,10 @@ void connection::heard_time(std::int64_t exchange_ms, base::time_point asked) {
   if (!clock_offset::is_plausible(exchange_ms))
     return;
   clock_.heard(exchange_ms, asked, now_.steady);
-  heard_ms_ = exchange_ms;
   const auto ahead_ms = base::to_unix_ms(now_.wall) - exchange_ms;
   const auto took_ms = std::chrono::ceil<std::chrono::milliseconds>(now_.steady - asked).count();
+  // An answer that waited out a pause of ours would set the clock back, and every order would be born too late.
+  heard_ms_ = took_ms > off_max_ms ? clock_.at(now_) : exchange_ms;
   if (!has_login() || (ahead_ms > -off_max_ms && ahead_ms < off_max_ms + took_ms) ||
       std::exchange(has_told_clock_, true))
     return;
