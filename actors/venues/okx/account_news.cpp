@@ -28,8 +28,10 @@ void account_news::tell_order(order_row& row) {
     orders_.on_update(row);
   }
   // OKX shows even an order that cannot rest as live. Its end follows at once, and is what its caller waits for.
-  if (row.may_rest || row.order.state != venues::order_state::open)
-    link_.out().emit(venues::order_updated{std::move(row.order)});
+  if (!row.may_rest && row.order.state == venues::order_state::open)
+    return;
+  std::get<venues::order_updated>(news_).order = std::move(row.order);
+  link_.out().emit(news_);
 }
 
 void account_news::tell_trade(const order_row& row) {

@@ -23,6 +23,7 @@ private:
   order_requests& orders_;
   cancel_timer& timer_;
   repeat_finder repeats_;
+  venues::event news_{venues::order_updated{}}; // kept for the memory of its texts
 };
 
 } // namespace cafnode::okx

@@ -52,8 +52,6 @@ bool is_one_side(std::string_view position_side) noexcept {
 }
 
 bool read_trade_field(reader& in, std::size_t key, std::string_view name, order_trade& to) {
-  if (in.bytes()[*in.here()] == '"' && in.here()[1] - in.here()[0] == 2) // most updates have no trade
-    return true;
   switch (key) {
   case 0:
     return read_word(in, name, to.id);
@@ -124,7 +122,7 @@ bool read_order_field(reader& in, std::size_t key, std::string_view name, order_
   case 21:
     return read_word(in, name, row.message);
   default:
-    return !in.at_end() ? read_trade_field(in, key - first_trade_key, name, row.trade) : in.skip();
+    return read_trade_field(in, key - first_trade_key, name, row.trade);
   }
 }
 
@@ -247,7 +245,7 @@ venues::fill_report order_row::fill() const {
 bool read_row(reader& in, order_row& to) {
   order_words words;
   const auto read = [&](std::size_t key, std::string_view name) { return read_order_field(in, key, name, to, words); };
-  if (!venues::json::walk_plain(in, order_keys, read)) {
+  if (!venues::json::walk_plain<venues::json::blanks::are_absent>(in, order_keys, read)) {
     to = {};
     words = {};
     const auto lacking = [&to](std::size_t key) {

@@ -8,6 +8,22 @@ constexpr key_set<10> frame_keys{
     "frame", 0, {"data", "arg", "action", "event", "op", "id", "code", "msg", "outTime", "channel"}};
 constexpr key_set<2> arg_keys{"arg", 1, {"channel", "instId"}};
 
+/// The first row takes over the memory of the last frame's texts.
+bool read_orders(reader& in, std::vector<order_row>& to) {
+  if (to.empty() || in.is_null())
+    return read_rows(in, to);
+  auto id = std::move(to.front().order.order_id);
+  auto label = std::move(to.front().order.label);
+  id.clear();
+  label.clear();
+  to.clear();
+  return in.records("data", to, [&](order_row& row) {
+    row.order.order_id.swap(id);
+    row.order.label.swap(label);
+    return read_row(in, row);
+  });
+}
+
 [[gnu::noinline]] bool read_data(reader& in, decoded_frame& to) {
   const auto start = in.here();
   switch (to.head.kind) {
@@ -24,7 +40,7 @@ constexpr key_set<2> arg_keys{"arg", 1, {"channel", "instId"}};
   case channel_kind::trades:
     return read_rows(in, to.trades);
   case channel_kind::orders:
-    return read_rows(in, to.orders);
+    return read_orders(in, to.orders);
   case channel_kind::positions:
     return read_rows(in, to.positions);
   case channel_kind::other:

@@ -12,7 +12,7 @@ namespace cafnode::okx {
 /// news: it would take back an edit, or revive an order that is over. It remembers some 4,000 updates.
 class repeat_finder {
 public:
-  /// True if the update has come before; it is given the time that it had then.
+  /// True if the update has come before; it is given the time that it had then. None is later than its order's end.
   bool is_repeat(order_row& row);
 
 private:
@@ -20,6 +20,10 @@ private:
     std::uint64_t print = 0;
     std::int64_t updated_ms = 0;
   };
+
+  /// False: the print is not known.
+  bool date_back(std::uint64_t print, std::int64_t& updated_ms) const noexcept;
+  void remember(std::uint64_t print, std::int64_t updated_ms) noexcept;
 
   static constexpr unsigned bucket_bits = 10;
 

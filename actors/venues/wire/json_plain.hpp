@@ -7,6 +7,9 @@
 
 namespace cafnode::venues::json {
 
+/// Whether an empty text counts as a key that is not there. That saves looking up its key.
+enum class blanks : std::uint8_t { are_values, are_absent };
+
 /// Where the values of an object's known keys stand.
 template<std::size_t N>
 struct value_marks {
@@ -28,7 +31,7 @@ inline reader::mark behind_value(const char* text, reader::mark at, reader::mark
 
 /// Finds the value of each known key of the object before which the reader stands. Gives the mark behind the object;
 /// nullptr where anything is unusual: white space around a key, a key that comes twice, broken JSON.
-template<std::size_t N>
+template<blanks Blanks, std::size_t N>
 reader::mark locate_values(const reader& in, const key_set<N>& keys, value_marks<N>& values) noexcept {
   const char* const text = in.bytes();
   const auto is_at = [](const char* there, const char* two) { return std::memcmp(there, two, 2) == 0; };
@@ -42,7 +45,8 @@ reader::mark locate_values(const reader& in, const key_set<N>& keys, value_marks
     const char* const quote = text + at[2] - 1;
     if (!is_at(quote, "\":"))
       return nullptr;
-    if (const auto index = keys.find({key, static_cast<std::size_t>(quote - key)}); index != N) {
+    const bool is_absent = Blanks == blanks::are_absent && is_at(quote + 2, R"("")");
+    if (const auto index = is_absent ? N : keys.find({key, static_cast<std::size_t>(quote - key)}); index != N) {
       if ((seen >> index & 1U) != 0)
         return nullptr;
       seen |= 1U << index;
@@ -59,11 +63,11 @@ reader::mark locate_values(const reader& in, const key_set<N>& keys, value_marks
 
 /// A quicker `reader::walk` for a record with many keys and no fault: it finds the values first, and then reads them in
 /// the order of `keys`. False: the reader stands where it stood, and the record is to be read anew by a full walk.
-template<std::size_t N, class Read>
+template<blanks Blanks = blanks::are_values, std::size_t N, class Read>
 [[gnu::flatten]] bool walk_plain(reader& in, const key_set<N>& keys, Read read) {
   value_marks<N> values;
   const auto before = in.here();
-  const auto behind = locate_values(in, keys, values);
+  const auto behind = locate_values<Blanks>(in, keys, values);
   const auto read_one = [&](std::size_t index) {
     if ((values.seen >> index & 1U) == 0)
       return (keys.required() >> index & 1U) == 0;

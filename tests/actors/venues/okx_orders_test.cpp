@@ -163,11 +163,13 @@ TEST_CASE("okx: an update that comes again keeps its first time, so that it revi
   rig one;
   one.go_live();
   one.push("orders", order_row());
-  one.push("orders", order_row({{"state", "canceled"}, {"uTime", "8"}}));
   one.push("orders", order_row({{"uTime", "9"}}));
-  CHECK(one.all<order_updated>().at(2).order.updated_ms == 7);
+  CHECK(one.all<order_updated>().at(1).order.updated_ms == 7);
   one.push("orders", order_row({{"uTime", "9"}, {"reqId", "back"}, {"amendResult", "0"}}));
-  CHECK(one.all<order_updated>().at(3).order.updated_ms == 9);
+  CHECK(one.all<order_updated>().at(2).order.updated_ms == 9);
+  one.push("orders", order_row({{"state", "canceled"}, {"uTime", "11"}}));
+  one.push("orders", order_row({{"uTime", "12"}, {"reqId", "overtaken"}, {"amendResult", "0"}}));
+  CHECK(one.all<order_updated>().at(4).order.updated_ms == 11);
 }
 
 TEST_CASE("okx: why an order ended") {
