@@ -98,6 +98,29 @@ bool lacks_refusal(const case_file& all, const rollback& by, std::string_view la
   });
 }
 
+/// Whether the lists that could show the rollback were older than the node is told they can be.
+bool lags_beyond_setting(const case_file& all, const rollback& by) {
+  return all.limits().frees_labels() && std::ranges::any_of(all.exchange().lags, [&](const logged_lag& each) {
+           return each.is_stale && each.lasts_us > all.limits().absence_margin_us && each.at_us <= by.put_back_us;
+         });
+}
+
+/// Another connection of its account may compare the position before this order's fills are found.
+bool traded_unrecorded(const case_file& all, const rollback& by, const logged_order& order) {
+  return all.limits().frees_labels() && is_lost(all, by, order);
+}
+
+/// Whether it was refused, or planned as a restore, before the state was put back.
+bool was_never_sent(const order_file& file, const rollback& by) {
+  const auto refuses = [](const told_answer* each) {
+    return each->act == user_act::place && each->outcome == "refused";
+  };
+  const auto restores = [&by](const told_event* each) {
+    return each->what.kind == "order_again" && each->at_us < by.put_back_us;
+  };
+  return std::ranges::any_of(file.answers, refuses) || std::ranges::any_of(file.events, restores);
+}
+
 bool is_excused(const case_file& all, const rollback& by, std::string_view rule, const finding& found) {
   const auto is_its = [&](const logged_order& order) {
     return intent_of_label(order.label) == intent_of_label(found.label);
@@ -106,18 +129,19 @@ bool is_excused(const case_file& all, const rollback& by, std::string_view rule,
     return order.placed_us < by.put_back_us + all.limits().valid_for_us;
   };
   const auto is_hidden = [&](const logged_order& order) {
-    return is_before(order) && !order.lives() && !is_searched(all, by, order);
+    return is_before(order) && ((!order.lives() && !is_searched(all, by, order)) || lags_beyond_setting(all, by));
   };
+  if (rule == "rollback_unnoticed" && lags_beyond_setting(all, by))
+    return true;
   // A label that was refused before it was sent leaves no trace at the exchange, and is given again.
   if (const auto* file = all.find(found.label);
       (rule == "dead_but_lives" || rule == "refused_but_done") && file != nullptr && !file->logged.empty() &&
       file->logged.front()->placed_us > by.put_back_us && found.at_us > by.copied_us && found.at_us < by.put_back_us)
-    return std::ranges::any_of(file->answers, [](const told_answer* each) {
-      return each->act == user_act::place && each->outcome == "refused";
-    });
+    return was_never_sent(*file, by);
   if (rule == "position_alarm")
-    return found.at_us > by.put_back_us &&
-           any_order(all, [&](const auto& order) { return is_hidden(order) && !order.filled.is_zero(); });
+    return found.at_us > by.put_back_us && any_order(all, [&](const auto& order) {
+             return (is_hidden(order) || traded_unrecorded(all, by, order)) && !order.filled.is_zero();
+           });
   if (rule == "placed_unasked" && found.at_us > by.put_back_us && lacks_refusal(all, by, found.label))
     return !is_restored_knowingly(all, by, found.label); // such a refusal leaves no trace at the exchange
   if (any_order(all, [&](const logged_order& order) { return is_its(order) && is_hidden(order); }))
