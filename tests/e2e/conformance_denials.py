@@ -22,11 +22,9 @@ def all_shown_by(rig):
 
 @scenario(needs=lambda venue: venue.has_listen_key)
 def a_listen_key_is_shown_nowhere(binaries, venue):
-    with prepared(binaries, venue, refuses_unknown_listen_key=True, listen_key_life_ms=1) as (rig, market):
-        market.fault("delay", params={"ms": 20})  # so that the key has lapsed when its socket is dialed
+    with prepared(binaries, venue, refuses_unknown_listen_key=True, listen_key_life_ms=0) as (rig, market):
         rig.start()
         wait_for("the dial with the key is refused", lambda: "refused the WebSocket upgrade" in rig.log(TOKYO))
-        market.heal()
         market.tell("POST", "/settings", listen_key_life_ms=3_600_000)
         rig.wait_until_ready()
         rig.place("a")

@@ -19,7 +19,7 @@ std::vector<setting> settings::rows() {
       {"pong_limit_ms", &pong_limit_ms, "a socket that has not echoed a ping by then is closed", 1},
       {"stream_messages_per_second", &stream_messages_per_second, "one more closes a stream socket", 1},
       {"socket_has_time", &socket_has_time, "the order socket knows the methods ping and time"},
-      {"listen_key_life_ms", &listen_key_life_ms, "a listen key expires so long after its last renewal", 1},
+      {"listen_key_life_ms", &listen_key_life_ms, "a listen key expires so long after its last renewal"},
       {"refuses_unknown_listen_key", &refuses_unknown_listen_key,
        "the upgrade with such a key gets 400; else the stream is silent"},
       {"open_orders_max", &open_orders_max, "of an account in one symbol"},

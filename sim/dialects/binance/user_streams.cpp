@@ -13,7 +13,9 @@ std::string user_streams::start(const std::string& account) {
   const std::chrono::milliseconds life{settings_of(host_).listen_key_life_ms};
   keys_[account] = {random_name(host_.chance, 64), host_.now().steady + life};
   note_key(account, "created");
-  return keys_[account].text;
+  auto text = keys_[account].text;
+  watch(); // its life may be zero
+  return text;
 }
 
 std::optional<std::string> user_streams::renew(const std::string& account) {
