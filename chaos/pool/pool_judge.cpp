@@ -99,6 +99,15 @@ private:
            });
   }
 
+  /// An edit to no more than has filled meanwhile ends the order as filled, and its user is told that it is over.
+  [[nodiscard]] bool was_cut_to_its_fills(const pool_order& asked) {
+    const auto& orders = logged_[&asked];
+    return told_.limits.frees_labels() && std::min(asked.amount, asked.edited_amount) <= at_stake(orders, INT64_MAX) &&
+           std::ranges::any_of(orders, [](const auto* each) {
+             return each->end == "filled" && each->steps.back().what == order_step::edited;
+           });
+  }
+
   void once(const pool_order& wish) {
     const auto& orders = logged_[&wish];
     const auto most = std::max(wish.amount, std::ranges::max(amounts_of(wish)));
@@ -145,7 +154,7 @@ private:
     const bool is_given_up = std::ranges::any_of(orders, [this](const auto* each) {
       return was_lost(*each) && told_.given_up.contains(intent_in(each->label));
     });
-    if (is_owed && !has_ended && !has_expired(wish) && !may_stay_lost && !is_given_up &&
+    if (is_owed && !has_ended && !has_expired(wish) && !was_cut_to_its_fills(wish) && !may_stay_lost && !is_given_up &&
         (wish.cancel == last_word::never_asked || wish.cancel == last_word::refused) &&
         std::ranges::count(amounts_of(wish), at_stake(orders, INT64_MAX)) == 0)
       blame("I3_lost", &wish, told_.rest_us,
