@@ -77,7 +77,9 @@ def metrics(binaries):
     with_a_proxy = scrape_with_a_proxy(binaries)
     os.environ.update(regions.POOL_SECRET)
     with exchange(binaries) as market, ground(binaries, market) as cluster:
-        cluster.plan.watcher_command(cluster.member(TOKYO), market.port, regions.POOL + "cluster: {lease: 400ms}\n")
+        rule = "{instrument: ETH-PERPETUAL, to_pool: quotes, to_instrument: BTC-PERPETUAL, size: amount}"
+        pool = regions.POOL.replace("durability: quorum", f"hedges: [{rule}]")
+        cluster.plan.watcher_command(cluster.member(TOKYO), market.port, pool + "cluster: {lease: 400ms}\n")
         for name in ALL:
             cluster.start(name)
         cluster.wait([TOKYO], dict.fromkeys(ALL, "up"))
