@@ -139,12 +139,6 @@ inline constexpr std::array mutants{
     mutant{"label_sent_again", "actors/session/gate/order_restorer.cpp",
            "sends what was proven absent under its old label", "label_sent_twice"}
         .on("okx"),
-    mutant{"absent_label_not_cancelled", "actors/orders/errand.cpp",
-           "does not cancel the label of an order that seems absent"}
-        .on("okx"),
-    mutant{"double_left_resting", "actors/session/gate/ledger_writer.cpp",
-           "keeps the replacement of an absent order that has traded"}
-        .on("okx"),
     mutant{"okx_unknown_is_refusal", "actors/venues/okx/errors.cpp", "reads 50004 and 51149 as refusals"}.on("okx"),
     mutant{"okx_scode_ignored", "actors/venues/okx/order_requests.cpp", "reads no `sCode`"}.on("okx"),
     mutant{"okx_no_exp_time", "actors/venues/okx/order_requests.cpp",

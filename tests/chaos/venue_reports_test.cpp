@@ -1,4 +1,5 @@
 // What other connectors got wrong on exchanges of this kind, each as a fixed plan for a whole node.
+#include "chaos/driver/mutant.hpp"
 #include "tests/chaos/report_rig.hpp"
 
 #include <boost/json.hpp>
@@ -16,6 +17,28 @@ namespace {
 
 constexpr std::array rest_venues{conf::venue::bybit, conf::venue::okx, conf::venue::binance};
 constexpr std::array timer_venues{conf::venue::okx, conf::venue::binance};
+
+// The checker excuses a double beyond the lag, so fixed plans catch what makes it last longer.
+constexpr auto no_label_cancel = driver::mutant{"absent_label_not_cancelled", "actors/orders/errand.cpp",
+                                                "does not cancel the label of an order that seems absent"};
+constexpr auto double_rests = driver::mutant{"double_left_resting", "actors/session/gate/ledger_writer.cpp",
+                                             "keeps the replacement of an absent order that has traded"};
+
+/// The first order is denied by every query, and its updates meet this fault.
+life_plan hidden_order(conf::venue venue, const fault_order& for_updates) {
+  return one_order(venue, 1000,
+                   {{2900ms, {"exchange_query_lag", "", {{"ms", "20000"}}, 20s}},
+                    {2900ms, for_updates},
+                    {2900ms, {"exchange_drop_acks", "", {}, 1s}}});
+}
+
+bool had_two_at_once(const written_life& run) {
+  return std::ranges::any_of(run.exchange.orders, [&run](const auto& one) {
+    return std::ranges::any_of(run.exchange.orders, [&one](const auto& other) {
+      return other.first != one.first && other.second.lived_at(one.second.placed_us);
+    });
+  });
+}
 
 } // namespace
 
@@ -79,15 +102,29 @@ SCENARIO("a connection subscribes only after its login, and hears of fills after
 SCENARIO("where labels are freed, a lag beyond the setting raises an alarm, and the second order is cancelled") {
   for (const auto venue : timer_venues) {
     CAPTURE(conf::word_of(venue));
-    const auto run = live_through(one_order(venue, 1000,
-                                            {{2900ms, {"exchange_query_lag", "", {{"ms", "20000"}}, 20s}},
-                                             {2900ms, {"exchange_lose_events", "", {}, 1s}},
-                                             {2900ms, {"exchange_drop_acks", "", {}, 1s}}}))
-                         .written;
+    auto plan = hidden_order(venue, {"exchange_lose_events", "", {}, 1s});
+    const auto run = live_through(plan).written;
     CHECK(run.exchange.orders.size() == 2);
     CHECK(run.exchange.ids_by_label.size() == 2);
     CHECK(times_told(run, "order_alarm") > 0);
     CHECK(live_orders(run) == 1);
+    CHECK_FALSE(had_two_at_once(run));
+    plan.mutant = no_label_cancel.name;
+    CHECK(had_two_at_once(live_through(plan).written));
+  }
+}
+
+SCENARIO("where labels are freed, the replacement of an order that turns out to have traded is cancelled") {
+  for (const auto venue : timer_venues) {
+    CAPTURE(conf::word_of(venue));
+    auto plan = hidden_order(venue, {"exchange_delay_events", "", {{"ms", "14000"}}, 1s});
+    plan.faults.push_back({3500ms, {"others_fill", ""}});
+    const auto run = live_through(plan).written;
+    CHECK(run.exchange.orders.size() == 2);
+    CHECK(times_told(run, "order_alarm", "has traded after it was taken for gone") == 1);
+    CHECK(live_orders(run) == 0);
+    plan.mutant = double_rests.name;
+    CHECK(times_told(live_through(plan).written, "order_alarm", "has traded after it was taken for gone") == 0);
   }
 }
 
