@@ -49,7 +49,9 @@ void proxy_network::note_sent(dial_record& dial, std::string_view text) const {
   if (dial.has_login)
     return;
   dial.requests_us.push_back(context_.now_us());
-  dial.has_login = text.find(context_.venue.login_text) != std::string_view::npos;
+  const auto has = [text](std::string_view word) { return text.find(word) != std::string_view::npos; };
+  // Where each order is signed, the first one is the login.
+  dial.has_login = has(context_.venue.login_text) || std::ranges::any_of(context_.venue.order_texts, has);
 }
 
 void proxy_network::note_closed(dial_record& dial) const {
