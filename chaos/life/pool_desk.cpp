@@ -47,6 +47,11 @@ session::place_order placing_of(const pool_order& order, const std::string& inst
   return wanted;
 }
 
+/// With `local`, the last deadline of a countdown may be lost with its owner. Its cancels then look like a person's.
+bool lacks_deadline(const conf::pool_config& rules, std::string_view cause) {
+  return rules.durability == conf::pool_durability::local && cause.find("cancelled unasked") != std::string_view::npos;
+}
+
 } // namespace
 
 pool_desk::pool_desk(world& where, std::uint64_t seed, bool vary)
@@ -114,7 +119,7 @@ pool_testimony pool_desk::told() const {
         std::ranges::count(node->told().of_cluster, pool::happened::cover_failed, &observe::event::kind) != 0;
     for (const auto& each : node->told().notices)
       if (const auto* alarm = std::get_if<session::fact::order_alarm>(&each.what);
-          alarm != nullptr && is_refused_remainder(each.cause))
+          alarm != nullptr && (is_refused_remainder(each.cause) || lacks_deadline(all.rules, each.cause)))
         all.given_up.emplace(intent_of_label(alarm->label));
     auto& lists = all.lists.emplace_back(pool_lists{node->name()});
     const auto* picture = picture_at(world_, *node);

@@ -110,6 +110,7 @@ foreach(run IN ITEMS okx-998 okx-1107 okx-1131 okx-1209 okx-4995 okx-5011 binanc
   add_test(NAME life_${run} COMMAND caf-chaos sim --venue ${words})
 endforeach()
 add_test(NAME okx_pool_life_2431 COMMAND caf-chaos pools --venue okx --first 2431 --seeds 1)
+add_test(NAME binance_pool_life_1371 COMMAND caf-chaos pools --venue binance --first 1371 --seeds 1)
 foreach(seed IN ITEMS 32 79)
   add_test(NAME bybit_pool_life_${seed} COMMAND caf-chaos pools --venue bybit --first ${seed} --seeds 1)
 endforeach()
