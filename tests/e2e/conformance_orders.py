@@ -49,6 +49,7 @@ def market_and_ioc_orders_never_rest(binaries, venue):
     with trading(binaries, venue) as (rig, market):
         rig.place("buy", price=None, lots=2)
         rig.wait_for_order("buy", "filled", 2)
+        wait_for("it has an average price", lambda: rig.get("/orders/buy")["average_price"] != "0")
         rig.place("sell", price=None, side="sell")
         rig.wait_for_order("sell", "filled", 1)
         rig.place("near", rig.crossing_price(), tif="immediate_or_cancel")
