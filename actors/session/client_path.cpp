@@ -146,9 +146,8 @@ call_maker client_path::calls_on(const std::shared_ptr<egress::way>& way, bool i
   return [guard = std::move(guard), after = timers_.lend(),
           make = std::move(make)](const venues::http_request& request, std::function<bool()> may_write,
                                   egress::address_guard::on_outcome done) {
-    const bool is_urgent = request.method != "GET"; // a cancel, a cancel timer or a listen key
     return guard.ask(after, std::bind_front(make, request), std::move(may_write), std::move(done), request.weight,
-                     is_urgent);
+                     request.is_urgent);
   };
 }
 

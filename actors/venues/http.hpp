@@ -23,6 +23,7 @@ struct http_request {
   std::string body = {};
   std::chrono::milliseconds deadline{5000}; // from the dial to the last byte of the answer
   std::int64_t weight = 1;                  // against `address_rules::http_requests`
+  bool is_urgent = false;                   // it cancels orders or keeps them, and may use the reserve of that limit
 };
 
 /// Of one connection, at a time.

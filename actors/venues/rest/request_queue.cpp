@@ -49,6 +49,7 @@ void request_queue::send(const signer& sign, base::time_point now, outbox& out) 
     request.request = at->id;
     request.deadline = at->deadline;
     request.weight = at->what.weight;
+    request.is_urgent = at->what.is_urgent;
     if (!out.ask(request))
       return again_at(now + ask_again);
     at->sent_at = now;

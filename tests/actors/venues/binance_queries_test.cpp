@@ -18,7 +18,7 @@ TEST_CASE("binance: open orders come in one dear answer, in which two symbols ma
   rig one;
   one.go_live();
   one.venue->list_open_orders(one.now, one);
-  CHECK(one.asked.at(0).weight == 40);
+  CHECK((one.asked.at(0).weight == 40 && !one.asked.at(0).is_urgent));
   one.answer("[" + order_row() + "," + order_row({{"symbol", "ETHUSDT"}, {"clientOrderId", "b"}}) + ",7]");
   const auto listed = one.take<orders_listed>();
   CHECK((listed.orders.size() == 2 && listed.unreadable == 1 && listed.exchange_ms == 0));
@@ -135,8 +135,9 @@ TEST_CASE("binance: a mass cancel names each symbol, also one whose order no lis
   one.go_live();
   one.place(0, "ETHUSDT");
   one.venue->cancel_all({}, one.now, one);
+  CHECK(one.asked.at(0).is_urgent); // its list may use the reserve of weight
   one.answer("[" + order_row() + "," + order_row({{"orderId", "=12"}}) + "]");
-  CHECK(one.asked.at(0).method == "DELETE");
+  CHECK((one.asked.at(0).method == "DELETE" && one.asked.at(0).is_urgent));
   CHECK(one.answer(error_body(200)).starts_with("/fapi/v1/allOpenOrders?symbol=BTCUSDT&"));
   SUBCASE("done") {
     CHECK(has(one.answer(error_body(200)), "ETHUSDT"));
