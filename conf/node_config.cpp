@@ -125,6 +125,16 @@ const std::vector<std::string_view>& words_of(pool_wait) noexcept {
   return words;
 }
 
+const std::vector<std::string_view>& words_of(pool_predict) noexcept {
+  static const std::vector<std::string_view> words{"off", "advise", "act"};
+  return words;
+}
+
+const std::vector<std::string_view>& words_of(io_wait) noexcept {
+  static const std::vector<std::string_view> words{"block", "spin"};
+  return words;
+}
+
 const std::vector<std::string_view>& words_of(proxy_type) noexcept {
   static const std::vector<std::string_view> words{"socks5", "http", "https", "direct"};
   return words;

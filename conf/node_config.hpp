@@ -1,5 +1,6 @@
 #pragma once
 
+#include "conf/pool_config.hpp"
 #include "runtime/base/backoff.hpp"
 #include "runtime/base/decimal.hpp"
 #include "runtime/base/secret.hpp"
@@ -160,53 +161,6 @@ struct binance_config {
   std::chrono::milliseconds listen_key_every = std::chrono::minutes{20};
 };
 
-enum class pool_balance : std::uint8_t { regions = 0, nodes = 1, none = 2 };
-enum class pool_strategy : std::uint8_t { first_responder = 0, distribute = 1 };
-enum class pool_durability : std::uint8_t { local = 0, quorum = 1, global = 2 };
-enum class pool_loss : std::uint8_t { restore = 0, leave = 1, cancel = 2 };
-enum class pool_cover : std::uint8_t { none = 0, on_loss = 1, each_fill = 2 };
-enum class pool_wait : std::uint8_t { hold = 0, refuse = 1 };
-
-enum class price_use : std::uint8_t { none = 0, times = 1, per = 2 };
-
-/// The amount of a hedge: that of the fill, times `times`, divided by `per`, and times or divided by the fill's price.
-struct hedge_size {
-  base::decimal times = base::decimal::from_raw(base::decimal::one);
-  base::decimal per = base::decimal::from_raw(base::decimal::one);
-  price_use price = price_use::none;
-
-  friend bool operator==(const hedge_size&, const hedge_size&) = default;
-};
-
-/// Where a pool's fills in one instrument are hedged.
-struct hedge_rule {
-  std::string instrument;
-  std::string to_pool;
-  std::string to_instrument;
-  hedge_size size{};
-  base::decimal order_max{}; // 0: any amount goes in one order
-
-  friend bool operator==(const hedge_rule&, const hedge_rule&) = default;
-};
-
-/// Connections that belong to the cluster: its master says on which nodes they run, and its log has their orders.
-struct pool_config {
-  std::vector<std::string> regions; // empty: all
-  pool_balance balance = pool_balance::regions;
-  std::uint32_t node_max = 30;
-  std::uint32_t sessions_max = 16;
-  bool rebalance = true;
-  std::chrono::milliseconds lost_after{250};
-  pool_strategy strategy = pool_strategy::first_responder;
-  std::uint32_t part_lots = 1;
-  pool_durability durability = pool_durability::quorum;
-  pool_loss after_loss = pool_loss::restore;
-  pool_wait when_unavailable = pool_wait::hold;
-  pool_cover cover = pool_cover::none;
-  std::string cover_instrument;     // empty: that of the position
-  std::vector<hedge_rule> hedges{}; // no part of a pool's version in the log: see pool::hedge_tables
-};
-
 struct connection_config {
   std::string name;                  // [a-z0-9-]{1,32}, unique in the node
   std::string account = "main";      // connections of one account share its rate budget
@@ -344,6 +298,9 @@ struct egress_config {
   std::vector<proxy_config> proxies;
 };
 
+/// How an I/O thread waits for its sockets.
+enum class io_wait : std::uint8_t { block = 0, spin = 1 };
+
 struct node_config {
   std::string name; // empty: the host's name
   std::string region = "local";
@@ -361,6 +318,8 @@ struct node_config {
   gateway_config gateway{};
   egress_config egress{};
   std::string outgoing_address{}; // as exchanges see direct dials; empty: the cluster address
+  conf::io_wait io_wait = io_wait::block;
+  std::chrono::milliseconds io_spin_for{1'000};
 };
 
 /// What a node runs on without a file: four connections to a simulator on this machine, credentials from the
@@ -386,6 +345,8 @@ struct node_config {
 [[nodiscard]] const std::vector<std::string_view>& words_of(pool_loss) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(pool_cover) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(pool_wait) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(pool_predict) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(io_wait) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(proxy_type) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(proxy_role) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(bybit_category) noexcept;

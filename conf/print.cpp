@@ -1,5 +1,6 @@
 #include "conf/egress_keys.hpp"
 #include "conf/loader.hpp"
+#include "conf/tuning_keys.hpp"
 #include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
@@ -81,6 +82,8 @@ private:
       return false;
     if (key.in == scope::exchange &&
         (is_foreign(key.path, word_of(objects.exchange->venue)) || !refusal_of(*objects.exchange, key.path).empty()))
+      return false;
+    if (is_unset_tuning_key(key, objects))
       return false;
     if (key.path == "orders.query_lag")
       return objects.exchange->orders.query_lag.count() != 0;

@@ -2,6 +2,7 @@
 
 #include "conf/egress_keys.hpp"
 #include "conf/hedge_keys.hpp"
+#include "conf/tuning_keys.hpp"
 #include "conf/venue_keys.hpp"
 
 #include <array>
@@ -373,7 +374,7 @@ constexpr std::array keys{
 } // namespace
 
 std::span<const key> schema() noexcept {
-  static const auto all = with_egress_keys(with_venue_keys(with_hedge_keys(keys)));
+  static const auto all = with_egress_keys(with_venue_keys(with_tuning_keys(with_hedge_keys(keys))));
   return all;
 }
 

@@ -103,6 +103,10 @@ bool running_node::open_log() {
 void running_node::make_host() {
   host::host_options host;
   host.io_threads = io_threads_of(config_);
+  if (config_.io_wait == conf::io_wait::spin) {
+    host.spin_for = config_.io_spin_for;
+    host.spin_cores = spin_cores_of(config_);
+  }
   host.kill_grace = kill_grace;
   host.on_process_end = [this](const std::string& label, const caf::error&) {
     if (label == config_.region || label == cluster::agent_root || control::egress_part::is_root(label))

@@ -8,8 +8,11 @@
 #include "runtime/host/process_files.hpp"
 #include "runtime/host/thread_rehearsal.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdio>
+#include <sched.h>
 #include <unistd.h>
 
 namespace cafnode::node {
@@ -30,7 +33,19 @@ std::uint64_t seed_of(const conf::node_config& config, const base::clock_source&
 }
 
 std::size_t io_threads_of(const conf::node_config& config) {
-  return config.io_threads != 0 ? config.io_threads : base::usable_cores();
+  if (config.io_threads != 0)
+    return config.io_threads;
+  return config.io_wait == conf::io_wait::spin ? 1 : base::usable_cores();
+}
+
+std::vector<unsigned> spin_cores_of(const conf::node_config& config) {
+  cpu_set_t allowed{};
+  ::sched_getaffinity(0, sizeof allowed, &allowed);
+  std::vector<unsigned> cores;
+  for (unsigned core = CPU_SETSIZE; core-- > 0 && cores.size() < io_threads_of(config);)
+    if (CPU_ISSET(core, &allowed))
+      cores.push_back(core);
+  return cores;
 }
 
 bool has_threads(const conf::node_config& config, bool is_clustered) {
@@ -58,6 +73,11 @@ file_needs needs_of(const conf::node_config& config) {
 } // namespace
 
 std::optional<std::string> what_connections_lack(const conf::node_config& config) {
+  if (config.io_wait == conf::io_wait::spin && io_threads_of(config) >= base::usable_cores())
+    return fmt::format(
+        "node.io_wait: spin takes a core for each of {} I/O threads and leaves one free, but this process "
+        "may use {}: lower node.io_threads, or write `block`",
+        io_threads_of(config), base::usable_cores());
   auto lacks = session::depot::why_not(session::wanted_of(config));
   return lacks ? lacks : egress::why_not(config);
 }

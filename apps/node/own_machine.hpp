@@ -22,6 +22,9 @@ namespace cafnode::node {
 /// As configured, or one for each core that this process may use.
 [[nodiscard]] std::size_t io_threads_of(const conf::node_config& config);
 
+/// For spinning I/O threads: the highest cores that this process may use, one for each.
+[[nodiscard]] std::vector<unsigned> spin_cores_of(const conf::node_config& config);
+
 /// Whether the system gives as many threads as the node has; else a sentence on standard error.
 [[nodiscard]] bool has_threads(const conf::node_config& config, bool is_clustered);
 

@@ -36,6 +36,9 @@ struct actor_host::parts {
         aside{system, clock, "caf-aside"} {
     engine.use_escape_hook(options.on_escape);
     config.services().use_timers(engine.unit(0).timers());
+    for (std::size_t each = 0; each < engine.size(); ++each)
+      engine.unit(each).use_spinning(
+          options.spin_for, each < options.spin_cores.size() ? std::optional{options.spin_cores[each]} : std::nullopt);
     engine.start();
     aside.use_escape_hook(options.on_escape);
     aside.start();

@@ -34,6 +34,9 @@ struct host_options {
 
   process::services::end_function on_process_end = {}; // may be empty; see process::services
   escape_function on_escape = {};                      // may be empty
+
+  std::chrono::microseconds spin_for{0}; // see io_unit::use_spinning; 0: I/O threads sleep when they are idle
+  std::vector<unsigned> spin_cores = {}; // one for each I/O thread; those without one are not pinned
 };
 
 /// How a shutdown went.

@@ -26,6 +26,7 @@ struct io_unit::machinery {
 
   void run(io_unit& self);
   void run_some_events();
+  [[nodiscard]] bool spin();
   void poll_some();
   void drain(io_unit& self);
   void take_inbox();
@@ -41,6 +42,8 @@ struct io_unit::machinery {
   std::atomic<std::thread::id> runs_on{};
   io_timers timers;
   escape_function on_escape;
+  std::chrono::microseconds spin_for{0};
+  std::optional<unsigned> core;
   std::thread thread;
 };
 
@@ -59,11 +62,21 @@ void io_unit::use_escape_hook(escape_function hook) {
   machinery_->on_escape = std::move(hook);
 }
 
+void io_unit::use_spinning(std::chrono::microseconds spin_for, std::optional<unsigned> core) {
+  machinery_->spin_for = spin_for;
+  machinery_->core = core;
+}
+
 void io_unit::start() {
   auto& own = *machinery_;
   CAFNODE_INVARIANT(!own.thread.joinable(), "an I/O unit was started twice");
   own.thread = std::thread{[this] { machinery_->run(*this); }};
   pthread_setname_np(own.thread.native_handle(), own.name.substr(0, 15).c_str());
+  if (own.core) {
+    cpu_set_t only{};
+    CPU_SET(*own.core, &only);
+    pthread_setaffinity_np(own.thread.native_handle(), sizeof only, &only); // if refused, it spins wherever it runs
+  }
 }
 
 void io_unit::stop() {
@@ -119,10 +132,10 @@ void io_unit::machinery::run(io_unit& self) {
 
 void io_unit::machinery::run_some_events() {
   try {
-    if (ready.empty())
-      context.run_one();
-    else
+    if (!ready.empty())
       poll_some();
+    else if (spin_for.count() == 0 || !spin())
+      context.run_one();
   } catch (const std::bad_alloc&) {
     end_out_of_memory();
   } catch (const std::exception& escaped) {
@@ -132,6 +145,14 @@ void io_unit::machinery::run_some_events() {
     if (on_escape)
       on_escape("an exception that is no std::exception");
   }
+}
+
+/// False: nothing has happened for `spin_for`.
+bool io_unit::machinery::spin() {
+  for (const auto until = base::clock::now() + spin_for; base::clock::now() < until;)
+    if (context.poll_one() > 0 || context.stopped())
+      return true;
+  return false;
 }
 
 void io_unit::machinery::poll_some() {

@@ -4,10 +4,12 @@
 #include "runtime/process/home.hpp"
 
 #include <atomic>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -41,6 +43,10 @@ public:
   ~io_unit() override;
 
   void use_escape_hook(escape_function hook);
+
+  /// Before `start`. After each event the thread polls its sockets for `spin_for` before it sleeps, which saves the
+  /// wake-up and takes a whole core. `core` is the kernel's number of the one that it stays on.
+  void use_spinning(std::chrono::microseconds spin_for, std::optional<unsigned> core);
 
   void start();
 
