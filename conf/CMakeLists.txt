@@ -2,8 +2,8 @@ cafnode_module(conf
   HEADERS control_check.hpp decoder.hpp diff.hpp document.hpp excerpt.hpp fault.hpp field.hpp fingerprint.hpp
           loader.hpp loopback.hpp
           node_config.hpp scalar.hpp schema.hpp secret_source.hpp
-          pool_check.hpp pool_config.hpp endpoint_url.hpp variables.hpp places.hpp cluster_document.hpp section_merge.hpp
-          egress_source.hpp
+          pool_check.hpp endpoint_url.hpp variables.hpp places.hpp cluster_document.hpp section_merge.hpp
+          egress_source.hpp pool_config.hpp
           egress_check.hpp egress_decoder.hpp egress_keys.hpp proxy_check.hpp proxy_ids.hpp proxy_lines.hpp
           hedge_check.hpp hedge_keys.hpp hedge_size.hpp
           proxy_spelling.hpp proxy_url.hpp tuning_keys.hpp venue_check.hpp venue_keys.hpp venue_profile.hpp
