@@ -3,6 +3,7 @@
 #include "actors/egress/board.hpp"
 #include "actors/pool/bulk_canceller.hpp"
 #include "actors/pool/cover_holder.hpp"
+#include "actors/pool/health_monitor.hpp"
 #include "actors/pool/hedge_announcer.hpp"
 #include "actors/pool/hedge_placer.hpp"
 #include "actors/pool/key_rotation.hpp"
@@ -47,13 +48,17 @@ bool stops_trading(const observe::event& one) {
 struct pool_keeper::parts {
   explicit parts(pool_keeper& self)
       : at{self, *self.inputs_, self.run_, *picture,
-           [address = self.address()](std::function<void()> what) {
+           [address = self.address(), is_woken = is_woken](std::function<void()> what) {
+             if (!what && is_woken->exchange(true))
+               return;
              if (const auto still = caf::actor_cast<caf::actor>(address))
                process::tell_anonymous(still, keeper_call{std::move(what)});
            }},
         log{at, [&self](const batch& entry, pool_news news) { self.on_applied(entry, std::move(news)); }},
         sessions{at, [this] { sessions.report(false); }} {}
 
+  /// An empty call is in the mailbox: it settles for all messages that are ahead of it.
+  std::shared_ptr<std::atomic<bool>> is_woken = std::make_shared<std::atomic<bool>>(false);
   std::shared_ptr<pool_picture> picture = std::make_shared<pool_picture>();
   keeper_context at;
   pool_log log;
@@ -71,6 +76,7 @@ struct pool_keeper::parts {
   key_rotation rotations{at, sessions, logins, offers};
   bulk_canceller cancels{at, router};
   rule_writer rules{at};
+  health_monitor health{at, sessions};
 };
 
 pool_keeper::pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run,
@@ -90,13 +96,15 @@ caf::behavior pool_keeper::behave() {
   const auto asked = [this](auto& desk, const auto& wanted) {
     auto promise = make_response_promise();
     desk.ask(wanted, [promise](pool_answer answer) mutable { promise.deliver(std::move(answer)); });
-    settle();
+    parts_->at.post({});
     return promise;
   };
   return {
       [this](const keeper_call& call) {
         if (call.what)
           call.what();
+        else
+          parts_->is_woken->store(false);
         wake();
       },
       [this](offers_changed) { wake(); },
@@ -167,6 +175,7 @@ void pool_keeper::tick() {
   const bool has_pools = this->has_pools();
   timer_ = after(has_pools ? pool_tick : 10 * pool_tick, [this] { tick(); });
   parts_->log.tick();
+  parts_->is_woken->store(false); // in case that call was lost
   parts_->desk.tick();
   parts_->rules.tick();
   parts_->offers.tick();
@@ -207,6 +216,7 @@ void pool_keeper::report() {
     reported_ = at.out.push(command::node_report{.format = newest_format}); // or the common format would drop meanwhile
   }
   auto reaches = parts_->sessions.reaches();
+  parts_->health.tick(reaches);
   const bool is_time = at.now() >= report_due_ || reaches.size() != reached_;
   const bool is_due = is_time && at.out.committed() >= reported_;
   parts_->sessions.report(is_due);
@@ -225,6 +235,7 @@ void pool_keeper::report() {
   reached_ = reaches.size();
   made.reaches = std::move(reaches);
   made.waits = parts_->sessions.waits();
+  made.outlook = parts_->health.outlook();
   reported_ = at.out.push(std::move(made));
   report_due_ = at.now() + report_every;
 }
@@ -253,8 +264,9 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
     inputs_->depot.notices->publish({session::fact::seen(each), at.tables().spec_named(each.ledger)->exchange,
                                      std::string{sessions_path} + "/" + each.ledger, now(), "filled"});
   for (auto& each : news.events) {
-    const bool is_alert = is_own && (each.kind == happened::degraded || each.kind == happened::recovered ||
-                                     happened::needs_person(each.kind) || stops_trading(each));
+    const bool is_alert =
+        is_own && (each.kind == happened::degraded || each.kind == happened::recovered ||
+                   each.kind == happened::forecast_raised || happened::needs_person(each.kind) || stops_trading(each));
     each.at = now();
     if (!parts_->picture->has_caught_up) // it happened before this run, at a time that the log does not keep
       each.fields.push_back(observe::kv("replayed", true));

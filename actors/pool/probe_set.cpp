@@ -55,6 +55,13 @@ void probe_set::follow_offer(probe& one) {
   }
 }
 
+session_records probe_set::records() const {
+  session_records all;
+  for (const auto& [exchange, one] : probes_)
+    all.emplace_back(exchange, one.record.get());
+  return all;
+}
+
 /// Smoothed as TCP does it (RFC 6298).
 std::vector<reach> probe_set::reaches() {
   std::vector<reach> all;

@@ -7,6 +7,9 @@
 
 namespace cafnode::pool {
 
+/// Sessions, each with its exchange.
+using session_records = std::vector<std::pair<std::string, const session::connection_record*>>;
+
 /// One session without a login to each exchange that this node offers a pool on: so the way there and its instruments
 /// are known before they are needed.
 class probe_set {
@@ -17,6 +20,8 @@ public:
   void follow_offers();
   /// Of the exchanges that answer.
   [[nodiscard]] std::vector<reach> reaches();
+
+  [[nodiscard]] session_records records() const;
 
 private:
   struct probe {

@@ -2,6 +2,17 @@
 
 namespace cafnode::pool {
 
+namespace {
+
+/// It takes a witness: a node that has lost all its links is cut off itself.
+bool is_closed_everywhere(const cluster::cluster_view& nodes, const cluster::member_row& row) {
+  return !row.is_self && !row.seen_by.empty() &&
+         std::ranges::count(nodes.links, row.about.node, &cluster::link_row::node) == 0 &&
+         std::ranges::all_of(row.seen_by, [](const auto& each) { return each.how == cluster::sight::cut_off; });
+}
+
+} // namespace
+
 command::node_report report_of(const cluster::cluster_view& nodes, const consensus::log_status& log,
                                std::uint32_t cores) {
   constexpr std::uint32_t unkept_clock_us = 1'000'000;
@@ -26,7 +37,8 @@ command::node_report report_of(const cluster::cluster_view& nodes, const consens
 std::vector<linked_node> links_of(const cluster::cluster_view& nodes) {
   std::vector<linked_node> all;
   for (const auto& row : nodes.rows)
-    all.push_back({row.about.node, row.is_self || cluster::is_heard(row.state), false, row.round_trip_us});
+    all.push_back({row.about.node, row.is_self || cluster::is_heard(row.state), false, row.round_trip_us,
+                   is_closed_everywhere(nodes, row)});
   for (const auto& gone : nodes.forgotten)
     if (nodes.find(gone.node) == nullptr)
       all.push_back({gone.node, false, true});

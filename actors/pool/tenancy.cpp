@@ -193,6 +193,13 @@ berth* tenancy::find(std::string_view connection, std::uint64_t epoch) {
   return found != nullptr && found->epoch() == epoch ? found : nullptr;
 }
 
+session_records tenancy::records() const {
+  auto all = probes_.records();
+  for (const auto& [name, one] : berths_)
+    all.emplace_back(one.pool().exchange, one.record.get());
+  return all;
+}
+
 std::vector<queue_wait> tenancy::waits() {
   std::vector<queue_wait> all;
   for (auto& [name, one] : berths_)

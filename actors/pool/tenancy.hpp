@@ -47,6 +47,9 @@ public:
 
   [[nodiscard]] std::vector<reach> reaches() { return probes_.reaches(); }
 
+  /// Of connections and probes; valid until the next call that changes this.
+  [[nodiscard]] session_records records() const;
+
   /// Of the connections at which an order would have to wait.
   [[nodiscard]] std::vector<queue_wait> waits();
 

@@ -263,6 +263,7 @@ void node_agent::join(std::shared_ptr<new_line> made, const caf::actor& agent, b
   links_.try_emplace(number, number, made, agent, has_dialed, *inputs_.beats, inputs_.log);
   watch(agent, [this, number](const caf::error&) {
     lose(number, "its line has ended");
+    tell_all(); // the master acts on a closed link once every node has reported it
     settle();
   });
   members_.linked(number, who.node, who.life.id, now().steady);

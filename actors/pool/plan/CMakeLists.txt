@@ -5,4 +5,4 @@ cafnode_module(pool_plan
     peak_ewma.hpp proof_progress.hpp return_wait.hpp shares.hpp hedge_plan.hpp
   SOURCES distribution.cpp fitness.cpp hedge_plan.cpp lookout.cpp loss_bounds.cpp node_selector.cpp shares.cpp
   POINTS coordinator.cpp
-  DEPS cafnode::pool_state)
+  DEPS cafnode::pool_forecast cafnode::pool_state)

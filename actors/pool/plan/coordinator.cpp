@@ -38,6 +38,13 @@ bool waits_for_ban(const lookout& seen, const connection_row& row) {
   return last != nullptr && seen.now - *last < start_max;
 }
 
+/// Closed links mean an ended process. Whoever has raised `lost_after` wants that patience then, too.
+bool is_lost(const lookout& seen, const lookout::node_sight& node, const pool_spec& pool) {
+  const auto patience = pool.rules.lost_after;
+  return !node.link.is_heard && (seen.now - node.link_since >= patience ||
+                                 (node.link.is_closed && patience <= conf::pool_config{}.lost_after));
+}
+
 /// Why a connection has to change hands; none: it has not.
 std::optional<command::assign> need_of(const pool_state& state, const lookout& seen, const std::string& name,
                                        const connection_row& row) {
@@ -60,8 +67,7 @@ std::optional<command::assign> need_of(const pool_state& state, const lookout& s
                                                                   : need(row.cause, row.why);
   const auto* node = row_of(state.tables().nodes, row.node);
   const auto* link = row_of(seen.nodes, row.node);
-  if (node == nullptr || node->has_lapsed ||
-      (!link->link.is_heard && seen.now - link->link_since >= pool.rules.lost_after))
+  if (node == nullptr || node->has_lapsed || is_lost(seen, *link, pool))
     return CAFNODE_MUTANT(loss_unnoticed) ? std::nullopt : need(move_cause::lost, row.node + " is not heard");
   const auto age = seen.now - sight.since;
   if (!row.heir.empty())
@@ -119,7 +125,10 @@ std::vector<command::any> coordinator::decide(const pool_state& state, const loo
     if ((row.is_starting || !row.heir.empty()) && seen.now - seen.connections.at(name).since < paced_for)
       now.count_start(now.tables.spec_of(row));
   for (const auto& [name, pool] : now.tables.pools) {
+    const auto decided_before = now.decided.size();
     replace(now, pool.spec);
+    if (now.decided.size() == decided_before)
+      evacuate(now, pool.spec);
     if (is_second && pool.spec.rules.rebalance && pool.grade == pool_grade::healthy &&
         now.starts[pool.spec.account] == 0)
       rebalance(now, pool.spec);
@@ -200,6 +209,32 @@ void coordinator::replace(round& now, const pool_spec& pool) {
   }
 }
 
+/// Only to nodes that are well, and never at the price of an order.
+void coordinator::evacuate(round& now, const pool_spec& pool) {
+  std::optional<node_selector> nodes;
+  for (const auto& [name, row] : now.tables.connections) {
+    const auto* cause = now.seen.evacuations.cause_to_leave(row.node, pool.name, pool.exchange);
+    if (cause == nullptr || row.pool != pool.name || !row.takes_orders() || !now.may_start(pool) ||
+        waits_for_ban(now.seen, row) || orders_bound_to(now.state, name) != 0 || is_restoring(now.state, name))
+      continue;
+    if (!nodes) {
+      nodes.emplace(now.tables, now.seen, pool);
+      for (const auto& each : nodes->all())
+        if (each.is_evacuated || each.is_unstable || each.setback != nullptr ||
+            is_near_limit(each.row.said.outlook, pool.exchange))
+          nodes->veto(each.node, "is not well");
+    }
+    nodes->add(row.node, -1);
+    const auto* best = nodes->best(row.node);
+    nodes->add(best != nullptr ? best->node : row.node, 1);
+    if (best == nullptr)
+      continue;
+    now.count_start(pool);
+    now.decided.emplace_back(command::assign{name, row.epoch, best->node, move_cause::fitness,
+                                             fmt::format("on {}, {}", row.node, text_of(*cause)), true});
+  }
+}
+
 /// One connection at a time, of each node the one with the fewest orders, and none that a person has put there.
 void coordinator::rebalance(round& now, const pool_spec& pool) {
   by_name<std::pair<std::size_t, std::string>> lightest;
@@ -213,7 +248,8 @@ void coordinator::rebalance(round& now, const pool_spec& pool) {
     }
   node_selector nodes{now.tables, now.seen, pool};
   for (const auto& [name, sight] : now.seen.nodes)
-    if (now.seen.now < sight.calm_from || !sight.noises.contains(pool.name))
+    if (now.seen.now < sight.calm_from || !sight.noises.contains(pool.name) ||
+        now.seen.evacuations.avoids(name, pool.exchange))
       nodes.veto(name, "has just had trouble");
   for (const auto& [node, load] : lightest) {
     nodes.add(node, -1);

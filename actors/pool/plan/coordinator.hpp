@@ -25,6 +25,7 @@ private:
   static void define_pools(round& now, std::int64_t unix_ms);
   void end_leases(round& now) const;
   static void replace(round& now, const pool_spec& pool);
+  static void evacuate(round& now, const pool_spec& pool);
   void rebalance(round& now, const pool_spec& pool);
   void grade(round& now, const pool_row& pool) const;
 

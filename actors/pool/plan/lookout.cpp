@@ -33,6 +33,7 @@ bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& li
   if (now < second_due_)
     return false;
   second_due_ = now + std::chrono::seconds{1};
+  look_at_forecasts(tables);
   for (auto& [name, seen] : nodes) {
     seen.failures *= failures_kept_each_second;
     for (const auto& [pool, row] : tables.pools)
@@ -40,6 +41,14 @@ bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& li
         seen.noises[pool].add(fitness_of(tables, name, row.spec, 0).log);
   }
   return true;
+}
+
+void lookout::look_at_forecasts(const pool_tables& tables) {
+  std::vector<reporting_node> heard;
+  for (const auto& [name, row] : tables.nodes)
+    if (nodes.at(name).link.is_heard && !row.has_lapsed)
+      heard.push_back({name, row.run, &row.said.outlook});
+  evacuations.look(heard, now);
 }
 
 void lookout::look_at_node(node_sight& seen, const node_row& row) const {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/egress/views.hpp"
+#include "actors/pool/forecast/evacuation_policy.hpp"
 #include "actors/pool/plan/fitness.hpp"
 #include "actors/pool/plan/hysteresis.hpp"
 #include "actors/pool/plan/proof_progress.hpp"
@@ -22,6 +23,7 @@ struct linked_node {
   bool is_heard = false;
   bool is_forgotten = false;
   std::uint32_t round_trip_us = 0;
+  bool is_closed = false; // its links to this node and to all others that are heard have ended
 };
 
 /// What the log cannot have: since when things are as they are, by this node's clock. Every node keeps it, so that a
@@ -83,9 +85,11 @@ struct lookout {
   std::size_t strangers = 0; // nodes that are heard, and have not said yet which exchanges they reach
   base::time_point now{};
   base::time_point lease_now{};
+  evacuation_policy evacuations;
 
 private:
   void look_at_node(node_sight& seen, const node_row& row) const;
+  void look_at_forecasts(const pool_tables& tables);
   void look_at_connection(const std::string& name, const connection_row& row);
 
   base::time_point second_due_{};

@@ -57,6 +57,7 @@ node_selector::node_selector(const pool_tables& tables, const lookout& seen, con
       count(*at, tables.spec_of(row), 1);
   for (auto& each : all_) {
     each.fit = seen.fitness_of(tables, each.node, pool, each.active);
+    each.is_evacuated = seen.evacuations.avoids(each.node, pool.exchange);
     if (const auto* proxies = row_of(seen.nodes.at(each.node).proxies, pool.name))
       each.proxy_room = std::int64_t{proxies->room} - arriving_at(tables, each.node, pool);
   }
@@ -106,8 +107,8 @@ std::string_view node_selector::why_not(const candidate& one) const noexcept {
 
 const node_selector::candidate* node_selector::best(std::string_view besides) const {
   const auto rank = [this](const candidate& one) {
-    return std::tuple{one.setback != nullptr ? one.setback->until : base::time_point::min(), one.is_unstable,
-                      crowding(one), -one.fit.log};
+    return std::tuple{one.is_evacuated, one.setback != nullptr ? one.setback->until : base::time_point::min(),
+                      one.is_unstable, crowding(one), -one.fit.log};
   };
   const candidate* found = nullptr;
   for (const auto& each : all_)

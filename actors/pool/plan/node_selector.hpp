@@ -22,6 +22,7 @@ public:
     std::uint32_t active = 0;                 // of all pools
     std::uint32_t sockets = 0;                // from its host to the exchange
     std::optional<std::int64_t> proxy_room{}; // for more connections; none: it uses no proxies
+    bool is_evacuated = false;                // because of a forecast; it is the very last resort
   };
 
   node_selector(const pool_tables& tables, const lookout& seen, const pool_spec& pool);

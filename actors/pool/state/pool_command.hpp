@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/orders/order_filter.hpp"
+#include "actors/pool/state/forecast.hpp"
 #include "actors/pool/state/hedge_tables.hpp"
 #include "actors/pool/state/pool_spec.hpp"
 #include "actors/session/label_block.hpp"
@@ -65,6 +66,7 @@ struct node_report {
   std::vector<reach> reaches{}; // of the exchanges that answer it
   std::uint32_t format = 1;     // the newest that this node reads
   std::vector<queue_wait> waits{};
+  node_outlook outlook{};
 
   [[nodiscard]] std::uint32_t wait_of(std::string_view connection) const noexcept {
     const auto found = std::ranges::find(waits, connection, &queue_wait::connection);

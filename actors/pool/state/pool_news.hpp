@@ -15,9 +15,11 @@ inline constexpr std::string_view assigned = "connection_assigned", lost = "conn
                                   replacement_failed = "replacement_failed", moved = "connection_moved",
                                   degraded = "pool_degraded", recovered = "pool_recovered", cover_held = "cover_held",
                                   cover_ended = "cover_ended", cover_failed = "cover_failed",
-                                  orders_given_up = "orders_given_up";
-inline constexpr std::array kinds{assigned,  lost,       replaced,    replacement_failed, moved,          degraded,
-                                  recovered, cover_held, cover_ended, cover_failed,       orders_given_up};
+                                  orders_given_up = "orders_given_up", forecast_raised = "forecast_raised",
+                                  forecast_cleared = "forecast_cleared";
+inline constexpr std::array kinds{
+    assigned,   lost,        replaced,     replacement_failed, moved,           degraded,        recovered,
+    cover_held, cover_ended, cover_failed, orders_given_up,    forecast_raised, forecast_cleared};
 
 /// Nothing but a person can mend these.
 [[nodiscard]] constexpr bool needs_person(std::string_view kind) noexcept {

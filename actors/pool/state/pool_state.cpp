@@ -3,6 +3,7 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/order_stream.hpp"
+#include "actors/pool/state/forecast_events.hpp"
 #include "actors/pool/state/hedge_book.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/consensus/log/restore_leap.hpp"
@@ -110,6 +111,7 @@ void pool_state::take(const command::key_proof& what) {
 }
 
 void pool_state::take(const command::node_report& what) {
+  add_forecast_events(sender_, is_.nodes[sender_].said.outlook, what.outlook, news_.events);
   is_.nodes[sender_].said = what;
 }
 

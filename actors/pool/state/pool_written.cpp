@@ -28,6 +28,16 @@ void fields(Archive& all, reach& of) {
 }
 
 template<class Archive>
+void fields(Archive& all, forecast& of) {
+  all(of.kind, of.exchange, of.value, of.seconds_left, of.is_due);
+}
+
+template<class Archive>
+void fields(Archive& all, node_outlook& of) {
+  all(of.forecasts, of.acts_for);
+}
+
+template<class Archive>
 void fields(Archive& all, order_part& of) {
   all(of.connection, of.amount);
 }
@@ -49,11 +59,11 @@ void fields(Archive& all, enrol& of) {
   all(of.region, of.host, of.offers);
 }
 
-/// The waits and the format travel as further reaches, under names that no exchange can have: format 1 has no fields
-/// for them, and its nodes keep the reaches in their checkpoints without using them.
+/// The outlook, the waits and the format travel as further reaches, under names that no exchange can have: format 1 has
+/// no fields for them, and its nodes keep the reaches in their checkpoints without using them.
 template<class Archive>
 void fields(Archive& all, node_report& of) {
-  constexpr std::string_view format_name = "#format", wait_prefix = "#wait ";
+  constexpr std::string_view format_name = "#format", wait_prefix = "#wait ", outlook_prefix = "#outlook ";
   all(of.stamp_ms, of.is_draining, of.cpu_permille, of.memory_permille, of.lateness_us, of.clock_error_us, of.commit_us,
       of.voter_trip_us, of.master_lease_us);
   if constexpr (std::is_same_v<Archive, base::record_reader>) {
@@ -65,8 +75,16 @@ void fields(Archive& all, node_report& of) {
     for (; !of.reaches.empty() && of.reaches.back().exchange.starts_with(wait_prefix); of.reaches.pop_back())
       of.waits.insert(of.waits.begin(),
                       {of.reaches.back().exchange.substr(wait_prefix.size()), of.reaches.back().round_trip_us});
+    if (!of.reaches.empty() && of.reaches.back().exchange.starts_with(outlook_prefix)) {
+      const auto bytes = of.reaches.back().exchange.substr(outlook_prefix.size());
+      of.outlook = consensus::read_as<node_outlook>(bytes).value_or(node_outlook{});
+      std::erase_if(of.outlook.forecasts, [](const forecast& each) { return each.kind > trend_kind::errors; });
+      of.reaches.pop_back();
+    }
   } else {
     auto reaches = of.reaches;
+    if (!of.outlook.forecasts.empty())
+      reaches.push_back({std::string{outlook_prefix} + consensus::bytes_of(of.outlook)});
     for (const auto& each : of.waits)
       reaches.push_back({std::string{wait_prefix} + each.connection, each.us});
     if (of.format > 1)

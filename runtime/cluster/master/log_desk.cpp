@@ -227,7 +227,7 @@ void log_desk::look_around() {
   for (const auto& row : view->rows) {
     const auto& how = row.about.health;
     if (row.is_self)
-      around.fit = {is_retiring_ || row.about.said != standing::up,
+      around.fit = {is_retiring_ || avoids_mastership_ || row.about.said != standing::up,
                     inputs_.is_preferred,
                     false,
                     0,

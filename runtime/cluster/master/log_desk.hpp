@@ -55,6 +55,9 @@ public:
   void ask(consensus::wish wanted, consensus::on_answer answered);
   void watch(log_watch wanted);
 
+  /// While set, this node hands mastership over and ranks last for it, as one that is drained.
+  void avoid_mastership(bool avoids) noexcept { avoids_mastership_ = avoids; }
+
   /// Copies no value, only a pointer to each. False: the log does not run, and `copied` is not called.
   [[nodiscard]] bool copy(std::function<void(log_copy)> copied);
 
@@ -102,6 +105,7 @@ private:
   [[nodiscard]] base::time_point now() const { return inputs_.board->lease.now(); }
 
   log_inputs inputs_;
+  std::atomic<bool> avoids_mastership_{false};
 
   std::mutex mutex_; // of these
   std::vector<errand> errands_;

@@ -36,6 +36,7 @@ struct pool_rig {
   by_name<egress::node_standing> proxies; // by node; `room` is that of a node without connections
   bool starts = true;                     // connections become live
   std::vector<observe::event> events;
+  std::set<std::string> closed; // nodes that are not up, and whose links have ended
 
   pool_news apply(const batch& what) {
     auto news = state.apply(read_batch(written(what)).value());
@@ -67,6 +68,9 @@ struct pool_rig {
   void pass(base::duration span, base::duration step = 100ms) {
     for (const auto end = now + span; now < end; now += step, lease_now += step * lease_percent / 100) {
       std::vector<linked_node> links;
+      links.reserve(closed.size());
+      for (const auto& node : closed)
+        links.push_back({.node = node, .is_closed = true});
       for (const auto& [node, report] : up) {
         links.push_back({node, true});
         say(node, report);
