@@ -11,7 +11,7 @@ cafnode_module(control PRECOMPILED caf
           orders/page_place.hpp push/config_drift.hpp push/config_json.hpp push/config_keeper.hpp
           push/config_messages.hpp push/config_news.hpp push/config_plan.hpp push/config_startup.hpp
           push/push_course.hpp push/tree_change.hpp pools/pool_metrics.hpp pools/pool_orders.hpp pools/pool_summary.hpp
-          pools/hedge_summary.hpp
+          pools/hedge_summary.hpp pools/forecast_summary.hpp pools/topology_survey.hpp
     orders/order_refusal.hpp service/cancel_all.hpp record_shelf.hpp request_reader.hpp request_text.hpp
           telemetry/board_metrics.hpp telemetry/event_counts.hpp telemetry/order_counts.hpp telemetry/severity.hpp
           telemetry/telemetry.hpp telemetry/to_event.hpp telemetry/tree_metrics.hpp tree/actor_sight.hpp
@@ -41,6 +41,7 @@ cafnode_module(control PRECOMPILED caf
           tree/tree_node.cpp tree/tree_routes.cpp tree/tree_store.cpp tree/tree_view.cpp
           view_json.cpp
     pools/hedge_summary.cpp pools/pool_metrics.cpp pools/pool_orders.cpp pools/pool_routes.cpp pools/pool_summary.cpp
+    pools/forecast_summary.cpp pools/topology_routes.cpp pools/topology_survey.cpp
     orders/cancel_all_routes.cpp orders/order_refusal.cpp
           dashboard/dashboard_model.cpp dashboard/dashboard_routes.cpp dashboard/dashboard_service.cpp
           dashboard/dashboard_source.cpp dashboard/node_meter.cpp dashboard/page_logins.cpp dashboard/route_reader.cpp
@@ -50,7 +51,7 @@ cafnode_module(control PRECOMPILED caf
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json
-    cafnode::pool_plan cafnode::pool cafnode::egress_core
+    cafnode::pool_plan cafnode::pool_topology cafnode::pool cafnode::egress_core
   PRIVATE_DEPS fmt::fmt)
 
 add_subdirectory(rollout)

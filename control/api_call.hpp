@@ -82,6 +82,7 @@ void get_log_changes(api_call& call);
 void post_log_recover(api_call& call);
 void get_pools(api_call& call);
 void get_pool(api_call& call);
+void get_topology(api_call& call);
 void post_connection_move(api_call& call);
 void post_pool_rotate(api_call& call);
 void get_strategies(api_call& call);

@@ -51,6 +51,7 @@ constexpr std::array routes{
     route{"GET", "/api/v1/pools", "", false, scope::read, " ", get_pools},
     route{"GET", "/api/v1/pools/", "", true, scope::read, " ", get_pool},
     route{"POST", "/api/v1/pools/", "/rotate", true, scope::operate, " force timeout_ms ", post_pool_rotate},
+    route{"GET", "/api/v1/topology", "", false, scope::read, " ", get_topology},
     route{"GET", "/api/v1/egress", "", false, scope::read, " limit ", get_egress},
     route{"GET", "/api/v1/egress/", "", true, scope::read, " limit ", get_egress},
     route{"POST", "/api/v1/egress/check", "", false, scope::operate, change, post_egress_check, with_body},

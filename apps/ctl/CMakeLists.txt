@@ -1,4 +1,4 @@
-foreach(part IN ITEMS backup egress setup check rotate manual)
+foreach(part IN ITEMS backup egress setup check rotate manual topology)
   include(${part}.cmake OPTIONAL)
 endforeach()
 

@@ -86,6 +86,7 @@ void add_exchange(CLI::App& app, line& said);
 /// The commands about the cluster.
 void add_nodes(CLI::App& app, line& said);
 void add_pools(CLI::App& app, line& said);
+void add_topology(CLI::App& app, line& said);
 void add_master(CLI::App& app, line& said);
 void add_log(CLI::App& app, line& said);
 

@@ -240,6 +240,7 @@ int run(int count, char** words) {
   add_strategies(app, said);
   add_nodes(app, said);
   add_pools(app, said);
+  add_topology(app, said);
   add_egress(app, said);
   add_master(app, said);
   add_log(app, said);

@@ -105,6 +105,18 @@ std::string hedges_text(const value& pool, const look& how) {
                    tinted("Sells are negative. What is too little for an order stays owed.", tint::dim, how) + "\n";
 }
 
+std::string forecasts_text(const value& node, const look& how) {
+  std::string out;
+  for (const value& each : list_at(node, "/forecasts"))
+    out += tinted(text_at(node, "/name") + ": " + text_at(each, "/text"),
+                  text_at(each, "/action") == "watch" ? tint::warn : tint::bad, how) +
+           "\n";
+  if (out.empty() && is_so(node, "/evacuated"))
+    out = tinted(text_at(node, "/name") + " was evacuated, and is the last choice for ten minutes", tint::warn, how) +
+          "\n";
+  return out;
+}
+
 std::string resting_text(const value& pool, const look& how) {
   const auto timer_ms = count_at(pool, "/cancel_after_ms");
   const auto limit =
@@ -177,6 +189,8 @@ std::string pool_text(const value& pool, const look& how) {
                   at("/after_loss"), at("/cover"), at("/cover") == "none" ? "" : " (" + at("/cover_owed") + " held)");
   for (const value& each : list_at(pool, "/troubles"))
     out += tinted(text_at(each, ""), tint::bad, how) + "\n";
+  for (const value& each : list_at(pool, "/nodes"))
+    out += forecasts_text(each, how);
   return out + "\n" + members_text(pool, how) + adopted_text(pool, how) + hedges_text(pool, how) +
          losses_text(pool, how);
 }
@@ -206,6 +220,7 @@ std::string placement_text(const value& pool, const look& how) {
     rows.add(std::move(row));
     if (const auto why = text_at(each, "/why_not"); why != "-")
       remarks += tinted(text_at(each, "/name") + " " + why, tint::warn, how) + "\n";
+    remarks += forecasts_text(each, how);
   }
   return fmt::format("pool      {}, balance: {}; the next connection would go to {}\n\n{}{}{}\n",
                      tinted(text_at(pool, "/name"), tint::bold, how), text_at(pool, "/balance"),

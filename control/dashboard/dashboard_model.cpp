@@ -90,6 +90,23 @@ boost::json::object node_orders(const dashboard_parts& parts, const boost::json:
   return orders;
 }
 
+/// Each trend once, whichever pools it concerns.
+boost::json::array node_forecasts(const dashboard_parts& parts, const boost::json::value& node) {
+  boost::json::array all;
+  const auto add = [&all](const boost::json::value& one) {
+    const auto has_its_trend = [&one](const boost::json::value& each) {
+      return pick(each, {"trend", "exchange"}) == pick(one, {"trend", "exchange"});
+    };
+    if (std::ranges::none_of(all, has_its_trend))
+      all.push_back(pick(one, {"trend", "exchange", "seconds_left", "action", "text"}));
+  };
+  for (const auto& pool : json_access::list(parts.pools, "pools"))
+    for (const auto& each : json_access::list(pool, "nodes"))
+      if (json_access::member(each, "name") == json_access::member(node, "name"))
+        std::ranges::for_each(json_access::list(each, "forecasts"), add);
+  return all;
+}
+
 boost::json::object node_entry(const dashboard_parts& parts, const boost::json::value& node) {
   const auto& summary = current_summary(parts, node);
   auto entry = pick(node, {"name", "region", "address", "version", "state", "self", "incarnation", "role", "suffrage"});
@@ -107,6 +124,7 @@ boost::json::object node_entry(const dashboard_parts& parts, const boost::json::
     entry["egress"] = egress;
   entry["health"] = node_health_of(parts, node);
   entry["orders"] = node_orders(parts, node);
+  entry["forecasts"] = node_forecasts(parts, node);
   entry["links"] = is_heard_node(node) ? json_access::list(node, "sees") : boost::json::array{};
   return entry;
 }

@@ -1,6 +1,7 @@
 #include "actors/pool/plan/coordinator.hpp"
 #include "control/api_call.hpp"
 #include "control/json_writer.hpp"
+#include "control/pools/forecast_summary.hpp"
 #include "control/pools/hedge_summary.hpp"
 #include "control/pools/pool_summary.hpp"
 #include "control/request_reader.hpp"
@@ -104,6 +105,7 @@ void write_candidates(json_writer& out, const pool_picture& picture, const pool:
         .field("region", each.row.is.region)
         .field("why_not", nodes.why_not(each))
         .field("setback", setback_of(picture.tables(), each, pool));
+    write_forecasts(out, picture.seen, each, pool);
     out.field("connections", each.connections).field("share_permille", each.row.share_of(pool.account));
     out.field("fitness_permille", permille_of(std::exp(each.fit.log)))
         .field("noise_permille", permille_of(wanders.sigma()));

@@ -30,7 +30,16 @@ export interface NodeLink {
   round_trip_us: number | null;
 }
 
+/** A measurement of a node that rises towards its limit. */
+export interface Forecast {
+  trend: string;
+  seconds_left: number;
+  action: "watch" | "advise" | "common_cause" | "over_budget" | "evacuate";
+  text: string;
+}
+
 export interface ClusterNode {
+  forecasts?: Forecast[];
   name: string;
   region: string;
   address: string;

@@ -1,7 +1,7 @@
 import type {VNode} from "preact";
 import type {ClusterNode, Dashboard, Exchange} from "../api/types";
 import {isHeard} from "../api/views";
-import {count, counted, sum, title} from "../format";
+import {age, count, counted, sum, title, words} from "../format";
 import {nodeState, RoleBadge, roleClass, standing, State, toneOf} from "../parts/badges";
 import {linkHere} from "../route";
 import type {Box} from "./layout";
@@ -19,6 +19,15 @@ export function boxStyle({x, y, width, height}: Box): Record<string, string> {
 
 function NodeFigures({node, dashboard}: {node: ClusterNode; dashboard: Dashboard}): VNode {
   const owned = dashboard.pools.flatMap(({connections}) => connections).filter((each) => each.node === node.name);
+  const forecast = node.forecasts?.[0];
+  if (forecast && forecast.action !== "watch" && node.orders.known_in_doubt === 0)
+    return (
+      <span class="figures" title={forecast.text}>
+        <b class="warn">
+          {words(forecast.trend)} limit in {age(forecast.seconds_left * 1000)}
+        </b>
+      </span>
+    );
   return (
     <span class="figures">
       <span class="chips" title={`Pool connections: ${owned.map(({name}) => name).join(", ") || "none"}`}>

@@ -119,6 +119,9 @@ export function NodePanel({node, dashboard}: Props): VNode {
       {node.why.map((why) => (
         <Problem key={why} text={why} />
       ))}
+      {node.forecasts?.map(({text}) => (
+        <Problem key={text} text={text} />
+      ))}
       {!location && (
         <p class="muted">
           The map does not know the region {node.region}. Set <code>node.location</code>.

@@ -42,6 +42,9 @@ export function problemsOf(dashboard: Dashboard): string[] {
           `${name} ${state === "left" ? "has stopped" : `is ${state}`}: its orders outside pools are not known`,
       ),
     ...nodes.flatMap(orderProblems),
+    ...nodes.flatMap(({name, forecasts = []}) =>
+      forecasts.filter(({action}) => action !== "watch").map(({text}) => `${name}: ${text}`),
+    ),
     inDoubt > 0 && `${counted(inDoubt, "order")} in doubt`,
     restoring > 0 && `${counted(restoring, "order")} off the book, being restored`,
     ...pools

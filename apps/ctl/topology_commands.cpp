@@ -1,0 +1,131 @@
+#include "apps/ctl/topology_commands.hpp"
+
+#include "apps/ctl/output.hpp"
+#include "apps/ctl/show.hpp"
+#include "apps/ctl/views.hpp"
+#include "runtime/terminal/table.hpp"
+
+#include <fmt/format.h>
+
+#include <thread>
+
+namespace cafnode::ctl {
+
+namespace {
+
+answer get_topology_plan(const client& node) {
+  return node.get("/api/v1/topology");
+}
+
+cell change_cell(const std::string& now, const std::string& planned) {
+  return now == planned ? cell{now} : cell{now + " -> " + planned, tint::bold};
+}
+
+std::string topology_step_text(const value& step) {
+  const auto action = text_at(step, "/action");
+  const auto node = text_at(step, "/node");
+  if (action == "move")
+    return fmt::format("move {} from {} to {}", text_at(step, "/connection"), text_at(step, "/from"), node);
+  return action == "transfer" ? "make " + node + " the master" : action + " " + node;
+}
+
+std::string topology_step_target(const value& step) {
+  const auto action = text_at(step, "/action");
+  const auto node = percent_encoded(text_at(step, "/node"));
+  if (action == "move")
+    return fmt::format("/api/v1/connections/{}/move?to={}", percent_encoded(text_at(step, "/connection")), node);
+  return action == "transfer" ? "/api/v1/master/transfer?to=" + node
+                              : fmt::format("/api/v1/nodes/{}/{}", node, percent_encoded(action));
+}
+
+std::string topology_gain_text(const value& plan) {
+  const auto now = count_at(plan, "/order_us");
+  const auto planned = count_at(plan, "/planned_order_us");
+  if (list_at(plan, "/steps").empty())
+    return fmt::format("The mean order latency is {}. No change within the pools' rules is worth making.\n",
+                       micro_text(now));
+  return fmt::format("The mean order latency would fall from {} to {}, by {} %.\n", micro_text(now),
+                     micro_text(planned), (now - planned) * 100 / std::max<std::int64_t>(now, 1));
+}
+
+std::string topology_table(const value& plan, const look& how) {
+  table rows{{{"NODE"},
+              {"REGION", align::left, 50},
+              {"ROLE"},
+              {"POOL"},
+              {"CONNECTIONS", align::right},
+              {"EXCHANGE", align::right, 40},
+              {"ORDER", align::right, 60}}};
+  for (const value& node : list_at(plan, "/nodes")) {
+    const std::vector<cell> head{{text_at(node, "/name"), tint::bold},
+                                 {text_at(node, "/region")},
+                                 change_cell(text_at(node, "/role"), text_at(node, "/planned_role"))};
+    if (list_at(node, "/pools").empty())
+      rows.add({head[0], head[1], head[2], {"-"}, {"-"}, {"-"}, {"-"}});
+    for (const value& pool : list_at(node, "/pools")) {
+      const auto span = [&pool](const char* pointer) { return micro_text(count_at(pool, pointer)); };
+      rows.add({head[0],
+                head[1],
+                head[2],
+                {text_at(pool, "/name")},
+                change_cell(text_at(pool, "/connections"), text_at(pool, "/planned_connections")),
+                {span("/exchange_us")},
+                change_cell(span("/order_us"), span("/planned_order_us"))});
+    }
+  }
+  return rows.text(how);
+}
+
+std::string topology_plan_text(const value& plan, const look& how) {
+  auto out = topology_table(plan, how) + "\n" + topology_gain_text(plan);
+  std::size_t number = 0;
+  for (const value& each : list_at(plan, "/steps"))
+    out += fmt::format("{:>3}. {}\n", ++number, topology_step_text(each));
+  return number == 0 ? out
+                     : out + tinted("`cafctl topology apply` plans anew and takes the steps.", tint::dim, how) + "\n";
+}
+
+/// A node that has just got its vote or become master needs a moment; `unavailable` means that nothing was done.
+answer take_topology_step(const client& node, const value& step) {
+  constexpr int tries_max = 20;
+  constexpr std::chrono::milliseconds pause{250};
+  for (int tries = 1;; ++tries) {
+    auto done = node.change("POST", topology_step_target(step));
+    if (done || done.fault().word != "unavailable" || tries == tries_max)
+      return done;
+    std::this_thread::sleep_for(pause);
+  }
+}
+
+} // namespace
+
+exit_code show_topology_plan(const options& chosen) {
+  return show_document(chosen, get_topology_plan, topology_plan_text);
+}
+
+exit_code apply_topology_plan(const options& chosen) {
+  constexpr std::chrono::milliseconds patience_min{20'000}; // a move may wait for its rate quota
+  const client node{chosen.where, std::max(chosen.timeout, patience_min)};
+  const auto plan = get_topology_plan(node);
+  if (!plan)
+    return fail(chosen, plan.fault());
+  put(chosen.as_json ? json_line(plan.value()) : topology_gain_text(plan.value()));
+  const auto& steps = list_at(plan.value(), "/steps");
+  for (std::size_t number = 1; const value& step : steps) {
+    const auto done = take_topology_step(node, step);
+    if (!done) {
+      auto fault = done.fault();
+      fault.message =
+          fmt::format("step {} of {}, {}: {}", number, steps.size(), topology_step_text(step), fault.message);
+      fault.hint =
+          "the steps before it stand; `cafctl topology plan` shows what is left, `cafctl log status` the voters";
+      return fail(chosen, fault);
+    }
+    put(chosen.as_json ? json_line(boost::json::object{{"done", step}})
+                       : fmt::format("{:>3}. {}: done\n", number, topology_step_text(step)));
+    ++number;
+  }
+  return exit_code::ok;
+}
+
+} // namespace cafnode::ctl

@@ -1,0 +1,12 @@
+#pragma once
+
+#include "actors/pool/plan/node_selector.hpp"
+#include "control/json_writer.hpp"
+
+namespace cafnode::control {
+
+/// The field `forecasts` of one node in one pool.
+void write_forecasts(json_writer& out, const pool::lookout& seen, const pool::node_selector::candidate& node,
+                     const pool::pool_spec& pool);
+
+} // namespace cafnode::control
