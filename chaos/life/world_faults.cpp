@@ -38,25 +38,16 @@ void world_faults::blow::add_heal(std::function<void()> then) {
 
 const std::vector<world_faults::hand>& world_faults::hands() {
   static const std::vector<hand> all{
-      {"cut_link", &world_faults::cut_links},
-      {"disk_full", &world_faults::fail_disks},
-      {"disk_fails", &world_faults::fail_disks},
-      {"freeze_node", &world_faults::freeze_nodes},
-      {"hold_link", &world_faults::hold_links},
-      {"kill_node", &world_faults::end_nodes},
-      {"lose_names", &world_faults::darken_dials},
-      {"others_cancel", &world_faults::strike_market},
-      {"others_fill", &world_faults::strike_market},
-      {"push_config", &world_faults::push_configs},
-      {"refuse_dials", &world_faults::darken_dials},
-      {"step_clock", &world_faults::step_clocks},
-      {"stop_node", &world_faults::end_nodes},
-      {"swallow_dials", &world_faults::darken_dials},
-      {"kill_agent", &world_faults::kill_agents},
-      {"drain_node", &world_faults::drain_nodes},
-      {"move_connection", &world_faults::move_connections},
-      {"copy_state", &world_faults::roll_back_nodes},
-      {"put_back_state", &world_faults::roll_back_nodes},
+      {"cut_link", &world_faults::cut_links},          {"disk_full", &world_faults::fail_disks},
+      {"disk_fails", &world_faults::fail_disks},       {"disk_fills", &world_faults::fill_disks},
+      {"freeze_node", &world_faults::freeze_nodes},    {"hold_link", &world_faults::hold_links},
+      {"kill_node", &world_faults::end_nodes},         {"lose_names", &world_faults::darken_dials},
+      {"others_cancel", &world_faults::strike_market}, {"others_fill", &world_faults::strike_market},
+      {"push_config", &world_faults::push_configs},    {"refuse_dials", &world_faults::darken_dials},
+      {"step_clock", &world_faults::step_clocks},      {"stop_node", &world_faults::end_nodes},
+      {"swallow_dials", &world_faults::darken_dials},  {"kill_agent", &world_faults::kill_agents},
+      {"drain_node", &world_faults::drain_nodes},      {"move_connection", &world_faults::move_connections},
+      {"copy_state", &world_faults::roll_back_nodes},  {"put_back_state", &world_faults::roll_back_nodes},
   };
   return all;
 }
@@ -271,6 +262,28 @@ world_faults::blow world_faults::fail_disks(const fault_order& order) {
   for (auto* each : nodes_at(order.target)) {
     each->fail_writes(error);
     done.add(each->name(), [each] { each->fail_writes(0); });
+  }
+  return done;
+}
+
+world_faults::blow world_faults::fill_disks(const fault_order& order) {
+  const auto span = parse_span(value_of(order, "full_after")).value();
+  auto& time = world_.time();
+  blow done;
+  for (auto* each : nodes_at(order.target)) {
+    const auto lasts = std::make_shared<bool>(true);
+    each->place_in_cluster().disk_permille = [&time, span, began = time.now()] {
+      return static_cast<std::uint32_t>(std::min<std::int64_t>(100 + 900 * (time.now() - began) / span, 1000));
+    };
+    time.agenda().at(time.now() + span, [each, lasts] {
+      if (*lasts)
+        each->fail_writes(ENOSPC);
+    });
+    done.add(each->name(), [each, lasts] {
+      *lasts = false;
+      each->place_in_cluster().disk_permille = {};
+      each->fail_writes(0);
+    });
   }
   return done;
 }

@@ -76,6 +76,7 @@ private:
   blow roll_back_nodes(const fault_order& order);
   blow step_clocks(const fault_order& order);
   blow fail_disks(const fault_order& order);
+  blow fill_disks(const fault_order& order);
   blow push_configs(const fault_order& order);
 
   [[nodiscard]] std::vector<memory_link*> lanes_to_strike(computer& at, const std::string& connection);

@@ -35,6 +35,8 @@ constexpr std::array delay_param{fault_param{"delay", span, "50ms", "before each
 constexpr std::array messages_param{fault_param{"messages", count, "10000", "how many it gets at once", 1, most_times}};
 constexpr std::array starts_param{fault_param{"starts", count, "1", "how many of the next ones fail", 1, most_times}};
 constexpr std::array write_param{fault_param{"delay", span, "200ms", "before each write is done", 1, 10'000}};
+constexpr std::array fill_param{
+    fault_param{"full_after", span, "60s", "from then on nothing can be written", 1'000, day}};
 constexpr std::array clock_param{fault_param{"by", span, "", "forward, or back with a minus", -day, day}};
 constexpr std::array change_param{fault_param{"change", change, "", "KEY=VALUE, a path of the configuration"}};
 constexpr std::array amount_param{fault_param{"amount", count, "10", "of the order that is open", 1, 1'000'000'000}};
@@ -84,6 +86,7 @@ constexpr std::array all_kinds{
     // -- nodes --------------------------------------------------------------------------------------------------------
     fault_kind{"copy_state", node, once, true, false, {}, "its order journal is copied, as by a snapshot of the disk"},
     fault_kind{"disk_fails", node, lasts, true, false, {}, "every write ends with an error of the disk, EIO"},
+    fault_kind{"disk_fills", node, lasts, true, true, fill_param, "the disk of its state fills up evenly"},
     fault_kind{"disk_full", node, lasts, true, true, {}, "nothing more can be written"},
     fault_kind{"disk_slow", node, lasts, false, true, write_param, "the disk takes long"},
     fault_kind{"drain_node", node, lasts, true, true, {}, "an operator drains it"},

@@ -231,6 +231,21 @@ void add_blackout(pool_life_plan& plan) {
   plan.faults.emplace_back(at + 1ms, fault_order{"cut_link", ""});
 }
 
+/// A disk has been filling for half a minute, so that the node is evacuated in the middle of the storm.
+void add_filling_disk(pool_life_plan& plan) {
+  constexpr auto lead = 31s;
+  auto chance = stream(plan.seed, "filling disk");
+  for (auto& each : plan.operations)
+    each.at += lead;
+  for (auto& each : plan.faults)
+    each.first += lead;
+  plan.span += lead;
+  plan.world.pool->rules.predict = conf::pool_predict::act;
+  const auto full_after = fmt::format("{}s", chance.between(37, 42));
+  plan.faults.emplace_back(
+      0us, fault_order{"disk_fills", any_of(chance, node_names(plan.world)), {{"full_after", full_after}}, 40s});
+}
+
 /// Only storms get faults of proxies and tight budgets: the other moods have time bounds that assume neither.
 void add_pool_proxies(pool_life_plan& plan) {
   proxy_needs needs{plan.world.nodes.size(), plan.world.pool->count + plan.pushes.size(),
@@ -290,6 +305,8 @@ pool_life_plan draw_pool_life(std::uint64_t seed, conf::venue venue) {
     add_blackout(plan);
   if (has_proxies(seed))
     add_pool_proxies(plan);
+  else if (plan.mood == pool_mood::storm && seed % 64 == 35 && seed < strategy_seeds_from)
+    add_filling_disk(plan);
   return plan;
 }
 

@@ -54,7 +54,7 @@ void read_settings_of_exchange(const map_reader& in, script_stage& into) {
 }
 
 conf::pool_config read_pool(const document_node& from, conf::venue venue, conf::fault_sink& sink) {
-  const map_reader in{from, "stage.pool", sink, {"durability", "strategy", "cover"}};
+  const map_reader in{from, "stage.pool", sink, {"durability", "strategy", "cover", "predict"}};
   conf::pool_config out;
   const auto read = [&in]<class Choice>(std::string_view key, Choice& into) {
     const auto& words = conf::words_of(into);
@@ -65,6 +65,7 @@ conf::pool_config read_pool(const document_node& from, conf::venue venue, conf::
   read("durability", out.durability);
   read("strategy", out.strategy);
   read("cover", out.cover);
+  read("predict", out.predict);
   out.cover_instrument =
       out.cover == conf::pool_cover::each_fill ? simulated(venue).markets.front().hedge_instrument : "";
   if (out.durability == conf::pool_durability::local && out.strategy == conf::pool_strategy::distribute)
@@ -223,6 +224,12 @@ void check_time(const script& made, const map_reader& top) {
               "write a longer 'timeout:'");
 }
 
+bool fills_disks(const script& made) {
+  const auto fills = [](const script_fault& one) { return one.what.type == "disk_fills"; };
+  return std::ranges::any_of(made.steps, [&](const auto& step) { return std::ranges::any_of(step.faults, fills); }) ||
+         std::ranges::any_of(made.random.faults, [&](const auto& one) { return fills(one.what); });
+}
+
 script read_top(const document_node& root, std::optional<conf::venue> venue, conf::fault_sink& sink) {
   const map_reader in{root,
                       "",
@@ -248,6 +255,7 @@ script read_top(const document_node& root, std::optional<conf::venue> venue, con
   read_checks(in, "invariants", out.invariants);
   out.steady = read_steady(in, out.stage);
   read_what_happens(in, out);
+  out.stage.has_small_disks = fills_disks(out);
   if (const auto* heal = in.find("heal"))
     map_reader{*heal, "heal", sink, {"within"}}.read("within", out.heal_within);
   check_time(out, in);

@@ -55,6 +55,8 @@ std::optional<refusal> why_not_remote(const script_fault& fault, const layout& t
   const auto at = find_fault_kind(order.type)->at;
   if (at == aim::link)
     return why_no_link_fault(fault);
+  if (order.type == "disk_fills")
+    return refusal{"disk_fills fills only disks that this runner has made", "use disk_full"};
   if (order.type == "stop_node" && !terms.is_one_node)
     return refusal{"stop_node cannot be undone from here: a service manager does not restart a node that stops cleanly",
                    "use kill_node or drain_node"};

@@ -98,6 +98,7 @@ object stage_schema() {
                  {"placement", one_of(std::array{"spread", "metro"})},
                  {"pool", map_of({{"durability", one_of(conf::words_of(pool.durability))},
                                   {"strategy", one_of(conf::words_of(pool.strategy))},
+                                  {"predict", one_of(conf::words_of(pool.predict))},
                                   {"cover", one_of(conf::words_of(pool.cover))}})}});
 }
 

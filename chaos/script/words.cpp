@@ -24,11 +24,11 @@ std::vector<std::string_view> make_event_words() {
   add_all(words, supervision::transition::change_undone,
           [](supervision::transition value) { return supervision::to_string(value); });
   for (const std::string_view kind :
-       {"config_planned",  "config_applied", "config_undone",      "config_refused",   "log_failing",
-        "journal_alarm",   "node_changed",   "role_changed",       "takeover",         "connection_assigned",
-        "connection_lost", "replaced",       "replacement_failed", "connection_moved", "pool_degraded",
-        "pool_recovered",  "cover_held",     "cover_ended",        "cover_failed",     "node_down",
-        "node_up",         "orders_given_up"})
+       {"config_planned",  "config_applied",  "config_undone",      "config_refused",   "log_failing",
+        "journal_alarm",   "node_changed",    "role_changed",       "takeover",         "connection_assigned",
+        "connection_lost", "replaced",        "replacement_failed", "connection_moved", "pool_degraded",
+        "pool_recovered",  "cover_held",      "cover_ended",        "cover_failed",     "node_down",
+        "node_up",         "orders_given_up", "forecast_raised",    "forecast_cleared"})
     words.push_back(kind);
   return words;
 }

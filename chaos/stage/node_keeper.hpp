@@ -19,6 +19,9 @@ public:
 
   [[nodiscard]] bool is_running() const noexcept { return !back_us_; }
 
+  /// Null: it has none.
+  [[nodiscard]] small_disk* disk() const noexcept { return house_.disk(place_); }
+
   /// The node is killed; it is started again at `back_us`.
   void kill(std::int64_t now_us, std::int64_t back_us);
 

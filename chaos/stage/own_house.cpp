@@ -109,6 +109,16 @@ std::string node_text(const house_plan& plan, std::uint16_t exchange_port, std::
   return conf::print_config(made, false);
 }
 
+std::string own_house::mount_disks() {
+  while (plan_.stage.has_small_disks && disks_.size() < nodes_.size()) {
+    auto mounted = small_disk::mount_on(file_of(plan_, disks_.size(), "state"));
+    if (!mounted)
+      return mounted.fault();
+    disks_.push_back(std::move(mounted).value());
+  }
+  return {};
+}
+
 std::string own_house::start_exchange() {
   const auto config = plan_.folder / "exchange.json";
   if (auto why = write(config, fmt::format(R"({{"settings":{}}})", plan_.stage.exchange_settings)); !why.empty())
@@ -201,7 +211,8 @@ base::result<own_house, std::string> own_house::open(house_plan plan) {
   }
   if (bad)
     return base::failure{fmt::format("{} cannot be used: {}", made.plan_.folder.string(), bad.message())};
-  for (auto start : {&own_house::start_exchange, &own_house::start_shim, &own_house::start_nodes})
+  for (auto start :
+       {&own_house::mount_disks, &own_house::start_exchange, &own_house::start_shim, &own_house::start_nodes})
     if (auto why = (made.*start)(); !why.empty())
       return base::failure{std::move(why)};
   return made;

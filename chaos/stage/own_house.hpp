@@ -4,6 +4,7 @@
 #include "chaos/shim/link_shim.hpp"
 #include "chaos/shim/proxy_shim.hpp"
 #include "chaos/stage/program.hpp"
+#include "chaos/stage/small_disk.hpp"
 #include "runtime/base/result.hpp"
 
 #include <cstddef>
@@ -47,18 +48,23 @@ public:
 
   [[nodiscard]] program& node_program(std::size_t place) noexcept { return nodes_[place]; }
 
+  /// Null: the stage has no small disks.
+  [[nodiscard]] small_disk* disk(std::size_t place) noexcept { return disks_.empty() ? nullptr : disks_[place].get(); }
+
   /// Starts the node again, after its end; it need not answer yet. Empty: done.
   [[nodiscard]] std::string start_node(std::size_t place);
 
 private:
   explicit own_house(house_plan plan) : plan_{std::move(plan)}, nodes_(plan_.stage.nodes) {}
 
+  [[nodiscard]] std::string mount_disks();
   [[nodiscard]] std::string start_exchange();
   [[nodiscard]] std::string start_proxies(std::uint16_t exchange_port);
   [[nodiscard]] std::string start_shim();
   [[nodiscard]] std::string start_nodes();
 
   house_plan plan_;
+  std::vector<std::unique_ptr<small_disk>> disks_;
   program exchange_;
   std::unique_ptr<link_shim> shim_;
   std::unique_ptr<proxy_shim> proxies_;

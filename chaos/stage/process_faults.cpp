@@ -166,6 +166,8 @@ process_stage::begun process_stage::strike_node(staged_node& node, const fault_o
     return strike_own_node(node, order);
   if (order.type == "drain_node")
     return drain(node, order);
+  if (order.type == "disk_fills")
+    return fill_disk(node, order);
   if (order.type == "kill_agent")
     return node.hand.kill_agent() ? begun{begun_fault{}} : base::failure{std::string{"the node has no agent now"}};
   auto done = node.hand.begin(order);
@@ -194,7 +196,22 @@ process_stage::begun process_stage::drain(staged_node& node, const fault_order& 
   return done;
 }
 
-/// Undrains the nodes whose time is over. One that does not answer is asked again each second until the run ends.
+process_stage::begun process_stage::fill_disk(staged_node& node, const fault_order& order) {
+  auto* disk = node.keeper->disk();
+  if (disk == nullptr)
+    return base::failure{std::string{"the node has no disk of its own"}};
+  disk->fill(parse_span(value_of(order, "full_after")).value());
+  auto done = keep({}, [disk] {
+    disk->free();
+    return std::string{};
+  });
+  if (order.lasts.count() > 0)
+    drains_until_us_[done.value().id] = now_us() + us(order.lasts);
+  return done;
+}
+
+/// Undrains the nodes whose time is over, and frees their disks. One that does not answer is asked again each second
+/// until the run ends.
 void process_stage::end_drains() {
   for (auto next = drains_until_us_.begin(); next != drains_until_us_.end();) {
     auto& [fault, until_us] = *next;

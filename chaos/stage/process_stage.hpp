@@ -83,6 +83,7 @@ private:
   begun strike_nodes(const fault_order& order);
   begun strike_node(staged_node& node, const fault_order& order);
   begun drain(staged_node& node, const fault_order& order);
+  begun fill_disk(staged_node& node, const fault_order& order);
   void end_drains();
   begun strike_network(const fault_order& order);
   begun strike_proxies(const fault_order& order);

@@ -62,6 +62,8 @@ public:
 
   [[nodiscard]] virtual_disk& disk() noexcept { return disk_; }
 
+  [[nodiscard]] cluster_place& place_in_cluster() noexcept { return traits_.cluster; }
+
   /// As virtual_disk does, for the log of its cluster as well.
   void fail_writes(int error);
 

@@ -142,6 +142,11 @@ virtual_member::virtual_member(virtual_time::virtual_world& world, cluster_place
   inputs.beats = &parts_->beats;
   inputs.log = parts_->log.get();
   inputs.board = parts_->board;
+  inputs.feel = [&where] {
+    cluster::health how;
+    how.disk_permille = where.disk_permille ? where.disk_permille() : 0;
+    return how;
+  };
   inputs.remember = [&where](const auto& addresses) { where.remembered = addresses; };
   inputs.on_change = [this, &told, &io](const cluster::member_row& row, std::optional<cluster::member_state> before) {
     if (!parts_->is_sealed)

@@ -39,7 +39,8 @@ struct cluster_place {
   virtual_disk log_disk{};
   const skewed_clock* clock = nullptr;
 
-  std::size_t log_scale = 1; // see pool_plan
+  std::size_t log_scale = 1;                      // see pool_plan
+  std::function<std::uint32_t()> disk_permille{}; // of its disk that is in use; empty: not measured
 };
 
 /// The cluster's part of one virtual node: the real agent, log and CAF's real broker, over the virtual network. It
