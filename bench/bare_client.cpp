@@ -99,8 +99,15 @@ void bare_client::connect(const std::string& path, const socks_login& proxy) {
   made.read();
 }
 
-void bare_client::run() {
-  machinery_->thread = std::thread{[this] { machinery_->io.run(); }};
+void bare_client::run(std::chrono::microseconds spin_for) {
+  machinery_->thread = std::thread{[&io = machinery_->io, spin_for] {
+    if (spin_for.count() == 0)
+      io.run();
+    while (io.run_one() > 0)
+      for (auto event = std::chrono::steady_clock::now(); std::chrono::steady_clock::now() < event + spin_for;)
+        if (io.poll_one() > 0)
+          event = std::chrono::steady_clock::now();
+  }};
 }
 
 } // namespace cafnode::bench

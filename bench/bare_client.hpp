@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -29,8 +30,8 @@ public:
   /// Connects one socket to `path` through a SOCKS5 proxy. Before `run`.
   void connect(const std::string& path, const socks_login& proxy);
 
-  /// Starts the thread.
-  void run();
+  /// Starts the thread. After each event it polls for `spin_for` before it sleeps.
+  void run(std::chrono::microseconds spin_for = {});
 
 private:
   struct machinery;

@@ -176,6 +176,18 @@ void add_egress(CLI::App& app, egress_options* options, std::function<report()>&
   egress->callback([options, &bench] { bench = [options] { return run_egress(*options); }; });
 }
 
+void add_foresight(CLI::App& app, foresight_options* options, std::function<report()>& bench) {
+  auto* foresight = app.add_subcommand("foresight", "Forecasts on simulated weeks, and the time of a topology plan");
+  foresight->add_option("--case", options->cases, "All unless said")
+      ->delimiter(',')
+      ->check(CLI::IsMember(foresight_options{}.cases));
+  foresight->add_option("--weeks", options->weeks, "Of three nodes")
+      ->check(CLI::Range(1, 10'000))
+      ->capture_default_str();
+  foresight->add_option("--seed", options->first_seed, "Of the first week")->capture_default_str();
+  foresight->callback([options, &bench] { bench = [options] { return run_foresight(*options); }; });
+}
+
 void add_heartbeat(CLI::App& app, run_sizes& sizes, std::function<report()>& bench) {
   auto* heartbeat = app.add_subcommand("heartbeat", "test_request in to public/test out, beside bare Beast");
   heartbeat->add_option("--rounds", sizes.heartbeat_rounds, "Questions to each, in a drawn order")
@@ -250,6 +262,7 @@ int run(int argc, char** argv) {
   add_dashboard(app, &sizes.dashboard, bench);
   add_gateway(app, &sizes.gateway, bench);
   add_egress(app, &sizes.egress, bench);
+  add_foresight(app, &sizes.foresight, bench);
 
   try {
     app.parse(argc, argv);

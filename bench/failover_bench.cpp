@@ -7,6 +7,7 @@
 #include "bench/write_load.hpp"
 #include "runtime/base/resource_limits.hpp"
 #include "runtime/base/rng.hpp"
+#include "runtime/cluster/beats/urgent_thread.hpp"
 
 #include <fmt/format.h>
 
@@ -70,6 +71,24 @@ figures takeovers(voter_trio& trio, const std::string& how, std::size_t rounds) 
   return out;
 }
 
+/// How late this host wakes a thread like that of the heartbeats, each millisecond while `beside` runs.
+figures timer_lateness(const std::function<void()>& beside) {
+  std::vector<double> late_ms;
+  {
+    const std::jthread timer{[&late_ms](const std::stop_token& end) {
+      cluster::run_ahead();
+      while (!end.stop_requested()) {
+        const auto due = base::clock::now() + std::chrono::milliseconds{1};
+        std::this_thread::sleep_until(due);
+        late_ms.push_back(std::chrono::duration<double, std::milli>(base::clock::now() - due).count());
+      }
+    }};
+    beside();
+  }
+  const auto spread = percentiles(late_ms);
+  return {{"timer_late_p999_ms", spread[2].second}, {"timer_late_max_ms", spread[3].second}};
+}
+
 bool etcd_takes_part(const failover_options& options, report& out) {
   if (!options.without_etcd && has_etcd())
     return true;
@@ -90,7 +109,9 @@ void add_takeover(report& out, const std::string& how, const failover_options& o
   };
   std::vector<std::function<void()>> seats{[&] {
     progress(how + ", ours");
-    made.ours = takeovers(*our_trio(options.folder, apart), how, options.rounds);
+    const auto late =
+        timer_lateness([&] { made.ours = takeovers(*our_trio(options.folder, apart), how, options.rounds); });
+    made.ours.insert(made.ours.end(), late.begin(), late.end());
   }};
   figures stand_in;
   if (!apart && etcd_takes_part(options, out)) {

@@ -79,18 +79,58 @@ bench_case heartbeat_case(const std::string& name, std::size_t rounds, std::size
   done.ours.emplace_back("rounds_discarded", samples.discarded);
   done.ours.emplace_back("load_frames_per_s", samples.load_frames_per_s);
   if (loads == 0)
-    done.aims = {{"beast", "p50", 1.1}, {"beast", "p99", 1.5}};
+    done.aims = {{"beast", "p50", 1.05}, {"beast", "p99", 1.5}};
   progress(name + ", control");
   samples = time_answers(rounds, loads, true);
   done.control = {"beast", percentiles(samples.ours_us), percentiles(samples.beast_us), round_tolerance};
   return done;
 }
 
+/// Ours spins, or in a control a bare client in its seat. The spin is short, since both clients share a core.
+stub_exchange::samples time_spinning(std::size_t rounds, bool does_peer_spin, bool is_control) {
+  constexpr std::chrono::milliseconds spin_for{2};
+  stay_on_processor(0);
+  stub_exchange exchange;
+  stay_on_processor(1);
+  conf::node_config config;
+  config.io_wait = conf::io_wait::spin;
+  config.io_spin_for = spin_for;
+  config.exchanges.push_back(entry("probe", exchange.port(), "/probe/ours", 1, {}));
+  std::optional<session_bed> ours;
+  bare_client stand_in{exchange.port()};
+  bare_client beast{exchange.port()};
+  beast.connect("/probe/beast", 1);
+  beast.run(does_peer_spin ? spin_for : std::chrono::milliseconds{});
+  if (is_control) {
+    stand_in.connect("/probe/ours", 1);
+    stand_in.run(spin_for);
+  } else {
+    ours.emplace(config, 1);
+  }
+  stay_on_processor(0);
+  require(exchange.wait_for(0) && (!ours || ours->wait_for_live(1, 60)), "the connections did not all come up");
+  return exchange.measure_in_blocks(rounds, 3 * spin_for);
+}
+
+bench_case spin_case(std::size_t rounds) {
+  progress("spin");
+  auto sleeping = time_spinning(rounds, false, false);
+  auto spinning = time_spinning(rounds, true, false);
+  auto control = time_spinning(rounds, true, true);
+  spinning.ours_us.insert(spinning.ours_us.end(), sleeping.ours_us.begin(), sleeping.ours_us.end());
+  return {"spin",
+          percentiles(spinning.ours_us),
+          {{"beast", percentiles(sleeping.beast_us)}, {"beast_spin", percentiles(spinning.beast_us)}},
+          {{"p50_us", "p50"}, {"p99_us", "p99"}},
+          {{"beast", "p50", 0.6}, {"beast_spin", "p50", 1.1}},
+          control_run{"beast_spin", percentiles(control.ours_us), percentiles(control.beast_us), round_tolerance}};
+}
+
 } // namespace
 
 report run_heartbeat(std::size_t rounds, std::size_t loads) {
   raise_file_limit();
-  return {"heartbeat", {heartbeat_case("idle", rounds, 0), heartbeat_case("loaded", rounds, loads)}};
+  return {"heartbeat", {heartbeat_case("idle", rounds, 0), heartbeat_case("loaded", rounds, loads), spin_case(rounds)}};
 }
 
 } // namespace cafnode::bench

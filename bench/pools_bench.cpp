@@ -3,6 +3,7 @@
 #include "actors/pool/plan/node_selector.hpp"
 #include "bench/bulk_bench.hpp"
 #include "bench/contest.hpp"
+#include "bench/edits_bench.hpp"
 #include "bench/pool_bed.hpp"
 #include "chaos/plan/world_plan.hpp"
 #include "chaos/script/scene.hpp"
@@ -40,6 +41,8 @@ chaos::script_stage stage_for(const std::string& name) {
   const auto& venues = conf::words_of(conf::venue{});
   if (const auto named = std::ranges::find(venues, name.substr(0, name.find('_'))); named != venues.end())
     stage.venue = static_cast<conf::venue>(named - venues.begin());
+  if (name.ends_with("prompt"))
+    stage.exchange_settings = R"({"cod_delay_max_ms":0})";
   stage.pool.emplace().rebalance = false;
   return stage;
 }
@@ -204,6 +207,8 @@ bench_case loss_case(const std::string& name, const pools_options& options) {
                   {{"bound", figures_of(stated)}},
                   {{"proven_p99_ms", "proven"}, {"live_again_p99_ms", "live_again"}},
                   {{"bound", "live_again", 1.15}, {{}, "worst_round_percent", 115}}};
+  if (name == "node_killed" || name == "node_killed_prompt")
+    done.aims.push_back({{}, "live_again_p50_ms", 100});
   std::ranges::transform(ours.live_again, stated.live_again, ours.live_again.begin(), std::divides{});
   done.ours.emplace_back("worst_round_percent", 100 * quantile(ours.live_again, 100)); // each beside its own bound
   return done;
@@ -303,6 +308,8 @@ report run_pools(const pools_options& options) {
                         : name == "placement" ? placement_case(options)
                         : name == "big_takeover"
                             ? big_takeover_case(std::min(options.rounds, big_rounds_max), options.folder)
+                        : name == "edits"      ? edits_case(options.folder)
+                        : name == "idle_node"  ? idle_node_case(options.folder)
                         : name == "cancel_all" ? cancel_all_case(options.folder)
                                                : loss_case(name, options));
   }

@@ -6,6 +6,7 @@ namespace cafnode::bench {
 
 struct pools_options {
   std::vector<std::string> cases{"node_killed",
+                                 "node_killed_prompt", // the exchange cancels as soon as the socket closes
                                  "master_killed",
                                  "region_lost",
                                  "node_killed_again", // before the last one has got connections back
@@ -18,7 +19,9 @@ struct pools_options {
                                  "move",
                                  "placement",
                                  "big_takeover",
-                                 "cancel_all"};
+                                 "cancel_all",
+                                 "edits",
+                                 "idle_node"};
   std::size_t rounds = 30;
   std::string folder = "/var/tmp";
 };

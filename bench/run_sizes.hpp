@@ -7,6 +7,7 @@
 #include "bench/decode_bench.hpp"
 #include "bench/egress_bench.hpp"
 #include "bench/failover_bench.hpp"
+#include "bench/foresight_bench.hpp"
 #include "bench/gateway_bench.hpp"
 #include "bench/orders_bench.hpp"
 #include "bench/pools_bench.hpp"
@@ -31,6 +32,7 @@ struct run_sizes {
   dashboard_options dashboard;
   gateway_options gateway;
   egress_options egress;
+  foresight_options foresight;
 };
 
 /// The defaults, with which each benchmark ends within a minute on two free cores.

@@ -20,10 +20,12 @@ public:
   void publish(const supervision::event&) override {}
 };
 
-host::host_options options_with(std::size_t io_threads) {
+host::host_options options_with(const conf::node_config& config, std::size_t io_threads) {
   host::host_options options;
   options.io_threads = io_threads;
   options.scheduler_threads = 1;
+  if (config.io_wait == conf::io_wait::spin)
+    options.spin_for = config.io_spin_for;
   return options;
 }
 
@@ -31,7 +33,8 @@ host::host_options options_with(std::size_t io_threads) {
 
 session_bed::session_bed(const conf::node_config& config, std::size_t io_threads,
                          std::shared_ptr<orders::order_records> records)
-    : host_{std::make_unique<host::actor_host>(options_with(io_threads))}, board_{std::make_shared<session::board>()} {
+    : host_{std::make_unique<host::actor_host>(options_with(config, io_threads))},
+      board_{std::make_shared<session::board>()} {
   auto wanted = session::wanted_of(config);
   if (const auto lacks = session::depot::why_not(wanted)) {
     std::fprintf(stderr, "caf-bench: %s\n", lacks->c_str());

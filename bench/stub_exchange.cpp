@@ -227,4 +227,24 @@ stub_exchange::samples stub_exchange::measure(std::size_t rounds, std::size_t wa
   return measured;
 }
 
+stub_exchange::samples stub_exchange::measure_in_blocks(std::size_t rounds, std::chrono::microseconds pause) {
+  constexpr std::size_t block = 220, warm_up = 20;
+  auto& all = *machinery_;
+  all.set_timing(true);
+  samples measured;
+  const auto ask = [&](order_wire& probe, std::vector<double>& into) {
+    std::this_thread::sleep_for(pause);
+    for (std::size_t round = 0; round < block; ++round)
+      if (const auto us = time_answer(probe); !us)
+        require(++measured.discarded <= discarded_max, "a client sends more answers than it is asked for");
+      else if (round >= warm_up)
+        into.push_back(*us);
+  };
+  while (measured.ours_us.size() < rounds)
+    run_in_drawn_order(
+        {[&] { ask(*all.ours_probe, measured.ours_us); }, [&] { ask(*all.beast_probe, measured.beast_us); }});
+  all.set_timing(false);
+  return measured;
+}
+
 } // namespace cafnode::bench

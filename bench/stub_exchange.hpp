@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -42,6 +43,10 @@ public:
   /// written to public/test read. Throws std::runtime_error if the answers do not match the questions one to one, or if
   /// the load was not kept up.
   [[nodiscard]] samples measure(std::size_t rounds, std::size_t warm_up = 500);
+
+  /// The same for clients that spin on one core: each is asked in blocks, after a `pause` in which the other one goes
+  /// to sleep.
+  [[nodiscard]] samples measure_in_blocks(std::size_t rounds, std::chrono::microseconds pause);
 
 private:
   struct machinery;

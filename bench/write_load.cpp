@@ -22,7 +22,8 @@ namespace asio = boost::asio;
 using any_stream = asio::generic::stream_protocol;
 
 struct tally {
-  std::string request;
+  const net::http_call& call;
+  const body_maker& body_of;
   base::time_point end{};
   std::vector<double> times_us{};
   double failed = 0;
@@ -41,7 +42,12 @@ struct writer {
     asked = base::clock::now();
     if (asked >= all.end)
       return;
-    asio::write(socket, asio::buffer(all.request));
+    const auto body = all.body_of(number, requests++);
+    asio::write(
+        socket,
+        asio::buffer(fmt::format(
+            "{} {} HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{}",
+            all.call.method, all.call.target, body.size(), body)));
     read();
   }
 
@@ -57,7 +63,8 @@ struct writer {
         all.times_us.push_back(std::chrono::duration<double, std::micro>(base::clock::now() - asked).count());
         all.revisions.push_back(revision_in(answer));
       } else {
-        ++all.failed;
+        if (++all.failed == 1)
+          progress("a request failed: " + answer.substr(answer.find("\r\n\r\n") + 4, 300));
       }
       ask();
     });
@@ -65,24 +72,22 @@ struct writer {
 
   tally& all;
   any_stream::socket socket;
+  std::size_t number = 0;
+  std::size_t requests = 0;
   base::time_point asked{};
   std::string answer{};
   std::array<char, 2'048> piece{};
 };
 
-} // namespace
-
-figures write_load(const net::http_call& call, std::size_t in_flight, std::chrono::milliseconds lasts) {
-  tally all{fmt::format(
-      "POST {} HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{}",
-      call.target, call.body.size(), call.body)};
+figures run_load(tally& all, std::size_t in_flight, std::chrono::milliseconds lasts) {
+  const auto& call = all.call;
   const auto where = call.socket.empty()
                          ? any_stream::endpoint{asio::ip::tcp::endpoint{asio::ip::address_v4::loopback(), call.port}}
                          : any_stream::endpoint{asio::local::stream_protocol::endpoint{call.socket}};
   asio::io_context io{1};
   std::deque<writer> writers;
   while (writers.size() < in_flight)
-    writers.emplace_back(writer{all, any_stream::socket{io}}).socket.connect(where);
+    writers.emplace_back(writer{all, any_stream::socket{io}, writers.size()}).socket.connect(where);
   const auto began = base::clock::now();
   all.end = began + lasts;
   for (auto& each : writers)
@@ -91,13 +96,32 @@ figures write_load(const net::http_call& call, std::size_t in_flight, std::chron
   const std::chrono::duration<double> took = base::clock::now() - began;
   if (all.times_us.empty())
     throw std::runtime_error{call.target + ": no write was done"};
-  std::ranges::sort(all.revisions);
-  require(all.revisions.front() != 0 && std::ranges::adjacent_find(all.revisions) == all.revisions.end(),
-          "the writes were not each answered with a revision of their own");
   auto out = percentiles(all.times_us);
   out.resize(2);
   out.emplace_back("per_s", static_cast<double>(all.times_us.size()) / took.count());
   out.emplace_back("failed", all.failed);
+  return out;
+}
+
+} // namespace
+
+figures write_load(const net::http_call& call, std::size_t in_flight, std::chrono::milliseconds lasts) {
+  auto post = call;
+  post.method = "POST";
+  const body_maker same = [&call](std::size_t, std::size_t) { return call.body; };
+  tally all{post, same};
+  auto out = run_load(all, in_flight, lasts);
+  std::ranges::sort(all.revisions);
+  require(all.revisions.front() != 0 && std::ranges::adjacent_find(all.revisions) == all.revisions.end(),
+          "the writes were not each answered with a revision of their own");
+  return out;
+}
+
+figures request_load(const net::http_call& call, const body_maker& body_of, std::size_t in_flight,
+                     std::chrono::milliseconds lasts) {
+  tally all{call, body_of};
+  auto out = run_load(all, in_flight, lasts);
+  out.emplace_back("done", static_cast<double>(all.times_us.size()));
   return out;
 }
 

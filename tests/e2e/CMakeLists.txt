@@ -29,7 +29,7 @@ cafnode_later_source(runtime/cluster/members/greeting.cpp "to(one);" "to(one, st
 cafnode_later_source(runtime/cluster/node_agent.cpp "process::tell(*this, one.agent(), news);"
   "for (const auto& each : {parcel{parcel_schema::agent, 999}, news}) process::tell(*this, one.agent(), each);")
 
-foreach(name IN ITEMS cluster cluster_hostile dashboard input_forms master pools quoting)
+foreach(name IN ITEMS cluster cluster_hostile dashboard input_forms master pools quoting topology)
   add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py"
                                 --bin $<TARGET_FILE_DIR:caf-node>)
   set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 300)
@@ -72,9 +72,12 @@ add_test(NAME pool_keys COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DI
                                 --bin $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(pools_in_trouble pool_keys PROPERTIES LABELS "e2e;full" TIMEOUT 400)
 add_test(NAME pools_bench COMMAND caf-bench pools --rounds 1
-                                  --case master_killed,move,placement,big_takeover,cancel_all)
+                                  --case master_killed,move,placement,big_takeover,cancel_all,edits,idle_node)
 set_tests_properties(run_smoke cluster_bench failover_bench pools_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300
                      ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin")
+
+add_test(NAME foresight_bench COMMAND caf-bench foresight --weeks 2)
+set_tests_properties(foresight_bench PROPERTIES LABELS full TIMEOUT 300 FAIL_REGULAR_EXPRESSION "missed")
 
 # Every shipped script on real processes, as a user runs it. Left out: those that run_smoke and chaos_worlds play, and
 # the long ones. Each is a test of its own and mostly waits, so ctest runs them side by side.
