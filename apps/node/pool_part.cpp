@@ -18,10 +18,11 @@ const observe::channel pool_log{"pool"};
 
 void log_news(const observe::event& happened) {
   namespace kind = pool::happened;
-  const auto level = kind::needs_person(happened.kind) || happened.kind == kind::replacement_failed
-                         ? observe::level::error
-                     : happened.kind == kind::degraded || happened.kind == kind::lost ? observe::level::warn
-                                                                                      : observe::level::info;
+  const auto level =
+      kind::needs_person(happened.kind) || happened.kind == kind::replacement_failed ? observe::level::error
+      : happened.kind == kind::degraded || happened.kind == kind::lost || happened.kind == kind::forecast_raised
+          ? observe::level::warn
+          : observe::level::info;
   auto fields = happened.fields;
   fields.insert(fields.begin(), {observe::kv("subject", happened.subject), observe::kv("cause", happened.cause)});
   pool_log.write(level, happened.kind, fields);

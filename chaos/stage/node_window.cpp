@@ -21,6 +21,7 @@ constexpr std::chrono::seconds patience{1};
 bool concerns_cluster(const json::value& event) {
   const auto kind = text_in(event, "kind");
   return kind == "node_changed" || kind == "role_changed" || kind.starts_with("egress_") ||
+         kind.starts_with("forecast_") ||
          (text_in(event, "subject").find(pool_name) != std::string::npos && !kind.starts_with("supervisor_") &&
           (!event.get_object().contains("fields") || text_in(event.at("fields"), "child").empty()));
 }

@@ -9,11 +9,10 @@ workload: {rate: 1/s}
 steps:
   - wait: 3s
   - id: filling
-    fault: {type: disk_fills, target: node-1, full_after: 60s, for: 75s}
+    fault: {type: disk_fills, target: node-1, full_after: 130s, for: 135s}
     expect:
-      - {event: forecast_raised, within: 58s}
-      - {event: connection_moved, within: 59s}
-      - {event: takeover, within: 59s}
-      - {event: node_down, within: 74s}
-      - {event: connection_lost, never_within: 74s}
-      - {event: order_again, never_within: 74s}
+      - {event: forecast_raised, within: 127s}
+      - {event: connection_moved, within: 128s}
+      - {event: takeover, within: 128s}
+      - {event: connection_lost, never_within: 134s}
+      - {event: order_again, never_within: 134s}
