@@ -163,7 +163,7 @@ bench_case place_case(const place_options& options, bool waits) {
     done.peers.emplace_back("fdatasync", syncs);
     done.ours.emplace_back("fdatasync_percent", 100 * syncs[0].second / done.ours[0].second);
   } else {
-    done.aims.push_back({"beast", "p50", 1.3});
+    done.aims.push_back({"beast", "p50", 1.2});
   }
   const auto per_second = stream_of(exchange, ours.system(), gate, options);
   done.ours.emplace_back("per_second", per_second);

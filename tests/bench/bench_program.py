@@ -38,9 +38,10 @@ class BenchProgram(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stderr)
         report = json.loads(done.stdout)
         cases = {each["case"]: each for each in report["cases"]}
-        self.assertEqual(list(cases), ["idle", "loaded", "control", "control_loaded"])
+        controls = ["control", "control_loaded", "control_spin"]
+        self.assertEqual(list(cases), ["idle", "loaded", "spin", *controls])
         self.assertGreater(cases["control"]["ratio"]["beast"]["p50"], 0)
-        self.assertEqual(report["trusted"], cases["control"]["trusted"] and cases["control_loaded"]["trusted"])
+        self.assertEqual(report["trusted"], all(cases[each]["trusted"] for each in controls))
         self.assertEqual(report["trusted"], not report["notes"])
         self.assertIn("] loaded, control\n", done.stderr)
 
