@@ -88,6 +88,12 @@ bool is_restoring(const pool_state& state, const std::string& connection) {
          std::ranges::any_of(book.live(), [](const auto& each) { return orders::wants_again(each.second); });
 }
 
+/// Whether a planned move would cost it no order and walk round no ban.
+bool is_free_to_move(const pool_state& state, const lookout& seen, const std::string& name, const connection_row& row) {
+  return row.takes_orders() && seen.nodes.contains(row.node) && !waits_for_ban(seen, row) &&
+         orders_bound_to(state, name) == 0 && !is_restoring(state, name);
+}
+
 } // namespace
 
 std::size_t orders_bound_to(const pool_state& state, const std::string& connection) {
@@ -213,9 +219,9 @@ void coordinator::replace(round& now, const pool_spec& pool) {
 void coordinator::evacuate(round& now, const pool_spec& pool) {
   std::optional<node_selector> nodes;
   for (const auto& [name, row] : now.tables.connections) {
-    const auto* cause = now.seen.evacuations.cause_to_leave(row.node, pool.name, pool.exchange);
-    if (cause == nullptr || row.pool != pool.name || !row.takes_orders() || !now.may_start(pool) ||
-        waits_for_ban(now.seen, row) || orders_bound_to(now.state, name) != 0 || is_restoring(now.state, name))
+    const auto* cause =
+        row.pool == pool.name ? now.seen.evacuations.cause_to_leave(row.node, pool.name, pool.exchange) : nullptr;
+    if (cause == nullptr || !now.may_start(pool) || !is_free_to_move(now.state, now.seen, name, row))
       continue;
     if (!nodes) {
       nodes.emplace(now.tables, now.seen, pool);
@@ -239,9 +245,7 @@ void coordinator::evacuate(round& now, const pool_spec& pool) {
 void coordinator::rebalance(round& now, const pool_spec& pool) {
   by_name<std::pair<std::size_t, std::string>> lightest;
   for (const auto& [name, row] : now.tables.connections)
-    if (row.pool == pool.name && row.takes_orders() && row.cause != move_cause::asked &&
-        now.seen.nodes.contains(row.node) && !waits_for_ban(now.seen, row) && orders_bound_to(now.state, name) == 0 &&
-        !is_restoring(now.state, name)) {
+    if (row.pool == pool.name && row.cause != move_cause::asked && is_free_to_move(now.state, now.seen, name, row)) {
       const std::pair load{now.state.ledger(name)->live_count(), name};
       auto& least = lightest.try_emplace(row.node, load).first->second;
       least = std::min(least, load);
