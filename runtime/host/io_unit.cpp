@@ -1,5 +1,6 @@
 #include "runtime/host/io_unit.hpp"
 
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/host/io_timers.hpp"
 #include "runtime/host/last_words.hpp"
@@ -41,6 +42,7 @@ struct io_unit::machinery {
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> keep_open;
   std::atomic<std::thread::id> runs_on{};
   io_timers timers;
+  base::deferred_work deferred;
   escape_function on_escape;
   std::chrono::microseconds spin_for{0};
   std::optional<unsigned> core;
@@ -125,7 +127,7 @@ void io_unit::machinery::run(io_unit& self) {
   runs_on.store(std::this_thread::get_id(), std::memory_order_relaxed);
   while (!context.stopped()) {
     run_some_events();
-    drain(self);
+    deferred.around([&] { drain(self); });
   }
   runs_on.store(std::thread::id{}, std::memory_order_relaxed);
 }

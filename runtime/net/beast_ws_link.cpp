@@ -1,3 +1,4 @@
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/net/endpoint_text.hpp"
 #include "runtime/net/http_question.hpp"
@@ -141,8 +142,12 @@ void link_core::read_next() {
   CAFNODE_INVARIANT(!reading_, "a link was asked for a message while it waits for one");
   reading_ = true;
   in_.clear();
-  ws_->async_read(in_.to_fill(),
-                  [self = shared_from_this()](const error_code& error, std::size_t) { self->on_read(error); });
+  // A read asks the socket at once, and mostly in vain: the answer to the last message goes first.
+  base::deferred_work::defer([self = shared_from_this()] {
+    if (self->phase_ == phase::open || self->phase_ == phase::broken)
+      self->ws_->async_read(self->in_.to_fill(),
+                            [self](const error_code& error, std::size_t) { self->on_read(error); });
+  });
 }
 
 void link_core::on_read(const error_code& error) {

@@ -1,5 +1,6 @@
 #include "runtime/store/open_journal.hpp"
 
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/store/disk_folder.hpp"
 
 #include <atomic>
@@ -58,6 +59,7 @@ public:
 
   void when_synced(std::uint64_t number, std::function<void()> reached) override {
     core_->when_synced(number, std::move(reached));
+    work_->raise(); // the thread that has appended may still be holding that back
   }
 
   [[nodiscard]] std::string trouble() const override { return core_->trouble(); }
@@ -89,6 +91,7 @@ private:
     std::unique_lock held{mutex_};
     while (!ending_.wait_for(held, tidy_every, [this] { return ends_.load(); })) {
       held.unlock();
+      work_->raise(); // for a thread that has appended and then hung
       tidy_up();
       held.lock();
     }
@@ -115,7 +118,7 @@ result<std::unique_ptr<journal>> open_journal(const std::string& folder, journal
   options.log.seed = (std::uint64_t{chance()} << 32U) | chance();
   auto work = std::make_shared<work_signal>();
   auto core = log_journal::open(std::move(where).value(), options, start, std::move(maker),
-                                {[work] { work->raise(); }, std::move(tell)});
+                                {[work] { base::deferred_work::defer([work] { work->raise(); }); }, std::move(tell)});
   if (!core)
     return base::failure{core.fault()};
   return std::unique_ptr<journal>{std::make_unique<threaded_journal>(std::move(core).value(), std::move(work))};

@@ -3,5 +3,5 @@ cafnode_test(base_tests
           result_test.cpp rng_test.cpp
           secret_test.cpp standard_output_test.cpp time_test.cpp token_bucket_test.cpp
           turn_order_test.cpp
-          resource_limits_test.cpp volumes_test.cpp
+          resource_limits_test.cpp volumes_test.cpp deferred_work_test.cpp
   DEPS cafnode::base LABELS unit)
