@@ -1,4 +1,5 @@
 #include "actors/venues/deribit/decode_state.hpp"
+#include "actors/venues/wire/json_plain.hpp"
 
 #include <array>
 
@@ -187,10 +188,12 @@ bool settle_order(reader& in, venues::order_report& order) {
 }
 
 bool read_order_object(reader& in, venues::order_report& to) {
+  const auto read = [&](std::size_t key, std::string_view name) { return read_order_field(in, key, name, to); };
   reset(to);
-  return in.walk_bearing(
-             order_keys, [&](std::size_t key, std::string_view name) { return read_order_field(in, key, name, to); },
-             [&](std::size_t key) { to.lacks |= order_field_bits[key]; }) &&
+  if (json::walk_plain(in, order_keys, read))
+    return settle_order(in, to);
+  reset(to);
+  return in.walk_bearing(order_keys, read, [&](std::size_t key) { to.lacks |= order_field_bits[key]; }) &&
          settle_order(in, to);
 }
 
