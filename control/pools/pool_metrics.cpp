@@ -37,12 +37,20 @@ void add_hedge_readings(observe::registry& to, const pool::hedge_tables& hedges,
   }
 }
 
+void add_forecast_readings(observe::registry& to, const pool::pool_tables& tables, const pool::pool_spec& pool) {
+  for (const auto& [node, row] : tables.nodes)
+    for (const auto& each : row.said.outlook.forecasts)
+      if (!row.has_lapsed && each.concerns(pool.exchange))
+        to.add_reading(observe::metric::pool_forecast, {pool.name, node, std::string{word_of(each.kind)}},
+                       [value = static_cast<double>(each.seconds_left)] { return value; });
+}
+
 } // namespace
 
 void renew_pool_metrics(observe::registry& to, const node_views& views) {
   namespace metric = observe::metric;
   to.forget_readings({&metric::pool_connections, &metric::pool_response, &metric::pool_bound, &metric::pool_fitness,
-                      &metric::pool_hedge, &metric::pool_hedge_stuck});
+                      &metric::pool_hedge, &metric::pool_hedge_stuck, &metric::pool_forecast});
   const auto log = views.master->latest();
   views.pools->read([&](const pool::pool_picture& picture) {
     for (const auto& [name, pool] : picture.tables().pools) {
@@ -53,6 +61,7 @@ void renew_pool_metrics(observe::registry& to, const node_views& views) {
       if (how.state == "unknown" || how.total == 0)
         continue;
       add_hedge_readings(to, picture.tables().hedges, name);
+      add_forecast_readings(to, picture.tables(), pool.spec);
       put(metric::pool_connections, "total", how.total);
       put(metric::pool_connections, "healthy", how.healthy);
       put(metric::pool_connections, "failed", how.total - how.healthy);

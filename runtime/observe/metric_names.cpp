@@ -22,7 +22,7 @@ const std::array of_cluster{&cluster_nodes,    &member_cpu,         &member_memo
                             &master_takeovers, &master_lapses,      &master_step,
                             &log_index,        &log_write,          &pool_connections,
                             &pool_response,    &pool_bound,         &pool_fitness,
-                            &pool_hedge,       &pool_hedge_stuck};
+                            &pool_hedge,       &pool_hedge_stuck,   &pool_forecast};
 
 } // namespace
 

@@ -243,6 +243,11 @@ inline const metric_spec pool_bound{
     metric_kind::gauge, "caf_node_pool_bound_seconds", "After a loss: proven, live_again.", {"pool", "until"}, {}};
 inline const metric_spec pool_fitness{
     metric_kind::gauge, "caf_node_pool_fitness", "Of a node for a pool, 0 to 1.", {"pool", "member"}, {}};
+inline const metric_spec pool_forecast{metric_kind::gauge,
+                                       "caf_node_pool_forecast_seconds",
+                                       "Until a rising measurement reaches its limit.",
+                                       {"pool", "member", "trend"},
+                                       {}};
 inline const metric_spec pool_hedge{metric_kind::gauge,
                                     "caf_node_pool_hedge_amount",
                                     "Of a hedge rule: owed, open, hedged.",

@@ -252,9 +252,11 @@ void coordinator::rebalance(round& now, const pool_spec& pool) {
     }
   node_selector nodes{now.tables, now.seen, pool};
   for (const auto& [name, sight] : now.seen.nodes)
-    if (now.seen.now < sight.calm_from || !sight.noises.contains(pool.name) ||
-        now.seen.evacuations.avoids(name, pool.exchange))
+    if (now.seen.now < sight.calm_from || !sight.noises.contains(pool.name))
       nodes.veto(name, "has just had trouble");
+  for (const auto& each : nodes.all())
+    if (each.is_evacuated)
+      nodes.veto(each.node, "is not well");
   for (const auto& [node, load] : lightest) {
     nodes.add(node, -1);
     const auto *own = nodes.find(node), *best = nodes.best(node);

@@ -57,7 +57,9 @@ node_selector::node_selector(const pool_tables& tables, const lookout& seen, con
       count(*at, tables.spec_of(row), 1);
   for (auto& each : all_) {
     each.fit = seen.fitness_of(tables, each.node, pool, each.active);
-    each.is_evacuated = seen.evacuations.avoids(each.node, pool.exchange);
+    const auto& outlook = each.row.said.outlook;
+    each.is_evacuated = seen.evacuations.avoids(each.node, pool.exchange) ||
+                        (std::ranges::count(outlook.acts_for, pool.name) != 0 && is_near_limit(outlook, pool.exchange));
     if (const auto* proxies = row_of(seen.nodes.at(each.node).proxies, pool.name))
       each.proxy_room = std::int64_t{proxies->room} - arriving_at(tables, each.node, pool);
   }

@@ -86,6 +86,19 @@ TEST_CASE("three nodes are evacuated within an hour, also by a new master, and t
   CHECK(rig.on("d1") == 0);
 }
 
+TEST_CASE("a node whose forecast is near, and not yet due, keeps its connections and gets no more") {
+  pool_rig rig;
+  rig.spec.count = 6;
+  rig.join({"a1", "b1", "c1"});
+  rig.pass(3s);
+  rig.up["a1"].outlook = {{{trend_kind::disk, {}, 600, 45, false}}, {"q"}};
+  rig.pass(3s);
+  REQUIRE(rig.on("a1") == 2);
+  rig.up.erase("c1");
+  rig.pass(1min, 1s);
+  CHECK((rig.on("a1") == 2 && rig.on("b1") == 4));
+}
+
 TEST_CASE("an evacuated node still takes what no other can") {
   pool_rig rig;
   rig.join({"a1", "b1"});
