@@ -2,6 +2,7 @@
 #include "apps/node/cluster_settings.hpp"
 #include "apps/node/demo_command.hpp"
 #include "apps/node/options.hpp"
+#include "apps/node/own_machine.hpp"
 #include "conf/egress_check.hpp"
 #include "conf/variables.hpp"
 #include "runtime/base/standard_output.hpp"
@@ -86,8 +87,9 @@ int run(const node_options& options) {
       std::fprintf(stderr, "caf-node: %s\n", wrong->c_str());
       return static_cast<int>(exit_code::bad_config);
     }
-    if (const auto lacks = why_no_cluster(config.config, options.insecure_dev)) // its machine or its flags may have it
-      std::fprintf(stderr, "caf-node: warning: it would not start here as it is: %s\n", lacks->c_str());
+    for (const auto& lacks : {why_no_cluster(config.config, options.insecure_dev), why_no_spinning(config.config)})
+      if (lacks) // its machine or its flags may have it
+        std::fprintf(stderr, "caf-node: warning: it would not start here as it is: %s\n", lacks->c_str());
     return print_text(options.json ? "{\"ok\":true}\n"
                                    : (options.config_file.empty() ? "built-in" : options.config_file) + ": ok\n");
   case node_options::what::print_config:

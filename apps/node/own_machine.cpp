@@ -72,12 +72,18 @@ file_needs needs_of(const conf::node_config& config) {
 
 } // namespace
 
-std::optional<std::string> what_connections_lack(const conf::node_config& config) {
+std::optional<std::string> why_no_spinning(const conf::node_config& config) {
   if (config.io_wait == conf::io_wait::spin && io_threads_of(config) >= base::usable_cores())
     return fmt::format(
         "node.io_wait: spin takes a core for each of {} I/O threads and leaves one free, but this process "
         "may use {}: lower node.io_threads, or write `block`",
         io_threads_of(config), base::usable_cores());
+  return std::nullopt;
+}
+
+std::optional<std::string> what_connections_lack(const conf::node_config& config) {
+  if (auto why = why_no_spinning(config))
+    return why;
   auto lacks = session::depot::why_not(session::wanted_of(config));
   return lacks ? lacks : egress::why_not(config);
 }

@@ -38,4 +38,7 @@ namespace cafnode::node {
 /// A secret or a CA file that its connections or their proxies need, and that cannot be read.
 [[nodiscard]] std::optional<std::string> what_connections_lack(const conf::node_config& config);
 
+/// None: `node.io_wait` finds the cores that it needs.
+[[nodiscard]] std::optional<std::string> why_no_spinning(const conf::node_config& config);
+
 } // namespace cafnode::node

@@ -152,11 +152,17 @@ findings check_limits(const examined_host& host) {
   const auto files_max = of_node.value_or(own.rlim_max);
   const base::resource_limits cgroup;
   const auto memory = cgroup.memory();
-  return assess(
+  auto found = assess(
       limit_facts{of_node.has_value(), files_max, node::plan_files(files_max, needs).needed,
                   config.gateway.enabled ? 2 * std::uint64_t{config.gateway.sockets_max} : 0, cgroup.quota_cores(),
                   memory.limit_bytes == 0 ? std::numeric_limits<std::uint64_t>::max()
                                           : memory.limit_bytes - std::min(memory.used_bytes, memory.limit_bytes)});
+  if (config.io_wait == conf::io_wait::spin && !host.node &&
+      std::max<std::size_t>(config.io_threads, 1) >= base::usable_cores())
+    found.push_back({"limits", verdict::fail,
+                     "node.io_wait: spin takes a core for each I/O thread, and none would stay free",
+                     "lower node.io_threads, or write `block`"});
+  return found;
 }
 
 findings check_priority(const examined_host& host) {
