@@ -48,6 +48,13 @@ std::string topology_gain_text(const value& plan) {
                      micro_text(planned), (now - planned) * 100 / std::max<std::int64_t>(now, 1));
 }
 
+std::string topology_notes_text(const value& plan) {
+  std::string out;
+  for (const value& each : list_at(plan, "/notes"))
+    out += "Note: " + text_at(each, "") + "\n";
+  return out;
+}
+
 std::string topology_table(const value& plan, const look& how) {
   table rows{{{"NODE"},
               {"REGION", align::left, 50},
@@ -81,6 +88,7 @@ std::string topology_plan_text(const value& plan, const look& how) {
   std::size_t number = 0;
   for (const value& each : list_at(plan, "/steps"))
     out += fmt::format("{:>3}. {}\n", ++number, topology_step_text(each));
+  out += topology_notes_text(plan);
   return number == 0 ? out
                      : out + tinted("`cafctl topology apply` plans anew and takes the steps.", tint::dim, how) + "\n";
 }
@@ -105,14 +113,21 @@ exit_code show_topology_plan(const options& chosen) {
 
 exit_code apply_topology_plan(const options& chosen) {
   constexpr std::chrono::milliseconds patience_min{20'000}; // a move may wait for its rate quota
+  if (!chosen.where.relay.empty())
+    return fail(chosen, {exit_code::usage, "usage", "a plan cannot be applied through --node",
+                         "leave it out: any node can apply one"});
   const client node{chosen.where, std::max(chosen.timeout, patience_min)};
   const auto plan = get_topology_plan(node);
   if (!plan)
     return fail(chosen, plan.fault());
-  put(chosen.as_json ? json_line(plan.value()) : topology_gain_text(plan.value()));
+  put(chosen.as_json ? json_line(plan.value()) : topology_gain_text(plan.value()) + topology_notes_text(plan.value()));
   const auto& steps = list_at(plan.value(), "/steps");
   for (std::size_t number = 1; const value& step : steps) {
+    if (!chosen.as_json) // before it is taken, so that an interrupted run shows the step under way
+      put(fmt::format("{:>3}. {}: ", number, topology_step_text(step)));
     const auto done = take_topology_step(node, step);
+    if (!chosen.as_json)
+      put(done ? "done\n" : "failed\n");
     if (!done) {
       auto fault = done.fault();
       fault.message =
@@ -121,8 +136,8 @@ exit_code apply_topology_plan(const options& chosen) {
           "the steps before it stand; `cafctl topology plan` shows what is left, `cafctl log status` the voters";
       return fail(chosen, fault);
     }
-    put(chosen.as_json ? json_line(boost::json::object{{"done", step}})
-                       : fmt::format("{:>3}. {}: done\n", number, topology_step_text(step)));
+    if (chosen.as_json)
+      put(json_line(boost::json::object{{"done", step}}));
     ++number;
   }
   return exit_code::ok;

@@ -80,7 +80,12 @@ void get_topology(api_call& call) {
   out.open_object().field("order_us", plan.now_us).field("planned_order_us", plan.planned_us);
   write_topology_nodes(out, survey.value(), plan);
   write_topology_steps(out, survey.value(), plan);
-  out.close_object();
+  out.key("notes").open_array();
+  for (const auto& each : survey.value().notes)
+    out.value(each);
+  if (!plan.moves.empty())
+    out.value("On Deribit, the orders of a moved connection are no longer under cancel-on-disconnect.");
+  out.close_array().close_object();
   call.answer(std::move(out).take());
 }
 

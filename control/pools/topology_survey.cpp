@@ -1,6 +1,7 @@
 #include "control/pools/topology_survey.hpp"
 
 #include "actors/pool/plan/coordinator.hpp"
+#include "actors/pool/topology/topology_plan.hpp"
 
 #include <fmt/format.h>
 
@@ -8,7 +9,42 @@ namespace cafnode::control {
 
 namespace {
 
-constexpr std::int64_t topology_gain_min_us = 500; // less is noise
+// Less is noise.
+constexpr std::int64_t topology_gain_min_us = 500;
+constexpr std::int64_t topology_gain_min_percent = 3;
+
+std::int64_t gain_min_us_of(const pool::topology_problem& problem) {
+  const auto latencies = pool::order_latencies(problem, problem.master, problem.voters);
+  std::int64_t sum_us = 0, count = 0;
+  for (std::size_t each = 0; each < problem.pools.size(); ++each)
+    for (std::size_t node = 0; const auto& site : problem.pools[each].sites) {
+      sum_us += site.now * latencies[each][node++];
+      count += site.now;
+    }
+  return std::max(topology_gain_min_us, sum_us * topology_gain_min_percent / 100 / std::max<std::int64_t>(count, 1));
+}
+
+/// A preferred node that is away or drained does not keep others from leading.
+bool claims_mastership(const consensus::seat_status& seat) {
+  return seat.fit.is_preferred && seat.is_heard && !seat.fit.is_draining;
+}
+
+std::vector<std::string> notes_on_seats(const consensus::log_status& log) {
+  std::vector<std::string> notes;
+  for (const auto& each : log.seats)
+    if (!each.is_heard)
+      notes.push_back(each.sits.node + " is not heard, and is left out.");
+    else if (each.fit.is_draining)
+      notes.push_back(each.sits.node + " is drained or evacuated, and gets nothing.");
+    else if (claims_mastership(each))
+      notes.push_back(each.sits.node + " has cluster.preferred, so no node without it is made master.");
+  const auto voters = std::ranges::count_if(log.seats, [](const auto& each) { return each.sits.votes(); });
+  if (log.is_by_hand && std::cmp_greater(voters, log.wanted.voters))
+    notes.push_back(fmt::format(
+        "{} nodes vote, and cluster.voters is {}. A plan keeps their number: `cafctl node demote` lowers it.", voters,
+        log.wanted.voters));
+  return notes;
+}
 
 std::size_t index_in(std::vector<std::string>& names, const std::string& name) {
   const auto index = static_cast<std::size_t>(std::ranges::find(names, name) - names.begin());
@@ -29,7 +65,7 @@ public:
   surveyor(const pool::pool_picture& picture, topology_survey& into) : picture_{picture}, into_{into} {}
 
   std::string add_nodes(const consensus::log_status& log) {
-    const bool has_preferred = std::ranges::any_of(log.seats, [](const auto& each) { return each.fit.is_preferred; });
+    const bool has_preferred = std::ranges::any_of(log.seats, claims_mastership);
     std::vector<std::string> regions, hosts;
     auto& problem = into_.problem;
     for (const auto& seat : log.seats) {
@@ -118,10 +154,12 @@ private:
       if (site.latency_us == 0)
         return fmt::format("the latency from {} to {} is not known", row.node, spec.exchange);
       ++site.now;
-      if (pool::orders_bound_to(picture_.state, name) != 0)
+      if (pool::orders_bound_to(picture_.state, name) != 0) {
         ++site.pinned;
-      else
+        into_.notes.push_back(name + " stays: a move would cancel its orders with `after_loss: cancel`.");
+      } else {
         into_.movable.back()[node].push_back(name);
+      }
     }
     return {};
   }
@@ -137,7 +175,7 @@ base::result<topology_survey, std::string> survey_topology(const pool::pool_pict
                                                            const consensus::log_status& log,
                                                            const cluster::cluster_view& view) {
   topology_survey made;
-  made.problem.gain_min_us = topology_gain_min_us;
+  made.notes = notes_on_seats(log);
   surveyor steps{picture, made};
   auto why = steps.add_nodes(log);
   if (why.empty())
@@ -149,6 +187,7 @@ base::result<topology_survey, std::string> survey_topology(const pool::pool_pict
     why = "there is no pool";
   if (!why.empty())
     return base::failure{std::move(why)};
+  made.problem.gain_min_us = gain_min_us_of(made.problem);
   return made;
 }
 

@@ -15,6 +15,7 @@ struct topology_survey {
   std::vector<std::string> regions; // by node
   std::vector<std::string> pools;
   std::vector<std::vector<std::vector<std::string>>> movable; // connections by pool and node, the fewest orders last
+  std::vector<std::string> notes; // what limits the plan, and what it leaves to the operator
 };
 
 /// The fault says what is not known or not at rest: no plan is made from a guess. Pure.

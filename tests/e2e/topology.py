@@ -52,7 +52,9 @@ def plan_and_apply(binaries, _):
         one.place(TOKYO, "rests", "quotes-1")
         one.place(TOKYO, "bound", "quotes-2", more="--price 50000 --after-loss cancel")
         book = one.book()
-        says(one, SINGAPORE, "topology plan", "would fall", f"move quotes-1 from {TOKYO} to {FRANKFURT}", "4 -> 1")
+        says(one, SINGAPORE, "topology plan", "would fall", f"move quotes-1 from {TOKYO} to {FRANKFURT}", "4 -> 1",
+             "Note: quotes-2 stays", "no longer under cancel-on-disconnect")
+        ends_with(one, SINGAPORE, f"--node {TOKYO} topology apply", 2, "--node")
         expect(set(one.where(TOKYO).values()) == {TOKYO}, "a plan moves nothing")
         ends_with(one, SINGAPORE, "topology apply", 0)
         wanted = {"quotes-1": FRANKFURT, "quotes-2": TOKYO, "quotes-3": FRANKFURT, "quotes-4": FRANKFURT}
@@ -70,6 +72,9 @@ def spinning_leaves_a_core(binaries, _):
         done = subprocess.run(one.command(TOKYO, config=one.plan.folder / "spin.yaml"), capture_output=True, text=True,
                               timeout=20, preexec_fn=lambda: os.sched_setaffinity(0, {core}))
         expect(done.returncode == 78 and "leaves one free" in done.stderr, f"one core is too few: {done.stderr}")
+        done = subprocess.run([*done.args, "--check-config"], capture_output=True, text=True, timeout=20,
+                              preexec_fn=lambda: os.sched_setaffinity(0, {core}))
+        expect("leaves one free" in done.stderr, f"the check warns of it: {done.stderr}")
 
 
 if __name__ == "__main__":
