@@ -120,3 +120,11 @@ foreach(placement IN ITEMS metro spread)
   set_tests_properties(master_${placement} PROPERTIES LABELS "chaos;full" TIMEOUT 300)
 endforeach()
 add_subdirectory(remote)
+
+# Sweeps spend a fifth of their time in malloc. long_life is left out: it asks glibc how large the heap is.
+find_library(CAFNODE_TCMALLOC NAMES libtcmalloc_minimal.so.4)
+if(CAFNODE_TCMALLOC AND NOT CAFNODE_SANITIZE)
+  get_property(sweeps DIRECTORY PROPERTY TESTS)
+  list(FILTER sweeps INCLUDE REGEX "lives|mutants$|^many_|^some_|_pools$|_proxies$")
+  set_tests_properties(${sweeps} PROPERTIES ENVIRONMENT_MODIFICATION "LD_PRELOAD=set:${CAFNODE_TCMALLOC}")
+endif()
