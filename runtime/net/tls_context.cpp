@@ -106,6 +106,15 @@ std::optional<std::string> load_pair(SSL_CTX* context, const std::string& chain_
   return std::nullopt;
 }
 
+std::optional<std::string> load_identity(SSL_CTX* context, const std::string& chain_file, const std::string& key_file) {
+  auto fault = unreadable("certificate chain", chain_file);
+  if (!fault)
+    fault = key_exposed(key_file);
+  if (!fault)
+    fault = unreadable("private key", key_file);
+  return fault ? fault : load_pair(context, chain_file, key_file);
+}
+
 std::optional<std::string> load_trust(SSL_CTX* context, const std::string& ca_file) {
   if (ca_file.empty()) {
     if (SSL_CTX_set_default_verify_paths(context) == 1)
@@ -132,19 +141,20 @@ made make_tls_client(const tls_client_options& options) {
   return wrap(std::move(context));
 }
 
+made make_tls_client(const tls_client_options& options, const std::string& chain_file, const std::string& key_file) {
+  auto client = make_tls_client(options);
+  if (auto fault =
+          client ? load_identity(static_cast<SSL_CTX*>(client.value()->native()), chain_file, key_file) : std::nullopt)
+    return base::failure{std::move(*fault)};
+  return client;
+}
+
 made make_tls_server(const std::string& chain_file, const std::string& key_file) {
   ERR_clear_error();
   auto context = new_context(TLS_server_method());
   if (!context)
     return base::failure{"cannot set up TLS: " + take_openssl_fault()};
-  auto fault = unreadable("certificate chain", chain_file);
-  if (!fault)
-    fault = key_exposed(key_file);
-  if (!fault)
-    fault = unreadable("private key", key_file);
-  if (!fault)
-    fault = load_pair(context.get(), chain_file, key_file);
-  if (fault)
+  if (auto fault = load_identity(context.get(), chain_file, key_file))
     return base::failure{std::move(*fault)};
   return wrap(std::move(context));
 }

@@ -26,6 +26,10 @@ public:
 [[nodiscard]] base::result<std::shared_ptr<const tls_context>, std::string>
 make_tls_client(const tls_client_options& options);
 
+/// The same, showing a client certificate from these PEM files.
+[[nodiscard]] base::result<std::shared_ptr<const tls_context>, std::string>
+make_tls_client(const tls_client_options& options, const std::string& chain_file, const std::string& key_file);
+
 /// A server's context from a PEM certificate chain and key.
 [[nodiscard]] base::result<std::shared_ptr<const tls_context>, std::string>
 make_tls_server(const std::string& chain_file, const std::string& key_file);
