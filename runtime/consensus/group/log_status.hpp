@@ -21,6 +21,13 @@ struct seat_status {
   bool is_lagging = false; // a voter that is heard, and whose disk lacks what was committed seconds ago
 };
 
+/// How a node reaches a log that is on etcd.
+struct etcd_status {
+  std::string prefix;
+  std::string endpoint;      // that it uses now
+  std::int64_t revision = 0; // etcd's own, up to which it has read
+};
+
 /// The log and its master as one node knows them, at one moment.
 struct log_status {
   ownership owner;
@@ -42,7 +49,8 @@ struct log_status {
   std::size_t keys = 0;
   std::size_t bytes = 0;
   std::vector<seat_status> seats;
-  std::optional<election> won; // by this node, in this term
+  std::optional<election> won;     // by this node, in this term
+  std::optional<etcd_status> etcd; // none: the log is embedded
 
   /// Null: it has no seat.
   [[nodiscard]] const seat_status* find(std::string_view node) const noexcept {

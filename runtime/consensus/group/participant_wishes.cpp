@@ -1,4 +1,5 @@
 #include "runtime/base/points.hpp"
+#include "runtime/consensus/group/command_answer.hpp"
 #include "runtime/consensus/group/participant.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
 
@@ -12,7 +13,6 @@ namespace {
 
 constexpr term_number recovery_leap = 1'000; // beyond the epochs that the lost voters may have reached
 constexpr std::chrono::seconds missed_least{10};
-constexpr std::size_t name_bytes_max = 256;
 
 wish_answer answer_to(hindrance why) {
   switch (why) {
@@ -38,18 +38,6 @@ wish_answer answer_to(hindrance why) {
   return {fate::unavailable, "the master has just changed, or its lease has run out: try again"};
 }
 
-wish_answer answer_to(effect had, position at) {
-  constexpr std::array texts{"", "it is not of the present epoch", "the value has another revision now",
-                             "the log holds as many values as it may: remove some"};
-  const bool is_done = had == effect::done;
-  return {is_done ? fate::done : fate::refused, texts[static_cast<std::size_t>(had)], at.term, is_done ? at.index : 0};
-}
-
-bool is_too_large(const wish& wanted) {
-  return wanted.node.size() > name_bytes_max || wanted.what.key.size() > value_table::key_bytes_max ||
-         (wanted.what.bytes && wanted.what.bytes->size() > value_table::value_bytes_max);
-}
-
 } // namespace
 
 void participant::ask(wish wanted, on_answer answered, time_point now) {
@@ -69,8 +57,7 @@ void participant::ask(wish wanted, on_answer answered, time_point now) {
 
 void participant::serve(wish wanted, on_answer answered) {
   if (is_too_large(wanted))
-    return answered({fate::refused, fmt::format("a name has {} bytes at most, and a value {}", name_bytes_max,
-                                                value_table::value_bytes_max)});
+    return answered(too_large_answer());
   if (replica_.plays() != role::leader)
     return answered(answer_to(hindrance::not_master));
   if (proposed_.size() >= wishes_max)
@@ -83,12 +70,7 @@ void participant::serve(wish wanted, on_answer answered) {
     return serve_seat(wanted, std::move(answered));
   if (!lease_.holds_at(now_) && !CAFNODE_MUTANT(read_without_lease))
     return answered(answer_to(hindrance::not_master));
-  const auto* found = replica_.log().values().find(wanted.what.key);
-  answered({fate::done,
-            {},
-            replica_.term(),
-            found != nullptr ? found->revision : 0,
-            found != nullptr ? found->bytes : std::nullopt});
+  answered(read_answer(replica_.log().values(), wanted.what.key, replica_.term()));
 }
 
 void participant::serve_seat(const wish& wanted, on_answer answered) {

@@ -100,6 +100,11 @@ const value* value_table::find(std::string_view key) const {
   return found == by_key_.end() ? nullptr : found->second.get();
 }
 
+const value* value_table::first_from(std::string_view key) const {
+  const auto found = by_key_.lower_bound(key);
+  return found == by_key_.end() ? nullptr : found->second.get();
+}
+
 std::vector<shared_value> value_table::all() const {
   std::vector<shared_value> values;
   values.reserve(size());

@@ -63,11 +63,15 @@ public:
 
   /// Null: there is none.
   [[nodiscard]] const value* find(std::string_view key) const;
+  /// The first whose key is not before this one; null: there is none.
+  [[nodiscard]] const value* first_from(std::string_view key) const;
 
   /// All, by key. Values never change, so none is copied.
   [[nodiscard]] std::vector<shared_value> all() const;
 
   [[nodiscard]] changes since(log_index revision, std::string_view prefix) const;
+  /// The number of its latest entry; 0: it has none.
+  [[nodiscard]] std::uint64_t last_in(std::string_view queue) const;
 
   /// Nothing has changed after it.
   [[nodiscard]] log_index revision() const noexcept { return revision_; }
@@ -84,7 +88,6 @@ private:
 
   [[nodiscard]] room& room_of(const value& one) noexcept;
   void release(const value& one);
-  [[nodiscard]] std::uint64_t last_in(std::string_view queue) const;
   void trim(std::string_view through);
   void empty(const std::string& key);
   void add(const shared_value& one);

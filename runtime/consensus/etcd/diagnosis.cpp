@@ -1,0 +1,91 @@
+#include "runtime/consensus/etcd/diagnosis.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::consensus::etcd {
+
+namespace {
+
+constexpr std::string_view quota_advice =
+    "etcd's quota is used up, so nothing can be written: run `etcdctl compact`, `etcdctl defrag --cluster` and "
+    "`etcdctl alarm disarm`, and start etcd with --auto-compaction-retention=5m";
+
+std::string describe_stranger(const peer& other, const std::string& policy) {
+  if (other.said.policy == policy)
+    return other.node +
+           " has another log than this node: give all nodes the endpoints of the same etcd, and restart them";
+  return fmt::format("{} wants {}, and this node {}: give all the same cluster.log and cluster.etcd.prefix", other.node,
+                     other.said.policy, policy);
+}
+
+} // namespace
+
+std::string remedy_for(const failure& why) {
+  if (why.is == failure::kind::full)
+    return std::string{quota_advice};
+  if (why.is == failure::kind::denied)
+    return "check cluster.etcd.username, its password, and that its role may read and write the prefix";
+  return "check `etcdctl endpoint health`, cluster.etcd.endpoints and cluster.etcd.tls";
+}
+
+std::string diagnosis::obstacle() const {
+  const auto& prefix = shared.keys.begin;
+  switch (mirror.state()) {
+  case mirror_state::other_cluster:
+    return fmt::format(
+        "the prefix {} in etcd belongs to another cluster than {}: give this one its own cluster.etcd.prefix", prefix,
+        shared.who.cluster);
+  case mirror_state::newer_format:
+    return fmt::format("the log below {} in etcd was written by a later version of caf-node: run that version", prefix);
+  case mirror_state::damaged:
+    return fmt::format("the keys below {} in etcd are not those that a master wrote. A running master restores them; "
+                       "without one, `cafctl log recover` says how to go on",
+                       prefix);
+  case mirror_state::rolled_back:
+    return fmt::format("etcd has lost a part of the log below {}: it was restored, or keys were removed. This node has "
+                       "it up to revision {}; `cafctl log recover` says how to write that back",
+                       prefix, mirror.top().at.index);
+  default:
+    break;
+  }
+  if (const auto* witness = peers.witness_of_loss(mirror.top().name))
+    return fmt::format("{0} has seen etcd lose a part of the log: run `cafctl log recover` on {0}", witness->node);
+  const auto* other = peers.stranger(mirror.top().name);
+  return other != nullptr && other->said.has_leader ? describe_stranger(*other, peers.policy()) : std::string{};
+}
+
+std::string diagnosis::trouble() const {
+  if (auto why = obstacle(); !why.empty())
+    return why;
+  if (shared.is_full)
+    return std::string{quota_advice};
+  if (const auto* other = peers.stranger(mirror.top().name))
+    return describe_stranger(*other, peers.policy());
+  if (mirror.lacks_compaction())
+    return "etcd does not compact its history, and will reach its quota: start it with --auto-compaction-retention=5m";
+  return {};
+}
+
+std::string diagnosis::outage() const {
+  const auto& why = shared.last_failure;
+  if (!why)
+    return {};
+  return fmt::format("etcd {}: {}; {}", why->is == failure::kind::denied ? "refuses this node" : "does not answer",
+                     why->text, remedy_for(*why));
+}
+
+std::string diagnosis::recovery() const {
+  const auto& node = shared.who.node;
+  const auto source =
+      mirror.is_following() ? std::string{"the log goes on as etcd has it, which is right after a restore of etcd"}
+      : mirror.has_log()
+          ? fmt::format("{} writes its copy of the log, up to revision {}, into etcd; ask the node with the latest one",
+                        node, mirror.top().at.index)
+          : std::string{"the log goes on with the keys as they are in etcd; a node that has run since before has a "
+                        "better copy"};
+  return source +
+         ". What was committed after that is lost, though it was acknowledged. All orders of pools are given up: "
+         "cancelled where they rest, and not placed again";
+}
+
+} // namespace cafnode::consensus::etcd
