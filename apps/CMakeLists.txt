@@ -1,3 +1,4 @@
+add_subdirectory(etcd)
 add_subdirectory(ctl)
 add_subdirectory(node)
 add_subdirectory(trace)

@@ -143,7 +143,7 @@ std::string prefix_of(const cluster_target& target) {
 } // namespace
 
 bool is_host_key(std::string_view path) noexcept {
-  constexpr std::array<std::string_view, 14> heads{"node.",
+  constexpr std::array<std::string_view, 16> heads{"node.",
                                                    "control.",
                                                    "gateway.address",
                                                    "gateway.port",
@@ -156,6 +156,8 @@ bool is_host_key(std::string_view path) noexcept {
                                                    "cluster.advertise",
                                                    "cluster.seeds",
                                                    "cluster.preferred",
+                                                   "cluster.log",
+                                                   "cluster.etcd.",
                                                    "log.file"};
   return std::ranges::any_of(heads, [path](std::string_view head) { return path.starts_with(head); });
 }

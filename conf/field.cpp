@@ -224,6 +224,8 @@ std::optional<std::string> location_text(const reading& in) {
 std::optional<std::string> normalized_text(const reading& in) {
   if (in.node.kind == node_kind::list && in.of.path == "cluster.seeds")
     return joined_entries(in, "a list of HOST:PORT");
+  if (in.node.kind == node_kind::list && in.of.path == "cluster.etcd.endpoints")
+    return joined_entries(in, "a list of URLs");
   if (in.of.form == value_form::location)
     return location_text(in);
   const auto* text = scalar_of(in, in.node, describe_form(in.of.form));

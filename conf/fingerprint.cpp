@@ -1,5 +1,6 @@
 #include "conf/fingerprint.hpp"
 
+#include "conf/etcd_keys.hpp"
 #include "conf/hedge_keys.hpp"
 #include "conf/tuning_keys.hpp"
 #include "conf/venue_keys.hpp"
@@ -34,7 +35,7 @@ std::uint64_t sum_of(scope in, const scopes& of, apply_effect effect, Skipped sk
   std::uint64_t sum = offset;
   for (const auto& key : schema()) {
     if (key.in != in || key.effect != effect || skipped(key.path) || is_unset_later_key(key, of) ||
-        is_unset_tuning_key(key, of))
+        is_unset_tuning_key(key, of) || is_unset_etcd_key(key, of))
       continue;
     add(sum, key.path);
     add(sum, write_value(key.at(of)));

@@ -102,6 +102,11 @@ constexpr std::string_view duration_pattern =
     "^(0|([0-9_.]*[0-9][.]? *([mM]?[sS]|[mM]|[hH]|m?sec|min|(millisecond|second|minute|hour)s?) *)+)$";
 constexpr std::string_view size_pattern = "^(0|[0-9_.]*[0-9][.]? *([bB]|[kKmMgG][iI][bB]?))$";
 constexpr std::string_view url_pattern = "^[wW][sS][sS]?://[^@# ]+$";
+
+bool takes_list(const key& key) {
+  return key.path == "cluster.seeds" || key.path == "cluster.etcd.endpoints";
+}
+
 constexpr std::string_view secret_reference_json = R"({"$ref": "#/definitions/secret"})";
 
 /// A text with a pattern. Its range, where the pattern cannot tell it, stands in the description.
@@ -161,8 +166,8 @@ void write_form(object_writer& to, const key& key, const field& value) {
   case value_form::location:
     return to.member("type", R"(["string", "array"])");
   case value_form::text:
-    to.member("type", key.path == "cluster.seeds" ? R"(["string", "array"])" : R"("string")");
-    if (key.path == "cluster.seeds")
+    to.member("type", takes_list(key) ? R"(["string", "array"])" : R"("string")");
+    if (takes_list(key))
       to.member("items", R"({"type": "string"})");
     to.member("minLength", std::to_string(key.low));
     to.member("maxLength", std::to_string(key.high));

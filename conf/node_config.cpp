@@ -135,6 +135,11 @@ const std::vector<std::string_view>& words_of(io_wait) noexcept {
   return words;
 }
 
+const std::vector<std::string_view>& words_of(log_backend) noexcept {
+  static const std::vector<std::string_view> words{"embedded", "etcd"};
+  return words;
+}
+
 const std::vector<std::string_view>& words_of(proxy_type) noexcept {
   static const std::vector<std::string_view> words{"socks5", "http", "https", "direct"};
   return words;

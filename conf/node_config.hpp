@@ -227,6 +227,20 @@ struct gateway_config {
 };
 
 /// How the node reaches the others of its cluster, and who it is there.
+/// Where the cluster's log and its election are kept.
+enum class log_backend : std::uint8_t { embedded = 0, etcd = 1 };
+
+struct etcd_config {
+  std::string endpoints{}; // URLs, between commas
+  std::string prefix{};    // empty: by the cluster's name
+  std::chrono::milliseconds lease{250};
+  std::string username{};
+  secret_reference password{};
+  std::string ca_file{};     // empty: the system's trust store
+  std::string certificate{}; // of the client; empty: none
+  std::string key{};
+};
+
 struct cluster_config {
   std::string address = "127.0.0.1"; // to listen on, TCP and UDP
   std::uint16_t port = 7700;
@@ -243,6 +257,8 @@ struct cluster_config {
   std::chrono::milliseconds order_way{500};
   std::chrono::milliseconds heartbeat_interval{0}; // of the failure detector; 0: by distance
   std::chrono::milliseconds heartbeat_timeout{0};  // 0: eight intervals
+  log_backend log = log_backend::embedded;
+  etcd_config etcd{};
 };
 
 /// Who hears that a pool is degraded, or well again.
@@ -347,6 +363,7 @@ struct node_config {
 [[nodiscard]] const std::vector<std::string_view>& words_of(pool_wait) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(pool_predict) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(io_wait) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(log_backend) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(proxy_type) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(proxy_role) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(bybit_category) noexcept;

@@ -1,4 +1,5 @@
 #include "conf/egress_keys.hpp"
+#include "conf/etcd_keys.hpp"
 #include "conf/loader.hpp"
 #include "conf/tuning_keys.hpp"
 #include "conf/venue_profile.hpp"
@@ -83,7 +84,7 @@ private:
     if (key.in == scope::exchange &&
         (is_foreign(key.path, word_of(objects.exchange->venue)) || !refusal_of(*objects.exchange, key.path).empty()))
       return false;
-    if (is_unset_tuning_key(key, objects))
+    if (is_unset_tuning_key(key, objects) || is_unset_etcd_key(key, objects))
       return false;
     if (key.path == "orders.query_lag")
       return objects.exchange->orders.query_lag.count() != 0;

@@ -2,7 +2,7 @@
 
 #include "actors/pool/tenancy.hpp"
 #include "runtime/cluster/cluster_board.hpp"
-#include "runtime/cluster/master/log_desk.hpp"
+#include "runtime/cluster/master/cluster_log.hpp"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 
 namespace cafnode::cluster {
 class cluster_board;
-class log_desk;
+class cluster_log;
 class master_board;
 } // namespace cafnode::cluster
 
@@ -27,7 +27,7 @@ struct pool_inputs {
   std::vector<pool_offer> offers;
   session::depot_inputs depot;                     // without records and lease
   const base::clock_source* lease_clock = nullptr; // of the kind that the master's lease runs on
-  cluster::log_desk* log = nullptr;
+  cluster::cluster_log* log = nullptr;
   std::shared_ptr<const cluster::cluster_board> nodes;
   std::shared_ptr<const cluster::master_board> master;
   std::shared_ptr<pool_board> board;

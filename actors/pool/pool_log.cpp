@@ -1,6 +1,6 @@
 #include "actors/pool/pool_log.hpp"
 
-#include "runtime/cluster/master/log_desk.hpp"
+#include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
 #include "runtime/observe/log.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "actors/pool/state/queue_reader.hpp"
 #include "runtime/base/points.hpp"
-#include "runtime/cluster/master/log_desk.hpp"
+#include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
 #include "runtime/observe/log.hpp"
 

@@ -16,6 +16,18 @@ std::string span_at(const value& from, std::string_view pointer) {
   return micro_text(count_at(from, pointer));
 }
 
+bool is_on_etcd(const value& master) {
+  return text_at(master, "/backend") == "etcd";
+}
+
+std::string backend_text(const value& master) {
+  if (!is_on_etcd(master))
+    return titled("backend", "embedded");
+  return titled("backend", fmt::format("etcd at {}, below {}; takeover {} once the master is missed",
+                                       text_at(master, "/etcd/endpoint"), text_at(master, "/etcd/prefix"),
+                                       span_at(master, "/etcd/takeover_us")));
+}
+
 std::string head_text(const value& master, const look& how) {
   const auto name = text_at(master, "/master");
   std::string hedge = "no hedge";
@@ -79,12 +91,25 @@ std::string seats_text(const value& master, const look& how, std::vector<column>
   for (const value& each : list_at(master, "/seats")) {
     auto row = cells(each);
     const auto role = text_at(each, "/role");
-    row.insert(row.begin(),
-               {{text_at(each, "/node"), tint::bold}, {role, role_tint(role)}, {text_at(each, "/suffrage")}});
+    row.insert(row.begin(), {{text_at(each, "/node"), tint::bold},
+                             {role, role_tint(role)},
+                             {is_on_etcd(master) ? "-" : text_at(each, "/suffrage")}});
     row.push_back({remark_of(each), tint::warn});
     rows.add(std::move(row));
   }
   return list_at(master, "/seats").empty() ? "" : "\n" + rows.text(how);
+}
+
+std::string etcd_log_text(const value& master, const look& how) {
+  const auto is_master = text_at(master, "/role") == "MASTER";
+  return titled("entries", fmt::format("on {}: revision {}, which is etcd's {}{}", text_at(master, "/node"),
+                                       text_at(master, "/log/commit"), text_at(master, "/etcd/revision"),
+                                       is_master ? "; a write takes " + span_at(master, "/log/write_us") : "")) +
+         titled("values", fmt::format("{}, of {} bytes", text_at(master, "/log/keys"), text_at(master, "/log/bytes"))) +
+         seats_text(master, how, {{"EPOCH", align::right}, {"LAST", align::right}},
+                    [](const value& seat) -> std::vector<cell> {
+                      return {{text_at(seat, "/last_term")}, {text_at(seat, "/last_index")}};
+                    });
 }
 
 } // namespace
@@ -94,7 +119,7 @@ tint role_tint(std::string_view role) {
 }
 
 std::string master_text(const value& master, const look& how) {
-  auto out = head_text(master, how);
+  auto out = head_text(master, how) + backend_text(master);
   for (const value& each : list_at(master, "/placements"))
     if (!list_at(master, "/seats").empty())
       out += titled(text_at(each, "/name"), price_text(each));
@@ -125,6 +150,12 @@ std::string explanation_text(const value& master, const look& how) {
                               {fmt::format("{} %", count_at(seat, "/fitness/cpu_permille") / 10)},
                               {text_at(seat, "/fitness/failed")}};
                     });
+  if (is_on_etcd(master))
+    return out +
+           tinted("\nThe first node whose claim etcd commits is master. Nodes claim in the order of their ranks:\n"
+                  "preferred before the rest before draining, then by name.",
+                  tint::dim, how) +
+           "\n";
   return out +
          tinted("\nNobody votes for an older log (term/index). Of the others, voters stand in the order of their\n"
                 "ranks: preferred before the rest before draining, then by clearly less cost.",
@@ -134,10 +165,12 @@ std::string explanation_text(const value& master, const look& how) {
 
 std::string log_text(const value& master, const look& how) {
   const auto at = [&master](const char* name) { return text_at(master, std::string{"/log/"} + name); };
-  auto out = head_text(master, how);
+  auto out = head_text(master, how) + backend_text(master);
   out += titled("log", fmt::format("{}; {}{}", at("id"),
                                    is_so(master, "/by_hand") ? "voters chosen by hand" : text_at(master, "/wanted"),
                                    at("recoveries") == "0" ? "" : "; recoveries: " + at("recoveries")));
+  if (is_on_etcd(master))
+    return out + etcd_log_text(master, how);
   out += titled("entries",
                 fmt::format("on {}, in term {}: last {}, on disk {}, committed and applied {}, in memory after {}",
                             text_at(master, "/node"), text_at(master, "/epoch"), at("last_index"), at("durable"),

@@ -4,8 +4,8 @@ cafnode_module(setup PRECOMPILED net
           setup/findings.hpp setup/host_list.hpp setup/node_probe.hpp setup/proxy_sample.hpp
   SOURCES setup/cluster_commands.cpp setup/cluster_folder.cpp setup/cluster_layout.cpp setup/credential_checks.cpp
           setup/doctor.cpp setup/doctor_command.cpp setup/findings.cpp setup/host_list.cpp setup/machine_checks.cpp
-          setup/network_checks.cpp setup/node_probe.cpp setup/proxy_sample.cpp
+          setup/network_checks.cpp setup/node_probe.cpp setup/proxy_sample.cpp setup/etcd_check.cpp
           "${PROJECT_SOURCE_DIR}/apps/node/file_plan.cpp"
   DEPS cafnode::ctl
-  PRIVATE_DEPS cafnode::egress_core fmt::fmt)
+  PRIVATE_DEPS cafnode::egress_core cafnode::etcd_access cafnode::etcd_log fmt::fmt)
 list(APPEND cafctl_sources setup_line.cpp)

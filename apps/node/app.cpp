@@ -228,7 +228,7 @@ std::optional<exit_code> running_node::listen_for_control() {
     return refused;
   backup_source saved{config_.name, config_.region, CAFNODE_VERSION, &clock_, records_, {}};
   if (is_clustered())
-    saved.log = [this]() -> cluster::log_desk& { return cluster_->cluster_log(); };
+    saved.log = [this]() -> cluster::cluster_log& { return cluster_->cluster_log(); };
   actions.backup = make_backup_service(std::move(saved));
   auto views = sight_->views;
   views.records = records_;

@@ -1,6 +1,6 @@
 #include "apps/node/backup_source.hpp"
 
-#include "runtime/cluster/master/log_desk.hpp"
+#include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/store/open_journal.hpp"
 
 #include <future>
@@ -25,7 +25,7 @@ std::optional<Value> wait_for(Ask ask) {
 
 /// Commits an entry that changes nothing, and waits until this node has applied it. Gives its revision; 0: no master
 /// took it.
-consensus::log_index pass_barrier(cluster::log_desk& log) {
+consensus::log_index pass_barrier(cluster::cluster_log& log) {
   const auto answer = wait_for<consensus::wish_answer>([&log](auto answered) {
     log.ask({consensus::act::write, {}, {0, std::string{barrier_key}}}, std::move(answered));
     return true;
@@ -39,7 +39,7 @@ consensus::log_index pass_barrier(cluster::log_desk& log) {
   return answer->revision;
 }
 
-std::optional<std::string> copy_log(cluster::log_desk& log, backup_content& into) {
+std::optional<std::string> copy_log(cluster::cluster_log& log, backup_content& into) {
   const auto barrier = pass_barrier(log);
   auto copy = wait_for<cluster::log_copy>([&log](auto copied) { return log.copy(std::move(copied)); });
   if (!copy)

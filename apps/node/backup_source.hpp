@@ -2,7 +2,7 @@
 
 #include "actors/orders/order_records.hpp"
 #include "runtime/base/time.hpp"
-#include "runtime/cluster/master/log_desk.hpp"
+#include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/consensus/log/value_table.hpp"
 #include "runtime/store/backup_file.hpp"
 
@@ -15,7 +15,7 @@ struct backup_source {
   std::string version;
   const base::clock_source* clock = nullptr;
   std::shared_ptr<const orders::order_records> records;
-  std::function<cluster::log_desk&()> log; // empty: the node is in no cluster
+  std::function<cluster::cluster_log&()> log; // empty: the node is in no cluster
 };
 
 /// The state of a node at one moment. It shares the values with the log.

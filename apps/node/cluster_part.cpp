@@ -98,7 +98,7 @@ public:
 
   void watch_log(cluster::log_watch wanted) override { log_->watch(std::move(wanted)); }
 
-  [[nodiscard]] cluster::log_desk& cluster_log() override { return *log_; }
+  [[nodiscard]] cluster::cluster_log& cluster_log() override { return *log_; }
 
   void leave() override { process::ask_to_stop(std::exchange(root_, nullptr)); }
 
@@ -149,7 +149,7 @@ private:
   alert_sink alerts_{inputs_.config->alerts};
   std::shared_ptr<identity::link_tls_source> tls_;
   std::unique_ptr<cluster::node_ports> ports_;
-  cluster::log_desk* log_ = nullptr; // of those
+  cluster::cluster_log* log_ = nullptr; // of those
   caf::actor root_;
 };
 

@@ -17,7 +17,7 @@
 #include <string>
 
 namespace cafnode::cluster {
-class log_desk;
+class cluster_log;
 }
 
 namespace cafnode::node {
@@ -48,7 +48,7 @@ public:
 
   virtual void ask_master(consensus::wish wanted, consensus::on_answer answered) = 0;
   virtual void watch_log(cluster::log_watch wanted) = 0;
-  [[nodiscard]] virtual cluster::log_desk& cluster_log() = 0;
+  [[nodiscard]] virtual cluster::cluster_log& cluster_log() = 0;
 
   virtual void change(cluster::member_wish wish, std::chrono::milliseconds deadline,
                       const control::completion<control::done>& finish) = 0;

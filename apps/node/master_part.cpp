@@ -1,7 +1,9 @@
 #include "apps/node/master_part.hpp"
 
+#include "apps/node/etcd_part.hpp"
 #include "control/cluster/log_settings.hpp"
 #include "control/cluster/role_event.hpp"
+#include "runtime/cluster/master/log_desk.hpp"
 #include "runtime/cluster/master/log_folder.hpp"
 #include "runtime/cluster/members/life_id.hpp"
 #include "runtime/observe/log.hpp"
@@ -21,10 +23,14 @@ void tell_role(control::telemetry& told, observe::event happened, const consensu
   told.publish_beside_log(std::move(happened));
 }
 
+std::unique_ptr<cluster::cluster_log> embedded_log(cluster::log_inputs inputs) {
+  return std::make_unique<cluster::log_desk>(std::move(inputs));
+}
+
 } // namespace
 
-base::result<std::unique_ptr<cluster::log_desk>, control_failure> open_log_desk(const cluster_inputs& inputs,
-                                                                                alert_sink& alerts) {
+base::result<std::unique_ptr<cluster::cluster_log>, control_failure> open_log_desk(const cluster_inputs& inputs,
+                                                                                   alert_sink& alerts) {
   const auto& config = *inputs.config;
   cluster::log_inputs wanted;
   wanted.who = control::participant_of(config, cluster_name_of(config.cluster), cluster::draw_life_id());
@@ -45,10 +51,18 @@ base::result<std::unique_ptr<cluster::log_desk>, control_failure> open_log_desk(
     master_log.error("the cluster's log cannot be kept, so the node ends: " + why);
     end();
   };
+  if (config.cluster.log == conf::log_backend::etcd) {
+    auto log = open_etcd_log(std::move(wanted), config.cluster, inputs.state_folder);
+    if (!log)
+      return base::failure{control_failure{exit_code::bad_config, log.fault()}};
+    return std::move(log).value();
+  }
+  if (auto why = why_not_embedded(config.cluster, inputs.state_folder))
+    return base::failure{control_failure{exit_code::bad_config, std::move(*why)}};
   if (inputs.state_folder.empty()) {
     master_log.warn("the cluster's log is kept in memory only: each start is one with a lost disk; start the node with "
                     "--state FOLDER");
-    return std::make_unique<cluster::log_desk>(std::move(wanted));
+    return embedded_log(std::move(wanted));
   }
   inputs.master->folder = inputs.state_folder + "/log";
   auto opened = cluster::open_log_folder(inputs.master->folder, wanted.who.cluster, config.name,
@@ -62,7 +76,7 @@ base::result<std::unique_ptr<cluster::log_desk>, control_failure> open_log_desk(
   wanted.journal = std::move(found.journal);
   wanted.kept = std::move(found.kept);
   wanted.who.has_past = found.has_past;
-  return std::make_unique<cluster::log_desk>(std::move(wanted));
+  return embedded_log(std::move(wanted));
 }
 
 } // namespace cafnode::node

@@ -31,7 +31,7 @@ void log_news(const observe::event& happened) {
 } // namespace
 
 base::result<supervision::child_spec, std::string> pools_of(const cluster_inputs& inputs, process::home& where,
-                                                            cluster::log_desk& log, alert_sink& alerts) {
+                                                            cluster::cluster_log& log, alert_sink& alerts) {
   const auto& config = *inputs.config;
   const auto& sight = *inputs.sight;
   auto offers = pool::offers_of(config);

@@ -6,7 +6,7 @@
 #include "apps/node/document_file.hpp"
 #include "control/rollout/event_kinds.hpp"
 #include "control/rollout/service.hpp"
-#include "runtime/cluster/master/log_desk.hpp"
+#include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/cluster/remote_name.hpp"
 #include "runtime/observe/log.hpp"
 #include "runtime/observe/metric_names.hpp"
@@ -19,7 +19,7 @@ namespace rollout = control::rollout;
 
 constexpr std::string_view rollout_name = "cluster/config";
 
-rollout::inputs rollout_inputs(const cluster_inputs& inputs, cluster::log_desk& log, std::uint64_t life_id) {
+rollout::inputs rollout_inputs(const cluster_inputs& inputs, cluster::cluster_log& log, std::uint64_t life_id) {
   static const observe::channel config_log{"config"};
   rollout::inputs given;
   given.node = inputs.config->name;
@@ -28,8 +28,8 @@ rollout::inputs rollout_inputs(const cluster_inputs& inputs, cluster::log_desk& 
   given.nodes = inputs.board;
   given.master = inputs.master;
   given.status = inputs.cluster_config;
-  given.ask_log = std::bind_front(&cluster::log_desk::ask, &log);
-  given.watch_log = std::bind_front(&cluster::log_desk::watch, &log);
+  given.ask_log = std::bind_front(&cluster::cluster_log::ask, &log);
+  given.watch_log = std::bind_front(&cluster::cluster_log::watch, &log);
   given.local_config = [process = inputs.local_config] { return process; };
   given.read_file = [options = inputs.options] { return host_file(*options); };
   given.save = [folder = inputs.state_folder](const rollout::applied_document& document) {
@@ -52,7 +52,7 @@ rollout::inputs rollout_inputs(const cluster_inputs& inputs, cluster::log_desk& 
 
 } // namespace
 
-supervision::child_spec rollout_child(const cluster_inputs& inputs, cluster::log_desk& log, std::uint64_t life_id) {
+supervision::child_spec rollout_child(const cluster_inputs& inputs, cluster::cluster_log& log, std::uint64_t life_id) {
   auto& sight = *inputs.sight;
   const auto status = inputs.cluster_config;
   sight.metrics.add_reading(observe::metric::cluster_config_version, {},

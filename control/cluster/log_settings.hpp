@@ -10,6 +10,8 @@ namespace cafnode::control {
                                                                    std::uint64_t seed) {
   const auto& said = config.cluster;
   consensus::participant_options who{std::move(cluster), config.name, config.region, {said.voters}, {said.lease}, seed};
+  if (said.log == conf::log_backend::etcd)
+    who.limits.lease = said.etcd.lease;
   if (said.placement == conf::placement::metro)
     who.wanted.metro = said.metro.empty() ? config.region : said.metro;
   who.limits.patience = std::max<base::duration>(who.limits.patience, 2 * said.lease);

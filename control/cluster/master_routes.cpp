@@ -21,7 +21,7 @@ std::optional<std::string> unless_empty(const std::string& text) {
 
 std::optional<std::string_view> vote_of(consensus::member_id voter, const log_status& log) {
   constexpr std::array<std::string_view, 5> objections{"old_term", "has_leader", "has_voted", "newer_log", "refused"};
-  if (!log.won)
+  if (!log.won || log.etcd)
     return std::nullopt;
   for (const auto& [who, why] : log.won->refused)
     if (who == voter)
@@ -64,6 +64,18 @@ void write_placement(json_writer& out, bool is_metro, const log_status& log, con
   out.close_object();
 }
 
+/// A takeover on etcd is the lease and two commits, once the master is missed.
+void write_backend(json_writer& out, const log_status& log) {
+  out.field("backend", log.etcd ? "etcd" : "embedded");
+  if (!log.etcd)
+    return;
+  const auto takeover = log.lease + log.lease / consensus::drift_part + 2 * log.write_took;
+  out.key("etcd").open_object().field("endpoint", log.etcd->endpoint).field("prefix", log.etcd->prefix);
+  out.field("revision", log.etcd->revision);
+  out.field("takeover_us", whole_us(std::chrono::ceil<std::chrono::duration<std::int64_t, std::centi>>(takeover)))
+      .close_object();
+}
+
 void write_log(json_writer& out, const log_status& log, const std::string& folder) {
   out.key("log").open_object().field("id", log.owner.log.id == 0 ? std::nullopt
                                                                  : std::optional{incarnation_text(log.owner.log.id)});
@@ -85,7 +97,7 @@ void get_master(api_call& call) {
   out.field("master", unless_empty(log.master)).field("why_not", unless_empty(log.why_not));
   out.field("trouble", unless_empty(log.trouble)).field("lease_us", whole_us(log.lease));
   out.field("lease_left_us", whole_us(board.lease.left().span)).field("lease_lapses", board.lapses.load());
-  out.field("wanted", log.wanted.text()).field("by_hand", log.is_by_hand);
+  out.field("wanted", log.etcd ? "on etcd" : log.wanted.text()).field("by_hand", log.is_by_hand);
   if (log.won && log.role == consensus::node_role::master) {
     out.key("takeover").open_object().field("cause", cause_of(*log.won));
     out.field("age_us", whole_us(board.lease.now() - log.won->steps.acting)).key("steps").open_array();
@@ -93,13 +105,15 @@ void get_master(api_call& call) {
       out.open_object().field("name", name).field("at_us", us).close_object();
     out.close_array().close_object();
   }
+  write_backend(out, log);
   write_log(out, log, board.folder);
   out.key("seats").open_array();
   for (const auto& each : log.seats)
     write_seat(out, each, log);
   out.close_array().key("placements").open_array();
   for (const bool is_metro : {false, true})
-    write_placement(out, is_metro, log, *call.views.cluster->latest());
+    if (!log.etcd)
+      write_placement(out, is_metro, log, *call.views.cluster->latest());
   out.close_array().close_object();
   call.answer(std::move(out).take());
 }

@@ -169,7 +169,7 @@ boost::json::object pool_entry(const boost::json::value& pool) {
 }
 
 boost::json::object cluster_entry(const dashboard_parts& parts) {
-  auto entry = pick(parts.master, {"master", "epoch", "why_not"});
+  auto entry = pick(parts.master, {"master", "epoch", "why_not", "backend", "etcd"});
   for (const auto* name : {"clustered", "insecure", "trouble"})
     entry[name] = json_access::member(parts.nodes, name);
   for (const auto& node : json_access::list(parts.nodes, "nodes"))

@@ -10,7 +10,7 @@
 #include "conf/egress_source.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/cluster/cluster_board.hpp"
-#include "runtime/cluster/master/log_desk.hpp"
+#include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/process/control.hpp"
 
 #include <map>
@@ -24,9 +24,9 @@ constexpr std::string_view bans_note = "egress bans";
 constexpr std::chrono::seconds log_awaited{3}; // a node without a quorum still dials
 constexpr std::int64_t queries_of_a_login = 3; // itself, cancel-on-disconnect, and which account it is
 
-egress::log_access access_to(cluster::log_desk& log, std::shared_ptr<const cluster::cluster_board> nodes) {
+egress::log_access access_to(cluster::cluster_log& log, std::shared_ptr<const cluster::cluster_board> nodes) {
   egress::log_access made;
-  made.ask = std::bind_front(&cluster::log_desk::ask, &log);
+  made.ask = std::bind_front(&cluster::cluster_log::ask, &log);
   made.watch = [&log](consensus::log_index after, std::string prefix, base::duration patience, auto told) {
     log.watch({after, std::move(prefix), patience, std::move(told)});
   };
@@ -139,7 +139,7 @@ egress_part::egress_part(caf::actor_system& system, egress_part_inputs inputs, c
   });
 }
 
-void egress_part::use_log(cluster::log_desk& log, std::shared_ptr<const cluster::cluster_board> nodes) {
+void egress_part::use_log(cluster::cluster_log& log, std::shared_ptr<const cluster::cluster_board> nodes) {
   const std::lock_guard guard{mutex_};
   log_ = &log;
   nodes_ = std::move(nodes);

@@ -12,7 +12,7 @@
 
 namespace cafnode::cluster {
 class cluster_board;
-class log_desk; // NOLINT(cppcoreguidelines-virtual-class-destructor): it is final
+class cluster_log;
 } // namespace cafnode::cluster
 
 namespace cafnode::pool {
@@ -39,7 +39,7 @@ public:
   egress_part(caf::actor_system& system, egress_part_inputs inputs, const conf::node_config& config);
 
   /// In a cluster, before `start`. `log` outlives the processes.
-  void use_log(cluster::log_desk& log, std::shared_ptr<const cluster::cluster_board> nodes);
+  void use_log(cluster::cluster_log& log, std::shared_ptr<const cluster::cluster_board> nodes);
 
   /// Whether that is the label of its supervisor.
   [[nodiscard]] static bool is_root(std::string_view label) noexcept;
@@ -59,7 +59,7 @@ private:
   caf::actor_system& system_;
   egress_part_inputs in_;
   std::mutex mutex_; // of what follows
-  cluster::log_desk* log_ = nullptr;
+  cluster::cluster_log* log_ = nullptr;
   std::shared_ptr<const cluster::cluster_board> nodes_;
   std::shared_ptr<session::connection_seat> seat_;
   caf::actor root_;

@@ -28,7 +28,7 @@ public:
   assembled_node(caf::actor_system& system, node_parts parts);
 
   /// In a cluster, before `start`: nodes that share proxies divide their budgets there. `log` outlives the processes.
-  void use_log(cluster::log_desk& log, std::shared_ptr<const cluster::cluster_board> nodes) {
+  void use_log(cluster::cluster_log& log, std::shared_ptr<const cluster::cluster_board> nodes) {
     egress_->use_log(log, std::move(nodes));
   }
 

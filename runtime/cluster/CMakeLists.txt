@@ -1,6 +1,7 @@
 add_subdirectory(members)
 add_subdirectory(beats)
 add_subdirectory(links)
+add_subdirectory(etcd)
 add_subdirectory(master)
 
 # The agent of a node: the same in a real one and in a simulated one.

@@ -10,7 +10,7 @@
 
 namespace cafnode::cluster {
 
-class log_desk;
+class cluster_log;
 
 /// Answers a question of another node, later and from any thread, once.
 using answer_function = std::function<void(const std::string& question, std::function<void(std::string)> answered)>;
@@ -23,7 +23,7 @@ struct agent_inputs {
   std::uint64_t seed = 1;
   link_desk* links = nullptr;
   detector* beats = nullptr;
-  log_desk* log = nullptr; // null: the node has no part in the log
+  cluster_log* log = nullptr; // null: the node has no part in the log
   std::shared_ptr<cluster_board> board;
   std::function<health()> feel;         // how this node does
   std::function<std::string()> trouble; // what is wrong with this node's own certificate

@@ -54,7 +54,7 @@ link_desk::calls calls_to_agent(const caf::actor_system& system) {
           [tell](lookup_outcome how) { tell(seed_looked_up{std::move(how)}); }};
 }
 
-detector::on_news news_to_agent(const caf::actor_system& system, log_desk* log) {
+detector::on_news news_to_agent(const caf::actor_system& system, cluster_log* log) {
   return [&system, log](const beat_news& news) {
     if (log != nullptr)
       log->heard(news);

@@ -17,6 +17,6 @@ namespace cafnode::cluster {
 // What a desk and a detector call to reach whichever agent runs. `system` outlives both, and so does `log` unless it is
 // null.
 [[nodiscard]] link_desk::calls calls_to_agent(const caf::actor_system& system);
-[[nodiscard]] detector::on_news news_to_agent(const caf::actor_system& system, log_desk* log);
+[[nodiscard]] detector::on_news news_to_agent(const caf::actor_system& system, cluster_log* log);
 
 } // namespace cafnode::cluster

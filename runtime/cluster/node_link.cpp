@@ -1,7 +1,7 @@
 #include "runtime/cluster/node_link.hpp"
 
 #include "runtime/base/points.hpp"
-#include "runtime/cluster/master/log_desk.hpp"
+#include "runtime/cluster/master/cluster_log.hpp"
 
 namespace cafnode::cluster {
 
@@ -17,7 +17,7 @@ constexpr std::chrono::seconds ping_every{1};
 } // namespace
 
 node_link::node_link(link_number number, std::shared_ptr<new_line> made, caf::actor agent, bool has_dialed,
-                     detector& beats, log_desk* log)
+                     detector& beats, cluster_log* log)
     : number_{number},
       made_{std::move(made)},
       agent_{std::move(agent)},

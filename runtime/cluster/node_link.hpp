@@ -13,7 +13,7 @@
 
 namespace cafnode::cluster {
 
-class log_desk;
+class cluster_log;
 
 /// How often an agent looks at its links. Their times count in these turns: a node that stood still blames nobody.
 inline constexpr std::chrono::milliseconds agent_turn{200};
@@ -24,7 +24,7 @@ class node_link {
 public:
   /// `beats` outlives it, and so does `log` unless it is null. Who `has_dialed` the link dials its second stream, too.
   node_link(link_number number, std::shared_ptr<new_line> made, caf::actor agent, bool has_dialed, detector& beats,
-            log_desk* log);
+            cluster_log* log);
   node_link(const node_link&) = delete;
   node_link& operator=(const node_link&) = delete;
   ~node_link();
@@ -63,7 +63,7 @@ private:
   caf::actor agent_;
   bool has_dialed_;
   detector& beats_;
-  log_desk* log_;
+  cluster_log* log_;
   beat_news news_;
   std::optional<side_stream> stream_;
   std::optional<std::int64_t> clock_ahead_us_;

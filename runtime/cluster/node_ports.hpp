@@ -11,7 +11,7 @@ struct port_options {
   std::uint16_t port = 0;
   std::uint64_t life_id = 0;
   std::shared_ptr<identity::link_tls_source> tls; // null: everybody on this machine is believed
-  std::shared_ptr<log_desk> log{};                // null: the node has no part in the log; nobody else keeps it
+  std::shared_ptr<cluster_log> log{};             // null: the node has no part in the log; nobody else keeps it
   std::chrono::milliseconds heartbeat_interval{}; // 0: by distance
   std::chrono::milliseconds heartbeat_timeout{};  // the least; 0: eight intervals
 };
@@ -40,7 +40,7 @@ private:
   host::actor_host& host_;
   host::io_unit actors_;
   host::io_unit streams_;
-  std::shared_ptr<log_desk> log_; // has lines of `streams_`, and is called by `beats_`
+  std::shared_ptr<cluster_log> log_; // has lines of `streams_`, and is called by `beats_`
   std::unique_ptr<detector> beats_;
   std::unique_ptr<link_desk> desk_;
 };

@@ -111,7 +111,7 @@ WALLS = {
     "Beast": (r"boost/beast", {NET, WIRE, "bench"}),
     "Asio": (r"boost/asio", {NET, CLUSTER, HOST, CONTROL, SESSION, "apps", WIRE, "sim", SHIM, "bench"}),
     "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", *(SIMULATED - {LINE, ENGINE}), VIRTUAL_SIM, "sim",
-                                   "chaos", "bench", GATEWAY}),
+                                   "chaos", "bench", GATEWAY, CLUSTER}),
     "CAF": (r"caf/", {PROCESS, VIRTUAL, SUPERVISORS, FAULTS, CLUSTER, HOST, SESSION, CONTROL, EXAMPLES, "apps", "chaos",
                       POOL, "bench", GATEWAY, EGRESS}),
     "yaml-cpp": (r"yaml-cpp/", {CONF}),

@@ -118,6 +118,8 @@ std::vector<planned_check> plan_checks(const std::shared_ptr<const examined_host
                                     {"certificates", on_host(check_certificates)},
                                     {"secrets", on_host(check_secrets)},
                                     {"ports", on_host(check_ports)}};
+  if (const auto& cluster = host->config.cluster; !cluster.identity.empty() || cluster.log == conf::log_backend::etcd)
+    checks.push_back({"log", on_host(check_log)});
   const auto add_known = [&checks](const finding& known) {
     checks.push_back({known.check, [known] { return findings{known}; }});
   };

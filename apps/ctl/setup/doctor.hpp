@@ -18,8 +18,8 @@ struct diagnosis {
   bool has_stuck_checks = false; // their threads still run: the process must end without running destructors
 };
 
-/// Checks this host for the node of a configuration file, within four times the timeout. It dials only the seeds and
-/// exchanges that the file or the running node names, the exchanges through their proxies if they have any. Root
+/// Checks this host for the node of a configuration file, within four times the timeout. It dials only the seeds, etcd
+/// and exchanges that the file or the running node names, the exchanges through their proxies if they have any. Root
 /// becomes the file's user for good, to see what the node sees.
 [[nodiscard]] diagnosis examine_host(const doctor_request& request);
 

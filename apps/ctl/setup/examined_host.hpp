@@ -45,5 +45,7 @@ struct examined_host {
 
 [[nodiscard]] findings check_certificates(const examined_host& host);
 [[nodiscard]] findings check_secrets(const examined_host& host);
+/// Logs in at each member of etcd, where the log is there.
+[[nodiscard]] findings check_log(const examined_host& host);
 
 } // namespace cafnode::setup

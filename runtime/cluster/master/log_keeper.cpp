@@ -13,7 +13,7 @@ CAFNODE_LOCAL_MESSAGE(cafnode::cluster::log_has_work)
 
 namespace cafnode::cluster {
 
-log_keeper::log_keeper(caf::actor_config& config, log_desk& desk, detector& beats)
+log_keeper::log_keeper(caf::actor_config& config, cluster_log& desk, detector& beats)
     : process_base{config, std::string{agent_root} + "/log"}, desk_{desk}, beats_{beats} {}
 
 caf::behavior log_keeper::behave() {

@@ -1,17 +1,17 @@
 #pragma once
 
-#include "runtime/cluster/master/log_desk.hpp"
+#include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/process/process_base.hpp"
 
 namespace cafnode::cluster {
 
-/// The process that does the work of a log_desk, pinned to the thread of the second streams.
+/// The process that does the work of a cluster_log, pinned to the thread of the second streams.
 ///
 /// Accepts: that there is work. Stops: a master after it has handed over.
 class log_keeper final : public process::process_base {
 public:
   /// Both outlive it.
-  log_keeper(caf::actor_config& config, log_desk& desk, detector& beats);
+  log_keeper(caf::actor_config& config, cluster_log& desk, detector& beats);
 
 protected:
   caf::behavior behave() override;
@@ -21,7 +21,7 @@ protected:
 private:
   void work();
 
-  log_desk& desk_;
+  cluster_log& desk_;
   detector& beats_;
   base::time_point due_{};
   process::timer timer_;

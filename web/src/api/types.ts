@@ -22,6 +22,8 @@ export interface Cluster {
   epoch: number | null;
   why_not: string | null;
   trouble: string | null;
+  backend?: "embedded" | "etcd" | null;
+  etcd?: {takeover_us: number} | null;
 }
 
 export interface NodeLink {

@@ -2,9 +2,9 @@ import type {ComponentChildren, VNode} from "preact";
 import {killNode} from "../actions/catalogue";
 import {ActionButton} from "../actions/dialog";
 import {stream} from "../api/stream";
-import type {Dashboard, NodeEvent} from "../api/types";
+import type {Cluster, Dashboard, NodeEvent} from "../api/types";
 import {isHeard, useView} from "../api/views";
-import {count, sum, time} from "../format";
+import {count, latency, sum, time} from "../format";
 import {describeEvent} from "../pages/event_text";
 import type {Tone} from "../parts/badges";
 import {Problem} from "../parts/data_table";
@@ -31,6 +31,10 @@ interface FigureProps {
   children: ComponentChildren;
 }
 
+function masterLabel({etcd}: Cluster): string {
+  return etcd ? `Master, on etcd: takeover ${latency(etcd.takeover_us)}` : "Master";
+}
+
 function Figure({label, href, tone, note, children}: FigureProps): VNode {
   return (
     <a class="card figure" href={href}>
@@ -55,7 +59,7 @@ export function Figures({dashboard}: {dashboard: Dashboard}): VNode {
   const partial = nodes.some(({answers}) => !answers) ? "known" : undefined;
   return (
     <div class="figures-row">
-      <Figure label="Master" href={linkTo("failovers")} tone={!cluster.master && "bad"}>
+      <Figure label={masterLabel(cluster)} href={linkTo("failovers")} tone={!cluster.master && "bad"}>
         {cluster.master ?? "none"}
       </Figure>
       <Figure
