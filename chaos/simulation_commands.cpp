@@ -33,6 +33,7 @@ simulation_list all_simulations() {
   all.insert(all.begin(), {std::make_shared<node_simulation>(batch_options{}), std::make_shared<members_simulation>()});
   all.push_back(std::make_shared<pool_simulation>());
   all.push_back(std::make_shared<hedge_simulation>());
+  all.push_back(std::make_shared<pool_simulation>(conf::venue::deribit, conf::log_backend::etcd));
   return all;
 }
 
@@ -60,14 +61,14 @@ int run_mutants_line(const mutants_line& line, const simulation_list& all) {
                     : driver::hunt_mutants(subjects, line.hunt, standard_console());
 }
 
-void add_pools_command(CLI::App& app, std::function<int()>& chosen) {
+void add_pools_command(CLI::App& app, conf::log_backend backend, std::function<int()>& chosen) {
   const auto options = std::make_shared<driver::search_options>();
   const auto venue = std::make_shared<conf::venue>();
-  auto& command = add_search_command(app, pool_simulation{}.info(), *options);
+  auto& command = add_search_command(app, pool_simulation{*venue, backend}.info(), *options);
   add_venue_option(command, *venue);
-  command.callback([options, venue, &chosen] {
-    chosen = [options, venue] {
-      pool_simulation subject{*venue};
+  command.callback([options, venue, backend, &chosen] {
+    chosen = [options, venue, backend] {
+      pool_simulation subject{*venue, backend};
       return driver::search(subject, *options, standard_console());
     };
   });
@@ -155,7 +156,8 @@ void add_simulation_commands(CLI::App& app, std::function<int()>& chosen) {
       chosen = [subject, options] { return driver::search(*subject, *options, standard_console()); };
     });
   }
-  add_pools_command(app, chosen);
+  add_pools_command(app, conf::log_backend::embedded, chosen);
+  add_pools_command(app, conf::log_backend::etcd, chosen);
   add_hedges_command(app, chosen);
   add_mutants_command(app, chosen);
 }

@@ -87,6 +87,10 @@ conf::node_config node_config_of(const world_plan& world, const node_plan& plan)
   if (world.pool) { // any node may be master
     config.cluster.preferred = config.cluster.orders_need_lease = false;
     config.cluster.lease = world.pool->master_lease;
+    if (world.cluster && world.cluster->is_on_etcd) {
+      config.cluster.log = conf::log_backend::etcd;
+      config.cluster.etcd.lease = std::max(config.cluster.etcd.lease, world.pool->master_lease);
+    }
     exchange.connections.push_back({std::string{pool_name},
                                     account_name(0),
                                     auth_of(exchange, 0),

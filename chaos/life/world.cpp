@@ -1,5 +1,6 @@
 #include "chaos/life/world.hpp"
 
+#include "chaos/etcd/virtual_etcd.hpp"
 #include "chaos/life/node_text.hpp"
 #include "chaos/network/virtual_network.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
@@ -56,12 +57,15 @@ world::world(const world_plan& plan)
   if (cluster)
     network_ = std::make_unique<virtual_network>(
         node_names(plan_), way_map{node_regions(plan_), cluster->apart, cluster->seed}, time_.agenda());
+  if (cluster && cluster->is_on_etcd)
+    etcd_ = std::make_unique<virtual_etcd>(time_.agenda(), cluster->seed);
   if (plan_.proxies)
     proxies_ = std::make_unique<proxy_network>(*plan_.proxies, exchange_, time_.agenda(), plan_.venue);
   for (const auto& node : plan_.nodes) {
     auto traits = traits_of(node);
     if (cluster)
       traits.cluster = {network_.get(), computers_.size(), cluster->is_punctual, cluster->writes_letters};
+    traits.cluster.etcd = etcd_.get();
     traits.cluster.log_scale = plan_.pool ? plan_.pool->log_scale : 1;
     computers_.push_back(std::make_unique<computer>(node_config_of(plan_, node), traits, exchange_, time_.agenda()));
     time_.add(*computers_.back());

@@ -48,6 +48,9 @@ public:
   /// Null: the nodes are no cluster.
   [[nodiscard]] virtual_network* network() noexcept { return network_.get(); }
 
+  /// Null: the log is embedded.
+  [[nodiscard]] virtual_etcd* etcd() noexcept { return etcd_.get(); }
+
   /// Null: the nodes dial directly.
   [[nodiscard]] proxy_network* proxies() noexcept { return proxies_.get(); }
 
@@ -71,6 +74,7 @@ private:
   exchange_party exchange_in_time_;
   std::unique_ptr<virtual_network> network_;
   std::unique_ptr<proxy_network> proxies_;
+  std::unique_ptr<virtual_etcd> etcd_;
   std::vector<std::unique_ptr<computer>> computers_;
 };
 

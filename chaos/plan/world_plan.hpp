@@ -44,6 +44,7 @@ struct cluster_plan {
   bool is_punctual = true;     // their hosts keep heartbeats of a millisecond
   bool writes_letters = false; // a process on each node talks to one on each other
   bool is_metro = false;       // the voters are the nodes of the first region
+  bool is_on_etcd = false;     // its log is
 };
 
 inline constexpr std::string_view pool_name = "quotes";

@@ -9,6 +9,7 @@
 #include "chaos/life/world_faults.hpp"
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
+#include "chaos/pool_life/etcd_plan.hpp"
 #include "chaos/pool_life/push_load.hpp"
 #include "chaos/proxies/proxy_network.hpp"
 #include "chaos/strategies/strategy_checker.hpp"
@@ -63,6 +64,7 @@ public:
       world_.time().agenda().at(begins + at, [this, &what = what] { strike(what); });
       ends = std::max(ends, begins + at + (what.lasts < 1min ? what.lasts : 0ms));
     }
+    ends = std::max(ends, schedule_etcd_faults(world_, plan_.etcd_faults, begins, lines_));
     if (proxies_)
       ends = std::max(ends, begins + proxies_->arm());
     pass_until(1min, [&] { return world_.time().now() >= ends; });
@@ -71,6 +73,10 @@ public:
     pass_until(
         1min, [&] { return !strategies_ || world_.time().now() >= begins + strategy_plan::span + (bound_ ? 5s : 0s); });
     faults_.heal_all();
+    if (auto* etcd = world_.etcd()) {
+      etcd->heal();
+      verdict_.teeth.insert(etcd->hits().begin(), etcd->hits().end());
+    }
     points_.silence();
     if (proxies_)
       proxies_->recover();

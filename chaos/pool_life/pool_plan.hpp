@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/etcd/virtual_etcd.hpp"
 #include "chaos/plan/fault_order.hpp"
 #include "chaos/plan/user_operation.hpp"
 #include "chaos/plan/world_plan.hpp"
@@ -15,6 +16,13 @@ enum class pool_mood : std::uint8_t {
   storm
 };
 
+struct planned_etcd_fault {
+  std::chrono::milliseconds at{};
+  etcd_fault what = etcd_fault::compaction;
+  std::string target{}; // a node, "master", or empty for all
+  std::chrono::milliseconds lasts{};
+};
+
 /// One life of a cluster with a pool. Times count from when that is healthy.
 struct pool_life_plan {
   std::uint64_t seed = 0;
@@ -27,6 +35,7 @@ struct pool_life_plan {
   std::string mutant{};
   strategy_plan trading{};
   std::vector<planned_push> pushes{};
+  std::vector<planned_etcd_fault> etcd_faults{};
 };
 
 /// Strategies trade in every run from this seed to the next constant, and in one in four elsewhere.

@@ -2,6 +2,7 @@
 
 #include "chaos/judge/conduct_rules.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
+#include "chaos/pool_life/etcd_plan.hpp"
 #include "chaos/pool_life/pool_life.hpp"
 #include "chaos/pool_life/pool_mutants.hpp"
 #include "chaos/pool_life/push_load.hpp"
@@ -22,11 +23,14 @@ constexpr std::size_t strategy_list = 2;
 constexpr std::size_t change_list = 3;
 constexpr std::size_t push_list = 4;
 constexpr std::size_t proxy_list = 5;
+constexpr std::size_t etcd_list = 6;
 
-std::vector<std::string_view> all_teeth() {
+std::vector<std::string_view> all_teeth(conf::log_backend backend) {
   std::vector<std::string_view> all{pool_teeth.begin(), pool_teeth.end()};
   all.insert(all.end(), strategy_teeth.begin(), strategy_teeth.end());
   all.insert(all.end(), push_teeth.begin(), push_teeth.end());
+  if (backend == conf::log_backend::etcd)
+    all.insert(all.end(), etcd_fault_names.begin(), etcd_fault_names.end());
   return all;
 }
 
@@ -53,6 +57,13 @@ std::string replay_text(const pool_life_plan& plan, const pool_verdict& found) {
 } // namespace
 
 driver::simulation_info pool_simulation::info() const {
+  if (backend_ == conf::log_backend::etcd)
+    return {.name = "etcd",
+            .help = "The runs of `pools` with the log on a model of etcd, and its faults",
+            .mutants = etcd_mutants,
+            .borrowed_mutants = pool_mutants,
+            .seeds = 1'000,
+            .hunt_seeds = 3'000};
   return {.name = "pools",
           .help = "Lives of 3 and 5 nodes with a pool, under orders",
           .mutants = pool_mutants,
@@ -64,18 +75,26 @@ conf::venue pool_simulation::venue_for(const driver::trial& wanted) const {
   return venue_named(wanted.venue).value_or(venue_);
 }
 
+pool_life_plan pool_simulation::plan_for(const driver::trial& wanted) const {
+  auto plan = draw_pool_life(wanted.seed, venue_for(wanted));
+  if (backend_ == conf::log_backend::etcd)
+    move_to_etcd(plan);
+  return plan;
+}
+
 std::string pool_simulation::replay_flags() const {
   return venue_ == conf::venue::deribit ? std::string{} : fmt::format(" --venue {}", conf::word_of(venue_));
 }
 
 driver::run_result pool_simulation::run(const driver::trial& wanted) {
-  auto plan = draw_pool_life(wanted.seed, venue_for(wanted));
+  auto plan = plan_for(wanted);
   plan.mutant = wanted.mutant;
   wanted.omitted.apply(fault_list, plan.faults);
   wanted.omitted.apply(request_list, plan.operations);
   wanted.omitted.apply(strategy_list, plan.trading.steps);
   wanted.omitted.apply(change_list, plan.trading.changes);
   wanted.omitted.apply(push_list, plan.pushes);
+  wanted.omitted.apply(etcd_list, plan.etcd_faults);
   if (plan.world.proxies)
     wanted.omitted.apply(proxy_list, plan.world.proxies->faults);
   const bool is_replay = wanted.made_for == driver::purpose::replay;
@@ -91,18 +110,19 @@ driver::run_result pool_simulation::run(const driver::trial& wanted) {
 }
 
 driver::step_lists pool_simulation::steps(const driver::trial& wanted) const {
-  const auto plan = draw_pool_life(wanted.seed, venue_for(wanted));
+  const auto plan = plan_for(wanted);
   return {driver::all_steps(plan.faults.size()),
           driver::all_steps(plan.operations.size()),
           driver::all_steps(plan.trading.steps.size()),
           driver::all_steps(plan.trading.changes.size()),
           driver::all_steps(plan.pushes.size()),
-          driver::all_steps(plan.world.proxies ? plan.world.proxies->faults.size() : 0)};
+          driver::all_steps(plan.world.proxies ? plan.world.proxies->faults.size() : 0),
+          driver::all_steps(plan.etcd_faults.size())};
 }
 
 std::string pool_simulation::summary(const driver::sweep_totals& totals) const {
   auto text = fmt::format("{} lives of a pool:", totals.runs);
-  for (const auto each : all_teeth())
+  for (const auto each : all_teeth(backend_))
     text += fmt::format(" {} {}", each, totals.count(each));
   text += "\nchecked:";
   for (const auto each : pool_checks)
@@ -115,7 +135,7 @@ std::string pool_simulation::summary(const driver::sweep_totals& totals) const {
 
 std::vector<std::string> pool_simulation::problems(const driver::sweep_totals& totals) const {
   auto found = missing_proxy_hazards(totals.counters);
-  for (const auto each : all_teeth())
+  for (const auto each : all_teeth(backend_))
     if (totals.runs >= runs_for_every_danger && totals.count(each) == 0)
       found.push_back(fmt::format("{} never happened: that proves too little", each));
   for (const auto each : pool_checks)

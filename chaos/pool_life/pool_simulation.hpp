@@ -5,10 +5,14 @@
 
 namespace cafnode::chaos {
 
-/// `caf-chaos pools`: whole nodes with a pool, under orders.
+struct pool_life_plan;
+
+/// `caf-chaos pools` and `caf-chaos etcd`: whole nodes with a pool, under orders.
 class pool_simulation final : public driver::simulation {
 public:
-  explicit pool_simulation(conf::venue venue = conf::venue::deribit) : venue_{venue} {}
+  explicit pool_simulation(conf::venue venue = conf::venue::deribit,
+                           conf::log_backend backend = conf::log_backend::embedded)
+      : venue_{venue}, backend_{backend} {}
 
   [[nodiscard]] driver::simulation_info info() const override;
   [[nodiscard]] driver::run_result run(const driver::trial& wanted) override;
@@ -19,8 +23,10 @@ public:
 
 private:
   [[nodiscard]] conf::venue venue_for(const driver::trial& wanted) const;
+  [[nodiscard]] pool_life_plan plan_for(const driver::trial& wanted) const;
 
   conf::venue venue_;
+  conf::log_backend backend_;
 };
 
 } // namespace cafnode::chaos

@@ -7,7 +7,7 @@
 #include "conf/venue_profile.hpp"
 #include "control/dashboard/json_access.hpp"
 #include "control/rollout/service.hpp"
-#include "runtime/cluster/master/log_desk.hpp"
+#include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/cluster/remote_name.hpp"
 #include "runtime/process/ask.hpp"
 #include "runtime/process/spawn.hpp"
@@ -88,8 +88,8 @@ void push_load::start_service(computer& host, std::size_t place) {
   given.master = member.master_board();
   given.status = std::make_shared<rollout::status_table>();
   given.status->set_document(history_->saved[host.name()]);
-  given.ask_log = std::bind_front(&cluster::log_desk::ask, member.log());
-  given.watch_log = std::bind_front(&cluster::log_desk::watch, member.log());
+  given.ask_log = std::bind_front(&cluster::cluster_log::ask, member.log());
+  given.watch_log = std::bind_front(&cluster::cluster_log::watch, member.log());
   given.local_config = [&node] { return cluster::find_here(node.world().system(), "config_keeper"); };
   given.read_file = [file] { return file; };
   given.save = [kept = history_, &host, alive = &node](const rollout::applied_document& document) {

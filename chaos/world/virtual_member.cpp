@@ -7,14 +7,13 @@
 #include "chaos/world/memory_link.hpp"
 #include "chaos/world/pen_pal.hpp"
 #include "chaos/world/pool_tap.hpp"
-#include "chaos/world/virtual_journal.hpp"
+#include "chaos/world/virtual_log.hpp"
 #include "control/cluster/log_settings.hpp"
 #include "control/cluster/member_event.hpp"
 #include "control/cluster/role_event.hpp"
 #include "runtime/cluster/agent_messages.hpp"
 #include "runtime/cluster/agent_tree.hpp"
 #include "runtime/cluster/links/actor_link.hpp"
-#include "runtime/cluster/master/log_desk.hpp"
 #include "runtime/cluster/remote_name.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -52,19 +51,9 @@ struct virtual_member::parts {
               cluster::news_to_agent(in.system(), log.get())} {}
 
   /// Null: the disk does not give it.
-  std::unique_ptr<cluster::log_desk> open_log(const conf::node_config& config, std::uint64_t seed) {
+  std::unique_ptr<cluster::cluster_log> open_log(const conf::node_config& config, std::uint64_t seed) {
     const bool has_pool = std::ranges::any_of(config.exchanges, conf::has_pool);
-    const std::uint64_t segment_bytes = has_pool ? 65'536 : 8'192; // so that snapshots are made
-    store::journal_options options{{segment_bytes, seed}, segment_bytes};
-    options.ends_at_fault = true;
     cluster::log_inputs inputs;
-    auto journal = virtual_journal::open(
-        where.log_disk, io, options, inputs.kept, [] { return std::make_unique<consensus::kept_state>(); },
-        [](std::string_view) {});
-    has_failed = !journal;
-    if (has_failed)
-      return nullptr;
-    inputs.journal = std::move(journal).value();
     inputs.who = control::participant_of(config, "chaos", seed);
     inputs.who.limits.kept_bytes = has_pool ? 8'192 * where.log_scale : 100; // likewise
     inputs.who.founding_wait = {};                                           // a life is short, and loses no disk
@@ -80,7 +69,10 @@ struct virtual_member::parts {
       has_failed = true;
     };
     inputs.on_lease = [this](base::lease granted) { note(is_sealed ? base::lease{} : granted); };
-    return std::make_unique<cluster::log_desk>(std::move(inputs));
+    auto opened =
+        open_virtual_log(std::move(inputs), where, io, has_pool ? 65'536 : 8'192); // so that snapshots are made
+    has_failed = !opened;
+    return opened;
   }
 
   supervision::child_spec pools_of(const conf::node_config& config, session::depot_inputs depot) {
@@ -120,7 +112,7 @@ struct virtual_member::parts {
   bool has_failed = false;
   std::shared_ptr<cluster::cluster_board> board = std::make_shared<cluster::cluster_board>();
   std::shared_ptr<cluster::master_board> master = std::make_shared<cluster::master_board>(world.home().timers());
-  std::unique_ptr<cluster::log_desk> log;
+  std::unique_ptr<cluster::cluster_log> log;
   std::shared_ptr<pool::pool_board> pools = std::make_shared<pool::pool_board>();
   shifted_clock lease_clock{world.home().timers()};
   virtual_desk desk;
@@ -184,7 +176,7 @@ std::shared_ptr<const cluster::master_board> virtual_member::master_board() cons
   return parts_->master;
 }
 
-cluster::log_desk* virtual_member::log() const {
+cluster::cluster_log* virtual_member::log() const {
   return parts_->log.get();
 }
 

@@ -16,7 +16,7 @@ struct pool_picture;
 } // namespace cafnode::pool
 
 namespace cafnode::cluster {
-class log_desk;
+class cluster_log;
 class master_board;
 } // namespace cafnode::cluster
 
@@ -27,6 +27,7 @@ struct depot_inputs;
 namespace cafnode::chaos {
 
 class virtual_network;
+class virtual_etcd;
 struct sent_message;
 
 /// The place of a computer in a cluster; outlives its processes.
@@ -41,6 +42,7 @@ struct cluster_place {
 
   std::size_t log_scale = 1;                      // see pool_plan
   std::function<std::uint32_t()> disk_permille{}; // of its disk that is in use; empty: not measured
+  virtual_etcd* etcd = nullptr;                   // null: the log is embedded
 };
 
 /// The cluster's part of one virtual node: the real agent, log and CAF's real broker, over the virtual network. It
@@ -60,7 +62,7 @@ public:
 
   [[nodiscard]] std::shared_ptr<const cluster::master_board> master_board() const;
   /// Null: the disk did not give it.
-  [[nodiscard]] cluster::log_desk* log() const;
+  [[nodiscard]] cluster::cluster_log* log() const;
 
   [[nodiscard]] std::uint64_t life_id() const noexcept { return life_id_; }
 
