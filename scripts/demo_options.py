@@ -13,7 +13,7 @@ TIMED_SCRIPTS = {"soak": "random faults on one node", "orders": "kill a node aga
                  "pool-soak": "random faults on a pool"}
 # What would point the demo's programs at a real node, its state or its service manager.
 FOREIGN_VARIABLES = ("CAF_", "NODE_REGION", "NODE_ADDRESS", "HEARTBEAT_", "STATE_DIRECTORY", "RUNTIME_DIRECTORY",
-                     "NOTIFY_SOCKET", "WATCHDOG_")
+                     "NOTIFY_SOCKET", "WATCHDOG_", "ETCD_")
 
 
 def minutes(text: str) -> str:
@@ -37,6 +37,7 @@ def read_arguments() -> argparse.Namespace:
     parser.add_argument("--dir", type=pathlib.Path, metavar="FOLDER",
                         help="For state and logs; by default caf-node-demo-UID in the temporary folder")
     parser.add_argument("--seed", type=int, default=1, metavar="N", help="Of the simulator's market")
+    parser.add_argument("--etcd", action="store_true", help="Keep the cluster's log in an etcd that the demo starts")
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--nodes", type=node_count, metavar="N", help="1 to 15, over three regions; by default 3")
     mode.add_argument("--smoke", action="store_true",
@@ -44,6 +45,8 @@ def read_arguments() -> argparse.Namespace:
     for name, what in TIMED_SCRIPTS.items():
         mode.add_argument(f"--{name}", dest=name, type=minutes, metavar="MINUTES", help=f"Unattended: {what}")
     arguments = parser.parse_args()
+    if arguments.etcd and chaos_runs(arguments):
+        parser.error("--etcd is for the interactive demo")
     arguments.nodes = arguments.nodes or 3
     return arguments
 

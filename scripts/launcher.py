@@ -21,6 +21,7 @@ import urllib.request
 import demo_cluster
 import demo_options
 import demo_paths
+import local_etcd
 
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 WATCHED = {signal.SIGCHLD, signal.SIGINT, signal.SIGTERM, signal.SIGHUP}
@@ -150,6 +151,8 @@ class launch:
         self.arguments = arguments
         self.bin = arguments.bin.resolve()
         self.parts = []
+        self.helpers = HELPERS
+        self.node_environment = dict(demo_cluster.ENVIRONMENT)
         is_installed = arguments.libexec and not (self.bin / "demo-shim").exists()
         self.shim = (arguments.libexec if is_installed else self.bin) / "demo-shim"
 
@@ -199,6 +202,16 @@ class launch:
             *exchange.settings], log=self.fresh_log(name))
         self.wait_for(sim, f"http://127.0.0.1:{control}/status")
 
+    def start_etcd(self):
+        """One member. Its ports are not etcd's usual ones, which may be those of a real one."""
+        if not (program := local_etcd.find_program()):
+            raise broken_start("--etcd needs the program etcd on the PATH; on Debian: apt install etcd-server")
+        ports = [choose_port(port, "etcd") for port in (7679, 7680)]
+        etcd = local_etcd.LocalEtcd(program, self.folder / "state", ports)
+        self.helpers += 1
+        self.wait_for(self.start("etcd", etcd.command(0), log=self.fresh_log("etcd")), f"{etcd.urls[0]}/health")
+        self.node_environment.update(etcd.node_environment())
+
     def start_shim(self):
         """Gives, for each node, the ports that lead to the exchanges from as far away as the node's region is."""
         words = self.cluster.shim_arguments([port for port, _ in self.simulators.values()])
@@ -211,7 +224,7 @@ class launch:
         for number, name in enumerate(self.nodes):
             control = self.control if number == 0 else self.page if name == self.nodes[-1] else 0
             node = self.start(name, self.cluster.node_command(number, exchange_ports[number], control),
-                              log=self.fresh_log(name), environment=demo_cluster.ENVIRONMENT)
+                              log=self.fresh_log(name), environment=self.node_environment)
             if control:
                 self.wait_for(node, f"http://127.0.0.1:{control}/livez")
             if number == 0:  # over TCP one may only look
@@ -325,6 +338,8 @@ class launch:
         for exchange, ports in self.simulators.items():
             self.start_simulator(exchange, *ports)
         self.cluster.prepare()
+        if self.arguments.etcd:
+            self.start_etcd()
         self.start_nodes(self.start_shim())
         self.make_link()
         self.announce()
@@ -353,7 +368,7 @@ class launch:
 
     def stop(self):
         clean = True
-        for each in self.parts[HELPERS:]:  # together, so that no node leaves its orders to another
+        for each in self.parts[self.helpers:]:  # together, so that no node leaves its orders to another
             each.ask_to_stop()
         for each in reversed(self.parts):  # the nodes before the shim and the exchanges
             clean = each.stop() and clean
