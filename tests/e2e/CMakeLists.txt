@@ -100,6 +100,6 @@ add_test(NAME chaos_worlds COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE
                                    --bin $<TARGET_FILE_DIR:caf-chaos>)
 set_tests_properties(chaos_runner chaos_worlds PROPERTIES LABELS "e2e;full" TIMEOUT 600)
 include(market_data.cmake)
-foreach(part IN ITEMS pool_changes setup backup remote_chaos demo cluster_config egress venues)
+foreach(part IN ITEMS pool_changes setup backup remote_chaos demo cluster_config egress venues etcd)
   include(${part}.cmake OPTIONAL)
 endforeach()

@@ -7,6 +7,13 @@ cafnode_test(cluster_tests
 # Agents with CAF's real broker, in virtual time.
 cafnode_test(agent_tests PRECOMPILED caf SOURCES agent_test.cpp log_desk_test.cpp DEPS cafnode::chaos_life LABELS unit)
 
+# Both backends of the log; etcd is the model here, and real in the test etcd_contract.
+cafnode_test(log_tests
+  SOURCES log/contract_test.cpp log/etcd_log_test.cpp log/etcd_model_test.cpp log/etcd_service.cpp
+          log/gateway_json_test.cpp log/log_group.cpp
+  DEPS cafnode::master cafnode::chaos_etcd cafnode::etcd_gateway
+  LABELS unit)
+
 # A program without sanitizers cannot load a library that has them: there all three are the example in C.
 set(language python)
 if(CAFNODE_SANITIZE)

@@ -1,0 +1,237 @@
+#!/usr/bin/env python3
+"""The log on three real etcd members: its contract, what an operator does and gets wrong, and the pools' chaos."""
+import itertools
+import os
+import pathlib
+import shutil
+import signal
+import subprocess
+import tempfile
+import time
+
+import real_processes
+from etcd_rig import MEMBERS, Etcd, need_etcd, nodes_on
+from master import end, ends_with, says
+from real_cluster import ALL, FRANKFURT, ROOT, SINGAPORE, TOKYO
+from real_processes import check, expect, wait_for
+
+real_processes.PATIENCE_SECONDS = 60
+
+SCRIPTS = ("pool-smoke", "pool-lose-a-node", "pool-lose-the-master", "pool-lose-a-region", "pool-lose-a-connection",
+           "pool-lose-an-actor", "pool-moves")
+
+
+def contract(_binaries, _):
+    with Etcd() as etcd:
+        ports = " ".join(map(str, etcd.plan.client_ports))
+        done = subprocess.run([os.environ["CAFNODE_LOG_TESTS"], "--test-case-exclude=*embedded*"],
+                              env={**os.environ, "CAFNODE_TEST_ETCD_PORTS": ports})
+        expect(done.returncode == 0, "the log's tests pass on real members")
+        expect(etcd.control("get", "--prefix", "--keys-only", "/test-"), "they have used them")
+
+
+def doctor(cluster):
+    environment = {**os.environ, "CAF_NODE_CLUSTER_IDENTITY": str(cluster.plan.folder / f"{TOKYO}.pem")}
+    return subprocess.run([cluster.plan.binaries / "cafctl", "doctor", "--config", cluster.plan.folder / "pool.yaml"],
+                          capture_output=True, text=True, env=environment).stdout
+
+
+def operator(binaries, _):
+    with Etcd() as etcd, nodes_on(binaries, etcd) as cluster:
+        cluster.start_all()
+        cluster.place(TOKYO, "a")
+        says(cluster, TOKYO, "status", "etcd at http://127.0.0.1", "below /caf-node/here/", "takeover")
+        says(cluster, SINGAPORE, "log status", "on etcd", "a write takes", FRANKFURT)
+        expect('"backend":"etcd"' in cluster.call(TOKYO, "GET", "/api/v1/master")[1], "the API names the backend")
+        expect(doctor(cluster).count("a takeover costs") == 3, f"the doctor asks each member: {doctor(cluster)}")
+        expect(not (cluster.plan.folder / TOKYO / "log").exists(), "a node keeps no log")
+        ends_with(cluster, TOKYO, f"master transfer {SINGAPORE}", 0, SINGAPORE)
+        says(cluster, TOKYO, "master explain", "whose claim etcd commits")
+        expect("do not vote" in cluster.ask(TOKYO, "node", "demote", FRANKFURT)[1], "there are no voters to change")
+        end(cluster, SINGAPORE)
+        cluster.place(TOKYO, "b")
+        wait_for("each order rests once", lambda: len(cluster.book()) == 2)
+        cluster.kill_all()
+        for name in ALL:
+            shutil.rmtree(cluster.plan.folder / name)
+        cluster.start_all()
+        says(cluster, FRANKFURT, "order show b", "50000")
+
+
+def rests_without_master(cluster, words):
+    """Resting orders stay, nothing new is taken, and a cancel leaves."""
+    before = cluster.book()
+    says(cluster, TOKYO, "status", "no master is known", words)
+    for name in ALL:
+        says(cluster, name, "status", "no master is known")
+    code, said = cluster.ask(TOKYO, *"order place --id refused quotes buy 10 BTC-PERPETUAL --price 40000".split())
+    expect(code != 0 and cluster.book() == before, f"no order is taken, and none is lost: {said}")
+    cluster.ask(cluster.owner, "order", "cancel", "a")
+    wait_for("the cancel leaves", lambda: len(cluster.book()) == len(before) - 1)
+
+
+def trade(cluster):
+    cluster.start_all()
+    cluster.place(TOKYO, "a", "quotes-1")
+    cluster.place(TOKYO, "b", "quotes-2")
+    cluster.owner = cluster.where(TOKYO)["quotes-1"]
+
+
+def outage(binaries, _):
+    with Etcd() as etcd, nodes_on(binaries, etcd) as cluster:
+        trade(cluster)
+        etcd.kill(*MEMBERS)
+        rests_without_master(cluster, "etcd does not answer")
+        kept = cluster.book()
+        time.sleep(float(os.environ.get("CAFNODE_OUTAGE_SECONDS", "120")))  # the length of the fault
+        expect(cluster.book() == kept, "the order has rested all the time")
+        for number in MEMBERS:
+            etcd.start(number)
+        cluster.place(SINGAPORE, "c")
+        says(cluster, FRANKFURT, "order show a", "cancelled")
+        expect(len(cluster.book()) == 2 and set(kept) < set(cluster.book()), "it has kept its place")
+
+
+def quota(binaries, _):
+    with Etcd("--quota-backend-bytes=4000000") as etcd, nodes_on(binaries, etcd) as cluster:
+        trade(cluster)
+        wait_for("etcd is full", lambda: "space exceeded" in etcd.try_control("put", "/other", "x" * 120_000).stderr)
+        rests_without_master(cluster, "alarm disarm")
+        etcd.compact()
+        etcd.control("defrag")
+        etcd.control("alarm", "disarm")
+        cluster.place(SINGAPORE, "c")
+        expect(len(cluster.book()) == 2, cluster.book())
+
+
+def restore_of_etcd(binaries, _):
+    with Etcd() as etcd, nodes_on(binaries, etcd) as cluster:
+        trade(cluster)
+        etcd.control("snapshot", "save", etcd.folder / "snapshot", members=[0])
+        before = cluster.json(TOKYO, "log put user/after yes")
+        says(cluster, SINGAPORE, f"log watch --after {before['revision'] - 1}", "user/after")
+        etcd.restore(etcd.folder / "snapshot")
+        rests_without_master(cluster, "etcd has lost a part of the log")
+        ends_with(cluster, SINGAPORE, "log recover", 2, "writes its copy")
+        ends_with(cluster, SINGAPORE, "log recover --accept-loss", 0)
+        says(cluster, FRANKFURT, "log get user/after", "yes")
+        wait_for("the pool's orders are given up", lambda: not cluster.book())
+        cluster.place(TOKYO, "c")
+
+
+def change_of_backend(binaries, _):
+    with Etcd() as etcd, nodes_on(binaries, None) as cluster:
+        folder = cluster.plan.folder
+        trade(cluster)
+        for number, backend, refusal in ((1, etcd, "holds an embedded log"), (2, None, "this node's log is on etcd")):
+            ends_with(cluster, TOKYO, f"log put user/{number} kept", 0)
+            ends_with(cluster, SINGAPORE, f"backup save {folder}/{number}.backup", 0)
+            cluster.kill_all()
+            cluster.use(backend)
+            cluster.refuses_to_start(TOKYO, refusal)
+            for name in ALL:
+                shutil.rmtree(folder / name)
+            target = f"--state {folder / TOKYO} --name {TOKYO}"
+            ends_with(cluster, TOKYO, f"backup restore {folder}/{number}.backup {target}", 0)
+            cluster.start_all()
+            says(cluster, FRANKFURT, "log status", "etcd at" if backend else "embedded")
+            says(cluster, FRANKFURT, "log watch", *(f"user/{each + 1}" for each in range(number)))
+            says(cluster, FRANKFURT, "order show a", "50000")
+            cluster.place(FRANKFURT, f"new-{number}")
+            expect((folder / TOKYO / "log").exists() != bool(backend), "only an embedded log stays in the folder")
+
+
+def make_certificates(folder):
+    def openssl(name, subject, *more):
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
+                        "-keyout", f"{name}.key", "-out", f"{name}.crt", "-subj", subject, *more],
+                       cwd=folder, check=True, capture_output=True)
+    openssl("ca", "/O=test CA")
+    openssl("other-ca", "/O=another CA")
+    for name in ("member", "client"):
+        openssl(name, f"/O={name}", "-CA", "ca.crt", "-CAkey", "ca.key", "-addext", "subjectAltName=IP:127.0.0.1",
+                "-addext", "basicConstraints=CA:FALSE")
+
+
+def tls_and_login(binaries, _):
+    with tempfile.TemporaryDirectory() as own:
+        at = pathlib.Path(own)
+        make_certificates(at)
+        with Etcd(f"--cert-file={at}/member.crt", f"--key-file={at}/member.key", f"--trusted-ca-file={at}/ca.crt",
+                  "--client-cert-auth", scheme="https",
+                  client_flags=(f"--cacert={at}/ca.crt", f"--cert={at}/client.crt", f"--key={at}/client.key")) as etcd:
+            for line in ("user add root:root", "user grant-role root root", "user add node:pass-7f3a", "role add node",
+                         "role grant-permission --prefix node readwrite /caf-node/here/", "user grant-role node node",
+                         "auth enable"):
+                etcd.control(*line.split())
+            os.environ.update(RIGHT="pass-7f3a", WRONG="pass-0000")
+            good = (f", username: node, password: {{from: env, name: RIGHT}}, "
+                    f"tls: {{ca_file: {at}/ca.crt, certificate: {at}/client.crt, key: {at}/client.key}}")
+            with nodes_on(binaries, etcd) as cluster:
+                wrong_settings(cluster, etcd, good)
+                cluster.use(etcd, good)
+                cluster.start_all()
+                cluster.place(TOKYO, "a")
+                for number in MEMBERS:  # a member forgets its tokens
+                    etcd.kill(number)
+                    etcd.start(number)
+                    cluster.place(TOKYO, f"after-{number}")
+                expect(all("pass-" not in cluster.log(name) for name in ALL), "no password is logged")
+
+
+def wrong_settings(cluster, etcd, good):
+    for old, new, words in (("RIGHT", "WRONG", "invalid user ID or password"),
+                            ("/ca.crt", "/other-ca.crt", "certificate"),
+                            (", username", ", prefix: /not/ours, username", "permission denied")):
+        cluster.use(etcd, good.replace(old, new))
+        cluster.start(TOKYO)
+        says(cluster, TOKYO, "status", "no master is known", words)
+        expect(words in doctor(cluster), doctor(cluster))
+        cluster.kill_all()
+    for more, endpoints, words in ((good.replace("RIGHT", "UNSET"), None, "UNSET"),
+                                   (good, "http://127.0.0.1:1", "https://"),
+                                   ("", "'127.0.0.1:2379/v3'", "more than a host"), (", username: node", None, "both")):
+        cluster.use(etcd, more, endpoints)
+        cluster.refuses_to_start(TOKYO, words)
+    cluster.use(etcd, "", cluster.market.control)
+    cluster.start(TOKYO)
+    says(cluster, TOKYO, "status", "etcd does not answer", "no JSON gateway")
+    cluster.kill_all()
+
+
+def disturb(etcd, faults, runner):
+    """Until the runner ends. The pauses are the lengths of the faults, and of the calm between them."""
+    def ends_within(seconds):
+        try:
+            return runner.wait(seconds) is not None
+        except subprocess.TimeoutExpired:
+            return False
+    struck = 0
+    while not ends_within(3):
+        kind, offset = next(faults)
+        number = (wait_for("etcd has a leader", etcd.leader)[0] + offset) % len(MEMBERS)
+        etcd.kill(number) if kind == "kill" else etcd.processes[number].send_signal(signal.SIGSTOP)
+        ends_within(1.5)
+        etcd.start(number) if kind == "kill" else etcd.processes[number].send_signal(signal.SIGCONT)
+        etcd.await_health()
+        etcd.compact()
+        struck += 1
+    return struck
+
+
+def chaos_scripts(binaries, _):
+    faults = itertools.cycle(itertools.product(("kill", "freeze"), (0, 1, 2)))
+    with Etcd("--heartbeat-interval=30", "--election-timeout=300") as etcd:
+        for script in os.environ.get("CAFNODE_ETCD_SCRIPTS", "").split() or SCRIPTS:
+            environment = {**os.environ, **etcd.plan.node_environment(), "CAF_NODE_CLUSTER_ETCD_PREFIX": f"/{script}"}
+            with subprocess.Popen([binaries / "caf-chaos", "run", ROOT / "conf/chaos" / f"{script}.yaml", "--no-color"],
+                                  env=environment) as runner:
+                struck = disturb(etcd, faults, runner)
+            print(f"{script}: ended with {runner.returncode} beside {struck} faults of etcd", flush=True)
+            expect(runner.returncode == 0 and struck > 0, f"{script} passes")
+            expect(etcd.control("get", "--keys-only", f"/{script}/head"), "its log was on etcd")
+
+
+if __name__ == "__main__":
+    need_etcd()
+    check("etcd", [contract, operator, outage, quota, restore_of_etcd, change_of_backend, tls_and_login, chaos_scripts])
