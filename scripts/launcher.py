@@ -277,6 +277,8 @@ class launch:
         say(f"ports          control API {self.control}, gateway {self.cluster.gateway_ports[0]}")
         say("simulators     " + ", ".join(f"{each.title} {port} and {control}"
                                           for each, (port, control) in self.simulators.items()))
+        if self.arguments.etcd:
+            say(f"etcd           {self.node_environment['CAF_NODE_CLUSTER_ETCD_ENDPOINTS']}")
         say(f"logs in        {demo_paths.shown(self.folder / 'log')}")
         say()
 

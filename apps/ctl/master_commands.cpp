@@ -74,7 +74,9 @@ exit_code recover_log(const options& chosen, bool accepts_loss) {
     return fail(chosen,
                 {exit_code::usage, "not_confirmed",
                  "nothing was done. With --accept-loss: " + text_at(said.value(), "/text"),
-                 "make sure first that they are switched off, and stay so until their folder `log` is removed"});
+                 text_at(said.value(), "/text").find("etcd") != std::string::npos
+                     ? "leave the nodes running; `cafctl log status` on each shows how far its copy goes"
+                     : "make sure first that they are switched off, and stay so until their folder `log` is removed"});
   return tell_answer(chosen, said, "{text}\n");
 }
 

@@ -50,7 +50,7 @@ void add_log(CLI::App& app, line& said) {
   watch->add_option("--after", wanted.after, "Resume behind this revision")->check(check_sequence);
   watch->add_flag("-f,--follow", wanted.follow, "And what changes from now on");
   add(
-      *log, "recover", "Most voters are lost for ever: go on with this node's copy",
+      *log, "recover", "Most voters are lost for ever, or etcd has lost data: go on with this node's copy",
       [](const line& with) { return recover_log(with.chosen, with.sure); }, said)
       ->add_flag("--accept-loss", said.sure, "Do it; without, it says what may be lost");
 }

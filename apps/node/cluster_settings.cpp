@@ -1,5 +1,6 @@
 #include "apps/node/cluster_settings.hpp"
 
+#include "apps/etcd/etcd_access.hpp"
 #include "apps/node/own_machine.hpp"
 #include "conf/loopback.hpp"
 #include "runtime/cluster/cluster_board.hpp"
@@ -51,6 +52,13 @@ std::optional<std::string> why_not_insecure(const conf::cluster_config& where) {
 } // namespace
 
 std::optional<std::string> why_no_cluster(const conf::node_config& config, bool is_insecure) {
+  if (config.cluster.log == conf::log_backend::etcd) {
+    if (const auto access = etcd_access_of(config.cluster.etcd, {}); !access)
+      return access.fault();
+    if (!is_insecure && config.cluster.identity.empty())
+      return "`cluster.log: etcd` needs a cluster: give the node a certificate (--cluster-identity), or --insecure-dev "
+             "for a trial on this machine";
+  }
   if (is_insecure) {
     auto wrong = why_not_insecure(config.cluster);
     return wrong ? wrong : why_not_reached(config);

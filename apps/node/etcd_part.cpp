@@ -67,6 +67,12 @@ open_etcd_log(cluster::log_inputs inputs, const conf::cluster_config& config, co
     etcd.restored = std::move(restored).value();
     if (etcd.restored)
       etcd.on_restored = [folder] { remove_restored(folder); };
+    std::string before;
+    std::getline(std::ifstream{marker_in(state_folder)}, before);
+    if (!before.empty() && before != etcd.prefix)
+      return base::failure{"this node's log is below " + before + " in etcd, and cluster.etcd.prefix is " +
+                           etcd.prefix + ". A log moves by backup and restore; to correct a wrong prefix, remove " +
+                           marker_in(state_folder).string()};
     std::ofstream{marker_in(state_folder)} << etcd.prefix << '\n';
   }
   etcd.client = cluster::etcd_gateway::make_client(std::move(access).value().client);

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """The log on three real etcd members: its contract, what an operator does and gets wrong, and the pools' chaos."""
+import concurrent.futures
 import itertools
 import os
 import pathlib
@@ -52,6 +53,9 @@ def operator(binaries, _):
         cluster.place(TOKYO, "b")
         wait_for("each order rests once", lambda: len(cluster.book()) == 2)
         cluster.kill_all()
+        cluster.use(etcd, ", prefix: /elsewhere")
+        cluster.refuses_to_start(TOKYO, "is below /caf-node/here/")
+        cluster.use(etcd)
         for name in ALL:
             shutil.rmtree(cluster.plan.folder / name)
         cluster.start_all()
@@ -113,7 +117,8 @@ def restore_of_etcd(binaries, _):
         etcd.restore(etcd.folder / "snapshot")
         rests_without_master(cluster, "etcd has lost a part of the log")
         ends_with(cluster, SINGAPORE, "log recover", 2, "writes its copy")
-        ends_with(cluster, SINGAPORE, "log recover --accept-loss", 0)
+        ends_with(cluster, SINGAPORE, "log recover --accept-loss", 0, "is recovered")
+        wait_for("the alarm", lambda: "orders_given_up" in cluster.log(SINGAPORE))
         says(cluster, FRANKFURT, "log get user/after", "yes")
         wait_for("the pool's orders are given up", lambda: not cluster.book())
         cluster.place(TOKYO, "c")
@@ -184,10 +189,13 @@ def wrong_settings(cluster, etcd, good):
                             ("/ca.crt", "/other-ca.crt", "certificate"),
                             (", username", ", prefix: /not/ours, username", "permission denied")):
         cluster.use(etcd, good.replace(old, new))
+        (cluster.plan.folder / TOKYO / "log-on-etcd").unlink(missing_ok=True)
         cluster.start(TOKYO)
         says(cluster, TOKYO, "status", "no master is known", words)
         expect(words in doctor(cluster), doctor(cluster))
         cluster.kill_all()
+    expect("invalid user ID or password" in cluster.log(TOKYO), "the node's log has a refusal, too")
+    (cluster.plan.folder / TOKYO / "log-on-etcd").unlink()
     for more, endpoints, words in ((good.replace("RIGHT", "UNSET"), None, "UNSET"),
                                    (good, "http://127.0.0.1:1", "https://"),
                                    ("", "'127.0.0.1:2379/v3'", "more than a host"), (", username: node", None, "both")):
@@ -199,33 +207,36 @@ def wrong_settings(cluster, etcd, good):
     cluster.kill_all()
 
 
+def strike(etcd, kind, number):
+    etcd.kill(number) if kind == "kill" else etcd.processes[number].send_signal(signal.SIGSTOP)
+    time.sleep(0.8)  # the length of the fault
+    etcd.start(number) if kind == "kill" else etcd.processes[number].send_signal(signal.SIGCONT)
+    etcd.await_health()
+    etcd.compact()
+
+
 def disturb(etcd, faults, runner):
-    """Until the runner ends. The pauses are the lengths of the faults, and of the calm between them."""
-    def ends_within(seconds):
-        try:
-            return runner.wait(seconds) is not None
-        except subprocess.TimeoutExpired:
-            return False
-    struck = 0
-    while not ends_within(3):
-        kind, offset = next(faults)
-        number = (wait_for("etcd has a leader", etcd.leader)[0] + offset) % len(MEMBERS)
-        etcd.kill(number) if kind == "kill" else etcd.processes[number].send_signal(signal.SIGSTOP)
-        ends_within(1.5)
-        etcd.start(number) if kind == "kill" else etcd.processes[number].send_signal(signal.SIGCONT)
-        etcd.await_health()
-        etcd.compact()
-        struck += 1
-    return struck
+    """Any member while the script waits, and a follower with its faults: a script aims at a master that is there."""
+    struck, striking = 0, None
+    with concurrent.futures.ThreadPoolExecutor(1) as worker:
+        for line in runner.stdout:
+            print(line, end="")
+            is_waiting = "waits for" in line
+            if (is_waiting or " fault " in line) and (striking is None or striking.done() and not striking.result()):
+                kind, offset = next(faults) if is_waiting else ("kill", 1)
+                number = (wait_for("etcd has a leader", etcd.leader)[0] + offset) % len(MEMBERS)
+                striking = worker.submit(strike, etcd, kind, number)
+                struck += 1
+    return struck if striking and not striking.result() else 0
 
 
 def chaos_scripts(binaries, _):
-    faults = itertools.cycle(itertools.product(("kill", "freeze"), (0, 1, 2)))
+    faults = itertools.cycle((("kill", 0), ("freeze", 0), ("freeze", 1), ("kill", 2), ("freeze", 2)))
     with Etcd("--heartbeat-interval=30", "--election-timeout=300") as etcd:
         for script in os.environ.get("CAFNODE_ETCD_SCRIPTS", "").split() or SCRIPTS:
             environment = {**os.environ, **etcd.plan.node_environment(), "CAF_NODE_CLUSTER_ETCD_PREFIX": f"/{script}"}
             with subprocess.Popen([binaries / "caf-chaos", "run", ROOT / "conf/chaos" / f"{script}.yaml", "--no-color"],
-                                  env=environment) as runner:
+                                  env=environment, stdout=subprocess.PIPE, text=True) as runner:
                 struck = disturb(etcd, faults, runner)
             print(f"{script}: ended with {runner.returncode} beside {struck} faults of etcd", flush=True)
             expect(runner.returncode == 0 and struck > 0, f"{script} passes")

@@ -21,9 +21,10 @@ namespace {
 namespace etcd = consensus::etcd;
 
 constexpr std::size_t answer_bytes_max = std::size_t{32} << 20U;
-constexpr std::chrono::seconds login_timeout{2};
-constexpr std::chrono::seconds login_pause{1};    // after a refusal: each try costs etcd 100 ms of a core
-constexpr std::chrono::minutes token_lifetime{2}; // etcd's is five by default
+constexpr std::chrono::seconds login_timeout_min{2};
+constexpr std::chrono::seconds login_timeout_max{16}; // a busy etcd goes on with logins that were given up
+constexpr std::chrono::seconds login_pause{1};        // after a refusal: each try costs etcd 100 ms of a core
+constexpr std::chrono::minutes token_lifetime{2};     // etcd's is five by default
 constexpr std::chrono::seconds watch_dial_timeout{1};
 
 class gateway_client final : public etcd::client {
@@ -76,9 +77,10 @@ private:
 
   void log_in() {
     is_logging_in_ = true;
-    post<std::string>("/v3/auth/authenticate", login_json(options_.username, options_.password.reveal()), login_timeout,
-                      read_token, [this](answer<std::string> token) {
+    post<std::string>("/v3/auth/authenticate", login_json(options_.username, options_.password.reveal()),
+                      login_timeout_, read_token, [this](answer<std::string> token) {
                         is_logging_in_ = false;
+                        login_timeout_ = token ? login_timeout_min : std::min(2 * login_timeout_, login_timeout_max);
                         const bool is_refused = !token && token.fault().is == etcd::failure::kind::denied;
                         login_due_ = base::clock::now() + (token        ? token_lifetime
                                                            : is_refused ? login_pause
@@ -166,9 +168,10 @@ private:
   std::unique_ptr<net::http_ask> watch_;
   base::secret token_;
   bool is_logging_in_ = false;
+  std::chrono::seconds login_timeout_ = login_timeout_min;
   base::time_point login_due_{};
   std::optional<etcd::failure> login_failure_;
-  std::vector<next_step> awaiting_login_; // for `login_timeout` at most
+  std::vector<next_step> awaiting_login_; // for `login_timeout_` at most
   std::thread thread_;                    // last: it uses all of the above
 };
 

@@ -151,7 +151,7 @@ std::string login_json(std::string_view name, std::string_view password) {
 etcd::failure read_error(int status, std::string_view body) {
   if (status == 404)
     return {etcd::failure::kind::unreachable,
-            "it has no JSON gateway (404); etcd 3.4 with a configuration file needs enable-grpc-gateway"};
+            "it has no JSON gateway (404): this is no client port, or etcd 3.4 lacks enable-grpc-gateway"};
   boost::system::error_code ignored;
   const auto said = json::parse(body, ignored);
   for (const auto* pointer : {"/message", "/error/message", "/error"})

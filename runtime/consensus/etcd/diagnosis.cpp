@@ -59,6 +59,10 @@ std::string diagnosis::trouble() const {
     return why;
   if (shared.is_full)
     return std::string{quota_advice};
+  if (shared.last_failure && shared.last_failure->is == failure::kind::denied)
+    return outage();
+  if (shared.last_failure && mirror.state() == mirror_state::unread)
+    return "etcd has not answered since this node started: `cafctl doctor` tries each of cluster.etcd.endpoints";
   if (const auto* other = peers.stranger(mirror.top().name))
     return describe_stranger(*other, peers.policy());
   if (mirror.lacks_compaction())

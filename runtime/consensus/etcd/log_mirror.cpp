@@ -98,7 +98,9 @@ void log_mirror::take_content(const prefix_content& found, mirror_state verdict)
     return;
   }
   if (is_newer) {
-    replacements_ += has_log() && found.top->name != top_.name ? 1 : 0;
+    // Whoever has read the same values goes on, and so sees the leap and reports it.
+    if (has_log() && found.top->name != top_.name && !differing_keys(found.values, values_.all()).empty())
+      ++replacements_;
     top_ = *found.top;
     values_ = value_table{found.values, top_.at.index};
   }

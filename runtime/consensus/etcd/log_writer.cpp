@@ -103,7 +103,7 @@ time_point log_writer::turn() {
   return std::min(renew_due_, std::max(barrier_, pulsed_ + pulse_every));
 }
 
-/// Several may be under way; one that takes longer than a lease is of no use.
+/// Several may be under way. One is given up after half a lease, so that another member can still save it.
 void log_writer::renew() {
   const auto sent = shared_.now();
   const auto lease = shared_.who.limits.lease;
@@ -111,7 +111,7 @@ void log_writer::renew() {
   transaction wanted{{fence_}, {shared_.keys.barrier()}};
   if (CAFNODE_MUTANT(etcd_renewal_unfenced))
     wanted.conditions.clear();
-  calls_.transact(std::move(wanted), lease, [this, sent](const outcome& answer) {
+  calls_.transact(std::move(wanted), lease / 2, [this, sent](const outcome& answer) {
     if (answer && answer.value().has_succeeded)
       confirmed_ = std::max(confirmed_, sent);
     else if (answer)

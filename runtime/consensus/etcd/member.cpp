@@ -105,7 +105,9 @@ void member::recover(bool is_meant, on_answer answered) {
     return answered({fate::refused, witness->node + " has a newer log: ask that node"});
   if (!is_meant)
     return answered({fate::done, diagnosis_.recovery(), epoch()});
-  imports_.recover(diagnosis_.recovery(), std::move(answered));
+  imports_.recover("the log is recovered, and the orders of pools are given up. Check `cafctl order ls` and "
+                   "`cafctl position ls`, and repeat recent changes of keys, limits and halts",
+                   std::move(answered));
 }
 
 // -- time -------------------------------------------------------------------------------------------------------------
