@@ -170,6 +170,30 @@ void add_commits(report& out, const failover_options& options) {
   }
 }
 
+/// Ours and the bare client write to the leader of one etcd, in turns, while our nodes run.
+void add_on_etcd(report& out, const std::string& name, const failover_options& options) {
+  if (!etcd_takes_part(options, out))
+    return;
+  const auto etcd = etcd_trio(options.folder, 100);
+  const auto leader = etcd->settle().place;
+  const auto ours = our_trio_on(*etcd, leader, options.folder);
+  if (name == "etcd_sigkill") {
+    out.cases.push_back({name, takeovers(*ours, "sigkill", options.rounds), {}, {}, {{{}, "acting_p99_ms", 500}}});
+    return;
+  }
+  const std::chrono::milliseconds lasts{std::clamp<std::size_t>(30 * options.rounds, 200, 3'000)};
+  const auto own_call = ours->write_call(ours->settle().place);
+  bench_case made{name, {}, {{"bare", {}}}, {{"p50_us", "p50"}, {"p99_us", "p99"}}, {{"bare", "p50", 1.3}}};
+  figures stand_in;
+  std::vector<std::function<void()>> seats{
+      [&] { made.ours = write_load(own_call, 1, lasts); },
+      [&] { made.peers[0].second = write_load(etcd->write_call(leader), 1, lasts); },
+      [&] { stand_in = write_load(etcd->write_call(leader), 1, lasts); }};
+  run_in_drawn_order(seats);
+  made.control = {"bare", stand_in, made.peers[0].second, run_tolerance};
+  out.cases.push_back(std::move(made));
+}
+
 bench_case undisturbed(const std::string& name, const failover_options& options) {
   const auto trio = our_trio(options.folder, {});
   const auto before = trio->settle();
@@ -192,6 +216,8 @@ report run_failover(const failover_options& options) {
     progress(name);
     if (name == "commit")
       add_commits(out, options);
+    else if (name.starts_with("etcd_"))
+      add_on_etcd(out, name, options);
     else if (name == "idle" || name == "busy")
       out.cases.push_back(undisturbed(name, options));
     else if (name == "continents")

@@ -5,7 +5,8 @@
 namespace cafnode::bench {
 
 struct failover_options {
-  std::vector<std::string> cases{"sigkill", "sigstop", "partition", "continents", "commit", "idle", "busy"};
+  std::vector<std::string> cases{"sigkill", "sigstop", "partition",   "continents",  "commit",
+                                 "idle",    "busy",    "etcd_commit", "etcd_sigkill"};
   std::size_t rounds = 100;        // a fifth of them between continents
   std::size_t idle_seconds = 20;   // in which nobody is to take over
   std::string folder = "/var/tmp"; // on the disk that is to be measured

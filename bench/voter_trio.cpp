@@ -28,7 +28,8 @@ json::value fetch_json(net::http_call call) {
 
 class our_voters final : public voter_trio {
 public:
-  our_voters(const std::string& above, std::optional<chaos::distances> apart) : voter_trio{above} {
+  our_voters(const std::string& above, std::optional<chaos::distances> apart, const std::string& etcd_endpoints = {})
+      : voter_trio{above} {
     look_every_ = std::chrono::milliseconds{80}; // a master says by itself since when it acts
     chaos::world_plan plan;
     plan.cluster = {apart.value_or(chaos::distances::none), 1};
@@ -54,6 +55,8 @@ public:
       node.control.port = 0;
       node.control.socket = path_of(place) + ".sock";
       chaos::put_behind_shim(node, place, folder_.path());
+      node.cluster.etcd.endpoints = etcd_endpoints;
+      node.cluster.log = etcd_endpoints.empty() ? conf::log_backend::embedded : conf::log_backend::etcd;
       if (!apart)
         std::tie(node.cluster.advertise, node.cluster.seeds) = std::pair{"", seeds};
       std::ofstream{path_of(place) + ".yaml"} << conf::print_config(file, false);
@@ -223,6 +226,10 @@ voter_trio::reign voter_trio::await_successor(const reign& before) {
 
 std::unique_ptr<voter_trio> our_trio(const std::string& folder, std::optional<chaos::distances> apart) {
   return std::make_unique<our_voters>(folder, apart);
+}
+
+std::unique_ptr<voter_trio> our_trio_on(const voter_trio& etcd, std::size_t member, const std::string& folder) {
+  return std::make_unique<our_voters>(folder, std::nullopt, fmt::format("127.0.0.1:{}", etcd.write_call(member).port));
 }
 
 bool has_etcd() {

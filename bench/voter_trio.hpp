@@ -65,6 +65,10 @@ private:
 /// With their logs below `folder`. With distances, even `none`, the shim is between them, and they can be cut.
 [[nodiscard]] std::unique_ptr<voter_trio> our_trio(const std::string& folder, std::optional<chaos::distances> apart);
 
+/// With their log on that member of etcd.
+[[nodiscard]] std::unique_ptr<voter_trio> our_trio_on(const voter_trio& etcd, std::size_t member,
+                                                      const std::string& folder);
+
 [[nodiscard]] bool has_etcd();
 
 /// Null: it is not installed. Its election timeout is ten heartbeats.
