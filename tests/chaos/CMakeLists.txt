@@ -69,6 +69,7 @@ set_tests_properties(some_pools PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(lives_of_pools pool_mutants lives lives_of_clusters lives_of_three lives_of_logs long_life
   PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 add_test(NAME some_etcd COMMAND caf-chaos etcd --seeds 20)
+add_test(NAME etcd_claim_not_seen COMMAND caf-chaos etcd --first 661 --seeds 1)
 add_test(NAME many_etcd COMMAND caf-chaos etcd --seeds 1000)
 add_test(NAME etcd_mutants COMMAND caf-chaos etcd --mutants)
 set_tests_properties(some_etcd PROPERTIES LABELS chaos TIMEOUT 600)

@@ -169,6 +169,8 @@ bool log_mirror::take_head(const key_value& stored, std::span<const key_value> e
   if (!next || next->format > latest_format || next->name != top_.name ||
       (next->sequence != top_.sequence + 1 && !CAFNODE_MUTANT(etcd_gap_ignored)))
     return false;
+  if (!master_ || master_->epoch != next->at.term) // the watch has left its claim out
+    return false;
   std::map<log_index, shared_value> written;
   for (const auto& each : events)
     if (auto one = each.key.starts_with(shared_.keys.values) ? read_value(shared_.keys, each) : nullptr)
