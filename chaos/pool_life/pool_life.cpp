@@ -18,7 +18,6 @@
 #include <boost/json.hpp>
 #include <fmt/format.h>
 
-#include <span>
 #include <sstream>
 
 namespace cafnode::chaos {

@@ -114,6 +114,8 @@ async def a_halt_outlives_the_cluster(binaries):
         for name in ALL:
             await (await Socket.open(nodes.url(name), "bot", secret)).refused("halted", "order.place", **BUY)
         nodes.ctl("resume --pool quotes", ALL[2])
+        await eventually("every node has read that", lambda: not any(
+            json.loads(nodes.call(name, "GET", "/api/v1/strategies")[1])["halts"] for name in ALL))
         says(nodes, TOKYO, "key ls", "bot")
         await (await Socket.open(nodes.url(ALL[2]), "bot", secret)).place("b")
 

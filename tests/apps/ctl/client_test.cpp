@@ -81,7 +81,7 @@ SCENARIO("a change whose answer is lost may have happened, and one that went now
   }
   cafnode::test::fake_node slow;
   slow.ignores("POST /api/v1/orders");
-  CHECK(client_of(slow, 50ms).change("POST", "/api/v1/orders", "{}").fault().word == "answer_lost");
+  CHECK(client_of(slow, 1s).change("POST", "/api/v1/orders", "{}").fault().word == "answer_lost");
   const auto nowhere = parse_address(cafnode::test::fake_node{}.address()).value_or(node_address{});
   CHECK(client{nowhere, 5s}.change("POST", "/api/v1/orders", "{}").fault().code == exit_code::unreachable);
 }

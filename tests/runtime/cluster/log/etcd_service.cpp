@@ -33,7 +33,7 @@ public:
   [[nodiscard]] base::moment now() const override { return clock_.now(); }
 
   [[nodiscard]] std::unique_ptr<etcd::client> connect(const std::string& /*node*/) override {
-    std::ranges::rotate(options_.endpoints, options_.endpoints.begin() + 1);
+    std::rotate(options_.endpoints.begin(), options_.endpoints.begin() + 1, options_.endpoints.end());
     return cluster::etcd_gateway::make_client(options_);
   }
 
