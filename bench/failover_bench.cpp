@@ -170,6 +170,16 @@ void add_commits(report& out, const failover_options& options) {
   }
 }
 
+/// The same value in a transaction like ours: two conditions, which hold, and a second put.
+net::http_call fenced_write(net::http_call put) {
+  constexpr std::string_view absent = R"({"key":"bm9uZQ==","result":"EQUAL","target":"MOD","mod_revision":"0"})";
+  constexpr std::string_view head = R"({"key":"aGVhZA==","value":"aGVhZA=="})";
+  put.target = "/v3/kv/txn";
+  put.body = fmt::format(R"({{"compare":[{0},{0}],"success":[{{"request_put":{1}}},{{"request_put":{2}}}]}})", absent,
+                         put.body, head);
+  return put;
+}
+
 /// Ours and the bare client write to the leader of one etcd, in turns, while our nodes run.
 void add_on_etcd(report& out, const std::string& name, const failover_options& options) {
   if (!etcd_takes_part(options, out))
@@ -183,12 +193,14 @@ void add_on_etcd(report& out, const std::string& name, const failover_options& o
   }
   const std::chrono::milliseconds lasts{std::clamp<std::size_t>(30 * options.rounds, 200, 3'000)};
   const auto own_call = ours->write_call(ours->settle().place);
-  bench_case made{name, {}, {{"bare", {}}}, {{"p50_us", "p50"}, {"p99_us", "p99"}}, {{"bare", "p50", 1.3}}};
+  bench_case made{
+      name, {}, {{"bare", {}}, {"put", {}}}, {{"p50_us", "p50"}, {"p99_us", "p99"}}, {{"bare", "p50", 1.3}}};
   figures stand_in;
+  const auto put = etcd->write_call(leader);
+  const auto fenced = fenced_write(put);
   std::vector<std::function<void()>> seats{
-      [&] { made.ours = write_load(own_call, 1, lasts); },
-      [&] { made.peers[0].second = write_load(etcd->write_call(leader), 1, lasts); },
-      [&] { stand_in = write_load(etcd->write_call(leader), 1, lasts); }};
+      [&] { made.ours = write_load(own_call, 1, lasts); }, [&] { made.peers[0].second = write_load(fenced, 1, lasts); },
+      [&] { made.peers[1].second = write_load(put, 1, lasts); }, [&] { stand_in = write_load(fenced, 1, lasts); }};
   run_in_drawn_order(seats);
   made.control = {"bare", stand_in, made.peers[0].second, run_tolerance};
   out.cases.push_back(std::move(made));
