@@ -235,7 +235,7 @@ void push_request::write_version() {
     finish(not_done(config_outcome::not_now,
                     "the cluster's log has not confirmed the version: it may still be rolled out",
                     std::string{status_hint}));
-  } else if (write_due_ <= context_.now().steady) {
+  } else if (context_.is_current() && write_due_ <= context_.now().steady) { // else it was not checked above
     write_due_ = context_.now().steady + write_again_after;
     context_.write({0, std::string{state_key}, encode(with_version(state, version_)), context_.log().state_revision()},
                    [](const auto&) {});
