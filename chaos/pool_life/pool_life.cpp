@@ -74,7 +74,9 @@ public:
     faults_.heal_all();
     if (auto* etcd = world_.etcd()) {
       etcd->heal();
-      verdict_.teeth.insert(etcd->hits().begin(), etcd->hits().end());
+      for (const auto name : etcd_fault_names) // the counters keep only a view of their names
+        if (const auto found = etcd->hits().find(std::string{name}); found != etcd->hits().end())
+          verdict_.teeth[name] = found->second;
     }
     points_.silence();
     if (proxies_)
