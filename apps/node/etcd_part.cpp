@@ -73,7 +73,8 @@ open_etcd_log(cluster::log_inputs inputs, const conf::cluster_config& config, co
       return base::failure{"this node's log is below " + before + " in etcd, and cluster.etcd.prefix is " +
                            etcd.prefix + ". A log moves by backup and restore; to correct a wrong prefix, remove " +
                            marker_in(state_folder).string()};
-    std::ofstream{marker_in(state_folder)} << etcd.prefix << '\n';
+    if (before.empty()) // never rewritten: a crash could leave it empty
+      std::ofstream{marker_in(state_folder)} << etcd.prefix << '\n';
   }
   etcd.client = cluster::etcd_gateway::make_client(std::move(access).value().client);
   return std::unique_ptr<cluster::cluster_log>{std::make_unique<cluster::etcd_log>(std::move(inputs), std::move(etcd))};
