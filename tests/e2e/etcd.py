@@ -60,6 +60,10 @@ def operator(binaries, _):
             shutil.rmtree(cluster.plan.folder / name)
         cluster.start_all()
         says(cluster, FRANKFURT, "order show b", "50000")
+        ends_with(cluster, TOKYO, f"master transfer {SINGAPORE}", 0)
+        end(cluster, TOKYO)
+        end(cluster, SINGAPORE)
+        wait_for("the last node is master", lambda: cluster.ask(FRANKFURT, "log", "put", "user/alone", "yes")[0] == 0)
 
 
 def rests_without_master(cluster, words):
