@@ -2,6 +2,7 @@
 #include "conf/decoder.hpp"
 #include "conf/egress_check.hpp"
 #include "conf/egress_source.hpp"
+#include "conf/etcd_check.hpp"
 #include "conf/loopback.hpp"
 #include "conf/pool_check.hpp"
 #include "conf/scalar.hpp"
@@ -32,6 +33,10 @@ public:
     for (auto faults : {check_control(config.control), check_gateway(config.gateway), check_pools(config)})
       for (auto& fault : faults)
         add(fault.code, fault.path, std::move(fault.message), std::move(fault.hint));
+    if (config.cluster.log == log_backend::etcd)
+      for (auto& fault : check_etcd(config.cluster.etcd))
+        add(fault.code, fault.path, std::move(fault.message), std::move(fault.hint),
+            fault.code == fault_code::missing_key ? severity::warning : severity::error);
     for (std::size_t i = 0; i < config.exchanges.size(); ++i)
       check_exchange(config.exchanges[i], entry_path("exchanges", config.exchanges[i].name, i));
     if (connections_ > connections_total_max)

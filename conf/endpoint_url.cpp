@@ -20,6 +20,16 @@ url_parts split_host_port(std::string_view text) {
   return parts;
 }
 
+std::vector<std::string> split_address_list(std::string_view list) {
+  std::vector<std::string> all;
+  for (auto from = list.find_first_not_of(", "); from != std::string_view::npos;) {
+    const auto to = list.find_first_of(", ", from);
+    all.emplace_back(list.substr(from, to - from));
+    from = list.find_first_not_of(", ", to);
+  }
+  return all;
+}
+
 base::result<url_parts, std::string> split_websocket_url(std::string_view text) {
   constexpr std::string_view separator = "://";
   text = base::trim_blanks(text);

@@ -5,6 +5,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace cafnode::conf {
 
@@ -18,6 +19,9 @@ struct url_parts {
 
 /// Splits `HOST`, `HOST:PORT`, `[IPV6]:PORT` or a bare IPv6 address.
 [[nodiscard]] url_parts split_host_port(std::string_view text);
+
+/// The entries of a list of addresses that has commas or spaces between them.
+[[nodiscard]] std::vector<std::string> split_address_list(std::string_view list);
 
 /// Splits `wss://HOST[:PORT][/PATH]` or `ws://...`; the port is 443 or 80 by default. The error is the rest of a
 /// sentence, and never repeats the URL, which may hold a password.

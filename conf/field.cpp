@@ -220,12 +220,26 @@ std::optional<std::string> location_text(const reading& in) {
   return std::nullopt;
 }
 
+/// A list or one text; none, and a fault, if it holds a login, which would be printed with the configuration.
+std::optional<std::string> etcd_endpoints_text(const reading& in) {
+  std::optional<std::string> text;
+  if (in.node.kind == node_kind::list)
+    text = joined_entries(in, "a list of URLs");
+  else if (const auto* scalar = scalar_of(in, in.node, describe_form(in.of.form)))
+    text = *scalar;
+  if (!text || text->find('@') == std::string::npos)
+    return text;
+  in.fail(fault_code::secret_literal, in.node, "has a user or a password",
+          "they belong in cluster.etcd.username and cluster.etcd.password");
+  return std::nullopt;
+}
+
 /// The text in the one spelling that is stored; none: its fault is noted.
 std::optional<std::string> normalized_text(const reading& in) {
   if (in.node.kind == node_kind::list && in.of.path == "cluster.seeds")
     return joined_entries(in, "a list of HOST:PORT");
-  if (in.node.kind == node_kind::list && in.of.path == "cluster.etcd.endpoints")
-    return joined_entries(in, "a list of URLs");
+  if (in.of.path == "cluster.etcd.endpoints")
+    return etcd_endpoints_text(in);
   if (in.of.form == value_form::location)
     return location_text(in);
   const auto* text = scalar_of(in, in.node, describe_form(in.of.form));

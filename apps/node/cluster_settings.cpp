@@ -2,11 +2,14 @@
 
 #include "apps/etcd/etcd_access.hpp"
 #include "apps/node/own_machine.hpp"
+#include "conf/endpoint_url.hpp"
 #include "conf/loopback.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/members/address.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace cafnode::node {
 
@@ -113,15 +116,7 @@ std::string cluster_name_of(const conf::cluster_config& config) {
 }
 
 std::vector<std::string> seeds_of(const conf::cluster_config& config) {
-  const auto& list = config.seeds;
-  std::vector<std::string> parts;
-  for (std::size_t from = 0; from <= list.size();) {
-    const auto to = std::min(list.find_first_of(", ", from), list.size());
-    if (to > from)
-      parts.push_back(list.substr(from, to - from));
-    from = to + 1;
-  }
-  return parts;
+  return conf::split_address_list(config.seeds);
 }
 
 cluster::member describe(const conf::node_config& config, base::wall_time now, std::uint64_t life_id) {

@@ -14,14 +14,6 @@ namespace {
 
 const observe::channel etcd_channel{"master"};
 
-constexpr std::string_view change_advice =
-    "A cluster changes its backend by `cafctl backup save` and `cafctl backup restore`, and its other nodes begin with "
-    "empty state folders";
-
-std::filesystem::path marker_in(const std::string& state_folder) {
-  return std::filesystem::path{state_folder} / "log-on-etcd";
-}
-
 /// None: the folder holds nothing.
 base::result<std::optional<consensus::etcd::log_content>, std::string>
 restored_in(const std::string& folder, const consensus::participant_options& who) {
@@ -39,7 +31,7 @@ restored_in(const std::string& folder, const consensus::participant_options& who
     return content;
   if (kept.log.last() != kept.log.base() || kept.owner.log.recovered_by != kept.owner.id)
     return base::failure{"cluster.log is etcd, but " + folder + " holds an embedded log. " +
-                         std::string{change_advice}};
+                         std::string{backend_change_advice}};
   content = {{.name = kept.owner.log, .at = kept.log.last(), .sequence = 1}, kept.log.values().all()};
   return content;
 }
@@ -67,14 +59,17 @@ open_etcd_log(cluster::log_inputs inputs, const conf::cluster_config& config, co
     etcd.restored = std::move(restored).value();
     if (etcd.restored)
       etcd.on_restored = [folder] { remove_restored(folder); };
+    const auto marker = etcd_marker_in(state_folder);
     std::string before;
-    std::getline(std::ifstream{marker_in(state_folder)}, before);
+    std::getline(std::ifstream{marker}, before);
     if (!before.empty() && before != etcd.prefix)
       return base::failure{"this node's log is below " + before + " in etcd, and cluster.etcd.prefix is " +
                            etcd.prefix + ". A log moves by backup and restore; to correct a wrong prefix, remove " +
-                           marker_in(state_folder).string()};
-    if (before.empty()) // never rewritten: a crash could leave it empty
-      std::ofstream{marker_in(state_folder)} << etcd.prefix << '\n';
+                           marker.string()};
+    // Never rewritten: a crash could leave it empty.
+    if (before.empty() && !(std::ofstream{marker} << etcd.prefix << '\n' << std::flush))
+      etcd_channel.warn(marker.string() +
+                        " cannot be written, so a later change of cluster.log or of the prefix would not be noticed");
   }
   etcd.client = cluster::etcd_gateway::make_client(std::move(access).value().client);
   return std::unique_ptr<cluster::cluster_log>{std::make_unique<cluster::etcd_log>(std::move(inputs), std::move(etcd))};
@@ -83,11 +78,8 @@ open_etcd_log(cluster::log_inputs inputs, const conf::cluster_config& config, co
 std::optional<std::string> why_not_embedded(const conf::cluster_config& config, const std::string& state_folder) {
   if (!config.etcd.endpoints.empty())
     etcd_channel.warn("cluster.etcd.endpoints is not used: the log is embedded unless `cluster.log: etcd` is set");
-  std::error_code ignored;
-  if (state_folder.empty() || !std::filesystem::exists(marker_in(state_folder), ignored))
-    return std::nullopt;
-  return "cluster.log is embedded, but this node's log is on etcd, as " + marker_in(state_folder).string() + " says. " +
-         std::string{change_advice};
+  const auto why = why_bound_to_etcd(state_folder);
+  return why ? std::optional{*why + ". " + std::string{backend_change_advice}} : std::nullopt;
 }
 
 } // namespace cafnode::node

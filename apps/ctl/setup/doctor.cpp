@@ -4,6 +4,7 @@
 #include "apps/ctl/setup/examined_host.hpp"
 #include "apps/ctl/setup/node_probe.hpp"
 #include "apps/ctl/setup/proxy_sample.hpp"
+#include "conf/endpoint_url.hpp"
 #include "conf/loader.hpp"
 
 #include <fmt/format.h>
@@ -82,13 +83,8 @@ std::string state_folder_of(const doctor_request& request, const conf::node_conf
 
 std::vector<std::string> other_seeds(const conf::cluster_config& cluster) {
   const auto own = cluster.advertise.empty() ? endpoint(cluster.address, cluster.port) : cluster.advertise;
-  std::vector<std::string> seeds;
-  for (auto from = cluster.seeds.find_first_not_of(", "); from != std::string::npos;) {
-    const auto to = cluster.seeds.find_first_of(", ", from);
-    if (auto seed = cluster.seeds.substr(from, to - from); seed != own)
-      seeds.push_back(std::move(seed));
-    from = cluster.seeds.find_first_not_of(", ", to);
-  }
+  auto seeds = conf::split_address_list(cluster.seeds);
+  std::erase(seeds, own);
   return seeds;
 }
 

@@ -60,9 +60,12 @@ finding check_member(const examined_host& host, node::etcd_access access, const 
 
 findings check_log(const examined_host& host) {
   const auto& config = host.config.cluster;
-  if (config.log != conf::log_backend::etcd)
+  if (config.log != conf::log_backend::etcd) {
+    if (const auto why = node::why_bound_to_etcd(host.state_folder))
+      return {{"log", verdict::fail, *why, std::string{node::backend_change_advice}}};
     return {
         {"log", verdict::ok, fmt::format("embedded; a takeover costs about the lease of {} ms", config.lease.count())}};
+  }
   const auto cluster_name = cluster_name_in(config.identity);
   const auto access = node::etcd_access_of(config.etcd, cluster_name);
   if (!access)
