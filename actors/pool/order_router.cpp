@@ -320,14 +320,16 @@ void order_router::give_up(job& one) {
   const auto name = name_in(one.wanted.wish);
   const bool is_place = std::holds_alternative<session::place_order>(one.wanted.wish);
   const auto why = one.hindrance.empty() ? "the request was too old when it was read" : one.hindrance;
+  const std::string_view without_master =
+      at_.has_lease() ? "" : ". No master has confirmed this node lately: `cafctl status` says why";
   if (one.out_under || one.heard || one.is_doubtful || one.command > at_.out.committed() ||
       (is_place && at_.tables().claim_of(one.pool, name) != nullptr))
-    finish(one, answer_of(request_end::unknown,
-                          fmt::format("{}: it is not known what has become of {}",
-                                      why.substr(0, why.find(": nothing was sent")), name.empty() ? "this" : name)));
+    finish(one, answer_of(request_end::unknown, fmt::format("{}: it is not known what has become of {}{}",
+                                                            why.substr(0, why.find(": nothing was sent")),
+                                                            name.empty() ? "this" : name, without_master)));
   else
     finish(one, answer_of(request_end::unavailable, one.hindrance.empty() ? refusal_reason::expired : one.reason,
-                          why + ": this request has sent nothing"));
+                          fmt::format("{}: this request has sent nothing{}", why, without_master)));
 }
 
 void order_router::finish(job& one, pool_answer answer) {

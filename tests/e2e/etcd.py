@@ -31,10 +31,10 @@ def contract(_binaries, _):
         expect(etcd.control("get", "--prefix", "--keys-only", "/test-"), "they have used them")
 
 
-def doctor(cluster):
+def doctor(cluster, *more):
     environment = {**os.environ, "CAF_NODE_CLUSTER_IDENTITY": str(cluster.plan.folder / f"{TOKYO}.pem")}
-    return subprocess.run([cluster.plan.binaries / "cafctl", "doctor", "--config", cluster.plan.folder / "pool.yaml"],
-                          capture_output=True, text=True, env=environment).stdout
+    return subprocess.run([cluster.plan.binaries / "cafctl", "doctor", "--config", cluster.plan.folder / "pool.yaml",
+                           *more], capture_output=True, text=True, env=environment).stdout
 
 
 def operator(binaries, _):
@@ -74,6 +74,7 @@ def rests_without_master(cluster, words):
         says(cluster, name, "status", "no master is known")
     code, said = cluster.ask(TOKYO, *"order place --id refused quotes buy 10 BTC-PERPETUAL --price 40000".split())
     expect(code != 0 and cluster.book() == before, f"no order is taken, and none is lost: {said}")
+    expect("No master has confirmed" in said, f"the error names the cause: {said}")
     cluster.ask(cluster.owner, "order", "cancel", "a")
     wait_for("the cancel leaves", lambda: len(cluster.book()) == len(before) - 1)
 
@@ -138,6 +139,8 @@ def change_of_backend(binaries, _):
             cluster.kill_all()
             cluster.use(backend)
             cluster.refuses_to_start(TOKYO, refusal)
+            if not backend:
+                expect(refusal in doctor(cluster, "--state", folder / TOKYO), "the doctor tells it beforehand")
             for name in ALL:
                 shutil.rmtree(folder / name)
             target = f"--state {folder / TOKYO} --name {TOKYO}"
