@@ -187,6 +187,8 @@ std::string pool_text(const value& pool, const look& how) {
   out +=
       fmt::format("orders    {}, durability {}, after a loss {}, cover {}{}\n", at("/strategy"), at("/durability"),
                   at("/after_loss"), at("/cover"), at("/cover") == "none" ? "" : " (" + at("/cover_owed") + " held)");
+  if (at("/predict") != "-") // an older node has no forecasts
+    out += "predict   " + at("/predict") + "\n";
   for (const value& each : list_at(pool, "/troubles"))
     out += tinted(text_at(each, ""), tint::bad, how) + "\n";
   for (const value& each : list_at(pool, "/nodes"))

@@ -137,6 +137,7 @@ void write_pool(json_writer& out, const node_views& views, const pool_picture& p
       .field("durability", conf::word_of(rules.durability))
       .field("balance", conf::word_of(rules.balance));
   out.field("after_loss", conf::word_of(rules.after_loss)).field("cover", conf::word_of(rules.cover));
+  out.field("predict", conf::word_of(rules.predict));
   out.field("total_connections", how.total)
       .field("healthy_connections", how.healthy)
       .field("failed_connections", how.total - how.healthy);
