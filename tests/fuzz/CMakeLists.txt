@@ -10,6 +10,7 @@ cafnode_fuzz(binance_fuzz SOURCES binance_fuzz.cpp DEPS cafnode::venues)
 cafnode_fuzz(store_fuzz SOURCES store_fuzz.cpp DEPS cafnode::chaos_disk)
 cafnode_fuzz(cluster_fuzz SOURCES cluster_fuzz.cpp DEPS cafnode::beats cafnode::members)
 cafnode_fuzz(consensus_fuzz SOURCES consensus_fuzz.cpp DEPS cafnode::consensus)
+cafnode_fuzz(etcd_fuzz SOURCES etcd_fuzz.cpp DEPS cafnode::etcd_gateway cafnode::etcd_log)
 
 # The gateway's readers by their sources: its library would bring the whole node into this build.
 if(CAFNODE_FUZZ)
