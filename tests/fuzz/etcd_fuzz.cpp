@@ -22,6 +22,7 @@ void check_failure(const etcd::failure& said) {
 } // namespace
 
 // What an endpoint answers, and what somebody has written into the cluster's keys.
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer calls it by this name
 extern "C" int LLVMFuzzerTestOneInput(const char* data, std::size_t size) {
   const std::string_view body{data, size};
   read_record(body);
