@@ -191,18 +191,16 @@ void add_on_etcd(report& out, const std::string& name, const failover_options& o
     out.cases.push_back({name, takeovers(*ours, "sigkill", options.rounds), {}, {}, {{{}, "acting_p99_ms", 500}}});
     return;
   }
-  const std::chrono::milliseconds lasts{std::clamp<std::size_t>(30 * options.rounds, 200, 3'000)};
-  const auto own_call = ours->write_call(ours->settle().place);
-  bench_case made{
-      name, {}, {{"bare", {}}, {"put", {}}}, {{"p50_us", "p50"}, {"p99_us", "p99"}}, {{"bare", "p50", 1.3}}};
-  figures stand_in;
+  const std::chrono::milliseconds lasts{std::clamp<std::size_t>(200 * options.rounds, 1'000, 8'000)};
   const auto put = etcd->write_call(leader);
   const auto fenced = fenced_write(put);
-  std::vector<std::function<void()>> seats{
-      [&] { made.ours = write_load(own_call, 1, lasts); }, [&] { made.peers[0].second = write_load(fenced, 1, lasts); },
-      [&] { made.peers[1].second = write_load(put, 1, lasts); }, [&] { stand_in = write_load(fenced, 1, lasts); }};
-  run_in_drawn_order(seats);
-  made.control = {"bare", stand_in, made.peers[0].second, run_tolerance};
+  const auto seats = write_in_turns({ours->write_call(ours->settle().place), fenced, put, fenced}, lasts);
+  bench_case made{name,
+                  seats[0],
+                  {{"bare", seats[1]}, {"put", seats[2]}},
+                  {{"p50_us", "p50"}, {"p99_us", "p99"}},
+                  {{"bare", "p50", 1.3}}};
+  made.control = {"bare", seats[3], seats[1], run_tolerance};
   out.cases.push_back(std::move(made));
 }
 

@@ -27,6 +27,7 @@ struct tally {
   base::time_point end{};
   std::vector<double> times_us{};
   double failed = 0;
+  std::chrono::duration<double> took{};
   std::vector<std::uint64_t> revisions{};
 };
 
@@ -79,7 +80,7 @@ struct writer {
   std::array<char, 2'048> piece{};
 };
 
-figures run_load(tally& all, std::size_t in_flight, std::chrono::milliseconds lasts) {
+void run_load(tally& all, std::size_t in_flight, std::chrono::milliseconds lasts) {
   const auto& call = all.call;
   const auto where = call.socket.empty()
                          ? any_stream::endpoint{asio::ip::tcp::endpoint{asio::ip::address_v4::loopback(), call.port}}
@@ -93,34 +94,72 @@ figures run_load(tally& all, std::size_t in_flight, std::chrono::milliseconds la
   for (auto& each : writers)
     each.ask();
   io.run();
-  const std::chrono::duration<double> took = base::clock::now() - began;
+  all.took += base::clock::now() - began;
+}
+
+figures figures_of(tally& all) {
   if (all.times_us.empty())
-    throw std::runtime_error{call.target + ": no write was done"};
+    throw std::runtime_error{all.call.target + ": no write was done"};
   auto out = percentiles(all.times_us);
   out.resize(2);
-  out.emplace_back("per_s", static_cast<double>(all.times_us.size()) / took.count());
+  out.emplace_back("per_s", static_cast<double>(all.times_us.size()) / all.took.count());
   out.emplace_back("failed", all.failed);
   return out;
 }
 
+/// Posts one call again and again, and keeps the times of all its turns.
+class repeated_write {
+public:
+  explicit repeated_write(net::http_call call) : post_{std::move(call)} { post_.method = "POST"; }
+
+  repeated_write(const repeated_write&) = delete;
+  repeated_write& operator=(const repeated_write&) = delete;
+
+  void run(std::size_t in_flight, std::chrono::milliseconds lasts) { run_load(all_, in_flight, lasts); }
+
+  [[nodiscard]] figures result() {
+    auto out = figures_of(all_);
+    std::ranges::sort(all_.revisions);
+    require(all_.revisions.front() != 0 && std::ranges::adjacent_find(all_.revisions) == all_.revisions.end(),
+            "the writes were not each answered with a revision of their own");
+    return out;
+  }
+
+private:
+  net::http_call post_;
+  const body_maker same_ = [this](std::size_t, std::size_t) { return post_.body; };
+  tally all_{post_, same_};
+};
+
 } // namespace
 
 figures write_load(const net::http_call& call, std::size_t in_flight, std::chrono::milliseconds lasts) {
-  auto post = call;
-  post.method = "POST";
-  const body_maker same = [&call](std::size_t, std::size_t) { return call.body; };
-  tally all{post, same};
-  auto out = run_load(all, in_flight, lasts);
-  std::ranges::sort(all.revisions);
-  require(all.revisions.front() != 0 && std::ranges::adjacent_find(all.revisions) == all.revisions.end(),
-          "the writes were not each answered with a revision of their own");
-  return out;
+  repeated_write load{call};
+  load.run(in_flight, lasts);
+  return load.result();
+}
+
+std::vector<figures> write_in_turns(const std::vector<net::http_call>& calls, std::chrono::milliseconds lasts) {
+  constexpr std::chrono::milliseconds turn{100};
+  std::deque<repeated_write> loads;
+  std::vector<std::function<void()>> seats;
+  seats.reserve(calls.size());
+  for (const auto& each : calls)
+    seats.emplace_back([&load = loads.emplace_back(each), turn] { load.run(1, turn); });
+  for (; lasts.count() > 0; lasts -= turn)
+    run_in_drawn_order(seats);
+  std::vector<figures> results;
+  results.reserve(loads.size());
+  for (auto& each : loads)
+    results.push_back(each.result());
+  return results;
 }
 
 figures request_load(const net::http_call& call, const body_maker& body_of, std::size_t in_flight,
                      std::chrono::milliseconds lasts) {
   tally all{call, body_of};
-  auto out = run_load(all, in_flight, lasts);
+  run_load(all, in_flight, lasts);
+  auto out = figures_of(all);
   out.emplace_back("done", static_cast<double>(all.times_us.size()));
   return out;
 }

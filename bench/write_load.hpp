@@ -11,6 +11,11 @@ namespace cafnode::bench {
 /// p99_us and per_s of those that were done, and how many `failed`. Throws where a connection breaks.
 [[nodiscard]] figures write_load(const net::http_call& call, std::size_t in_flight, std::chrono::milliseconds lasts);
 
+/// The same with one in flight, for each of `calls`. They take short turns, so that a host whose speed drifts slows all
+/// alike. Each writes for `lasts` in all.
+[[nodiscard]] std::vector<figures> write_in_turns(const std::vector<net::http_call>& calls,
+                                                  std::chrono::milliseconds lasts);
+
 /// The body of a connection's next request, by the number of the connection and of the request, each from 0.
 using body_maker = std::function<std::string(std::size_t connection, std::size_t request)>;
 
