@@ -76,7 +76,8 @@ add_test(NAME pools_bench COMMAND caf-bench pools --rounds 1
 set_tests_properties(run_smoke cluster_bench failover_bench pools_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300
                      ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin")
 
-add_test(NAME foresight_bench COMMAND caf-bench foresight --weeks 2)
+# All 20 weeks: the recall of two, with their 80 faults, scatters by 0.03.
+add_test(NAME foresight_bench COMMAND caf-bench foresight)
 set_tests_properties(foresight_bench PROPERTIES LABELS full TIMEOUT 300 FAIL_REGULAR_EXPRESSION "missed")
 
 # Every shipped script on real processes, as a user runs it. Left out: those that run_smoke and chaos_worlds play, and
