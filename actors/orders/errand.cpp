@@ -162,12 +162,12 @@ bool can_be_cancelled(const attempt& which, const evidence& known) noexcept {
 }
 
 /// Queries may lag by more than anybody thought, and a cancel takes the way of orders: it is the last witness against
-/// an order that would be placed again.
+/// an order that would be placed again, or that its user has cancelled.
 step with_label_cancelled(step next, const intent& one, const evidence& known, const proof_rules& rules) {
+  const bool must_be_gone = !one.is_wanted || one.asked.after_loss == after_loss::restore;
   if (rules.cancels_absent && next.act == step::act::conclude &&
-      std::holds_alternative<command::absent>(next.conclusion) && one.is_wanted &&
-      one.asked.after_loss == after_loss::restore && known.label_cancels < label_cancels_max &&
-      !CAFNODE_MUTANT(absent_label_not_cancelled))
+      std::holds_alternative<command::absent>(next.conclusion) && must_be_gone &&
+      known.label_cancels < label_cancels_max && !CAFNODE_MUTANT(absent_label_not_cancelled))
     next.act = step::act::cancel;
   return next;
 }

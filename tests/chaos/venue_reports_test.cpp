@@ -128,6 +128,28 @@ SCENARIO("where labels are freed, the replacement of an order that turns out to 
   }
 }
 
+SCENARIO("where labels are freed, a user's cancel reaches an order that all queries deny") {
+  for (const auto venue : timer_venues) {
+    CAPTURE(conf::word_of(venue));
+    auto plan = hidden_order(venue, {"exchange_lose_events", "", {}, 1s});
+    plan.operations.push_back({.at = 7s, .act = user_act::cancel, .amount = {}});
+    const auto run = clean_run(plan);
+    REQUIRE(run.exchange.orders.size() == 1);
+    CHECK(live_orders(run) == 0);
+    CHECK(run.exchange.orders.begin()->second.over_us < 12 * log_second);
+  }
+}
+
+SCENARIO("an order that was wrongly proven absent is still looked for after a restart") {
+  auto plan = hidden_order(conf::venue::bybit, {"exchange_lose_events", "", {}, 1s});
+  plan.operations.push_back({.at = 7s, .act = user_act::cancel, .amount = {}});
+  plan.faults.push_back({13s, {"kill_node", "", {}, 1s}});
+  const auto run = clean_run(plan);
+  CHECK(run.exchange.orders.size() == 1);
+  CHECK(times_told(run, "order_alarm", "was over lives") == 1);
+  CHECK(live_orders(run) == 0);
+}
+
 SCENARIO("an order that a cancel timer takes while the sockets are open is placed again, once") {
   for (const auto venue : timer_venues) {
     CAPTURE(conf::word_of(venue));

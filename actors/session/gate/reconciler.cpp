@@ -17,6 +17,31 @@ namespace {
 
 /// The gate looks in steps, and must not miss one by a moment.
 constexpr std::chrono::milliseconds poll_margin{500};
+constexpr std::chrono::minutes absence_watched_for{10};
+
+bool may_prove_wrongly(const gate_core& core) {
+  const auto& proof = core.context.config.care.proof;
+  return proof.remembers_labels || proof.cancels_absent;
+}
+
+/// Whether a recent order was taken for one that never arrived, by this gate or an earlier one on any node.
+bool has_recent_absence(const gate_core& core) {
+  constexpr std::size_t ended_searched_max = 256;
+  const auto since_ms = base::to_unix_ms(core.now().wall - absence_watched_for);
+  const auto was_absent = [since_ms](const orders::intent& one) {
+    return std::ranges::any_of(one.attempts, [since_ms](const orders::attempt& each) {
+      return each.planned_ms >= since_ms &&
+             (each.ending == orders::ending::absent || (each.ending == orders::ending::refused && each.may_again));
+    });
+  };
+  bool found = std::ranges::any_of(core.book().live(), [&](const auto& each) { return was_absent(each.second); });
+  std::size_t searched = 0;
+  core.book().ended().for_latest([&](const orders::intent& one) {
+    found = found || was_absent(one);
+    return !found && ++searched < ended_searched_max;
+  });
+  return found;
+}
 
 /// Whether a refused question is answered all the same: there is no such order, or the exchange has no such instrument.
 /// Any other refusal speaks of the question, and what was never looked for is not proven absent.
@@ -59,6 +84,8 @@ void reconciler::begin() {
   for (const auto& [number, one] : core_.book().live())
     if (orders::is_in_doubt(one))
       doubted_before_.push_back(number);
+  if (may_prove_wrongly(core_) && has_recent_absence(core_))
+    watches_until_ = core_.now().steady + absence_watched_for;
   core_.care.begin(core_.book(), core_.now());
   rollback_.begin();
 }
@@ -95,12 +122,11 @@ void reconciler::review(const std::vector<std::uint64_t>& changed) {
 /// Where a proof of absence may be wrong, the open orders are watched for a while, even if none is known.
 /// True: something was proven.
 bool reconciler::conclude_proven() {
-  constexpr std::chrono::minutes watch_for{10};
   const auto conclusions = core_.care.take_conclusions();
   for (const auto& proven : conclusions) {
     writer_.conclude(proven);
-    if (const auto& proof = core_.context.config.care.proof; proof.remembers_labels || proof.cancels_absent)
-      watches_until_ = core_.now().steady + watch_for;
+    if (may_prove_wrongly(core_))
+      watches_until_ = core_.now().steady + absence_watched_for;
   }
   return !conclusions.empty();
 }
