@@ -241,7 +241,7 @@ void in_flight_table::settle_accepted(entry one, const venues::order_accepted& a
   const bool readable = (order.lacks & (venues::field_state | venues::field_filled)) == 0;
   const bool contradicts = is_edit && readable && is_outdated(core_.book().find_attempt(what.label), order);
   if (contradicts)
-    core_.apply(orders::command::doubted{what.label});
+    writer_.doubt(what.label, "the answer to its edit is dated before its last update");
   else if (is_edit && readable)
     core_.apply(orders::command::edit_settled{what.label});
   auto answer = outcome_of(core_.book(), what.intent, what.label, outcome::done);

@@ -36,11 +36,27 @@ bool only_confirms_edit(const orders::attempt* known, const venues::order_report
   return known->edit.has_value() || (known->report.amount == report.amount && known->report.price == report.price);
 }
 
+/// Where only the gateway checks deadlines, an edit that was given up can still come, and undo a later one.
+bool is_repriced_unasked(gate_core& core, const orders::attempt* known, const venues::order_report& report) {
+  return core.context.config.traits.signs_deadline && known != nullptr && !known->edit && known->clear_from_ms == 0 &&
+         known->report.state == venues::order_state::open && report.state == venues::order_state::open &&
+         known->report.kind == venues::order_kind::limit && report.order_id == known->report.order_id &&
+         (report.lacks & (venues::field_price | venues::field_updated)) == 0 &&
+         report.updated_ms > known->report.updated_ms && report.price != known->report.price && core.may_decide();
+}
+
 /// Whether this is an order with a legacy label that no earlier run of this connection can have left:
 /// cancel-on-disconnect leaves none, and pools never wrote such labels.
 bool is_foreign_legacy(const gate_core& core, const std::string& label) {
   const bool leaves_orders = !core.context.config.cancel_on_disconnect && !core.context.outside.tenure;
   return !leaves_orders && core.book().labels().read_legacy(label) && core.book().find_attempt(label) == nullptr;
+}
+
+void raise_repriced(const gate_core& core, const venues::order_report& report) {
+  core.context.notify(fact::order_alarm{report.label, report.order_id}, core.now(),
+                      fmt::format("this order's price has changed to {} with no edit under way: the exchange has "
+                                  "carried out an old edit late, or somebody else has edited it",
+                                  report.price.to_string()));
 }
 
 } // namespace
@@ -97,9 +113,12 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
   }
   const auto finding = cancels_.explain(report, before);
   const bool is_quiet = only_confirms_edit(before, report); // a quoting bot would flood the event log
+  const bool is_repriced = is_repriced_unasked(core_, before, report);
   const auto taken = core_.apply(orders::command::reported{report, asked_ms});
   if (!taken.changed)
     return false;
+  if (is_repriced)
+    raise_repriced(core_, report);
   raise_alarm(taken, report.order_id);
   cancels_.tell(finding, report);
   const auto* known = core_.book().find_attempt(taken.label);
