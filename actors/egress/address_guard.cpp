@@ -3,6 +3,7 @@
 #include "actors/egress/board.hpp"
 #include "actors/egress/egress_state.hpp"
 #include "actors/egress/way.hpp"
+#include "runtime/net/retry_after.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -44,6 +45,22 @@ namespace {
 constexpr std::chrono::seconds guarded_dial_wait{10};
 constexpr std::chrono::seconds guarded_request_wait{2};     // it is signed already
 constexpr std::chrono::milliseconds guard_asked_again{250}; // a ban may be lifted
+
+/// When a request left, by the clock that ends the exchange's windows: ours, unless the answer's date contradicts it.
+base::moment by_exchange_clock(base::moment sent, const net::http_reply_read& answer, base::time_point now) {
+  const auto header = [&answer](std::string_view name) {
+    const auto found = std::ranges::find_if(answer.headers, [name](const auto& each) { return each.first == name; });
+    return found == answer.headers.end() ? std::string_view{} : std::string_view{found->second};
+  };
+  const auto date = net::read_http_date(header("date"));
+  if (!date || !header("age").empty()) // a cache repeats an old date
+    return sent;
+  const auto took = std::chrono::ceil<std::chrono::milliseconds>(now - sent.steady);
+  const auto ahead = *date - std::chrono::floor<std::chrono::milliseconds>(sent.wall);
+  if ((ahead <= -std::chrono::seconds{1} || ahead > took) && std::chrono::abs(ahead) < std::chrono::days{1})
+    sent.wall += ahead - took;
+  return sent;
+}
 
 /// One dial or request, from its wait for the address to the exchange's answer.
 class passage {
@@ -90,8 +107,9 @@ public:
       std::int32_t used = 0;
       if (!name.empty() && name == at_->from.rules.used_header &&
           std::from_chars(value.data(), value.data() + value.size(), used).ec == std::errc{})
-        at_->owner->with(
-            [&](egress_state& state, base::moment) { state.addresses.counted(at_->from, used, left_at_); });
+        at_->owner->with([&](egress_state& state, base::moment now) {
+          state.addresses.counted(at_->from, used, by_exchange_clock(left_at_, answer, now.steady));
+        });
     }
   }
 

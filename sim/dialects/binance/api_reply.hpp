@@ -12,6 +12,7 @@ struct limit_counts {
   std::int64_t weight = 0;
   std::int64_t orders_10s = 0; // both are 0 unless the request places or edits
   std::int64_t orders_minute = 0;
+  std::int64_t counted_ms = 0; // Unix time; 0: nothing was counted
 };
 
 /// The answer to a request over REST or the order socket.

@@ -50,7 +50,7 @@ api_reply dispatcher::admit(client& from, api_call& call, request_tag& tag) {
   api_reply reply = limits_.spend_weight(from, tag, call.route.weight_of(call.given));
   if (reply.outcome.failed())
     return reply;
-  const std::int64_t weight = reply.used.weight;
+  const limit_counts of_address = reply.used;
   const auto account = identify(host_, from, call.shown, call.route.needed);
   if (!account)
     return {.outcome = account.fault(), .used = reply.used};
@@ -62,7 +62,8 @@ api_reply dispatcher::admit(client& from, api_call& call, request_tag& tag) {
     reply = refusal_by_fault(from, tag);
   if (!reply.outcome.failed() && (tag.method == "order.place" || tag.method == "order.modify"))
     reply = limits_.count_order(tag);
-  reply.used.weight = weight;
+  reply.used.weight = of_address.weight;
+  reply.used.counted_ms = of_address.counted_ms;
   return reply;
 }
 

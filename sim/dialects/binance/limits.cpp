@@ -46,6 +46,7 @@ api_reply request_limits::spend_weight(const client& from, const request_tag& ta
   else if (used.is_over)
     reply = warn(from, tag, used.resets - now);
   reply.used.weight = used.weight;
+  reply.used.counted_ms = base::to_unix_ms(host_.now().wall);
   return reply;
 }
 

@@ -4,6 +4,7 @@
 #include "sim/dialects/binance/errors.hpp"
 #include "sim/dialects/binance/signature.hpp"
 
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 
 namespace cafnode::sim::binance {
@@ -26,6 +27,9 @@ void respond(client& to, const api_reply& reply) {
   http_headers headers = retry_after(reply.retry_after_s);
   if (reply.http_status == 0)
     headers.emplace_back("X-MBX-USED-WEIGHT-1M", std::to_string(reply.used.weight));
+  if (reply.used.counted_ms != 0)
+    headers.emplace_back("Date",
+                         fmt::format("{:%a, %d %b %Y %H:%M:%S} GMT", fmt::gmtime(reply.used.counted_ms / 1000)));
   if (reply.used.orders_minute > 0) {
     headers.emplace_back("X-MBX-ORDER-COUNT-10S", std::to_string(reply.used.orders_10s));
     headers.emplace_back("X-MBX-ORDER-COUNT-1M", std::to_string(reply.used.orders_minute));

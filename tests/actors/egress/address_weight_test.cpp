@@ -65,6 +65,25 @@ TEST_CASE("what others have used of the address holds requests until the exchang
   CHECK(rig.leaving(100) == 18);
 }
 
+TEST_CASE("the exchange's minute ends by the date of its answers, unless that is cached or absurd") {
+  const auto held_for = [](const char* date, const char* age) {
+    weight_rig rig;
+    rig.pass(30s); // it is 08:00:40 here
+    rig.ask(rig.guard())
+        ->done(net::http_reply_read{200, "{}", {}, {{"x-mbx-used-weight-1m", "2399"}, {"date", date}, {"age", age}}});
+    int seconds = 0;
+    for (; seconds < 100 && rig.leaving(100) == 0; ++seconds)
+      rig.pass(1s);
+    return seconds;
+  };
+  CHECK(held_for("Fri, 15 Jan 2027 08:00:40 GMT", "") == 21);
+  CHECK(held_for("Fri, 15 Jan 2027 08:00:35 GMT", "") == 26);
+  CHECK(held_for("Fri, 15 Jan 2027 08:00:45 GMT", "") == 16);
+  CHECK(held_for("Fri, 15 Jan 2027 08:00:35 GMT", "5") == 21);
+  CHECK(held_for("Fri, 15 Jan 9999 08:00:35 GMT", "") == 21);
+  CHECK(held_for("soon", "") == 21);
+}
+
 TEST_CASE("a count of the last minute, or one that is no number, holds nothing") {
   weight_rig rig;
   rig.pass(49s);
