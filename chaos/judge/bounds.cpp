@@ -2,6 +2,7 @@
 
 #include "actors/venues/registry.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
+#include "conf/venue_profile.hpp"
 
 #include <algorithm>
 
@@ -12,6 +13,11 @@ bounds bounds_on(std::string_view venue, std::chrono::milliseconds query_lag, st
   bounds limits;
   limits.absence_margin_us = 1000 * (query_lag.count() != 0 ? query_lag.count() : row.proof.lag_max_ms);
   limits.question_us *= row.takeover.lookup_requests;
+  if (row.proof.cancels_absent && row.takeover.open_orders_per_page != 0) {
+    constexpr std::int64_t proof_requests = 4; // a look-up, and the pages of open orders and of trades
+    const auto rate = conf::default_exchange(*venue_named(venue)).rate;
+    limits.question_us = proof_requests * row.query_credits * 100'000'000 / (rate.other_per_second * rate.use_percent);
+  }
   limits.look_every_us =
       std::max<std::int64_t>(limits.look_every_us, std::chrono::microseconds{row.orders.poll_every}.count());
   limits.ends_with_connection = row.orders.end_with_connection;

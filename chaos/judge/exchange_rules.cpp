@@ -20,8 +20,12 @@ constexpr std::int64_t heartbeat_answer_us = 2'000'000;
 bool was_ordered(const case_file& all, std::int64_t at_us) {
   const auto after_us = all.limits().warns_of_bans ? log_second / 10 : 0; // what was under way meets the warning, too
   return std::ranges::any_of(all.exchange().troubles, [&](const trouble& one) {
+    const auto loses_warning = [&](const trouble& kill) { // before it is on disk: the first requests meet it again
+      return all.limits().warns_of_bans && kill.type == "kill_node" && kill.from_us >= one.from_us &&
+             kill.from_us <= one.to_us + after_us && at_us <= kill.to_us + after_us;
+    };
     return one.type == "exchange_rate_limit" && one.from_us <= at_us &&
-           (one.to_us < 0 || at_us <= one.to_us + after_us);
+           (one.to_us < 0 || at_us <= one.to_us + after_us || std::ranges::any_of(all.told().troubles, loses_warning));
   });
 }
 

@@ -153,9 +153,15 @@ void find_wrong_sums(const case_file& all, findings& out) {
 /// Some exchanges tell alike of a post-only order that crossed on arrival and by an edit.
 void find_wrong_ends(const case_file& all, findings& out) {
   blame_differences(all, out, [&all](const shown_order& shown, const logged_order& order) {
+    const auto meets_its_end = [&](const told_answer* each) {
+      return each->act == user_act::edit && each->at_us >= order.over_us &&
+             each->asked_us < order.over_us + all.limits().travel_us;
+    };
+    const bool is_told_alike = (shown.state == "rejected" && order.reason == "edit_post_only_reject") ||
+                               (shown.state == "cancelled" && order.reason == "post_only_reject" &&
+                                std::ranges::any_of(all.find(order.label)->answers, meets_its_end));
     return shown.is_live || order.lives() || shown.state.empty() || shown.state == order.end ||
-                   (shown.state == "rejected" && order.reason == "edit_post_only_reject" &&
-                    all.limits().only_acknowledges)
+                   (is_told_alike && all.limits().only_acknowledges)
                ? std::string{}
                : fmt::format("{}, and it was {}", shown.state, order.end);
   });

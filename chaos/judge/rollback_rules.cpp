@@ -82,11 +82,11 @@ bool is_restored_knowingly(const case_file& all, const rollback& by, std::string
   });
 }
 
-/// Whether its user cancelled it after the copy was taken. Its order may never have reached the exchange.
+/// Whether its cancel was acknowledged after the copy was taken. Its order may never have reached the exchange.
 bool lacks_cancel(const case_file& all, const rollback& by, std::string_view label) {
   return std::ranges::any_of(all.told().answers, [&](const told_answer& each) {
     return each.act == user_act::cancel && intent_of_label(each.label) == intent_of_label(label) &&
-           each.asked_us > by.copied_us && each.asked_us < by.put_back_us;
+           each.at_us > by.copied_us && each.asked_us < by.put_back_us;
   });
 }
 
@@ -121,12 +121,18 @@ bool was_never_sent(const order_file& file, const rollback& by) {
   return std::ranges::any_of(file.answers, refuses) || std::ranges::any_of(file.events, restores);
 }
 
+/// When the exchange first saw its label. The engine may have placed it much later.
+std::int64_t arrived_us(const case_file& all, const logged_order& order) {
+  const auto request = std::ranges::find(all.exchange().requests, order.label, &logged_request::label);
+  return request != all.exchange().requests.end() ? request->at_us : order.placed_us;
+}
+
 bool is_excused(const case_file& all, const rollback& by, std::string_view rule, const finding& found) {
   const auto is_its = [&](const logged_order& order) {
     return intent_of_label(order.label) == intent_of_label(found.label);
   };
   const auto is_before = [&](const logged_order& order) {
-    return order.placed_us < by.put_back_us + all.limits().valid_for_us;
+    return arrived_us(all, order) < by.put_back_us + all.limits().valid_for_us;
   };
   const auto is_hidden = [&](const logged_order& order) {
     return is_before(order) && ((!order.lives() && !is_searched(all, by, order)) || lags_beyond_setting(all, by));
@@ -137,7 +143,7 @@ bool is_excused(const case_file& all, const rollback& by, std::string_view rule,
   if (const auto* file = all.find(found.label);
       (rule == "dead_but_lives" || rule == "refused_but_done") && file != nullptr && !file->logged.empty() &&
       file->logged.front()->placed_us > by.put_back_us && found.at_us > by.copied_us && found.at_us < by.put_back_us)
-    return was_never_sent(*file, by);
+    return arrived_us(all, *file->logged.front()) > by.put_back_us || was_never_sent(*file, by);
   if (rule == "position_alarm")
     return found.at_us > by.put_back_us && any_order(all, [&](const auto& order) {
              return (is_hidden(order) || traded_unrecorded(all, by, order)) && !order.filled.is_zero();

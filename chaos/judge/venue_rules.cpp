@@ -30,18 +30,6 @@ bool may_be_unknown(const case_file& all, std::int64_t heard_us, std::int64_t kn
   return std::ranges::any_of(all.told().troubles, hides) || std::ranges::any_of(all.exchange().troubles, hides);
 }
 
-/// Whether queries could still deny this order when its deadline and the whole of `orders.query_lag` were over.
-bool was_hidden_too_long(const case_file& all, const logged_order& order) {
-  const auto request = std::ranges::find(all.exchange().requests, order.label, &logged_request::label);
-  if (request == all.exchange().requests.end())
-    return false;
-  std::int64_t stale_us = 0;
-  for (const auto& each : all.exchange().lags)
-    stale_us = each.is_stale ? std::max(stale_us, each.lasts_us) : stale_us;
-  const auto deadline_us = request->at_us + (request->deadline_ms - request->arrived_ms) * 1000;
-  return order.placed_us + stale_us > deadline_us + all.limits().absence_margin_us;
-}
-
 /// Whether it had ended before the node was told anything of it, so that only its proof of absence was known.
 bool ended_unseen(const order_file& file) {
   return !file.logged.front()->lives() && std::ranges::none_of(file.events, [](const told_event* each) {
@@ -59,7 +47,7 @@ bool is_admitted_double(const case_file& all, std::string_view label) {
     if (intent_of_label(name) != intent_of_label(label) || file.logged.empty())
       continue;
     const auto is_alarm = [](const told_event* each) { return each->what.kind == "order_alarm"; };
-    const bool is_hidden = was_hidden_too_long(all, *file.logged.front());
+    const bool is_hidden = was_hidden_too_long(all.exchange(), all.limits(), *file.logged.front());
     was_hidden = was_hidden || is_hidden;
     has_alarm = has_alarm || (is_hidden && ended_unseen(file)) || std::ranges::any_of(file.events, is_alarm);
     living += file.logged.front()->lives() ? 1U : 0U;
@@ -67,7 +55,34 @@ bool is_admitted_double(const case_file& all, std::string_view label) {
   return all.limits().frees_labels() && was_hidden && has_alarm && living <= 1;
 }
 
+/// Whether the order's last edit is one that the engine held for longer than `orders.query_lag`, and an alarm says so.
+bool is_admitted_late_edit(const case_file& all, const order_file& file) {
+  const auto& steps = file.logged.front()->steps;
+  const auto last = std::find_if(steps.rbegin(), steps.rend(),
+                                 [](const logged_step& each) { return each.what == order_step::edited; });
+  const auto held_it = [&](const logged_lag& each) {
+    return each.is_of_order && each.lasts_us > all.limits().absence_margin_us &&
+           std::abs(each.at_us + each.lasts_us - last->at_us) < log_second / 10;
+  };
+  const auto warns = [&](const told_event* each) {
+    return each->what.kind == "order_alarm" && each->at_us >= last->at_us;
+  };
+  return last != steps.rend() && std::ranges::any_of(all.exchange().lags, held_it) &&
+         std::ranges::any_of(file.events, warns);
+}
+
 } // namespace
+
+bool was_hidden_too_long(const exchange_story& exchange, const bounds& limits, const logged_order& order) {
+  const auto request = std::ranges::find(exchange.requests, order.label, &logged_request::label);
+  if (request == exchange.requests.end())
+    return false;
+  std::int64_t stale_us = 0;
+  for (const auto& each : exchange.lags)
+    stale_us = each.is_stale ? std::max(stale_us, each.lasts_us) : stale_us;
+  const auto deadline_us = request->at_us + (request->deadline_ms - request->arrived_ms) * 1000;
+  return order.placed_us + stale_us > deadline_us + limits.absence_margin_us;
+}
 
 void find_knocks(const case_file& all, findings& out) {
   const auto& knocks = all.exchange().knocks;
@@ -97,6 +112,8 @@ bool is_excused_by_lag(const case_file& all, std::string_view rule, const findin
     return std::ranges::any_of(all.exchange().lags, [&](const logged_lag& each) {
       return !each.is_of_order && each.lasts_us > all.limits().absence_margin_us && each.at_us <= found.at_us;
     });
+  if (rule == "edit_undone")
+    return is_admitted_late_edit(all, *all.find(found.label));
   if (rule == "two_at_once" || rule == "overfilled" || rule == "cancel_overruled")
     return is_admitted_double(all, found.label);
   const auto* file = std::ranges::count(rules_of_proof, rule) != 0 ? all.find(found.label) : nullptr;

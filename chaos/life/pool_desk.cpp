@@ -118,9 +118,11 @@ pool_testimony pool_desk::told() const {
     all.cover_failed |=
         std::ranges::count(node->told().of_cluster, pool::happened::cover_failed, &observe::event::kind) != 0;
     for (const auto& each : node->told().notices)
-      if (const auto* alarm = std::get_if<session::fact::order_alarm>(&each.what);
-          alarm != nullptr && (is_refused_remainder(each.cause) || lacks_deadline(all.rules, each.cause)))
-        all.given_up.emplace(intent_of_label(alarm->label));
+      if (const auto* alarm = std::get_if<session::fact::order_alarm>(&each.what)) {
+        all.alarmed.insert(alarm->label);
+        if (is_refused_remainder(each.cause) || lacks_deadline(all.rules, each.cause))
+          all.given_up.emplace(intent_of_label(alarm->label));
+      }
     auto& lists = all.lists.emplace_back(pool_lists{node->name()});
     const auto* picture = picture_at(world_, *node);
     if (picture == nullptr)

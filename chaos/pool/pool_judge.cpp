@@ -108,8 +108,31 @@ private:
            });
   }
 
+  /// Where labels are freed, an order that is hidden beyond `orders.query_lag` is placed again. An alarm has to name
+  /// it, and it must not stay.
+  [[nodiscard]] bool is_admitted_double(const logged_order& order) const {
+    return told_.limits.frees_labels() && told_.alarmed.contains(order.label) && !order.lives() &&
+           was_hidden_too_long(exchange_, told_.limits, order);
+  }
+
+  /// Whether the countdown that took it was set while nodes were cut off or lost, so that the log may lack its
+  /// deadline. The order then stays cancelled, with an alarm.
+  [[nodiscard]] bool lacks_its_deadline(const logged_order& order) const {
+    const auto& timers = exchange_.timers;
+    const auto last = std::find_if(timers.rbegin(), timers.rend(), [&order](const logged_timer& each) {
+      return each.instrument == order.instrument && each.at_us < order.over_us;
+    });
+    return !told_.limits.tells_timer_cancels && told_.alarmed.contains(order.label) && last != timers.rend() &&
+           std::ranges::any_of(told_.troubles, [&last](const trouble& each) {
+             return (each.type == "net_cut" || each.type == "kill_node" || each.type == "freeze_node") &&
+                    each.from_us < last->at_us + log_second / 2 && last->at_us < each.to_us;
+           });
+  }
+
   void once(const pool_order& wish) {
-    const auto& orders = logged_[&wish];
+    auto orders = logged_[&wish];
+    if (orders.size() > 1)
+      std::erase_if(orders, [this](const auto* each) { return is_admitted_double(*each); });
     const auto most = std::max(wish.amount, std::ranges::max(amounts_of(wish)));
     for (const auto* one : orders) {
       for (const auto* other : orders)
@@ -152,7 +175,7 @@ private:
         (wish.place != last_word::done || orders.empty() || told_.rules.strategy == conf::pool_strategy::distribute ||
          std::ranges::any_of(orders, [](const auto* each) { return was_lost(*each); }));
     const bool is_given_up = std::ranges::any_of(orders, [this](const auto* each) {
-      return was_lost(*each) && told_.given_up.contains(intent_in(each->label));
+      return was_lost(*each) && (told_.given_up.contains(intent_in(each->label)) || lacks_its_deadline(*each));
     });
     if (is_owed && !has_ended && !has_expired(wish) && !was_cut_to_its_fills(wish) && !may_stay_lost && !is_given_up &&
         (wish.cancel == last_word::never_asked || wish.cancel == last_word::refused) &&

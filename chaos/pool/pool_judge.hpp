@@ -37,6 +37,8 @@ struct pool_testimony {
   bool rules_end_orders = false;         // a halt or a limit of the pool may refuse to restore a user's order
   bounds limits{};
   std::set<std::string> given_up{}; // intents whose remainder the exchange did not take after a loss, with an alarm
+  std::set<std::string> alarmed{};  // labels that an alarm has named
+  std::vector<trouble> troubles{};  // the faults of the run
 };
 
 /// Holds what users were told, and what each node shows, against the exchange's log. docs/testing.md has the rules.

@@ -212,7 +212,10 @@ private:
       outages_.emplace_back(now_us, now_us + (bound_ ? bound_->at_worst.live_again : base::duration{move_max}) / 1us);
     if (what.type == "drain_node" && !world_.limits().ends_with_connection) // over HTTP, the moves back take as long
       outages_.back().second += (what.lasts + move_max) / 1us;
+    if (what.type == "move_connection" && world_.limits().frees_labels()) // set-ups wait for the new owner's quota
+      outages_.back().second += 4 * world_.limits().question_us;
     what.lasts = find_fault_kind(what.type)->course == course_of::once ? 0ms : what.lasts;
+    troubles_.push_back({world_.age_us(), world_.age_us() + what.lasts / 1us, what.type, what.target});
     const auto struck = faults_.strike(what);
     if (proxies_)
       proxies_->note(what);
@@ -264,6 +267,7 @@ private:
       told.of_strategies = std::move(of_strategies.labels);
       told.rules_end_orders = plan_.trading.restricts_users;
       told.limits = world_.limits();
+      told.troubles = troubles_;
       broken = judge_pool(story_, told);
       for (const auto& [rule, count] : pool_subjects(story_, told))
         verdict_.teeth[rule] = count;
@@ -370,6 +374,7 @@ private:
   std::optional<push_load> pushes_;
   std::optional<proxy_operator> proxies_;
   std::vector<std::pair<std::int64_t, std::int64_t>> outages_;
+  std::vector<trouble> troubles_;
   std::vector<std::string> lost_;
   std::optional<pool::loss_bounds> bound_;
   std::map<std::string, std::uint64_t> owed_; // of each lost connection, its last order
