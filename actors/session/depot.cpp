@@ -242,7 +242,7 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
     if (auto wrong = owner.take(ready.value().client_id, orders, base::to_unix_ms(clock->now().wall)))
       return base::failure{std::move(*wrong)};
     ready.value().nonce_seed = nonces.next();
-    if (ready.value().cancel_on_disconnect && ready.value().auth != venues::auth_method::none)
+    if (ready.value().auth != venues::auth_method::none) // also without a timer: one may be switched on later
       ready.value().timer_tag = record->orders()->book().labels().tag();
     return venue_of(*now->exchange).make(std::move(ready).value());
   };

@@ -187,6 +187,13 @@ SCENARIO("under a cancel timer, an order that a person cancels stays cancelled")
   }
 }
 
+SCENARIO("on OKX, an order has its connection's tag without a timer too, so that a later timer covers it") {
+  const auto without = clean_run(one_order(conf::venue::okx, 1000, {}));
+  const auto with = clean_run(one_timed_order(conf::venue::okx, {}));
+  CHECK(without.exchange.timers.empty());
+  CHECK(without.exchange.requests.at(0).tag == with.exchange.timers.at(0).tag);
+}
+
 SCENARIO("on OKX, an order that the timer takes after its adoption is placed again, once") {
   const auto run = clean_run(one_timed_order(
       conf::venue::okx, {{4s, {"kill_node", "", {}, 11s}}, {4s, {"exchange_late_cod", "", {{"ms", "8000"}}, 20s}}}));
