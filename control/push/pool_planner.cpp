@@ -1,6 +1,8 @@
 #include "control/push/pool_planner.hpp"
 
+#include "actors/orders/instrument_book.hpp"
 #include "actors/pool/plan/coordinator.hpp"
+#include "actors/pool/plan/hedge_plan.hpp"
 #include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
@@ -110,6 +112,27 @@ std::vector<planned_pool> plan_pools(const pool_comparison& offers, const pool::
     if (pool::find_offer(offers.before, each.spec.name) == nullptr)
       add(nullptr, &each);
   return all;
+}
+
+std::string why_hedge_is_wrong(const pool_comparison& offers, const pool::pool_picture& picture,
+                               const std::string& name) {
+  const auto instruments_of = [&](const std::string& pool_name) {
+    const auto* offer = pool::find_offer(offers.after, pool_name);
+    const auto* book = offer != nullptr ? pool::row_of(picture.instruments, offer->spec.exchange) : nullptr;
+    return book != nullptr ? (*book)->table() : nullptr;
+  };
+  const auto* before = pool::find_offer(offers.before, name);
+  const auto* after = pool::find_offer(offers.after, name);
+  if (after == nullptr)
+    return {};
+  for (const auto& rule : after->spec.rules.hedges) {
+    if (before != nullptr && std::ranges::count(before->spec.rules.hedges, rule) != 0)
+      continue;
+    if (const auto why = pool::flaw_of(rule, {instruments_of(name).get(), instruments_of(rule.to_pool).get()});
+        !why.empty())
+      return fmt::format("the pool {} could not hedge its fills in {}: {}", name, rule.instrument, why);
+  }
+  return {};
 }
 
 } // namespace cafnode::control

@@ -52,7 +52,12 @@ base::result<pool_updater::offers, std::string> pool_updater::plan(config_plan& 
     return base::failure{read.fault()};
   auto after = pool::with_ids_of(std::move(read).value(), before->offers);
   plan.pools = board_->read([&](const pool::pool_picture& picture) {
-    return plan_pools({before->offers, after, plan.pool_changes}, picture.state, plan.node);
+    const pool_comparison offers{before->offers, after, plan.pool_changes};
+    auto pools = plan_pools(offers, picture.state, plan.node);
+    for (auto& each : pools)
+      if (each.obstacle.empty())
+        each.obstacle = why_hedge_is_wrong(offers, picture, each.name);
+    return pools;
   });
   const auto hindrance = board_->offers().progress().hindrance;
   for (auto& each : plan.pools)

@@ -148,6 +148,12 @@ def a_wrong_size_is_never_placed(binaries, _):
         push(rig)
         fill(market, 50)
         wait_for_balance(rig, hedged="-0.001")
+        rule = rig.rules["hedges"][0]
+        for slip, words in (({"size": "amount"}, "needs `/ price`"), ({"to_instrument": "BTCUSTD"}, "does not list")):
+            rig.rules["hedges"][0] = {**rule, **slip}
+            wrong = rig.write("wrong.yaml", {**rig.config, "gateway": {}})
+            code, said = rig.ask(TOKYO, "config", "apply", "--cluster", wrong)
+            expect(code != 0 and words in " ".join(said.split()), f"a push of a wrong rule is refused: {said}")
         deadline = time.monotonic() + 150  # a removed rule has a minute
         while len(balances(rig)) > 1 and time.monotonic() < deadline:
             time.sleep(1)
