@@ -13,6 +13,21 @@ const observe::channel queue_log{"pool"};
 /// Covers the queue and its copies: one watch gives both in the order of the log.
 constexpr std::string_view watched_prefix = "queue";
 
+/// The first entry after a restore gives orders up. The run that wrote it may have ended before reading it.
+void raise_missed_alarm(keeper_context& at, std::vector<observe::event> events) {
+  for (auto& each : events) {
+    if (each.kind != happened::orders_given_up)
+      continue;
+    each.at = at.self.now();
+    each.fields.push_back(observe::kv("replayed", true));
+    {
+      const auto guard = at.inputs.board->changing();
+      at.picture.calls_for_help[each.subject] = each;
+    }
+    at.inputs.tell(std::move(each), true);
+  }
+}
+
 } // namespace
 
 pool_log::pool_log(keeper_context& context, std::function<void(const batch&, pool_news)> applied)
@@ -106,6 +121,8 @@ bool pool_log::take(std::uint64_t number, batch entry) {
   guard.unlock();
   if (at_.queue.epoch() != epoch) // what went to the master before may be lost
     at_.out.send_again();
+  if (!picture.has_caught_up && entry.node == at_.inputs.node)
+    raise_missed_alarm(at_, std::move(news.events));
   if (!picture.has_caught_up || !is_enrolled())
     return !picture.has_caught_up;
   for (const auto& each : entry.commands)
