@@ -163,6 +163,11 @@ std::string trouble_text(const value& nodes, const look& how) {
   return out;
 }
 
+/// On etcd no node votes.
+std::string suffrage_text(const value& nodes, const value& node) {
+  return text_at(nodes, "/backend") == "etcd" ? "member" : text_at(node, "/suffrage");
+}
+
 } // namespace
 
 std::string nodes_text(const value& nodes, const look& how) {
@@ -188,7 +193,7 @@ std::string nodes_text(const value& nodes, const look& how) {
               {state, tint_of(state)},
               {of_now(text_at(each, "/role")), role_tint(text_at(each, "/role"))},
               {text_at(each, "/epoch")},
-              {text_at(each, "/suffrage")},
+              {suffrage_text(nodes, each)},
               {is_self ? "-" : span_text(count_at(each, "/state_ms"))},
               {is_self                                ? "this node"
                : state == "up" || state == "draining" ? way_text(each)
@@ -218,7 +223,7 @@ std::string node_text(const value& nodes, const std::string& name, const look& h
     out += fact_line("role", text_at(each, "/role") == "-"
                                  ? "none: it has no seat in a log"
                                  : fmt::format("{} in epoch {}, {}", text_at(each, "/role"), text_at(each, "/epoch"),
-                                               text_at(each, "/suffrage")));
+                                               suffrage_text(nodes, each)));
     out += fact_line("address", text_at(each, "/address"));
     out += fact_line("version", text_at(each, "/version") + ", incarnation " + text_at(each, "/incarnation"));
     out += is_self ? detector_text(nodes) : link_text(each);

@@ -116,6 +116,8 @@ void get_nodes(api_call& call) {
   const auto view = view_of(call.views);
   const auto log = call.views.master ? call.views.master->latest() : consensus::log_status{};
   out.open_object().field("clustered", call.views.cluster != nullptr);
+  if (call.views.master)
+    out.field("backend", log.etcd ? "etcd" : "embedded");
   out.field("insecure", call.views.cluster && call.views.cluster->is_insecure()).key("nodes").open_array();
   for (const auto& each : view->rows)
     write_row(out, each, *view, log, now);

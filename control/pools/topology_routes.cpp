@@ -8,9 +8,12 @@ namespace cafnode::control {
 
 namespace {
 
-std::string_view topology_role(std::size_t node, std::size_t master, const pool::voter_set& voters) {
+std::string_view topology_role(const pool::topology_problem& problem, std::size_t node, std::size_t master,
+                               const pool::voter_set& voters) {
   if (node == master)
     return "master";
+  if (!problem.has_quorum_trip)
+    return "member";
   return voters[node] ? "voter" : "learner";
 }
 
@@ -24,8 +27,8 @@ void write_topology_nodes(json_writer& out, const topology_survey& survey, const
   out.key("nodes").open_array();
   for (std::size_t node = 0; node < survey.nodes.size(); ++node) {
     out.open_object().field("name", survey.nodes[node]).field("region", survey.regions[node]);
-    out.field("role", topology_role(node, problem.master, problem.voters));
-    out.field("planned_role", topology_role(node, plan.master, plan.voters)).key("pools").open_array();
+    out.field("role", topology_role(problem, node, problem.master, problem.voters));
+    out.field("planned_role", topology_role(problem, node, plan.master, plan.voters)).key("pools").open_array();
     for (std::size_t pool = 0; pool < survey.pools.size(); ++pool) {
       const auto& site = problem.pools[pool].sites[node];
       if (site.latency_us == 0)

@@ -31,6 +31,8 @@ bool claims_mastership(const consensus::seat_status& seat) {
 
 std::vector<std::string> notes_on_seats(const consensus::log_status& log) {
   std::vector<std::string> notes;
+  if (log.etcd)
+    notes.emplace_back("The master stays, and the latencies leave out its writes to etcd: only it measures those.");
   for (const auto& each : log.seats)
     if (!each.is_heard)
       notes.push_back(each.sits.node + " is not heard, and is left out.");
@@ -70,7 +72,7 @@ public:
     auto& problem = into_.problem;
     for (const auto& seat : log.seats) {
       const auto& name = seat.sits.node;
-      if (!seat.is_heard && seat.sits.votes())
+      if (!seat.is_heard && seat.sits.votes() && !log.etcd)
         return "the voter " + name + " is not heard";
       if (!seat.is_heard)
         continue;
@@ -81,11 +83,12 @@ public:
       problem.nodes.push_back({index_in(regions, seat.sits.region),
                                index_in(hosts, row != nullptr ? row->is.host : name),
                                seat.sits.votes() || (is_well && is_placed && !log.is_by_hand),
-                               is_well && is_placed && (seat.fit.is_preferred || !has_preferred)});
+                               !log.etcd && is_well && is_placed && (seat.fit.is_preferred || !has_preferred)});
       problem.voters.push_back(seat.sits.votes());
       into_.nodes.push_back(name);
       into_.regions.push_back(seat.sits.region);
     }
+    problem.has_quorum_trip = !log.etcd;
     problem.are_voters_spread = log.wanted.metro.empty();
     return std::ranges::count(into_.nodes, log.master) == 0 ? "there is no master" : "";
   }

@@ -92,7 +92,7 @@ std::optional<std::vector<layout_move>> moves_towards(const topology_problem& pr
 } // namespace
 
 latency_table order_latencies(const topology_problem& problem, std::size_t master, const voter_set& voters) {
-  const auto quorum_us = quorum_trip_us(problem, master, voters);
+  const auto quorum_us = problem.has_quorum_trip ? quorum_trip_us(problem, master, voters) : 0;
   latency_table all;
   for (const auto& pool : problem.pools) {
     auto& row = all.emplace_back();

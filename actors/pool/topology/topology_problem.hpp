@@ -42,6 +42,7 @@ struct topology_problem {
   voter_set voters;
   bool are_voters_spread = true; // as evenly as can be over the regions
   std::int64_t gain_min_us = 0;  // what a change must save each connection that it affects
+  bool has_quorum_trip = true;   // false: commits do not go through the nodes, as on etcd
 };
 
 } // namespace cafnode::pool

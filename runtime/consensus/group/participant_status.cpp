@@ -96,8 +96,9 @@ std::string participant::trouble() const {
     return why;
   const auto& wanted = options_.wanted;
   if (const auto* other = dissenter())
-    return fmt::format("{} wants {}, and this node {}: give all the same cluster.voters and cluster.placement",
-                       other->node, other->said.policy, wanted.text());
+    return fmt::format(
+        "{} wants {}, and this node {}: give all the same cluster.log, cluster.voters and cluster.placement",
+        other->node, other->said.policy, wanted.text());
   std::vector<std::string> behind;
   for (const auto each : lagging(true))
     if (const auto* seated = members().find(each))

@@ -32,7 +32,7 @@ interface FigureProps {
 }
 
 function masterLabel({etcd}: Cluster): string {
-  return etcd ? `Master, on etcd: takeover ${latency(etcd.takeover_us)}` : "Master";
+  return etcd ? `Master, etcd: takeover ${latency(etcd.takeover_us)}` : "Master";
 }
 
 function Figure({label, href, tone, note, children}: FigureProps): VNode {
