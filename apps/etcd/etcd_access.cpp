@@ -5,6 +5,8 @@
 #include "conf/secret_source.hpp"
 #include "runtime/net/tls_context.hpp"
 
+#include <fstream>
+
 namespace cafnode::node {
 
 namespace {
@@ -65,6 +67,15 @@ std::optional<std::string> why_bound_to_etcd(const std::string& state_folder) {
   if (std::error_code ignored; state_folder.empty() || !std::filesystem::exists(marker, ignored))
     return std::nullopt;
   return "cluster.log is embedded, but this node's log is on etcd, as " + marker.string() + " says";
+}
+
+std::optional<std::string> why_bound_to_prefix(const std::string& state_folder, const std::string& prefix) {
+  const auto marker = etcd_marker_in(state_folder);
+  std::string before;
+  if (state_folder.empty() || !std::getline(std::ifstream{marker}, before) || before.empty() || before == prefix)
+    return std::nullopt;
+  return "this node's log is below " + before + " in etcd, and cluster.etcd.prefix is " + prefix +
+         ". A log moves by backup and restore; to correct a wrong prefix, remove " + marker.string();
 }
 
 } // namespace cafnode::node

@@ -24,6 +24,10 @@ struct etcd_access {
 /// Why a node with this state folder cannot use the embedded log; none: it can.
 [[nodiscard]] std::optional<std::string> why_bound_to_etcd(const std::string& state_folder);
 
+/// Why a node with this state folder cannot use this prefix; none: it can.
+[[nodiscard]] std::optional<std::string> why_bound_to_prefix(const std::string& state_folder,
+                                                             const std::string& prefix);
+
 inline constexpr std::string_view backend_change_advice =
     "A cluster changes its backend by `cafctl backup save` and `cafctl backup restore`, and its other nodes begin with "
     "empty state folders";

@@ -60,14 +60,11 @@ open_etcd_log(cluster::log_inputs inputs, const conf::cluster_config& config, co
     if (etcd.restored)
       etcd.on_restored = [folder] { remove_restored(folder); };
     const auto marker = etcd_marker_in(state_folder);
-    std::string before;
-    std::getline(std::ifstream{marker}, before);
-    if (!before.empty() && before != etcd.prefix)
-      return base::failure{"this node's log is below " + before + " in etcd, and cluster.etcd.prefix is " +
-                           etcd.prefix + ". A log moves by backup and restore; to correct a wrong prefix, remove " +
-                           marker.string()};
+    if (auto why = why_bound_to_prefix(state_folder, etcd.prefix))
+      return base::failure{std::move(*why)};
+    const bool is_marked = std::ifstream{marker}.peek() != std::ifstream::traits_type::eof();
     // Never rewritten: a crash could leave it empty.
-    if (before.empty() && !(std::ofstream{marker} << etcd.prefix << '\n' << std::flush))
+    if (!is_marked && !(std::ofstream{marker} << etcd.prefix << '\n' << std::flush))
       etcd_channel.warn(marker.string() +
                         " cannot be written, so a later change of cluster.log or of the prefix would not be noticed");
   }

@@ -52,9 +52,13 @@ def operator(binaries, _):
         end(cluster, SINGAPORE)
         cluster.place(TOKYO, "b")
         wait_for("each order rests once", lambda: len(cluster.book()) == 2)
+        says(cluster, TOKYO, "node ls", "member")
+        says(cluster, TOKYO, "topology plan", "The master stays", "member", f"{SINGAPORE} is not heard, and is left")
         cluster.kill_all()
         cluster.use(etcd, ", prefix: /elsewhere")
         cluster.refuses_to_start(TOKYO, "is below /caf-node/here/")
+        expect("is below /caf-node/here/" in doctor(cluster, "--state", cluster.plan.folder / TOKYO),
+               "the doctor knows that the node would not start")
         cluster.use(etcd)
         for name in ALL:
             shutil.rmtree(cluster.plan.folder / name)
@@ -106,6 +110,7 @@ def quota(binaries, _):
         trade(cluster)
         wait_for("etcd is full", lambda: "space exceeded" in etcd.try_control("put", "/other", "x" * 120_000).stderr)
         rests_without_master(cluster, "alarm disarm")
+        expect("alarm disarm" in doctor(cluster), f"the doctor finds the quota used up: {doctor(cluster)}")
         etcd.compact()
         etcd.control("defrag")
         etcd.control("alarm", "disarm")
@@ -149,6 +154,7 @@ def change_of_backend(binaries, _):
             says(cluster, FRANKFURT, "log status", "etcd at" if backend else "embedded")
             says(cluster, FRANKFURT, "log watch", *(f"user/{each + 1}" for each in range(number)))
             says(cluster, FRANKFURT, "order show a", "50000")
+            wait_for("the alarm", lambda: any("orders_given_up" in cluster.ask(name, "status")[1] for name in ALL))
             cluster.place(FRANKFURT, f"new-{number}")
             expect((folder / TOKYO / "log").exists() != bool(backend), "only an embedded log stays in the folder")
 

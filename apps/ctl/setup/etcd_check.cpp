@@ -23,11 +23,14 @@ std::string cluster_name_in(const std::string& identity_file) {
   return name ? name.value().cluster : "";
 }
 
-/// Takes the way of a write through etcd's log, but changes nothing.
+/// Takes the way of a write through etcd's log, but changes nothing. The put is never run; a full etcd refuses it
+/// all the same.
 etcd::outcome read_head_at(etcd::client& member, const etcd::key_layout& keys, base::duration timeout) {
   const auto answer = std::make_shared<std::promise<etcd::outcome>>();
-  member.transact({{}, {keys.barrier(), {etcd::operation::kind::get, keys.head}}}, timeout,
-                  [answer](etcd::outcome said) { answer->set_value(std::move(said)); });
+  member.transact({{},
+                   {keys.barrier(), {etcd::operation::kind::get, keys.head}},
+                   {{etcd::operation::kind::put, keys.barrier().key}}},
+                  timeout, [answer](etcd::outcome said) { answer->set_value(std::move(said)); });
   return answer->get_future().get();
 }
 
@@ -70,6 +73,8 @@ findings check_log(const examined_host& host) {
   const auto access = node::etcd_access_of(config.etcd, cluster_name);
   if (!access)
     return {{"log", verdict::fail, access.fault(), "correct that key"}};
+  if (const auto why = node::why_bound_to_prefix(host.state_folder, access.value().prefix))
+    return {{"log", verdict::fail, *why, "the node does not start until the two agree"}};
   std::vector<std::future<finding>> checks;
   for (const auto& each : access.value().client.endpoints) {
     auto one = access.value();
