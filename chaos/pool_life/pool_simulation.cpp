@@ -134,7 +134,7 @@ std::string pool_simulation::summary(const driver::sweep_totals& totals) const {
 }
 
 std::vector<std::string> pool_simulation::problems(const driver::sweep_totals& totals) const {
-  auto found = missing_proxy_hazards(totals.counters);
+  auto found = missing_proxy_hazards(totals.counters, simulated(venue_).address_load);
   for (const auto each : all_teeth(backend_))
     if (totals.runs >= runs_for_every_danger && totals.count(each) == 0)
       found.push_back(fmt::format("{} never happened: that proves too little", each));

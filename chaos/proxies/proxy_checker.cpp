@@ -204,11 +204,13 @@ std::string summarize_proxy_hazards(const std::map<std::string, std::uint64_t, s
   return text + "\n";
 }
 
-std::vector<std::string> missing_proxy_hazards(const std::map<std::string, std::uint64_t, std::less<>>& counters) {
+std::vector<std::string> missing_proxy_hazards(const std::map<std::string, std::uint64_t, std::less<>>& counters,
+                                               std::uint32_t address_load) {
   constexpr std::uint64_t runs_for_all = 100;
   std::vector<std::string> missing;
   for (const auto name : proxy_hazards)
-    if (hazard_count(counters, "proxy_runs") >= runs_for_all && hazard_count(counters, name) == 0)
+    if (hazard_count(counters, "proxy_runs") >= runs_for_all && hazard_count(counters, name) == 0 &&
+        (address_load == 1 || !name.ends_with("_at_share")))
       missing.push_back(fmt::format("{} never happened: that proves too little", name));
   return missing;
 }

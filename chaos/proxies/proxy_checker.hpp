@@ -29,9 +29,10 @@ struct proxy_findings {
 /// The hazards of a sweep in one line; empty if it had no run with proxies.
 [[nodiscard]] std::string summarize_proxy_hazards(const std::map<std::string, std::uint64_t, std::less<>>& counters);
 
-/// A sentence for each hazard that a sweep with at least 100 such runs never met.
+/// A sentence for each hazard that a sweep with at least 100 such runs never met. With an `address_load` above 1 the
+/// shares are drawn too wide to be reached.
 [[nodiscard]] std::vector<std::string>
-missing_proxy_hazards(const std::map<std::string, std::uint64_t, std::less<>>& counters);
+missing_proxy_hazards(const std::map<std::string, std::uint64_t, std::less<>>& counters, std::uint32_t address_load);
 
 /// Each socket as a line of a story.
 [[nodiscard]] std::string to_text(const dial_record& dial);

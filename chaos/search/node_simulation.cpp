@@ -119,7 +119,7 @@ std::string node_simulation::summary(const driver::sweep_totals& totals) const {
 
 std::vector<std::string> node_simulation::problems(const driver::sweep_totals& totals) const {
   auto found = collected_.found.why_red();
-  for (auto& each : missing_proxy_hazards(totals.counters))
+  for (auto& each : missing_proxy_hazards(totals.counters, simulated(size_.venue).address_load))
     found.push_back(std::move(each));
   return found;
 }
