@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds, and runs the tests. Ends with ctest's own summary; its exit status is ctest's.
+# Installs what is missing, builds, and runs the tests. Ends with ctest's own summary, and the steps that failed.
 #
 #   scripts/test.sh           the release build and its quick tests (all but those labelled full)
 #   scripts/test.sh --ci      with warnings as errors; also linters, and sanitizers on what reads outside bytes
-#   scripts/test.sh --full    also whether each header compiles alone; before that everything under the address and
-#                             undefined-behaviour sanitizers, and each fuzz target for 30 s where clang has libFuzzer;
-#                             then random supervision scripts on OTP's own supervisor and on ours, where there is erl
+#   scripts/test.sh --full    also whether each header compiles alone, and random supervision scripts on OTP's own
+#                             supervisor and on ours, where there is erl; then each fuzz target for 30 s where clang has
+#                             libFuzzer, and everything under the address and undefined-behaviour sanitizers
 #
 # CAFNODE_FUZZ_SECONDS changes the 30 s, CAFNODE_OTP_SCRIPTS the number of scripts.
 set -euo pipefail
@@ -17,6 +17,7 @@ OTP_SCRIPTS=${CAFNODE_OTP_SCRIPTS:-300}
 export NINJA_STATUS="[%f/%t, %es] " CLICOLOR_FORCE=0
 failed=()
 linters=""
+sanitized_build=""
 
 headline() { printf '\n==== %s ====\n' "$*"; }
 
@@ -40,7 +41,19 @@ configure() {
 
 build() { configure "$@" && cmake --build --preset "$1" --parallel "$JOBS"; }
 
-sanitized_suite() { build asan-ubsan && ctest --preset asan-ubsan --parallel "$JOBS" -LE 'tree|full'; }
+# Like the linters, on what the tests of the release build leave of the cores.
+start_sanitized_build() {
+  (configure asan-ubsan && nice -n 19 cmake --build --preset asan-ubsan --parallel "$JOBS") >build/asan-ubsan.log 2>&1 &
+  sanitized_build=$!
+}
+
+sanitized_suite() {
+  wait "$sanitized_build" || {
+    cat build/asan-ubsan.log
+    return 1
+  }
+  ctest --preset asan-ubsan --parallel "$JOBS" -LE 'tree|full'
+}
 
 # Sockets, disks, exchanges' frames and configuration files.
 sanitized_readers() {
@@ -134,12 +147,12 @@ held_against_otp() {
 }
 
 full_steps() {
-  step "sanitizers: build and tests with address,undefined" sanitized_suite
   if has_libfuzzer; then
     step "fuzzing: $FUZZ_SECONDS s a target" fuzz_all
   else
     headline "fuzzing: skipped, there is no clang with libFuzzer here"
   fi
+  step "sanitizers: build and tests with address,undefined" sanitized_suite
 }
 
 main() {
@@ -160,7 +173,6 @@ main() {
       ;;
   esac
   mkdir -p build
-  [[ $full == no ]] || full_steps
   [[ $ci == no ]] || step "sanitizers: what reads outside bytes" sanitized_readers
 
   headline "release: build"
@@ -170,17 +182,17 @@ main() {
   if [[ $full == yes ]] && command -v erl >/dev/null && command -v erlc >/dev/null; then
     step "OTP: $OTP_SCRIPTS random scripts on its supervisor and on ours" held_against_otp
   fi
-  if [[ ${#failed[@]} -gt 0 ]]; then
-    printf '\nThis run fails whatever the tests below say. Failed before them:\n'
-    printf '  %s\n' "${failed[@]}"
-  fi
   headline "release: tests"
   local -a left_out=()
   [[ $full == yes ]] || left_out=(-LE full)
   [[ $full == no && $ci == no ]] || start_linters
+  [[ $full == no ]] || start_sanitized_build
   local status=0
   ctest --preset release --parallel "$JOBS" ${left_out[@]+"${left_out[@]}"} || status=$?
+  [[ $status -eq 0 ]] || failed+=("release: tests")
+  [[ $full == no ]] || full_steps
   [[ -z $linters ]] || await_linters || failed+=(linters)
+  [[ ${#failed[@]} -eq 0 ]] || printf 'FAILED: %s\n' "${failed[@]}"
   [[ $status -eq 0 ]] || return $status
   [[ ${#failed[@]} -eq 0 ]]
 }
