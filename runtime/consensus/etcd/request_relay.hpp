@@ -1,5 +1,6 @@
 #pragma once
 
+#include "runtime/consensus/core/tuning.hpp"
 #include "runtime/consensus/group/packet.hpp"
 
 #include <map>
