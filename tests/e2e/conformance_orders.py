@@ -39,6 +39,8 @@ def a_wrong_key_is_told_and_not_tried_again_at_once(binaries, venue):
         answer = rig.request("POST", "/orders", rig.order_body("a"))[1]
         expect(reason_of(answer) == "not_live", f"an order is not refused: {answer}")
         logins = market.log("authenticated")
+        if venue.has_listen_key:  # it takes no secret, so its stream may open before the refusal comes
+            logins = [each for each in logins if "client_id" in each or not each["ok"]]
         tries = (0,) if venue.has_listen_key else (1, 2)  # with a listen key no socket logs in
         expect(len(logins) in tries and not any(each["ok"] for each in logins), f"one try a socket, not {logins}")
         expect("not-the-secret" not in rig.log("tokyo-1"), "the secret is in the log")
