@@ -182,8 +182,10 @@ main() {
   if [[ $full == yes ]] && command -v erl >/dev/null && command -v erlc >/dev/null; then
     step "OTP: $OTP_SCRIPTS random scripts on its supervisor and on ours" held_against_otp
   fi
+  # It times clicks, so it runs before the work in the background begins.
+  [[ $full == no ]] || step "the page at scale" ctest --preset release --no-tests=ignore -R '^page_at_scale$'
   headline "release: tests"
-  local -a left_out=()
+  local -a left_out=(-E '^page_at_scale$')
   [[ $full == yes ]] || left_out=(-LE full)
   [[ $full == no && $ci == no ]] || start_linters
   [[ $full == no ]] || start_sanitized_build
