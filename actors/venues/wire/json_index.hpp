@@ -2,9 +2,9 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <span>
 #include <string_view>
+#include <vector>
 
 namespace cafnode::venues::json {
 
@@ -12,23 +12,24 @@ namespace cafnode::venues::json {
 inline constexpr std::size_t frame_bytes_max = std::size_t{16} << 20U;
 
 /// Finds where the pieces of a JSON text stand: each bracket, comma and colon, and the start of each text, number and
-/// word. Says no to invalid UTF-8, to a text without an end, and to control characters in one. This is the first half
-/// of simdjson's parser; what follows it is written here, because its on-demand half cannot look back, and its document
-/// half builds a tree of which most would be thrown away.
+/// word. Says no to invalid UTF-8, to a text without an end, and to control characters in one. No public parser of
+/// simdjson gives this: the on-demand one cannot look back, and the document one turns prices into floating point.
 class structure_index {
 public:
-  structure_index();
-  ~structure_index();
-  structure_index(const structure_index&) = delete;
-  structure_index& operator=(const structure_index&) = delete;
+  /// `portable` uses no vector instructions, as on a processor without AVX2.
+  explicit structure_index(bool portable = false);
 
-  /// The offsets, ascending; behind the last one stands `text.size()`. nullptr in `why` when it went well. Reads up to
-  /// 64 bytes behind the end of `text`. The offsets stand until the next call.
+  /// The offsets, ascending; behind the last one stands `text.size()`. nullptr in `why` when it went well. The offsets
+  /// stand until the next call.
   [[nodiscard]] std::span<const std::uint32_t> build(std::string_view text, const char*& why);
 
+  /// Whether the last text that was built has a backslash.
+  [[nodiscard]] bool has_escapes() const noexcept { return has_escapes_; }
+
 private:
-  struct state;
-  std::unique_ptr<state> state_;
+  std::vector<std::uint32_t> offsets_;
+  bool uses_avx2_;
+  bool has_escapes_ = false;
 };
 
 } // namespace cafnode::venues::json

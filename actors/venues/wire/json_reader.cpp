@@ -35,9 +35,9 @@ bool reader::start(std::string_view text) {
   if (!unescaped_.empty())
     unescaped_.clear();
   text_ = text;
-  has_escapes_ = text.find('\\') != std::string_view::npos;
   const char* why = nullptr;
   const auto offsets = index_.build(text, why);
+  has_escapes_ = index_.has_escapes();
   at_ = offsets.data();
   end_ = at_ + offsets.size();
   if (why == nullptr)
