@@ -34,6 +34,9 @@ public:
 
   /// On the thread of `home`: closes the kept connections that carry no request.
   virtual void close_idle_http() {}
+
+  /// The seat of a spare, and its sockets, are this connection's from now on. Any thread.
+  virtual void pass_to(const std::string& /*connection*/) {}
 };
 
 /// Gives a seat to the connection of that name. Never null.

@@ -37,6 +37,8 @@ constexpr std::string_view not_the_pools_id =
     "the same account; for another one put the old id back, and cancel the orders first";
 
 std::optional<std::string> pool_id_of(const wanted_connection& wanted) {
+  if (wanted.as_spare)
+    return wanted.as_spare->client_id;
   return wanted.tenure ? std::optional{wanted.tenure->client_id} : std::nullopt;
 }
 
@@ -209,7 +211,9 @@ depot::shared_place depot::place_for(const std::shared_ptr<const wanted_connecti
     return place;
   }
   place = std::make_shared<connection_place>();
-  place->seat = inputs_.seats(wanted->name);
+  const auto named = current_.find(wanted->from_spare);
+  const auto spare = named != current_.end() ? places_.at(named->second) : nullptr;
+  place->seat = spare ? spare->seat : inputs_.seats(wanted->name);
   place->stop_group = ++last_group_;
   place->seed = seed_for(inputs_.seed, wanted->path);
   place->wanted = std::make_shared<wanted_cell>(std::move(content));
@@ -217,6 +221,10 @@ depot::shared_place depot::place_for(const std::shared_ptr<const wanted_connecti
                                                      outside_of(*wanted, place->wanted, *place->seat, place->seed),
                                                      base::to_unix_ms(inputs_.clock->now().wall));
   place->context->outside.record->hold_orders(holds_new);
+  if (spare) {
+    place->seat->pass_to(wanted->name);
+    place->context->outside.spare = spare->context;
+  }
   return place;
 }
 
@@ -261,6 +269,11 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
                                   [] { return std::make_shared<orders::instrument_book>(); });
   if (entry.auth.method == conf::auth_method::none) // without a login nobody's credits are spent
     return outside;
+  if (wanted.as_spare) { // without the key's hold: a refusal of one session too many must not delay the others
+    outside.budget = wanted.as_spare->budget;
+    outside.make_reader_link = {};
+    return outside;
+  }
   const auto& payer = CAFNODE_MUTANT(budget_of_each_connection) ? wanted.name : entry.account;
   outside.budget = wanted.tenure ? wanted.tenure->budget : shared_by(budgets_, {exchange.name, payer}, [&] {
     return make_budget(exchange, exchange.name + "/" + payer);

@@ -110,6 +110,8 @@ private:
   [[nodiscard]] std::string retry_now() const;
   [[nodiscard]] base::duration book_dials();
   void dial();
+  [[nodiscard]] bool take_spare();
+  void gave_socket(const std::string& to);
   [[nodiscard]] rate_budget::turn ask_turn();
   void settle_spending();
 
@@ -200,6 +202,7 @@ private:
   process::timer phase_timer_;
   bool held_ = false;         // waits after a refusal of its predecessor
   process::timer turn_timer_; // until the next look at the budget, or until the turn is given back
+  process::timer spare_timer_;
   process::timer tick_timer_;
   base::time_point tick_due_ = base::time_point::max();
 

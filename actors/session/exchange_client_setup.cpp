@@ -25,6 +25,9 @@ constexpr std::chrono::seconds wish_forgotten{2};
 // A machine that has waited longer is made anew: its credentials may have been replaced meanwhile.
 constexpr std::chrono::seconds credentials_fresh{1};
 
+// A spare may have died unnoticed. One that does not answer within this time is given up, and the next client dials.
+constexpr std::chrono::seconds spare_answers_within{1};
+
 } // namespace
 
 rate_budget::turn exchange_client::ask_turn() {
@@ -118,7 +121,7 @@ bool exchange_client::has_machine() {
 }
 
 void exchange_client::wait_for_turn() {
-  if (is_held() || !has_machine() || !has_path())
+  if (is_held() || !has_machine() || !has_path() || take_spare())
     return;
   if (const auto turn = ask_turn(); !turn.granted) {
     if (!turn_timer_.armed())
@@ -129,6 +132,56 @@ void exchange_client::wait_for_turn() {
   }
   dial_once_noted(context_->outside.budget ? context_->orders->records().sync_notes() : 0,
                   now().steady + note_wait_max);
+}
+
+/// Goes on with the socket and the machine of a spare, from where a dial would have subscribed. Both clients are pinned
+/// to this thread, so the other one is between two messages.
+bool exchange_client::take_spare() {
+  const auto spare = std::exchange(context_->outside.spare, {}).lock();
+  auto* giver = spare && spare->client ? caf::actor_cast<exchange_client*>(spare->client) : nullptr;
+  if (giver == nullptr || giver->phase_.current() != phase::live || !giver->links_.is_intact() || giver->standby_ ||
+      giver->path_.way() != nullptr || path_.way() != nullptr)
+    return false;
+  links_.take_from(giver->links_);
+  machine_.swap(giver->machine_);
+  context_->spending.take_machine_of(spare->spending);
+  context_->exchange = spare->exchange;
+  giver->gave_socket(context_->config.name);
+
+  const auto at = now();
+  count(counters_.opens);
+  counters_.last_frame_ns.store(at.steady.time_since_epoch().count(), std::memory_order_relaxed);
+  context_->links = &links_;
+  context_->pulse.opened(at.steady);
+  context_->answers.opened(at.steady);
+  advance(phase::dialing, "takes the socket of " + spare->config.name);
+  advance(phase::authenticating, "the link is open");
+  watch_path();
+  handle(venues::stage_reached{venues::stage::subscribing});
+  handle(venues::stage_reached{venues::stage::resumed});
+  if (CAFNODE_MUTANT(spare_unreconciled))
+    on_reconciled({});
+  if (context_->outside.settings)
+    machine_->change(context_->take_settings(), at, *this);
+  machine_->answer_heartbeat(at, *this); // also answers a question that the spare left open
+  settle_spending();
+  arm_tick();
+  spare_timer_ = after(spare_answers_within, [this, frames = counters_.frames_in.load()] {
+    if (counters_.frames_in.load() == frames)
+      on_silent(spare_answers_within);
+  });
+  return true;
+}
+
+/// It rests until its pool stops it: a restart would log in again in the middle of the takeover.
+void exchange_client::gave_socket(const std::string& to) {
+  resumed_ = false;
+  tick_timer_.cancel();
+  answer_timer_.cancel();
+  path_timer_.cancel();
+  context_->pulse.dialing();
+  static_cast<void>(context_->answers.ended(now().steady, false, {}));
+  advance(phase::closed, "gave its socket to " + to);
 }
 
 /// Set-ups take credits faster than the notes run ahead: a process that is killed now must not leave them unknown.
@@ -199,7 +252,7 @@ void exchange_client::settle_spending() {
 }
 
 void exchange_client::on_settings_changed() {
-  if (!context_->outside.settings || stopping_)
+  if (!context_->outside.settings || stopping_ || phase_.current() == phase::closed)
     return;
   auto settings = context_->take_settings();
   drop_standby(); // it has the old channels

@@ -6,6 +6,7 @@
 
 #include <caf/mailbox_element.hpp>
 
+#include <algorithm>
 #include <limits>
 #include <utility>
 
@@ -23,7 +24,10 @@ public:
 
   void on_link_open() override { tell(caf::make_message(link_opened{lane_, set_})); }
 
-  void on_link_frame() override { tell(frame_ready_); }
+  void on_link_frame() override {
+    has_frame = true;
+    tell(frame_ready_);
+  }
 
   void on_link_ping() override {
     if (!std::exchange(ping_told, true))
@@ -32,10 +36,25 @@ public:
 
   bool may_write(std::uint64_t epoch) override { return permit_->holds(epoch); }
 
-  void on_link_closed(const net::close_info& info) override { tell(caf::make_message(link_gone{lane_, info, set_})); }
+  void on_link_closed(const net::close_info& info) override {
+    is_gone = true;
+    tell(caf::make_message(link_gone{lane_, info, set_}));
+  }
+
+  void pass_to(caf::abstract_actor& owner, const write_permit& permit, std::uint32_t set) {
+    owner_ = &owner;
+    permit_ = &permit;
+    set_ = set;
+    frame_ready_ = caf::make_message(link_frame_ready{lane_, set});
+    ping_told = false;
+    if (has_frame)
+      tell(frame_ready_);
+  }
 
   std::unique_ptr<net::ws_link> link;
   bool ping_told = false; // and not read yet
+  bool has_frame = false; // likewise
+  bool is_gone = false;
 
 private:
   void tell(caf::message content) {
@@ -58,6 +77,18 @@ void lane_links::swap(lane_links& other) noexcept {
   std::swap(dialed_, other.dialed_);
   std::swap(open_, other.open_);
   std::swap(closed_, other.closed_);
+}
+
+void lane_links::take_from(lane_links& other) {
+  CAFNODE_INVARIANT(lines_.empty(), "a connection that has links took those of another");
+  swap(other);
+  std::swap(set_, other.set_);
+  for (const auto& one : lines_)
+    one->pass_to(*owner_, *permit_, set_);
+}
+
+bool lane_links::is_intact() const noexcept {
+  return !lines_.empty() && std::ranges::none_of(lines_, [](const auto& one) { return one->is_gone; });
 }
 
 lane_links::~lane_links() = default;
@@ -106,6 +137,7 @@ void lane_links::read_all() {
 }
 
 void lane_links::read_next(venues::lane lane) {
+  lines_[lane]->has_frame = false;
   lines_[lane]->link->read_next();
 }
 

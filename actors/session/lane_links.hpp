@@ -33,6 +33,12 @@ public:
   /// With those of the same owner.
   void swap(lane_links& other) noexcept;
 
+  /// Takes the links of another owner on this thread, with the frames that it has not read. This one has none yet.
+  void take_from(lane_links& other);
+
+  /// Whether there are links, and none of them has ended, read or not.
+  [[nodiscard]] bool is_intact() const noexcept;
+
   /// Dials all but those for later. Once. True when there is none to wait for.
   bool open(const std::vector<venues::lane_spec>& lanes, const link_maker& make);
 

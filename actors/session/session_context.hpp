@@ -39,6 +39,7 @@ class risk_board;
 namespace cafnode::session {
 
 class connection_sockets;
+struct session_context;
 
 /// What one connection is made from: values of its configuration.
 struct session_config {
@@ -104,6 +105,8 @@ struct session_outside {
 
   /// Makes what the three makers above do, also through a proxy. Null: it always dials directly.
   std::shared_ptr<connection_sockets> sockets = {};
+
+  std::weak_ptr<session_context> spare = {}; // on the same thread: the first client takes its socket
 };
 
 /// What the three processes of one connection share, and what outlives them: its orders, and what was learned of its

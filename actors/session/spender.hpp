@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <utility>
 
 namespace cafnode::session {
 
@@ -66,6 +67,9 @@ public:
 
   /// The connection is gone, and its machine; or a new one begins.
   void ended(base::time_point now);
+
+  /// The machine of `other`, which has the same budget, is this connection's from now on.
+  void take_machine_of(spender& other) noexcept { seen_ = std::exchange(other.seen_, {}); }
 
   /// So many orders rest on this connection.
   void carries(std::size_t orders);

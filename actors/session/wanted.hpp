@@ -4,12 +4,20 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace cafnode::session {
 
+class rate_budget;
 struct tenure;
+
+/// What a pool's spare has from its pool.
+struct spare_terms {
+  std::shared_ptr<rate_budget> budget; // this node's quota
+  std::string client_id;               // no other one logs in
+};
 
 /// What one connection is to be: values only, nothing that runs.
 struct wanted_connection {
@@ -24,6 +32,8 @@ struct wanted_connection {
   /// Of whose orders these are: exchange, address, account and key. Under another one nothing that was known holds.
   std::uint64_t identity = 0;
   std::shared_ptr<session::tenure> tenure{}; // null: it is of no pool
+  std::optional<spare_terms> as_spare{};     // it logs in, and carries no orders
+  std::string from_spare{};                  // the spare whose socket its first client takes; empty: it dials
 
   friend bool operator==(const wanted_connection& one, const wanted_connection& other) noexcept {
     return one.name == other.name && one.path == other.path && one.revision == other.revision &&
