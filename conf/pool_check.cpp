@@ -58,6 +58,9 @@ void check_pool(const listed_entry& pool, const std::vector<listed_entry>& all, 
     add("pool.cover_instrument", "has no use for an instrument of cover", "it goes with `cover: each_fill`");
   if (entry.pool.cover == pool_cover::on_loss && entry.count < 2)
     add("pool.cover", "has no second connection to cover the loss of its first", "raise `count`");
+  if (const auto& venue = profile_of(pool.exchange.venue); entry.pool.spares != 0 && !venue.has_spares)
+    add("pool.spares", fmt::format("has no use for spares on {}", venue.title),
+        "its orders go on resting during a takeover: leave `spares` out");
   std::size_t sessions = 0;
   for (const auto& other : all) {
     if (&other != &pool && is_namesake(entry.name, other.entry))

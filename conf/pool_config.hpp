@@ -56,6 +56,7 @@ struct pool_config {
   std::string cover_instrument;                // empty: that of the position
   std::vector<hedge_rule> hedges{};            // no part of a pool's version in the log: see pool::hedge_tables
   pool_predict predict = pool_predict::advise; // likewise: each node's own setting counts for that node
+  std::uint32_t spares = 0;                    // likewise
 };
 
 } // namespace cafnode::conf

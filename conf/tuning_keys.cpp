@@ -20,7 +20,11 @@ constexpr std::array tuning_keys{
     key{scope::connection, "pool.predict", value_form::choice, 0, 0, apply_effect::live, pushed_by::operate, false,
         [](const scopes& o) -> field { return &o.connection->pool.predict; },
         "When a trend of this node nears its limit: `advise` reports it, `act` also moves connections and mastership "
-        "away."}};
+        "away."},
+    key{scope::connection, "pool.spares", value_form::integer, 0, 8, apply_effect::live, pushed_by::operate, false,
+        [](const scopes& o) -> field { return &o.connection->pool.spares; },
+        "Deribit: logged-in sockets that this node keeps ready for a takeover, at most. `pool.sessions_max` bounds "
+        "those of all nodes."}};
 
 } // namespace
 

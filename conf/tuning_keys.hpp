@@ -4,7 +4,7 @@
 
 namespace cafnode::conf {
 
-/// `others` with the keys for spinning I/O threads and for forecasts, each in its section.
+/// `others` with the keys for spinning I/O threads, forecasts and spares, each in its section.
 [[nodiscard]] std::vector<key> with_tuning_keys(std::span<const key> others);
 
 /// Whether it is one of those and has its default. It is then left out of fingerprints and printed files, which a

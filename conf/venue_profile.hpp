@@ -57,6 +57,7 @@ struct venue_profile {
   std::string_view (*usual_instrument)(const exchange_config&);
   /// What to write instead of a channel that it does not have; empty: it has it.
   std::string (*channel_hint)(std::string_view channel);
+  bool has_spares = false; // `pool.spares`: a takeover has orders to place again, and a socket is tied to no name
 };
 
 [[nodiscard]] const venue_profile& profile_of(venue which) noexcept;

@@ -180,6 +180,7 @@ void pool_keeper::tick() {
   parts_->rules.tick();
   parts_->offers.tick();
   parts_->logins.tick();
+  parts_->sessions.tend_spares();
   if (!stopping_)
     watch_keys();
   if (has_pools)

@@ -148,6 +148,7 @@ std::uint32_t tenancy::renew(std::string_view pool) {
       ++count;
     }
   ++rotations_;
+  spares_.renew(pool);
   renewals_.forget_failure();
   review();
   return count;
@@ -159,6 +160,7 @@ void tenancy::take_up(const std::string& name, const pool_offer& offer) {
   wanted.revision += rotations_;
   wanted.identity = made.epoch();
   wanted.tenure = made.tenure();
+  wanted.from_spare = spares_.reserve(offer);
   made.record = sessions_.start(name, std::move(wanted));
   review_soon();
 }

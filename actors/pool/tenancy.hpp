@@ -3,6 +3,7 @@
 #include "actors/pool/berth.hpp"
 #include "actors/pool/probe_set.hpp"
 #include "actors/pool/renewal_queue.hpp"
+#include "actors/pool/spare_set.hpp"
 
 namespace cafnode::pool {
 
@@ -17,6 +18,8 @@ public:
   /// Does what the log says now, and gives it what the sessions have for it.
   void follow();
   void report(bool is_due);
+
+  void tend_spares() { spares_.tick(); }
 
   /// The node has other offers.
   void follow_offers();
@@ -70,6 +73,7 @@ private:
   keeper_context& at_;
   session_host sessions_;
   probe_set probes_{at_, sessions_};
+  spare_set spares_{at_, sessions_};
   renewal_queue renewals_{at_.inputs.node};
   by_name<std::uint64_t> limits_from_; // by account: the version of the pool whose limits its budget has
   by_name<pool_offer> last_offers_;    // also of removed pools, while they have orders

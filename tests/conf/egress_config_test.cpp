@@ -172,7 +172,8 @@ SCENARIO("without proxies, fingerprints are made of the keys that earlier releas
     std::uint64_t sum = 14'695'981'039'346'656'037U; // FNV-1a
     for (const auto& each : schema())
       if (each.in == scope::connection && each.effect == apply_effect::live && each.path != "count" &&
-          each.path != "egress" && each.path != "pool.hedges" && each.path != "pool.predict")
+          each.path != "egress" && each.path != "pool.hedges" && each.path != "pool.predict" &&
+          each.path != "pool.spares")
         for (const unsigned char c :
              fmt::format("{}\xff{}\xff", each.path, write_value(each.at({.connection = &connection}))))
           sum = (sum ^ c) * 1'099'511'628'211U;

@@ -29,7 +29,7 @@ cafnode_later_source(runtime/cluster/members/greeting.cpp "to(one);" "to(one, st
 cafnode_later_source(runtime/cluster/node_agent.cpp "process::tell(*this, one.agent(), news);"
   "for (const auto& each : {parcel{parcel_schema::agent, 999}, news}) process::tell(*this, one.agent(), each);")
 
-foreach(name IN ITEMS cluster cluster_hostile dashboard input_forms master pools quoting topology)
+foreach(name IN ITEMS cluster cluster_hostile dashboard input_forms master pools quoting spares topology)
   add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py"
                                 --bin $<TARGET_FILE_DIR:caf-node>)
   set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 300)

@@ -5,5 +5,5 @@ cafnode_test(pool_tests
     edits_and_cancels_test.cpp format_2_test.cpp format_3_test.cpp order_stream_test.cpp pool_risk_test.cpp
     format_4_test.cpp format_5_test.cpp live_change_test.cpp pool_planner_test.cpp
     hedge_book_test.cpp hedge_plan_test.cpp
-    closed_link_test.cpp evacuation_test.cpp topology_test.cpp trend_test.cpp
+    closed_link_test.cpp evacuation_test.cpp spare_plan_test.cpp topology_test.cpp trend_test.cpp
   DEPS cafnode::consensus cafnode::control cafnode::pool LABELS unit)

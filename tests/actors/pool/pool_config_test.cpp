@@ -34,6 +34,13 @@ SCENARIO("a pool that cannot work is refused with the reason") {
   }
 }
 
+SCENARIO("spares are refused where orders outlive their connection") {
+  auto config = with("{name: q, pool: {spares: 2}}").config;
+  CHECK(check_pools(config).empty());
+  config.exchanges.at(0).venue = venue::okx;
+  CHECK(check_pools(config).at(0).message == "the pool q has no use for spares on OKX");
+}
+
 SCENARIO("one key is one account, by whichever reference a file names it") {
   ::setenv("S", "secret", 1);
   const std::string auth = "auth: {client_id: {from: env, name: POOL_TEST_ID}, client_secret: {from: env, name: S}}";

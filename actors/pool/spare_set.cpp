@@ -1,0 +1,120 @@
+#include "actors/pool/spare_set.hpp"
+
+#include "actors/egress/board.hpp"
+#include "actors/pool/plan/spare_plan.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::pool {
+
+namespace {
+
+constexpr std::chrono::seconds spares_planned_every{1};
+constexpr std::chrono::seconds rest_before_spare{3};
+constexpr std::chrono::seconds spare_setup_max{20};
+constexpr std::chrono::seconds spare_reserved_max{2};
+constexpr std::chrono::seconds surplus_kept_for{30}; // two nodes of equal fitness must not log in by turns
+constexpr std::chrono::minutes wait_after_failed_spare{1};
+
+bool runs_as(const pool_offer& one, const pool_offer& other) {
+  return one.spec.name == other.spec.name && one.spec.account == other.spec.account &&
+         one.client_id == other.client_id && one.each.revision == other.each.revision &&
+         one.each.live == other.each.live;
+}
+
+bool is_live(const session::connection_record& record) {
+  return record.view().phase == session::phase::live;
+}
+
+} // namespace
+
+void spare_set::tick() {
+  for (auto& [name, one] : spares_)
+    if (!one.is_stopping && !is_usable(one))
+      stop(name, one);
+  if (at_.now() < plan_due_ || !at_.picture.has_caught_up)
+    return;
+  plan_due_ = at_.now() + spares_planned_every;
+  std::erase_if(demands_, [this](const auto& each) { return find_offer(at_.offers, each.first) == nullptr; });
+  for (const auto& offer : at_.offers)
+    follow(offer, demands_[offer.spec.name]);
+}
+
+bool spare_set::is_usable(spare& one) {
+  const auto* offer = find_offer(at_.offers, one.offer.spec.name);
+  const auto age = at_.now() - one.since;
+  if (is_live(*one.record)) {
+    one.was_live = true;
+    return one.is_reserved ? age < spare_reserved_max
+                           : offer != nullptr && runs_as(*offer, one.offer) && offer->spec.rules.spares != 0;
+  }
+  if (one.was_live)
+    return false;
+  if (age < spare_setup_max && one.record->view().closed.cause.empty())
+    return is_account_at_rest(at_.tables(), one.offer.spec);
+  demands_[one.offer.spec.name].start_from = at_.now() + wait_after_failed_spare;
+  return false;
+}
+
+std::uint32_t spare_set::count_wanted(const pool_offer& offer) const {
+  const auto* pool = row_of(at_.tables().pools, offer.spec.name);
+  const auto& proxies = at_.inputs.depot.egress;
+  const bool is_proxied = proxies && !proxies->group_of(offer.each.exchange->egress, offer.each.entry->egress).empty();
+  if (offer.spec.rules.spares == 0 || pool == nullptr || is_proxied)
+    return 0;
+  auto spec = pool->spec;
+  spec.rules.sessions_max = offer.spec.rules.sessions_max; // the log does not have it
+  for (const auto& other : at_.offers)
+    if (other.spec.account == spec.account)
+      spec.rules.sessions_max = std::min(spec.rules.sessions_max, other.spec.rules.sessions_max);
+  return spares_wanted(at_.tables(), at_.picture.seen, spec, at_.inputs.node, offer.spec.rules.spares);
+}
+
+void spare_set::follow(const pool_offer& offer, demand& pool) {
+  const auto now = at_.now();
+  if (const auto wanted = count_wanted(offer); std::exchange(pool.wanted, wanted) != wanted)
+    pool.wanted_since = now;
+  std::uint32_t held = 0;
+  for (auto& [name, one] : spares_)
+    if (one.offer.spec.name == offer.spec.name && ++held > pool.wanted && !one.is_reserved && !one.is_stopping &&
+        now - pool.wanted_since >= surplus_kept_for)
+      stop(name, one);
+  if (offer.spec.rules.spares == 0 || !at_.has_lease() || !is_account_at_rest(at_.tables(), offer.spec))
+    pool.start_from = std::max(pool.start_from, now + rest_before_spare);
+  else if (held < pool.wanted && now >= pool.start_from)
+    start(offer);
+}
+
+void spare_set::start(const pool_offer& offer) {
+  std::string name;
+  for (int number = 1; name.empty() || spares_.contains(name); ++number)
+    name = fmt::format("{}-spare-{}", offer.spec.name, number);
+  auto wanted = offer.each;
+  wanted.as_spare = {at_.picture.budgets.at(offer.spec.account), offer.client_id};
+  spares_.emplace(name, spare{offer, sessions_.start(name, std::move(wanted)), at_.now()});
+}
+
+void spare_set::stop(const std::string& name, spare& one) {
+  one.is_stopping = true;
+  auto& start_from = demands_[one.offer.spec.name].start_from;
+  start_from = std::max(start_from, at_.now() + rest_before_spare);
+  sessions_.stop(name, [this, name] { spares_.erase(name); });
+}
+
+std::string spare_set::reserve(const pool_offer& offer) {
+  for (auto& [name, one] : spares_)
+    if (!one.is_reserved && !one.is_stopping && runs_as(offer, one.offer) && is_live(*one.record)) {
+      one.is_reserved = one.was_live = true;
+      one.since = at_.now();
+      return name;
+    }
+  return {};
+}
+
+void spare_set::renew(std::string_view pool) {
+  for (auto& [name, one] : spares_)
+    if (one.offer.spec.name == pool && !one.is_stopping)
+      stop(name, one);
+}
+
+} // namespace cafnode::pool

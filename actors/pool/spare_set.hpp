@@ -1,0 +1,53 @@
+#pragma once
+
+#include "actors/pool/session_host.hpp"
+
+namespace cafnode::pool {
+
+/// The spares of this node (`pool.spares`): sessions that have logged in and subscribed, and carry no orders. A
+/// connection that comes to this node takes the socket of one instead of dialing.
+///
+/// A spare is set up only while its account is at rest, and never reconnects: it must not delay a real connection.
+class spare_set {
+public:
+  spare_set(keeper_context& context, session_host& sessions) : at_{context}, sessions_{sessions} {}
+
+  /// Stops the spares that are used up or unwanted, and starts one if more are wanted.
+  void tick();
+
+  /// Reserves a live spare that has logged in as this offer does, and gives its name; empty: there is none.
+  [[nodiscard]] std::string reserve(const pool_offer& offer);
+
+  /// Stops those of the pool, whose key has changed.
+  void renew(std::string_view pool);
+
+private:
+  struct spare {
+    pool_offer offer;
+    std::shared_ptr<session::connection_record> record;
+    base::time_point since; // it was started, or reserved
+    bool was_live = false;
+    bool is_reserved = false;
+    bool is_stopping = false;
+  };
+
+  struct demand {
+    std::uint32_t wanted = 0;
+    base::time_point wanted_since{};
+    base::time_point start_from{};
+  };
+
+  void follow(const pool_offer& offer, demand& pool);
+  [[nodiscard]] std::uint32_t count_wanted(const pool_offer& offer) const;
+  [[nodiscard]] bool is_usable(spare& one);
+  void start(const pool_offer& offer);
+  void stop(const std::string& name, spare& one);
+
+  keeper_context& at_;
+  session_host& sessions_;
+  by_name<spare> spares_;
+  by_name<demand> demands_; // by pool
+  base::time_point plan_due_{};
+};
+
+} // namespace cafnode::pool
