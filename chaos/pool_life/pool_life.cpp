@@ -27,6 +27,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr auto move_max = 3s; // for all connections of a node
+constexpr auto spares_ready_after = 7s;
 
 /// A push has made its pool smaller, and it has no order left.
 bool is_retired(const pool::pool_picture& picture, const std::string& connection) {
@@ -49,6 +50,8 @@ public:
       world_.trace_http(lines_);
     if (!pass_until(60s, [this] { return is_at_rest(); }))
       blame("never_healthy", "the pool does not come up");
+    if (has_spares())
+      pass_until(spares_ready_after, [] { return false; });
     if (plan_.world.proxies)
       start_proxies();
     if (!plan_.trading.strategies.empty())
@@ -88,7 +91,7 @@ public:
       check_proxy_rules();
     for (auto& each : check_conduct(world_, story_, verdict_.teeth))
       verdict_.violations.push_back(std::move(each));
-    count_teeth();
+    count_pool_hazards(world_, story_, verdict_.teeth);
     if (tells)
       tell();
     return std::move(verdict_);
@@ -176,8 +179,24 @@ private:
       world_.time().pass(50ms);
       if (pushes_)
         pushes_->look();
+      if (has_spares())
+        check_spares();
     }
     return true;
+  }
+
+  [[nodiscard]] bool has_spares() const { return plan_.world.pool && plan_.world.pool->rules.spares != 0; }
+
+  void check_spares() {
+    const auto& pool = *plan_.world.pool;
+    std::size_t spares = 0;
+    for (const auto& each : world_.computers())
+      if (each->node() != nullptr)
+        for (const auto& record : each->node()->board().all())
+          spares += record->name().find("-spare-") != std::string::npos && record->view().phase == session::phase::live;
+    ++verdict_.teeth["spares_counted"];
+    if (pool.count + spares >= pool.rules.sessions_max)
+      blame("spares_exceed", fmt::format("{} spares leave the account no session for a takeover", spares));
   }
 
   /// By what each node takes for its own at this moment, whether it stands still or not.
@@ -308,34 +327,6 @@ private:
     return check_strategies(story_, strategies_->at_rest(),
                             {plan_.mood != pool_mood::storm, sends_ahead, commit_us, commit_us + 100'000,
                              3 * log_second, outages_, market_of(world)});
-  }
-
-  void count_teeth() {
-    auto& teeth = verdict_.teeth;
-    teeth["refused_by_valid_until"] = story_.refused("timed_out");
-    for (const auto& node : world_.computers()) {
-      for (const auto& each : node->told().of_cluster)
-        if (each.fields.size() > 1 && each.fields[1] == observe::kv("to", node->name()))
-          ++teeth[each.kind == pool::happened::moved ? "moved" : "replaced"];
-      for (const auto& each : node->told().notices)
-        if (const auto* known = std::get_if<session::fact::reconciled>(&each.what))
-          teeth["adopted"] += known->orders.adopted;
-        else
-          teeth["stopped_by_fence"] += each.cause.find("lease has run out") != std::string::npos ? 1 : 0;
-    }
-    if (const auto* picture = picture_of(world_))
-      for (const auto& [name, row] : picture->tables().connections)
-        for (const auto& some : {picture->state.ledger(name)->live_after(0, SIZE_MAX),
-                                 picture->state.ledger(name)->latest_ended(SIZE_MAX)})
-          for (const auto& one : some) {
-            ++teeth["orders"];
-            teeth["placed_again"] += one.attempts.size() - 1;
-            teeth["proven_absent"] += static_cast<std::size_t>(
-                std::ranges::count(one.attempts, orders::ending::absent, &orders::attempt::ending));
-            teeth["hedged"] += one.id.starts_with("cover::") && one.latest().is_known() ? 1 : 0;
-            teeth["distributed"] += one.id.ends_with("::1") ? 1 : 0;
-            teeth["found_without_record"] += one.attempts.front().planned_ms == 0 ? 1 : 0;
-          }
   }
 
   void tell() {

@@ -1,23 +1,10 @@
 #pragma once
 
 #include "chaos/judge/judge.hpp"
+#include "chaos/pool_life/pool_hazards.hpp"
 #include "chaos/pool_life/pool_plan.hpp"
 
 namespace cafnode::chaos {
-
-/// What the lives have to go through to prove anything: over a few hundred each is above zero.
-inline constexpr std::array<std::string_view, 12> pool_teeth{"orders",
-                                                             "placed_again",
-                                                             "replaced",
-                                                             "moved",
-                                                             "adopted",
-                                                             "proven_absent",
-                                                             "refused_by_valid_until",
-                                                             "stopped_by_fence",
-                                                             "hedged",
-                                                             "distributed",
-                                                             "found_without_record",
-                                                             "held_to_bound"};
 
 /// The rules whose verdicts count what they have checked; the others have teeth.
 inline constexpr std::array<std::string_view, 8> pool_checks{"I1_I2",  "I3",     "I4_I5_I7", "I6",

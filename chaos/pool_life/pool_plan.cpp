@@ -246,6 +246,27 @@ void add_filling_disk(pool_life_plan& plan) {
       0us, fault_order{"disk_fills", any_of(chance, node_names(plan.world)), {{"full_after", full_after}}, 40s});
 }
 
+/// In half of the runs the account has fewer sessions than the nodes would like. Storms also strike the spares.
+void add_spares(pool_life_plan& plan) {
+  auto chance = stream(plan.seed, "spares");
+  auto& pool = *plan.world.pool;
+  pool.rules.spares = static_cast<std::uint32_t>(chance.between(1, 2));
+  if (plan.pushes.empty() && chance.chance(1, 2))
+    pool.rules.sessions_max = pool.count + static_cast<std::uint32_t>(chance.between(2, 3));
+  if (plan.mood != pool_mood::storm)
+    return;
+  const auto spare = fmt::format("{}-spare-1", pool_name);
+  const auto lasts = 1ms * chance.between(100, 5'000);
+  const std::array<fault_order, 4> strikes{{{"hold_link", spare, {}, lasts},
+                                            {"cut_link", spare},
+                                            {"crash_actor", "**/" + spare + "/exchange_client"},
+                                            {"freeze_actor", "**/" + spare + "/exchange_client", {}, lasts}}};
+  const auto at = 1ms * chance.between(0, plan.span.count());
+  plan.faults.emplace_back(at, any_of(chance, strikes));
+  plan.faults.emplace_back(at + 1us * chance.between(0, 100'000),
+                           fault_order{"kill_node", any_of(chance, node_names(plan.world)), {}, 500ms});
+}
+
 /// Only storms get faults of proxies and tight budgets: the other moods have time bounds that assume neither.
 void add_pool_proxies(pool_life_plan& plan) {
   proxy_needs needs{plan.world.nodes.size(), plan.world.pool->count + plan.pushes.size(),
@@ -307,6 +328,8 @@ pool_life_plan draw_pool_life(std::uint64_t seed, conf::venue venue) {
     add_pool_proxies(plan);
   else if (plan.mood == pool_mood::storm && seed % 64 == 35 && seed < strategy_seeds_from)
     add_filling_disk(plan);
+  if (seed >= spare_seeds_from && seed < strategy_seeds_from && venue == conf::venue::deribit && !has_proxies(seed))
+    add_spares(plan);
   return plan;
 }
 

@@ -38,6 +38,8 @@ struct pool_life_plan {
   std::vector<planned_etcd_fault> etcd_faults{};
 };
 
+/// On Deribit, nodes keep spares in every run without proxies from this seed to the next constant.
+inline constexpr std::uint64_t spare_seeds_from = 8'000'000;
 /// Strategies trade in every run from this seed to the next constant, and in one in four elsewhere.
 inline constexpr std::uint64_t strategy_seeds_from = 10'000'000;
 /// Configurations are pushed in every run from this seed to proxy_seeds_from, with strategies in one in four;

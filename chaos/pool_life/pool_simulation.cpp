@@ -124,6 +124,8 @@ std::string pool_simulation::summary(const driver::sweep_totals& totals) const {
   auto text = fmt::format("{} lives of a pool:", totals.runs);
   for (const auto each : all_teeth(backend_))
     text += fmt::format(" {} {}", each, totals.count(each));
+  if (totals.count("spares_counted") != 0)
+    text += fmt::format(" spare_taken {}", totals.count("spare_taken"));
   text += "\nchecked:";
   for (const auto each : pool_checks)
     text += fmt::format(" {} {}", each, totals.count(each));
@@ -138,6 +140,8 @@ std::vector<std::string> pool_simulation::problems(const driver::sweep_totals& t
   for (const auto each : all_teeth(backend_))
     if (totals.runs >= runs_for_every_danger && totals.count(each) == 0)
       found.push_back(fmt::format("{} never happened: that proves too little", each));
+  if (totals.runs >= runs_for_every_rule && totals.count("spares_counted") != 0 && totals.count("spare_taken") == 0)
+    found.emplace_back("spare_taken never happened: that proves too little");
   for (const auto each : pool_checks)
     if (totals.runs >= runs_for_every_rule && totals.count(each) == 0)
       found.push_back(fmt::format("{} had nothing to check in {} lives", each, totals.runs));

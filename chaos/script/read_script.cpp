@@ -54,7 +54,7 @@ void read_settings_of_exchange(const map_reader& in, script_stage& into) {
 }
 
 conf::pool_config read_pool(const document_node& from, conf::venue venue, conf::fault_sink& sink) {
-  const map_reader in{from, "stage.pool", sink, {"durability", "strategy", "cover", "predict"}};
+  const map_reader in{from, "stage.pool", sink, {"durability", "strategy", "cover", "predict", "spares"}};
   conf::pool_config out;
   const auto read = [&in]<class Choice>(std::string_view key, Choice& into) {
     const auto& words = conf::words_of(into);
@@ -66,6 +66,9 @@ conf::pool_config read_pool(const document_node& from, conf::venue venue, conf::
   read("strategy", out.strategy);
   read("cover", out.cover);
   read("predict", out.predict);
+  std::uint64_t spares = 0;
+  in.read("spares", spares, 0, 8);
+  out.spares = static_cast<std::uint32_t>(spares);
   out.cover_instrument =
       out.cover == conf::pool_cover::each_fill ? simulated(venue).markets.front().hedge_instrument : "";
   if (out.durability == conf::pool_durability::local && out.strategy == conf::pool_strategy::distribute)

@@ -99,6 +99,7 @@ object stage_schema() {
                  {"pool", map_of({{"durability", one_of(conf::words_of(pool.durability))},
                                   {"strategy", one_of(conf::words_of(pool.strategy))},
                                   {"predict", one_of(conf::words_of(pool.predict))},
+                                  {"spares", scalar("how many on each node, at most")},
                                   {"cover", one_of(conf::words_of(pool.cover))}})}});
 }
 

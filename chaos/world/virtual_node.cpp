@@ -90,6 +90,11 @@ public:
 
   void close_idle_http() override { http_->close_idle(); }
 
+  void pass_to(const std::string& connection) override {
+    node_.latest_[connection] = std::exchange(node_.latest_[name_], {});
+    name_ = connection;
+  }
+
 private:
   std::unique_ptr<net::ws_link> link_for(std::string connection, net::dial_options options, net::link_limits limits,
                                          net::ws_link_handler& handler) {

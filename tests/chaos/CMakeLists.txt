@@ -88,6 +88,11 @@ add_test(NAME many_proxies COMMAND caf-chaos sim --first 30000030 --seeds 500 --
 add_test(NAME many_pools_with_proxies COMMAND caf-chaos pools --first 30000000 --seeds 300)
 set_tests_properties(some_proxies some_pools_with_proxies PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(many_proxies many_pools_with_proxies PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+# From seed 8,000,000 nodes keep spares.
+add_test(NAME some_spares COMMAND caf-chaos pools --first 8000000 --seeds 20)
+add_test(NAME many_spares COMMAND caf-chaos pools --first 8000020 --seeds 300)
+set_tests_properties(some_spares PROPERTIES LABELS chaos TIMEOUT 600)
+set_tests_properties(many_spares PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 add_test(NAME some_bybit_lives COMMAND caf-chaos sim --venue bybit --seeds 200 --shrink 0)
 add_test(NAME some_bybit_pools COMMAND caf-chaos pools --venue bybit --seeds 100)
 add_test(NAME bybit_lives COMMAND caf-chaos sim --venue bybit --first 201 --seeds 1000 --shrink 0)
