@@ -34,6 +34,10 @@ double ms_of(std::int64_t us) {
   return static_cast<double>(us) / 1000;
 }
 
+bool has_spares(const std::string& name) {
+  return name == "node_killed" || name == "node_killed_prompt" || name == "node_killed_spares_continents";
+}
+
 chaos::script_stage stage_for(const std::string& name) {
   chaos::script_stage stage;
   stage.nodes = name.starts_with("region") ? 5 : 3;
@@ -41,9 +45,11 @@ chaos::script_stage stage_for(const std::string& name) {
   const auto& venues = conf::words_of(conf::venue{});
   if (const auto named = std::ranges::find(venues, name.substr(0, name.find('_'))); named != venues.end())
     stage.venue = static_cast<conf::venue>(named - venues.begin());
-  if (name.ends_with("prompt"))
+  if (name.find("prompt") != std::string::npos)
     stage.exchange_settings = R"({"cod_delay_max_ms":0})";
   stage.pool.emplace().rebalance = false;
+  if (has_spares(name))
+    stage.pool->spares = 2;
   return stage;
 }
 
@@ -95,21 +101,26 @@ std::string choose_victim(pool_bed& bed, const std::string& name, std::size_t ro
 
 struct loss_times {
   std::vector<double> proven, live_again;
+  std::size_t spares_taken = 0;
 };
 
 /// By the stage's clock.
 struct recovery {
   std::int64_t proven_us = 0;
   std::int64_t live_again_us = 0;
+  std::size_t spares_taken = 0;
 };
 
 recovery wait_for_restoration(pool_bed& bed, std::int64_t at) {
   auto& stage = bed.stage();
   std::int64_t proven = at, placed = at;
+  std::size_t spares_taken = 0;
   bed.wait_for("all orders live again", [&] {
     for (const auto& each : stage.news())
       if (each.what.kind == "order_changed" && chaos::text_field(each.what, "source") == "query")
         proven = std::max(proven, each.at_us);
+      else if (each.what.cause.starts_with("takes the socket of"))
+        ++spares_taken;
     std::size_t live = 0;
     for (const auto& [id, order] : chaos::read_audit(stage.audit()).orders) {
       live += order.lives() ? 1 : 0;
@@ -117,7 +128,7 @@ recovery wait_for_restoration(pool_bed& bed, std::int64_t at) {
     }
     return live == resting && proven > at && placed > at; // or the log has not shown the loss yet
   });
-  return {proven, std::max(placed, proven)};
+  return {proven, std::max(placed, proven), spares_taken};
 }
 
 /// Where orders go on resting, they are live again when each of the `lost` connections is live at its new owner.
@@ -177,6 +188,7 @@ void lose(pool_bed& bed, const std::string& victim, const std::vector<std::strin
   const auto done = adopts ? wait_for_adoption(bed, lost) : wait_for_restoration(bed, at);
   ours.proven.push_back(ms_of(done.proven_us - at));
   ours.live_again.push_back(ms_of(done.live_again_us - at));
+  ours.spares_taken += done.spares_taken;
   if (adopts)
     check_adopted(bed, labels, text_in(before, "coordinator"), at);
   stage.heal(fault.id);
@@ -209,6 +221,10 @@ bench_case loss_case(const std::string& name, const pools_options& options) {
                   {{"bound", "live_again", 1.15}, {{}, "worst_round_percent", 115}}};
   if (name == "node_killed" || name == "node_killed_prompt")
     done.aims.push_back({{}, "live_again_p50_ms", 100});
+  if (has_spares(name) && ours.spares_taken == 0)
+    throw std::runtime_error{"no connection took the socket of a spare"};
+  if (has_spares(name))
+    done.ours.emplace_back("spares_taken", static_cast<double>(ours.spares_taken));
   std::ranges::transform(ours.live_again, stated.live_again, ours.live_again.begin(), std::divides{});
   done.ours.emplace_back("worst_round_percent", 100 * quantile(ours.live_again, 100)); // each beside its own bound
   return done;

@@ -6,11 +6,13 @@ namespace cafnode::bench {
 
 struct pools_options {
   std::vector<std::string> cases{"node_killed",
-                                 "node_killed_prompt", // the exchange cancels as soon as the socket closes
+                                 "node_killed_prompt",      // the exchange cancels as soon as the socket closes
+                                 "node_killed_prompt_cold", // likewise, and there are no spares
                                  "master_killed",
                                  "region_lost",
                                  "node_killed_again", // before the last one has got connections back
                                  "node_killed_continents",
+                                 "node_killed_spares_continents",
                                  "master_killed_continents",
                                  "region_lost_continents",
                                  "bybit_node_killed",
