@@ -13,14 +13,29 @@ std::string_view remark_on(pool::forecast_action action) {
   return remarks[static_cast<std::size_t>(action)];
 }
 
+bool is_current(const pool::lookout& seen, const std::string& node, const pool::node_row& row) {
+  const auto* sight = pool::row_of(seen.nodes, node);
+  return sight != nullptr && sight->link.is_heard && !row.has_lapsed;
+}
+
 } // namespace
+
+std::vector<std::string> due_forecasts(const pool::pool_tables& tables, const pool::lookout& seen,
+                                       const pool::pool_spec& pool) {
+  std::vector<std::string> all;
+  for (const auto& [node, row] : tables.nodes)
+    for (const auto& each : row.said.outlook.forecasts)
+      if (each.is_due && each.concerns(pool.exchange) && row.offer(pool.name) != nullptr && is_current(seen, node, row))
+        all.push_back(
+            ("on " + node + ", " + text_of(each)).append(remark_on(seen.evacuations.action_on(node, pool.name, each))));
+  return all;
+}
 
 void write_forecasts(json_writer& out, const pool::lookout& seen, const pool::node_selector::candidate& node,
                      const pool::pool_spec& pool) {
-  const bool is_current = seen.nodes.at(node.node).link.is_heard && !node.row.has_lapsed;
   out.field("evacuated", node.is_evacuated).key("forecasts").open_array();
   for (const auto& each : node.row.said.outlook.forecasts) {
-    if (!is_current || !each.concerns(pool.exchange))
+    if (!is_current(seen, node.node, node.row) || !each.concerns(pool.exchange))
       continue;
     const auto action = seen.evacuations.action_on(node.node, pool.name, each);
     out.open_object().field("trend", word_of(each.kind)).field("exchange", each.exchange);

@@ -1,6 +1,7 @@
 #include "control/pools/pool_summary.hpp"
 
 #include "actors/pool/plan/node_selector.hpp"
+#include "control/pools/forecast_summary.hpp"
 #include "control/pools/hedge_summary.hpp"
 
 #include <fmt/format.h>
@@ -147,6 +148,8 @@ std::vector<std::string> pool_troubles(const pool::pool_board& board, base::time
       if (const auto how = health_of(picture, pool, now); how.total != 0 && how.state != "healthy")
         all.push_back(fmt::format("the pool {0} is {1}: see `cafctl pool show {0}`", name, how.state));
       for (const auto& each : troubles_of(picture, pool.spec))
+        all.push_back(fmt::format("the pool {}: {}", name, each));
+      for (const auto& each : due_forecasts(picture.tables(), picture.seen, pool.spec))
         all.push_back(fmt::format("the pool {}: {}", name, each));
     }
     return all;

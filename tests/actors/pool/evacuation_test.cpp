@@ -1,3 +1,4 @@
+#include "control/pools/forecast_summary.hpp"
 #include "tests/actors/pool/pool_rig.hpp"
 
 #include <doctest/doctest.h>
@@ -34,6 +35,22 @@ TEST_CASE("a due forecast moves a node's connections by plan, and they come back
   CHECK((rig.on("a1") == 0 && rig.told(happened::forecast_cleared) == 1));
   rig.pass(2min, 1s);
   CHECK(rig.on("a1") == 1);
+}
+
+TEST_CASE("status names a forecast once it is due, and only while its node is heard") {
+  forecast_rig rig;
+  const auto shown = [&rig] {
+    rig.pass(2s);
+    return control::due_forecasts(rig.state.tables(), rig.seen, rig.spec);
+  };
+  rig.warn("a1", {trend_kind::disk, {}, 950, 400, false});
+  CHECK(shown().empty());
+  rig.warn("a1");
+  rig.up["a1"].outlook.acts_for.clear();
+  CHECK(shown().at(0) ==
+        "on a1, disk use is at 95 % and reaches 99 % in 40 s; drain the node, or set pool.predict: act");
+  rig.up.erase("a1");
+  CHECK(shown().empty());
 }
 
 TEST_CASE("a forecast moves nothing") {
