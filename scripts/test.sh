@@ -4,8 +4,8 @@
 #   scripts/test.sh           the release build and its quick tests (all but those labelled full)
 #   scripts/test.sh --ci      with warnings as errors; also linters, and sanitizers on what reads outside bytes
 #   scripts/test.sh --full    also whether each header compiles alone, and random supervision scripts on OTP's own
-#                             supervisor and on ours, where there is erl; then each fuzz target for 30 s where clang has
-#                             libFuzzer, and everything under the address and undefined-behaviour sanitizers
+#                             supervisor and on ours, where there is erl; then everything under the address and
+#                             undefined-behaviour sanitizers, and each fuzz target for 30 s where clang has libFuzzer
 #
 # CAFNODE_FUZZ_SECONDS changes the 30 s, CAFNODE_OTP_SCRIPTS the number of scripts.
 set -euo pipefail
@@ -18,6 +18,7 @@ export NINJA_STATUS="[%f/%t, %es] " CLICOLOR_FORCE=0
 failed=()
 linters=""
 sanitized_build=""
+fuzz_build=""
 
 headline() { printf '\n==== %s ====\n' "$*"; }
 
@@ -41,14 +42,22 @@ configure() {
 
 build() { configure "$@" && cmake --build --preset "$1" --parallel "$JOBS"; }
 
-# Like the linters, on what the tests of the release build leave of the cores.
+# On what the tests of the release build leave of the cores.
 start_sanitized_build() {
   (configure asan-ubsan && nice -n 19 cmake --build --preset asan-ubsan --parallel "$JOBS") >build/asan-ubsan.log 2>&1 &
   sanitized_build=$!
 }
 
+# The linters and the fuzzers' build take what these tests leave.
 sanitized_suite() {
-  wait "$sanitized_build" || {
+  local is_built=yes
+  wait "$sanitized_build" || is_built=no
+  start_linters
+  if has_libfuzzer; then
+    build_fuzzers >build/fuzz.log 2>&1 &
+    fuzz_build=$!
+  fi
+  [[ $is_built == yes ]] || {
     cat build/asan-ubsan.log
     return 1
   }
@@ -114,19 +123,25 @@ fuzz_one() {
   grep '^stat::' "build/fuzz/$target.log"
 }
 
-fuzz_all() {
+build_fuzzers() {
   # The libraries report their coverage, too: without it the fuzzer would be blind to them.
-  cmake --preset fuzz -DCMAKE_CXX_FLAGS=-fsanitize=fuzzer-no-link >build/configure-fuzz.log 2>&1 || {
-    cat build/configure-fuzz.log
-    return 1
-  }
+  cmake --preset fuzz -DCMAKE_CXX_FLAGS=-fsanitize=fuzzer-no-link || return 1
   local -a targets
   mapfile -t targets < <(fuzz_targets)
   [[ ${#targets[@]} -gt 0 ]] || {
     printf 'no fuzz targets are configured\n'
     return 1
   }
-  ninja -C build/fuzz -j "$JOBS" "${targets[@]}" || return 1
+  nice -n 19 ninja -C build/fuzz -j "$JOBS" "${targets[@]}"
+}
+
+fuzz_all() {
+  wait "$fuzz_build" || {
+    cat build/fuzz.log
+    return 1
+  }
+  local -a targets
+  mapfile -t targets < <(fuzz_targets)
   # Side by side: each has one thread, and waits for its time.
   local target status=0
   local -a running=()
@@ -147,12 +162,12 @@ held_against_otp() {
 }
 
 full_steps() {
-  if has_libfuzzer; then
+  step "sanitizers: build and tests with address,undefined" sanitized_suite
+  if [[ -n $fuzz_build ]]; then
     step "fuzzing: $FUZZ_SECONDS s a target" fuzz_all
   else
     headline "fuzzing: skipped, there is no clang with libFuzzer here"
   fi
-  step "sanitizers: build and tests with address,undefined" sanitized_suite
 }
 
 main() {
@@ -187,7 +202,7 @@ main() {
   headline "release: tests"
   local -a left_out=(-E '^page_at_scale$')
   [[ $full == yes ]] || left_out=(-LE full)
-  [[ $full == no && $ci == no ]] || start_linters
+  [[ $ci == no ]] || start_linters
   [[ $full == no ]] || start_sanitized_build
   local status=0
   ctest --preset release --parallel "$JOBS" ${left_out[@]+"${left_out[@]}"} || status=$?
