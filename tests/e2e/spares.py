@@ -5,16 +5,16 @@ from pools import healthy
 from real_cluster import ALL, TOKYO
 from real_processes import check, expect, wait_for
 
-ONE_EACH = ("count: 4", "count: 3")
+SPARES = ("balance: regions", "spares: 1\n          rebalance: false\n          balance: regions")
 
 
 def live_spares(one, node):
-    rows = one.json(node, "conn ls")["connections"]
+    rows = one.json(node, f"--node {node} conn ls")["connections"]
     return [each["name"] for each in rows if "-spare-" in each["name"] and each["phase"] == "live"]
 
 
 def a_takeover_takes_a_spare(binaries, _):
-    with healthy(binaries, ONE_EACH, ("balance: regions", "spares: 1\n          balance: regions")) as one:
+    with healthy(binaries, ("count: 4", "count: 3"), SPARES) as one:
         one.place(TOKYO, "a", "quotes-1")
         lost = one.where(TOKYO)["quotes-1"]
         others = [name for name in ALL if name != lost]
@@ -36,13 +36,13 @@ def a_takeover_takes_a_spare(binaries, _):
 
 
 def a_push_ends_the_spares(binaries, _):
-    with healthy(binaries, ("balance: regions", "spares: 1\n          balance: regions")) as one:
+    with healthy(binaries, SPARES) as one:
         holder = wait_for("a node has a spare", lambda: next((name for name in ALL if live_spares(one, name)), None))
         one.place(holder, "a")
         before = one.book()
         one.write("none.yaml", ("balance: regions", "lost_after: 1s\n          balance: regions"))
         ends_with(one, holder, f"config apply {one.plan.folder / 'none.yaml'}", 0)
-        wait_for("it is gone", lambda: "-spare-" not in one.ask(holder, "conn", "ls")[1])
+        wait_for("it is gone", lambda: "-spare-" not in one.ask(holder, "--node", holder, "conn", "ls")[1])
         expect(one.book() == before, "its end cancels nothing")
 
 

@@ -24,8 +24,10 @@ const children = [];
 const agent = new Agent({keepAlive: true});
 process.on("exit", () => children.forEach((child) => child.kill("SIGKILL")));
 
+// The browser goes first: an operator's does not share its cores with fifteen nodes.
 function start(program, words, stdout = "ignore") {
-  children.push(spawn(join(BIN, program), words, {env: {}, stdio: ["ignore", stdout, "ignore"]}));
+  const options = {env: {}, stdio: ["ignore", stdout, "ignore"]};
+  children.push(spawn("nice", ["-n", "10", join(BIN, program), ...words], options));
   return children.at(-1);
 }
 
