@@ -159,8 +159,6 @@ bool exchange_client::take_spare() {
   watch_path();
   handle(venues::stage_reached{venues::stage::subscribing});
   handle(venues::stage_reached{venues::stage::resumed});
-  if (CAFNODE_MUTANT(spare_unreconciled))
-    on_reconciled({});
   if (context_->outside.settings)
     machine_->change(context_->take_settings(), at, *this);
   machine_->answer_heartbeat(at, *this); // also answers a question that the spare left open

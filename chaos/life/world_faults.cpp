@@ -106,6 +106,8 @@ world_faults::blow world_faults::carry_out(const fault_order& order) {
 std::vector<connection_plan> world_faults::connections_at(const std::string& target) const {
   auto all = connections_of(world_.plan());
   std::erase_if(all, [&](const auto& each) { return !target.empty() && each.name != target; });
+  if (target.find("-spare-") != std::string::npos) // no plan lists those
+    all.emplace_back().name = target;
   return all;
 }
 

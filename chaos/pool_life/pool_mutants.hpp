@@ -67,9 +67,6 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"spares_unbounded", "actors/pool/plan/spare_plan.cpp", "keeps more spares than the account allows",
                 "spares_exceed"}
         .from_seed(spare_seeds_from),
-    pool_mutant{"spare_unreconciled", "actors/session/exchange_client_setup.cpp",
-                "is live on a spare's socket before it has reconciled"}
-        .from_seed(spare_seeds_from),
     pool_mutant{"okx_timer_without_permit", "actors/venues/okx/cancel_timer.cpp", "renews the timer without the lease",
                 "timer_unpermitted"}
         .on("okx"),

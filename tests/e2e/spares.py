@@ -1,20 +1,23 @@
 #!/usr/bin/env python3
 """`pool.spares` on real nodes: a takeover goes on with a socket that has logged in already."""
+import http.client
+
 from master import end, ends_with, says
 from pools import healthy
 from real_cluster import ALL, TOKYO
-from real_processes import check, expect, wait_for
+from real_processes import check, expect, node, wait_for
 
-SPARES = ("balance: regions", "spares: 1\n          rebalance: false\n          balance: regions")
+SPARES = ("balance: regions", "spares: 1\n          balance: regions")
+NO_REBALANCE = ("balance: regions", "rebalance: false\n          balance: regions")
 
 
-def live_spares(one, node):
-    rows = one.json(node, f"--node {node} conn ls")["connections"]
+def live_spares(one, name):
+    rows = one.json(name, f"--node {name} conn ls")["connections"]
     return [each["name"] for each in rows if "-spare-" in each["name"] and each["phase"] == "live"]
 
 
 def a_takeover_takes_a_spare(binaries, _):
-    with healthy(binaries, ("count: 4", "count: 3"), SPARES) as one:
+    with healthy(binaries, ("count: 4", "count: 3"), SPARES, NO_REBALANCE) as one:
         one.place(TOKYO, "a", "quotes-1")
         lost = one.where(TOKYO)["quotes-1"]
         others = [name for name in ALL if name != lost]
@@ -35,16 +38,38 @@ def a_takeover_takes_a_spare(binaries, _):
                  lambda: len(book := one.book()) == 2 and not placed & set(book))
 
 
+def with_one_spare(one):
+    """Gives a spare to a node that has one connection, and names that node."""
+    owners = list(one.where(TOKYO).values())
+    holder = min(ALL, key=owners.count)
+    one.write("spares.yaml", ("balance: regions", "lost_after: 1s\n          spares: 1\n          balance: regions"),
+              NO_REBALANCE)
+    ends_with(one, holder, f"config apply {one.plan.folder / 'spares.yaml'}", 0)
+    wait_for("it has a spare", lambda: live_spares(one, holder))
+    return holder
+
+
+def a_dead_spare_is_given_up(binaries, _):
+    with healthy(binaries, NO_REBALANCE) as one:
+        sockets = {each["id"] for each in one.market.ask("/connections")}
+        holder = with_one_spare(one)
+        for number in {each["id"] for each in one.market.ask("/connections")} - sockets:
+            node.answer_of(http.client.HTTPConnection(one.market.control), "POST", "/faults",
+                           {"type": "mute", "target": number})
+        moved = next(name for name, owner in one.where(holder).items() if owner != holder)
+        ends_with(one, holder, f"conn move {moved} {holder} --timeout 15s", 0)
+        says(one, holder, "event tail -n 500", "takes the socket of quotes-spare-1", "nothing came for 1000 ms")
+
+
 def a_push_ends_the_spares(binaries, _):
-    with healthy(binaries, SPARES) as one:
-        holder = wait_for("a node has a spare", lambda: next((name for name in ALL if live_spares(one, name)), None))
+    with healthy(binaries, NO_REBALANCE) as one:
+        holder = with_one_spare(one)
         one.place(holder, "a")
         before = one.book()
-        one.write("none.yaml", ("balance: regions", "lost_after: 1s\n          balance: regions"))
-        ends_with(one, holder, f"config apply {one.plan.folder / 'none.yaml'}", 0)
-        wait_for("it is gone", lambda: "-spare-" not in one.ask(holder, "--node", holder, "conn", "ls")[1])
+        ends_with(one, holder, f"config apply {one.plan.folder / 'pool.yaml'}", 0)
+        wait_for("it is gone", lambda: "-spare-" not in one.ask(holder, "conn", "ls")[1])
         expect(one.book() == before, "its end cancels nothing")
 
 
 if __name__ == "__main__":
-    check("spares", [a_takeover_takes_a_spare, a_push_ends_the_spares])
+    check("spares", [a_takeover_takes_a_spare, a_dead_spare_is_given_up, a_push_ends_the_spares])
