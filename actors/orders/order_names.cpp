@@ -26,7 +26,17 @@ std::uint64_t number_at_exchange(const ledger& book, std::string_view name) {
 }
 
 bool is_ambiguous(const ledger& book, std::string_view name) {
-  return book.is_shared_id(name) && book.number_of_id(name) == 0;
+  if (name.empty() || book.number_of_id(name) != 0)
+    return false;
+  if (book.is_shared_id(name))
+    return true;
+  // The retry of a cancel names a finished order, and must not reach a live one with the same ID.
+  const auto live = book.live().find(book.number_of(name));
+  const auto has_id = [name](const attempt& each) { return each.report.order_id == name; };
+  if (live == book.live().end() || std::ranges::none_of(live->second.attempts, has_id))
+    return false;
+  const auto finished = book.find(book.ended().number_of_order(name));
+  return finished && !is_on(*finished, live->second.asked.instrument);
 }
 
 } // namespace cafnode::orders

@@ -1,5 +1,6 @@
 // What ledgers and proofs do differently at other exchanges than Deribit.
 #include "actors/orders/number_rules.hpp"
+#include "actors/orders/order_names.hpp"
 #include "tests/actors/orders/care_fixture.hpp"
 
 #include <doctest/doctest.h>
@@ -73,6 +74,21 @@ SCENARIO("two instruments may have orders with one id") {
   CHECK(rig.book.number_of_order("BTC-PERPETUAL", "7") == 1);
   CHECK(rig.book.number_of_order("ETH", "7") == 2);
   CHECK(rig.book.number_of_order("SOL", "7") == 0);
+}
+
+SCENARIO("an id that a finished order has had on another instrument does not name a live one") {
+  ledger_desk rig;
+  auto other = ledger_desk::terms();
+  other.instrument = "ETH";
+  const auto first = rig.place();
+  const auto second = rig.place(other);
+  rig.book.apply(command::acknowledged{second, "7"});
+  CHECK_FALSE(orders::is_ambiguous(rig.book, "7"));
+  rig.book.apply(command::acknowledged{first, "7"});
+  rig.say(first, venues::order_state::cancelled, 0, 1, "7");
+  REQUIRE(rig.book.live().size() == 1);
+  CHECK(orders::is_ambiguous(rig.book, "7"));
+  CHECK_FALSE(orders::is_ambiguous(rig.book, second));
 }
 
 SCENARIO("an answer counts from when it was asked for, unless the exchange dates what it has read") {
