@@ -134,6 +134,21 @@ def restore_of_etcd(binaries, _):
         cluster.place(TOKYO, "c")
 
 
+def restore_with_login(binaries, _):
+    """A restored etcd never answers a token from before."""
+    with Etcd() as etcd:
+        for line in ("user add root:root", "user grant-role root root", "auth enable"):
+            etcd.control(*line.split())
+        etcd.client_flags.append("--user=root:root")
+        os.environ["ETCD_LOGIN"] = "root"
+        with nodes_on(binaries, etcd, ", username: root, password: {from: env, name: ETCD_LOGIN}") as cluster:
+            trade(cluster)
+            etcd.control("snapshot", "save", etcd.folder / "snapshot", members=[0])
+            ends_with(cluster, TOKYO, "log put user/after yes", 0)
+            etcd.restore(etcd.folder / "snapshot")
+            says(cluster, TOKYO, "status", "etcd has lost a part of the log")
+
+
 def change_of_backend(binaries, _):
     with Etcd() as etcd, nodes_on(binaries, None) as cluster:
         folder = cluster.plan.folder
@@ -258,4 +273,5 @@ def chaos_scripts(binaries, _):
 
 if __name__ == "__main__":
     need_etcd()
-    check("etcd", [contract, operator, outage, quota, restore_of_etcd, change_of_backend, tls_and_login, chaos_scripts])
+    check("etcd", [contract, operator, outage, quota, restore_of_etcd, restore_with_login, change_of_backend,
+                   tls_and_login, chaos_scripts])

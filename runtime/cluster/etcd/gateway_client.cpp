@@ -25,6 +25,7 @@ constexpr std::chrono::seconds login_timeout_min{2};
 constexpr std::chrono::seconds login_timeout_max{16}; // a busy etcd goes on with logins that were given up
 constexpr std::chrono::seconds login_pause{1};        // after a refusal: each try costs etcd 100 ms of a core
 constexpr std::chrono::minutes token_lifetime{2};     // etcd's is five by default
+constexpr std::chrono::seconds silent_token_max{5};   // a restored etcd leaves a token from before without an answer
 constexpr std::chrono::seconds watch_dial_timeout{1};
 
 class gateway_client final : public etcd::client {
@@ -86,8 +87,10 @@ private:
                                                            : is_refused ? login_pause
                                                                         : std::chrono::seconds{0});
                         login_failure_ = token ? std::nullopt : std::optional{token.fault()};
-                        if (token)
+                        if (token) {
                           token_ = base::secret{std::move(token).value()};
+                          logged_in_at_ = base::clock::now();
+                        }
                         for (const auto& each : std::exchange(awaiting_login_, {}))
                           each(login_failure_);
                       });
@@ -151,6 +154,8 @@ private:
   void note(const etcd::failure& why, std::size_t member) {
     if (why.is == etcd::failure::kind::unreachable && member == current_)
       current_ = (member + 1) % options_.endpoints.size();
+    if (why.is == etcd::failure::kind::unreachable && !token_.empty())
+      login_due_ = std::min(login_due_, logged_in_at_ + silent_token_max);
     if (why.is == etcd::failure::kind::denied && !token_.empty()) {
       token_ = {};
       login_failure_ = why;
@@ -169,6 +174,7 @@ private:
   base::secret token_;
   bool is_logging_in_ = false;
   std::chrono::seconds login_timeout_ = login_timeout_min;
+  base::time_point logged_in_at_{};
   base::time_point login_due_{};
   std::optional<etcd::failure> login_failure_;
   std::vector<next_step> awaiting_login_; // for `login_timeout_` at most
