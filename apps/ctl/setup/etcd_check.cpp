@@ -54,6 +54,9 @@ finding check_member(const examined_host& host, node::etcd_access access, const 
   const auto text = fmt::format(
       "etcd at {} commits in {} ms, and has {} below {}; a takeover costs {} ms once the master is missed", url,
       took.count(), stored != nullptr ? "the log" : "no log yet", access.prefix, (lease + 2 * took).count());
+  if (stored == nullptr && node::why_bound_to_etcd(host.state_folder))
+    return {"log", verdict::warn, text + "; but this node has run on it before",
+            "if the log was deleted, run `cafctl log recover` on a node that still runs, before you restart any"};
   if (3 * took > lease)
     return {"log", verdict::warn, text, "raise cluster.etcd.lease to three times a commit"};
   return {"log", verdict::ok, text};

@@ -50,6 +50,8 @@ void member::see(const std::string& node, const sight& how) {
 }
 
 void member::ask(wish wanted, on_answer answered) {
+  if (auto why = imports_.has_backup() ? imports_.hindrance() : ""; !why.empty())
+    return answered({fate::unavailable, std::move(why)});
   if (wanted.does == act::recover || wanted.does == act::weigh_recovery)
     return recover(wanted.does == act::recover, std::move(answered));
   if (wanted.does == act::promote || wanted.does == act::demote)
@@ -278,7 +280,9 @@ log_status member::status() const {
   now.role = role_of(who.node);
   now.master = master();
   now.why_not = now.master.empty() ? why_no_master() : "";
-  now.trouble = diagnosis_.trouble();
+  now.trouble = imports_.has_backup() ? imports_.hindrance() : "";
+  if (now.trouble.empty())
+    now.trouble = diagnosis_.trouble();
   const auto* other = peers_.stranger(top.name);
   now.is_split = other != nullptr && other->said.has_leader && top.name.id != 0;
   now.term = epoch();

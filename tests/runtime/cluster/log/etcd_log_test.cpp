@@ -206,6 +206,16 @@ TEST_CASE_FIXTURE(cluster_on_etcd, "a restored backup replaces the log, once") {
   CHECK(removed == 2);
 }
 
+TEST_CASE_FIXTURE(cluster_on_etcd,
+                  "a node whose backup is of another log says so beside a master, and writes nothing") {
+  consensus::etcd::log_content backup{{.name = copy(master).owner.log}, {}};
+  backup.top.name.id += 2;
+  start(other, [&backup](auto&, cluster::etcd_inputs& settings) { settings.restored = backup; });
+  await("it knows the master", [&] { return !status(other).master.empty(); });
+  await_trouble(other, "a restored backup of another log");
+  CHECK(ask(other, {act::write, {}, {0, "user/x", "1"}}).was == fate::unavailable);
+}
+
 TEST_CASE_FIXTURE(cluster_on_etcd, "an etcd that does not compact is reported") {
   start(other, [](auto&, auto& settings) { settings.compaction_within = 2s; });
   await_trouble(other, "--auto-compaction-retention");
