@@ -85,6 +85,9 @@ void check_pool(const listed_entry& pool, const std::vector<listed_entry>& all, 
         fmt::format("makes {} sessions of an account that may have {}, and a takeover needs one more", sessions,
                     entry.pool.sessions_max),
         "lower `count`, or raise `pool.sessions_max` if the exchange allows more");
+  else if (entry.pool.spares != 0 && sessions + 1 == entry.pool.sessions_max)
+    add("pool.spares", "leaves its account no session for a spare",
+        "lower `count`, or raise `pool.sessions_max` if the exchange allows more");
 }
 
 } // namespace

@@ -16,10 +16,13 @@ constexpr std::chrono::seconds spare_reserved_max{2};
 constexpr std::chrono::seconds surplus_kept_for{30}; // two nodes of equal fitness must not log in by turns
 constexpr std::chrono::minutes wait_after_failed_spare{1};
 
+/// The version covers account, key and count.
 bool runs_as(const pool_offer& one, const pool_offer& other) {
-  return one.spec.name == other.spec.name && one.spec.account == other.spec.account &&
-         one.client_id == other.client_id && one.each.revision == other.each.revision &&
-         one.each.live == other.each.live;
+  const auto terms = [](const pool_offer& of) {
+    return std::tie(of.spec.name, of.spec.version, of.spec.rules.spares, of.spec.rules.sessions_max, of.each.revision,
+                    of.each.live);
+  };
+  return terms(one) == terms(other);
 }
 
 bool is_live(const session::connection_record& record) {
@@ -45,8 +48,7 @@ bool spare_set::is_usable(spare& one) {
   const auto age = at_.now() - one.since;
   if (is_live(*one.record)) {
     one.was_live = true;
-    return one.is_reserved ? age < spare_reserved_max
-                           : offer != nullptr && runs_as(*offer, one.offer) && offer->spec.rules.spares != 0;
+    return one.is_reserved ? age < spare_reserved_max : offer != nullptr && runs_as(*offer, one.offer);
   }
   if (one.was_live)
     return false;

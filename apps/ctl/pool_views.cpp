@@ -188,7 +188,10 @@ std::string pool_text(const value& pool, const look& how) {
       fmt::format("orders    {}, durability {}, after a loss {}, cover {}{}\n", at("/strategy"), at("/durability"),
                   at("/after_loss"), at("/cover"), at("/cover") == "none" ? "" : " (" + at("/cover_owed") + " held)");
   if (at("/predict") != "-") // an older node has no forecasts
-    out += "predict   " + at("/predict") + "\n";
+    out += "predict   " + at("/predict") + ", on this node\n";
+  if (count_at(pool, "/spares_max") != 0)
+    out += fmt::format("spares    {} live on this node, of {} at most; `conn ls` has all, `event tail` failed logins\n",
+                       at("/spares_live"), at("/spares_max"));
   for (const value& each : list_at(pool, "/troubles"))
     out += tinted(text_at(each, ""), tint::bad, how) + "\n";
   for (const value& each : list_at(pool, "/nodes"))

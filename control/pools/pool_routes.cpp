@@ -1,3 +1,4 @@
+#include "actors/pool/offer_board.hpp"
 #include "actors/pool/plan/coordinator.hpp"
 #include "control/api_call.hpp"
 #include "control/json_writer.hpp"
@@ -123,6 +124,17 @@ void write_candidates(json_writer& out, const pool_picture& picture, const pool:
   out.close_array();
 }
 
+/// The log has neither: each node's own settings count.
+void write_own_settings(json_writer& out, const node_views& views, const pool::pool_spec& pool) {
+  const auto wanted = views.pools->offers().wanted();
+  const auto* offer = pool::find_offer(wanted->offers, pool.name);
+  const auto& rules = offer != nullptr ? offer->spec.rules : pool.rules;
+  out.field("predict", conf::word_of(rules.predict)).field("spares_max", rules.spares);
+  out.field("spares_live", std::ranges::count_if(views.board->all(), [&pool](const auto& each) {
+              return each->name().starts_with(pool.name + "-spare-") && each->view().phase == session::phase::live;
+            }));
+}
+
 void write_pool(json_writer& out, const node_views& views, const pool_picture& picture, const pool::pool_row& row) {
   const auto& pool = row.spec;
   const auto& rules = pool.rules;
@@ -137,7 +149,7 @@ void write_pool(json_writer& out, const node_views& views, const pool_picture& p
       .field("durability", conf::word_of(rules.durability))
       .field("balance", conf::word_of(rules.balance));
   out.field("after_loss", conf::word_of(rules.after_loss)).field("cover", conf::word_of(rules.cover));
-  out.field("predict", conf::word_of(rules.predict));
+  write_own_settings(out, views, pool);
   out.field("total_connections", how.total)
       .field("healthy_connections", how.healthy)
       .field("failed_connections", how.total - how.healthy);

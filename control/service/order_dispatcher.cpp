@@ -40,7 +40,8 @@ void give_pool_answer(outcome_answer& answer, const pool::pool_answer& said) {
 template<class Order>
 void fail_down(const order_call<Order>& call) {
   call.answer->fail(action_fault::unavailable, refusal_reason::not_live,
-                    call.target + " is down, between two attempts to connect, or has no account: nothing was sent");
+                    call.target +
+                        " is down, between two attempts to connect, a spare, or has no account: nothing was sent");
 }
 
 /// The answer to a cancel waits for the journal, also when the exchange has long done its part.

@@ -23,6 +23,7 @@ def a_takeover_takes_a_spare(binaries, _):
         others = [name for name in ALL if name != lost]
         wait_for("a likely new owner has a spare", lambda: any(live_spares(one, name) for name in others))
         target = next(name for name in others if live_spares(one, name))
+        says(one, target, "pool show quotes", "spares    1 live on this node, of 1 at most")
         ends_with(one, target, "order place quotes-spare-1 buy 10 BTC-PERPETUAL --price 50000", 6)
         before = one.book()
         ends_with(one, target, f"conn move quotes-1 {target}", 0)

@@ -41,12 +41,14 @@ def far_port(port):
 
 def plan_and_apply(binaries, _):
     with exchange(binaries) as market, pooled(binaries, market) as one:
-        rules = ("balance: regions", "lost_after: 1s\n          rebalance: false\n          balance: none")
+        rules = ("balance: regions", "lost_after: 1s\n          rebalance: false\n          predict: off\n"
+                 "          balance: none")
         one.write("near.yaml", rules)
         one.write("far.yaml", rules, (str(market.port), str(far_port(market.port))))
         for name in ALL:
             one.start(name, "near.yaml" if name == FRANKFURT else "far.yaml")
         says(one, TOKYO, "pool ls", "healthy")
+        says(one, TOKYO, "pool show quotes", "predict   off")
         for name in one.where(TOKYO):
             wait_for(f"{name} moves", lambda name=name: one.ask(TOKYO, "conn", "move", name, TOKYO)[0] == 0)
         one.place(TOKYO, "rests", "quotes-1")

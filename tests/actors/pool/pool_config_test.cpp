@@ -22,6 +22,7 @@ SCENARIO("a pool that cannot work is refused with the reason") {
   for (const auto& each : {std::pair{"{name: q, count: 16, pool: {}}", "a takeover needs one more"},
                            {"{name: q, count: 8, pool: {}}, {name: r, count: 8, pool: {}}", "16 sessions"},
                            {"{name: q, pool: {}}, {name: r, account: other, pool: {}}", "another budget"},
+                           {"{name: q, count: 15, pool: {spares: 1}}", "no session for a spare"},
                            {"{name: q, pool: {}}, {name: r}", "shares its account"},
                            {"{name: q, pool: {}}, {name: q-probe, auth: {method: none}}", "could be taken for"},
                            {"{name: q-1, pool: {}}, {name: q, count: 2, auth: {method: none}}", "could be taken for"},
