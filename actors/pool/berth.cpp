@@ -1,5 +1,6 @@
 #include "actors/pool/berth.hpp"
 
+#include "actors/session/cancels_committed.hpp"
 #include "actors/session/messages.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
@@ -104,11 +105,13 @@ void berth::kept(const kept_record& what, std::uint64_t entry) {
 
 void berth::cancel(const std::vector<std::uint64_t>& intents) const {
   const auto orders = record->orders();
+  session::cancels_committed cancels;
   for (const auto number : intents)
     if (const auto one = at_.picture.state.ledger(said_.connection)->book().find(number))
-      orders->cancel_later(one->latest().report.label, [] {});
+      if (const auto marked = orders->cancel_later(one->latest().report.label, [] {}))
+        cancels.intents.push_back(marked->number);
   if (const auto gate = record->gate())
-    process::tell(at_.self, gate, session::cancels_written{});
+    process::tell(at_.self, gate, std::move(cancels));
 }
 
 void berth::answered(const std::string& instrument, base::duration round_trip) {

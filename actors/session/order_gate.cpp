@@ -1,5 +1,6 @@
 #include "actors/session/order_gate.hpp"
 
+#include "actors/session/cancels_committed.hpp"
 #include "actors/session/gate/admission_queue.hpp"
 #include "actors/session/gate/outcomes.hpp"
 #include "actors/session/gate/position_monitor.hpp"
@@ -83,6 +84,10 @@ caf::behavior order_gate::behave() {
         attend();
       },
       [this](cancels_written) { attend(); },
+      [this](const cancels_committed& cancels) {
+        parts_->cancels.note_committed(cancels.intents);
+        attend();
+      },
       [this](orders_kept) {
         parts_->barrier.on_committed();
         parts_->core.attend();

@@ -61,7 +61,7 @@ add_test(NAME pool_mutants COMMAND caf-chaos pools --mutants)
 add_test(NAME some_pools COMMAND caf-chaos pools --seeds 30) # with sanitizers, too
 # Stuck actors, and lives that once broke a rule.
 foreach(seed IN ITEMS 209 309 1007836 1015285 1022557 1025498 2002043 2041330 2060436 4018868 7002313
-    10000170 10002392)
+    7994191 10000170 10002392)
   add_test(NAME pool_life_${seed} COMMAND caf-chaos pools --first ${seed} --seeds 1)
   set_tests_properties(pool_life_${seed} PROPERTIES LABELS chaos TIMEOUT 300)
 endforeach()

@@ -194,8 +194,23 @@ def forgotten_fills_are_not_told_again(binaries, _):
         expect(one.ask(other, "fills")[1].count("bought 10") == 1, "the fill is told once")
 
 
+def halt_with_one_region_left(binaries, _):
+    """No second region can confirm a write, so the halt's own commit has to be enough for its cancels."""
+    with healthy(binaries, ("durability: quorum", "durability: global")) as one:
+        here = next(name for name, owner in one.where(TOKYO).items() if owner == TOKYO)
+        one.place(TOKYO, "a", here)
+        ends_with(one, TOKYO, f"master transfer {TOKYO}", 0)
+        for name in ALL[1:]:
+            ends_with(one, TOKYO, f"node demote {name}", 0)
+        for name in ALL[1:]:
+            end(one, name)
+        expect(len(one.book()) == 1, "the order rests")
+        ends_with(one, TOKYO, "halt --all", 0)
+        wait_for("the halt cancels it", lambda: not one.book())
+
+
 if __name__ == "__main__":
     check("pools_in_trouble", [stuck_keeper_of_the_master, stuck_gate, roll_of_a_wrong_secret, recovered_log,
                                files_that_do_not_fit, more_than_a_list_holds, names_and_clocks_that_mislead,
                                an_order_that_left_ahead, forgotten_fills_are_not_told_again,
-                               waits_for_credits_are_no_latency])
+                               waits_for_credits_are_no_latency, halt_with_one_region_left])

@@ -161,6 +161,11 @@ void cancel_queue::serve() {
     mass_.reset();
 }
 
+void cancel_queue::note_committed(const std::vector<std::uint64_t>& intents) {
+  committed_.insert(intents.begin(), intents.end());
+  std::erase_if(committed_, [this](std::uint64_t intent) { return core_.find_live(intent) == nullptr; });
+}
+
 void cancel_queue::send(orders::errand task, bool by_user) {
   const bool by_label = !by_user && orders::cancels_label(task.what);
   if (by_label && !core_.context.writes_format(orders::command::loss_window_format)) {
@@ -175,7 +180,7 @@ void cancel_queue::send(orders::errand task, bool by_user) {
   const std::string instrument{core_.charge_of(venues::endpoint_cancel, task.intent).instrument};
   order_command command{0, cancel_by_id{task.what.order_id, instrument, task.what.label}};
   // In a pool this gate may have a successor already, whose orders are not this one's to cancel unless a user says so.
-  const bool waits = by_label || (!by_user && core_.context.outside.tenure);
+  const bool waits = by_label || (!by_user && core_.context.outside.tenure && !committed_.contains(task.intent));
   in_flight_table::request request{in_flight_table::kind::cancel, task.what.label, task.intent, waits, {}};
   request.done = [this, by_label, task = std::move(task)](const order_outcome& said) {
     const bool is_gone = said.outcome == outcome::refused && said.reason == refusal_reason::order_in_doubt;

@@ -25,6 +25,8 @@ public:
   /// Cancels the orders that are to end with their session or are unwanted already, and gives their number.
   std::size_t cancel_session_orders();
 
+  /// The log of a pool has cancelled these orders, so no later owner can want them.
+  void note_committed(const std::vector<std::uint64_t>& intents);
   /// Sends a cancel that the policy has admitted. `by_user`: it need not wait for the log of a pool.
   void send(orders::errand task, bool by_user);
   /// Whether the cap on cancels in flight leaves room for another.
@@ -70,6 +72,7 @@ private:
   in_flight_table& in_flight_;
   std::deque<std::uint64_t> queue_;
   std::set<std::uint64_t> queued_;
+  std::set<std::uint64_t> committed_;            // at most the orders that were live at the last `note_committed`
   std::multimap<std::uint64_t, waiter> waiters_; // by order
   std::optional<mass_cancel> mass_;
   process::timer timer_;
