@@ -68,6 +68,10 @@ def operator(binaries, _):
         end(cluster, TOKYO)
         end(cluster, SINGAPORE)
         wait_for("the last node is master", lambda: cluster.ask(FRANKFURT, "log", "put", "user/alone", "yes")[0] == 0)
+        cluster.kill_all()
+        etcd.control("del", "--prefix", "/caf-node/here/")
+        expect("has run on it before" in doctor(cluster, "--state", cluster.plan.folder / TOKYO),
+               "the doctor warns of a log that was deleted")
 
 
 def rests_without_master(cluster, words):
@@ -209,6 +213,10 @@ def tls_and_login(binaries, _):
                     etcd.kill(number)
                     etcd.start(number)
                     cluster.place(TOKYO, f"after-{number}")
+                end(cluster, FRANKFURT)
+                cluster.use(etcd, good.replace("RIGHT", "WRONG"))
+                cluster.start(FRANKFURT)
+                says(cluster, TOKYO, "status", f"etcd refuses {FRANKFURT}")
                 expect(all("pass-" not in cluster.log(name) for name in ALL), "no password is logged")
 
 

@@ -27,6 +27,9 @@ struct context {
   std::function<time_point()> now;       // by the lease's clock
   std::optional<failure> last_failure{}; // since the last answer or commit
   bool is_full = false;                  // until a write is seen again
+  bool has_known_master = false;         // since this node started
+
+  [[nodiscard]] bool is_denied() const noexcept { return last_failure && last_failure->is == failure::kind::denied; }
 };
 
 /// Asks etcd for one owner, whose callbacks end with it.

@@ -28,6 +28,10 @@ std::string remedy_for(const failure& why) {
   return "check `etcdctl endpoint health`, cluster.etcd.endpoints and cluster.etcd.tls";
 }
 
+const peer* diagnosis::awaited_restore() const {
+  return shared.has_known_master ? nullptr : peers.first_in(peer_state::other_backup);
+}
+
 std::string diagnosis::obstacle() const {
   const auto& prefix = shared.keys.begin;
   switch (mirror.state()) {
@@ -50,6 +54,10 @@ std::string diagnosis::obstacle() const {
   }
   if (const auto* witness = peers.witness_of_loss(mirror.top().name))
     return fmt::format("{0} has seen etcd lose a part of the log: run `cafctl log recover` on {0}", witness->node);
+  if (const auto* restored = awaited_restore())
+    return fmt::format("{0} has a restored backup of another log than the one below {1} in etcd. To run the backup, "
+                       "stop all nodes, {0} last, and empty that prefix; to run what etcd has, stop {0}",
+                       restored->node, prefix);
   const auto* other = peers.stranger(mirror.top().name);
   return other != nullptr && other->said.has_leader ? describe_stranger(*other, peers.policy()) : std::string{};
 }
@@ -59,12 +67,17 @@ std::string diagnosis::trouble() const {
     return why;
   if (shared.is_full)
     return std::string{quota_advice};
-  if (shared.last_failure && shared.last_failure->is == failure::kind::denied)
+  if (shared.is_denied())
     return outage();
   if (shared.last_failure && mirror.state() == mirror_state::unread)
     return "etcd has not answered since this node started: `cafctl doctor` tries each of cluster.etcd.endpoints";
   if (const auto* other = peers.stranger(mirror.top().name))
     return describe_stranger(*other, peers.policy());
+  if (const auto* other = peers.first_in(peer_state::denied))
+    return fmt::format("etcd refuses {0}, so it cannot take over: see `cafctl status` on {0}", other->node);
+  if (const auto* other = peers.first_in(peer_state::other_backup))
+    return fmt::format("{0} has a backup of another log, and takes no requests: see `cafctl status` on {0}",
+                       other->node);
   if (mirror.lacks_compaction())
     return "etcd does not compact its history, and will reach its quota: start it with --auto-compaction-retention=5m";
   return {};

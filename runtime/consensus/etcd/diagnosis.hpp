@@ -11,6 +11,10 @@ struct diagnosis {
   const log_mirror& mirror;
   const peer_table& peers;
 
+  /// The node whose backup of another log keeps this one from starting the log in etcd, with its old keys and limits.
+  /// Null once there was a master: a stray node must not stop a cluster that runs.
+  [[nodiscard]] const peer* awaited_restore() const;
+
   /// What keeps this node from being master until a person acts; empty: nothing.
   [[nodiscard]] std::string obstacle() const;
 

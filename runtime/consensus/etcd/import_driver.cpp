@@ -26,9 +26,13 @@ void import_driver::recover(std::string text, on_answer answered) {
   answer_due_ = shared_.now() + shared_.who.limits.stall;
 }
 
-std::string import_driver::hindrance() const {
+bool import_driver::has_other_backup() const {
   const auto& read = mirror_.last_read();
-  if (restored_ && read && read->name.id != restored_->top.name.id)
+  return restored_ && read && read->name.id != restored_->top.name.id;
+}
+
+std::string import_driver::hindrance() const {
+  if (has_other_backup())
     return fmt::format("the state folder has a restored backup of another log than the one below {} in etcd: name "
                        "another cluster.etcd.prefix, or remove the folder `log` from the state",
                        shared_.keys.begin);

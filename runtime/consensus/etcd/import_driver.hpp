@@ -24,6 +24,9 @@ public:
   /// A restored log is not in etcd yet.
   [[nodiscard]] bool has_backup() const noexcept { return restored_.has_value(); }
 
+  /// It is of another log than etcd has, so it is never written.
+  [[nodiscard]] bool has_other_backup() const;
+
   /// Why the log is not founded, or the backup not written; empty: nothing is in the way.
   [[nodiscard]] std::string hindrance() const;
 

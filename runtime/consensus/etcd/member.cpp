@@ -12,6 +12,16 @@ constexpr std::chrono::milliseconds review_every{100};
 constexpr std::chrono::milliseconds hello_every{250};
 constexpr std::chrono::seconds yield_pause{5};
 
+peer_state own_state(const context& shared, const log_mirror& mirror, const import_driver& imports) {
+  if (mirror.state() == mirror_state::rolled_back)
+    return peer_state::rolled_back;
+  if (imports.has_other_backup())
+    return peer_state::other_backup;
+  if (shared.is_denied())
+    return peer_state::denied;
+  return mirror.is_following() && !shared.last_failure ? peer_state::following : peer_state::other;
+}
+
 } // namespace
 
 member::member(member_options options, client& etcd, effects out)
@@ -117,7 +127,9 @@ void member::recover(bool is_meant, on_answer answered) {
 time_point member::turn() {
   const auto now = shared_.now();
   auto due = imports_.turn();
+  shared_.has_known_master = shared_.has_known_master || !master().empty();
   const bool is_hindered = !mirror_.is_following() || imports_.epoch() != 0 || imports_.has_backup() ||
+                           diagnosis_.awaited_restore() != nullptr ||
                            peers_.witness_of_loss(mirror_.top().name) != nullptr;
   if (writer_)
     due = std::min(due, writer_->turn());
@@ -183,13 +195,10 @@ void member::review() {
 /// Its id is 0, so that no embedded log gives it a seat.
 void member::say_hello() {
   hello_due_ = shared_.now() + hello_every;
-  const auto state = mirror_.state() == mirror_state::rolled_back      ? peer_state::rolled_back
-                     : mirror_.is_following() && !shared_.last_failure ? peer_state::following
-                                                                       : peer_state::other;
   const hello said{0,
                    shared_.who.region,
                    peers_.policy(),
-                   static_cast<std::uint64_t>(state),
+                   static_cast<std::uint64_t>(own_state(shared_, mirror_, imports_)),
                    !master().empty(),
                    mirror_.top().at,
                    peers_.own_fitness()};

@@ -67,6 +67,12 @@ const peer* peer_table::witness_of_loss(const log_name& log) const {
   return found != peers_.end() ? &*found : nullptr;
 }
 
+const peer* peer_table::first_in(peer_state state) const {
+  const auto found = std::ranges::find_if(
+      peers_, [&](const peer& each) { return each.is_there() && each.said.policy == policy_ && each.is(state); });
+  return found != peers_.end() ? &*found : nullptr;
+}
+
 const peer* peer_table::stranger(const log_name& log) const {
   const peer* found = nullptr;
   for (const auto& each : peers_)

@@ -5,7 +5,7 @@
 namespace cafnode::consensus::etcd {
 
 /// In `hello::view` of a node whose log is on etcd.
-enum class peer_state : std::uint8_t { other = 0, following = 1, rolled_back = 2 };
+enum class peer_state : std::uint8_t { other = 0, following = 1, rolled_back = 2, denied = 3, other_backup = 4 };
 
 struct peer {
   std::string node;
@@ -51,6 +51,9 @@ public:
 
   /// One that has seen etcd lose a part of this log; null: none has.
   [[nodiscard]] const peer* witness_of_loss(const log_name& log) const;
+
+  /// One with this backend and prefix that is in that state; null: none is.
+  [[nodiscard]] const peer* first_in(peer_state state) const;
 
   /// One with another backend, prefix or log; null: there is none.
   [[nodiscard]] const peer* stranger(const log_name& log) const;

@@ -214,6 +214,24 @@ TEST_CASE_FIXTURE(cluster_on_etcd,
   await("it knows the master", [&] { return !status(other).master.empty(); });
   await_trouble(other, "a restored backup of another log");
   CHECK(ask(other, {act::write, {}, {0, "user/x", "1"}}).was == fate::unavailable);
+  await_trouble(master, "a backup of another log");
+  kill(master);
+  await("the third node takes over", [&] { return has_lease((other + 1) % size); });
+}
+
+TEST_CASE_FIXTURE(cluster_on_etcd, "nodes that start beside a backup of another log do not run the old one") {
+  consensus::etcd::log_content backup{{.name = copy(master).owner.log}, {}};
+  backup.top.name.id += 2;
+  for (std::size_t place = 0; place < size; ++place)
+    kill(place);
+  start(0, [&backup](auto&, cluster::etcd_inputs& settings) { settings.restored = backup; });
+  await_trouble(0, "a restored backup of another log");
+  start(1);
+  start(2);
+  expect_no_master_for(5s);
+  CHECK(status(1).why_not.starts_with("a has a restored backup"));
+  kill(0);
+  await("they run it once that node is stopped", [&] { return has_lease(1) || has_lease(2); });
 }
 
 TEST_CASE_FIXTURE(cluster_on_etcd, "an etcd that does not compact is reported") {
