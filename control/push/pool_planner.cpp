@@ -36,6 +36,10 @@ bool renews_everywhere(const pool::pool_spec& before, const pool::pool_spec& aft
          (pool::goes_ahead(before, {}) && before.count != after.count);
 }
 
+bool abandons_cancel_timer(const conf::exchange_config& before, const conf::exchange_config& after) {
+  return conf::profile_of(before.venue).has_cancel_timer && before.cancel_on_disconnect && !after.cancel_on_disconnect;
+}
+
 pool_effect effect_of(const pool_offer* before, const pool_offer* after) {
   if (before == nullptr || after == nullptr)
     return before == nullptr ? pool_effect::add : pool_effect::remove;
@@ -103,6 +107,9 @@ std::vector<planned_pool> plan_pools(const pool_comparison& offers, const pool::
   const auto add = [&](const pool_offer* before, const pool_offer* after) {
     auto planned = plan_pool(before, after, state, node);
     planned.why = reasons_for(offers.changes, before, after);
+    if (before != nullptr && after != nullptr && abandons_cancel_timer(*before->each.exchange, *after->each.exchange))
+      planned.why.emplace_back("but the cancel timer fires once more: its orders are placed again, and lose their "
+                               "queue positions");
     if (!planned.why.empty() || planned.effect != pool_effect::change)
       all.push_back(std::move(planned));
   };

@@ -65,6 +65,19 @@ SCENARIO("only what a session cannot take over renews the connections of a pool"
   }
 }
 
+SCENARIO("the plan says that a cancel timer which is switched off fires once more") {
+  const planning_rig rig;
+  for (const auto venue : {conf::venue::deribit, conf::venue::binance}) {
+    auto before = config_with("{name: q, count: 4, pool: {}}");
+    before.exchanges.at(0).venue = venue;
+    auto after = before;
+    after.exchanges.at(0).cancel_on_disconnect = false;
+    const auto planned = plan_pools(
+        {pool::offers_of(before).value(), pool::offers_of(after).value(), conf::diff(before, after)}, rig.state, "a1");
+    CHECK(planned.at(0).why.back().starts_with("but the cancel timer") == (venue == conf::venue::binance));
+  }
+}
+
 SCENARIO("a new pool has its login checked, and leaves the others out of the plan") {
   const auto planned = planning_rig{}.plan("{name: q, count: 4, pool: {}}, {name: r, pool: {}}");
   REQUIRE(planned.size() == 1);
