@@ -3,6 +3,7 @@
 #include "actors/orders/order_records.hpp"
 #include "control/egress/egress_json.hpp"
 #include "control/egress/egress_summary.hpp"
+#include "control/events/alarm_tally.hpp"
 #include "control/orders/order_holders.hpp"
 #include "control/pools/pool_summary.hpp"
 #include "control/strategies/strategy_json.hpp"
@@ -241,6 +242,9 @@ std::string status_json(const node_views& views) {
   write_tree_counts(out, tree);
   write_dead_letters(out, views.dead_letters ? views.dead_letters() : process::dead_letter_report{});
   write_halts(out, views);
+  alarm_tally alarms;
+  alarms.collect(*views.events, now.steady);
+  alarms.write(out);
   write_egress_counts(out, view_of(views.egress.get()));
   out.key("chaos").open_object().field("allowed", views.chaos != nullptr);
   out.field("faults", views.chaos ? views.chaos->count() : 0).close_object();

@@ -201,6 +201,11 @@ std::string status_text(const value& status, const value& connections, const loo
     out += tinted(fmt::format("             {} more of connections that were removed: cafctl order ls", deserted),
                   tint::warn, how) +
            "\n";
+  if (const auto alarms = count_at(status, "/alarm/count"); alarms > 0) {
+    const auto line = fmt::format("alarms       {}, the last: {} (cafctl event tail --kind {})", alarms,
+                                  text_at(status, "/alarm/last/cause"), text_at(status, "/alarm/last/kind"));
+    out += tinted(wrapped(line, 13, how), tint::bad, how) + "\n";
+  }
   if (find(status, "/egress") != nullptr)
     out += fmt::format("proxies      {} of {} ready, {} active\n", text_at(status, "/egress/ready"),
                        text_at(status, "/egress/proxies"), text_at(status, "/egress/active"));

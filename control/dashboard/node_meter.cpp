@@ -18,7 +18,6 @@ namespace cafnode::control {
 namespace {
 
 constexpr std::size_t fills_per_count = 10'000;
-constexpr std::size_t events_per_count = 10'000;
 
 cluster::health own_health(const node_views& views, const dashboard_inputs& inputs) {
   if (!views.cluster)
@@ -94,23 +93,8 @@ void node_meter::count_fills() {
   });
 }
 
-/// The events that need a person, and that no state shows afterwards.
-void node_meter::collect_alarms() {
-  if (last_alarm_ && views_.clock->now().steady - last_alarm_->at.steady >= alarm_shown_for) {
-    last_alarm_ = nullptr;
-    alarms_ = 0;
-  }
-  for (const auto& each : views_.events->since(last_event_, events_per_count).events) {
-    last_event_ = each->seq;
-    if (each->kind == "order_alarm" || each->kind == "position_differs") {
-      last_alarm_ = each;
-      ++alarms_;
-    }
-  }
-}
-
 void node_meter::take_sample() {
-  collect_alarms();
+  alarms_.collect(*views_.events, views_.clock->now().steady);
   count_connections();
   count_fills();
   const auto health = own_health(views_, inputs_);
@@ -126,7 +110,7 @@ void node_meter::take_sample() {
 }
 
 std::string node_meter::summary_json() {
-  collect_alarms();
+  alarms_.collect(*views_.events, views_.clock->now().steady);
   count_connections();
   count_fills();
   const auto sites = inputs_.sites.current();
@@ -137,8 +121,7 @@ std::string node_meter::summary_json() {
   out.field("chaos_allowed", views_.chaos != nullptr);
   out.field("cpu_permille", latest.cpu_permille).field("memory_permille", latest.memory_permille);
   write_verdict(out, views_);
-  if (last_alarm_)
-    out.key("alarm").open_object().field("count", alarms_).key("last").raw(to_json(*last_alarm_)).close_object();
+  alarms_.write(out);
   out.key("orders")
       .open_object()
       .field("sent", orders_sent_)

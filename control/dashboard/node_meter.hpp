@@ -1,6 +1,7 @@
 #pragma once
 
 #include "control/dashboard/dashboard_inputs.hpp"
+#include "control/events/alarm_tally.hpp"
 #include "control/node_views.hpp"
 
 #include <chrono>
@@ -19,7 +20,7 @@ class node_meter {
 public:
   static constexpr std::chrono::seconds interval{2};
   static constexpr std::size_t samples_max = 150;
-  static constexpr std::chrono::minutes alarm_shown_for{15};
+  static constexpr std::chrono::minutes alarm_shown_for = alarm_tally::shown_for;
 
   /// Both outlive it.
   node_meter(const node_views& views, const dashboard_inputs& inputs) : views_{views}, inputs_{inputs} {}
@@ -51,7 +52,6 @@ private:
 
   void count_connections();
   void count_fills();
-  void collect_alarms();
 
   const node_views& views_;
   const dashboard_inputs& inputs_;
@@ -62,9 +62,7 @@ private:
   std::uint64_t own_open_ = 0, own_in_doubt_ = 0; // outside pools
   std::uint64_t last_own_fill_ = 0, last_pool_fill_ = 0;
   std::deque<sample> samples_;
-  std::uint64_t last_event_ = 0;
-  std::uint64_t alarms_ = 0;      // since the last time without any
-  observe::event_ptr last_alarm_; // null: none lately
+  alarm_tally alarms_;
 };
 
 } // namespace cafnode::control

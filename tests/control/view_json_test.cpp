@@ -59,6 +59,21 @@ SCENARIO("the status adds up what the connections count") {
   CHECK(status->at("/events/last_seq") == "0");
 }
 
+SCENARIO("the status has the alarms of orders for a quarter of an hour") {
+  api_rig rig;
+  const auto happen = [&rig](const char* kind) { rig.events->publish({0, rig.clock->now(), kind, {}, {}, {}, {}}); };
+  happen("order_alarm");
+  happen("position_differs");
+  happen("reconciled");
+  rig.clock->pass(14min);
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/count") == "2");
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/last/kind") == "position_differs");
+  rig.clock->pass(1min);
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm") == "none");
+  happen("order_alarm");
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/count") == "1");
+}
+
 SCENARIO("the status counts the tree") {
   api_rig rig;
   rig.sink.publish(child_event(transition::child_started, "tokyo", "alpha", child_state::running));

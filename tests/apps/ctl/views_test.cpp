@@ -46,6 +46,11 @@ SCENARIO("the status of a node fits one screen") {
   CHECK(status_text(status, connections, {}).find("\n\nNAME ") != std::string::npos);
 }
 
+SCENARIO("the status quotes the last alarm") {
+  const auto alarmed = boost::json::parse(R"({"alarm":{"count":2,"last":{"kind":"order_alarm","cause":"gone"}}})");
+  CHECK(status_text(alarmed, {}, {}).find("alarms       2, the last: gone (cafctl event") != std::string::npos);
+}
+
 SCENARIO("the status of a node is one line in a log") {
   CHECK(status_line(status) == "degraded  3 of 4 live, 3 restarts, heartbeats 11/12, 1 missed, 2 orders open\n");
 }

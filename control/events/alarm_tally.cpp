@@ -1,0 +1,29 @@
+#include "control/events/alarm_tally.hpp"
+
+namespace cafnode::control {
+
+void alarm_tally::collect(const observe::event_log& events, base::time_point now) {
+  for (const auto& each : events.since(last_seq_, observe::event_log_config{}.events_max).events) {
+    last_seq_ = each->seq;
+    if (each->kind == "order_alarm" || each->kind == "position_differs") {
+      expire(each->at.steady);
+      last_ = each;
+      ++count_;
+    }
+  }
+  expire(now);
+}
+
+void alarm_tally::expire(base::time_point now) {
+  if (last_ && now - last_->at.steady >= shown_for) {
+    last_ = nullptr;
+    count_ = 0;
+  }
+}
+
+void alarm_tally::write(json_writer& out) const {
+  if (last_)
+    out.key("alarm").open_object().field("count", count_).key("last").raw(to_json(*last_)).close_object();
+}
+
+} // namespace cafnode::control

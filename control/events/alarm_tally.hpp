@@ -1,0 +1,30 @@
+#pragma once
+
+#include "control/json_writer.hpp"
+#include "runtime/observe/event_log.hpp"
+
+#include <chrono>
+#include <cstdint>
+
+namespace cafnode::control {
+
+/// Counts the recent events that need a person, and that no state shows afterwards.
+class alarm_tally {
+public:
+  static constexpr std::chrono::minutes shown_for{15};
+
+  /// Reads the events that are new since the last call.
+  void collect(const observe::event_log& events, base::time_point now);
+
+  /// The member `alarm`; nothing if there was none lately.
+  void write(json_writer& out) const;
+
+private:
+  void expire(base::time_point now);
+
+  std::uint64_t last_seq_ = 0;
+  std::uint64_t count_ = 0; // since the last time without any
+  observe::event_ptr last_; // null: none lately
+};
+
+} // namespace cafnode::control
