@@ -24,8 +24,10 @@ set(cafnode_precompiled_libraries_net fmt::fmt Boost::headers Boost::json)
 
 # Optimizing the tests' own code takes far longer than running it. A set is compiled as its users are.
 function(cafnode_spare_optimizer target kind)
-  if(kind MATCHES "_(test|unoptimized)$")
+  if(kind MATCHES "_test$")
     target_compile_options(${target} PRIVATE -O0)
+  elseif(kind MATCHES "_unoptimized$") # with sanitizers, this compiles sooner than -O0
+    target_compile_options(${target} PRIVATE -Og)
   endif()
 endfunction()
 
@@ -70,6 +72,7 @@ function(cafnode_precompile target kind)
   if(CAFNODE_SANITIZE AND folder MATCHES "^(apps|bench|control|gateway|chaos($|/(remote|report|script|search|stage)))")
     string(APPEND kind _unoptimized)
   endif()
+  cafnode_narrow_sanitizers(${target} ${folder})
   cafnode_precompiled_set(${kind})
   target_compile_options(${target} PRIVATE -fpch-preprocess)
   cafnode_spare_optimizer(${target} ${kind})

@@ -12,3 +12,12 @@ if(CAFNODE_SANITIZE)
     add_compile_options(-fno-sanitize=null,vptr)
   endif()
 endif()
+
+# UBSan's checks of each pointer take half of the time of generating code. They stay in the folders that work on raw
+# bytes; elsewhere ASan guards the accesses.
+function(cafnode_narrow_sanitizers target folder)
+  set(raw_bytes "^(conf|gateway|actors/venues|runtime/(base|net|store|identity|cluster|consensus))")
+  if(CAFNODE_SANITIZE MATCHES "address" AND NOT folder MATCHES "${raw_bytes}")
+    target_compile_options(${target} PRIVATE -fno-sanitize=alignment,pointer-overflow,object-size)
+  endif()
+endfunction()
