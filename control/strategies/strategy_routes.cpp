@@ -9,6 +9,7 @@
 #include "runtime/net/signing.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace cafnode::control {
 
@@ -53,17 +54,39 @@ std::optional<api_fault> why_no_scope(const node_views& views, const std::string
       api_fault{404, "not_found", "no key has the name " + name, "`cafctl key ls` shows them"});
 }
 
-/// A limit on a mistyped instrument would protect nothing.
-std::optional<api_fault> why_not_listed(const node_views& views, const risk::command::set_limits& limits) {
+/// Empty: all.
+std::vector<std::string> pools_in_scope(const node_views& views, const std::string& scope) {
+  const auto name = scope.substr(scope.find(':') + 1);
+  if (scope.starts_with(risk::pool_prefix))
+    return {name};
+  const auto rules = views.risk->rules();
+  const auto key = scope == risk::all_scope ? rules->keys().end() : rules->keys().find(name);
+  return key != rules->keys().end() ? key->second.pools : std::vector<std::string>{};
+}
+
+bool trades_at(const node_views& views, const std::vector<std::string>& pools, const std::string& exchange) {
+  return pools.empty() || std::ranges::any_of(order_holders(views), [&](const order_holder& each) {
+           return std::ranges::any_of(pools, [&each](const auto& name) { return each.is_called(name); }) &&
+                  !each.is_gone() && each.record->view().exchange == exchange;
+         });
+}
+
+/// A limit on a mistyped instrument, or on another exchange's name for it, would protect nothing.
+std::optional<api_fault> why_not_listed(const node_views& views, const risk::command::set_limits& limits,
+                                        const std::vector<std::string>& pools) {
   if (limits.instrument.empty() || limits.clears || !views.instruments)
     return std::nullopt;
   std::optional<api_fault> fault;
   for (const auto& [exchange, book] : views.instruments()) {
+    if (!trades_at(views, pools, exchange))
+      continue;
     const auto table = book->table();
     if (!table || !table->complete() || table->find(limits.instrument) != nullptr)
       return std::nullopt;
     const auto near = table->near(limits.instrument);
-    fault = {404, "not_found", "no exchange lists " + limits.instrument,
+    fault = {404, "not_found",
+             fmt::format("no exchange lists {}{}{}", limits.instrument, pools.empty() ? "" : " for ",
+                         fmt::join(pools, ", ")),
              near.empty() ? "`cafctl instrument ls` shows the names" : fmt::format("did you mean {}?", near.front())};
   }
   return fault;
@@ -121,7 +144,7 @@ void post_key(api_call& call) {
   for (const auto& each : key.pools)
     if (const auto fault = why_no_pool(call.views, each, true))
       return call.fail(*fault);
-  if (const auto fault = why_not_listed(call.views, read.value().limits))
+  if (const auto fault = why_not_listed(call.views, read.value().limits, key.pools))
     return call.fail(*fault);
   key.secret = base::secret{net::random_hex(secret_bytes)};
   key.created_ms = base::to_unix_ms(call.views.clock->now().wall);
@@ -143,7 +166,8 @@ void delete_key(api_call& call) {
 
 void post_limits(api_call& call) {
   auto wanted = scoped(call, read_limits(call.request.body));
-  if (const auto fault = wanted ? why_not_listed(call.views, *wanted) : std::nullopt)
+  if (const auto fault =
+          wanted ? why_not_listed(call.views, *wanted, pools_in_scope(call.views, wanted->scope)) : std::nullopt)
     return call.fail(*fault);
   if (wanted)
     change_rules(call, std::move(*wanted));

@@ -10,7 +10,7 @@ from decimal import Decimal
 
 from conformance_rig import FAR, Rig, Simulator, exchange_entry
 from conformance_venues import VENUES
-from master import end, says
+from master import end, ends_with, says
 from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO, ground
 from real_processes import check, expect, wait_for
 
@@ -188,6 +188,18 @@ def rules_wait_for_the_last_release(binaries, _):
         expect_sold(other, "20")
 
 
+def a_limit_needs_the_name_at_its_own_exchange(binaries, _):
+    with hedged(binaries) as (rig, _market, _other):
+        start_trading(rig)
+        limit = "--instrument BTCUSDT --max-position 1"
+        owner = rig.get("/pools/orders")["connections"][0]["node"]
+        ends_with(rig, owner, f"limit set --pool hedger {limit}", 0)
+        ends_with(rig, owner, "key create maker --pool orders", 0)
+        for scope in ("--pool orders", "--key maker"):
+            ends_with(rig, owner, f"limit set {scope} {limit}", 5, "no exchange lists BTCUSDT for orders")
+
+
 if __name__ == "__main__":
     check("hedges", [a_killed_executor_hedges_once, also_in_contracts_at_okx, also_at_binance, nothing_owed_is_lost,
-                     a_wrong_size_is_never_placed, rules_wait_for_the_last_release])
+                     a_wrong_size_is_never_placed, rules_wait_for_the_last_release,
+                     a_limit_needs_the_name_at_its_own_exchange])
