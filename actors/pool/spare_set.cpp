@@ -29,6 +29,15 @@ bool is_live(const session::connection_record& record) {
   return record.view().phase == session::phase::live;
 }
 
+/// Whether the exchange refuses a socket to a connection on this node, as it does at the limit of an address.
+bool lacks_socket(const pool_tables& tables, const std::string& node, const std::string& exchange) {
+  return std::ranges::any_of(tables.connections, [&](const auto& each) {
+    const auto& row = each.second;
+    return !row.said.is_live && row.node == node && row.said.trouble.starts_with("upgrade_refused") &&
+           tables.spec_of(row).exchange == exchange;
+  });
+}
+
 } // namespace
 
 void spare_set::tick() {
@@ -48,7 +57,10 @@ bool spare_set::is_usable(spare& one) {
   const auto age = at_.now() - one.since;
   if (is_live(*one.record)) {
     one.was_live = true;
-    return one.is_reserved ? age < spare_reserved_max : offer != nullptr && runs_as(*offer, one.offer);
+    if (one.is_reserved)
+      return age < spare_reserved_max;
+    return offer != nullptr && runs_as(*offer, one.offer) &&
+           !lacks_socket(at_.tables(), at_.inputs.node, offer->spec.exchange);
   }
   if (one.was_live)
     return false;

@@ -72,5 +72,18 @@ def a_push_ends_the_spares(binaries, _):
         expect(one.book() == before, "its end cancels nothing")
 
 
+def a_spare_makes_room_for_a_connection(binaries, _):
+    with healthy(binaries, NO_REBALANCE) as one:
+        holder = with_one_spare(one)
+        own = next(name for name, owner in one.where(holder).items() if owner == holder)
+        node.answer_of(http.client.HTTPConnection(one.market.control), "POST", "/settings",
+                       {"connections_per_ip_max": len(one.market.ask("/connections")) - 1})
+        ends_with(one, holder, f"conn close {own}", 0)
+        wait_for("the spare is closed", lambda: not live_spares(one, holder))
+        says(one, holder, "pool show quotes", "4 healthy")
+        expect(one.where(holder)[own] == holder, "the connection is back in its place")
+
+
 if __name__ == "__main__":
-    check("spares", [a_takeover_takes_a_spare, a_dead_spare_is_given_up, a_push_ends_the_spares])
+    check("spares", [a_takeover_takes_a_spare, a_dead_spare_is_given_up, a_push_ends_the_spares,
+                     a_spare_makes_room_for_a_connection])
