@@ -37,6 +37,9 @@ public:
       for (auto& fault : check_etcd(config.cluster.etcd))
         add(fault.code, fault.path, std::move(fault.message), std::move(fault.hint),
             fault.code == fault_code::missing_key ? severity::warning : severity::error);
+    else if (!config.cluster.etcd.endpoints.empty() && !sink_->has_any_error())
+      add(fault_code::contradiction, "cluster.etcd.endpoints", "cluster.etcd is not used, since the log is embedded",
+          "write 'cluster.log: etcd', or remove the section", severity::warning);
     for (std::size_t i = 0; i < config.exchanges.size(); ++i)
       check_exchange(config.exchanges[i], entry_path("exchanges", config.exchanges[i].name, i));
     if (connections_ > connections_total_max)

@@ -41,8 +41,8 @@ bool is_of_credentials(std::string_view path) {
 }
 
 std::set<std::string_view> words_of_schema() {
-  std::set<std::string_view> words{"apiVersion", "kind",   "exchanges", "connections",
-                                   "proxies",    "groups", "from",      "path"};
+  std::set<std::string_view> words{"apiVersion", "kind", "exchanges",  "connections", "proxies",       "groups",
+                                   "from",       "path", "instrument", "to_pool",     "to_instrument", "order_max"};
   for (const auto& key : schema())
     for (auto rest = key.path; !rest.empty();) {
       const auto word = rest.substr(0, rest.find('.'));

@@ -269,7 +269,8 @@ std::optional<std::size_t> choose(const reading& in, const document_node& node,
     return std::nullopt;
   if (const auto found = find_word(*text, words))
     return found;
-  const auto meant = nearest(base::to_lower(*text), words);
+  const auto lower = base::to_lower(*text);
+  const auto meant = lower == "on" ? std::string_view{} : nearest(lower, words); // "off" is near, and its opposite
   in.fail(fault_code::bad_value, node, fmt::format("is none of {}", fmt::join(words, ", ")),
           meant.empty() ? std::string{} : fmt::format("did you mean '{}'?", meant));
   return std::nullopt;

@@ -52,3 +52,10 @@ SCENARIO("wrong settings for etcd are errors, and those that a variable may comp
     CHECK(faults[0].severity == each.level);
   }
 }
+
+SCENARIO("endpoints of etcd beside an embedded log are a warning") {
+  const auto faults = faults_with_etcd("endpoints: etcd-1", "embedded");
+  REQUIRE(faults.size() == 1);
+  CHECK(faults[0].severity == severity::warning);
+  CHECK(faults[0].hint.starts_with("write 'cluster.log: etcd'"));
+}
