@@ -76,7 +76,8 @@ boost::json::array next_steps(const restore_target& target) {
     steps.emplace_back("Stop all other nodes, and move their state folders away.");
   steps.emplace_back(fmt::format("Start {} with --state {}.", target.node, target.folder));
   if (target.has_log)
-    steps.emplace_back("Start the others with empty state folders, and wait for their votes in `cafctl log status`.");
+    steps.emplace_back("Check its `cafctl status`. Start the others with empty state folders, and wait until "
+                       "`cafctl log status` shows them as voters, or on etcd as members.");
   steps.emplace_back("Repeat what was changed after the backup: revoked keys, limits, halts and cancels.");
   steps.emplace_back(
       "Check `cafctl order ls` and `cafctl position ls`. Lost orders are not placed again: use new IDs.");

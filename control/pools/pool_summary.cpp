@@ -70,6 +70,7 @@ std::vector<foreseen_loss> losses_of(const pool::pool_picture& picture, const po
                               : std::nullopt;
     one.why_not = one.bounds     ? ""
                   : majority > 0 ? "no other node could take its connections"
+                  : log.etcd     ? "most nodes would be lost: a takeover may wait 3 s longer"
                                  : "there would be no master";
   }
   return all;
@@ -102,7 +103,8 @@ std::vector<std::string> troubles_of(const pool::pool_picture& picture, const po
     all.emplace_back("its durability is global, and one region is left: no order leaves");
   if (const auto* failed = pool::row_of(picture.calls_for_help, pool.name);
       failed != nullptr && picture.seen.now - failed->at.steady < std::chrono::hours{1})
-    all.push_back(failed->kind + " within the last hour, look at `cafctl position ls`: " + failed->cause);
+    all.push_back(fmt::format("{} within the last hour, look at `cafctl position ls`; {} min ago: {}", failed->kind,
+                              (picture.seen.now - failed->at.steady) / std::chrono::minutes{1}, failed->cause));
   for (const auto& region : pool.rules.regions)
     if (!has_node[region])
       all.push_back("no node runs in its region " + region);

@@ -53,6 +53,7 @@ def operator(binaries, _):
         cluster.place(TOKYO, "b")
         wait_for("each order rests once", lambda: len(cluster.book()) == 2)
         says(cluster, TOKYO, "node ls", "member")
+        says(cluster, TOKYO, "pool show quotes", "most nodes would be lost")
         says(cluster, TOKYO, "topology plan", "The master stays", "member", f"{SINGAPORE} is not heard, and is left")
         cluster.kill_all()
         cluster.use(etcd, ", prefix: /elsewhere")

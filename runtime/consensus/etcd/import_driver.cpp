@@ -33,8 +33,9 @@ bool import_driver::has_other_backup() const {
 
 std::string import_driver::hindrance() const {
   if (has_other_backup())
-    return fmt::format("the state folder has a restored backup of another log than the one below {} in etcd: name "
-                       "another cluster.etcd.prefix, or remove the folder `log` from the state",
+    return fmt::format("the state folder has a restored backup of another log than the one below {} in etcd. To "
+                       "run the backup, stop all nodes, this one last, and empty that prefix; to discard it, remove "
+                       "the folder `log` from the state",
                        shared_.keys.begin);
   if (restored_ || mirror_.state() != mirror_state::empty)
     return {};
