@@ -4,13 +4,14 @@
                                              least amount that the instrument takes
 """
 import asyncio
+import re
 import sys
 from decimal import Decimal
 
 from cafnode import Client, Error, Fill, Instrument, Side, Stale, Ticker
 
-if len(sys.argv) > 3:
-    sys.exit("usage: market_maker.py [INSTRUMENT [AMOUNT]]")
+if not re.fullmatch(r"(\w\S*( (\d+\.?\d*|\.\d+)([eE]-?\d+)?)?)?", " ".join(sys.argv[1:])):
+    sys.exit("usage: market_maker.py [INSTRUMENT [AMOUNT]], as in: market_maker.py BTCUSDT 0.002")
 NAME = sys.argv[1].upper() if sys.argv[1:] else "BTC-PERPETUAL"
 AMOUNT = Decimal(sys.argv[2]) if sys.argv[2:] else None
 SPREAD, LEAN = Decimal("0.0004"), Decimal("0.00004")
