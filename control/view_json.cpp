@@ -242,9 +242,11 @@ std::string status_json(const node_views& views) {
   write_tree_counts(out, tree);
   write_dead_letters(out, views.dead_letters ? views.dead_letters() : process::dead_letter_report{});
   write_halts(out, views);
-  alarm_tally alarms;
-  alarms.collect(*views.events, now.steady);
-  alarms.write(out);
+  for (const auto level : {alarm_tally::level::alarm, alarm_tally::level::warning}) {
+    alarm_tally recent{level};
+    recent.collect(*views.events, now.steady);
+    recent.write(out);
+  }
   write_egress_counts(out, view_of(views.egress.get()));
   out.key("chaos").open_object().field("allowed", views.chaos != nullptr);
   out.field("faults", views.chaos ? views.chaos->count() : 0).close_object();

@@ -19,6 +19,16 @@ const value* find(const value& from, std::string_view pointer) {
   return from.find_pointer(pointer, fault);
 }
 
+std::string recent_text(const value& status, const std::string& level, tint with, const look& how) {
+  const auto count = count_at(status, "/" + level + "/count");
+  if (count == 0)
+    return {};
+  const auto last = [&](const char* field) { return text_at(status, "/" + level + "/last/" + field); };
+  const auto line = fmt::format("{:<13}{} on this node, the last at {}: {} (cafctl event tail --kind {})", level + "s",
+                                count, last("at"), last("cause"), last("kind"));
+  return tinted(wrapped(line, 13, how), with, how) + "\n";
+}
+
 tint alarm_if(bool bad) {
   return bad ? tint::bad : tint::none;
 }
@@ -201,11 +211,7 @@ std::string status_text(const value& status, const value& connections, const loo
     out += tinted(fmt::format("             {} more of connections that were removed: cafctl order ls", deserted),
                   tint::warn, how) +
            "\n";
-  if (const auto alarms = count_at(status, "/alarm/count"); alarms > 0) {
-    const auto line = fmt::format("alarms       {}, the last: {} (cafctl event tail --kind {})", alarms,
-                                  text_at(status, "/alarm/last/cause"), text_at(status, "/alarm/last/kind"));
-    out += tinted(wrapped(line, 13, how), tint::bad, how) + "\n";
-  }
+  out += recent_text(status, "alarm", tint::bad, how) + recent_text(status, "warning", tint::warn, how);
   if (find(status, "/egress") != nullptr)
     out += fmt::format("proxies      {} of {} ready, {} active\n", text_at(status, "/egress/ready"),
                        text_at(status, "/egress/proxies"), text_at(status, "/egress/active"));

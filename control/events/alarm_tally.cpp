@@ -5,7 +5,8 @@ namespace cafnode::control {
 void alarm_tally::collect(const observe::event_log& events, base::time_point now) {
   for (const auto& each : events.since(last_seq_, observe::event_log_config{}.events_max).events) {
     last_seq_ = each->seq;
-    if (each->kind == "order_alarm" || each->kind == "position_differs") {
+    if (level_ == level::warning ? each->kind == "upkeep_failed"
+                                 : each->kind == "order_alarm" || each->kind == "position_differs") {
       expire(each->at.steady);
       last_ = each;
       ++count_;
@@ -22,8 +23,9 @@ void alarm_tally::expire(base::time_point now) {
 }
 
 void alarm_tally::write(json_writer& out) const {
+  const auto* name = level_ == level::alarm ? "alarm" : "warning";
   if (last_)
-    out.key("alarm").open_object().field("count", count_).key("last").raw(to_json(*last_)).close_object();
+    out.key(name).open_object().field("count", count_).key("last").raw(to_json(*last_)).close_object();
 }
 
 } // namespace cafnode::control

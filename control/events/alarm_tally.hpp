@@ -13,15 +13,21 @@ class alarm_tally {
 public:
   static constexpr std::chrono::minutes shown_for{15};
 
+  /// A warning is an `upkeep_failed`: a cancel timer that was not set or has run out, a liquidation.
+  enum class level { alarm, warning };
+
+  explicit alarm_tally(level counted = level::alarm) : level_{counted} {}
+
   /// Reads the events that are new since the last call.
   void collect(const observe::event_log& events, base::time_point now);
 
-  /// The member `alarm`; nothing if there was none lately.
+  /// The member `alarm` or `warning`; nothing if there was none lately.
   void write(json_writer& out) const;
 
 private:
   void expire(base::time_point now);
 
+  level level_;
   std::uint64_t last_seq_ = 0;
   std::uint64_t count_ = 0; // since the last time without any
   observe::event_ptr last_; // null: none lately

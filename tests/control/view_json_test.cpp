@@ -65,7 +65,9 @@ SCENARIO("the status has the alarms of orders for a quarter of an hour") {
   happen("order_alarm");
   happen("position_differs");
   happen("reconciled");
+  happen("upkeep_failed");
   rig.clock->pass(14min);
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/warning/count") == "1");
   CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/count") == "2");
   CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/last/kind") == "position_differs");
   rig.clock->pass(1min);

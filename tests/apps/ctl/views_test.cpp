@@ -47,8 +47,8 @@ SCENARIO("the status of a node fits one screen") {
 }
 
 SCENARIO("the status quotes the last alarm") {
-  const auto alarmed = boost::json::parse(R"({"alarm":{"count":2,"last":{"kind":"order_alarm","cause":"gone"}}})");
-  CHECK(status_text(alarmed, {}, {}).find("alarms       2, the last: gone (cafctl event") != std::string::npos);
+  const auto alarmed = boost::json::parse(R"({"alarm":{"count":2,"last":{"at":"t1","cause":"gone"}}})");
+  CHECK(status_text(alarmed, {}, {}).find("alarms       2 on this node, the last at t1: gone") != std::string::npos);
 }
 
 SCENARIO("the status of a node is one line in a log") {
