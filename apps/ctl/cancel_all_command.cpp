@@ -39,7 +39,8 @@ std::string cancel_summary(const value& report, const cancel_filter& filter) {
     return fmt::format("no live order {}: nothing was cancelled\n",
                        cancel_query(filter).empty() || !is_so(report, "/complete") ? "was found" : "matches");
   if (left == 0)
-    return fmt::format("{} cancelled, or filled meanwhile; none is left\n", counted_orders(matched));
+    return fmt::format("{} cancelled, or filled meanwhile; {}\n", counted_orders(matched),
+                       is_so(report, "/durable") ? "none is left" : "that is not final yet");
   std::string out = fmt::format("{} of {} may still live:\n", left, counted_orders(matched));
   const auto& named = list_at(report, "/left_orders");
   for (const value& each : named)

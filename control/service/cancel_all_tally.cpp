@@ -9,6 +9,7 @@ void cancel_all_tally::heard(const std::string& node, held_orders held, bool has
   row.trouble.clear();
   for (const auto& each : held.connections) {
     row.matched[each.name] = std::max({row.matched[each.name], each.matched, each.left});
+    is_held_in_pool_ |= each.is_pooled;
     if (has_marked && each.is_pooled && each.is_durable)
       row.durable.insert(each.name);
   }
@@ -134,7 +135,7 @@ cancel_all_report cancel_all_tally::report() const {
                               ": orders of connections of its own, if it has any, may not be cancelled");
   }
   if (!has_master_ && !wanted_.only_waits &&
-      (pooled_.empty() ? needs_other_nodes() || !wanted_.pool.empty() : !made.is_durable)) {
+      (pooled_.empty() ? needs_other_nodes() || !wanted_.pool.empty() || is_held_in_pool_ : !made.is_durable)) {
     made.is_durable = false;
     made.warnings.push_back(why_not_durable());
   }

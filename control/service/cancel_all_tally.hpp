@@ -61,6 +61,7 @@ private:
   cancel_all_request wanted_;
   std::map<std::string, node_row> nodes_;
   std::map<std::string, pooled_row> pooled_; // by connection
+  bool is_held_in_pool_ = false;             // as a holder says; this node's log may not have the connection yet
   bool is_current_ = false;
   bool has_master_ = true;
   bool has_entry_ = true;  // every node reads the entry that cancels many orders

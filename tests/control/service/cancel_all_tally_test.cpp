@@ -66,6 +66,17 @@ SCENARIO("a node that has just started waits for the log, and promises nothing")
   CHECK(tally.report().warnings.at(0).starts_with("this node has not caught up"));
 }
 
+SCENARIO("a node without the log takes a holder's word only for a connection outside the pools") {
+  for (const bool is_pooled : {true, false}) {
+    control::cancel_all_tally tally{{"", "q-1"}};
+    tally.heard("b1", {{{"q-1", is_pooled, !is_pooled, 1}}, true}, true);
+    pool_picture picture;
+    picture.offered = {"q"};
+    tally.read_log(picture, base::time_point{1h});
+    CHECK(tally.report().is_durable == !is_pooled);
+  }
+}
+
 SCENARIO("a report says which nodes were not reached, and that there is no master") {
   tally_rig rig;
   rig.tally.heard(rig.row("q-1").node, {{{"q-1", true, false, 1, 0}}}, true);
