@@ -69,7 +69,8 @@ void write_backend(json_writer& out, const log_status& log) {
   out.field("backend", log.etcd ? "etcd" : "embedded");
   if (!log.etcd)
     return;
-  const auto takeover = log.lease + log.lease / consensus::drift_part + 2 * log.write_took;
+  const auto commit = log.master.empty() ? base::duration{} : log.write_took; // else it is the age of an outage
+  const auto takeover = log.lease + log.lease / consensus::drift_part + 2 * commit;
   out.key("etcd").open_object().field("endpoint", log.etcd->endpoint).field("prefix", log.etcd->prefix);
   out.field("revision", log.etcd->revision);
   out.field("takeover_us", whole_us(std::chrono::ceil<std::chrono::duration<std::int64_t, std::centi>>(takeover)))

@@ -95,6 +95,10 @@ finding probe_node(examined_host& host) {
             "the file's exchanges are checked instead; use the node's own cafctl"};
   host.config.exchanges = in_force.config.exchanges;
   host.config.egress = in_force.config.egress;
+  const auto master = ask_node(host, "/api/v1/master");
+  if (const auto trouble = string_at(master, "/trouble"); !trouble.empty() && string_at(master, "/backend") == "etcd")
+    return {"node", string_at(master, "/master").empty() ? verdict::fail : verdict::warn,
+            name + " runs, and has trouble with its log", trouble};
   return {"node", verdict::ok, fmt::format("{} runs, at {}", name, host.node->socket)};
 }
 

@@ -24,7 +24,8 @@ std::string remedy_for(const failure& why) {
   if (why.is == failure::kind::full)
     return std::string{quota_advice};
   if (why.is == failure::kind::denied)
-    return "check cluster.etcd.username, its password, and that its role may read and write the prefix";
+    return "check cluster.etcd.username, its password, and that its role may read and write the prefix; a node reads "
+           "the password only when it starts";
   return "check `etcdctl endpoint health`, cluster.etcd.endpoints and cluster.etcd.tls";
 }
 
