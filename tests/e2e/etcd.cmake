@@ -1,9 +1,9 @@
 # Skipped where etcd is not installed. CAFNODE_ETCD names another build of it.
 foreach(part IN ITEMS contract operator outage quota restore_of_etcd restore_with_login change_of_backend
-    tls_and_login chaos_scripts)
+    stored_format_1 cancel_at_a_node_without_the_log tls_and_login chaos_scripts)
   add_test(NAME etcd_${part} COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/etcd.py"
                                      --bin $<TARGET_FILE_DIR:caf-node> --only ${part})
   set_tests_properties(etcd_${part} PROPERTIES LABELS "e2e;full" TIMEOUT 900 SKIP_RETURN_CODE 77
     ENVIRONMENT "CAFNODE_LOG_TESTS=$<TARGET_FILE:log_tests>")
 endforeach()
-set_tests_properties(etcd_operator PROPERTIES LABELS e2e)
+set_tests_properties(etcd_operator etcd_stored_format_1 PROPERTIES LABELS e2e)

@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """The log on three real etcd members: its contract, what an operator does and gets wrong, and the pools' chaos."""
 import concurrent.futures
+import http.client
 import itertools
+import json
 import os
 import pathlib
 import shutil
@@ -14,7 +16,7 @@ import real_processes
 from etcd_rig import MEMBERS, Etcd, need_etcd, nodes_on
 from master import end, ends_with, says
 from real_cluster import ALL, FRANKFURT, ROOT, SINGAPORE, TOKYO
-from real_processes import check, expect, wait_for
+from real_processes import check, expect, node, wait_for
 
 real_processes.PATIENCE_SECONDS = 60
 
@@ -31,8 +33,8 @@ def contract(_binaries, _):
         expect(etcd.control("get", "--prefix", "--keys-only", "/test-"), "they have used them")
 
 
-def doctor(cluster, *more):
-    environment = {**os.environ, "CAF_NODE_CLUSTER_IDENTITY": str(cluster.plan.folder / f"{TOKYO}.pem")}
+def doctor(cluster, *more, **variables):
+    environment = {**os.environ, "CAF_NODE_CLUSTER_IDENTITY": str(cluster.plan.folder / f"{TOKYO}.pem"), **variables}
     return subprocess.run([cluster.plan.binaries / "cafctl", "doctor", "--config", cluster.plan.folder / "pool.yaml",
                            *more], capture_output=True, text=True, env=environment).stdout
 
@@ -131,6 +133,8 @@ def restore_of_etcd(binaries, _):
         says(cluster, SINGAPORE, f"log watch --after {before['revision'] - 1}", "user/after")
         etcd.restore(etcd.folder / "snapshot")
         rests_without_master(cluster, "etcd has lost a part of the log")
+        said = doctor(cluster, CAF_NODE_CONTROL_SOCKET=str(cluster.plan.folder / f"{TOKYO}.sock"))
+        expect("trouble with its log" in said, f"the doctor asks the running node: {said}")
         ends_with(cluster, SINGAPORE, "log recover", 2, "writes its copy")
         ends_with(cluster, SINGAPORE, "log recover --accept-loss", 0, "is recovered")
         wait_for("the alarm", lambda: "orders_given_up" in cluster.log(SINGAPORE))
@@ -177,6 +181,34 @@ def change_of_backend(binaries, _):
             wait_for("the alarm", lambda: any("orders_given_up" in cluster.ask(name, "status")[1] for name in ALL))
             cluster.place(FRANKFURT, f"new-{number}")
             expect((folder / TOKYO / "log").exists() != bool(backend), "only an embedded log stays in the folder")
+
+
+def stored_format_1(binaries, _):
+    """The keys of a cluster with a value, a halted key, a filled order and a cancelled one; in base64."""
+    with Etcd() as etcd, nodes_on(binaries, etcd) as cluster:
+        for each in json.loads((ROOT / "tests/e2e/etcd-format-1.json").read_text()):
+            node.answer_of(http.client.HTTPConnection("127.0.0.1", etcd.plan.client_ports[0]), "POST", "/v3/kv/put",
+                           each)
+        for name in ALL:
+            cluster.start(name)
+        says(cluster, TOKYO, "log get user/note", "kept")
+        says(cluster, SINGAPORE, "key ls", "maker", "halted")
+        says(cluster, FRANKFURT, "order show a", "50000", "cancelled")
+        says(cluster, FRANKFURT, "fills", "bought 10", "taker")
+        ends_with(cluster, TOKYO, "log put user/later yes", 0)
+
+
+def cancel_at_a_node_without_the_log(binaries, _):
+    with Etcd() as etcd, nodes_on(binaries, etcd) as cluster:
+        trade(cluster)
+        asked = next(name for name in ALL if name != cluster.owner)
+        etcd.kill(*MEMBERS)
+        end(cluster, asked)
+        cluster.start(asked)
+        cluster.wait([asked], {cluster.owner: "up"})
+        says(cluster, cluster.owner, "pool ls", "unknown")  # from now on it answers without waiting for the log
+        ends_with(cluster, asked, "order cancel --all --connection quotes-1", 7, "not final")
+        wait_for("the cancel has left all the same", lambda: len(cluster.book()) == 1)
 
 
 def make_certificates(folder):
@@ -283,4 +315,4 @@ def chaos_scripts(binaries, _):
 if __name__ == "__main__":
     need_etcd()
     check("etcd", [contract, operator, outage, quota, restore_of_etcd, restore_with_login, change_of_backend,
-                   tls_and_login, chaos_scripts])
+                   stored_format_1, cancel_at_a_node_without_the_log, tls_and_login, chaos_scripts])
