@@ -53,7 +53,7 @@ export function Backdrop({lens, size}: {lens: Lens; size: Point}): VNode {
   const canvas = useRef<HTMLCanvasElement>(null);
   useLayoutEffect(() => {
     const context = canvas.current?.getContext("2d");
-    if (!context) return;
+    if (!context || size[0] === 0) return;
     context.canvas.width = size[0] * devicePixelRatio;
     context.canvas.height = size[1] * devicePixelRatio;
     context.scale(devicePixelRatio, devicePixelRatio);

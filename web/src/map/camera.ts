@@ -68,7 +68,10 @@ export function useSize(element: RefObject<HTMLElement | null>): Point {
   useLayoutEffect(() => {
     const measured = element.current;
     if (!measured) return undefined;
-    const measure = (): void => setSize([measured.clientWidth, measured.clientHeight]);
+    const measure = (): void => {
+      const {clientWidth: width, clientHeight: height} = measured;
+      setSize((old) => (old[0] === width && old[1] === height ? old : [width, height])); // a new one paints the land
+    };
     const resizes = new ResizeObserver(measure);
     resizes.observe(measured);
     measure();
