@@ -114,6 +114,21 @@ void berth::cancel(const std::vector<std::uint64_t>& intents) const {
     process::tell(at_.self, gate, std::move(cancels));
 }
 
+/// A gate that is not told waits for a commit before it cancels, and with `global` that may never come.
+void berth::repeat_cancels_to_new_gate() {
+  if (pool_.rules.durability != conf::pool_durability::global || is_stopping || !is_current())
+    return;
+  const auto gate = record->gate();
+  if (!gate || std::exchange(informed_gate_, gate->id()) == gate->id())
+    return;
+  std::vector<std::uint64_t> cancelled;
+  for (const auto& [number, one] : at_.picture.state.ledger(said_.connection)->book().live())
+    if (!one.is_wanted)
+      cancelled.push_back(number);
+  if (!cancelled.empty())
+    cancel(cancelled);
+}
+
 void berth::answered(const std::string& instrument, base::duration round_trip) {
   if (round_trip > base::duration{})
     latency_.add(round_trip, at_.now());
@@ -153,6 +168,7 @@ void berth::measure() {
 }
 
 void berth::report(bool is_due) {
+  repeat_cancels_to_new_gate();
   const auto gist = [this] {
     return std::tuple{said_.is_live, said_.is_swept, said_.is_proven,     said_.latency_us,
                       said_.mean_us, said_.trouble,  said_.block.until_ms};

@@ -68,6 +68,7 @@ public:
 
 private:
   void measure();
+  void repeat_cancels_to_new_gate();
   [[nodiscard]] std::uint64_t witnessed() const;
 
   keeper_context& at_;
@@ -83,6 +84,7 @@ private:
   peak_ewma latency_;
   base::duration queued_{};
   trip_meter trips_;
+  caf::actor_id informed_gate_ = 0; // it knows which orders the log has cancelled
 };
 
 } // namespace cafnode::pool

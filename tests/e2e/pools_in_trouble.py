@@ -2,6 +2,7 @@
 """Pools on three real nodes, with troubles that are no clean loss and take a while to show."""
 import http.client
 import itertools
+import json
 import os
 import pathlib
 import signal
@@ -15,6 +16,7 @@ from real_cluster import ALL, TOKYO
 from real_processes import check, expect, node, wait_for
 
 real_processes.PATIENCE_SECONDS = 60
+GLOBAL = ("durability: quorum", "durability: global")
 FAST = ("    connections:", "    rate: {matching: {per_second: 5000, burst: 5000}}\n    connections:")
 
 
@@ -194,23 +196,41 @@ def forgotten_fills_are_not_told_again(binaries, _):
         expect(one.ask(other, "fills")[1].count("bought 10") == 1, "the fill is told once")
 
 
+def rest_an_order_in_the_last_region(one):
+    here = next(name for name, owner in one.where(TOKYO).items() if owner == TOKYO)
+    one.place(TOKYO, "a", here)
+    ends_with(one, TOKYO, f"master transfer {TOKYO}", 0)
+    for name in ALL[1:]:
+        ends_with(one, TOKYO, f"node demote {name}", 0)
+    for name in ALL[1:]:
+        end(one, name)
+    expect(len(one.book()) == 1, "the order rests")
+    return here
+
+
 def halt_with_one_region_left(binaries, _):
     """No second region can confirm a write, so the halt's own commit has to be enough for its cancels."""
-    with healthy(binaries, ("durability: quorum", "durability: global")) as one:
-        here = next(name for name, owner in one.where(TOKYO).items() if owner == TOKYO)
-        one.place(TOKYO, "a", here)
-        ends_with(one, TOKYO, f"master transfer {TOKYO}", 0)
-        for name in ALL[1:]:
-            ends_with(one, TOKYO, f"node demote {name}", 0)
-        for name in ALL[1:]:
-            end(one, name)
-        expect(len(one.book()) == 1, "the order rests")
+    with healthy(binaries, GLOBAL) as one:
+        rest_an_order_in_the_last_region(one)
         ends_with(one, TOKYO, "halt --all", 0)
         wait_for("the halt cancels it", lambda: not one.book())
+
+
+def halt_outlasts_its_gate(binaries, _):
+    orders_stay = ("    connections:", "    cancel_on_disconnect: false\n    connections:")
+    with healthy(binaries, GLOBAL, orders_stay) as one:
+        gate = f"sessions/{rest_an_order_in_the_last_region(one)}/order_gate"
+        freeze(one, TOKYO, gate)
+        one.ask(TOKYO, *"halt --all --timeout 1s".split())
+        wait_for("the halt is in force", lambda: json.loads(one.call(TOKYO, "GET", "/api/v1/status")[1])["halts"])
+        expect(len(one.book()) == 1, "the frozen gate has cancelled nothing")
+        kill = {"run": "test", "type": "kill_actor", "target": f"cluster/pools/{gate}"}
+        expect(one.call(TOKYO, "POST", "/api/v1/chaos/faults", kill)[0] < 300, "the gate is killed")
+        wait_for("the next gate cancels it", lambda: not one.book())
 
 
 if __name__ == "__main__":
     check("pools_in_trouble", [stuck_keeper_of_the_master, stuck_gate, roll_of_a_wrong_secret, recovered_log,
                                files_that_do_not_fit, more_than_a_list_holds, names_and_clocks_that_mislead,
                                an_order_that_left_ahead, forgotten_fills_are_not_told_again,
-                               waits_for_credits_are_no_latency, halt_with_one_region_left])
+                               waits_for_credits_are_no_latency, halt_with_one_region_left, halt_outlasts_its_gate])
