@@ -107,11 +107,15 @@ bool is_covered(const case_file& all, const logged_request& request) {
   });
 }
 
+bool has_rested(const logged_order* order) {
+  return order != nullptr && order->lived_at(order->placed_us);
+}
+
 void find_missing_timers(const case_file& all, findings& out) {
   if (!sets_timers(all))
     return;
   for (const auto& each : all.exchange().requests)
-    if (is_new_order(each) && all.exchange().find(each.label) != nullptr && !is_covered(all, each))
+    if (is_new_order(each) && has_rested(all.exchange().find(each.label)) && !is_covered(all, each))
       out.push_back({each.label, each.at_us, "it was placed, and no cancel timer was running for it"});
   for (const auto& each : all.exchange().timers)
     if (each.lasts_us == 0)
@@ -120,10 +124,12 @@ void find_missing_timers(const case_file& all, findings& out) {
 
 bool plant_missing_timer(written_life& life) {
   life.limits.cancel_after_us = 10 * log_second;
-  const auto* placed = life.exchange.ids_by_label.empty() ? nullptr : &*life.exchange.ids_by_label.rbegin();
-  if (placed != nullptr)
-    life.exchange.requests.push_back({-1, 1, 1, placed->first});
-  return placed != nullptr;
+  for (const auto& [label, ids] : life.exchange.ids_by_label)
+    if (has_rested(life.exchange.find(label))) {
+      life.exchange.requests.push_back({-1, 1, 1, label});
+      return true;
+    }
+  return false;
 }
 
 bool is_timer_request(const case_file& all, const told_post& post) {
@@ -198,8 +204,8 @@ constexpr std::array rules_of_conduct{
          plant_repeated_label, new_orders, labels_are_freed},
     rule{"cancel_overruled", "an order that somebody else had cancelled was placed again", find_undone_cancels,
          plant_undone_cancel, cancels_by_others, labels_are_freed},
-    rule{"timer_missing", "an order was placed without a cancel timer, or a timer was switched off",
-         find_missing_timers, plant_missing_timer, new_orders, sets_timers},
+    rule{"timer_missing", "an order rested without a cancel timer, or a timer was switched off", find_missing_timers,
+         plant_missing_timer, new_orders, sets_timers},
     rule{"timer_unpermitted",
          "a node set the cancel timer of a pool's connection without the lease, or as its old owner",
          find_unpermitted_timers, plant_unpermitted_timer, timer_requests, sets_timers_in_pool},

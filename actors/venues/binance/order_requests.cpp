@@ -18,6 +18,12 @@ std::string_view method_of(venues::endpoint kind) {
                                          : "order.cancel";
 }
 
+/// Only an order that may stay on the book needs a countdown.
+bool may_stay_open(const venues::order_request& order) {
+  return order.kind != venues::order_kind::market && order.tif != venues::time_in_force::immediate_or_cancel &&
+         order.tif != venues::time_in_force::fill_or_kill;
+}
+
 } // namespace
 
 order_requests::order_requests(rest_client& rest)
@@ -61,7 +67,8 @@ order_requests::request_id order_requests::place(const venues::order_request& or
     return id;
   }
   link_.symbols().placing(order.instrument, link_.now().steady);
-  if (!link_.has_countdown() || countdown_.covers(order.instrument) || CAFNODE_MUTANT(binance_order_before_timer))
+  if (!link_.has_countdown() || !may_stay_open(order) || countdown_.covers(order.instrument) ||
+      CAFNODE_MUTANT(binance_order_before_timer))
     send(id, method_of(venues::endpoint_place), place_parameters(order), order.valid_until_ms);
   else if (countdown_.start(order.instrument))
     waiting_.push_back({id, order, link_.now().steady + link_.config().answer_deadline});

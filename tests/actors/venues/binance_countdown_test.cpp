@@ -45,6 +45,23 @@ TEST_CASE("binance: the first order of a symbol waits for its countdown, and kee
   CHECK((one.sent[0].size() == 3 && has(one.asked.at(0).target, "ETHUSDT")));
 }
 
+TEST_CASE("binance: an order that cannot rest waits for no countdown") {
+  rig one{with_countdown()};
+  one.go_live();
+  venues::order_request order{.instrument = "BTCUSDT", .amount = number("2"), .price = number("100"), .label = "a"};
+  SUBCASE("market") {
+    order.kind = venues::order_kind::market;
+  }
+  SUBCASE("immediate or cancel") {
+    order.tif = venues::time_in_force::immediate_or_cancel;
+  }
+  SUBCASE("fill or kill") {
+    order.tif = venues::time_in_force::fill_or_kill;
+  }
+  CHECK(one.venue->place(order, one.now, one) != 0);
+  CHECK(one.sent[0].size() == 1);
+}
+
 TEST_CASE("binance: an order whose countdown is not set in time is not sent, and that is known") {
   rig one{with_countdown()};
   one.go_live();
