@@ -7,6 +7,17 @@
 namespace cafnode::pool {
 
 /// Chooses the node, where none is named.
+namespace {
+
+std::string unfinished_move_text(const move_request& wanted, const connection_row& row, bool has_left) {
+  if (has_left && !row.node.empty() && row.node != wanted.node)
+    return fmt::format("{} has gone to {} instead, and is not live yet: {}", wanted.connection, row.node, row.why);
+  return fmt::format("{} is not live on {} yet; the move goes on{}{}", wanted.connection, wanted.node,
+                     row.said.trouble.empty() ? "" : ": ", row.said.trouble);
+}
+
+} // namespace
+
 std::optional<pool_answer> move_desk::why_not(move_request& wanted) const {
   const auto& name = wanted.connection;
   const auto* row = row_of(at_.tables().connections, name);
@@ -51,8 +62,7 @@ void move_desk::settle() {
     if (!has_arrived && at_.now() < one.wanted.until)
       return false;
     if (!has_arrived)
-      one.done(answer_of(request_end::unknown,
-                         fmt::format("{} is not live on {} yet; the move goes on", name, one.wanted.node)));
+      one.done(answer_of(request_end::unknown, unfinished_move_text(one.wanted, row, row.epoch != one.epoch)));
     else if (row.node != one.wanted.node)
       one.done(answer_of(request_end::answered, fmt::format("{} has gone to {} instead: {}", name, row.node, row.why)));
     else

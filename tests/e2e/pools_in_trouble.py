@@ -229,8 +229,17 @@ def halt_outlasts_its_gate(binaries, _):
         wait_for("the next gate cancels it", lambda: not one.book())
 
 
+def move_names_its_obstacle(binaries, _):
+    with healthy(binaries) as one:
+        other = next(name for name in ALL if name != one.where(TOKYO)["quotes-1"])
+        node.answer_of(http.client.HTTPConnection(one.market.control), "POST", "/settings",
+                       {"connections_per_ip_max": 1})
+        ends_with(one, TOKYO, f"conn move quotes-1 {other} --timeout 5s", 7, "429")
+
+
 if __name__ == "__main__":
     check("pools_in_trouble", [stuck_keeper_of_the_master, stuck_gate, roll_of_a_wrong_secret, recovered_log,
                                files_that_do_not_fit, more_than_a_list_holds, names_and_clocks_that_mislead,
                                an_order_that_left_ahead, forgotten_fills_are_not_told_again,
-                               waits_for_credits_are_no_latency, halt_with_one_region_left, halt_outlasts_its_gate])
+                               waits_for_credits_are_no_latency, halt_with_one_region_left, halt_outlasts_its_gate,
+                               move_names_its_obstacle])
