@@ -72,9 +72,7 @@ open_etcd_log(cluster::log_inputs inputs, const conf::cluster_config& config, co
   return std::unique_ptr<cluster::cluster_log>{std::make_unique<cluster::etcd_log>(std::move(inputs), std::move(etcd))};
 }
 
-std::optional<std::string> why_not_embedded(const conf::cluster_config& config, const std::string& state_folder) {
-  if (!config.etcd.endpoints.empty())
-    etcd_channel.warn("cluster.etcd.endpoints is not used: the log is embedded unless `cluster.log: etcd` is set");
+std::optional<std::string> why_not_embedded(const std::string& state_folder) {
   const auto why = why_bound_to_etcd(state_folder);
   return why ? std::optional{*why + ". " + std::string{backend_change_advice}} : std::nullopt;
 }

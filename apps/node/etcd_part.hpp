@@ -13,7 +13,6 @@ namespace cafnode::node {
 open_etcd_log(cluster::log_inputs inputs, const conf::cluster_config& config, const std::string& state_folder);
 
 /// None: this folder was not used with etcd. Else an embedded log would begin empty in it, beside the real one.
-[[nodiscard]] std::optional<std::string> why_not_embedded(const conf::cluster_config& config,
-                                                          const std::string& state_folder);
+[[nodiscard]] std::optional<std::string> why_not_embedded(const std::string& state_folder);
 
 } // namespace cafnode::node

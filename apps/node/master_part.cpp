@@ -57,7 +57,7 @@ base::result<std::unique_ptr<cluster::cluster_log>, control_failure> open_log_de
       return base::failure{control_failure{exit_code::bad_config, log.fault()}};
     return std::move(log).value();
   }
-  if (auto why = why_not_embedded(config.cluster, inputs.state_folder))
+  if (auto why = why_not_embedded(inputs.state_folder))
     return base::failure{control_failure{exit_code::bad_config, std::move(*why)}};
   if (inputs.state_folder.empty()) {
     master_log.warn("the cluster's log is kept in memory only: each start is one with a lost disk; start the node with "
