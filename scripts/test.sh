@@ -48,16 +48,13 @@ start_sanitized_build() {
   sanitized_build=$!
 }
 
-# The linters and the fuzzers' build take what these tests leave.
+start_fuzz_build() {
+  build_fuzzers >build/fuzz.log 2>&1 &
+  fuzz_build=$!
+}
+
 sanitized_suite() {
-  local is_built=yes
-  wait "$sanitized_build" || is_built=no
-  start_linters
-  if has_libfuzzer; then
-    build_fuzzers >build/fuzz.log 2>&1 &
-    fuzz_build=$!
-  fi
-  [[ $is_built == yes ]] || {
+  wait "$sanitized_build" || {
     cat build/asan-ubsan.log
     return 1
   }
@@ -162,6 +159,7 @@ held_against_otp() {
 }
 
 full_steps() {
+  ! has_libfuzzer || start_fuzz_build
   step "sanitizers: build and tests with address,undefined" sanitized_suite
   if [[ -n $fuzz_build ]]; then
     step "fuzzing: $FUZZ_SECONDS s a target" fuzz_all
@@ -202,7 +200,7 @@ main() {
   headline "release: tests"
   local -a left_out=(-E '^page_at_scale$')
   [[ $full == yes ]] || left_out=(-LE full)
-  [[ $ci == no ]] || start_linters
+  [[ $full == no && $ci == no ]] || start_linters
   [[ $full == no ]] || start_sanitized_build
   local status=0
   ctest --preset release --parallel "$JOBS" ${left_out[@]+"${left_out[@]}"} || status=$?
