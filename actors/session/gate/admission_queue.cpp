@@ -140,9 +140,8 @@ std::size_t admission_queue::take_back(const std::function<bool(const place_orde
 bool admission_queue::is_editable(std::uint64_t intent) const {
   const auto* one = core_.find_live(intent);
   const auto* which = one != nullptr && one->is_wanted ? &one->latest() : nullptr;
-  // Where fills and states come apart, the last fill may be ahead of the order's end: its user has been told "filled".
-  if (which != nullptr && core_.context.config.traits.only_acknowledges && !which->traded.is_zero() &&
-      which->traded >= which->report.amount)
+  // The last fill may be ahead of the order's end: its user has been told "filled".
+  if (which != nullptr && !which->traded.is_zero() && which->traded >= which->report.amount)
     return false;
   return which != nullptr && which->standing == orders::standing::open && which->is_known() && !which->edit &&
          !in_flight_.has(in_flight_table::kind::edit, intent);
@@ -389,9 +388,11 @@ void admission_queue::send(std::uint64_t intent) {
     edit.answer(answer);
     review(intent); // the next edit may have waited for this one
   };
-  // In a pool this gate may have a successor already, which must know of each edit.
-  in_flight_.send({in_flight_table::kind::edit, label, intent, core_.context.outside.tenure != nullptr, done},
-                  {0, std::move(change)});
+  // Whoever adopts the order, in a pool or after a crash, must know of each edit that may still take effect.
+  const auto& config = core_.context.config;
+  const bool may_be_adopted =
+      core_.context.outside.tenure || !config.cancel_on_disconnect || !config.traits.end_with_connection;
+  in_flight_.send({in_flight_table::kind::edit, label, intent, may_be_adopted, done}, {0, std::move(change)});
 }
 
 } // namespace cafnode::session::gate

@@ -45,7 +45,51 @@ private:
   std::uint64_t last_ = 0;
 };
 
+/// A disk that syncs at once, except while it is paused.
+class pausing_journal final : public store::journal {
+public:
+  std::uint64_t append(std::string_view) override { return ++last_; }
+
+  [[nodiscard]] std::uint64_t synced() const noexcept override { return paused_at_.value_or(last_); }
+
+  void when_synced(std::uint64_t, std::function<void()> then) override { waiting_.push_back(std::move(then)); }
+
+  [[nodiscard]] std::string trouble() const override { return {}; }
+
+  void pause() { paused_at_ = last_; }
+
+  void resume() {
+    paused_at_.reset();
+    for (const auto& each : std::exchange(waiting_, {}))
+      each();
+  }
+
+private:
+  std::uint64_t last_ = 0;
+  std::optional<std::uint64_t> paused_at_;
+  std::vector<std::function<void()>> waiting_;
+};
+
 } // namespace
+
+SCENARIO("an edit waits for the disk if its order would outlive a crash") {
+  for (const bool is_cancelled_by_crash : {false, true}) {
+    auto config = test::session_world::standard();
+    config.cancel_on_disconnect = is_cancelled_by_crash;
+    const auto disk = std::make_shared<pausing_journal>();
+    test::session_world world{config, std::nullopt, {}, disk};
+    world.go_live();
+    static_cast<void>(world.ask_gate(wanted()));
+    const auto label = world.machine().placed.at(0).label;
+    world.peer_says(venues::order_accepted{world.request("place"), resting(label), {}});
+    disk->pause();
+    static_cast<void>(world.ask_gate(session::edit_order{label, std::nullopt, wanted().amount}));
+    CHECK(world.machine().edited.empty() != is_cancelled_by_crash);
+    disk->resume();
+    world.world.run();
+    CHECK(world.machine().edited.size() == 1);
+  }
+}
 
 SCENARIO("an order that waits for the disk when its gate ends is a doubt, and the answer says why") {
   test::session_world world{test::session_world::standard(), std::nullopt, {}, std::make_shared<stuck_journal>()};

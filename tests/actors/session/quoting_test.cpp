@@ -294,6 +294,19 @@ SCENARIO("an edit to less than is filled is refused here, and leaves the order e
   CHECK(world.machine().edited.size() == 1);
 }
 
+SCENARIO("an order that its fills have completed is not edited, although its last report is still to come") {
+  quoting_world world;
+  world.quote(0);
+  venues::fill_report fill;
+  fill.trade_id = "t1";
+  fill.order_id = "o0";
+  fill.label = world.labels.front();
+  fill.amount = test::wanted().amount;
+  world.peer_says(venues::filled{fill});
+  world.ask_gate(session::edit_order{"q0", fill.amount + fill.amount, std::nullopt});
+  CHECK(world.machine().edited.empty());
+}
+
 SCENARIO("an edit that a fill has overtaken leaves the order editable as soon as it was looked up") {
   quoting_world world;
   world.quote(0);
