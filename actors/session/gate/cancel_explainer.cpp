@@ -21,7 +21,7 @@ bool edit_may_cancel(const orders::intent& one, const venues::order_report& repo
 } // namespace
 
 /// A timer may be the account's, and held off or set last by any of its connections.
-bool cancel_explainer::is_at_deadline(const std::string& instrument, std::int64_t at_ms) const {
+bool cancel_explainer::is_at_deadline(const std::string& instrument, std::int64_t placed_ms, std::int64_t at_ms) const {
   const auto each_ledger = [this](const std::function<void(const orders::ledger&)>& look) {
     look(core_.book());
     if (core_.context.positions != nullptr)
@@ -32,6 +32,9 @@ bool cancel_explainer::is_at_deadline(const std::string& instrument, std::int64_
     if (const auto from = book.losses().fired_from(instrument, at_ms))
       from_ms = std::min(from_ms.value_or(*from), *from);
   });
+  // An order leaves only after a confirmed renewal, which has replaced every earlier deadline.
+  if (from_ms && *from_ms < placed_ms)
+    from_ms = at_ms;
   bool was_held = false;
   if (from_ms)
     each_ledger([&](const orders::ledger& book) {
@@ -48,6 +51,9 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
   if (!needs_look || report.state != venues::order_state::cancelled || known == nullptr)
     return finding::none;
   const auto* one = core_.find_live(core_.book().number_of(report.label));
+  if (config.care.proof.cancels_absent && known->ending == orders::ending::absent && one != nullptr &&
+      known != &one->latest())
+    return finding::came_late;
   if (one == nullptr || !one->is_wanted || known != &one->latest() ||
       (known->is_known() && known->report.order_id != report.order_id))
     return finding::none; // we have cancelled it
@@ -62,7 +68,7 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
   }
   if (config.traits.tells_cancel_cause)
     return finding::none;
-  if (is_at_deadline(one->asked.instrument, report.updated_ms) ||
+  if (is_at_deadline(one->asked.instrument, known->report.created_ms, report.updated_ms) ||
       (config.cancel_on_disconnect && CAFNODE_MUTANT(any_cancel_is_timer))) {
     if (CAFNODE_MUTANT(timer_cancel_is_user))
       return finding::none;
@@ -83,6 +89,10 @@ void cancel_explainer::tell(finding found, const venues::order_report& report) {
     context.notify(fact::order_alarm{report.label, report.order_id}, now,
                    "the exchange had this order although its queries denied it: they lag by more than "
                    "orders.query_lag. It is cancelled, and what is left of it is placed again");
+  if (found == finding::came_late)
+    context.notify(fact::order_alarm{report.label, report.order_id}, now,
+                   "this order showed up, cancelled, after it was taken for absent and placed again: the exchange "
+                   "lags by more than orders.query_lag");
   if (found == finding::unexplained)
     context.notify(fact::order_alarm{report.label, report.order_id}, now,
                    "this order was cancelled unasked, and not at a known deadline of the cancel timer: it is not "

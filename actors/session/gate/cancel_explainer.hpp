@@ -15,6 +15,7 @@ public:
     timer_while_live, // the timer ran out although the connection is up
     label_hit,        // our cancel of an absent order's label has found the order
     unexplained,      // a timer runs, and this is not its deadline
+    came_late,        // it was taken for absent, and has a replacement
   };
 
   explicit cancel_explainer(gate_core& core) : core_{core} {}
@@ -26,7 +27,7 @@ public:
   void tell(finding found, const venues::order_report& report);
 
 private:
-  [[nodiscard]] bool is_at_deadline(const std::string& instrument, std::int64_t at_ms) const;
+  [[nodiscard]] bool is_at_deadline(const std::string& instrument, std::int64_t placed_ms, std::int64_t at_ms) const;
 
   gate_core& core_;
   base::time_point quiet_until_{}; // one warning stands for all orders that a timer takes

@@ -125,6 +125,19 @@ SCENARIO("where no cause is told, a cancel is a loss only at the timer's deadlin
   }
 }
 
+SCENARIO("a deadline that passed before an order was placed does not explain its cancel") {
+  timer_world at;
+  at.peer_says(venues::cancel_timer_set{"BTC-PERPETUAL", at.now_ms() - 500, at.now_ms() + 5000, false});
+  at.set_timer();
+  at.ask_gate(wanted());
+  auto placed = report(at.machine().placed.back().label, order_state::open);
+  placed.created_ms = at.now_ms();
+  at.peer_says(venues::order_accepted{at.request("place"), placed, {}});
+  at.stream(timer_world::cancelled(placed.label, at.now_ms() + 400));
+  CHECK(at.machine().placed.size() == 1);
+  CHECK(at.notices->latest("order_alarm", "label") == placed.label);
+}
+
 SCENARIO("the timer is the account's: another connection's renewal moves its deadline") {
   timer_world at;
   const auto label = rest_one(at);
@@ -209,6 +222,18 @@ SCENARIO("the label of an order that seems absent is cancelled before the order 
   }
   REQUIRE(at.machine().placed.size() == 2);
   CHECK(at.machine().placed.back().label != label);
+}
+
+SCENARIO("an order that shows up as cancelled after it was replaced raises one alarm") {
+  timer_world at{true};
+  const auto label = at.deny_one();
+  at.refuse_cancel(venues::disposition::gone);
+  const auto late = timer_world::cancelled(label, at.now_ms());
+  at.stream(late);
+  at.stream(late);
+  CHECK(at.notices->count("order_alarm") == 1);
+  CHECK(at.notices->latest("order_alarm", "label") == label);
+  CHECK(at.machine().placed.size() == 2);
 }
 
 SCENARIO("when an order that was proven absent turns out to have traded, its replacement is cancelled") {
