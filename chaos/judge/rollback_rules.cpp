@@ -67,11 +67,12 @@ bool was_between_lists(const case_file& all, const logged_order& order) {
          });
 }
 
-/// One connection's alarm speaks for its node.
-bool is_noticed(const case_file& all, const rollback& by, std::int64_t until_us) {
+/// One connection's alarm speaks for its node, unless `connection` names one.
+bool is_noticed(const case_file& all, const rollback& by, std::int64_t until_us, std::string_view connection = {}) {
   return std::ranges::any_of(all.told().events, [&](const told_event& each) {
     return each.what.kind == "order_alarm" && each.at_us >= by.put_back_us && each.at_us <= until_us &&
-           each.what.cause.find("put back") != std::string::npos;
+           each.what.cause.find("put back") != std::string::npos &&
+           (connection.empty() || connection_of(each.what) == connection);
   });
 }
 
@@ -127,6 +128,23 @@ std::int64_t arrived_us(const case_file& all, const logged_order& order) {
   return request != all.exchange().requests.end() ? request->at_us : order.placed_us;
 }
 
+/// Whether the exchange made no order of a request that the copy lacks, so that nothing shows its label.
+bool left_no_order(const case_file& all, const rollback& by, const std::string& label) {
+  const auto first = std::ranges::find(all.exchange().requests, label, &logged_request::label);
+  return first != all.exchange().requests.end() && first->at_us > by.copied_us && first->at_us < by.put_back_us &&
+         !any_order(all, [&](const auto& order) { return order.label == label && order.placed_us < by.put_back_us; });
+}
+
+/// What docs/orders.md lists as not shown by the exchange.
+bool is_not_shown(const case_file& all, const rollback& by, std::string_view rule, const finding& found) {
+  if (rule == "label_sent_twice")
+    return found.at_us > by.put_back_us && left_no_order(all, by, found.label);
+  return rule == "fill_untold" && any_order(all, [&](const logged_order& order) {
+           return order.label == found.label && is_lost(all, by, order) && was_between_lists(all, order) &&
+                  !is_noticed(all, by, order.over_us + all.limits().absence_margin_us, all.placer_of(order.label));
+         });
+}
+
 bool is_excused(const case_file& all, const rollback& by, std::string_view rule, const finding& found) {
   const auto is_its = [&](const logged_order& order) {
     return intent_of_label(order.label) == intent_of_label(found.label);
@@ -180,7 +198,9 @@ void find_unnoticed_rollbacks(const case_file& all, findings& out) {
 }
 
 bool is_excused_by_rollback(const case_file& all, std::string_view rule, const finding& found) {
-  return std::ranges::any_of(rollbacks_of(all), [&](const rollback& by) { return is_excused(all, by, rule, found); });
+  return std::ranges::any_of(rollbacks_of(all), [&](const rollback& by) {
+    return is_excused(all, by, rule, found) || is_not_shown(all, by, rule, found);
+  });
 }
 
 /// The copy is taken just before a user asks for an order, of which the exchange gets an earlier and a later twin.

@@ -168,6 +168,10 @@ void life::live_chapter() {
   }
   if (was_refused(plan_) && !is_all_live(*world_))
     world_->time().pass(second_refusal);
+  // Sockets that are renewed every half minute never reset their back-off, so one may be waiting for its turn.
+  for (const auto end = world_->time().now() + plan_.world.socket_age;
+       !plan_.lasting && world_->time().now() < end && !is_all_live(*world_);)
+    world_->time().pass(between_looks);
   observer_.look();
 }
 

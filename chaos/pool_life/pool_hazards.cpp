@@ -34,4 +34,19 @@ void count_pool_hazards(world& run, const exchange_story& story, std::map<std::s
         }
 }
 
+bool follows_lapse(const exchange_story& story, const logged_order& order) {
+  const auto request = std::ranges::find(story.requests, order.label, &logged_request::label);
+  if (request == story.requests.end() || request->tag.empty())
+    return false;
+  std::int64_t due_us = 0;
+  for (const auto& each : story.timers) {
+    if (each.tag != request->tag || each.at_us > order.placed_us)
+      continue;
+    if (due_us != 0 && due_us <= each.at_us && order.over_us < due_us + 5 * log_second)
+      return true;
+    due_us = each.at_us + each.lasts_us;
+  }
+  return false;
+}
+
 } // namespace cafnode::chaos

@@ -23,4 +23,7 @@ inline constexpr std::array<std::string_view, 12> pool_teeth{"orders",
 /// Adds how often each hazard of a pool has occurred in a run that is over.
 void count_pool_hazards(world& run, const exchange_story& story, std::map<std::string_view, std::size_t>& counts);
 
+/// Whether the order's cancel timer had run out shortly before it was placed. OKX cancels some seconds after that.
+[[nodiscard]] bool follows_lapse(const exchange_story& story, const logged_order& order);
+
 } // namespace cafnode::chaos

@@ -36,6 +36,11 @@ bool is_retired(const pool::pool_picture& picture, const std::string& connection
          picture.state.ledger(connection)->book().live().empty();
 }
 
+/// OKX takes three dials a second from the address that all nodes share, and a connection needs them all.
+std::int64_t dial_wait_us(const world_plan& world) {
+  return conf::word_of(world.venue) == "okx" ? std::ssize(connections_of(world)) * log_second : 0;
+}
+
 class pool_life {
 public:
   pool_life(const pool_life_plan& plan, point_table& points)
@@ -232,7 +237,7 @@ private:
     if (what.type == "drain_node" && !world_.limits().ends_with_connection) // over HTTP, the moves back take as long
       outages_.back().second += (what.lasts + move_max) / 1us;
     if (what.type == "move_connection" && world_.limits().frees_labels()) // set-ups wait for the new owner's quota
-      outages_.back().second += 4 * world_.limits().question_us;
+      outages_.back().second += 4 * world_.limits().question_us + dial_wait_us(plan_.world);
     what.lasts = find_fault_kind(what.type)->course == course_of::once ? 0ms : what.lasts;
     troubles_.push_back({world_.age_us(), world_.age_us() + what.lasts / 1us, what.type, what.target});
     const auto struck = faults_.strike(what);
@@ -299,7 +304,8 @@ private:
     verdict_.violations.insert(verdict_.violations.end(), broken.begin(), broken.end());
     verdict_.fingerprint = pool::sum_of(world_.exchange().audit());
     for (const auto& [id, order] : story_.orders)
-      if (plan_.mood == pool_mood::gentle && order.reason == "cancel_on_disconnect")
+      if (plan_.mood == pool_mood::gentle && order.reason == "cancel_on_disconnect" &&
+          !(proxies_ && follows_lapse(story_, order)))
         blame("place_lost", order.label + " was cancelled by a planned move");
     std::vector<told_lease> leases;
     for (const auto& node : world_.computers()) {
@@ -339,6 +345,8 @@ private:
     if (strategies_)
       for (const auto& each : strategies_->at_rest().lines)
         lines_.insert(each);
+    for (const auto& order : desk_.orders())
+      verdict_.story += order.place == last_word::done ? "" : order.id + " was not acknowledged:\n" + order.story;
     for (const auto& node : world_.computers()) {
       auto events = node->told().of_cluster;
       for (const auto& each : node->told().notices)

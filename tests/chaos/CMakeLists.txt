@@ -119,11 +119,12 @@ foreach(seed IN ITEMS 842 1227 2789 3546 3834 5150 5195 5502 7716)
 endforeach()
 foreach(run IN ITEMS okx-998 okx-1107 okx-1131 okx-1209 okx-4995 okx-5011 binance-1937 binance-4099 binance-8686
     deribit-7009914 okx-7000446 okx-7001499 okx-7003716 okx-7004251 binance-7003284 binance-7004233 binance-7005711
-    binance-7006759 binance-7007479)
+    binance-7006759 binance-7007479 binance-7101207 binance-7105693 binance-7105976 binance-7107241 binance-7107264
+    binance-7108236)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME life_${run} COMMAND caf-chaos sim --venue ${words})
 endforeach()
-foreach(seed IN ITEMS 2431 7008630)
+foreach(seed IN ITEMS 2431 7008630 7104207 7105260 7108524)
   add_test(NAME okx_pool_life_${seed} COMMAND caf-chaos pools --venue okx --first ${seed} --seeds 1)
 endforeach()
 foreach(seed IN ITEMS 1371 7005691 7009485)
