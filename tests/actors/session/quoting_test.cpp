@@ -52,6 +52,16 @@ struct quoting_world : test::session_world {
 
   auto edit(std::int64_t price) { return ask_gate(session::edit_order{"q0", std::nullopt, units(price)}); }
 
+  /// A trade of the first quote, without a report of its state.
+  void fill(base::decimal amount) {
+    venues::fill_report trade;
+    trade.trade_id = "t1";
+    trade.order_id = "o0";
+    trade.label = labels.front();
+    trade.amount = amount;
+    peer_says(venues::filled{trade});
+  }
+
   void spend_all() { context->outside.budget->drain(world.now().steady); }
 
   void cancel_all(orders::order_filter filter, bool is_account_wide) {
@@ -282,12 +292,7 @@ SCENARIO("no order leaves while a mass cancel has no answer, and the board shows
 SCENARIO("an edit to less than is filled is refused here, and leaves the order editable") {
   quoting_world world;
   world.quote(0);
-  venues::fill_report fill;
-  fill.trade_id = "t1";
-  fill.order_id = "o0";
-  fill.label = world.labels.front();
-  fill.amount = units(6);
-  world.peer_says(venues::filled{fill});
+  world.fill(units(6));
   CHECK(world.ask_gate(session::edit_order{"q0", units(6), std::nullopt})->value().reason ==
         refusal_reason::bad_amount);
   world.edit(40'000);
@@ -297,13 +302,8 @@ SCENARIO("an edit to less than is filled is refused here, and leaves the order e
 SCENARIO("an order that its fills have completed is not edited, although its last report is still to come") {
   quoting_world world;
   world.quote(0);
-  venues::fill_report fill;
-  fill.trade_id = "t1";
-  fill.order_id = "o0";
-  fill.label = world.labels.front();
-  fill.amount = test::wanted().amount;
-  world.peer_says(venues::filled{fill});
-  world.ask_gate(session::edit_order{"q0", fill.amount + fill.amount, std::nullopt});
+  world.fill(test::wanted().amount);
+  world.ask_gate(session::edit_order{"q0", test::wanted().amount + units(10), std::nullopt});
   CHECK(world.machine().edited.empty());
 }
 
