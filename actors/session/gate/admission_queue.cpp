@@ -367,6 +367,21 @@ void admission_queue::send(const new_order& order) {
                   {0, std::move(request)});
 }
 
+std::set<std::string> admission_queue::live_labels(const orders::ledger& book) {
+  std::set<std::string> labels;
+  for (const auto& [number, one] : book.live())
+    if (!one.latest().is_over())
+      labels.insert(one.latest().report.label);
+  return labels;
+}
+
+/// Cancel-on-disconnect ends only the orders that this socket placed: not those that were adopted, or found unplanned.
+bool admission_queue::may_outlive_crash(const orders::attempt& order) const {
+  const auto& config = core_.context.config;
+  return !config.cancel_on_disconnect || !config.traits.end_with_connection || order.planned_ms == 0 ||
+         inherited_.contains(order.report.label);
+}
+
 void admission_queue::send(std::uint64_t intent) {
   auto edit = *edits_.take(intent);
   const auto& one = *core_.find_live(intent);
@@ -382,16 +397,14 @@ void admission_queue::send(std::uint64_t intent) {
   change.post_only = change.post_only && !CAFNODE_MUTANT(edit_drops_post_only);
   change.valid_until_ms = core_.valid_until_ms(core_.now());
   const auto label = change.label;
+  // Whoever adopts the order, in a pool or after a crash, must know of each edit that may still take effect.
+  const bool may_be_adopted = core_.context.outside.tenure || may_outlive_crash(one.latest());
   core_.apply(orders::command::edit{label, {change.amount, change.price, change.valid_until_ms}, cleared.evidence});
   cleared = {};
   const auto done = [this, intent, edit = std::move(edit)](const order_outcome& answer) mutable {
     edit.answer(answer);
     review(intent); // the next edit may have waited for this one
   };
-  // Whoever adopts the order, in a pool or after a crash, must know of each edit that may still take effect.
-  const auto& config = core_.context.config;
-  const bool may_be_adopted =
-      core_.context.outside.tenure || !config.cancel_on_disconnect || !config.traits.end_with_connection;
   in_flight_.send({in_flight_table::kind::edit, label, intent, may_be_adopted, done}, {0, std::move(change)});
 }
 

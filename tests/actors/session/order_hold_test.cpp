@@ -91,6 +91,37 @@ SCENARIO("an edit waits for the disk if its order would outlive a crash") {
   }
 }
 
+SCENARIO("an edit of an adopted order waits for the disk despite cancel-on-disconnect, for 5 s at most") {
+  auto config = test::session_world::standard();
+  config.cancel_on_disconnect = true;
+  const auto disk = std::make_shared<pausing_journal>();
+  test::session_world world{config, std::nullopt, {}, disk};
+  world.go_live();
+  auto adopted = resting(world.earlier_label());
+  adopted.instrument = wanted().instrument;
+  adopted.price = wanted().price;
+  SUBCASE("the ledger has no record of it") {
+    world.peer_says(venues::order_updated{adopted});
+  }
+  SUBCASE("an earlier socket placed it") {
+    static_cast<void>(world.ask_gate(wanted()));
+    adopted.label = world.machine().placed.at(0).label;
+    world.peer_says(venues::order_accepted{world.request("place"), adopted, {}});
+    process::kill(world.process("exchange_client"));
+    world.world.pass(200ms);
+    world.go_live({adopted});
+  }
+  REQUIRE(world.phase() == session::phase::live);
+  disk->pause();
+  const auto answer = world.ask_gate(session::edit_order{adopted.label, std::nullopt, wanted().amount});
+  world.world.pass(4900ms);
+  CHECK_FALSE(answer->has_value());
+  world.world.pass(200ms);
+  REQUIRE(answer->has_value());
+  CHECK((*answer)->reason == session::refusal_reason::not_durable);
+  CHECK(world.machine().edited.empty());
+}
+
 SCENARIO("an order that waits for the disk when its gate ends is a doubt, and the answer says why") {
   test::session_world world{test::session_world::standard(), std::nullopt, {}, std::make_shared<stuck_journal>()};
   world.go_live();
