@@ -96,8 +96,9 @@ void public_streams::publish_book(stream& of) {
   of.due = now + pace_of(of.depth);
   if (!changes.empty())
     of.update += static_cast<std::uint64_t>(host_.chance.between(1, settings_of(host_).book_u_step_max));
-  const frame_text frame = of.depth == 1 ? book_frame(of, "snapshot", of.book) : book_frame(of, "delta", changes);
-  if (!of.subscribers.send_update(host_, frame))
+  if (of.depth == 1) // snapshots have no gaps, and must not use up a fault that is meant for a deeper book
+    return of.subscribers.send(host_, book_frame(of, "snapshot", of.book));
+  if (!of.subscribers.send_update(host_, book_frame(of, "delta", changes)))
     return;
   of.update = 1;
   of.subscribers.send(host_, book_frame(of, "snapshot", of.book));

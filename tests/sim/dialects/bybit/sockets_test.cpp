@@ -239,6 +239,18 @@ TEST_CASE("a book may skip an update, count in larger steps, or start again") {
         texts{"snapshot", "1"});
 }
 
+TEST_CASE("a gap waits for a book of deltas, and level 1 does not use it up") {
+  bench b{{}, 100};
+  peer& socket = b.open("/v5/public/inverse");
+  b.subscribe(socket, {"orderbook.1.BTCUSD"});
+  b.fault("gap", {}, 1);
+  b.exchange.pass(4s);
+  REQUIRE(socket.frames_of("orderbook.1.BTCUSD").as_array().size() > 1);
+  b.subscribe(socket, {"orderbook.50.BTCUSD"});
+  b.exchange.pass(3s);
+  CHECK(steps_of(socket.frames_of("orderbook.50.BTCUSD")) == std::set<std::int64_t>{1, 2});
+}
+
 TEST_CASE("a ticker's delta has only what changed, and level 1 has snapshots only") {
   bench b;
   peer& socket = b.open("/v5/public/linear");
