@@ -41,6 +41,15 @@ export async function startDemo() {
       fetch(`http://127.0.0.1:${simulatorPort}${path}`, {method, body: JSON.stringify(body)}).then((answer) =>
         answer.json(),
       ),
+    /** The launcher starts a killed node again after 10 s; while `steps` run, it does not. */
+    async withoutRestarts(steps) {
+      launcher.kill("SIGSTOP");
+      try {
+        await steps();
+      } finally {
+        launcher.kill("SIGCONT");
+      }
+    },
     async stop() {
       launcher.kill("SIGINT");
       await ended;

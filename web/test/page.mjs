@@ -155,24 +155,26 @@ const steps = {
     await eventually("it has orders", async () => (await ordersOn("tokyo-1")) >= 3);
     await click("Kill the master");
     await confirm("cafctl node kill tokyo-1");
-    await marker("tokyo-1")
-      .getByText(/DOWN|UNREACHABLE/)
-      .waitFor();
-    await page
-      .locator(".marker.role-master")
-      .getByText(/singapore-1|frankfurt-1/)
-      .waitFor();
-    await page.locator(".move").first().waitFor();
-    await screenshot(page, "killed");
-    await eventually(
-      "its orders live elsewhere",
-      async () =>
-        (await ordersOn("tokyo-1")) === 0 &&
-        (await ordersOn("singapore-1")) + (await ordersOn(VIEWER)) === 12 &&
-        (await exchangeOrders()) === 12,
-    );
-    await tab.show("tree?node=tokyo-1");
-    await sees("tokyo-1 does not answer");
+    await demo.withoutRestarts(async () => {
+      await marker("tokyo-1")
+        .getByText(/DOWN|UNREACHABLE/)
+        .waitFor();
+      await page
+        .locator(".marker.role-master")
+        .getByText(/singapore-1|frankfurt-1/)
+        .waitFor();
+      await page.locator(".move").first().waitFor();
+      await screenshot(page, "killed");
+      await eventually(
+        "its orders live elsewhere",
+        async () =>
+          (await ordersOn("tokyo-1")) === 0 &&
+          (await ordersOn("singapore-1")) + (await ordersOn(VIEWER)) === 12 &&
+          (await exchangeOrders()) === 12,
+      );
+      await tab.show("tree?node=tokyo-1");
+      await sees("tokyo-1 does not answer");
+    });
     await tab.show("failovers");
     for (const text of ["tokyo-1 was lost", "win the vote", "log in", /restore ([3-9]|\d\d) orders/]) await sees(text);
   },
