@@ -135,12 +135,12 @@ def case(name, binaries):
         node = start(binaries, folder, prefix, pipe[1], {"port": peer.port, **config}, begun)
         began = time.monotonic()
         node.send_signal(signal.SIGTERM)
-        try:
-            code = node.wait(LIMIT_SECONDS * 8)
-        except subprocess.TimeoutExpired:
-            node.kill()
-            code = "nothing"
-        return code, time.monotonic() - began
+        killer = threading.Timer(LIMIT_SECONDS * 8, node.kill) # a wait with a timeout polls, up to 50 ms late
+        killer.start()
+        code = node.wait()
+        took = time.monotonic() - began
+        killer.cancel()
+        return code, took
 
 
 def may_have_mounts_of_its_own():
