@@ -68,9 +68,10 @@ sanitized_readers() {
     ctest --preset asan-ubsan --parallel "$JOBS" -R "^($(IFS='|' && echo "${tests[*]}"))\$"
 }
 
-# Many tests wait more than they compute, so the linters run beside them, on what they leave of the cores.
+# Many tests wait more than they compute, so the linters run beside them, on what they leave of the cores. They yield to
+# the sanitized build too, since tests wait for that one.
 start_linters() {
-  (nice -n 19 python3 scripts/lint.py && nice -n 19 python3 scripts/lint_test.py) >build/lint.log 2>&1 &
+  (chrt --idle 0 python3 scripts/lint.py && chrt --idle 0 python3 scripts/lint_test.py) >build/lint.log 2>&1 &
   linters=$!
 }
 
