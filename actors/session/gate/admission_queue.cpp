@@ -367,21 +367,6 @@ void admission_queue::send(const new_order& order) {
                   {0, std::move(request)});
 }
 
-std::set<std::string> admission_queue::live_labels(const orders::ledger& book) {
-  std::set<std::string> labels;
-  for (const auto& [number, one] : book.live())
-    if (!one.latest().is_over())
-      labels.insert(one.latest().report.label);
-  return labels;
-}
-
-/// Cancel-on-disconnect ends only the orders that this socket placed: not those that were adopted, or found unplanned.
-bool admission_queue::may_outlive_crash(const orders::attempt& order) const {
-  const auto& config = core_.context.config;
-  return !config.cancel_on_disconnect || !config.traits.end_with_connection || order.planned_ms == 0 ||
-         inherited_.contains(order.report.label);
-}
-
 void admission_queue::send(std::uint64_t intent) {
   auto edit = *edits_.take(intent);
   const auto& one = *core_.find_live(intent);
@@ -398,7 +383,7 @@ void admission_queue::send(std::uint64_t intent) {
   change.valid_until_ms = core_.valid_until_ms(core_.now());
   const auto label = change.label;
   // Whoever adopts the order, in a pool or after a crash, must know of each edit that may still take effect.
-  const bool may_be_adopted = core_.context.outside.tenure || may_outlive_crash(one.latest());
+  const bool may_be_adopted = core_.context.outside.tenure || core_.may_outlive_crash(one.latest());
   core_.apply(orders::command::edit{label, {change.amount, change.price, change.valid_until_ms}, cleared.evidence});
   cleared = {};
   const auto done = [this, intent, edit = std::move(edit)](const order_outcome& answer) mutable {

@@ -40,11 +40,9 @@ private:
   /// An order, or the number of an order whose edit is in the table.
   using turn = std::variant<new_order, std::uint64_t>;
 
-  [[nodiscard]] static std::set<std::string> live_labels(const orders::ledger& book);
   [[nodiscard]] std::optional<order_outcome> why_not_taken(std::int64_t asked_ms, bool needs_room) const;
   [[nodiscard]] bool answer_if_known(const place_order& wanted, caf::response_promise promise) const;
   [[nodiscard]] bool is_editable(std::uint64_t intent) const;
-  [[nodiscard]] bool may_outlive_crash(const orders::attempt& order) const;
   [[nodiscard]] base::duration budget_patience() const;
   [[nodiscard]] gate_verdict admit(const turn& next, base::time_point at);
   std::size_t take_back(const std::function<bool(const place_order&)>& is_meant);
@@ -65,7 +63,6 @@ private:
   cancel_queue& cancels_;
   block_sweeper& sweeper_;
   risk_check risk_{core_};
-  const std::set<std::string> inherited_ = live_labels(core_.book()); // orders that an earlier gate placed
   std::deque<turn> line_;
   std::set<std::uint64_t> edits_in_line_;
   base::time_point expires_ = base::time_point::max(); // no request waits for less

@@ -13,7 +13,11 @@ gate_core::gate_core(process::process_base& process, session_context& of, std::f
       context{of},
       policy{of.config.gate, of.spending},
       care{of.config.care, of.exchange, std::hash<std::string>{}(of.config.path)},
-      attend{std::move(on_change)} {}
+      attend{std::move(on_change)} {
+  for (const auto& [number, one] : book().live())
+    if (!one.latest().is_over())
+      inherited_.insert(one.latest().report.label);
+}
 
 const orders::intent* gate_core::find_live(std::uint64_t intent) const {
   const auto found = book().live().find(intent);
@@ -50,6 +54,12 @@ std::int64_t gate_core::valid_until_ms(const base::moment& asked) const {
   if (lease_.epoch != 0 && !CAFNODE_MUTANT(valid_beyond_lease))
     valid = std::min(valid, lease_.until + context.outside.master.way - asked.steady);
   return context.exchange.ms(asked + valid);
+}
+
+/// Cancel-on-disconnect ends only the orders that this socket placed: not those that were adopted, or found unplanned.
+bool gate_core::may_outlive_crash(const orders::attempt& order) const {
+  return !context.config.cancel_on_disconnect || !context.config.traits.end_with_connection || order.planned_ms == 0 ||
+         inherited_.contains(order.report.label);
 }
 
 } // namespace cafnode::session::gate

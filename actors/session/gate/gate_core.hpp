@@ -6,6 +6,7 @@
 #include "runtime/process/process_base.hpp"
 
 #include <functional>
+#include <set>
 
 /// The parts of the order gate. All run on the thread of its connection.
 namespace cafnode::session::gate {
@@ -44,6 +45,9 @@ public:
   /// When the exchange has to refuse a request made at `asked`, by the exchange's clock.
   [[nodiscard]] std::int64_t valid_until_ms(const base::moment& asked) const;
 
+  /// Whether the exchange may keep this order if the node crashes.
+  [[nodiscard]] bool may_outlive_crash(const orders::attempt& order) const;
+
   process::process_base& self;
   session_context& context;
   gate_policy policy;
@@ -54,7 +58,8 @@ public:
   const std::function<void()> attend;
 
 private:
-  base::lease lease_; // by the steady clock
+  base::lease lease_;               // by the steady clock
+  std::set<std::string> inherited_; // the labels that were live when this gate started
 };
 
 } // namespace cafnode::session::gate
