@@ -50,12 +50,14 @@ public:
     gate_->shut();
     if (!thread_.joinable())
       return;
-    boost::asio::post(io_, [this] {
+    const auto end = [this] {
       server_.reset();
       local_.reset();
       health_.reset();
       io_.stop();
-    });
+    };
+    // Queued twice, to come after the answer to a request that is being handled: that may be what ends the node.
+    boost::asio::post(io_, [this, end] { boost::asio::post(io_, end); });
     thread_.join();
   }
 

@@ -67,7 +67,41 @@ conf::node_config on_any_port() {
   return config;
 }
 
+/// Once armed, it says that it is read, and lets other threads run first.
+class yielding_clock final : public base::clock_source {
+public:
+  [[nodiscard]] base::moment now() const override {
+    if (is_armed.exchange(false)) {
+      is_armed.notify_all();
+      for (int turn = 0; turn < 200; ++turn)
+        std::this_thread::yield();
+    }
+    return host::machine_clock{}.now();
+  }
+
+  mutable std::atomic<bool> is_armed{false};
+};
+
 } // namespace
+
+SCENARIO("a request that is being handled when the control API ends still gets its answer") {
+  for (int round = 0; round < 10; ++round) {
+    const auto clock = std::make_shared<yielding_clock>();
+    auto views = views_on(std::make_shared<observe::event_log>(observe::event_log_config{}));
+    views.clock = clock;
+    auto server = node::open_control(on_any_port(), 16, views, {}).value();
+    server->serve();
+    net::http_call call;
+    call.port = port_of(*server);
+    call.target = "/api/v1/connections";
+    clock->is_armed = true;
+    const std::jthread ender{[&] {
+      clock->is_armed.wait(true);
+      server.reset();
+    }};
+    CHECK(net::http_fetch(call));
+  }
+}
 
 SCENARIO("the control API ends while events are published, followed and asked for") {
   const auto events = std::make_shared<observe::event_log>(observe::event_log_config{});
