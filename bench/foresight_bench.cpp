@@ -6,6 +6,7 @@
 #include "bench/health_week.hpp"
 
 #include <algorithm>
+#include <ctime>
 
 namespace cafnode::bench {
 
@@ -177,9 +178,9 @@ bench_case topology_case() {
   double gain = 0;
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     const auto problem = large_topology(seed);
-    const auto began = base::clock::now();
+    const auto began = std::clock(); // processor time: other work on this machine does not count
     const auto plan = pool::plan_topology(problem);
-    times_ms.push_back(std::chrono::duration<double, std::milli>(base::clock::now() - began).count());
+    times_ms.push_back(1000 * static_cast<double>(std::clock() - began) / CLOCKS_PER_SEC);
     require(!plan.moves.empty() && plan.planned_us < plan.now_us, "a plan gains nothing over an even spread");
     gain += 10 * (1 - static_cast<double>(plan.planned_us) / static_cast<double>(plan.now_us));
   }
