@@ -8,6 +8,17 @@ namespace cafnode::ctl {
 
 namespace {
 
+/// The full name for an abbreviation that traders use; other text stays as it is.
+std::string time_in_force_of(const std::string& typed) {
+  for (const auto& [abbreviation, name] : {std::pair{"gtc", "good_til_cancelled"},
+                                           {"day", "good_til_day"},
+                                           {"fok", "fill_or_kill"},
+                                           {"ioc", "immediate_or_cancel"}})
+    if (CLI::ignore_case(typed) == abbreviation)
+      return name;
+  return typed;
+}
+
 void add_place(CLI::App& orders, line& said) {
   CLI::App* place = add(
       orders, "place", "Place one order", [](const line& with) { return place_order(with.chosen, with.order); }, said);
@@ -24,7 +35,8 @@ void add_place(CLI::App& orders, line& said) {
   place->add_option("--id", said.order.id, "Your own name for it: the same command again places nothing a second time")
       ->check(check_text);
   place->add_option("--tif", said.order.tif, "Of a limit order; a market order trades at once, whatever this says")
-      ->check(CLI::IsMember({"good_til_cancelled", "good_til_day", "fill_or_kill", "immediate_or_cancel"}));
+      ->check(CLI::IsMember({"good_til_cancelled", "good_til_day", "fill_or_kill", "immediate_or_cancel"}))
+      ->transform(time_in_force_of);
   place->add_flag("--post-only", said.order.post_only, "Refused if it would trade at once");
   place->add_flag("--reduce-only", said.order.reduce_only, "Only makes a position smaller");
   place

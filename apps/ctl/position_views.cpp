@@ -3,6 +3,8 @@
 #include "apps/ctl/order_views.hpp"
 #include "runtime/terminal/table.hpp"
 
+#include <algorithm>
+
 namespace cafnode::ctl {
 
 namespace {
@@ -32,7 +34,11 @@ std::string positions_text(const value& positions, const look& how) {
               {text_at(each, "/beside")},
               {text_at(each, "/exchange")},
               agreement_of(each)});
-  return rows.text(how);
+  const auto& all = list_at(positions, "/positions");
+  const auto was_compared = [](const value& each) { return text_at(each, "/compared_ms") != "-"; };
+  if (all.empty() || std::ranges::any_of(all, was_compared))
+    return rows.text(how);
+  return rows.text(how) + "a node compares only the accounts that it has a connection to: ask another with --node\n";
 }
 
 } // namespace cafnode::ctl

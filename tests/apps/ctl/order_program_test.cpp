@@ -76,6 +76,17 @@ SCENARIO("a market order is placed without the time in force that it was given")
   CHECK(whole.err.find("may be filled in part") != std::string::npos);
 }
 
+SCENARIO("a time in force may be abbreviated, in either case") {
+  fake_node node;
+  node.answers("POST /api/v1/orders", 200, R"({"outcome":"done","order":{"label":"n1"}})");
+  const auto place = [&node](const std::string& tif) {
+    return cafctl({"order", "place", "a", "buy", "1", "I", "--price", "1", "--tif", tif, "--addr", node.address()});
+  };
+  CHECK(place("IOC").status == 0);
+  CHECK(node.heard().find("immediate_or_cancel") != std::string::npos);
+  CHECK(place("gtd").status == 2); // elsewhere that is good till a date
+}
+
 SCENARIO("orders are exported a line each, for programs or for a spreadsheet") {
   fake_node node;
   node.answers("GET /api/v1/orders", 200, R"({"orders":[{"id":"a"},{"id":"b","note":"x, y"}],"next":null})");

@@ -19,3 +19,8 @@ SCENARIO("a position shows since when both agree, that they differ, or that nobo
                 "B           deribit/main     1       0         2  they differ\n"
                 "C           deribit/main     1       -         -  not compared yet\n");
 }
+
+SCENARIO("a node that has compared no position points to the others") {
+  const auto text = positions_text(boost::json::parse(R"({"positions":[{"instrument":"A","compared_ms":null}]})"), {});
+  CHECK(text.ends_with("ask another with --node\n"));
+}
