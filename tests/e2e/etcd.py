@@ -60,8 +60,9 @@ def operator(binaries, _):
         cluster.kill_all()
         cluster.use(etcd, ", prefix: /elsewhere")
         cluster.refuses_to_start(TOKYO, "is below /caf-node/here/")
-        expect("is below /caf-node/here/" in doctor(cluster, "--state", cluster.plan.folder / TOKYO),
-               "the doctor knows that the node would not start")
+        advice = doctor(cluster, "--state", cluster.plan.folder / TOKYO)
+        expect("is below /caf-node/here/" in advice, "the doctor knows that the node would not start")
+        expect("has run on it before" not in advice, "the doctor takes a mistyped prefix for a deleted log")
         cluster.use(etcd)
         for name in ALL:
             shutil.rmtree(cluster.plan.folder / name)

@@ -54,7 +54,8 @@ finding check_member(const examined_host& host, node::etcd_access access, const 
   const auto text = fmt::format(
       "etcd at {} commits in {} ms, and has {} below {}; a takeover costs {} ms once the master is missed", url,
       took.count(), stored != nullptr ? "the log" : "no log yet", access.prefix, (lease + 2 * took).count());
-  if (stored == nullptr && node::why_bound_to_etcd(host.state_folder))
+  const bool ran_elsewhere = node::why_bound_to_prefix(host.state_folder, access.prefix).has_value();
+  if (stored == nullptr && node::why_bound_to_etcd(host.state_folder) && !ran_elsewhere)
     return {"log", verdict::warn, text + "; but this node has run on it before",
             "if the log was deleted, run `cafctl log recover` on a node that still runs, before you restart any"};
   if (3 * took > lease)
