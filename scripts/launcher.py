@@ -262,7 +262,8 @@ class launch:
     def next_signal(self, seconds):
         """Waits for a signal; raises `stopped` for one that asks us to stop."""
         caught = signal.sigtimedwait(WATCHED, seconds)
-        if caught is not None and caught.si_signo != signal.SIGCHLD:
+        # If the time ran out while we were suspended (Ctrl-Z), Python 3.11 returns garbage in place of None.
+        if caught is not None and caught.si_signo in WATCHED - {signal.SIGCHLD}:
             raise stopped
 
     def announce(self):

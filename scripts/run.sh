@@ -3,6 +3,7 @@
 # simulators of four exchanges on this machine, a pool at each with some order flow, and the map.
 #
 #   scripts/run.sh            a cluster in three regions, until Ctrl-C; --nodes N for another number
+#   scripts/run.sh --etcd     the same with its log on an etcd, which must be installed
 #   scripts/run.sh --smoke    unattended: breaks things on purpose, waits until they heal, ends with 0 if all did
 #
 # Installs what is missing (as root or with sudo). State and logs are under var/.
@@ -12,14 +13,14 @@ cd "$(dirname "$0")/.."
 
 programs=(caf-node exchange-sim)
 case "${1:-}" in
-  "" | --nodes) programs+=(cafctl demo-shim) ;;
+  "" | --nodes | --etcd) programs+=(cafctl demo-shim) ;;
   --smoke) programs+=(caf-chaos) ;;
   --soak | --orders | --pool-soak)
     [[ $# -eq 2 ]] || { printf 'usage: scripts/run.sh %s MINUTES\n' "$1" >&2; exit 2; }
     programs+=(caf-chaos)
     ;;
   *)
-    printf 'usage: scripts/run.sh [--nodes N | --smoke]\n' >&2
+    printf 'usage: scripts/run.sh [--nodes N | --etcd | --smoke]\n' >&2
     exit 2
     ;;
 esac
