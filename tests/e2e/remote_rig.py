@@ -71,6 +71,7 @@ class running_cluster:
             each.wait()
         if problem:
             print(*((self.folder / f"{name}.log").read_text()[-3000:] for name in self.processes), sep="\n")
+            print(*(each.stdout.read()[-3000:] for each in self.runners if not each.stdout.closed), sep="\n")
         self.own.cleanup()
 
     def spawn(self, name, *command):
