@@ -247,6 +247,7 @@ def tls_and_login(binaries, _):
                     etcd.kill(number)
                     etcd.start(number)
                     cluster.place(TOKYO, f"after-{number}")
+                expect("etcd refuses" not in cluster.log(SINGAPORE), "a forgotten token is reported as a refusal")
                 end(cluster, FRANKFURT)
                 cluster.use(etcd, good.replace("RIGHT", "WRONG"))
                 cluster.start(FRANKFURT)

@@ -120,7 +120,7 @@ private:
                     auto result =
                         said ? read(said.value().status, said.value().body) : base::failure{failure_of(said.fault())};
                     if (!result)
-                      note(result.fault(), member);
+                      result = base::failure{note(result.fault(), member)};
                     done(std::move(result));
                   });
   }
@@ -138,10 +138,9 @@ private:
     };
     const auto on_end = [this, cancelled, ended = wanted.on_end,
                          member = current_.load()](const net::http_outcome& said) {
-      auto why =
+      const auto why =
           cancelled->value_or(said ? read_error(said.value().status, said.value().body) : failure_of(said.fault()));
-      note(why, member);
-      ended(std::move(why));
+      ended(note(why, member));
     };
     watch_ = net::stream_http(io_, where, question, {on_line, on_end});
   }
@@ -150,17 +149,22 @@ private:
     return {etcd::failure::kind::unreachable, why.detail};
   }
 
-  /// Of several requests that fail at one member, only the first moves on to the next.
-  void note(const etcd::failure& why, std::size_t member) {
+  /// Of several requests that fail at one member, only the first moves on to the next. Gives the failure to report.
+  [[nodiscard]] etcd::failure note(const etcd::failure& why, std::size_t member) {
+    // A member that restarts forgets its tokens. That refuses nobody: the next login cures it.
+    auto reported = why;
+    if (why.text.find("invalid auth token") != std::string::npos)
+      reported.is = etcd::failure::kind::unreachable;
     if (why.is == etcd::failure::kind::unreachable && member == current_)
       current_ = (member + 1) % options_.endpoints.size();
     if (why.is == etcd::failure::kind::unreachable && !token_.empty())
       login_due_ = std::min(login_due_, logged_in_at_ + silent_token_max);
     if (why.is == etcd::failure::kind::denied && !token_.empty()) {
       token_ = {};
-      login_failure_ = why;
+      login_failure_ = reported;
       login_due_ = std::min(login_due_, login_due_ - token_lifetime + login_pause);
     }
+    return reported;
   }
 
   const client_options options_;
