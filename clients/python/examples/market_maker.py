@@ -14,6 +14,8 @@ if not re.fullmatch(r"(\w\S*( (\d+\.?\d*|\.\d+)([eE]-?\d+)?)?)?", " ".join(sys.a
     sys.exit("usage: market_maker.py [INSTRUMENT [AMOUNT]], as in: market_maker.py BTCUSDT 0.002")
 NAME = sys.argv[1].upper() if sys.argv[1:] else "BTC-PERPETUAL"
 AMOUNT = Decimal(sys.argv[2]) if sys.argv[2:] else None
+if AMOUNT == 0:
+    sys.exit("AMOUNT must be above 0; leave it out for the least that the instrument takes")
 SPREAD, LEAN = Decimal("0.0004"), Decimal("0.00004")
 SIDES: dict[Side, int] = {"buy": -1, "sell": 1}
 
