@@ -24,10 +24,13 @@ const children = [];
 const agent = new Agent({keepAlive: true});
 process.on("exit", () => children.forEach((child) => child.kill("SIGKILL")));
 
-// The browser goes first: an operator's does not share its cores with fifteen nodes.
+// The browser goes first: an operator's does not share its cores with fifteen nodes. It has a session of its own, and
+// between sessions Linux heeds only the niceness of their autogroups.
+const YIELDING = 'echo 19 >/proc/self/autogroup; exec nice -n 10 "$@"';
+
 function start(program, words, stdout = "ignore") {
-  const options = {env: {}, stdio: ["ignore", stdout, "ignore"]};
-  children.push(spawn("nice", ["-n", "10", join(BIN, program), ...words], options));
+  const options = {env: {}, detached: true, stdio: ["ignore", stdout, "ignore"]};
+  children.push(spawn("sh", ["-c", YIELDING, "sh", join(BIN, program), ...words], options));
   return children.at(-1);
 }
 
