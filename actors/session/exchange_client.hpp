@@ -203,8 +203,9 @@ private:
   bool held_ = false;         // waits after a refusal of its predecessor
   process::timer turn_timer_; // until the next look at the budget, or until the turn is given back
   process::timer spare_timer_;
-  std::uint64_t deadline_record_ = 0;       // the latest that announces a deadline of a cancel timer
-  base::time_point deadline_waits_since_{}; // since when such a record has not been durable
+  std::uint64_t deadline_record_ = 0;              // the latest that announces a deadline of a cancel timer
+  base::time_point deadline_waits_since_{};        // since when such a record has not been durable
+  std::optional<base::time_point> lease_fresh_at_; // when `may_write` last found the node's lease just renewed
   process::timer tick_timer_;
   base::time_point tick_due_ = base::time_point::max();
 

@@ -13,6 +13,12 @@ namespace {
 // only waits for a second region or a stalled disk goes on renewing, or the timer would cancel its orders.
 constexpr std::chrono::seconds deadline_awaited_max{4};
 
+// With less of its lease left, a node has missed renewals and may have been replaced. The new owner sets the same
+// timer, and OKX takes one request a second for it. So the timer waits for a fresh lease, but not for half its least
+// period.
+constexpr std::chrono::milliseconds fresh_lease_min{1'500};
+constexpr std::chrono::seconds fresh_lease_awaited_max{5};
+
 bool has_expired(const order_command& command, std::int64_t exchange_ms) {
   const auto* order = std::get_if<venues::order_request>(&command.what);
   const auto* edit = std::get_if<venues::edit_request>(&command.what);
@@ -176,8 +182,17 @@ bool exchange_client::may_write() {
   const auto& outside = context_->outside;
   const bool awaits_journal = deadline_record_ != 0 && !context_->orders->records().is_synced(deadline_record_) &&
                               now().steady < deadline_waits_since_ + deadline_awaited_max;
-  return is_current() && permit_.holds() && !awaits_journal &&
-         (!outside.tenure || !outside.master.lease || outside.master.lease->left().epoch != 0);
+  if (!is_current() || !permit_.holds() || awaits_journal)
+    return false;
+  if (!outside.tenure || !outside.master.lease)
+    return true;
+  const auto lease = outside.master.lease->left();
+  if (lease.span >= fresh_lease_min)
+    lease_fresh_at_ = now().steady;
+  else if (context_->config.traits.tells_cancel_cause && lease_fresh_at_ &&
+           now().steady < *lease_fresh_at_ + fresh_lease_awaited_max)
+    return false;
+  return lease.epoch != 0;
 }
 
 bool exchange_client::send_held(venues::request_id request, venues::lane to, std::string_view frame) {
