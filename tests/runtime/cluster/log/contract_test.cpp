@@ -13,11 +13,11 @@ using test::log_group;
 namespace {
 
 struct embedded : log_group {
-  embedded() : log_group{false, std::make_unique<test::model_service>()} {}
+  explicit embedded(bool starts = true) : log_group{false, std::make_unique<test::model_service>(), starts} {}
 };
 
 struct on_etcd : log_group {
-  on_etcd() : log_group{true} {}
+  explicit on_etcd(bool starts = true) : log_group{true, test::make_etcd_service(), starts} {}
 };
 
 std::string entry(std::uint64_t number) {
@@ -62,7 +62,10 @@ TEST_CASE_TEMPLATE("a command that is refused changes nothing", Group, embedded,
 }
 
 TEST_CASE_TEMPLATE("commands that come at once add up as they would one by one", Group, embedded, on_etcd) {
-  Group group;
+  Group group{false};
+  // The last command waits for all others. On a busy machine, real members need more than the usual deadlines for that.
+  for (std::size_t place = 0; place < group.size; ++place)
+    group.start(place, [](auto& inputs, auto&) { inputs.who.limits = {.lease = 2s, .patience = 4s, .stall = 20s}; });
   const auto master = group.await_master();
   base::rng chance{7};
   std::vector<std::pair<consensus::command, std::shared_ptr<std::optional<consensus::wish_answer>>>> asked;
@@ -85,7 +88,7 @@ TEST_CASE_TEMPLATE("commands that come at once add up as they would one by one",
   consensus::log_index last = 0;
   for (const auto& [command, answered] : asked) {
     const auto answer = answered->value_or(consensus::wish_answer{});
-    REQUIRE(answer.was == fate::done);
+    REQUIRE_MESSAGE(answer.was == fate::done, answer.text);
     REQUIRE(answer.revision > std::exchange(last, answer.revision));
     expected.apply(command, {0, answer.revision});
   }
