@@ -25,6 +25,15 @@ struct guarded_address {
     return what;
   }
 
+  /// So that sessions turn to other proxies. A short wait is not worth a move, and a ban is waited out.
+  void note_spent(const egress_state& state, const hold_up& held, base::time_point now) const {
+    constexpr std::chrono::seconds short_wait{2};
+    if (!through || purpose != purpose::orders || held.is_ban || held.wait <= short_wait)
+      return;
+    auto& until = state.holds.all().at(hold).on->spent_until;
+    until = std::max(until, now + held.wait);
+  }
+
   [[nodiscard]] std::optional<ban_view> running_ban() const {
     return owner->with(
         [this](const egress_state& state, base::moment now) { return state.addresses.view(from, now.steady); });
@@ -95,6 +104,9 @@ public:
     const bool is_ban = closes_address(at_->from.rules, status);
     if (is_ban)
       at_->banned(retry_after, static_cast<std::uint16_t>(status));
+    if (const bool fails = status >= 500; fails || (status == 200 && !what_.is_dial))
+      at_->owner->with(
+          [&](egress_state& state, base::moment now) { state.addresses.note_service(at_->from, !fails, now.steady); });
     if (std::exchange(is_first_try_, false))
       at_->owner->with([&](egress_state& state, base::moment now) {
         state.addresses.end_first_try(at_->from, status != 0 && !is_ban, now.steady);
@@ -134,10 +146,11 @@ private:
   std::optional<hold_up> take(egress_state& state, base::moment at) {
     const auto now = at.steady;
     const auto use = at_->use(state, what_);
-    if (auto held = state.addresses.hindrance(at_->from, use, now))
+    auto held = state.addresses.hindrance(at_->from, use, now);
+    if (held || (held = lacks_login_weight(state, now))) {
+      at_->note_spent(state, *held, now);
       return held;
-    if (auto held = lacks_login_weight(state, now))
-      return held;
+    }
     if (at_->through && !what_.is_dial) // its link pays for a dial
       if (const auto wait = state.holds.take_request(at_->hold, now); wait > base::duration::zero())
         return hold_up{"the budget of requests of the proxy " + at_->from.proxy + " is spent", wait};
@@ -309,7 +322,10 @@ std::optional<no_way> address_guard::hindrance() const {
   if (!address_)
     return std::nullopt;
   auto held = address_->owner->with([this](const egress_state& state, base::moment now) {
-    return state.addresses.hindrance(address_->from, address_->use(state, {.is_dial = true}), now.steady);
+    auto found = state.addresses.hindrance(address_->from, address_->use(state, {.is_dial = true}), now.steady);
+    if (found)
+      address_->note_spent(state, *found, now.steady);
+    return found;
   });
   if (!held)
     return std::nullopt;

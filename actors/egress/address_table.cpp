@@ -13,6 +13,7 @@ namespace {
 constexpr std::chrono::milliseconds look_again{50};
 constexpr std::chrono::seconds first_try_awaited{30};
 constexpr std::chrono::seconds start_wait_max{1};
+constexpr std::chrono::seconds failure_remembered{30};
 constexpr std::chrono::seconds window_end_margin{1}; // the exchange's clock may be behind ours
 // Of the exchange's own count. The rest is for requests of others that it has not told of yet.
 constexpr std::int64_t counted_percent_orders = 90;
@@ -84,7 +85,9 @@ std::optional<hold_up> address_table::hindrance(const outgoing_address& from, ad
     return held;
   if (auto held = near_limit(from, use, now))
     return held;
-  return over_budget(from, use, now);
+  if (auto held = over_budget(from, use, now))
+    return held;
+  return during_outage(from, use, now);
 }
 
 bool address_table::is_starting(base::duration window, base::time_point now) const {
@@ -159,10 +162,38 @@ std::optional<hold_up> address_table::over_budget(const outgoing_address& from, 
                  ends[ends.size() - beside - 1] - now};
 }
 
+void address_table::note_service(const outgoing_address& from, bool is_served, base::time_point now) {
+  if (is_served)
+    failing_until_.erase(from.dials);
+  else
+    failing_until_[from.dials] = now + failure_remembered;
+}
+
+std::optional<hold_up> address_table::during_outage(const outgoing_address& from, address_use use,
+                                                    base::time_point now) const {
+  const auto failing = failing_until_.find(from.dials);
+  const auto found = windows_.find({from.dials, true});
+  if (!use.is_dial || failing == failing_until_.end() || failing->second <= now || found == windows_.end())
+    return std::nullopt;
+  const auto rule = window_of(from.rules, use);
+  const auto third = std::max<std::int64_t>(1, rule.limit * from.percent * use.permille / 300'000);
+  const auto& ends = found->second;
+  if (rule.length < failure_remembered || ends.end() - std::ranges::upper_bound(ends, now) < third)
+    return std::nullopt;
+  // Sessions with orders get the next turn first.
+  const auto counts_for = end_of_use(rule, now) - now;
+  const auto next = ends.back() - counts_for + counts_for / third * (use.purpose == purpose::orders ? 1 : 2);
+  if (next <= now)
+    return std::nullopt;
+  return hold_up{fmt::format("{} fails, and {} keeps dials for when it is back", from.exchange, address_text(from)),
+                 std::min(next, failing->second) - now};
+}
+
 bool address_table::take(const outgoing_address& from, address_use use, base::time_point now) {
   if (now >= sweeps_at_) {
     sweeps_at_ = now + std::chrono::minutes{1};
     std::erase_if(windows_, [now](const auto& each) { return each.second.back() <= now; });
+    std::erase_if(failing_until_, [now](const auto& each) { return each.second <= now; });
     std::erase_if(counts_, [now](const auto& each) { return each.second.until <= now; });
   }
   if (const auto rule = window_of(from.rules, use); rule.limit != 0) {

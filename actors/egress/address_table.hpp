@@ -53,6 +53,10 @@ public:
   /// The dial that was taken at that time never left this machine or its proxy, so the exchange has not counted it.
   void return_dial(const outgoing_address& from, base::time_point taken);
 
+  /// The exchange has served a request of this address, or has answered with an error of its own. While it fails, dials
+  /// are spaced once a third of a long window's budget is used, so that some are left when it is back.
+  void note_service(const outgoing_address& from, bool is_served, base::time_point now);
+
   /// `has_passed`: the exchange has answered it with something other than a ban.
   void end_first_try(const outgoing_address& from, bool has_passed, base::time_point now);
 
@@ -94,10 +98,14 @@ private:
   [[nodiscard]] std::optional<hold_up> over_budget(const outgoing_address& from, address_use use,
                                                    base::time_point now) const;
 
+  [[nodiscard]] std::optional<hold_up> during_outage(const outgoing_address& from, address_use use,
+                                                     base::time_point now) const;
+
   venue_bans& bans_;
   event_queue& events_;
   std::map<window_key, std::deque<base::time_point>> windows_; // when each use stops counting; at most its limit
   std::map<budget_id, exchange_count> counts_;
+  std::map<budget_id, base::time_point> failing_until_; // by the budget of dials
   std::optional<base::time_point> started_;
   std::map<budget_id, base::time_point> first_awaited_until_; // of addresses used in the first window after the start
   base::time_point log_awaited_until_{};

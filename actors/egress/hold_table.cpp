@@ -77,8 +77,8 @@ base::result<hold_table::number, no_way> hold_table::acquire(const way_request& 
   if (set->is_settling(request.login, now))
     return wait(fmt::format("the proxies of the group {} are being checked", request.group));
   auto chosen = set->choose(request, tier::ejected, nullptr, now);
-  if (auto last = known.last.lock();
-      last && last->set == set && set->fits(*last, request, now) && chosen && last->tier <= chosen->tier)
+  if (auto last = known.last.lock(); last && last->set == set && set->fits(*last, request, now) && chosen &&
+                                     last->tier <= chosen->tier && (!last->is_spent(now) || chosen->is_spent(now)))
     chosen = std::move(last);
   if (!chosen || chosen->tier >= tier::backup)
     for (const auto& [id, one] : set->routes())

@@ -41,7 +41,7 @@ public:
   hold_table(route_table& routes, ban_table& bans, event_queue& events, std::string node)
       : routes_{routes}, bans_{bans}, events_{events}, node_{std::move(node)} {}
 
-  /// A connection gets the proxy that it had, unless that has failed, is slow or is to be left.
+  /// A connection gets the proxy that it had, unless that has failed, is slow, has spent its share or is to be left.
   [[nodiscard]] base::result<number, no_way> acquire(const way_request& request, base::time_point now);
   [[nodiscard]] number begin_check(route_ptr on, purpose use, base::time_point now);
   [[nodiscard]] std::optional<number> successor(number of, base::time_point now);

@@ -51,6 +51,10 @@ std::optional<rotation> plan_rotation(const rotation_input& connection, const ro
     auto to = set.choose(*connection.request, need->second, &on, now);
     return to ? std::optional{rotation{std::move(to), std::string{need->first}}} : std::nullopt;
   }
+  if (on.is_spent(now) && connection.age >= settings.cool_down)
+    if (auto to = set.choose(*connection.request, tier::backup, &on, now);
+        to && !to->is_spent(now) && to->budget->places() + 1 < on.budget->places())
+      return rotation{std::move(to), "its address has spent its share, and another has fewer connections"};
   if (connection.request->purpose != purpose::market_data || now < set.rotate_from)
     return std::nullopt;
   const bool is_primary = on.proxy->config.role == conf::proxy_role::primary;

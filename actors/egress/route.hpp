@@ -43,6 +43,7 @@ struct route {
   std::uint64_t checks = 0;
   std::uint64_t checks_needed = 0; // until one has used the credentials of now
 
+  base::time_point spent_until{}; // a session with orders lacked dials or weight of its address until then
   base::time_point check_at{};
   bool is_being_checked = false;
   bool is_check_due = false; // an operator waits
@@ -53,6 +54,8 @@ struct route {
   score_view score{};
 
   [[nodiscard]] const std::string& id() const noexcept { return proxy->config.id; }
+
+  [[nodiscard]] bool is_spent(base::time_point now) const noexcept { return now < spent_until; }
 
   [[nodiscard]] bool accepts(std::string_view login) const {
     const auto found = logins.find(login);

@@ -143,13 +143,17 @@ bool route_set::fits(const route& one, const way_request& request, base::time_po
 }
 
 route_ptr route_set::choose(const way_request& request, tier worst, const route* except, base::time_point now) const {
+  route_ptr spent;
   for (const auto& [at, one] : ranking_) {
-    if (one->tier > worst)
+    if (one->tier > worst || (spent && one->tier >= tier::suspect))
       break;
-    if (one.get() != except && fits(*one, request, now))
+    if (one.get() == except || !fits(*one, request, now))
+      continue;
+    if (!one->is_spent(now))
       return one;
+    spent = spent ? spent : one;
   }
-  return nullptr;
+  return spent;
 }
 
 const route* route_set::best_ready(const route* except) const {

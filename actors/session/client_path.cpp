@@ -37,7 +37,11 @@ bool client_path::may_change() const {
 std::optional<egress::no_way> client_path::acquire() {
   if (auto lacks = acquire_way())
     return lacks;
-  return guard_on(way_).hindrance();
+  const auto guard = guard_on(way_);
+  auto held = guard.hindrance();
+  if (held && !guard.is_banned())
+    way_.reset(); // another proxy may have dials left
+  return held;
 }
 
 std::optional<egress::no_way> client_path::acquire_way() {

@@ -22,7 +22,7 @@ struct share_row {
 
 /// Lower a share when a fault is mended. Raise one only when the runs have changed, not the product.
 constexpr std::array share_rows{
-    share_row{excuse::address_weight_spent, {0, 0, 0, 9, 0}},
+    share_row{excuse::address_weight_spent, {0, 0, 0, 220, 0}},
     share_row{excuse::cancel_lost_in_rollback, {56, 34, 16, 34, 0}},
     share_row{excuse::cancel_refused_without_owner, {6, 10, 20, 6, 0}},
     share_row{excuse::cancel_waits_under_faults, {200, 289, 300, 267, 181}},

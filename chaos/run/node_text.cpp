@@ -100,8 +100,6 @@ conf::node_config node_config_of(const world_plan& world, const node_plan& plan)
                                     true,
                                     world.pool->rules});
   }
-  if (world.proxies && venues::find_venue(exchange.name)->address.warning_status != 0)
-    config.egress.share_percent = 80; // the usual share of an address's weight serves two accounts
   if (world.proxies)
     use_proxies(*world.proxies, config.egress, exchange);
   else if (venues::find_venue(exchange.name)->address.ban_status != 0)

@@ -122,7 +122,7 @@ foreach(run IN ITEMS okx-998 okx-1107 okx-1131 okx-1209 okx-4995 okx-5011 binanc
     deribit-7009914 okx-7000446 okx-7001499 okx-7003716 okx-7004251 binance-7003284 binance-7004233 binance-7005711
     binance-7006759 binance-7007479 binance-7101207 binance-7105693 binance-7105976 binance-7107241 binance-7107264
     binance-5200100 binance-5201185 bybit-5201539 bybit-5201676 bybit-5301560 binance-5301484
-    bybit-6101228 bybit-6101420 okx-6100644
+    bybit-6101228 bybit-6101420 okx-6100644 binance-30000031 binance-30000127 binance-30000140
     binance-7108236 okx-5200070 okx-5200091 okx-5200244 okx-5200504 okx-5201900)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME life_${run} COMMAND caf-chaos sim --venue ${words})
@@ -137,7 +137,8 @@ foreach(seed IN ITEMS 32 79)
   add_test(NAME bybit_pool_life_${seed} COMMAND caf-chaos pools --venue bybit --first ${seed} --seeds 1)
 endforeach()
 foreach(run IN ITEMS deribit-5200156 bybit-5200341 bybit-5300655 bybit-5300660 binance-5200568 binance-5300142
-    binance-30000003 bybit-5300524 binance-6100703 binance-6101007)
+    binance-30000003 bybit-5300524 binance-6100703 binance-6101007 okx-6100259 okx-6100707
+    okx-6100835)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME pool_run_${run} COMMAND caf-chaos pools --venue ${words})
 endforeach()

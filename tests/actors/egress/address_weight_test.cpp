@@ -89,6 +89,59 @@ TEST_CASE("a session with orders spends no dial of a proxy that lacks the weight
   CHECK((late->peer != nullptr && late->peer->is_dialed));
 }
 
+TEST_CASE("a session turns to another proxy when its own has spent its share, but waits out a warning") {
+  weight_rig rig{2};
+  auto way = rig.take("alpha");
+  const auto first = way->proxy_id();
+  SUBCASE("spent") {
+    REQUIRE(rig.ask(rig.guard(way), 475)->has_left());
+    REQUIRE_FALSE(rig.ask(rig.guard(way), 40)->has_left());
+    way = nullptr;
+    CHECK(rig.take("alpha")->proxy_id() != first);
+  }
+  SUBCASE("warned") {
+    rig.ask(rig.guard(way))->answer(429, 30s);
+    REQUIRE(rig.guard(way).hindrance());
+    way = nullptr;
+    CHECK(says(rig.refusal("alpha"), "has banned"));
+  }
+}
+
+TEST_CASE("live sessions spread out from a proxy that has spent its share") {
+  weight_rig rig{2};
+  auto& crowded = *rig.state().routes.routes_of("p1").front();
+  auto& other = *rig.state().routes.routes_of("p2").front();
+  other.spent_until = rig.now() + 1s;
+  const std::array ways{rig.take("alpha"), rig.take("beta"), rig.take("gamma")};
+  REQUIRE(crowded.connections.size() == 3);
+  rig.pass(rig.settings.cool_down + 1s);
+  CHECK_FALSE(ways[0]->successor());
+  REQUIRE(rig.ask(rig.guard(ways[0]), 475)->has_left());
+  REQUIRE_FALSE(rig.ask(rig.guard(ways[0]), 40)->has_left());
+  const auto moved = ways[0]->successor();
+  CHECK((moved && moved->proxy_id() == "p2"));
+}
+
+TEST_CASE("while the exchange fails, a third of the dials goes at once, and the rest is kept for its return") {
+  weight_rig rig{1};
+  const auto way = rig.take("alpha");
+  const auto dials_within = [&](std::chrono::seconds span, int status) {
+    int count = 0;
+    for (const auto end = rig.now() + span; rig.now() < end; rig.pass(500ms)) {
+      if (rig.guard(way).hindrance())
+        continue;
+      ++count;
+      static_cast<void>(rig.state().addresses.take(
+          proxy_address(rig.exchange, *rig.state().routes.routes_of({}).front(), 20), {.is_dial = true}, rig.now()));
+      if (const auto login = rig.ask(rig.guard(way)); login->has_left())
+        login->answer(status);
+    }
+    return count;
+  };
+  CHECK(dials_within(60s, 503) == 23); // 20 of 60, then one in 16.5 s
+  CHECK(dials_within(60s, 200) == 37);
+}
+
 TEST_CASE("a dial counts only if it may have reached the exchange") {
   const auto dials_until_refused = [](net::close_cause cause) {
     weight_rig rig;
