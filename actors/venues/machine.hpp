@@ -78,6 +78,13 @@ public:
   /// Whether a cancel timer may be set: the connection is this node's, and the deadlines that it announced are durable.
   [[nodiscard]] virtual bool may_write() { return true; }
 
+  /// Whether the session has orders or a position in this instrument.
+  [[nodiscard]] virtual bool trades(std::string_view /*instrument*/) { return true; }
+
+  /// The account's settings allow no orders. True: the session stays, and asks for nothing but cancels and queries.
+  /// False: the machine has to give up.
+  [[nodiscard]] virtual bool stays_to_cancel(std::string_view /*why*/) { return false; }
+
   /// Sends the frame of an order or an edit that was held back, after `place` or `edit` had returned `request`. False,
   /// and nothing was sent: the lease under which it was decided is over.
   [[nodiscard]] virtual bool send_held(request_id /*request*/, venues::lane to, std::string_view frame) {
@@ -241,6 +248,9 @@ public:
 
   /// What the exchange's clock showed in the latest answer since the last call, in Unix ms; 0: none told.
   [[nodiscard]] virtual std::int64_t take_exchange_ms() noexcept { return 0; }
+
+  /// Why it would hold back or refuse a new order now, although it is resumed; for a person. Empty: it would not.
+  [[nodiscard]] virtual std::string why_no_orders(base::time_point) const { return {}; }
 
   /// What was spent so far.
   [[nodiscard]] virtual venues::traffic traffic() const noexcept { return {}; }

@@ -30,7 +30,7 @@ public:
     return trades() && config().cancel_on_disconnect && !config().timer_tag.empty();
   }
 
-  /// Takes note of an order, whichever way it was told. One that lives in hedge mode ends a connection that trades.
+  /// Takes note of an order, whichever way it was told. One that lives in hedge mode stops the trading.
   template<class Row>
   void heard(const Row& row) {
     if (row.is_hedged && row.order.state == venues::order_state::open)
@@ -41,13 +41,15 @@ public:
 
   void refuse_hedge_mode() {
     if (trades())
-      give_up(venues::give_up::refused, hedge_mode_advice);
+      refuse_settings(hedge_mode_advice);
   }
 
   /// Binance has warned the address: until then only cancels leave.
   void hold_until(base::time_point end) noexcept { held_until_ = std::max(held_until_, end); }
 
-  [[nodiscard]] bool is_held() const noexcept { return now().steady < held_until_; }
+  [[nodiscard]] bool is_held_at(base::time_point at) const noexcept { return at < held_until_; }
+
+  [[nodiscard]] bool is_held() const noexcept { return is_held_at(now().steady); }
 
 private:
   signer secret_{config().client_secret};

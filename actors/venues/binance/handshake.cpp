@@ -35,8 +35,10 @@ void handshake::on_account(const rest_outcome& answer) {
   bool is_hedged = false;
   if (!in.walk(account_config_keys, [&](std::size_t, std::string_view name) { return in.flag(name, is_hedged); }))
     return rest_.fail_setup(rest_.unreadable(account_config_path, in));
-  if (is_hedged && link_.trades())
-    return link_.refuse_hedge_mode();
+  if (is_hedged)
+    link_.refuse_hedge_mode();
+  if (link_.is_over())
+    return;
   is_checked_ = true;
   link_.out().emit(venues::stage_reached{venues::stage::subscribing});
   tell_if_done();

@@ -28,8 +28,10 @@ namespace {
 }
 
 void tell_row(connection& link, order_row& row) {
-  if (row.is_hedged)
-    return link.refuse_hedge_mode(row.order.instrument);
+  if (row.is_hedged) {
+    link.refuse_hedge_mode(row.order.instrument);
+    return;
+  }
   if (row.edit_failed && !row.order.label.empty())
     tell_failed_edit(link, row);
   if (row.is_state)
@@ -45,8 +47,9 @@ void tell_row(connection& link, execution_row& row) {
 
 void tell_row(connection& link, position_row& row) {
   if (row.is_hedged)
-    return link.refuse_hedge_mode(row.position.instrument);
-  link.out().emit(venues::position_changed{std::move(row.position)});
+    link.refuse_hedge_mode(row.position.instrument);
+  else
+    link.out().emit(venues::position_changed{std::move(row.position)});
 }
 
 template<class Row>

@@ -22,9 +22,20 @@ public:
     return word.empty() || word == word_of(category());
   }
 
-  void refuse_hedge_mode(std::string_view instrument) {
-    give_up(venues::give_up::refused, std::string{instrument.substr(0, 40)}.append(hedge_mode_advice));
+  /// The mode is set for each symbol, so only a symbol that the session trades stops it. Bybit itself refuses a first
+  /// order in any other. False: it is such another symbol.
+  bool refuse_hedge_mode(std::string_view instrument) {
+    const auto text = std::string{instrument.substr(0, 40)}.append(hedge_mode_advice);
+    const bool is_traded = out().trades(instrument);
+    if (is_traded)
+      refuse_settings(text);
+    else if (!std::exchange(has_warned_of_hedge_mode_, true))
+      out().emit(venues::upkeep_failed{text + "; other symbols can be traded"});
+    return is_traded;
   }
+
+private:
+  bool has_warned_of_hedge_mode_ = false;
 };
 
 } // namespace cafnode::bybit

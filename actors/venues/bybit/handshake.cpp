@@ -103,7 +103,10 @@ void handshake::subscribe() {
     read_list<venues::position_report>(
         rest_, {.path = "/v5/position/list", .queries = {std::move(query)}, .rows_enough = 1},
         [this, names_symbol](const list_outcome<venues::position_report>& list) {
-          if (list.failure && !(names_symbol && list.failure->breaks_a_rule)) // a site need not list that contract
+          // A site need not list that contract. A list that is down must not keep cancels back.
+          if (list.failure && !(names_symbol && list.failure->breaks_a_rule) &&
+              list.failure->disposition != venues::disposition::unknown &&
+              list.failure->disposition != venues::disposition::retry)
             return link_.fail_setup(*list.failure);
           --checks_left_;
           finish_if_done();
@@ -122,8 +125,9 @@ void handshake::on_dcp_info(const rest_outcome& answer) {
   if (!read_dcp_window(*answer.result, product, seconds))
     return link_.fail_setup(rest_.unreadable(dcp_path, *answer.result));
   if (seconds == 0)
-    return link_.give_up(venues::give_up::refused, "DCP is not on for " + product + ": " + dcp_advice);
-  dcp_window_ = std::chrono::seconds{seconds};
+    link_.refuse_settings("DCP is not on for " + product + ": " + dcp_advice);
+  else
+    dcp_window_ = std::chrono::seconds{seconds};
   --checks_left_;
   finish_if_done();
 }
@@ -134,8 +138,9 @@ void handshake::on_subscribed(const frame_head& head) {
   if (!head.is_ok()) {
     const auto text = "the subscription of the private lane: " + std::string{head.message.substr(0, 160)};
     const bool is_dcp = link_.config().cancel_on_disconnect && head.message.find("dcp") != std::string_view::npos;
-    return link_.give_up(is_dcp ? venues::give_up::refused : venues::give_up::unavailable,
-                         is_dcp ? text + "; " + dcp_advice : text);
+    if (!is_dcp)
+      return link_.give_up(venues::give_up::unavailable, text);
+    link_.refuse_settings(text + "; " + dcp_advice);
   }
   lanes_waiting_ = 0;
   timer_.stop();

@@ -77,9 +77,8 @@ void collect(connection& link, const list_request&, position_row& row, list_outc
     return;
   if (!row.is_hedged)
     return to.rows.push_back(std::move(row.position));
-  ++to.unreadable; // one side of two is not the position
-  if (link.trades())
-    link.refuse_hedge_mode(row.position.instrument);
+  if (!link.trades() || link.refuse_hedge_mode(row.position.instrument))
+    ++to.unreadable; // one side of two is not the position
 }
 
 void collect(connection&, const list_request&, instrument_row& row, list_outcome<venues::instrument_rules>& to) {

@@ -206,8 +206,10 @@ void protocol_machine::on_own_error(const pending_request& request, base::moment
     out.emit(venues::upkeep_failed{text + needs_scope + "; the account's own setting holds", {}});
     return begin_subscribing(now, out);
   }
-  if (request.kind == request_kind::enable_cancel_on_disconnect && meaning == disposition::fatal)
-    return shut(give_up::refused, text + needs_scope + "; or set cancel_on_disconnect: false", out, head.wait);
+  if (request.kind == request_kind::enable_cancel_on_disconnect && meaning == disposition::fatal) {
+    const auto why = text + needs_scope + "; or set cancel_on_disconnect: false";
+    return out.stays_to_cancel(why) ? begin_subscribing(now, out) : shut(give_up::refused, why, out, head.wait);
+  }
   // The owner sees that this one was not acknowledged.
   if (request.kind == request_kind::answer_heartbeat)
     return complain({venues::fault_kind::unsolicited_error, text}, now, out);

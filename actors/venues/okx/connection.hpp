@@ -19,7 +19,7 @@ public:
   /// What the query of each list begins with.
   [[nodiscard]] std::string market_query() const { return "instType=" + std::string{word_of(market())}; }
 
-  void refuse_hedge_mode() { give_up(venues::give_up::refused, hedge_mode_advice); }
+  void refuse_hedge_mode() { refuse_settings(hedge_mode_advice); }
 };
 
 } // namespace cafnode::okx

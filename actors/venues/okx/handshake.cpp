@@ -109,9 +109,9 @@ void handshake::on_account(const rest_outcome& answer) {
     check_account();
   } else if (answer.failure || !read_first(*answer.result, account)) {
     link_.fail_setup(answer.failure ? *answer.failure : rest_.unreadable(account_path, *answer.result));
-  } else if (const auto why = why_unfit(account, settings); !why.empty()) {
-    link_.give_up(venues::give_up::refused, why);
   } else {
+    if (const auto why = why_unfit(account, settings); !why.empty())
+      link_.refuse_settings(why);
     waits_for_account_ = false;
   }
   finish_if_done();

@@ -64,6 +64,11 @@ void connection::give_up(venues::give_up why, std::string_view text, std::chrono
     out_->close(why, text, retry_after);
 }
 
+void connection::refuse_settings(std::string_view why) {
+  if (!is_over_ && !out_->stays_to_cancel(why))
+    give_up(venues::give_up::refused, why);
+}
+
 void connection::fail_setup(const request_failed& failure) {
   const auto how = failure.disposition;
   const bool for_good = how == disposition::fatal || how == disposition::reject || how == disposition::our_bug;

@@ -89,6 +89,9 @@ public:
   /// Gives up because a step of the set-up has failed: for good, unless it may work the next time.
   void fail_setup(const request_failed& failure);
 
+  /// The account's settings allow no orders: gives up for good, unless the session stays to cancel.
+  void refuse_settings(std::string_view why);
+
   /// The sockets are gone.
   void end() noexcept { is_over_ = true; }
 

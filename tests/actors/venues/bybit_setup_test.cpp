@@ -147,6 +147,28 @@ TEST_CASE("bybit: hedge mode is refused wherever it shows") {
   CHECK(has(one.end_text, "BTCUSDT is in hedge mode"));
 }
 
+TEST_CASE("bybit: hedge mode in a symbol that is not traded stops nothing, and is told once") {
+  rig one;
+  one.go_live();
+  one.push("position.linear", R"({"symbol":"DOGEUSDT","side":"Buy","size":"100","positionIdx":1})");
+  one.push("order.linear", order_row({{"symbol", "DOGEUSDT"}, {"positionIdx", "=2"}}));
+  CHECK(!one.ended);
+  CHECK(one.all<position_changed>().empty());
+  CHECK(has(one.take<upkeep_failed>().text, "DOGEUSDT is in hedge mode"));
+}
+
+TEST_CASE("bybit: a session that has orders to cancel gets through its set-up in hedge mode") {
+  rig one;
+  one.has_orders = true;
+  one.log_in();
+  one.confirm(1);
+  one.answer(page(""));
+  one.answer(page(""));
+  one.answer(page(R"({"symbol":"BTCUSDT","side":"","size":"0","positionIdx":1})"));
+  CHECK(!one.ended);
+  CHECK(one.is_resumed());
+}
+
 TEST_CASE("bybit: DCP must be confirmed, and sets the pace of pings") {
   for (const std::string product : {"SPOT", "DERIVATIVES"}) {
     auto config = trading(bybit_category::spot);

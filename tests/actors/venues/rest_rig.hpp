@@ -57,6 +57,10 @@ public:
 
   bool may_write() override { return is_writer; }
 
+  bool trades(std::string_view instrument) override { return instrument != untraded; }
+
+  bool stays_to_cancel(std::string_view) override { return has_orders; }
+
   void emit(const event& happened) override {
     events.push_back(happened);
     if (const auto* book = std::get_if<book_changed>(&happened))
@@ -131,6 +135,8 @@ public:
   std::int64_t exchange_step_ms = 0;
   bool takes_requests = true;
   bool is_writer = true;
+  bool has_orders = false;
+  std::string untraded = "DOGEUSDT";
   std::map<lane, std::vector<std::string>> sent;
   std::deque<http_request> asked;
   std::vector<event> events; // the views in them are dead
