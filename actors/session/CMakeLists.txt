@@ -9,7 +9,7 @@ cafnode_module(session PRECOMPILED caf
     gate/admission_queue.hpp gate/block_sweeper.hpp gate/cancel_queue.hpp gate/commit_barrier.hpp gate/edit_echoes.hpp
     gate/edit_table.hpp gate/gate_core.hpp gate/in_flight_table.hpp gate/ledger_writer.hpp gate/outcomes.hpp
     gate/position_monitor.hpp gate/reconciler.hpp gate/request_check.hpp gate/risk_check.hpp cancel_while_down.hpp
-    cancels_committed.hpp
+    cancels_committed.hpp relayed_cancel.hpp
     asked_again.hpp board.hpp connection_place.hpp connection_seat.hpp connection_supervisor.hpp counting.hpp
     credit_pool.hpp depot.hpp dial_pace.hpp exchange_client.hpp fault_sampler.hpp from_config.hpp gap_model.hpp
     gate_policy.hpp heartbeat_manager.hpp heartbeat_watch.hpp http_calls.hpp instrument_check.hpp io_seats.hpp
@@ -19,7 +19,8 @@ cafnode_module(session PRECOMPILED caf
           instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp gate/rollback_checker.hpp
     endpoint_budget.hpp open_order_poll.hpp rate_slot.hpp gate/order_restorer.hpp
     account_request.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
-    path_calls.hpp renewal_turn.hpp connection_key.hpp gate/cancel_explainer.hpp
+    path_calls.hpp renewal_turn.hpp exit_priority.hpp connection_key.hpp gate/cancel_explainer.hpp
+    obstacle_watch.hpp
   SOURCES
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp
     exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp http_calls.cpp
@@ -30,7 +31,7 @@ cafnode_module(session PRECOMPILED caf
     gate/commit_barrier.cpp gate/edit_echoes.cpp gate/outcomes.cpp gate/position_monitor.cpp
     gate/request_check.cpp gate/risk_check.cpp cancel_while_down.cpp order_gate.cpp
   POINTS
-    endpoint_budget.cpp gate/order_restorer.cpp gate/cancel_explainer.cpp gate/ledger_writer.cpp
+    endpoint_budget.cpp gate/order_restorer.cpp gate/cancel_explainer.cpp gate/ledger_writer.cpp obstacle_watch.cpp
     credit_pool.cpp depot.cpp dial_pace.cpp exchange_client.cpp exchange_client_orders.cpp exchange_client_setup.cpp
     gate_policy.cpp heartbeat_manager.cpp login_hold.cpp rate_budget.cpp setup_queue.cpp client_path.cpp
     gate/admission_queue.cpp gate/block_sweeper.cpp gate/cancel_queue.cpp gate/edit_table.cpp gate/gate_core.cpp

@@ -155,7 +155,7 @@ void exchange_client::handle(const venues::stage_reached& reached) {
     return;
   resumed_ = true;
   context_->pulse.ready(now().steady);
-  advance(phase::reconciling, "subscribed");
+  advance(phase::reconciling, unfit_.empty() ? "subscribed" : "it sends only cancels: " + unfit_);
   ask_for_reconciliation();
 }
 
@@ -253,7 +253,8 @@ void exchange_client::handle(const Answer& answer) {
   const auto found = tokens_.find(answer.request);
   if (found == tokens_.end())
     return; // a request of the machine's own
-  const auto [token, asked_ms, epoch] = found->second;
+  const auto token = found->second.token;
+  const auto asked_ms = found->second.asked_ms;
   tokens_.erase(found);
   auto dated = answer;
   if constexpr (requires { dated.exchange_ms; })

@@ -5,6 +5,7 @@
 #include "actors/session/fault_sampler.hpp"
 #include "actors/session/instrument_reader.hpp"
 #include "actors/session/messages.hpp"
+#include "actors/session/obstacle_watch.hpp"
 #include "actors/session/phase.hpp"
 #include "actors/session/session_context.hpp"
 #include "actors/session/standby_connection.hpp"
@@ -44,6 +45,8 @@ private:
   void open_lane(venues::lane lane, const venues::lane_spec& where) override;
   bool may_spend(const venues::credits& cost) override;
   bool may_write() override;
+  bool trades(std::string_view instrument) override;
+  bool stays_to_cancel(std::string_view why) override;
   bool send_held(venues::request_id request, venues::lane to, std::string_view frame) override;
   void emit(const venues::event& happened) override;
   void close(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) override;
@@ -181,6 +184,7 @@ private:
   std::unique_ptr<venues::machine> machine_; // null until nothing holds the connection back
   base::time_point machine_made_at_{};
   client_path path_;
+  obstacle_watch obstacles_{*this, *context_, path_, machine_};
   lane_links links_;
   std::uint32_t last_set_ = 0;
   std::optional<standby_connection> standby_;
@@ -203,6 +207,8 @@ private:
   bool held_ = false;         // waits after a refusal of its predecessor
   process::timer turn_timer_; // until the next look at the budget, or until the turn is given back
   process::timer spare_timer_;
+  std::string unfit_; // why the account's settings allow only cancels; empty: they allow orders
+  process::timer unfit_timer_;
   std::uint64_t deadline_record_ = 0;              // the latest that announces a deadline of a cancel timer
   base::time_point deadline_waits_since_{};        // since when such a record has not been durable
   std::optional<base::time_point> lease_fresh_at_; // when `may_write` last found the node's lease just renewed
@@ -213,6 +219,7 @@ private:
     std::uint64_t token = 0;
     std::int64_t asked_ms = 0; // of a query, by the exchange's clock
     std::uint64_t epoch = 0;   // under which it was decided
+    permission_check stopped{};
   };
 
   std::map<venues::request_id, gate_request> tokens_; // requests of the gate; bounded by the machine's pending_max

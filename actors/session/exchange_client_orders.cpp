@@ -4,6 +4,8 @@
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
+#include <fmt/format.h>
+
 // The side of the client that faces the order gate.
 namespace cafnode::session {
 
@@ -51,6 +53,8 @@ void exchange_client::ask_for_reconciliation() {
 void exchange_client::on_reconciled(const reconcile_summary& summary) {
   if (phase_.current() != phase::reconciling)
     return;
+  if (!unfit_.empty())
+    return context_->spending.end_turn(now().steady);
   const auto took = now().steady - phase_.since();
   if (context_->config.has_orders)
     context_->notify(fact::reconciled{summary, took}, now(), "what became of the orders is known");
@@ -81,12 +85,16 @@ void exchange_client::on_stream_muted(const private_stream_muted& muted) {
 void exchange_client::on_command(const order_command& command) {
   got_on();
   const bool is_query = std::holds_alternative<orders::question>(command.what);
-  const bool may = links_ && resumed_ && !stopping_ && (is_query || phase_.current() == phase::live);
+  const bool adds_risk = std::holds_alternative<venues::order_request>(command.what) ||
+                         std::holds_alternative<venues::edit_request>(command.what);
+  const bool may = links_ && resumed_ && !stopping_ && (!adds_risk || phase_.current() == phase::live);
   epoch_ = CAFNODE_MUTANT(lease_unchecked) ? 0 : command.epoch;
   const bool is_deposed = epoch_ != 0 && !permit_.holds(epoch_); // so that it is refused, and not left in doubt
   const auto exchange_ms = is_query || context_->config.traits.signs_deadline ? context_->exchange.ms(now()) : 0;
   const bool is_expired = has_expired(command, exchange_ms);
-  const auto request = may && !is_deposed && !is_expired && !CAFNODE_MAYBE("client.machine_full") ? submit(command) : 0;
+  const auto stopped = command.stopped ? command.stopped() : std::nullopt;
+  const auto request =
+      may && !is_deposed && !is_expired && !stopped && !CAFNODE_MAYBE("client.machine_full") ? submit(command) : 0;
   const auto epoch = std::exchange(epoch_, 0);
   const auto cost = is_query ? venues::credits{0, context_->config.query_credits, 0} : venues::credits{1, 0, 0};
   context_->spending.handed_on(cost, request != 0, now().steady);
@@ -94,6 +102,8 @@ void exchange_client::on_command(const order_command& command) {
   if (is_deposed && context_->outside.tenure)
     context_->notify(fact::upkeep_failed{{}}, now(),
                      "an order was stopped before the socket: this node's lease has run out");
+  if (stopped)
+    return tell_gate({command.token, *stopped});
   if (request == 0) {
     tell_gate({command.token, not_sent{is_deposed   ? "this node's lease has run out"
                                        : is_expired ? "its deadline passed before it could leave"
@@ -102,7 +112,7 @@ void exchange_client::on_command(const order_command& command) {
                                        is_expired}});
     return;
   }
-  tokens_.emplace(request, gate_request{command.token, exchange_ms, epoch});
+  tokens_.emplace(request, gate_request{command.token, exchange_ms, epoch, command.stopped});
   arm_tick();
 }
 
@@ -120,7 +130,8 @@ venues::request_id exchange_client::submit(const order_command& command) {
     }
 
     venues::request_id operator()(const cancel_by_id& cancel) const {
-      return self.machine_->cancel_order({cancel.instrument, cancel.order_id, cancel.label}, self.now(), self);
+      return self.machine_->cancel_order({cancel.instrument, cancel.order_id, cancel.label, cancel.in_batch},
+                                         self.now(), self);
     }
 
     venues::request_id operator()(const cancel_everything& cancel) const {
@@ -195,10 +206,41 @@ bool exchange_client::may_write() {
   return lease.epoch != 0;
 }
 
+bool exchange_client::trades(std::string_view instrument) {
+  if (!context_->config.has_orders)
+    return false;
+  const auto& book = context_->orders->book();
+  const auto held = book.positions().find(instrument);
+  return (held != book.positions().end() && !held->second.is_zero()) ||
+         std::ranges::any_of(book.live(), [&](const auto& each) { return each.second.asked.instrument == instrument; });
+}
+
+/// It stays logged in for as long as it would have stayed away, and its successor looks at the settings again. In a
+/// pool it may have the orders of other connections to cancel.
+bool exchange_client::stays_to_cancel(std::string_view why) {
+  if (!context_->config.has_orders || (!context_->outside.tenure && context_->orders->book().live().empty()))
+    return false;
+  if (!unfit_.empty() || stopping_)
+    return true;
+  const auto wait = context_->refusals.refused(login_name(), now().steady);
+  unfit_ = at_peer(why);
+  held_ = true;
+  context_->notify(fact::refused{wait, retry_now()}, now(),
+                   fmt::format("{}; it sends only cancels, and is tried again in {} s, or now with `{}`", unfit_,
+                               std::chrono::ceil<std::chrono::seconds>(wait).count(), retry_now()));
+  unfit_timer_ = after(wait, [this] { give_up(process::reason_code::refused, "refused", 0, unfit_); });
+  if (phase_.current() == phase::live) {
+    advance(phase::reconciling, "it sends only cancels: " + unfit_);
+    ask_for_reconciliation();
+  }
+  return true;
+}
+
 bool exchange_client::send_held(venues::request_id request, venues::lane to, std::string_view frame) {
   const auto found = tokens_.find(request);
   const auto epoch = found != tokens_.end() ? found->second.epoch : epoch_;
-  if (!links_ || !permit_.holds(epoch))
+  const bool is_stopped = found != tokens_.end() && found->second.stopped && found->second.stopped();
+  if (!links_ || !permit_.holds(epoch) || is_stopped)
     return false;
   const auto outer = std::exchange(epoch_, epoch);
   send(to, frame);

@@ -16,6 +16,7 @@ void exchange_client::advance(phase to, std::string cause) {
     watch_phase(*limit);
   got_on_at_ = at.steady;
   context_->outside.record->set_phase(to, at, cause);
+  obstacles_.follow(to);
   const auto lost_at = to == phase::live ? std::exchange(context_->lost_at, std::nullopt) : std::nullopt;
   context_->notify(fact::phase_changed{change.from, change.to, change.in_phase,
                                        lost_at ? std::optional{at.steady - *lost_at} : std::nullopt},
@@ -28,7 +29,7 @@ void exchange_client::watch_phase(base::duration span) {
 
 void exchange_client::on_phase_due() {
   const auto limit = limit_of(phase_.current(), context_->config.phases);
-  if (!limit)
+  if (!limit || (resumed_ && !unfit_.empty()))
     return;
   const auto since = now().steady - got_on_at_;
   if (since < *limit)

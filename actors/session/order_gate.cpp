@@ -16,6 +16,16 @@ namespace {
 /// How often the open orders are compared with what is known of them: whatever the stream keeps to itself is noticed.
 constexpr std::chrono::seconds look_every{5};
 
+/// A list that is dear spends the weight of the whole address, which logins and other accounts need too. So operators
+/// get it no more often than the routine poll asks for it. Other lists wait for the account's credits alone.
+base::time_point asked_list_turn(const session_context& context, base::time_point now) {
+  const auto& traits = context.config.traits;
+  const auto& outside = context.outside;
+  return traits.list_gap.count() == 0 || !outside.budget
+             ? now
+             : outside.budget->polls().asked_turn(outside.record.get(), now, traits.poll_every);
+}
+
 } // namespace
 
 /// Each part uses only those above it.
@@ -69,23 +79,22 @@ caf::behavior order_gate::behave() {
       [admit](const cancel_orders& wanted) { return admit(wanted); },
       [this](const order_news& news) { on_news(news); },
       [this](news_ended) {
-        has_client_ = false;
+        parts_->core.can_cancel = false;
         drains_ = false;
         parts_->in_flight.on_news_ended();
         parts_->core.attend();
       },
       [this](orders_held asked) { on_held(asked); },
-      [this](look_now) {
-        parts_->core.care.forget_refusals(parts_->core.book(), now());
-        parts_->positions.forget_refusals();
-        parts_->sweeper.forget_refusals();
-        parts_->sweeper.sweep();
-        parts_->core.care.list_again(now().steady);
-        attend();
-      },
+      [this](look_now) { on_look_now(); },
       [this](cancels_written) { attend(); },
       [this](const cancels_committed& cancels) {
         parts_->cancels.note_committed(cancels.intents);
+        if (cancels.is_account_wide)
+          parts_->cancels.allow_mass_cancel();
+        attend();
+      },
+      [this](const relay_cancel& wanted) {
+        parts_->cancels.relay(wanted);
         attend();
       },
       [this](orders_kept) {
@@ -95,6 +104,7 @@ caf::behavior order_gate::behave() {
       [this](limits_changed) { parts_->core.policy.use(context_->config.gate); },
       [this](begin_reconcile) { on_begin_reconcile(); },
       [this](orders_allowed now) {
+        parts_->core.can_cancel = now.allowed && !stopping_;
         allow(now.allowed && !stopping_);
         drains_ = now.drains;
         tell_if_drained();
@@ -116,13 +126,24 @@ void order_gate::on_news(const order_news& news) {
 }
 
 void order_gate::on_begin_reconcile() {
-  has_client_ = true;
+  parts_->core.can_cancel = false;
   allow(false);
   parts_->positions.forget_question();
   parts_->sweeper.forget_question();
   parts_->positions.forget_refusals();
   parts_->sweeper.forget_refusals();
   parts_->reconciler.begin();
+  parts_->core.can_cancel = !stopping_;
+  parts_->cancels.begin();
+  attend();
+}
+
+void order_gate::on_look_now() {
+  parts_->core.care.forget_refusals(parts_->core.book(), now());
+  parts_->positions.forget_refusals();
+  parts_->sweeper.forget_refusals();
+  parts_->sweeper.sweep();
+  parts_->core.care.list_again(asked_list_turn(*context_, now().steady));
   attend();
 }
 
@@ -195,21 +216,24 @@ void order_gate::tell_if_drained() {
 
 void order_gate::end_if_idle() {
   if (stopping_ && parts_->in_flight.empty() && parts_->barrier.empty() &&
-      (!parts_->core.is_live || parts_->cancels.empty()))
+      (!parts_->core.can_cancel || parts_->cancels.empty()))
     stop(*stopping_);
 }
 
 void order_gate::on_stop(const caf::error& reason) {
   parts_->admission.close();
   // Where closing the socket cancels nothing, the gate stays open for these cancels.
-  if (!context_->config.traits.end_with_connection && parts_->core.is_live && has_client_ &&
-      parts_->cancels.cancel_session_orders() != 0)
+  auto& can_cancel = parts_->core.can_cancel;
+  can_cancel =
+      can_cancel && !context_->config.traits.end_with_connection && parts_->cancels.cancel_session_orders() != 0;
+  if (can_cancel)
     attend();
   else
     allow(false);
   stopping_ = reason;
   drain_timer_ = after(context_->config.drain_max, [this] {
-    if (parts_->core.is_live && !parts_->cancels.empty())
+    const auto& tenure = context_->outside.tenure; // its next owner sends them
+    if (parts_->core.is_live && !parts_->cancels.empty() && !(tenure && tenure->leaves_orders))
       context_->notify(fact::order_alarm{}, now(),
                        "the connection stops before all of its cancels have left: those orders rest until it is back, "
                        "here or on another node");
@@ -224,6 +248,7 @@ void order_gate::on_end(const caf::error&) {
   session_context::leave(context_->gate, *this);
   is.barrier.note_published();
   is.admission.close();
+  is.core.can_cancel = false;
   allow(false);
   constexpr auto* why = "the order gate ended before the disk had the order";
   context_->untold = is.barrier.abandon(why);

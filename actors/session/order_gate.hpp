@@ -15,7 +15,7 @@ namespace cafnode::session {
 ///
 /// Accepts: place_order, edit_order, cancel_order, cancel_orders (requests, from anybody); begin_reconcile,
 ///          orders_allowed, order_news, news_ended, limits_changed (from the client); orders_kept (from the journal);
-///          orders_held, look_now, cancels_written, cancels_committed (from operators and pools).
+///          orders_held, look_now, cancels_written, cancels_committed, relay_cancel (from operators and pools).
 /// Sends:   gate_up, order_command, reconcile_waits, reconciled, private_stream_muted, orders_drained (to the client);
 ///          order_outcome, orders_marked (answers).
 /// Stops:   when asked, after the answers that are still awaited; safe to kill: the next one finds everything out anew.
@@ -34,6 +34,7 @@ private:
 
   void on_news(const order_news& news);
   void on_begin_reconcile();
+  void on_look_now();
   void on_held(orders_held asked);
   void allow(bool allowed);
   /// Acts on whatever has changed in the ledger, and sends what is due: cancels, then lost orders, then new requests.
@@ -46,8 +47,7 @@ private:
   std::shared_ptr<session_context> context_;
   std::unique_ptr<parts> parts_;
   bool attends_ = false;
-  bool drains_ = false;     // the client waits for orders_drained
-  bool has_client_ = false; // that has begun a reconciliation, and has not ended since
+  bool drains_ = false; // the client waits for orders_drained
   process::timer look_timer_;
   std::optional<caf::error> stopping_;
   process::timer drain_timer_;

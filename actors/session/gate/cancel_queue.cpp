@@ -16,9 +16,33 @@ namespace {
 constexpr std::chrono::milliseconds mass_cancel_wait_max{1000};
 constexpr std::chrono::milliseconds mass_reports_wait_max{500};
 
+/// Of cancels in flight. Batches have a limit of their own, and so they get as much room again.
+std::size_t cancels_max(const session_config& config) {
+  return config.gate.in_flight_max * (config.traits.cancel_batch_min != 0 ? 2 : 1);
+}
+
 /// Around the leaving of a label's cancel: within this span the end of that order is our own doing.
 constexpr std::int64_t label_cancel_early_ms = 100;
 constexpr std::int64_t label_cancel_late_ms = 30'000;
+
+/// A query is cheaper than a cancel, and usually tells within this time whether an order in doubt needs one.
+constexpr std::chrono::milliseconds query_head_start{1000};
+
+bool can_cancel(const gate_core& core) {
+  return core.can_cancel && (core.is_live || !CAFNODE_MUTANT(cancel_waits_for_list));
+}
+
+bool can_cancel_by_label(const gate_core& core) {
+  const auto& proof = core.context.config.care.proof;
+  return proof.cancels_absent || proof.remembers_labels;
+}
+
+cancel_result result_of(const order_outcome& said) {
+  if (said.outcome == outcome::done)
+    return orders::is_over(said.order.state) ? cancel_result::gone : cancel_result::taken;
+  const bool met_none = said.outcome == outcome::refused && said.reason == refusal_reason::order_in_doubt;
+  return met_none ? cancel_result::gone : cancel_result::failed;
+}
 
 order_outcome still_queued() {
   return refusal_of(refusal_reason::over_budget, "it waits for the rate budget");
@@ -48,6 +72,8 @@ void cancel_queue::cancel(std::uint64_t intent, caf::response_promise promise, b
   // An order that is over is marked, too: the exchange may still contradict that.
   if (const auto one = core_.book().find(intent); one && cancel_outcome(*one).outcome != outcome::refused)
     core_.apply(orders::command::unwanted{intent, {}});
+  if (core_.find_live(intent) != nullptr)
+    committed_.insert(intent);
   auto& waiting =
       waiters_.emplace(intent, waiter{std::move(promise), core_.context.orders->latest_record(), {}})->second;
   if (!enqueue(intent))
@@ -71,13 +97,18 @@ std::size_t cancel_queue::cancel_matching(const cancel_orders& wanted) {
     if (wanted.filter.matches(one) && (one.is_wanted || orders::may_live(one)))
       matching.push_back(number);
   for (const auto number : matching) {
+    committed_.insert(number);
     core_.apply(orders::command::unwanted{number, {}});
     enqueue(number);
   }
-  if (wanted.is_account_wide && core_.context.config.gate.exclusive_account && queue_.size() > 1 &&
-      !awaits_mass_cancel())
-    mass_ = {wanted.filter.instrument, core_.now().steady + mass_cancel_wait_max};
+  if (wanted.is_account_wide)
+    allow_mass_cancel(wanted.filter.instrument);
   return matching.size();
+}
+
+void cancel_queue::allow_mass_cancel(const std::string& instrument) {
+  if (core_.context.config.gate.exclusive_account && queue_.size() > 1 && !awaits_mass_cancel())
+    mass_ = {instrument, core_.now().steady + mass_cancel_wait_max};
 }
 
 std::size_t cancel_queue::cancel_session_orders() {
@@ -115,7 +146,7 @@ bool cancel_queue::waits_for_mass_cancel(base::time_point at) {
 
 bool cancel_queue::enqueue(std::uint64_t intent) {
   const auto* one = core_.find_live(intent);
-  if (!core_.is_live || one == nullptr || one->latest().is_over() || !one->latest().is_known())
+  if (!can_cancel(core_) || one == nullptr || one->latest().is_over() || !one->latest().is_known())
     return false;
   if (queued_.insert(intent).second)
     queue_.push_back(intent);
@@ -123,25 +154,48 @@ bool cancel_queue::enqueue(std::uint64_t intent) {
 }
 
 bool cancel_queue::has_room() const noexcept {
-  return in_flight_.cancel_count() < core_.context.config.gate.in_flight_max;
+  return in_flight_.cancel_count() < cancels_max(core_.context.config);
+}
+
+bool cancel_queue::has_due_behind(std::size_t place, std::string_view instrument) const {
+  return std::any_of(queue_.begin() + static_cast<std::ptrdiff_t>(place) + 1, queue_.end(), [&](std::uint64_t intent) {
+    const auto* one = core_.find_live(intent);
+    return one != nullptr && one->asked.instrument == instrument && !one->latest().is_over() &&
+           !in_flight_.has(in_flight_table::kind::cancel, intent);
+  });
+}
+
+/// An exchange may count a batch of one order as a single cancel, so no batch is begun that would stay so small.
+bool cancel_queue::admit(std::string_view instrument, bool has_next) {
+  const auto& config = core_.context.config;
+  const std::int64_t batch_min = config.traits.cancel_batch_min;
+  const bool can_fill = has_next && in_flight_.cancel_count() + 1 < cancels_max(config);
+  const auto batch_room = has_batch_ ? 1 : batch_min == 1 || can_fill ? batch_min : 0;
+  const auto at = core_.now().steady;
+  if (core_.policy.admit_cancel(true, at, {venues::endpoint_cancel, instrument}, batch_room) != gate_verdict::pass) {
+    timer_ = core_.self.after(core_.policy.cancel_wait(at), core_.attend);
+    return false;
+  }
+  has_batch_ = has_batch_ || core_.policy.is_for_batch();
+  return true;
 }
 
 void cancel_queue::serve() {
   timer_.cancel();
+  has_batch_ = false;
   std::set<std::string, std::less<>> full; // instruments whose own limit is used up: their cancels keep their places
   for (std::size_t place = 0; place < queue_.size();) {
     const auto intent = queue_[place];
     const auto* one = core_.find_live(intent);
     const bool is_under_way = in_flight_.has(in_flight_table::kind::cancel, intent);
-    const bool is_due = core_.is_live && one != nullptr && !one->latest().is_over() && !is_under_way;
+    const bool is_due = core_.can_cancel && one != nullptr && !one->latest().is_over() && !is_under_way;
     const auto at = core_.now().steady;
     if (is_due && waits_for_mass_cancel(at))
       return;
     if (is_due && !has_room())
       return; // an answer makes room
     if (is_due && !full.contains(one->asked.instrument) &&
-        core_.policy.admit_cancel(true, at, core_.charge_of(venues::endpoint_cancel, intent)) != gate_verdict::pass) {
-      timer_ = core_.self.after(core_.policy.cancel_wait(at), core_.attend);
+        !admit(one->asked.instrument, has_due_behind(place, one->asked.instrument))) {
       if (!core_.policy.take_instrument_full())
         return;
       full.insert(one->asked.instrument);
@@ -152,18 +206,96 @@ void cancel_queue::serve() {
     }
     queue_.erase(queue_.begin() + static_cast<std::ptrdiff_t>(place));
     queued_.erase(intent);
-    if (is_due)
+    if (is_due && core_.is_live && one->latest().is_known())
       send(core_.care.begin_cancel(intent, one->latest()), true);
-    else if (!is_under_way) // the reconciler sends it when the connection is live
-      answer(intent, core_.is_live ? order_outcome{} : refusal_for(gate_verdict::not_live));
+    else if (is_due)
+      send_unconfirmed(*one);
+    else if (!is_under_way) // it is sent when the connection has logged in
+      answer(intent, core_.can_cancel ? order_outcome{} : refusal_for(gate_verdict::not_live));
   }
   if (queue_.empty() && !awaits_mass_cancel())
     mass_.reset();
+  serve_relayed();
+}
+
+void cancel_queue::begin() {
+  unconfirmed_.clear();
+  const auto at = core_.now().steady;
+  for (const auto& [number, one] : core_.book().live())
+    if (is_unconfirmed(number)) // what ends with its socket is most likely over
+      unconfirmed_[number].due = core_.may_outlive_crash(one.latest()) ? at : at + query_head_start;
+  repeat_unconfirmed();
+}
+
+bool cancel_queue::is_unconfirmed(std::uint64_t intent) const {
+  const auto* one = core_.find_live(intent);
+  if (one == nullptr || one->is_wanted || !can_cancel(core_))
+    return false;
+  const auto& which = one->latest();
+  if (which.standing == orders::standing::in_doubt)
+    return which.is_known() || can_cancel_by_label(core_);
+  return which.standing == orders::standing::open && !core_.is_live;
+}
+
+void cancel_queue::repeat_unconfirmed() {
+  std::erase_if(unconfirmed_, [this](const auto& each) { return !is_unconfirmed(each.first); });
+  auto& ledger = *core_.context.orders;
+  const bool is_logged = !core_.context.outside.tenure || ledger.records().is_synced(ledger.latest_record());
+  for (const auto& [intent, retry] : unconfirmed_)
+    if (retry.is_due(core_.now().steady) && (is_logged || committed_.contains(intent)) &&
+        !in_flight_.has(in_flight_table::kind::cancel, intent) && queued_.insert(intent).second)
+      queue_.push_back(intent);
+  if (std::ranges::all_of(unconfirmed_, [](const auto& each) { return each.second.is_final; }))
+    return repeat_timer_.cancel();
+  repeat_timer_ = core_.self.after(cancel_retry::pause_min, [this] {
+    repeat_unconfirmed();
+    core_.attend();
+  });
+}
+
+/// The reconciler is not told: a cancel that misses an order this early is no proof that the order is absent.
+void cancel_queue::send_unconfirmed(const orders::intent& one) {
+  const auto& order = one.latest().report;
+  const auto done = [this, intent = one.number](const order_outcome& said) { finish_try(intent, said); };
+  in_flight_.send({in_flight_table::kind::cancel, order.label, one.number, false, done},
+                  {0, cancel_by_id{order.order_id, one.asked.instrument, order.label}});
+}
+
+void cancel_queue::relay(const relay_cancel& wanted) {
+  std::erase_if(relayed_, [](const auto& each) { return each.expired(); });
+  relayed_.push_back(wanted.what);
+}
+
+void cancel_queue::serve_relayed() {
+  std::set<std::string, std::less<>> full; // as in `serve`
+  for (std::size_t place = 0; place < relayed_.size();) {
+    const auto one = relayed_[place].lock();
+    if (one && (!can_cancel(core_) || (one->order_id.empty() && !can_cancel_by_label(core_)))) {
+      one->result = cancel_result::failed;
+    } else if (one) {
+      if (!has_room())
+        return; // an answer makes room
+      const auto next = place + 1 < relayed_.size() ? relayed_[place + 1].lock() : nullptr;
+      if (full.contains(one->instrument) || !admit(one->instrument, next && next->instrument == one->instrument)) {
+        if (full.insert(one->instrument).second && !core_.policy.take_instrument_full())
+          return;
+        ++place;
+        continue;
+      }
+      const auto done = [one](const order_outcome& said) { one->result = result_of(said); };
+      in_flight_.send({in_flight_table::kind::cancel, one->label, 0, false, done},
+                      {0, cancel_by_id{one->order_id, one->instrument, one->label}});
+    }
+    relayed_.erase(relayed_.begin() + static_cast<std::ptrdiff_t>(place));
+  }
 }
 
 void cancel_queue::note_committed(const std::vector<std::uint64_t>& intents) {
-  committed_.insert(intents.begin(), intents.end());
-  std::erase_if(committed_, [this](std::uint64_t intent) { return core_.find_live(intent) == nullptr; });
+  for (const auto intent : intents) {
+    if (core_.find_live(intent) != nullptr)
+      committed_.insert(intent);
+    enqueue(intent);
+  }
 }
 
 void cancel_queue::send(orders::errand task, bool by_user) {
@@ -188,9 +320,18 @@ void cancel_queue::send(orders::errand task, bool by_user) {
       core_.care.failed(task, core_.book(), core_.now());
     else
       core_.care.answered(task, {0, !by_label || is_gone}, core_.book(), core_.now());
-    answer(task.intent, said);
+    finish_try(task.intent, said);
   };
   in_flight_.send(std::move(request), std::move(command));
+}
+
+void cancel_queue::finish_try(std::uint64_t intent, const order_outcome& said) {
+  if (is_unconfirmed(intent)) {
+    unconfirmed_[intent].note(result_of(said), core_.find_live(intent)->latest().is_known(), core_.now().steady);
+    if (!repeat_timer_.armed())
+      repeat_unconfirmed();
+  }
+  answer(intent, said);
 }
 
 /// Whatever it has brought, the orders that are not reported as over are cancelled one by one.
@@ -213,12 +354,23 @@ bool cancel_queue::take(const order_news& news) {
 }
 
 void cancel_queue::review(const std::vector<std::uint64_t>& changed) {
-  if (waiters_.empty())
-    return;
-  for (const auto intent : changed)
-    if (const auto* one = core_.find_live(intent);
-        (one == nullptr || !orders::may_live(*one)) && !in_flight_.has(in_flight_table::kind::cancel, intent))
+  bool has_unconfirmed = false;
+  for (const auto intent : changed) {
+    const auto* one = core_.find_live(intent);
+    if (one == nullptr)
+      committed_.erase(intent);
+    if (is_unconfirmed(intent)) {
+      const auto due = core_.now().steady + (core_.is_live ? query_head_start : std::chrono::milliseconds{});
+      auto& retry = unconfirmed_.try_emplace(intent, cancel_retry{due}).first->second;
+      retry.is_final &= one->latest().standing != orders::standing::open;
+      has_unconfirmed = true;
+    }
+    if (!waiters_.empty() && (one == nullptr || !orders::may_live(*one)) &&
+        !in_flight_.has(in_flight_table::kind::cancel, intent))
       answer(intent, {});
+  }
+  if (has_unconfirmed && !repeat_timer_.armed())
+    repeat_unconfirmed();
 }
 
 /// Whoever hears that an order will not be placed again must not find it after a crash.

@@ -45,6 +45,11 @@ public:
   /// When the exchange has to refuse a request made at `asked`, by the exchange's clock.
   [[nodiscard]] std::int64_t valid_until_ms(const base::moment& asked) const;
 
+  /// Raises an alarm that holds only if no other node has taken the connection over. In a pool it waits until the log
+  /// has taken the latest record under this epoch: an owner that was replaced sees its successor's doings, and is
+  /// silent.
+  void raise_as_owner(fact::order_alarm alarm, std::string cause) const;
+
   /// Whether the exchange may keep this order if the node crashes.
   [[nodiscard]] bool may_outlive_crash(const orders::attempt& order) const;
 
@@ -54,6 +59,7 @@ public:
   orders::caretaker care;
   std::optional<orders::rollback_check> rollback; // none: no check runs
   bool is_live = false;                           // the connection takes orders
+  bool can_cancel = false;                        // it is logged in, reconciled or not
   /// Has the gate act on all that has changed. For timers; a call from within such a round does nothing.
   const std::function<void()> attend;
 

@@ -2,6 +2,7 @@
 
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/restore_rules.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "actors/session/gate/outcomes.hpp"
 #include "runtime/base/points.hpp"
 
@@ -60,6 +61,18 @@ risk::verdict take_verdict(tenure& owner, Place first, Place at) {
   return own;
 }
 
+permission_check permission_of(const gate_core& core, std::uint64_t intent) {
+  const auto& outside = core.context.outside;
+  const auto* one = core.find_live(intent);
+  if (!outside.risk || one == nullptr)
+    return {};
+  return [board = outside.risk, pool = outside.tenure ? outside.tenure->pool : core.context.config.name,
+          origin = one->origin, is_reduce_only = one->asked.reduce_only]() -> std::optional<not_sent> {
+    auto why = risk::check_permission(*board->rules(), pool, origin, is_reduce_only);
+    return why ? std::optional{not_sent{std::move(why->text), false, why->reason}} : std::nullopt;
+  };
+}
+
 /// The refusal of an order that the exchange took, and rejected afterwards.
 void tell_rejected(order_outcome& answer) {
   const auto& why = answer.order.cancel_reason;
@@ -87,12 +100,16 @@ void tell_order_gone(order_outcome& answer) {
 void in_flight_table::send(request what, order_command command) {
   command.token = core_.next_token();
   command.epoch = what.kind == kind::cancel ? 0 : core_.epoch();
+  if (what.kind != kind::cancel)
+    command.stopped = permission_of(core_, what.intent);
   const bool waits = what.waits_for_commit;
   by_order_.emplace(what.kind, what.intent);
   cancels_ += what.kind == kind::cancel ? 1 : 0;
   auto& added = open_.emplace(command.token, entry{std::move(what)}).first->second;
   added.record = core_.context.orders->latest_record();
   added.slot = core_.policy.take_slot();
+  if (auto* cancel = std::get_if<cancel_by_id>(&command.what))
+    cancel->in_batch = added.slot.is_of_batch();
   if (const auto* edit = std::get_if<venues::edit_request>(&command.what)) {
     added.amount = edit->amount;
     added.price = edit->price;
@@ -154,7 +171,9 @@ bool in_flight_table::take(const order_news& news) {
   const auto& what = at->second.what;
   if (!std::holds_alternative<not_sent>(news.what))
     at->second.slot.answered(core_.now().steady);
-  if (const auto* taken = std::get_if<venues::order_acknowledged>(&news.what)) {
+  if (what.kind == kind::cancel && what.intent == 0 && !std::holds_alternative<not_sent>(news.what)) {
+    settle_relayed(remove(at), news);
+  } else if (const auto* taken = std::get_if<venues::order_acknowledged>(&news.what)) {
     // Of an order that is sent again under its label, the first one may be what lives: only a report tells the id.
     const auto* sent = core_.book().find_attempt(what.label);
     const bool has_hit_label = what.kind == kind::cancel && sent != nullptr && !sent->is_known();
@@ -168,7 +187,7 @@ bool in_flight_table::take(const order_news& news) {
                         : what.kind != kind::cancel && !core_.may_decide() ? refusal_reason::not_master
                         : unsent->is_expired                               ? refusal_reason::expired
                                                                            : refusal_reason::too_many_requests;
-    settle_unsent(remove(at), reason, unsent->why);
+    settle_unsent(remove(at), unsent->rule.value_or(reason), unsent->why);
   } else if (const auto* accepted = std::get_if<venues::order_accepted>(&news.what)) {
     settle_accepted(remove(at), *accepted);
   } else if (const auto* failed = std::get_if<venues::request_failed>(&news.what)) {
@@ -205,12 +224,8 @@ void in_flight_table::finish(entry& one, order_outcome answer) {
       answer.order.state == venues::order_state::rejected && answer.code == 0)
     tell_rejected(answer);
   if (is_edit && answer.outcome != outcome::done && orders::is_over(answer.order.state) &&
-      (answer.outcome == outcome::refused || answer.order.cause() == venues::cancel_cause::edit)) {
-    const bool was_lost_race = answer.code != 0 && answer.reason == refusal_reason::order_in_doubt;
+      (answer.outcome == outcome::refused || answer.order.cause() == venues::cancel_cause::edit))
     tell_order_gone(answer);
-    if (is_cancelled_by_edit(answer.order) && !was_lost_race)
-      core_.context.notify(fact::order_alarm{one.what.label, answer.order.order_id}, core_.now(), answer.text);
-  }
   if (answer.sent == was_sent::yes && one.left)
     answer.round_trip = core_.now().steady - *one.left;
   one.what.done(std::move(answer));
@@ -223,6 +238,21 @@ void in_flight_table::settle_unsent(entry one, refusal_reason reason, const std:
   else if (one.what.kind == kind::edit)
     core_.apply(orders::command::edit_settled{one.what.label});
   finish(one, refusal_of(reason, why + ": nothing was sent"));
+}
+
+void in_flight_table::settle_relayed(entry one, const order_news& news) {
+  order_outcome answer;
+  answer.outcome = outcome::done;
+  answer.sent = was_sent::yes;
+  if (const auto* accepted = std::get_if<venues::order_accepted>(&news.what)) {
+    answer.order = accepted->order;
+  } else if (const auto* failed = std::get_if<venues::request_failed>(&news.what)) {
+    if (failed->disposition == disposition::back_off)
+      core_.policy.drain(core_.now().steady);
+    answer.outcome = outcome::refused;
+    answer.reason = failed->disposition == disposition::gone ? refusal_reason::order_in_doubt : reason_of(*failed);
+  }
+  finish(one, std::move(answer));
 }
 
 void in_flight_table::settle_accepted(entry one, const venues::order_accepted& accepted) {

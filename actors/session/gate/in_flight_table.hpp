@@ -18,7 +18,7 @@ public:
   struct request {
     in_flight_table::kind kind = kind::place;
     std::string label;
-    std::uint64_t intent = 0;
+    std::uint64_t intent = 0; // 0: a relayed cancel, of which the ledger learns nothing
     bool waits_for_commit = true;
     std::function<void(order_outcome)> done; // called once
   };
@@ -68,6 +68,7 @@ private:
   [[nodiscard]] entry remove(table::iterator at);
   void finish(entry& one, order_outcome answer);
   void settle_unsent(entry one, refusal_reason reason, const std::string& why);
+  void settle_relayed(entry one, const order_news& news);
   void settle_accepted(entry one, const venues::order_accepted& accepted);
   void settle_failed(entry one, const venues::request_failed& failed);
   void await_report(table::iterator at);

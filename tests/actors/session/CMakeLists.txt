@@ -7,9 +7,10 @@ cafnode_test(session_tests PRECOMPILED caf
     order_ids_test.cpp order_owner_test.cpp
     orders_again_test.cpp orders_test.cpp phase_test.cpp positions_test.cpp
     pulse_absence_test.cpp rate_budget_test.cpp session_world.cpp settings_test.cpp setup_queue_test.cpp
-    silence_test.cpp spender_test.cpp spent_note_test.cpp stream_watch_test.cpp
+    signals_test.cpp silence_test.cpp spender_test.cpp spent_note_test.cpp stream_watch_test.cpp
     rollback_test.cpp endpoint_budget_test.cpp order_traits_test.cpp cancel_timer_test.cpp renewal_test.cpp
-    reconnect_reserve_test.cpp
+    cancel_route_test.cpp reconnect_reserve_test.cpp
+    reducing_orders_test.cpp
     quoting_test.cpp reconciler_test.cpp venue_rows_test.cpp wanted_test.cpp write_permit_test.cpp
   DEPS cafnode::session cafnode::host cafnode::virtual_time LABELS unit
   EXTENDED "*no living link is ever taken for dead*")
