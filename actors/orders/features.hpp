@@ -14,7 +14,7 @@ struct feature {
 };
 
 /// Of this build. Raise it by one for the features that a release adds.
-inline constexpr std::uint32_t newest_level = 7;
+inline constexpr std::uint32_t newest_level = 8;
 
 /// Those that are no single kind of command. Each kind has its row beside its `fields`.
 namespace features {
@@ -26,6 +26,10 @@ inline constexpr feature loss_windows{6, "cancel timers or contract sizes"};
 inline constexpr feature hedge_rules{6, "hedge rules"};
 inline constexpr feature format_7{7, "format 7"};
 inline constexpr feature wide_numbers{7, "numbers with more than 8 places or above 92233720368"};
+inline constexpr feature reducing_orders{8, "reduce-only orders that pass limits"};
+inline constexpr feature conditional_rules{8, "conditional changes of keys, limits and halts"};
+inline constexpr feature cancels_of_others{8, "cancels that are logged past the owner"};
+inline constexpr feature cancel_shares{8, "quotas of cancels that follow the orders"};
 } // namespace features
 
 } // namespace cafnode::orders

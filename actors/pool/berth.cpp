@@ -1,6 +1,8 @@
 #include "actors/pool/berth.hpp"
 
+#include "actors/pool/cancel_quota.hpp"
 #include "actors/session/cancels_committed.hpp"
+#include "actors/session/machine_settings.hpp"
 #include "actors/session/messages.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
@@ -110,13 +112,17 @@ void berth::cancel(const std::vector<std::uint64_t>& intents) const {
     if (const auto one = at_.picture.state.ledger(said_.connection)->book().find(number))
       if (const auto marked = orders->cancel_later(one->latest().report.label, [] {}))
         cancels.intents.push_back(marked->number);
+  // Where the exchange tells no cause, a node that has not read the halt yet would take the mass cancel for a fault.
+  cancels.is_account_wide = exchange().orders.exclusive_account &&
+                            session::venue_of(exchange()).orders.tells_cancel_cause &&
+                            is_all_stopped(at_.picture.state, pool_.account);
   if (const auto gate = record->gate())
     process::tell(at_.self, gate, std::move(cancels));
 }
 
-/// A gate that is not told waits for a commit before it cancels, and with `global` that may never come.
+/// A gate that is not told waits for a commit before it cancels, and that may never come.
 void berth::repeat_cancels_to_new_gate() {
-  if (pool_.rules.durability != conf::pool_durability::global || is_stopping || !is_current())
+  if (is_stopping || !is_current())
     return;
   const auto gate = record->gate();
   if (!gate || std::exchange(informed_gate_, gate->id()) == gate->id())
@@ -175,16 +181,17 @@ void berth::report(bool is_due) {
   };
   const auto before = gist();
   const auto view = record->view();
-  said_.is_live = view.phase == session::phase::live;
+  if (std::exchange(said_.is_live, view.phase == session::phase::live))
+    said_.trouble.clear(); // an obstacle is no reason for not being live
   said_.is_swept = tenure_->is_swept;
   said_.is_proven = said_.is_live && said_.is_swept && record->counters.orders_in_doubt == 0;
-  if (is_due) {
+  if (said_.is_live)
+    said_.trouble = view.obstacle.substr(0, 200);
+  else if (is_due)
     said_.trouble =
-        said_.is_live
-            ? ""
-            : (view.closed.cause.empty() ? view.cause : view.closed.cause + ": " + view.closed.text).substr(0, 200);
+        (view.closed.cause.empty() ? view.cause : view.closed.cause + ": " + view.closed.text).substr(0, 200);
+  if (is_due)
     measure();
-  }
   if (auto& block = said_.block; is_due && !block.instruments.empty()) {
     const auto exchange_ms = at_.stamp_ms() + tenure_->exchange_lead_ms;
     block.from_ms = exchange_ms - block_slack_ms;

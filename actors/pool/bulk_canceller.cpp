@@ -30,6 +30,11 @@ void bulk_canceller::ask(const bulk_cancel_request& wanted, on_answer done) {
                       });
     }
   }
+  const auto is_meant = [&wanted](const std::string&, const orders::intent& one) {
+    return wanted.filter.matches(one) ? std::optional{std::string{}} : std::nullopt;
+  };
+  if (!wanted.connections.empty())
+    relay_.withdraw_where(is_meant, wanted.connections);
   // Whoever reads its own entry knows every order that was acknowledged before.
   const auto command = has_entry ? at_.out.push(std::move(entry)) : at_.out.push(command::sign{});
   jobs_.push_back({std::move(done), wanted.until, command, singles});

@@ -4,6 +4,7 @@
 #include "actors/pool/edit_retry.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/cancel_while_down.hpp"
+#include "runtime/base/points.hpp"
 #include "runtime/cluster/remote_name.hpp"
 #include "runtime/process/ask.hpp"
 
@@ -20,6 +21,10 @@ constexpr std::chrono::seconds owner_patience{25};
 constexpr std::chrono::milliseconds edit_wait_max{3000}, cancel_wait_max{8000};
 constexpr std::size_t id_bytes_max = 60; // those of its parts are longer
 constexpr unsigned times_logged_max = 3; // an owner that goes on committing is alive, only not heard here
+
+bool drops_cancels() {
+  return CAFNODE_MUTANT(unanswered_cancel_dropped);
+}
 
 /// Of the order that a wish is about; empty: of none.
 std::string name_in(const order_wish& wish) {
@@ -38,6 +43,7 @@ std::string name_in(const order_wish& wish) {
 } // namespace
 
 order_router::~order_router() {
+  is_stopping_ = true;
   for (auto& [number, one] : jobs_)
     if (one.done) {
       one.hindrance = "the pools of this node have stopped";
@@ -55,7 +61,8 @@ void order_router::ask(pool_request wanted, on_answer done) {
   if (const auto name = name_in(wanted.wish);
       name.starts_with(hedge_id_prefix) && holders_of({}, name).empty()) // is not to be barred
     return done(answer_of(request_end::not_found, "there is no " + name));
-  if (jobs_.size() >= jobs_max && !std::holds_alternative<session::cancel_order>(wanted.wish))
+  if (jobs_.size() >= session::queue_cap(jobs_max, is_reduce_only(wanted.wish)) &&
+      !std::holds_alternative<session::cancel_order>(wanted.wish))
     return done(answer_of(request_end::unavailable, refusal_reason::too_many_requests,
                           "too many requests wait at this node: nothing was sent"));
   ask_own(std::move(wanted), {}, [done = std::move(done)](pool_answer answer) {
@@ -77,7 +84,22 @@ void order_router::ask_own(pool_request wanted, std::string preferred, on_answer
   supersede_older(one, false);
 }
 
+bool order_router::keep_cancel(const std::string& target, const std::string& name) {
+  const std::pair key{target, name};
+  if (is_stopping_ || kept_.size() >= kept_cancels_max || drops_cancels())
+    return kept_.contains(key);
+  if (!kept_.insert(key).second)
+    return true;
+  ask_own({target, session::cancel_order{name}, at_.now() + cancel_kept_for}, {},
+          [this, key](const pool_answer&) { kept_.erase(key); });
+  jobs_.at(last_).is_kept = true;
+  return true;
+}
+
 void order_router::settle() {
+  for (auto& [number, one] : jobs_) // after a wait they reach their gates first
+    if (one.done && is_reduce_only(one.wanted.wish))
+      step(one);
   for (auto at = jobs_.begin(); at != jobs_.end(); at = at->second.done ? std::next(at) : jobs_.erase(at))
     step(at->second);
 }
@@ -97,6 +119,8 @@ void order_router::step(job& one) {
     return;
   if (one.out_under)
     log_for_new_owner(one);
+  if (now - one.asked >= cancel_relay::log_patience)
+    withdraw(one);
   const bool is_under_way = one.out_under || one.heard || one.command > at_.out.committed();
   if (now >= (is_under_way ? one.wanted.until : one.sent_by))
     return give_up(one);
@@ -106,6 +130,8 @@ void order_router::step(job& one) {
   }
   if (is_under_way || now < one.not_before)
     return;
+  if (one.is_kept)
+    one.not_before = now + pool_tick;
   const auto& target = one.wanted.target;
   if (!at_.picture.has_caught_up)
     return wait(one, "this node has not caught up with the cluster's log", refusal_reason::not_master);
@@ -253,7 +279,7 @@ void order_router::conclude(job& one, pool_answer answer) {
   auto& what = answer.what;
   if (answer.end != request_end::answered) {
     one.is_doubtful |= answer.end == request_end::unknown;
-    one.not_before = one.ticket != 0 ? at_.now() : at_.now() + pool_tick / 5;
+    one.not_before = one.ticket != 0 ? at_.now() : at_.now() + (one.is_kept ? pool_tick : pool_tick / 5);
     one.hindrance = what.text;
     if (one.is_doubtful && !is_place && !is_cancel && !is_edit)
       return give_up(one);
@@ -323,26 +349,64 @@ void order_router::tell_if_over(const job& one, const std::string& name, session
 void order_router::wait(job& one, std::string why, refusal_reason reason) {
   one.hindrance = std::move(why);
   one.reason = reason;
+  withdraw(one);
   const auto* pool = at_.tables().spec_named(one.pool);
   if (pool != nullptr && pool->rules.when_unavailable == conf::pool_wait::refuse && !one.is_doubtful &&
       !std::holds_alternative<session::cancel_order>(one.wanted.wish))
     give_up(one);
 }
 
+/// The order of a cancel need not wait for its owner any longer.
+void order_router::withdraw(job& one) {
+  if (one.intent == 0 || is_stopping_ || drops_cancels())
+    return;
+  one.is_doubtful = true;
+  relay_.withdraw(one.connection, one.intent);
+}
+
+/// For a cancel whose time is up. False: it is another request, or it cannot be kept; nobody was answered then.
+bool order_router::outlasts_answer(job& one, const std::string& why) {
+  const auto* cancel = std::get_if<session::cancel_order>(&one.wanted.wish);
+  if (cancel == nullptr || one.is_kept)
+    return false;
+  withdraw(one);
+  const auto known = one.intent != 0 ? at_.picture.state.ledger(one.connection)->book().find(one.intent) : std::nullopt;
+  if (known && !known->is_wanted) {
+    auto answer = session::cancel_taken(*known, why);
+    answer.executor = one.connection;
+    finish(one, {request_end::answered, std::move(answer)});
+    return true;
+  }
+  if (!keep_cancel(one.wanted.target, cancel->name))
+    return false;
+  finish(one, answer_of(request_end::unknown,
+                        fmt::format("{}: it is not known what has become of {}. {}, and goes on trying while it runs{}",
+                                    why, cancel->name,
+                                    relay_.is_gone(one.connection, one.intent)
+                                        ? "The exchange says that it is not open; this node has kept the cancel"
+                                        : "This node has kept the cancel",
+                                    without_master())));
+  return true;
+}
+
+std::string_view order_router::without_master() const {
+  return at_.has_lease() ? "" : ". No master has confirmed this node lately: `cafctl status` says why";
+}
+
 void order_router::give_up(job& one) {
   const auto name = name_in(one.wanted.wish);
   const bool is_place = std::holds_alternative<session::place_order>(one.wanted.wish);
   const auto why = one.hindrance.empty() ? "the request was too old when it was read" : one.hindrance;
-  const std::string_view without_master =
-      at_.has_lease() ? "" : ". No master has confirmed this node lately: `cafctl status` says why";
+  if (outlasts_answer(one, why.substr(0, why.find(": nothing was sent"))))
+    return;
   if (one.out_under || one.heard || one.is_doubtful || one.command > at_.out.committed() ||
       (is_place && at_.tables().claim_of(one.pool, name) != nullptr))
     finish(one, answer_of(request_end::unknown, fmt::format("{}: it is not known what has become of {}{}",
                                                             why.substr(0, why.find(": nothing was sent")),
-                                                            name.empty() ? "this" : name, without_master)));
+                                                            name.empty() ? "this" : name, without_master())));
   else
     finish(one, answer_of(request_end::unavailable, one.hindrance.empty() ? refusal_reason::expired : one.reason,
-                          fmt::format("{}: this request has sent nothing{}", why, without_master)));
+                          fmt::format("{}: this request has sent nothing{}", why, without_master())));
 }
 
 void order_router::finish(job& one, pool_answer answer) {

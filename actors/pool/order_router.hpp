@@ -1,17 +1,22 @@
 #pragma once
 
+#include "actors/pool/cancel_relay.hpp"
 #include "actors/pool/order_desk.hpp"
 
 namespace cafnode::pool {
 
 /// Takes a request from this node to the one that has its connection, or will have it, and has one outcome for it
-/// whatever happens on the way. An order can be sent on any number of times: its id makes it one.
+/// whatever happens on the way. An order can be sent on any number of times: its id makes it one. A cancel is not
+/// given up with its answer, and one that its owner does not take at once goes to the cancel_relay as well.
 class order_router {
 public:
   static constexpr std::size_t jobs_max = 2'048;
+  /// Cancels for which nobody waits any more, and for how long each is tried.
+  static constexpr std::size_t kept_cancels_max = 2'048;
+  static constexpr std::chrono::hours cancel_kept_for{1};
 
-  order_router(keeper_context& context, tenancy& sessions, order_desk& desk)
-      : at_{context}, sessions_{sessions}, desk_{desk}, ids_{context.run} {}
+  order_router(keeper_context& context, tenancy& sessions, order_desk& desk, cancel_relay& relay)
+      : at_{context}, sessions_{sessions}, desk_{desk}, relay_{relay}, ids_{context.run} {}
 
   /// Whoever waits is answered.
   ~order_router();
@@ -20,6 +25,8 @@ public:
   void ask(pool_request wanted, on_answer done);
   /// Of the cluster itself. An order goes to `preferred` if that takes it.
   void ask_own(pool_request wanted, std::string preferred, on_answer done);
+  /// Tries a cancel until the order's owner or the log has it. False: too many are kept.
+  bool keep_cancel(const std::string& target, const std::string& name);
   /// Gets on with all that can.
   void settle();
 
@@ -42,6 +49,10 @@ private:
     session::refusal_reason reason = session::refusal_reason::not_live; // of the hindrance
     base::time_point asked{};
 
+    // Of a cancel.
+    std::uint64_t intent = 0; // of its order in the log, on `connection`; 0: not known
+    bool is_kept = false;     // nobody waits for it
+
     // Of an edit.
     std::optional<std::uint64_t> edits_before{}; // of its order, when it was first routed
     std::uint64_t ticket = 0;                    // of the node of the last try
@@ -61,6 +72,9 @@ private:
   void supersede_older(const job& newer, bool is_done);
   [[nodiscard]] bool may_repeat_edit(job& one);
   void log_for_new_owner(job& one);
+  void withdraw(job& one);
+  [[nodiscard]] bool outlasts_answer(job& one, const std::string& why);
+  [[nodiscard]] std::string_view without_master() const;
   void give_up(job& one);
   static void finish(job& one, pool_answer answer);
 
@@ -79,9 +93,12 @@ private:
   keeper_context& at_;
   tenancy& sessions_;
   order_desk& desk_;
+  cancel_relay& relay_;
   base::rng ids_;
   std::map<std::uint64_t, job> jobs_;
   std::uint64_t last_ = 0;
+  std::set<std::pair<std::string, std::string>> kept_; // the targets and names of kept cancels
+  bool is_stopping_ = false;
   by_name<caf::actor> keepers_;     // of other nodes
   by_name<std::string> incumbents_; // by pool
 };

@@ -194,6 +194,7 @@ std::vector<std::pair<std::string, std::string>> order_router::holders_of(const 
 void order_router::change(job& one, const std::string& name) {
   const bool is_cancel = std::holds_alternative<session::cancel_order>(one.wanted.wish);
   const auto holders = holders_of(one, name);
+  one.intent = 0;
   if (is_shared_id(at_.picture.state, holders, name))
     return finish(one, answer_of(request_end::answered, session::refusal_reason::bad_request,
                                  fmt::format("the exchange has given the id {} to orders in several instruments: "
@@ -223,6 +224,10 @@ void order_router::change(job& one, const std::string& name) {
     return send(one, home_of(at_.tables().pools.at(one.pool).spec, name));
   const auto& [pool, connection] = holders.front();
   one.pool = pool;
+  if (is_cancel && !connection.empty()) {
+    one.connection = connection;
+    one.intent = at_.picture.state.ledger(connection)->book().number_of(name);
+  }
   if (!connection.empty())
     return is_cancel && at_.tables().connections.at(connection).node.empty() ? cancel_unowned(one, connection, name)
                                                                              : send(one, connection);
@@ -247,6 +252,7 @@ void order_router::cancel_unowned(job& one, const std::string& connection, const
   one.hindrance = no_master;
   one.is_doubtful = true; // whatever is found from now on may be the work of this
   one.command = at_.out.push(command::unwanted{connection, known->number});
+  withdraw(one);
 }
 
 /// The same wish for each part.

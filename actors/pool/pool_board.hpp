@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/pool/plan/cancel_times.hpp"
 #include "actors/pool/plan/lookout.hpp"
 #include "actors/pool/plan/venue_terms.hpp"
 #include "actors/pool/state/pool_state.hpp"
@@ -18,15 +19,19 @@ class offer_board;
 struct pool_picture {
   pool_state state{};
   lookout seen{};
-  std::vector<std::string> offered{};       // by this node
-  bool has_caught_up = false;               // the log has taken a batch of this run: all before that is known
-  base::time_point lease_until{};           // by the steady clock: after that the picture may be old
-  by_name<observe::event> calls_for_help{}; // of each pool the latest that needs a person
+  std::vector<std::string> offered{}; // by this node
+  bool has_caught_up = false;         // the log has taken a batch of this run: all before that is known
+  base::time_point lease_until{};     // by the steady clock: after that the picture may be old
+  /// Of each pool the latest event that needs a person, until one acknowledges it. Only under the board's lock.
+  mutable by_name<observe::event> calls_for_help{};
   by_name<std::chrono::milliseconds> restore_within{};                   // of the pools that this node offers
   by_name<std::shared_ptr<const orders::instrument_book>> instruments{}; // by exchange
   by_name<std::shared_ptr<session::rate_budget>> budgets{};              // this node's quotas, by account
   by_name<venue_terms> venues{};                                         // of the pools that this node offers
   by_name<std::string> hedges_held_back{}; // by pool: why the log cannot have the hedge rules of this node
+  by_name<cancel_times> cancels_timed{};   // by pool
+  /// By connection and intent: since when this node knows the order as unwanted, until it knows that it is gone.
+  std::map<std::pair<std::string, std::uint64_t>, base::time_point> unwanted{};
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return state.tables(); }
 
@@ -55,6 +60,12 @@ public:
   auto read(How how) const {
     const std::lock_guard guard{mutex_};
     return how(*shown_);
+  }
+
+  /// A person has seen the calls for help. Gives them.
+  [[nodiscard]] by_name<observe::event> take_calls_for_help() const {
+    const std::lock_guard guard{mutex_};
+    return std::exchange(shown_->calls_for_help, {});
   }
 
   /// What this node's configuration wants of pools, and how far that has come.

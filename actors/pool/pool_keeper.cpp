@@ -2,6 +2,7 @@
 
 #include "actors/egress/board.hpp"
 #include "actors/pool/bulk_canceller.hpp"
+#include "actors/pool/cancel_monitor.hpp"
 #include "actors/pool/cover_holder.hpp"
 #include "actors/pool/health_monitor.hpp"
 #include "actors/pool/hedge_announcer.hpp"
@@ -65,7 +66,11 @@ struct pool_keeper::parts {
   tenancy sessions;
   pool_master master{at};
   order_desk desk{at, sessions};
-  order_router router{at, sessions, desk};
+  cancel_relay relay{at, sessions, [this](const std::string& connection, const std::string& label) {
+                       router.keep_cancel(connection, label);
+                     }};
+  order_router router{at, sessions, desk, relay};
+  cancel_monitor overdue{at, relay};
   cover_holder cover{at, router};
   hedge_announcer hedge_rules{at};
   hedge_placer hedges{at, router, sessions};
@@ -74,8 +79,8 @@ struct pool_keeper::parts {
   offer_follower offers{at, sessions};
   key_checker logins{at, sessions};
   key_rotation rotations{at, sessions, logins, offers};
-  bulk_canceller cancels{at, router};
-  rule_writer rules{at};
+  bulk_canceller cancels{at, router, relay};
+  rule_writer rules{at, relay};
   health_monitor health{at, sessions};
 };
 
@@ -156,6 +161,7 @@ void pool_keeper::settle() {
   beats_->beat();
   parts_->offers.take_wanted();
   parts_->sessions.follow();
+  parts_->relay.settle();
   parts_->offers.show_progress();
   parts_->logins.settle();
   parts_->rotations.settle();
@@ -179,6 +185,8 @@ void pool_keeper::tick() {
   parts_->log.tick();
   parts_->is_woken->store(false); // in case that call was lost
   parts_->desk.tick();
+  parts_->relay.tick();
+  parts_->overdue.tick();
   parts_->rules.tick();
   parts_->offers.tick();
   parts_->logins.tick();
@@ -229,6 +237,8 @@ void pool_keeper::report() {
   if (log.owner.id != log_id_)
     return stop(process::make_reason(process::reason_code::peer_unavailable,
                                      "this node has let go of its log, and reads the pools anew"));
+  if (const auto guard = inputs_->board->changing(); at.picture.has_caught_up)
+    at.picture.seen.look_at_master(at.has_lease() ? log.master : std::string{});
   if (!is_due)
     return;
   auto made = report_of(*inputs_->nodes->latest(), log, inputs_->cores);
@@ -248,6 +258,7 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
   auto& at = parts_->at;
   const bool is_own = entry.node == inputs_->node;
   parts_->rules.on_applied(entry, news);
+  parts_->overdue.on_applied(news);
   parts_->master.saw(entry);
   looks_now_ |= entry.number == 0 && is_own;
   if (news.is_taken)
@@ -285,25 +296,27 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
   }
 }
 
-/// No master tells of a cluster that has none.
+/// No master tells of a cluster that has none, or of itself if it does not run the pools.
 void pool_keeper::tell_if_cut_off() {
   const auto& picture = *parts_->picture;
-  const bool is_cut_off =
-      now().steady > (picture.has_caught_up ? picture.lease_until + node_lease : begun_ + first_master_max);
+  const auto& silent = picture.seen.silent_master;
+  const bool is_cut_off = !silent.empty() || now().steady > (picture.has_caught_up ? picture.lease_until + node_lease
+                                                                                   : begun_ + first_master_max);
   if (std::exchange(is_cut_off_, is_cut_off) == is_cut_off)
     return;
   for (const auto& name : picture.offered)
     if (const auto* pool = row_of(picture.tables().pools, name);
         is_cut_off || pool == nullptr || pool->grade <= pool_grade::healthy)
-      inputs_->tell(
-          {0,
-           now(),
-           std::string{is_cut_off ? happened::degraded : happened::recovered},
-           name,
-           inputs_->node + (is_cut_off ? " does not reach a master, and places no orders" : " reaches a master again"),
-           {},
-           {}},
-          true);
+      inputs_->tell({0,
+                     now(),
+                     std::string{is_cut_off ? happened::degraded : happened::recovered},
+                     name,
+                     !silent.empty() ? "the master " + silent + " does not run the pools, so no connection fails over"
+                     : is_cut_off    ? inputs_->node + " does not reach a master, and places no orders"
+                                     : inputs_->node + " reaches a master again",
+                     {},
+                     {}},
+                    true);
 }
 
 void pool_keeper::on_stop(const caf::error& reason) {

@@ -7,6 +7,7 @@ import sys
 import time
 import traceback
 
+import conformance_cancels  # noqa: F401
 import conformance_denials  # noqa: F401
 import conformance_failures  # noqa: F401
 import conformance_lifetimes  # noqa: F401

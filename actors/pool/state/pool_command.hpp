@@ -87,7 +87,7 @@ struct split {
   std::vector<order_part> parts;
 };
 
-/// A cancel of an order whose connection nobody has.
+/// A cancel of an order whose connection nobody has. With `features::cancels_of_others`, of any order.
 struct unwanted {
   std::string connection;
   std::uint64_t intent = 0;
@@ -108,7 +108,7 @@ struct connection_report {
   bool is_live = false;
   bool is_swept = false;
   bool is_proven = false;       // and no order is in doubt
-  std::string trouble{};        // why it is not live
+  std::string trouble{};        // why it is not live; of a live one, why it can send no order
   std::uint32_t latency_us = 0; // of orders, peak EWMA; 0: not measured
   std::uint32_t mean_us = 0;    // of heartbeats
   std::uint32_t p99_us = 0;

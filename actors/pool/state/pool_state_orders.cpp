@@ -36,10 +36,33 @@ orders::order_terms against(const std::string& instrument, base::numeric size) {
   return terms;
 }
 
+bool has_conditional_rules(const pool_tables& tables) {
+  return tables.agreed_level >= orders::features::conditional_rules.level;
+}
+
+/// Orders that left ahead of the log may be found only after the halt, or after its resume.
+void halt_blocks(pool_tables& tables, const std::string& scope) {
+  if (tables.rules.halts().at(scope).keeps_orders)
+    return;
+  for (auto& [name, row] : tables.connections)
+    if (scope == risk::all_scope || scope == risk::pool_scope(row.pool))
+      row.halted_until_ms = std::max({row.halted_until_ms, row.said.block.until_ms, row.unswept.until_ms});
+}
+
+/// Whether a new owner has found this order, which its lost node sent before a halt.
+bool is_halted_stray(const connection_row& row, const orders::intent* one) {
+  return one != nullptr && one->is_wanted && one->number > row.planned && !row.unswept.instruments.empty() &&
+         row.halted_until_ms != 0 && row.unswept.from_ms <= row.halted_until_ms;
+}
+
 } // namespace
 
 orders::applied pool_state::change(const std::string& connection, const orders::command::any& what) {
   auto& kept = shelf_->ledgers.at(connection);
+  if (const auto* mark = std::get_if<orders::command::unwanted>(&what))
+    if (const auto* one = row_of(kept.book().live(), mark->intent);
+        one != nullptr && one->is_wanted && one->latest().is_known() && orders::may_live(*one))
+      news_.unwanted.emplace_back(connection, mark->intent);
   auto done = kept.apply(what);
   static_cast<void>(kept.take_touched());
   return done;
@@ -96,6 +119,11 @@ void pool_state::take(const command::record& what) {
       kept.refused =
           again->keeps_label || !book.labels().can_write(next) ? one->latest().report.label : book.labels().write(next);
     }
+  if (is_halted_stray(*row, row_of(book.live(), done.intent))) {
+    change(what.connection,
+           orders::command::unwanted{done.intent, "halted: it was sent before a halt, and found later"});
+    news_.cancelled.push_back({what.connection, what.epoch, {done.intent}});
+  }
   if (done.fill)
     count_fill(*row, std::move(*done.fill));
 }
@@ -120,7 +148,10 @@ void pool_state::take(const command::rule& what) {
   }
   if (is_.rules.version() == 0)
     stream()->use_id(is_.revision + 1);
-  const auto result = is_.rules.apply(*wanted, sender_);
+  const auto result = is_.rules.apply(*wanted, sender_, has_conditional_rules(is_));
+  if (const auto* halt = std::get_if<risk::command::halt>(&*wanted);
+      halt != nullptr && result.refusal.empty() && has_conditional_rules(is_))
+    halt_blocks(is_, halt->scope);
   news_.ruled.emplace_back(what.ticket, result.refusal);
   if (std::holds_alternative<risk::command::create_key>(*wanted))
     stream()->keep_keys([this](const std::string& key) { return is_.rules.keys().contains(key); });
@@ -148,8 +179,11 @@ void pool_state::enforce(const risk::rule_result& changed) {
 }
 
 void pool_state::take(const command::unwanted& what) {
-  if (const auto* row = row_of(is_.connections, what.connection); row != nullptr && row->node.empty())
-    change(what.connection, orders::command::unwanted{what.intent, {}});
+  const auto* row = row_of(is_.connections, what.connection);
+  if (row == nullptr || (!row->node.empty() && checked_level() < orders::features::cancels_of_others.level))
+    return;
+  if (change(what.connection, orders::command::unwanted{what.intent, {}}).changed && !row->node.empty())
+    news_.cancelled.push_back({what.connection, row->epoch, {what.intent}});
 }
 
 void pool_state::take(const command::cancel_matching& what) {

@@ -61,6 +61,16 @@ SCENARIO("one entry cancels the matching orders, but none that was placed after 
   CHECK(rig.state.order("q", "later")->is_wanted);
 }
 
+SCENARIO("any node logs the cancel of an order that another node owns, once all nodes know that") {
+  current_rig rig;
+  CHECK(rig.say(rig.others[0], command::unwanted{"q-1", 1}).cancelled.empty());
+  CHECK(rig.state.order("q", "x")->is_wanted);
+  rig.upgrade();
+  CHECK(rig.say(rig.others[0], command::unwanted{"q-1", 1}).cancelled.at(0).intents == std::vector<std::uint64_t>{1});
+  CHECK_FALSE(rig.state.order("q", "x")->is_wanted);
+  CHECK(rig.say(rig.others[1], command::unwanted{"q-1", 1}).cancelled.empty());
+}
+
 SCENARIO("an edit waits in the log for the new owner, and never undoes a later one") {
   current_rig rig;
   const auto late = rig.edit(1);

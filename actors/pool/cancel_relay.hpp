@@ -1,0 +1,85 @@
+#pragma once
+
+#include "actors/pool/plan/cancel_bound.hpp"
+#include "actors/pool/tenancy.hpp"
+#include "actors/session/relayed_cancel.hpp"
+
+namespace cafnode::pool {
+
+/// Sees to it that an unwanted order of a pool is cancelled also if its owner cannot do that: any logged-in session of
+/// the account on this node sends the cancel. An order is unwanted if this node's copy of the log says so, or if it was
+/// withdrawn here, which needs no master. Nothing is dialed, and no ledger learns from a relayed cancel: the owner
+/// alone finds out how an order has ended. It has one entry for an unsettled order at most, so the log bounds it.
+class cancel_relay {
+public:
+  /// An owner that seems well, and ends none of its oldest unwanted orders for so long, is helped.
+  static constexpr std::chrono::milliseconds owner_patience = cancel_owner_patience;
+  /// For the log or the owner to take over an order that was withdrawn here.
+  static constexpr std::chrono::milliseconds log_patience{500};
+  /// Then a cancel without an answer goes to the next session.
+  static constexpr std::chrono::milliseconds answer_patience = cancel_answer_patience;
+  /// Cancels that the sessions of this node hold for one connection at a time.
+  static constexpr std::size_t handed_max = 64;
+
+  /// The note of an order that is to be cancelled, perhaps empty; none: the order stays.
+  using reason_of = std::function<std::optional<std::string>(const std::string& pool, const orders::intent&)>;
+  /// Takes a cancel to whoever owns the connection, now or later.
+  using owner_route = std::function<void(const std::string& connection, const std::string& label)>;
+
+  cancel_relay(keeper_context& context, tenancy& sessions, owner_route tell_owner)
+      : at_{context}, sessions_{sessions}, tell_owner_{std::move(tell_owner)} {}
+
+  /// This order of the log is unwanted from now on. False: it was so already, or it is settled.
+  bool withdraw(const std::string& connection, std::uint64_t intent, std::string note = {});
+  /// Likewise for wanted orders of these connections, or of all. Gives the number of those that are new.
+  std::size_t withdraw_where(const reason_of& why, const std::vector<std::string>& connections = {});
+
+  /// Whether this unsettled order was withdrawn here; the log may not know.
+  [[nodiscard]] bool is_withdrawn(std::string_view connection, std::uint64_t intent) const;
+  /// Whether the exchange has told this node that this unsettled order is not open; the log may not know.
+  [[nodiscard]] bool is_gone(std::string_view connection, std::uint64_t intent) const;
+
+  /// A session that has just come to this node learns what was withdrawn, before it can restore an order.
+  void settle();
+  /// Hands the cancels that are due to the sessions.
+  void tick();
+
+private:
+  struct unwanted_order {
+    base::time_point since{};
+    std::optional<std::string> note{}; // none: it was not withdrawn here
+    bool is_owner_told = false;
+    bool is_over = false; // its latest attempt
+    std::string target{}; // the label and the ID that `retry` speaks of
+    session::cancel_retry retry{};
+    std::shared_ptr<session::relayed_cancel> handed{};
+    base::time_point handed_at{};
+    std::size_t turn = 0; // among the sessions
+  };
+
+  struct watched_connection {
+    std::map<std::uint64_t, unwanted_order> orders;
+    base::time_point progress_at{};
+    std::uint64_t informed_epoch = 0; // of the session on this node that knows what was withdrawn
+  };
+
+  [[nodiscard]] const unwanted_order* find(std::string_view connection, std::uint64_t intent) const;
+  [[nodiscard]] const berth* own_session(const std::string& connection) const;
+  [[nodiscard]] std::vector<caf::actor> gates_for(const std::string& connection) const;
+  [[nodiscard]] bool is_owner_able(const std::string& connection) const;
+  [[nodiscard]] orders::attempt latest_of(const std::string& connection, const orders::intent& logged) const;
+  void cancel_at(const berth& here, const std::string& label, const std::string& note) const;
+  std::size_t withdraw_unlogged(const std::string& connection, const reason_of& why);
+  void follow(const std::string& connection, watched_connection& watched);
+  void relay(const std::string& connection, watched_connection& watched);
+  void collect_result(unwanted_order& one) const;
+  void show();
+
+  keeper_context& at_;
+  tenancy& sessions_;
+  owner_route tell_owner_;
+  by_name<watched_connection> watched_;
+  by_name<std::string> unlogged_; // by label, the connection: withdrawn orders that only a session here knows
+};
+
+} // namespace cafnode::pool
