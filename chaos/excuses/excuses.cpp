@@ -44,24 +44,6 @@ constexpr std::array excuse_rows{
                "The node finds a rollback only in the exchange's lists. It misses an order that lagging lists hide, "
                "that has ended in an instrument which the copy never traded, or that the exchange refused. "
                "Bybit refuses the label of such an order a second time, and the new order stays in doubt."},
-    excuse_row{excuse::cancel_waits_for_owner, "cancel_waits_for_owner", excuse_kind::known_fault,
-               "lease_late halt_late",
-               "Only the owner of a connection cancels its orders, so cancels wait for a move, a drain or a takeover."},
-    excuse_row{excuse::cancel_waits_under_faults, "cancel_waits_under_faults", excuse_kind::known_fault,
-               "lease_late halt_late I3_cancel_late",
-               "A cancel needs a majority, a reconciled connection and a free quota. Under overlapping faults or a low "
-               "rate limit its time has no bound; the order must only be gone at the end of the run."},
-    excuse_row{excuse::lease_ends_early, "lease_ends_early", excuse_kind::known_fault, "lease_early",
-               "A strategy's lease can end before its time when nodes are lost or cut off."},
-    excuse_row{excuse::late_change_applies, "late_change_applies", excuse_kind::known_fault,
-               "halt_passed revoke_passed risk_amount risk_value risk_position risk_collar risk_stale_mark risk_rate",
-               "A change of the rules that got no answer can still take effect, and undo a halt or a limit that was "
-               "acknowledged after it."},
-    excuse_row{excuse::order_ahead_of_halt, "order_ahead_of_halt", excuse_kind::known_fault,
-               "halt_passed halt_outlived halt_late risk_amount risk_value risk_position risk_collar risk_stale_mark "
-               "risk_rate",
-               "With `durability: local`, a node that has not read a halt or a new limit sends users' orders for up to "
-               "3 s more."},
     excuse_row{excuse::hedge_passes_limits, "hedge_passes_limits", excuse_kind::known_fault, "risk_amount risk_value",
                "Hedge orders are held to no limit."},
     excuse_row{
@@ -80,7 +62,7 @@ constexpr std::array excuse_rows{
                "https://www.okx.com/docs-v5/en/#order-book-trading-trade-ws-amend-order"},
     excuse_row{excuse::remainder_refused, "remainder_refused", excuse_kind::exchange_limit, "I3_lost not_restored",
                "The exchange does not take what a loss left of an order: it is below the minimum size, or is rejected. "
-               "The node raises an alarm.",
+               "The node says so in an event.",
                "https://www.okx.com/docs-v5/en/#public-data-rest-api-get-instruments"},
     excuse_row{
         excuse::countdown_looks_like_person, "countdown_looks_like_person", excuse_kind::exchange_limit,
@@ -146,11 +128,6 @@ constexpr std::array excuse_rows{
     excuse_row{excuse::drain_waits_for_orders, "drain_waits_for_orders", excuse_kind::known_fault,
                "egress_drain_ignored",
                "A move would cancel orders with `after_loss: cancel`, so their connection stays on a drained proxy."},
-    excuse_row{
-        excuse::cancel_refused_without_owner, "cancel_refused_without_owner", excuse_kind::known_fault,
-        "cancel_refused",
-        "A pool turns a cancel away if its node reaches neither the order's owner nor the log in time. The order "
-        "stays until its user asks again."},
     excuse_row{excuse::order_lost_before_record, "order_lost_before_record", excuse_kind::known_fault,
                "end_untold not_restored",
                "With `durability: local`, an order can be sent and lost with its node before the log has it. If it "

@@ -24,11 +24,6 @@ enum class excuse : std::uint8_t {
   rollback_hidden,
 
   // Cancels, halts, leases and limits.
-  cancel_waits_for_owner,
-  cancel_waits_under_faults,
-  lease_ends_early,
-  late_change_applies,
-  order_ahead_of_halt,
   hedge_passes_limits,
   hedge_given_up,
 
@@ -61,7 +56,6 @@ enum class excuse : std::uint8_t {
   drain_waits_for_orders,
 
   // Pools, under the rules that they share with other connections.
-  cancel_refused_without_owner,
   order_lost_before_record,
   fill_event_lost_in_restart,
   refusal_unknown_to_new_owner,

@@ -24,8 +24,6 @@ struct share_row {
 constexpr std::array share_rows{
     share_row{excuse::address_weight_spent, {0, 0, 0, 220, 0}},
     share_row{excuse::cancel_lost_in_rollback, {56, 34, 16, 34, 0}},
-    share_row{excuse::cancel_refused_without_owner, {6, 10, 20, 6, 0}},
-    share_row{excuse::cancel_waits_under_faults, {200, 289, 300, 267, 181}},
     share_row{excuse::countdown_looks_like_person, {0, 0, 0, 141, 0}},
     share_row{excuse::deadline_after_clock_step, {0, 37, 12, 1, 0}},
     share_row{excuse::drain_waits_for_orders, {50, 4, 4, 4, 0}},
@@ -35,9 +33,7 @@ constexpr std::array share_rows{
     share_row{excuse::hedge_given_up, {4, 20, 0, 0, 0}},
     share_row{excuse::hedge_passes_limits, {0, 4, 4, 4, 0}},
     share_row{excuse::held_past_deadline, {0, 4, 7, 7, 0}},
-    share_row{excuse::lease_ends_early, {35, 13, 6, 8, 0}},
     share_row{excuse::memory_lost_in_rollback, {159, 161, 79, 181, 0}},
-    share_row{excuse::order_ahead_of_halt, {6, 35, 35, 20, 0}},
     share_row{excuse::order_lost_before_record, {50, 4, 4, 4, 0}},
     share_row{excuse::post_only_ends_late, {0, 2, 121, 0, 0}},
     share_row{excuse::probe_of_other_node, {50, 0, 0, 0, 0}},

@@ -57,6 +57,10 @@ constexpr std::array auth_params{
     fault_param{"code", count, "13004", "of the refusal", first_error, last_error},
     fault_param{"count", count, "0", "how many logins; 0: as long as it lasts", 0, most_times}};
 constexpr std::array status_param{fault_param{"status", count, "503", "of HTTP", 400, 599}};
+constexpr std::array<std::string_view, 4> path_words{"/", "/v5/order/realtime", "/api/v5/trade/orders-pending",
+                                                     "/fapi/v1/openOrders"};
+constexpr std::array http_error_params{
+    status_param[0], fault_param{"path", word, "/", "all, or a venue's list of open orders", 0, 0, path_words}};
 constexpr std::array reject_params{fault_param{"code", count, "10040", "of the refusal", first_error, last_error},
                                    fault_param{"count", count, "0", "how many; 0: as long as it lasts", 0, most_times}};
 
@@ -144,7 +148,7 @@ constexpr std::array all_kinds{
     fault_kind{"exchange_gap", exchange, lasts, true, true, {}, "book changes are left out"},
     fault_kind{"exchange_garble", exchange, once, true, true, garble_params, "it sends a bad frame"},
     fault_kind{"exchange_hold_orders", exchange, lasts, true, true, ms_1000, "orders wait before the engine"},
-    fault_kind{"exchange_http_error", exchange, lasts, true, true, status_param, "HTTP requests fail"},
+    fault_kind{"exchange_http_error", exchange, lasts, true, true, http_error_params, "HTTP requests fail"},
     fault_kind{"exchange_ignore_test", exchange, lasts, true, true, {}, "public/test is not answered"},
     fault_kind{"exchange_ignore_upgrade", exchange, lasts, true, true, {}, "it accepts, and never says a word"},
     fault_kind{"exchange_late_cod", exchange, lasts, true, true, ms_5000, "cancel-on-disconnect comes late"},

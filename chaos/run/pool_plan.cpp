@@ -177,6 +177,23 @@ void hold_up_edits(base::rng& chance, run_plan& plan) {
         {1ms * chance.between(2'000, plan.size.span.count()), user_act::edit, 0, each, true, 0, {}});
 }
 
+/// Nothing is wrong but cuts between nodes. Either a node is cut off just before it is asked to resume, and comes back
+/// after the next halt; or no node reaches another for longer than any strategy's lease.
+void cut_off_rules(base::rng& chance, run_plan& plan) {
+  plan.faults.clear();
+  plan.world.orders_per_second = plan.world.orders_burst = ample_rate;
+  const auto names = node_names(plan.world);
+  if (chance.chance(1, 2)) {
+    const auto node = static_cast<std::size_t>(chance.between(0, std::ssize(names) - 1));
+    const auto at = 1ms * chance.between(700, 1'500);
+    add_fault(plan, at, fault_order{"net_cut", names[node], {}, 1ms * chance.between(3'000, 5'000)});
+    return cross_changes(chance, node, at + 1ms * chance.between(0, 200), plan.trading);
+  }
+  const auto at = 1ms * chance.between(1'500, 4'000);
+  for (const auto& each : names)
+    add_fault(plan, at, fault_order{"net_cut", each, {}, 11s});
+}
+
 /// Storms get losses after the rules have changed, and a restart that finds fills in its checkpoint. Half of the
 /// runs have all the credits that they can use; the others keep their rate limits, often the default ones.
 void add_strategies(run_plan& plan) {
@@ -194,6 +211,8 @@ void add_strategies(run_plan& plan) {
   if (is_storm && chance.chance(1, 2))
     add_fault(plan, 1ms * chance.between(2'500, 5'000),
               fault_order{"kill_node", any_of(chance, node_names(world)), {}, 200ms});
+  if (is_storm && chance.chance(1, 5))
+    cut_off_rules(chance, plan);
 }
 
 /// Some come at once. In a storm a node is lost or cut off before a push, or in the middle of it.
@@ -303,6 +322,44 @@ void add_refusals(run_plan& plan) {
   add_fault(plan, at + 10ms, {"cut_link", connection});
 }
 
+/// The open orders cannot be listed for longer than a cancel may take, so no connection that breaks becomes live.
+void add_list_outage(run_plan& plan) {
+  auto chance = stream(plan.seed, "list outage");
+  const auto venue = plan.world.venue;
+  if (venue == conf::venue::deribit || has_proxies(plan.seed) || !chance.chance(1, 24))
+    return;
+  const auto* path = venue == conf::venue::bybit ? "/v5/order/realtime"
+                     : venue == conf::venue::okx ? "/api/v5/trade/orders-pending"
+                                                 : "/fapi/v1/openOrders";
+  const auto at = 1ms * chance.between(1'000, 3'000);
+  add_fault(plan, at, {"exchange_http_error", {}, {{"path", path}}, 25s});
+  add_fault(plan, at + 10ms, {"cut_link", ""});
+}
+
+/// One more fault outlasts the stated bound of a cancel, and users cancel under it: a socket is held, a gate is stuck,
+/// or one node is left.
+void add_long_outage(run_plan& plan) {
+  constexpr auto lasts = 18s;
+  auto chance = stream(plan.seed, "long outage");
+  const auto is_cut = [](const planned_fault& each) { return each.what.type == "net_cut"; };
+  if (has_proxies(plan.seed) || !plan.pushes.empty() || std::ranges::all_of(plan.faults, is_cut) ||
+      !chance.chance(1, 12))
+    return;
+  const auto at = plan.size.span - 1ms * chance.between(500, 1'500);
+  const auto connection = any_of(chance, connections_of(plan.world)).name;
+  const auto survivor = any_of(chance, node_names(plan.world));
+  const auto pick = chance.between(0, 2);
+  if (pick == 0)
+    add_fault(plan, at, {"hold_link", connection, {}, lasts});
+  if (pick == 1)
+    add_fault(plan, at, {"freeze_actor", "**/" + connection + "/order_gate", {}, lasts});
+  for (const auto& each : node_names(plan.world))
+    if (pick == 2 && each != survivor)
+      add_fault(plan, at, {"kill_node", each, {}, lasts});
+  for (std::size_t each = 0; each < 6; ++each)
+    plan.operations.push_back({at + 1ms * chance.between(0, 500), user_act::cancel, 0, each, true, 0, {}});
+}
+
 /// Other people begin when the pool's users do. One run in eight stays quiet long enough for the rules that allow a
 /// node half a minute, and has processes that write to each other; for all, that would cost several times as much.
 void add_others_and_quiet(run_plan& plan) {
@@ -325,6 +382,8 @@ void add_extras(run_plan& plan) {
     add_blackout(plan);
   if (is_storm) {
     add_refusals(plan);
+    add_list_outage(plan);
+    add_long_outage(plan);
     add_sanctions(plan);
   }
   if (has_proxies(seed))

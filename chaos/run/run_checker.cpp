@@ -60,9 +60,7 @@ std::optional<excuse> excuse_in_pool(const run_history& history, const testimony
     return excuse_if(were_all_nodes_away(*history.pool, told, found.at_us), excuse::fill_event_lost_in_restart);
   if (found.rule == "end_untold" || found.rule == "not_restored")
     return excuse_if(was_never_recorded(history, found.label), excuse::order_lost_before_record);
-  return excuse_if(found.rule == "cancel_refused" &&
-                       found.why.find("this request has sent nothing") != std::string::npos,
-                   excuse::cancel_refused_without_owner);
+  return std::nullopt;
 }
 
 /// By the rules of chaos/judge.

@@ -28,10 +28,20 @@ inline constexpr std::array pool_mutants{
                 "lets an edited order take, which was to be post-only", "flags_dropped"},
     pool_mutant{"siblings_adopted", "actors/orders/ledger_news.cpp",
                 "takes over orders that others have placed on its account", "others_touched"},
+    pool_mutant{"cancel_needs_owner", "actors/pool/cancel_relay.cpp", "lets only its owner cancel an order",
+                "cancel_late"},
+    pool_mutant{"cancel_waits_for_list", "actors/session/gate/cancel_queue.cpp",
+                "cancels an order in doubt only after a query has found it", "cancel_late"}
+        .on("bybit"),
+    pool_mutant{"unanswered_cancel_dropped", "actors/pool/order_router.cpp",
+                "gives a cancel up that has not reached its owner in time", "cancel_refused"},
     pool_mutant{"share_ignored", "actors/pool/tenancy.cpp", "spends the whole account on each node"},
     pool_mutant{"share_taken_unseen", "actors/pool/state/pool_state.cpp",
                 "gives a share away before its node has heard of that"},
     pool_mutant{"share_taken_early", "actors/pool/plan/coordinator.cpp", "gives a share away before its lease is over"},
+    pool_mutant{"cancel_share_ignored", "actors/pool/cancel_quota.cpp", "uses all cancels of the account on each node",
+                "I11_account_overdrawn"}
+        .on("bybit"),
     pool_mutant{"loss_unnoticed", "actors/pool/plan/coordinator.cpp", "waits for a lost node to come back"},
     pool_mutant{"moved_without_logout", "actors/pool/tenancy.cpp", "closes a connection that is being moved"},
     pool_mutant{"fill_uncovered", "actors/pool/state/pool_state_orders.cpp", "owes no cover for a fill"},
@@ -40,6 +50,8 @@ inline constexpr std::array pool_mutants{
                 "risk_position"},
     pool_mutant{"rate_unchecked", "actors/risk/order_check.cpp", "does not count a scope's orders and edits",
                 "risk_rate"},
+    pool_mutant{"reducing_limited", "actors/risk/order_check.cpp", "holds reduce-only orders to every limit",
+                "reducing_refused"},
     pool_mutant{"edit_unchecked", "actors/risk/order_check.cpp", "holds edits to no limit", "risk_amount"},
     pool_mutant{"restore_unchecked", "actors/risk/order_check.cpp", "holds restores to no limit", "risk_collar"},
     pool_mutant{"split_unchecked", "actors/pool/order_router_choice.cpp",
@@ -47,6 +59,18 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"halt_ignored", "actors/risk/order_check.cpp", "places orders under a halt", "halt_passed"},
     pool_mutant{"halt_cancels_nothing", "actors/risk/order_check.cpp", "lets orders rest that a halt ends",
                 "halt_outlived"},
+    pool_mutant{"old_change_applies", "actors/risk/rule_book.cpp", "lets a late resume lift a newer halt",
+                "halt_passed"}
+        .from_seed(strategy_seeds_from),
+    pool_mutant{"halt_acknowledged_early", "actors/pool/rule_writer.cpp",
+                "acknowledges a halt that a node has not read", "halt_passed"}
+        .from_seed(strategy_seeds_from),
+    pool_mutant{"halt_waits_for_master", "actors/pool/rule_writer.cpp", "cancels nothing for a halt that the log lacks",
+                "halt_needs_master"}
+        .from_seed(strategy_seeds_from),
+    pool_mutant{"lease_waits_for_master", "actors/pool/rule_writer.cpp",
+                "cancels nothing when a lease runs out without a master", "lease_needs_master"}
+        .from_seed(strategy_seeds_from),
     pool_mutant{"lost_lease_kept", "actors/pool/state/pool_state.cpp", "keeps the leases of a lost node", "lease_late"},
     pool_mutant{"lease_end_ignored", "actors/pool/state/pool_state_orders.cpp", "cancels nothing when a lease ends",
                 "lease_outlived"},
@@ -80,6 +104,14 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"spares_unbounded", "actors/pool/plan/spare_plan.cpp", "keeps more spares than the account allows",
                 "spares_exceed"}
         .from_seed(spare_seeds_from),
+    pool_mutant{"alarm_of_old_owner", "actors/session/gate/gate_core.cpp",
+                "raises an alarm about what the connection's next owner does", "alarm_unfounded"},
+    pool_mutant{"own_cancel_is_alarm", "actors/session/gate/cancel_explainer.cpp",
+                "raises an alarm for a cancel that another node has sent", "alarm_unfounded"}
+        .on("binance"),
+    pool_mutant{"obstacles_unwatched", "actors/session/obstacle_watch.cpp",
+                "calls a connection healthy that can send no order", "healthy_untrue"}
+        .on("okx"),
     pool_mutant{"okx_timer_without_permit", "actors/venues/okx/cancel_timer.cpp", "renews the timer without the lease",
                 "timer_unpermitted"}
         .on("okx"),
