@@ -1,5 +1,7 @@
 #include "gateway/client_socket.hpp"
 
+#include "gateway/rpc/params.hpp"
+
 #include <fmt/format.h>
 
 #include <vector>
@@ -194,8 +196,10 @@ void client_socket::count_fault() {
     close(close_code::policy, "too many malformed requests or failed logins");
 }
 
-std::shared_ptr<void> client_socket::open_request() {
-  return static_cast<std::size_t>(open_requests_.use_count()) > open_requests_max ? nullptr : open_requests_;
+std::shared_ptr<void> client_socket::open_request(const json& given) {
+  const auto open = static_cast<std::size_t>(open_requests_.use_count());
+  const bool is_reduce_only = open > open_requests_max && params{given}.flag("reduce_only").value_or(false);
+  return open > session::queue_cap(open_requests_max, is_reduce_only) ? nullptr : open_requests_;
 }
 
 void client_socket::log_in(const risk::strategy_key& key) {

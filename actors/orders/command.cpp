@@ -8,7 +8,7 @@ namespace cafnode::orders::command {
 
 template<class Archive>
 void fields(Archive& all, risk_evidence& of) {
-  all(of.at_ms, of.mark, of.is_inverse, of.unit_size);
+  all(of.at_ms, of.mark, of.is_inverse, of.unit_size, of.is_reducing);
 }
 
 template<class Archive>

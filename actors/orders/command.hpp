@@ -18,6 +18,7 @@ struct risk_evidence {
   std::optional<numeric> mark{}; // none: no limit needed it, or there was no fresh one
   bool is_inverse = false;       // the amount is in the quote currency
   numeric unit_size{};           // as of venues::instrument_rules
+  bool is_reducing = false;      // the exchange holds the order to reducing; needs features::reducing_orders
 };
 
 /// A user wants an order. Its number is the ledger's next.

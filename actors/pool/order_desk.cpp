@@ -54,7 +54,7 @@ std::optional<pool_answer> order_desk::why_not_now(const routed_wish& wanted, co
     return not_now(refusal_reason::not_live, name + " is changing nodes");
   // Cancels are bounded by the requests that each node has open.
   const auto* cancel = std::get_if<session::cancel_order>(&wanted.wish);
-  if (cancel == nullptr && open_.size() >= open_max)
+  if (cancel == nullptr && open_.size() >= session::queue_cap(open_max, is_reduce_only(wanted.wish)))
     return not_now(refusal_reason::too_many_requests, "too many requests wait at " + at_.inputs.node);
   if (cancel != nullptr &&
       ((here->tenure()->is_swept && here->record->gate()) || here->record->orders()->find(cancel->name)))
@@ -136,7 +136,9 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
     return answer(one, answer_of(request_end::answered, session::refusal_reason::too_many_orders,
                                  why + ": nothing was sent; cancel some first"));
   const auto request = risk::placing(pool.name, {order.id, session::terms_of(order), 0, 0, order.origin});
-  if (const auto why = claim == nullptr ? over_position(at_.picture.state, request) : std::nullopt)
+  // Whether it is held to reducing, its gate knows.
+  const bool may_reduce = order.reduce_only && at_.tables().level() >= orders::features::reducing_orders.level;
+  if (const auto why = claim == nullptr && !may_reduce ? over_position(at_.picture.state, request) : std::nullopt)
     return answer(one, *why);
   if (const auto why =
           claim == nullptr ? beyond_older_nodes(at_, pool.account, request.terms, order.amount) : std::nullopt)

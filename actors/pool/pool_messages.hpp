@@ -19,6 +19,11 @@ struct close_wish {};
 using order_wish =
     std::variant<session::place_order, session::edit_order, session::cancel_order, reconcile_wish, close_wish>;
 
+[[nodiscard]] inline bool is_reduce_only(const order_wish& wish) noexcept {
+  const auto* order = std::get_if<session::place_order>(&wish);
+  return order != nullptr && order->reduce_only;
+}
+
 /// Asked of any node's keeper; answered with a pool_answer by `until`.
 struct pool_request {
   std::string target; // a pool or one of its connections; empty: whichever has the order

@@ -18,7 +18,7 @@ mark_board::reading mark_board::ask(const instrument& which, base::time_point no
   known.last_asked = now;
   if (known.mark && now - known.set_at <= fresh_for)
     return {known.mark};
-  return {std::nullopt, now - known.first_asked < first_within};
+  return {std::nullopt, now - known.first_asked < first_within, now - known.first_asked < new_for};
 }
 
 void mark_board::set(const instrument& which, base::numeric mark, base::time_point now) {

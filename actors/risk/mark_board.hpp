@@ -16,7 +16,8 @@ namespace cafnode::risk {
 class mark_board {
 public:
   static constexpr std::chrono::seconds fresh_for{5};
-  static constexpr std::chrono::seconds first_within{2}; // an order waits so long for a new subscription
+  static constexpr std::chrono::seconds first_within{2};   // an order waits so long for a new subscription
+  static constexpr std::chrono::milliseconds new_for{300}; // a reducing order waits only so long
   static constexpr std::chrono::minutes wanted_for{10};
   static constexpr std::size_t marks_max = 2'000;
 
@@ -25,6 +26,7 @@ public:
   struct reading {
     std::optional<base::numeric> mark; // none: there is no fresh one
     bool is_coming = false;            // it was first asked for a moment ago
+    bool is_new = false;               // likewise, by `new_for`
   };
 
   /// Also keeps the instrument wanted.

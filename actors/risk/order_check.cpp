@@ -31,6 +31,11 @@ bool is_unchecked(const checked_request& request) {
          (request.kind == request_kind::restore && CAFNODE_MUTANT(restore_unchecked));
 }
 
+/// By the evidence alone, which a gate gives only once every node judges by it.
+bool is_reducing(const checked_request& request) {
+  return request.evidence && request.evidence->is_reducing && !CAFNODE_MUTANT(reducing_limited);
+}
+
 /// The first refusal that `check(scope, limits)` gives.
 template<class Check>
 verdict for_limits(const rule_book& rules, const checked_request& request, Check check) {
@@ -174,10 +179,15 @@ std::optional<checked_request> request_in(const std::string& pool, const orders:
   return request;
 }
 
-verdict check_rules(const rule_book& rules, const checked_request& request) {
-  if (auto refused = check_origin(rules, request.pool, request.origin))
+verdict check_permission(const rule_book& rules, std::string_view pool, const orders::order_origin& origin,
+                         bool is_reduce_only) {
+  if (auto refused = check_origin(rules, pool, origin))
     return refused;
-  if (auto refused = check_halts(rules, request.pool, request.origin, request.terms.reduce_only, false))
+  return check_halts(rules, pool, origin, is_reduce_only, false);
+}
+
+verdict check_rules(const rule_book& rules, const checked_request& request) {
+  if (auto refused = check_permission(rules, request.pool, request.origin, request.terms.reduce_only))
     return refused;
   return for_limits(rules, request, [&request](const std::string& scope, const scope_limits& all) -> verdict {
     const auto limit = all.of(request.terms.instrument).amount;
@@ -202,19 +212,21 @@ verdict check_prices(const rule_book& rules, const checked_request& request) {
   const auto mark = request.evidence ? request.evidence->mark : std::nullopt;
   return for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) -> verdict {
     const auto limits = all.of(request.terms.instrument);
-    if (!mark && wants_mark(limits, request))
+    if (!mark && wants_mark(limits, request) && !is_reducing(request))
       return risk_refusal{refusal_reason::stale_mark,
                           fmt::format("the limits of {} need a fresh mark price of {}, and there is none",
                                       scope_words(scope), request.terms.instrument)};
     if (auto refused =
             limits.value ? check_value(scope, *limits.value, request, mark.value_or(numeric{})) : std::nullopt)
       return refused;
-    return limits.collar ? check_collar(scope, *limits.collar, request, mark.value_or(numeric{})) : std::nullopt;
+    return limits.collar && (mark || is_market(request))
+               ? check_collar(scope, *limits.collar, request, mark.value_or(numeric{}))
+               : std::nullopt;
   });
 }
 
 verdict check_position(const rule_book& rules, const checked_request& request, const exposure_source& exposure) {
-  if (request.kind == request_kind::edit && request.growth.is_zero())
+  if (is_reducing(request) || (request.kind == request_kind::edit && request.growth.is_zero()))
     return std::nullopt;
   return for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) -> verdict {
     const auto& terms = request.terms;
@@ -233,7 +245,7 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
 }
 
 verdict check_rate(const rule_book& rules, const checked_request& request, rate_meters& rates) {
-  if (request.kind == request_kind::restore || !request.evidence)
+  if (request.kind == request_kind::restore || !request.evidence || is_reducing(request))
     return std::nullopt;
   const auto at_ms = request.evidence->at_ms;
   auto refused = for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) -> verdict {
@@ -261,16 +273,18 @@ verdict check_all(const rule_book& rules, const checked_request& request, const 
   return refused || CAFNODE_MUTANT(rate_unchecked) ? refused : check_rate(rules, request, rates);
 }
 
+verdict check_resting(const rule_book& rules, std::string_view pool, const orders::intent& one) {
+  if (auto refused = check_origin(rules, pool, one.origin); refused || CAFNODE_MUTANT(halt_cancels_nothing))
+    return refused;
+  return check_halts(rules, pool, one.origin, one.asked.reduce_only, true);
+}
+
 std::vector<orders::command::unwanted> forbidden_orders(const rule_book& rules, std::string_view pool,
                                                         const orders::ledger& book) {
   std::vector<orders::command::unwanted> cancels;
-  for (const auto& [number, one] : book.live()) {
-    auto why = one.is_wanted ? check_origin(rules, pool, one.origin) : std::nullopt;
-    if (one.is_wanted && !why && !CAFNODE_MUTANT(halt_cancels_nothing))
-      why = check_halts(rules, pool, one.origin, one.asked.reduce_only, true);
-    if (why)
+  for (const auto& [number, one] : book.live())
+    if (const auto why = one.is_wanted ? check_resting(rules, pool, one) : std::nullopt)
       cancels.push_back({number, why->note()});
-  }
   return cancels;
 }
 

@@ -51,8 +51,12 @@ using verdict = std::optional<risk_refusal>; // none: it passes
 /// The exposure of a key over all pools; of the request's pool, if `key` is empty.
 using exposure_source = std::function<orders::exposure(std::string_view key, std::string_view instrument)>;
 
-// The checks, by what each needs to know. All are pure.
+// The checks, by what each needs to know. All are pure. An order that its evidence calls reducing has no position limit
+// and no rate, and needs no mark price: without one it has no collar, and is valued at its own price.
 
+/// The key, its lease and halts: all that can stop an order which has passed the checks, and has not been sent yet.
+[[nodiscard]] verdict check_permission(const rule_book& rules, std::string_view pool,
+                                       const orders::order_origin& origin, bool is_reduce_only);
 /// The key, its lease, halts, and the size of the order.
 [[nodiscard]] verdict check_rules(const rule_book& rules, const checked_request& request);
 /// Whether `check_prices` needs a mark price in the request's evidence.
@@ -66,6 +70,9 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
 /// All of them, for whoever applies the request to a ledger in the same step.
 [[nodiscard]] verdict check_all(const rule_book& rules, const checked_request& request, const exposure_source& exposure,
                                 rate_meters& rates);
+
+/// Why this order may not rest: its key or lease is gone, or a halt ends it.
+[[nodiscard]] verdict check_resting(const rule_book& rules, std::string_view pool, const orders::intent& one);
 
 /// The cancels of the wanted orders whose key or lease is gone, or that a halt ends.
 [[nodiscard]] std::vector<orders::command::unwanted> forbidden_orders(const rule_book& rules, std::string_view pool,

@@ -46,6 +46,11 @@ struct place_order {
   orders::purpose purpose = orders::purpose::user;
 };
 
+/// The cap of a queue on the way to a gate, for a request that is reduce-only or not: others cannot fill it for those.
+[[nodiscard]] constexpr std::size_t queue_cap(std::size_t usual, bool is_reduce_only) noexcept {
+  return is_reduce_only ? usual + usual / 4 : usual;
+}
+
 /// Changes an open order. What is not given stays as it is when the edit leaves, whatever others changed meanwhile.
 /// One edit of an order waits at a time: a newer one takes its place. It waits for the budget for budget_wait_max at
 /// most, and for the rest of `waits_at_most` while its order has a request under way, is in doubt, or is lost.

@@ -41,6 +41,9 @@ struct instrument_rules {
   base::numeric unit_size{}; // where amounts count contracts: the base coin in one (inverse: the quote currency)
   std::string unusable{};    // why no order can be placed, for a person; empty: one can
 
+  /// Whether the exchange holds a reduce-only order to the position. Spot pairs and combinations have none.
+  [[nodiscard]] bool enforces_reduce_only() const noexcept { return kind == "future" || kind == "option"; }
+
   friend bool operator==(const instrument_rules&, const instrument_rules&) = default;
 };
 

@@ -93,7 +93,10 @@ template<class Order>
 std::shared_ptr<session::connection_record> order_dispatcher::route(const order_call<Order>& call) {
   const auto& name = call.target;
   auto& answer = *call.answer;
-  if (!std::is_same_v<Order, session::cancel_order> && static_cast<std::size_t>(open_.use_count()) > open_max) {
+  auto cap = open_max;
+  if constexpr (std::is_same_v<Order, session::place_order>)
+    cap = session::queue_cap(open_max, call.order.reduce_only);
+  if (!std::is_same_v<Order, session::cancel_order> && static_cast<std::size_t>(open_.use_count()) > cap) {
     answer.fail(action_fault::busy, refusal_reason::too_many_requests,
                 "too many requests wait at this node: nothing was sent");
     return nullptr;

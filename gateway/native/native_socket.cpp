@@ -114,7 +114,7 @@ private:
     }
     if (!spend(method->cost))
       return;
-    const auto open = method->is_cancel ? nullptr : open_request();
+    const auto open = method->is_cancel ? nullptr : open_request(request.params);
     const rpc_responder respond = [id = request.id, deliver = std::move(deliver), open](const rpc_reply& reply) {
       deliver(id.empty() ? std::string{} : response_text(id, reply));
     };

@@ -97,7 +97,7 @@ public:
 
   void on_message(std::string_view text) override {
     const auto request = read_shadow_request(text);
-    const auto open = is_cancel(request.method) ? nullptr : open_request();
+    const auto open = is_cancel(request.method) ? nullptr : open_request(request.params);
     const auto respond = responder_for(context().loop, request.id.empty() ? "null" : request.id,
                                        [self = weak_from_this(), open](std::string response, bool) {
                                          if (const auto socket = self.lock())

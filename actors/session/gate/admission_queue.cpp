@@ -13,6 +13,9 @@ namespace cafnode::session::gate {
 
 namespace {
 
+/// So many reducing requests may wait, however low `in_flight_max` is: a strategy closes all its positions at once.
+constexpr std::size_t reducing_waiting_min = 64;
+
 bool has_terms(const orders::intent& one, const waiting_edit& edit) {
   return edit.amount.value_or(one.amount) == one.amount && edit.price.value_or(one.price) == one.price;
 }
@@ -21,15 +24,46 @@ bool has_terms(const orders::intent& one, const waiting_edit& edit) {
 
 // -- requests ---------------------------------------------------------------------------------------------------------
 
-std::optional<order_outcome> admission_queue::why_not_taken(std::int64_t asked_ms, bool needs_room) const {
+std::optional<order_outcome> admission_queue::why_not_taken(std::int64_t asked_ms,
+                                                            std::optional<priority> needs_room) const {
   const auto& limits = core_.context.config.gate;
   // What waited for a thread that was stuck is not wanted any more.
   if (asked_ms != 0 && base::to_unix_ms(core_.now().wall) - asked_ms > limits.valid_for.count() / 2)
     return refusal_of(refusal_reason::expired,
                       "the request took too long to get here, and nobody waits for it: nothing was sent");
-  if (needs_room && core_.policy.in_flight() + line_.size() >= limits.in_flight_max)
-    return refusal_for(gate_verdict::too_many_asked);
-  return std::nullopt;
+  if (!needs_room)
+    return std::nullopt;
+  const auto is_ahead = [&](const turn& each) { return priority_of(each) <= *needs_room; };
+  const auto taken = *needs_room == priority::ordinary
+                         ? core_.policy.in_flight() + line_.size()
+                         : static_cast<std::size_t>(std::ranges::count_if(line_, is_ahead));
+  const auto room =
+      *needs_room == priority::ordinary ? limits.in_flight_max : std::max(limits.in_flight_max, reducing_waiting_min);
+  return taken >= room ? std::optional{refusal_for(gate_verdict::too_many_asked)} : std::nullopt;
+}
+
+/// A stop does not wait behind quotes that are reduce-only themselves.
+admission_queue::priority admission_queue::priority_of(const place_order& wanted) const {
+  if (!risk_.reduces(wanted.reduce_only, wanted.instrument))
+    return priority::ordinary;
+  const bool is_immediate = wanted.kind == venues::order_kind::market ||
+                            wanted.tif == venues::time_in_force::immediate_or_cancel ||
+                            wanted.tif == venues::time_in_force::fill_or_kill;
+  return is_immediate ? priority::reduces_at_once : priority::reduces;
+}
+
+admission_queue::priority admission_queue::priority_of(const turn& one) const {
+  if (const auto* order = std::get_if<new_order>(&one))
+    return priority_of(order->wanted);
+  const auto* edited = core_.find_live(std::get<std::uint64_t>(one));
+  return edited != nullptr && risk_.reduces(edited->asked.reduce_only, edited->asked.instrument) ? priority::reduces
+                                                                                                 : priority::ordinary;
+}
+
+void admission_queue::join_line(turn one) {
+  const auto own = priority_of(one);
+  const auto is_behind = [&](const turn& each) { return priority_of(each) > own; };
+  line_.insert(own == priority::ordinary ? line_.end() : std::ranges::find_if(line_, is_behind), std::move(one));
 }
 
 /// Whether this order is there by its id already; then it was answered, whatever stands against new ones now.
@@ -54,15 +88,15 @@ void admission_queue::ask(const place_order& wanted, caf::response_promise promi
         refusal_of(refusal_reason::id_taken, "the id " + wanted.id +
                                                  " is the exchange's id of an open order, so a cancel "
                                                  "could mean either: nothing was sent; take another id"));
-  auto wrong = why_not_taken(wanted.asked_ms, false);
+  auto wrong = why_not_taken(wanted.asked_ms, std::nullopt);
   wrong = wrong ? wrong : check_request(core_.context, wanted, asked);
-  wrong = wrong ? wrong : why_not_taken(0, true);
+  wrong = wrong ? wrong : why_not_taken(0, priority_of(wanted));
   if (wrong)
     return promise.deliver(std::move(*wrong));
   const auto until = asked.steady + std::min<base::duration>(wanted.waits_at_most, budget_patience());
   expires_ = std::min(expires_, until);
-  line_.emplace_back(new_order{wanted, std::move(promise), asked, until,
-                               wanted.id.empty() ? nullptr : core_.context.outside.record->show_waiting(wanted.id)});
+  join_line(new_order{wanted, std::move(promise), asked, until,
+                      wanted.id.empty() ? nullptr : core_.context.outside.record->show_waiting(wanted.id)});
   serve();
 }
 
@@ -79,7 +113,9 @@ void admission_queue::ask(const edit_order& wanted, caf::response_promise promis
         refusal_of(refusal_reason::not_found, "no open order of this connection has the id or label " + wanted.name));
   auto wrong = why_not_editable(one != nullptr ? *one : *ended);
   wrong = wrong ? wrong : check_request(core_.context, wanted, asked);
-  wrong = wrong ? wrong : why_not_taken(wanted.asked_ms, edits_.find(intent) == nullptr && is_editable(intent));
+  const bool needs_room = edits_.find(intent) == nullptr && is_editable(intent);
+  wrong = wrong ? wrong
+                : why_not_taken(wanted.asked_ms, needs_room ? std::optional{priority_of(turn{intent})} : std::nullopt);
   if (wrong || is_closed_)
     return promise.deliver(wrong.value_or(refusal_for(gate_verdict::not_live)));
   const base::duration patience = edits_in_line_.contains(intent) ? budget_patience() : order_wait_max;
@@ -166,7 +202,7 @@ void admission_queue::review(std::uint64_t intent) {
     edits_.take(intent)->answer(answer);
   } else if (is_editable(intent)) {
     if (edits_in_line_.insert(intent).second)
-      line_.emplace_back(intent);
+      join_line(intent);
     if (!edit->promises.empty())
       edit->until = std::min(edit->until, core_.now().steady + budget_patience());
     expires_ = std::min(expires_, edit->until);
@@ -198,11 +234,13 @@ gate_verdict admission_queue::admit(const turn& next, base::time_point at) {
   if (!core_.may_decide() || (tenure && !tenure->records->is_synced(tenure->stranger)))
     return gate_verdict::not_master;
   const auto lost = core_.care.due(orders::lane::orders);
-  if (core_.is_live && !is_closed_ && (!cancels_.empty() || (lost && *lost <= at)))
+  const bool reduces = priority_of(next) != priority::ordinary;
+  const bool must_yield = reduces ? cancels_.has_mass_cancel() : !cancels_.empty() || (lost && *lost <= at);
+  if (core_.is_live && !is_closed_ && must_yield)
     return gate_verdict::over_rate;
   const auto counted = order != nullptr ? charge{venues::endpoint_place, order->wanted.instrument}
                                         : core_.charge_of(venues::endpoint_edit, std::get<std::uint64_t>(next));
-  const auto verdict = core_.policy.admit_order(core_.is_live && !is_closed_, at, counted);
+  const auto verdict = core_.policy.admit_order(core_.is_live && !is_closed_, at, counted, reduces);
   // Cancels and lost orders have taken the room that it had when it came.
   return verdict == gate_verdict::too_many_asked ? gate_verdict::over_rate : verdict;
 }

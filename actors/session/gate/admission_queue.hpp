@@ -10,6 +10,9 @@ namespace cafnode::session::gate {
 /// Takes the requests of users in. Orders and edits wait in one line for the budget, behind all cancels and lost
 /// orders. With what is in flight the line holds in_flight_max requests at most. An edit whose order cannot be edited
 /// right now waits beside the line, and joins it when the order can.
+///
+/// Orders that the exchange holds to reducing, and their edits, stand at the head of the line and wait for nothing but
+/// the budget. Other requests take none of their room.
 class admission_queue {
 public:
   admission_queue(gate_core& core, commit_barrier& barrier, in_flight_table& in_flight, edit_table& edits,
@@ -40,7 +43,14 @@ private:
   /// An order, or the number of an order whose edit is in the table.
   using turn = std::variant<new_order, std::uint64_t>;
 
-  [[nodiscard]] std::optional<order_outcome> why_not_taken(std::int64_t asked_ms, bool needs_room) const;
+  /// The parts of the line, from its head.
+  enum class priority : std::uint8_t { reduces_at_once, reduces, ordinary };
+
+  [[nodiscard]] std::optional<order_outcome> why_not_taken(std::int64_t asked_ms,
+                                                           std::optional<priority> needs_room) const;
+  [[nodiscard]] priority priority_of(const place_order& wanted) const;
+  [[nodiscard]] priority priority_of(const turn& one) const;
+  void join_line(turn one);
   [[nodiscard]] bool answer_if_known(const place_order& wanted, caf::response_promise promise) const;
   [[nodiscard]] bool is_editable(std::uint64_t intent) const;
   [[nodiscard]] base::duration budget_patience() const;

@@ -62,14 +62,26 @@ bool order_restorer::is_too_small(const orders::intent& one) const {
          (left < rules->amount_min || orders::wrong_value(*rules, left, price));
 }
 
-const char* order_restorer::why_not_again(const orders::intent& one, const base::moment& at) const {
-  return is_past_its_day(core_, one, at)    ? "a loss took this day order, and its day is over"
-         : is_lost_for_long(one)            ? "it was lost too long ago to be placed again"
-         : may_be_forgotten(core_, one, at) ? "the exchange may have had this order, and forgotten who cancelled it"
-         : rollback_.is_from_before(one)
-             ? "it is from a backup or a copy of the state, and may have been cancelled since"
-         : is_too_small(one) ? "a loss took it, and what is left of it is less than the exchange takes"
-                             : nullptr;
+/// What follows from the order's own terms, or from a setting that restores nothing, needs no person.
+bool order_restorer::give_up_if_due(const orders::intent& one, const base::moment& at) {
+  const auto end = [this, number = one.number](bool needs_person, std::string_view why) {
+    const auto cause = fmt::format("{}: place a new order if it is still wanted", why);
+    needs_person ? writer_.give_up(number, cause) : writer_.drop(number, cause);
+    return true;
+  };
+  if (is_past_its_day(core_, one, at))
+    return end(false, "a loss took this day order, and its day is over");
+  if (is_lost_for_long(one)) {
+    // A strategy's key has its own limit, since the strategy prefers to quote anew.
+    const auto limit = risk_.restore_within(one);
+    return end(limit.count() != 0 && limit == core_.context.config.gate.restore_within,
+               "it was lost too long ago to be placed again");
+  }
+  if (may_be_forgotten(core_, one, at))
+    return end(true, "the exchange may have had this order, and forgotten who cancelled it");
+  if (rollback_.is_from_before(one))
+    return end(true, "it is from a backup or a copy of the state, and may have been cancelled since");
+  return is_too_small(one) && end(false, "a loss took it, and what is left of it is less than the exchange takes");
 }
 
 void order_restorer::place_lost() {
@@ -77,8 +89,9 @@ void order_restorer::place_lost() {
   while (auto task = core_.care.next(orders::lane::orders, core_.book(), core_.now())) {
     const auto at = core_.now();
     const auto* lost = core_.find_live(task->intent);
-    if (const auto* why = lost != nullptr ? why_not_again(*lost, at) : nullptr) {
-      writer_.give_up(task->intent, fmt::format("{}: place a new order if it is still wanted", why));
+    // Without its lease, a node of a pool may have a successor that has placed the order again.
+    const bool is_replaceable = context.outside.tenure && !core_.may_decide();
+    if (lost != nullptr && !is_replaceable && give_up_if_due(*lost, at)) {
       core_.care.answered(*task, {}, core_.book(), at);
       continue;
     }
@@ -99,8 +112,9 @@ void order_restorer::place_lost() {
       continue;
     }
     const bool held = context.outside.record->orders_held() || !context.orders->records().trouble().empty();
-    if (held || core_.policy.admit_order(true, at.steady, core_.charge_of(venues::endpoint_place, task->intent)) !=
-                    gate_verdict::pass)
+    const bool reduces = lost != nullptr && risk_.reduces(lost->asked.reduce_only, lost->asked.instrument);
+    const auto counted = core_.charge_of(venues::endpoint_place, task->intent);
+    if (held || core_.policy.admit_order(true, at.steady, counted, reduces) != gate_verdict::pass)
       return core_.care.put_back(*task, at.steady + core_.policy.order_wait(at.steady));
     place_again(std::move(*task), at);
   }
@@ -121,7 +135,7 @@ std::optional<waiting_edit> order_restorer::amend(std::uint64_t intent) {
 }
 
 void order_restorer::refuse_restore(const orders::errand& task, const risk::risk_refusal& why, waiting_edit edit) {
-  writer_.give_up(task.intent, why.note() + "; a loss took this order, and it is not placed again");
+  writer_.drop(task.intent, why.note() + "; a loss took this order, and it is not placed again");
   core_.care.answered(task, {}, core_.book(), core_.now());
   edit.answer(refusal_of(refusal_reason::cancelled, "a loss took this order, and it is not placed again: " + why.text));
 }
@@ -165,10 +179,9 @@ void order_restorer::on_placed_again(const orders::errand& task, const std::stri
       answer.order.state = venues::order_state::unknown;
       answer.text = "the lost order has the new terms, and is placed as soon as it can be; for now: " + answer.text;
     } else if (answer.sent == was_sent::yes) {
-      answer.reason = refusal_reason::cancelled;
       answer.order.state = venues::order_state::cancelled;
       answer.text = "a loss took this order, and the exchange does not take it again: " + answer.text;
-      core_.context.notify(fact::order_alarm{label, {}}, core_.now(), answer.text);
+      writer_.tell_refused_restore({label, {}}, std::exchange(answer.reason, refusal_reason::cancelled), answer.text);
     }
   } else if (const auto* one = core_.find_live(task.intent);
              answer.outcome == outcome::done && one != nullptr && label == task.what.label &&

@@ -26,6 +26,13 @@ risk::checked_request risk_check::restoring(const orders::intent& one) const {
   return risk::restoring(pool(), one);
 }
 
+bool risk_check::reduces(bool is_reduce_only, std::string_view instrument) const {
+  const auto& instruments = core_.context.outside.instruments;
+  const auto table = is_reduce_only && instruments ? instruments->table() : nullptr;
+  const auto* listed = table ? table->find(instrument) : nullptr;
+  return listed != nullptr && listed->enforces_reduce_only();
+}
+
 bool risk_check::add_evidence(const risk::rule_book& rules, risk::checked_request& request) const {
   if (rules.limits().empty())
     return false;
@@ -38,11 +45,13 @@ bool risk_check::add_evidence(const risk::rule_book& rules, risk::checked_reques
                                                               {},
                                                               listed != nullptr && listed->is_inverse,
                                                               listed != nullptr ? listed->unit_size : base::numeric{}});
+  evidence.is_reducing = reduces(request.terms.reduce_only, request.terms.instrument) &&
+                         context.can_write(orders::features::reducing_orders);
   if (!risk::needs_mark(rules, request))
     return false;
   const auto read = context.outside.risk->marks().ask({context.config.exchange, request.terms.instrument}, now.steady);
   evidence.mark = read.mark;
-  return read.is_coming;
+  return evidence.is_reducing ? read.is_new : read.is_coming;
 }
 
 risk_check::preview risk_check::look(risk::checked_request request) const {
@@ -60,9 +69,11 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
   const bool is_coming = add_evidence(*rules, request);
   const bool lacks_instruments = outside.instruments && !outside.instruments->table();
   auto refused = risk::check_prices(*rules, request);
-  const bool may_wait = refused && (refused->reason == refusal_reason::stale_mark
-                                        ? is_coming
-                                        : refused->reason == refusal_reason::limit_value && lacks_instruments);
+  if (!refused) // a reducing order waits a moment for its collar
+    return {{}, is_coming};
+  const bool may_wait = refused->reason == refusal_reason::stale_mark
+                            ? is_coming || (request.terms.reduce_only && lacks_instruments)
+                            : refused->reason == refusal_reason::limit_value && lacks_instruments;
   return {std::move(refused), may_wait};
 }
 

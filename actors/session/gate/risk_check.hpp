@@ -33,6 +33,9 @@ public:
                                               std::optional<base::numeric> price) const;
   [[nodiscard]] risk::checked_request restoring(const orders::intent& one) const;
 
+  /// Whether the exchange holds such an order to reducing. False while its instrument is not known.
+  [[nodiscard]] bool reduces(bool is_reduce_only, std::string_view instrument) const;
+
   /// Before any budget is taken. Counts nothing.
   [[nodiscard]] preview look(risk::checked_request request) const;
   /// Right before the request is written down.
@@ -43,7 +46,7 @@ public:
 
 private:
   [[nodiscard]] const std::string& pool() const;
-  /// True: a mark price is missing and will soon be there.
+  /// True: a mark price is missing, and is worth waiting for.
   bool add_evidence(const risk::rule_book& rules, risk::checked_request& request) const;
 
   const gate_core& core_;

@@ -1,3 +1,4 @@
+#include "actors/pool/state/outbox.hpp"
 #include "tests/actors/pool/strategy_rig.hpp"
 
 #include <doctest/doctest.h>
@@ -84,10 +85,86 @@ TEST_CASE_FIXTURE(strategy_rig, "a checkpoint keeps a key's position, open order
   CHECK(verdict_in(write("q-2", keyed("fast", 1))) == "limit_rate");
 }
 
+TEST_CASE_FIXTURE(strategy_rig, "the log refuses a late resume once every node can compute that, and not before") {
+  const auto is_late_resume_taken = [this] {
+    rule(risk::command::halt{"all"});
+    const risk::command::resume late{"all", state.tables().rules.version()};
+    rule(risk::command::halt{"all"});
+    restart_from_checkpoint();
+    rule(late);
+    return state.tables().rules.halts().empty();
+  };
+  CHECK(is_late_resume_taken());
+  upgrade();
+  CHECK_FALSE(is_late_resume_taken());
+}
+
+TEST_CASE_FIXTURE(strategy_rig, "an order that left ahead of the log before a halt is cancelled when it is found") {
+  upgrade();
+  const auto owner = row("q-1").node;
+  const auto report_block = [&](std::int64_t from_ms) {
+    say(owner, command::connection_report{
+                   .connection = "q-1", .epoch = row("q-1").epoch, .block = {from_ms, from_ms + 3'000, {"BTC"}}});
+  };
+  report_block(10'000);
+  rule(risk::command::halt{"pool:q"});
+  rule(risk::command::resume{"pool:q"});
+  bool is_from_before = true;
+  SUBCASE("its owner is lost at once") {}
+  SUBCASE("its owner has traded on since the resume") {
+    report_block(20'000);
+    is_from_before = false;
+  }
+  decree(command::assign{"q-1", row("q-1").epoch, owner, move_cause::lost});
+  const auto& book = state.ledger("q-1")->book();
+  venues::order_report found;
+  found.order_id = found.label = book.labels().write({row("q-1").traits.birth_ms, 5, 1, 1});
+  found.instrument = "BTC";
+  found.amount = found.price = whole(100);
+  found.state = venues::order_state::open;
+  const auto news = write("q-1", orders::command::reported{found});
+  REQUIRE(book.live().size() == 1);
+  CHECK(book.live().begin()->second.is_wanted != is_from_before);
+  CHECK(news.cancelled.empty() != is_from_before);
+}
+
+TEST_CASE("a command that is withdrawn is not sent again, and those beside it are") {
+  outbox out{"a1", 1};
+  const command::rule resume{1, risk::written(risk::command::any{risk::command::resume{"all"}})};
+  out.push(resume);
+  REQUIRE(out.next(0, {}));
+  out.taken(1, {});
+  out.push(resume);
+  const auto place = out.push(resume);
+  REQUIRE(out.next(0, {}));
+  out.withdraw(place);
+  out.send_again();
+  const auto again = read_batch(out.next(0, {}).value()).value();
+  CHECK(std::holds_alternative<command::rule>(again.commands.at(0)));
+  CHECK(std::holds_alternative<command::sign>(again.commands.at(1)));
+}
+
 TEST_CASE_FIXTURE(strategy_rig, "the sender of a rule learns why it was refused") {
   const auto news = rule(risk::command::halt{"key:nobody"});
   CHECK(news.ruled.at(0).first == 7);
   CHECK(news.ruled.at(0).second == "no key has the name nobody");
+}
+
+TEST_CASE_FIXTURE(strategy_rig, "the log lets a reduce-only order pass a limit only by the evidence in its record") {
+  rule(position_150);
+  auto closing = keyed("plain", 200);
+  closing.terms.reduce_only = true;
+  CHECK(verdict_in(write("q-1", closing)) == "limit_position"); // as an older node judges it
+  closing.id = orders::keyed_id("reducing", "maker");
+  closing.evidence->is_reducing = true;
+  CHECK(verdict_in(write("q-1", closing)) == "passes");
+}
+
+TEST_CASE_FIXTURE(strategy_rig, "an entry tells once of each resting order that it makes unwanted") {
+  rest("q-1", "bid");
+  const auto news = rule(risk::command::halt{"key:maker"});
+  CHECK(news.unwanted == decltype(news.unwanted){{"q-1", intent_of("bid").number}});
+  CHECK(write("q-1", orders::command::unwanted{intent_of("bid").number, {}}).unwanted.empty());
 }
 
 } // namespace cafnode::pool

@@ -215,4 +215,39 @@ TEST_CASE_FIXTURE(check_fixture,
   CHECK(forbidden_orders(rules, "q", book)[0].intent == 2);
 }
 
+TEST_CASE_FIXTURE(check_fixture, "an order that the exchange holds to reducing has no position limit and no rate") {
+  accept(rules, command::set_limits{"key:maker", {}, {.position = dec("5")}, 1});
+  auto closing = sell("9");
+  closing.terms.reduce_only = true;
+  CHECK(check(closing) == "limit_position"); // the flag alone, as on spot or beside an older node
+  closing.evidence->is_reducing = true;
+  for (const auto kind : {request_kind::place, request_kind::edit, request_kind::restore, request_kind::place}) {
+    closing.kind = kind;
+    CHECK(check(closing) == "passes");
+  }
+  CHECK(check(buy("1")) == "passes"); // they have used none of the rate
+  CHECK(check(buy("1")) == "limit_rate");
+  CHECK(check(closing) == "passes");
+}
+
+TEST_CASE_FIXTURE(check_fixture, "a reducing order needs no mark price, and obeys a fresh one, its size and a halt") {
+  limit({.amount = dec("50"), .value = dec("1000"), .collar = dec("2")});
+  const auto closing = [](std::string_view amount, std::string_view price, bool has_mark) {
+    auto made = sell(amount, price);
+    made.terms.reduce_only = made.evidence->is_reducing = true;
+    made.terms.kind = price == "0" ? venues::order_kind::market : venues::order_kind::limit;
+    if (!has_mark)
+      made.evidence->mark.reset();
+    return made;
+  };
+  CHECK(check(closing("1", "90", true)) == "limit_collar");
+  CHECK(check(closing("1", "90", false)) == "passes");
+  CHECK(check(closing("20", "0", true)) == "limit_value");
+  CHECK(check(closing("20", "0", false)) == "passes");
+  CHECK(check(closing("20", "90", false)) == "limit_value");
+  CHECK(check(closing("51", "0", false)) == "limit_amount");
+  accept(rules, command::halt{"all"});
+  CHECK(check(closing("1", "100", true)) == "halted");
+}
+
 } // namespace cafnode::risk
