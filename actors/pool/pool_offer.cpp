@@ -117,7 +117,9 @@ venue_terms venue_terms_of(const pool_offer& offer) {
           venue.orders.has_cancel_timer && exchange.cancel_on_disconnect ? exchange.cancel_after
                                                                          : std::chrono::milliseconds{},
           venue.orders.list_gap,
-          venue.proof.cancels_absent};
+          venue.proof.cancels_absent,
+          offer.spec.limits.rules,
+          1000 * (100 - exchange.rate.use_percent) / exchange.rate.use_percent};
 }
 
 } // namespace cafnode::pool

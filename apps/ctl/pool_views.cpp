@@ -187,6 +187,10 @@ std::string pool_text(const value& pool, const look& how) {
   out +=
       fmt::format("orders    {}, durability {}, after a loss {}, cover {}{}\n", at("/strategy"), at("/durability"),
                   at("/after_loss"), at("/cover"), at("/cover") == "none" ? "" : " (" + at("/cover_owed") + " held)");
+  if (const auto bound_ms = count_at(pool, "/cancel_bound_ms"); bound_ms != 0) // an older node states none
+    out += fmt::format("cancels   an unwanted order is gone within {:.1f} s, while a node that knows of it has a\n"
+                       "          logged-in session and the exchange answers\n",
+                       static_cast<double>(bound_ms) / 1000);
   if (at("/predict") != "-") // an older node has no forecasts
     out += "predict   " + at("/predict") + ", on this node\n";
   if (count_at(pool, "/spares_max") != 0)

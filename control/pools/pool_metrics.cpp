@@ -1,5 +1,6 @@
 #include "control/pools/pool_metrics.hpp"
 
+#include "actors/pool/plan/cancel_bound.hpp"
 #include "actors/pool/plan/node_selector.hpp"
 #include "control/pools/hedge_summary.hpp"
 #include "control/pools/pool_summary.hpp"
@@ -45,18 +46,33 @@ void add_forecast_readings(observe::registry& to, const pool::pool_tables& table
                        [value = static_cast<double>(each.seconds_left)] { return value; });
 }
 
+void add_cancel_readings(observe::registry& to, const pool::pool_picture& picture, const pool::pool_spec& pool) {
+  using seconds = std::chrono::duration<double>;
+  const seconds bound = pool::cancel_bound(picture.state, pool, picture.terms_of(pool.name));
+  to.add_reading(observe::metric::pool_cancel_bound, {pool.name}, [bound] { return bound.count(); });
+  const pool::cancel_times none;
+  const auto* found = pool::row_of(picture.cancels_timed, pool.name);
+  const auto& times = found != nullptr ? *found : none;
+  to.add_reading(observe::metric::pool_cancels_overdue, {pool.name},
+                 [count = static_cast<double>(times.overdue())] { return count; });
+  const observe::histogram_figures gone{{times.counts().begin(), times.counts().end()}, seconds{times.sum()}.count()};
+  to.add_histogram_reading(observe::metric::pool_cancel, {pool.name}, [gone] { return gone; });
+}
+
 } // namespace
 
 void renew_pool_metrics(observe::registry& to, const node_views& views) {
   namespace metric = observe::metric;
   to.forget_readings({&metric::pool_connections, &metric::pool_response, &metric::pool_bound, &metric::pool_fitness,
-                      &metric::pool_hedge, &metric::pool_hedge_stuck, &metric::pool_forecast});
+                      &metric::pool_hedge, &metric::pool_hedge_stuck, &metric::pool_forecast, &metric::pool_cancel,
+                      &metric::pool_cancel_bound, &metric::pool_cancels_overdue});
   const auto log = views.master->latest();
   views.pools->read([&](const pool::pool_picture& picture) {
     for (const auto& [name, pool] : picture.tables().pools) {
       const auto put = [&to, &name = name](const observe::metric_spec& spec, const std::string& label, double value) {
         to.add_reading(spec, {name, label}, [value] { return value; });
       };
+      add_cancel_readings(to, picture, pool.spec); // also without a master
       const auto how = health_of(picture, pool, views.clock->now().steady);
       if (how.state == "unknown" || how.total == 0)
         continue;

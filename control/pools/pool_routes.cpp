@@ -1,4 +1,5 @@
 #include "actors/pool/offer_board.hpp"
+#include "actors/pool/plan/cancel_bound.hpp"
 #include "actors/pool/plan/coordinator.hpp"
 #include "control/api_call.hpp"
 #include "control/json_writer.hpp"
@@ -27,6 +28,7 @@ std::string_view state_word(const pool::connection_row& row, base::duration age,
          : !row.heir.empty()           ? "moving"
          : row.is_starting && has_hope ? "starting"
          : !row.said.is_live           ? "failed"
+         : !row.is_healthy()           ? "blocked"
          : row.said.is_swept           ? "live"
                                        : "sweeping";
 }
@@ -49,9 +51,7 @@ void write_members(json_writer& out, const pool_picture& picture, const pool::po
         .field("region", node != nullptr ? node->is.region : "");
     out.field("for_ms", age / std::chrono::milliseconds{1});
     out.field("epoch", row->epoch).field("from", row->before).field("to", row->heir).field("why", row->why);
-    out.field("trouble", row->node.empty()   ? row->hindrance
-                         : row->said.is_live ? ""
-                                             : row->said.trouble)
+    out.field("trouble", row->node.empty() ? row->hindrance : row->said.trouble)
         .field("order_latency_us", row->said.latency_us);
     out.field("queue_wait_us", node != nullptr ? node->said.wait_of(name) : 0);
     out.field("ends_with_session", pool::orders_bound_to(picture.state, name));
@@ -169,6 +169,9 @@ void write_pool(json_writer& out, const node_views& views, const pool_picture& p
   write_members(out, picture, pool);
   out.field("orders_outlive_node", picture.terms_of(pool.name).adopts);
   out.field("cancel_after_ms", picture.terms_of(pool.name).cancel_after.count());
+  const auto* timed = pool::row_of(picture.cancels_timed, pool.name);
+  out.field("cancel_bound_ms", pool::cancel_bound(picture.state, pool, picture.terms_of(pool.name)).count())
+      .field("cancels_overdue", timed != nullptr ? timed->overdue() : 0);
   write_hedges(out, picture, pool);
   write_losses(out, losses);
   write_candidates(out, picture, pool);

@@ -25,7 +25,7 @@ std::string version_trouble(const pool::pool_tables& tables, const pool::node_ro
 
 pool_health health_of(const pool::pool_picture& picture, const pool::pool_row& pool, base::time_point now) {
   pool_health sum{{}, pool.spec.count};
-  std::uint64_t all_us = 0, measured = 0;
+  std::uint64_t all_us = 0, measured = 0, live = 0;
   for (const auto& [name, row] : picture.tables().connections) {
     if (row.pool != pool.spec.name)
       continue;
@@ -33,18 +33,23 @@ pool_health health_of(const pool::pool_picture& picture, const pool::pool_row& p
       sum.open += book.open_count();
       sum.in_doubt += book.doubt_count();
     });
-    sum.healthy += row.said.is_live && row.number <= sum.total ? 1 : 0;
+    live += row.said.is_live && row.number <= sum.total ? 1 : 0;
+    sum.healthy += row.is_healthy() && row.number <= sum.total ? 1 : 0;
     all_us += row.said.mean_us;
     measured += row.said.mean_us != 0 ? 1 : 0;
     sum.p99_us = std::max(sum.p99_us, row.said.p99_us);
   }
   sum.mean_us = static_cast<std::uint32_t>(all_us / std::max<std::uint64_t>(measured, 1));
+  const bool is_stalled = !picture.seen.silent_master.empty() || picture.tables().lacks_second_region(pool.spec);
   sum.state = now >= picture.lease_until                 ? "unknown"
               : sum.total == 0                           ? "removed"
-              : sum.healthy == sum.total                 ? "healthy"
+              : sum.healthy == sum.total && !is_stalled  ? "healthy"
               : pool.grade == pool::pool_grade::starting ? "starting"
-              : sum.healthy == 0                         ? "down"
+              : live == 0                                ? "down"
                                                          : "degraded";
+  // During a planned move the master's grade stays, and orders wait for the new owner.
+  sum.can_trade = now < picture.lease_until && sum.total != 0 && !is_stalled &&
+                  (sum.healthy != 0 || (live == 0 && pool.grade == pool::pool_grade::healthy));
   return sum;
 }
 
@@ -99,12 +104,24 @@ std::vector<std::string> troubles_of(const pool::pool_picture& picture, const po
   for (const auto& [name, sight] : picture.seen.nodes)
     if (const auto* said = pool::row_of(sight.proxies, pool.name); said != nullptr && said->is_banned)
       all.push_back(fmt::format("the exchange has banned an address of {0}: see `cafctl --node {0} egress ls`", name));
-  if (pool.rules.durability == conf::pool_durability::global && has_node.size() < 2)
+  for (const auto& [name, row] : picture.tables().connections)
+    if (row.pool == pool.name && row.said.is_live && !row.is_healthy())
+      all.push_back(fmt::format("{} on {} can send no order: {}", name, row.node, row.said.trouble));
+  if (const auto& master = picture.seen.silent_master; !master.empty())
+    all.push_back(
+        fmt::format("the master {0} does not run the pools, so no connection fails over. If it is of an older "
+                    "release, stop or upgrade it; else `cafctl master transfer`",
+                    master));
+  if (picture.tables().lacks_second_region(pool))
     all.emplace_back("its durability is global, and one region is left: no order leaves");
   if (const auto* failed = pool::row_of(picture.calls_for_help, pool.name);
       failed != nullptr && picture.seen.now - failed->at.steady < std::chrono::hours{1})
-    all.push_back(fmt::format("{} within the last hour, look at `cafctl position ls`; {} min ago: {}", failed->kind,
-                              (picture.seen.now - failed->at.steady) / std::chrono::minutes{1}, failed->cause));
+    all.push_back(
+        fmt::format("{} within the last hour, look at `cafctl position ls`, then `cafctl alarm ack`; {} min ago: {}",
+                    failed->kind, (picture.seen.now - failed->at.steady) / std::chrono::minutes{1}, failed->cause));
+  if (const auto* times = pool::row_of(picture.cancels_timed, pool.name); times != nullptr && times->overdue() != 0)
+    all.push_back(fmt::format("cancels are overdue, {} now: these orders may still trade; cancel them at the exchange",
+                              times->overdue()));
   for (const auto& region : pool.rules.regions)
     if (!has_node[region])
       all.push_back("no node runs in its region " + region);

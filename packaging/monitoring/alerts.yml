@@ -62,6 +62,10 @@ groups:
         expr: max by (job, pool, instrument) (caf_node_pool_hedge_stuck) > 0
         labels: {severity: critical}
         annotations: {summary: "Fills of {{ $labels.instrument }} in {{ $labels.pool }} are not hedged."}
+      - alert: CafNodeCancelOverdue
+        expr: max by (job, pool) (caf_node_pool_cancels_overdue) > 0
+        labels: {severity: critical}
+        annotations: {summary: "Unwanted orders of {{ $labels.pool }} may still trade."}
       - alert: CafNodeTradingHalted
         expr: max by (job) (caf_node_halts) > 0
         labels: {severity: warning}

@@ -241,6 +241,18 @@ inline const metric_spec pool_response{
     metric_kind::gauge, "caf_node_pool_response_seconds", "Round trips: avg, p99.", {"pool", "of"}, {}};
 inline const metric_spec pool_bound{
     metric_kind::gauge, "caf_node_pool_bound_seconds", "After a loss: proven, live_again.", {"pool", "until"}, {}};
+inline const metric_spec pool_cancel{metric_kind::histogram,
+                                     "caf_node_pool_cancel_seconds",
+                                     "From a cancel, a halt or the end of a lease until the order is known to be gone.",
+                                     {"pool"},
+                                     {0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 20, 60, 120, 300}};
+inline const metric_spec pool_cancel_bound{metric_kind::gauge,
+                                           "caf_node_pool_cancel_bound_seconds",
+                                           "The stated bound of that time, for the orders that are open now.",
+                                           {"pool"},
+                                           {}};
+inline const metric_spec pool_cancels_overdue{
+    metric_kind::gauge, "caf_node_pool_cancels_overdue", "Unwanted orders that have passed that bound.", {"pool"}, {}};
 inline const metric_spec pool_fitness{
     metric_kind::gauge, "caf_node_pool_fitness", "Of a node for a pool, 0 to 1.", {"pool", "member"}, {}};
 inline const metric_spec pool_forecast{metric_kind::gauge,

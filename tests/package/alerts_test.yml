@@ -152,6 +152,17 @@ tests:
             exp_annotations: {summary: "Fills of BTCUSDT in quotes are not hedged."}
   - interval: 1m
     input_series:
+      - series: caf_node_pool_cancels_overdue{job="caf-node",instance="a",pool="quotes"}
+        values: 0 0 2
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodeCancelOverdue}
+      - eval_time: 2m
+        alertname: CafNodeCancelOverdue
+        exp_alerts:
+          - exp_labels: {job: caf-node, pool: quotes, severity: critical}
+            exp_annotations: {summary: "Unwanted orders of quotes may still trade."}
+  - interval: 1m
+    input_series:
       - series: caf_node_halts{job="caf-node",instance="a"}
         values: 0 0 1
       - series: caf_node_halts{job="caf-node",instance="b"}

@@ -16,10 +16,12 @@ inline constexpr std::string_view assigned = "connection_assigned", lost = "conn
                                   degraded = "pool_degraded", recovered = "pool_recovered", cover_held = "cover_held",
                                   cover_ended = "cover_ended", cover_failed = "cover_failed",
                                   orders_given_up = "orders_given_up", forecast_raised = "forecast_raised",
-                                  forecast_cleared = "forecast_cleared", record_set_aside = "record_set_aside";
+                                  forecast_cleared = "forecast_cleared", record_set_aside = "record_set_aside",
+                                  cancel_overdue = "cancel_overdue";
 inline constexpr std::array kinds{
-    assigned,   lost,        replaced,     replacement_failed, moved,           degraded,         recovered,
-    cover_held, cover_ended, cover_failed, orders_given_up,    forecast_raised, forecast_cleared, record_set_aside};
+    assigned,      lost,        replaced,     replacement_failed, moved,           degraded,         recovered,
+    cover_held,    cover_ended, cover_failed, orders_given_up,    forecast_raised, forecast_cleared, record_set_aside,
+    cancel_overdue};
 
 /// Nothing but a person can mend these.
 [[nodiscard]] constexpr bool needs_person(std::string_view kind) noexcept {
@@ -48,6 +50,7 @@ struct pool_news {
   bool is_taken = false;
   std::vector<kept_record> kept;
   std::vector<cancelled_orders> cancelled;
+  std::vector<std::pair<std::string, std::uint64_t>> unwanted; // connection and intent: it rested until now
   std::vector<orders::told_fill> fills;
   std::vector<observe::event> events;                       // without their times
   std::vector<std::pair<std::uint64_t, std::string>> ruled; // by ticket: why a rule was not changed; empty: it was

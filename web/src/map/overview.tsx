@@ -1,5 +1,5 @@
 import type {ComponentChildren, VNode} from "preact";
-import {killNode} from "../actions/catalogue";
+import {acknowledgeAlarms, killNode} from "../actions/catalogue";
 import {ActionButton} from "../actions/dialog";
 import {stream} from "../api/stream";
 import type {Cluster, Dashboard, NodeEvent} from "../api/types";
@@ -11,12 +11,12 @@ import {Problem} from "../parts/data_table";
 import {linkTo} from "../route";
 import {useStrategies} from "../strategies/halts";
 import {haltSentence} from "../strategies/rules";
-import {orderTotals, problemsOf} from "./problems";
+import {hasAlarm, orderTotals, problemsOf} from "./problems";
 
 const NEWS_KINDS =
   "role_changed,node_changed,cluster_alarm,connection_lost,replaced,connection_moved," +
   "replacement_failed,pool_degraded,pool_recovered,orders_given_up,cover_failed,halted,resumed,key_revoked," +
-  "record_set_aside," +
+  "record_set_aside,cancel_overdue," +
   "egress_banned,egress_exhausted,egress_recovered,egress_list_failed,forecast_raised";
 
 /** A node that starts is unreachable for a moment, which is no news. */
@@ -145,6 +145,9 @@ export function Overview({dashboard}: {dashboard: Dashboard}): VNode {
         <Problem key={text} text={text} />
       ))}
       {problems.length > 5 && <p class="muted">and {problems.length - 5} more</p>}
+      {dashboard.nodes.filter(hasAlarm).map(({name}) => (
+        <ActionButton key={name} action={acknowledgeAlarms(name)} label={`Acknowledge on ${name}`} />
+      ))}
       {problems.length === 0 && <p class="good">All nodes are up, and all connections are live.</p>}
       <Invitation dashboard={dashboard} />
       <h3>
