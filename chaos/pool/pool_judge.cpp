@@ -144,11 +144,6 @@ private:
       if ((wish.cancel == last_word::done || wish.cancel == last_word::no_such) &&
           (one->lives() || one->over_us > wish.cancelled_us))
         blame("I3_lives_after_cancel", &wish, wish.cancelled_us, "its user was told that it is gone", wrong_proof);
-      // An order that never ends breaks `I3_lives_after_cancel`.
-      if (wish.cancel == last_word::promised && one->over_us > wish.cancelled_us + told_.limits.travel_us)
-        blame("I3_cancel_late", &wish, wish.cancelled_us,
-              fmt::format("it ended {} ms after its cancel was promised", (one->over_us - wish.cancelled_us) / 1000),
-              excuse::cancel_waits_under_faults);
     }
   }
 

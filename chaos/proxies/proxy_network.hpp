@@ -33,6 +33,9 @@ public:
   /// Begins a kill, stall, lag or late delivery on the proxy of that index. Returns what ends it.
   [[nodiscard]] std::function<void()> strike(proxy_fault_kind kind, std::size_t proxy, base::duration delay);
 
+  /// Whether the proxy of that ID carries nothing now.
+  [[nodiscard]] bool is_stalled(std::string_view id) { return !id.empty() && find(id).condition.stalls > 0; }
+
   [[nodiscard]] proxy_history& history() noexcept { return history_; }
 
 private:

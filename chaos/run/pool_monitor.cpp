@@ -150,6 +150,7 @@ void drop_other_sessions(const pool::pool_picture& picture, testimony& told) {
 
 void pool_monitor::look() {
   check_shares();
+  cancels_.look();
   if (plan_.world.pool->rules.spares != 0)
     check_spares();
 }
@@ -191,6 +192,7 @@ void pool_monitor::check_shares() {
 }
 
 void pool_monitor::expect(const fault_order& fault) {
+  cancels_.expect(fault);
   const auto* picture = picture_of(world_);
   const bool is_for_good = fault.type == "kill_node" && fault.lasts >= 1min; // unlike a restart in the proxies' ban
   if (plan_.mood == pool_mood::one_loss && is_for_good && picture != nullptr) {
@@ -238,14 +240,18 @@ bool pool_monitor::is_at_rest() const {
 strategy_bounds pool_monitor::bounds_for_strategies() const {
   const auto& world = plan_.world;
   const std::int64_t commit_us = world.cluster->apart == distances::continents ? 600'000 : 50'000;
-  const bool sends_ahead = world.pool->rules.durability == conf::pool_durability::local;
+  const bool has_only_cuts =
+      world.orders_per_second >= ample_rate &&
+      std::ranges::all_of(plan_.faults, [](const auto& each) { return each.what.type == "net_cut"; });
   const bool is_calm = plan_.mood != pool_mood::storm && world.orders_per_second >= ample_rate;
-  return {is_calm, sends_ahead, commit_us, commit_us + 100'000, 3 * log_second, outages_, market_of(world)};
+  return {is_calm,        has_only_cuts, commit_us,        commit_us + 100'000,
+          3 * log_second, outages_,      market_of(world), cancels_.windows()};
 }
 
 void pool_monitor::record(run_history& into) const {
   const auto& exchange = into.written.exchange;
   into.observed.insert(into.observed.end(), broken_.begin(), broken_.end());
+  cancels_.record(into);
   find_breaches(world_, exchange, into.observed);
   if (into.hedges)
     find_breaches(world_, into.hedges->target.exchange, into.observed);

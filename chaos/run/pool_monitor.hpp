@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/plan/run_plan.hpp"
+#include "chaos/run/cancel_clock.hpp"
 #include "chaos/run/run_history.hpp"
 #include "chaos/run/world.hpp"
 
@@ -11,14 +12,15 @@ namespace cafnode::chaos {
 /// What runs of a pool have to go through to prove anything: over a thousand each is above zero.
 inline constexpr auto pool_hazards = std::to_array<std::string_view>(
     {"orders", "placed_again", "replaced", "moved", "adopted", "proven_absent", "refused_by_valid_until",
-     "stopped_by_fence", "hedged", "distributed", "found_without_record", "held_to_bound"});
+     "stopped_by_fence", "hedged", "distributed", "found_without_record", "held_to_bound", "cancel_held_to_bound",
+     "cancel_took_a_second"});
 
 /// The groups of the pools' own rules that count what they have checked.
 inline constexpr auto pool_checks =
     std::to_array<std::string_view>({"I1_I2", "I3", "I4_I5_I7", "I8_I12", "I9_I10", "I11", "place"});
 
 /// Watches the pools of a world for what no log shows: quotas, spares, what a node knew when it sent an order, and the
-/// time that a takeover needs.
+/// time that a takeover or a cancel needs.
 class pool_monitor {
 public:
   /// `where` has a pool. Both outlive this.
@@ -52,6 +54,7 @@ private:
 
   world& world_;
   const run_plan& plan_;
+  cancel_clock cancels_{world_};
   std::vector<violation> broken_;
   std::size_t spare_counts_ = 0;
   std::vector<std::pair<std::int64_t, std::int64_t>> outages_; // from and to: a connection may not be live

@@ -248,8 +248,12 @@ void add_blackout(run_plan& plan) {
     if (chance.chance(1, 2))
       return;
     const auto* type = chance.chance(1, 2) ? "refuse_dials" : "exchange_http_error";
-    add_fault(plan, at, fault_order{type, "", {}, timer * chance.between(60, 120) / 100});
-    if (chance.chance(1, 2))
+    const auto lasts = timer * chance.between(60, 120) / 100;
+    const bool keeps_sockets = chance.chance(1, 2);
+    // On OKX some last until the pool must have said that it can send no order, and end before its connections give up.
+    const bool is_long = keeps_sockets && plan.world.venue == conf::venue::okx && lasts < timer * 8 / 10;
+    add_fault(plan, at, fault_order{type, "", {}, is_long ? lasts + timer : lasts});
+    if (keeps_sockets)
       return;
   } else {
     add_fault(plan, at, fault_order{"refuse_dials", "", {}, 1ms * chance.between(2'500, 4'000)});

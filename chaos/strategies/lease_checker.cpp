@@ -1,4 +1,3 @@
-#include "chaos/excuses/excuses.hpp"
 #include "chaos/judge/rules.hpp"
 #include "chaos/strategies/run_evidence.hpp"
 
@@ -36,13 +35,29 @@ lease_end stated_end(const run_evidence& run, const known_lease& lease) {
   return end;
 }
 
+/// The node that took the last renewal ends the lease by itself, if it has run ever since.
+std::uint32_t counting_nodes(const run_evidence& run, const known_lease& lease) {
+  std::uint32_t nodes = 0;
+  for (const auto& [node, at_us] : lease.last_at) {
+    const auto has_ended = [&, node = node](const node_end& each) {
+      return each.node == node && each.back_us >= lease.confirmed_us;
+    };
+    if (at_us == lease.confirmed_us && at_us == lease.renewed_us &&
+        std::ranges::none_of(run.history.node_ends, has_ended))
+      nodes |= 1U << node;
+  }
+  return nodes;
+}
+
 void check_bound(run_evidence& run, const traced_order& order, const known_lease& lease) {
   const auto end = stated_end(run, lease);
-  run.check_cancel_time("lease_late", order, end.at_us,
+  // A holder that is frozen or cut off has to be given up first, and its successor counts the lease once more.
+  const auto grace_us = run.bounds.election_us + node_lease_us + lease.timeout_us;
+  run.check_cancel_time("lease_late", order, {end.at_us, grace_us, counting_nodes(run, lease)},
                         fmt::format("lease {} was renewed last at {} ms, for {} ms", order.owner->lease,
                                     lease.renewed_us / 1000, lease.timeout_us / 1000));
   const auto* last = order.attempts.back();
-  if (!run.bounds.is_calm || (!last->lives() && last->over_us < lease.renewed_us + lease.timeout_us))
+  if (!last->lives() && last->over_us < lease.renewed_us + lease.timeout_us)
     return;
   ++run.found.teeth["lease_held_to_bound"];
   run.found.teeth["lease_lost_with_node"] += end.has_lost_node ? 1 : 0;
@@ -64,6 +79,14 @@ std::map<std::uint64_t, std::int64_t> ends_told(const strategy_history& history)
   return ends;
 }
 
+/// A node that counts a lease and is lost or cut off gives no more time than it can vouch for: that is the safe side.
+bool lost_its_node(const strategy_history& history, const known_lease& lease, std::int64_t ended_us) {
+  return std::ranges::any_of(history.absences, [&](const node_absence& each) {
+    return lease.last_at.contains(each.node) && each.from_us <= ended_us + lease_tick_us &&
+           each.to_us >= lease.confirmed_us - lease.timeout_us;
+  });
+}
+
 /// To revoke a key ends its leases.
 void check_early_ends(run_evidence& run, const std::map<std::uint64_t, std::int64_t>& ends) {
   const auto& history = run.history;
@@ -72,11 +95,11 @@ void check_early_ends(run_evidence& run, const std::map<std::uint64_t, std::int6
   if (revokes)
     return;
   for (const auto& [number, lease] : history.leases)
-    if (!lease.is_released && ends.at(number) < lease.confirmed_us + lease.timeout_us * 99 / 100)
+    if (!lease.is_released && ends.at(number) < lease.confirmed_us + lease.timeout_us * 99 / 100 &&
+        !lost_its_node(history, lease, ends.at(number)))
       run.blame("lease_early", nullptr, ends.at(number),
                 fmt::format("lease {} was renewed at {} ms, for {} ms", number, lease.confirmed_us / 1000,
-                            lease.timeout_us / 1000),
-                excuse_if(!run.bounds.is_calm || !history.node_ends.empty(), excuse::lease_ends_early));
+                            lease.timeout_us / 1000));
 }
 
 } // namespace

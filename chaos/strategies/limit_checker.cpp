@@ -13,6 +13,7 @@ namespace {
 
 using base::numeric;
 
+constexpr std::int64_t unread_max_us = 3'000'000; // a node that is cut off counts as in touch for so long
 constexpr std::int64_t mark_fresh_us = 5'010'000; // clocks drift
 constexpr std::int64_t clock_error_us = 150'000;  // between two gates' estimates of the exchange's clock
 
@@ -36,11 +37,23 @@ Value loosest(const run_evidence& run, const std::string& scope, Value limit_set
   return most;
 }
 
-/// The scope's position in that direction, if every order that is open on that side trades.
-numeric worst_position(const run_evidence& run, const std::string& scope, bool buys, std::int64_t at_us) {
+/// Whether a reduce-only order got new terms while that request was on its way: it may have overtaken the request.
+bool may_have_overtaken(const logged_order& attempt, const arrival& one) {
+  return std::ranges::any_of(attempt.steps, [&one](const logged_step& step) {
+    return step.reduce_only && &step != one.step && step.at_us >= one.from_us && step.at_us <= one.step->at_us &&
+           (step.what == order_step::placed || step.what == order_step::edited);
+  });
+}
+
+/// The scope's position in the direction of that arrival, if every order that is open on that side trades.
+numeric worst_position(const run_evidence& run, const std::string& scope, const arrival& one) {
+  const bool buys = one.order->attempts.front()->buys;
+  const auto at_us = one.step->at_us;
   numeric sum;
   for (const auto& [name, order] : run.orders)
     for (const auto* attempt : order.attempts) {
+      if (attempt->buys == buys && may_have_overtaken(*attempt, one))
+        continue;
       numeric amount, filled;
       for (const auto& step : attempt->steps) {
         filled = step.at_us <= at_us ? step.filled : filled;
@@ -80,11 +93,16 @@ void check_terms(run_evidence& run, const arrival& one, const std::string& scope
   hold("risk_amount", amount, limit_of(&limit_set::amount));
   hold("risk_value", run.bounds.market.value_of(amount, one.step->price), limit_of(&limit_set::value));
   if (const auto limit = limit_of(&limit_set::position); one.grows && !limit.is_zero()) {
-    const auto worst = worst_position(run, scope, one.order->attempts.front()->buys, at_us);
-    hold("risk_position", worst, limit);
+    const auto worst = worst_position(run, scope, one);
+    if (one.step->reduce_only)
+      run.found.teeth["reduced_past_limit"] += worst > limit ? 1 : 0;
+    else
+      hold("risk_position", worst, limit);
     run.found.teeth["position_at_limit"] += worst == limit ? 1 : 0;
   }
-  if (const auto percent = limit_of(&limit_set::collar); !percent.is_zero())
+  // Only in a calm run is a node sure to have the mark price, without which a reduce-only order has no collar.
+  const bool has_collar = !one.step->reduce_only || (run.bounds.is_calm && run.history.node_ends.empty());
+  if (const auto percent = limit_of(&limit_set::collar); !percent.is_zero() && has_collar)
     check_collar(run, one, percent);
 }
 
@@ -92,7 +110,7 @@ void check_terms(run_evidence& run, const arrival& one, const std::string& scope
 void check_rate(run_evidence& run, const arrival& first, const std::string& scope) {
   std::int64_t count = 0;
   for (const auto& each : run.arrivals) {
-    if (each.is_restore || each.from_us < first.from_us || !each.order->is_in(scope))
+    if (each.is_restore || each.step->reduce_only || each.from_us < first.from_us || !each.order->is_in(scope))
       continue;
     const auto span_us = each.step->at_us - first.from_us;
     const std::int64_t rate = loosest(run, scope, &limit_set::rate, first.from_us, each.step->at_us);
@@ -107,18 +125,7 @@ void check_rate(run_evidence& run, const arrival& first, const std::string& scop
 
 void check_permission(run_evidence& run, const arrival& one) {
   const auto at_us = one.step->at_us;
-  auto scopes = limited_scopes(*one.order);
-  scopes.emplace_back("all");
-  for (const auto& scope : scopes) {
-    const auto halts = run.in_force(scope, {change_kind::halt, change_kind::resume}, one.from_us, at_us);
-    const auto is_halt = [](const rule_change* each) { return each != nullptr && each->kind == change_kind::halt; };
-    if (!std::ranges::all_of(halts, is_halt))
-      continue;
-    if (one.step->reduce_only && std::ranges::any_of(halts, &rule_change::is_reduce_only))
-      ++run.found.teeth["reduced_under_halt"];
-    else
-      run.blame("halt_passed", one.order, at_us, scope + " was halted before this was asked for, or lost");
-  }
+  check_halt_obeyed(run, one, "halt_passed");
   if (one.order->owner == nullptr)
     return;
   const auto keys = run.in_force("key:" + one.order->owner->key, {change_kind::create_key, change_kind::revoke_key},
@@ -142,6 +149,27 @@ void check_hedge_order(run_evidence& run, const logged_order& hedge) {
   hold("risk_value", run.bounds.market.value_of(terms.amount, terms.price), &limit_set::value);
 }
 
+/// What strategies were told of their reduce-only orders, edits and restorations.
+void check_exits(run_evidence& run) {
+  const auto hold = [&run](const strategy_order& order, std::string_view reason, std::int64_t at_us) {
+    if (order.passes_limits && (reason == "stale_mark" || reason == "limit_rate" || reason == "limit_position"))
+      run.blame("reducing_refused", nullptr, at_us, fmt::format("{} is reduce-only, and met {}", order.id, reason));
+  };
+  const auto& history = run.history;
+  for (const auto& [price, request] : history.requests)
+    hold(history.orders[request.order], request.reason, request.asked_us);
+  for (const auto& reading : history.readings)
+    for (const auto& each : reading.events) {
+      const auto& view = each.what->order;
+      const auto order =
+          view.reason.empty() ? history.orders.end() : std::ranges::find(history.orders, view.id, &strategy_order::id);
+      if (order != history.orders.end())
+        hold(*order, view.reason, each.at_us);
+    }
+}
+
+} // namespace
+
 bool ends_order(const rule_change& change, const traced_order& order) {
   const bool is_spared =
       change.keeps_orders || (change.is_reduce_only && order.attempts.front()->steps.front().reduce_only);
@@ -149,9 +177,24 @@ bool ends_order(const rule_change& change, const traced_order& order) {
          (change.kind == change_kind::revoke_key || (change.kind == change_kind::halt && !is_spared));
 }
 
-} // namespace
+void check_halt_obeyed(run_evidence& run, const arrival& one, const std::string& rule) {
+  const auto at_us = one.step->at_us;
+  auto scopes = limited_scopes(*one.order);
+  scopes.emplace_back("all");
+  for (const auto& scope : scopes) {
+    const auto halts = run.in_force(scope, {change_kind::halt, change_kind::resume}, one.from_us, at_us);
+    const auto is_halt = [](const rule_change* each) { return each != nullptr && each->kind == change_kind::halt; };
+    if (!std::ranges::all_of(halts, is_halt))
+      continue;
+    if (one.step->reduce_only && std::ranges::any_of(halts, &rule_change::is_reduce_only))
+      ++run.found.teeth["reduced_under_halt"];
+    else
+      run.blame(rule, one.order, at_us, fmt::format("{} was halted by {} ms", scope, one.from_us / 1000));
+  }
+}
 
 void check_limits(run_evidence& run) {
+  check_exits(run);
   for (const auto* each : run.hedge_orders)
     check_hedge_order(run, *each);
   for (const auto& one : run.arrivals) {
@@ -170,15 +213,14 @@ void check_halts(run_evidence& run) {
     check_permission(run, one);
   for (const auto& change : run.history.changes)
     for (const auto& [name, order] : run.orders) {
-      const bool is_logged = order.owner != nullptr || !run.tolerates.orders_ahead; // by the time of the change
-      if (change.done_us == never_us || !ends_order(change.what, order) || !is_logged ||
+      if (change.done_us == never_us || !ends_order(change.what, order) ||
           order.attempts.front()->placed_us >= change.asked_us)
         continue;
       const auto why = fmt::format("{} was halted or revoked at {} ms", change.what.scope, change.done_us / 1000);
       if (order.lives())
         run.blame("halt_outlived", &order, run.history.rest_us, "it rests, and " + why);
       else
-        run.check_cancel_time("halt_late", order, change.done_us + run.bounds.commit_us, why);
+        run.check_cancel_time("halt_late", order, {change.done_us + run.bounds.commit_us, unread_max_us}, why);
     }
 }
 

@@ -1,6 +1,5 @@
 #include "chaos/strategies/run_evidence.hpp"
 
-#include "chaos/excuses/excuses.hpp"
 #include "chaos/judge/labels.hpp"
 #include "chaos/judge/rules.hpp"
 #include "chaos/plan/world_plan.hpp"
@@ -12,9 +11,6 @@
 namespace cafnode::chaos {
 
 namespace {
-
-/// A node that has not read a halt yet may send ahead for as long as its own lease lasts.
-constexpr std::int64_t ahead_us = 3 * log_second;
 
 std::string order_name_in(const std::string& label) {
   return std::string{intent_of_label(label)};
@@ -40,8 +36,7 @@ std::int64_t asked_us_of(const run_evidence& run, const traced_order& order, bas
   const auto& history = run.history;
   if (order.owner != nullptr)
     return history.requests.contains(price) ? history.requests.at(price).asked_us : 0;
-  return history.users.contains(price) ? history.users.at(price).asked_us - (run.tolerates.orders_ahead ? ahead_us : 0)
-                                       : 0;
+  return history.users.contains(price) ? history.users.at(price).asked_us : 0;
 }
 
 void add_arrivals(run_evidence& run, const traced_order& order) {
@@ -79,9 +74,8 @@ base::numeric traced_order::filled() const {
   return sum;
 }
 
-run_evidence::run_evidence(const exchange_story& exchange, const strategy_history& told, const strategy_bounds& allowed,
-                           tolerated_faults faults)
-    : history{told}, bounds{allowed}, tolerates{faults} {
+run_evidence::run_evidence(const exchange_story& exchange, const strategy_history& told, const strategy_bounds& allowed)
+    : history{told}, bounds{allowed} {
   found.teeth = told.teeth;
   for (const auto& [id, each] : exchange.orders) {
     const auto* owner = owner_of(each, exchange, told);
@@ -117,11 +111,9 @@ std::vector<const rule_change*> run_evidence::in_force(const std::string& scope,
   std::vector<const rule_change*> all;
   if (replaced_us < 0)
     all.push_back(nullptr);
-  for (const auto& each : history.changes) {
-    const auto over_us = each.done_us == never_us && !tolerates.late_changes ? each.asked_us : each.done_us;
-    if (is_meant(each) && each.asked_us <= to_us && (over_us > replaced_us || each.asked_us == replaced_us))
+  for (const auto& each : history.changes)
+    if (is_meant(each) && each.asked_us >= replaced_us && each.asked_us <= to_us)
       all.push_back(&each.what);
-  }
   return all;
 }
 
@@ -143,41 +135,37 @@ void run_evidence::blame(const std::string& rule, const traced_order* order, std
   found.violations.back().excuse_with(reason);
 }
 
-void run_evidence::check_cancel_time(const std::string& rule, const traced_order& order, std::int64_t unwanted_us,
+void run_evidence::check_cancel_time(const std::string& rule, const traced_order& order, unwanted_since unwanted,
                                      std::string why) {
   const auto* last = order.attempts.back();
   const auto over_us = last->lives() ? history.rest_us : last->over_us;
-  const auto by_us = unwanted_us + bounds.cancel_us;
-  auto with_owner_us = by_us;
+  auto calm_by_us = unwanted.at_us + bounds.cancel_us;
   for (const auto& [from_us, to_us] : bounds.outages)
-    with_owner_us = from_us <= with_owner_us ? std::max(with_owner_us, to_us + bounds.cancel_us) : with_owner_us;
-  if (over_us > by_us)
-    blame(rule, &order, by_us, fmt::format("{}, and it ended at {} ms", why, over_us / 1000),
-          !bounds.is_calm ? excuse::cancel_waits_under_faults
-                          : excuse_if(over_us <= with_owner_us, excuse::cancel_waits_for_owner));
+    calm_by_us = from_us <= calm_by_us ? std::max(calm_by_us, to_us + bounds.cancel_us) : calm_by_us;
+  if (bounds.is_calm && over_us > calm_by_us)
+    return blame(rule, &order, calm_by_us, fmt::format("{}, and it ended at {} ms", why, over_us / 1000));
+  std::int64_t ran_us = 0, bound_us = 0;
+  for (const auto& each : bounds.windows) {
+    const auto span_us = std::min(each.to_us, over_us) - std::max({each.from_us, unwanted.at_us, last->placed_us});
+    if (span_us <= 0 || (!each.has_log && (each.nodes & unwanted.nodes) == 0))
+      continue;
+    ran_us += span_us;
+    bound_us = std::max(bound_us, each.bound_us);
+  }
+  if (ran_us > bound_us + (bounds.is_calm ? 0 : unwanted.grace_us))
+    blame(rule, &order, over_us,
+          fmt::format("{}, and it lived for {} ms in which a node could cancel it; {} ms were stated", why,
+                      ran_us / 1000, bound_us / 1000));
 }
 
 strategy_findings check_strategies(const exchange_story& exchange, const strategy_history& history,
                                    const strategy_bounds& bounds) {
-  run_evidence run{exchange, history, bounds, {true, bounds.sends_ahead}};
+  run_evidence run{exchange, history, bounds};
   check_limits(run);
   check_halts(run);
   check_leases(run);
+  check_cut_off_nodes(run);
   check_streams(run);
-  // What only a stricter reading finds is due to the fault that this reading no longer tolerates.
-  auto& all = run.found.violations;
-  const auto add_stricter = [&](tolerated_faults faults, excuse reason) {
-    run_evidence stricter{exchange, history, bounds, faults};
-    check_limits(stricter);
-    check_halts(stricter);
-    for (auto& one : stricter.found.violations)
-      if (std::ranges::none_of(all, [&](const auto& each) { return each.rule == one.rule && each.label == one.label; }))
-        all.emplace_back(std::move(one)).excuse_with(reason);
-  };
-  if (std::ranges::count(history.changes, never_us, &asked_change::done_us) != 0)
-    add_stricter({false, bounds.sends_ahead}, excuse::late_change_applies);
-  if (bounds.sends_ahead)
-    add_stricter({false, false}, excuse::order_ahead_of_halt);
   return std::move(run.found);
 }
 

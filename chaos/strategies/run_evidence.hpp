@@ -25,21 +25,14 @@ struct arrival {
   bool grows = true;
 };
 
-/// Known faults that widen the time in which a rule of the operator may not hold yet, or no longer.
-struct tolerated_faults {
-  bool late_changes = false; // a change without an answer may take effect after later ones
-  bool orders_ahead = false; // users' orders leave before their node has read a change
-};
-
 /// What all rules on strategies work from, and what they have found.
 struct run_evidence {
-  run_evidence(const exchange_story& exchange, const strategy_history& told, const strategy_bounds& allowed,
-               tolerated_faults faults);
+  run_evidence(const exchange_story& exchange, const strategy_history& told, const strategy_bounds& allowed);
   run_evidence(const run_evidence&) = delete;
   run_evidence& operator=(const run_evidence&) = delete;
 
   /// The changes of those kinds to a scope that may each have been the latest at some time between the two. Null stands
-  /// for none yet.
+  /// for none yet. A change that was asked for before an acknowledged one never undoes it, so it is left out.
   [[nodiscard]] std::vector<const rule_change*> in_force(const std::string& scope, std::set<change_kind> kinds,
                                                          std::int64_t from_us, std::int64_t to_us) const;
 
@@ -47,21 +40,33 @@ struct run_evidence {
   void blame(const std::string& rule, const traced_order* order, std::int64_t at_us, std::string why,
              std::optional<excuse> reason = {});
 
-  /// Holds the end of an order that the log has had as unwanted since `unwanted_us` to the time of one cancel.
-  void check_cancel_time(const std::string& rule, const traced_order& order, std::int64_t unwanted_us, std::string why);
+  /// When the nodes should know an order as unwanted.
+  struct unwanted_since {
+    std::int64_t at_us = 0;    // the log has it, if no fault is in the way
+    std::int64_t grace_us = 0; // that faults may add to this
+    std::uint32_t nodes = 0;   // know it without the log; as of cancel_window
+  };
+
+  /// Holds the end of an order to the bound that the pool states, and in a calm run to the time of one cancel.
+  void check_cancel_time(const std::string& rule, const traced_order& order, unwanted_since unwanted, std::string why);
 
   const strategy_history& history;
   const strategy_bounds& bounds;
-  tolerated_faults tolerates;
   std::vector<const logged_order*> hedge_orders;
   std::map<std::string, traced_order> orders; // by name; no hedge orders
   std::vector<arrival> arrivals;              // by time
   strategy_findings found;
 };
 
+/// Whether this halt or revocation has to cancel the order.
+[[nodiscard]] bool ends_order(const rule_change& change, const traced_order& order);
+/// Blames `rule` if a halt forbade these terms from their `from_us` to their arrival.
+void check_halt_obeyed(run_evidence& run, const arrival& one, const std::string& rule);
+
 void check_limits(run_evidence& run);
 void check_halts(run_evidence& run);
 void check_leases(run_evidence& run);
+void check_cut_off_nodes(run_evidence& run);
 void check_streams(run_evidence& run);
 
 } // namespace cafnode::chaos

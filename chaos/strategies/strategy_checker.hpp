@@ -25,12 +25,23 @@ inline constexpr auto strategy_teeth =
                                      "lease_moved",         "stream_resumed",
                                      "stream_awaited",      "stream_reread",
                                      "socket_cut",          "socket_stalled",
-                                     "order_repeated"});
+                                     "order_repeated",      "change_crossed",
+                                     "halted_alone",        "lease_ended_alone",
+                                     "reduced_past_limit"});
+
+/// A time in which some nodes had a logged-in session that the exchange answered.
+struct cancel_window {
+  std::int64_t from_us = 0;
+  std::int64_t to_us = 0;
+  std::uint32_t nodes = 0;   // a bit for each, by its place
+  bool has_log = false;      // a master had confirmed one of them lately
+  std::int64_t bound_us = 0; // from "unwanted" to "gone", as they stated it
+};
 
 /// How long things may take in a run. docs/internals/simulation.md has the rules.
 struct strategy_bounds {
-  bool is_calm = false;         // no fault but planned moves or one loss: leases are held to their bound
-  bool sends_ahead = false;     // users' orders may leave before the log has checked them
+  bool is_calm = false;         // no fault but planned moves or one loss: a cancel takes `cancel_us`
+  bool has_only_cuts = false;   // no fault but cuts between nodes, and credits are ample
   std::int64_t commit_us = 0;   // with the trip to the farthest node
   std::int64_t cancel_us = 0;   // from a commit to the exchange
   std::int64_t election_us = 0; // after the loss of a master
@@ -38,6 +49,7 @@ struct strategy_bounds {
   /// From and to: a connection may not be live.
   std::vector<std::pair<std::int64_t, std::int64_t>> outages{};
   simulated_market market{}; // that strategies and users trade
+  std::vector<cancel_window> windows{};
 };
 
 struct strategy_findings {

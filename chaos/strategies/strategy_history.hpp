@@ -17,6 +17,7 @@ struct priced_request {
   std::int64_t asked_us = 0;
   bool is_refused = false;       // by a risk rule, and it was asked for only once
   base::numeric edited_amount{}; // zero: it is no edit
+  std::string reason{};          // of the risk rule that refused it
 };
 
 /// A user's order under one of its two prices.
@@ -31,22 +32,33 @@ struct strategy_order {
   std::uint64_t lease = 0;
   bool buys = true;
   bool is_reduce_only = false;
+  bool passes_limits = false; // it is reduce-only, and no node of an older version was left when it was asked for
 };
 
 struct known_lease {
   std::int64_t timeout_us = 0;
-  std::int64_t renewed_us = 0;                   // the last time that may count
-  std::int64_t confirmed_us = 0;                 // the last time that has to count
-  std::map<std::size_t, std::int64_t> last_at{}; // likewise `renewed_us`, by node
-  std::int64_t ended_us = never_us;              // when a strategy was first told so
-  bool is_released = false;                      // by its strategy
-  bool is_kept = false;                          // its strategy still renews it at rest
+  std::int64_t renewed_us = 0;                        // the last time that may count
+  std::int64_t confirmed_us = 0;                      // the last time that has to count
+  std::map<std::size_t, std::int64_t> last_at{};      // likewise `renewed_us`, by node
+  std::map<std::size_t, std::int64_t> confirmed_at{}; // likewise `confirmed_us`
+  std::int64_t ended_us = never_us;                   // when a strategy was first told so
+  bool is_released = false;                           // by its strategy
+  bool is_kept = false;                               // its strategy still renews it at rest
 };
 
 struct asked_change {
   rule_change what;
   std::int64_t asked_us = 0;
-  std::int64_t done_us = never_us; // never: it may take effect at any time
+  std::int64_t done_us = never_us; // never: it may take effect at any time, but undoes no later change
+  std::size_t node = 0;            // that was asked
+};
+
+/// A node is down, or its node lease is about to end or has ended.
+struct node_absence {
+  std::size_t node = 0;
+  std::int64_t from_us = 0;
+  std::int64_t to_us = never_us;
+  bool has_session = false; // it ran, and had a live connection of the pool, all that time
 };
 
 /// A node's process has ended.
@@ -83,6 +95,7 @@ struct strategy_history {
   std::vector<asked_change> changes;
   std::vector<std::pair<std::int64_t, base::numeric>> marks; // as market data gave them
   std::vector<node_end> node_ends;
+  std::vector<node_absence> absences;
   std::vector<stream_reading> readings;
   std::map<std::string, orders::stream_snapshot> snapshots; // of all keys at rest, by node
   std::int64_t rest_us = 0;                                 // what the exchange logged later need not be known yet

@@ -1,5 +1,6 @@
 #include "chaos/strategies/strategy_trader.hpp"
 
+#include "actors/pool/pool_board.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/run/node_text.hpp"
 #include "chaos/run/prices.hpp"
@@ -16,6 +17,13 @@ constexpr std::size_t burst_size = 5;
 
 /// In ticks, by price_range. Users' prices stay clear of each of these for hundreds of orders.
 constexpr std::array<std::int64_t, 3> first_distances{3'000, 6'000, -1'200};
+
+/// Whether each node that runs has read that the log may hold this.
+bool all_know(world& where, const orders::feature& feature) {
+  return std::ranges::all_of(where.computers(), [&feature](const auto& each) {
+    return each->node() == nullptr || each->node()->member()->pools().tables().level() >= feature.level;
+  });
+}
 
 } // namespace
 
@@ -98,7 +106,8 @@ void strategy_trader::trade(const strategy_step& step, strategy_trader& partner)
 void strategy_trader::place(const strategy_step& step) {
   const auto order = history_.orders.size();
   const auto id = fmt::format("s{}", order);
-  history_.orders.push_back({id, session_.key(), session_.lease(), step.buys, step.is_reduce_only});
+  history_.orders.push_back({id, session_.key(), session_.lease(), step.buys, step.is_reduce_only,
+                             step.is_reduce_only && all_know(world_, orders::features::reducing_orders)});
   first_leases_[order] = session_.lease();
   const request what{strategy_act::place, order, step.amount, new_price(order, step.range),
                      step.range == price_range::taking};
@@ -167,6 +176,7 @@ void strategy_trader::count_refusal(const request& what, const call_outcome& sai
     return;
   ++history_.teeth[to_string(*reason)];
   history_.teeth["edit_refused"] += what.act == strategy_act::edit ? 1 : 0;
+  history_.requests[what.price].reason = said.reason;
   history_.requests[what.price].is_refused = !said.may_be_done;
   const auto number = said.may_be_done ? first_leases_.at(what.order) : history_.orders[what.order].lease;
   if (const auto lease = history_.leases.find(number); *reason == lease_ended && lease != history_.leases.end())

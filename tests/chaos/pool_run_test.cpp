@@ -111,3 +111,43 @@ SCENARIO("a fill without an event is excused only if every node was away") {
   CHECK_FALSE(broken_by(history).contains("fill_untold"));
   CHECK(check_run(history).excused.contains("fill_event_lost_in_restart"));
 }
+
+namespace {
+
+/// All orders of a calm pool are cancelled just after this fault has begun.
+run_plan cancels_under(fault_order fault) {
+  auto plan = calm_pool();
+  plan.mood = pool_mood::storm;
+  plan.world.pool->count = 3;
+  plan.faults = {{3400ms, std::move(fault)}};
+  for (std::size_t each = 0; each < 12; ++each)
+    plan.operations.push_back({.at = 3500ms + 10ms * each, .act = user_act::cancel, .aims_at = each, .amount = {}});
+  return plan;
+}
+
+std::size_t overdue_alarms(simulation_run& run) {
+  std::size_t most = 0;
+  for (const auto& each : run.world().computers()) {
+    const auto count = std::ranges::count(each->told().of_cluster, "cancel_overdue", &observe::event::kind);
+    most = std::max(most, static_cast<std::size_t>(count));
+  }
+  return most;
+}
+
+} // namespace
+
+TEST_CASE("while the exchange reads nothing the clock of a cancel stands still, and a person is told once") {
+  simulation_run run{cancels_under({"exchange_freeze", {}, {}, 20s})};
+  run.run();
+  CHECK_FALSE(broken_by(run.history()).contains("cancel_late"));
+  CHECK(overdue_alarms(run) == 1);
+}
+
+TEST_CASE("cancels that other sessions send for a held socket keep the stated bound, and raise no alarm") {
+  simulation_run run{cancels_under({"hold_link", "quotes-1", {}, 20s})};
+  run.run();
+  const auto history = run.history();
+  CHECK(history.hazards.at("cancel_took_a_second") > 0);
+  CHECK_FALSE(broken_by(history).contains("cancel_late"));
+  CHECK(overdue_alarms(run) == 0);
+}
