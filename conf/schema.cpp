@@ -69,12 +69,12 @@ constexpr std::array keys{
       "File with a token for read-only access over TCP.", "none"},
   key{node, "control.tokens.operate", form::text, 1, 4096, restart_node, owner, false,
       [](in o) -> field { return &o.node->control.operate_token; },
-      "File with a token for reading, and for every change but orders and new keys: halts, limits, configuration, "
-      "actors.", "none"},
+      "File with a token for reading, and for every change but orders and new keys: halts, cancels, limits, "
+      "configuration, actors.", "none"},
   key{node, "control.tokens.trade", form::text, 1, 4096, restart_node, owner, false,
       [](in o) -> field { return &o.node->control.trade_token; },
-      "File with a token for reading, for placing, editing and cancelling orders, and for creating strategy keys.",
-      "none"},
+      "File with a token for reading, for placing, editing and cancelling orders, for halts, and for creating "
+      "strategy keys.", "none"},
   key{node, "control.health.address", form::host, 1, 253, restart_node, owner, false,
       [](in o) -> field { return &o.node->control.health_address; }, "Listen address of `control.health.port`."},
   key{node, "control.health.port", form::integer, 0, 65535, restart_node, owner, false,

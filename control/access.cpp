@@ -10,13 +10,17 @@ namespace {
 
 constexpr std::string_view scheme = "bearer ";
 
+constexpr unsigned bit_of(scope which) noexcept {
+  return 1U << static_cast<unsigned>(which);
+}
+
 /// The scopes that a token is good for, a bit each; none when it is unknown.
 unsigned scopes_of(const access_rules& rules, std::string_view presented) {
   unsigned scopes = 0;
   for (const auto& each : rules.tokens)
     if (base::equal_in_constant_time(each.text.reveal(), presented))
-      scopes |= (1U << static_cast<unsigned>(each.good_for)) | (1U << static_cast<unsigned>(scope::read));
-  return scopes;
+      scopes |= bit_of(each.good_for) | bit_of(scope::read);
+  return (scopes & (bit_of(scope::operate) | bit_of(scope::trade))) != 0 ? scopes | bit_of(scope::stop) : scopes;
 }
 
 bool begins_with_scheme(std::string_view field) {
@@ -43,7 +47,7 @@ api_fault needs(scope needed, std::string_view what) {
 } // namespace
 
 std::string_view to_string(scope which) noexcept {
-  constexpr std::array<std::string_view, 4> words{"none", "read", "operate", "trade"};
+  constexpr std::array<std::string_view, 5> words{"none", "read", "operate", "trade", "operate or trade"};
   return words[static_cast<std::size_t>(which)];
 }
 
@@ -62,7 +66,7 @@ std::optional<api_fault> why_not_allowed(const access_rules& rules, const net::h
   const unsigned scopes = begins_with_scheme(field) ? scopes_of(rules, field.substr(scheme.size())) : 0;
   if (scopes == 0)
     return unauthorized("this node does not know the token", needed);
-  if ((scopes & (1U << static_cast<unsigned>(needed))) == 0)
+  if ((scopes & bit_of(needed)) == 0)
     return needs(needed, "the token does not have that scope");
   return std::nullopt;
 }

@@ -18,6 +18,7 @@ enum class scope : std::uint8_t {
   read,    // look
   operate, // close, kill, restart
   trade,   // place, change and cancel orders
+  stop,    // halt and cancel: it has no token of its own, and those of `operate` and `trade` are good for it
 };
 
 [[nodiscard]] std::string_view to_string(scope which) noexcept;

@@ -60,6 +60,8 @@ constexpr std::array routes{
     route{"POST", "/api/v1/egress/lift", "", false, scope::operate, change, post_egress_lift, with_body},
     route{"GET", "/api/v1/events", "", false, scope::read, " limit since kind follow ", get_events},
     route{"GET", "/api/v1/events/kinds", "", false, scope::read, " ", get_event_kinds},
+    route{"POST", "/api/v1/alarms/acknowledge", "", false, scope::operate, " who why timeout_ms ",
+          post_alarms_acknowledge},
     route{"GET", "/api/v1/orders", "", false, scope::read,
           " connection state instrument side key attempts all own latest limit after ", get_orders},
     route{"GET", "/api/v1/orders/", "", true, scope::read, " connection ", get_order},
@@ -67,8 +69,8 @@ constexpr std::array routes{
     route{"GET", "/api/v1/positions", "", false, scope::read, " ", get_positions},
     route{"POST", "/api/v1/orders", "", false, scope::trade, change, post_orders, with_body},
     route{"PATCH", "/api/v1/orders", "", false, scope::trade, change, patch_orders, with_body},
-    route{"DELETE", "/api/v1/orders", "", false, scope::trade,
-          " connection id all pool instrument side key timeout_ms ", delete_orders},
+    route{"DELETE", "/api/v1/orders", "", false, scope::stop, " connection id all pool instrument side key timeout_ms ",
+          delete_orders},
     route{"GET", "/api/v1/cancels", "", false, scope::read, " pool connection instrument side key timeout_ms ",
           get_cancels},
     route{"GET", "/api/v1/instruments", "", false, scope::read, " exchange name limit after ", get_instruments},
@@ -120,7 +122,7 @@ constexpr std::array routes{
     route{"POST", "/api/v1/keys", "", false, scope::trade, change, post_key, with_body},
     route{"DELETE", "/api/v1/keys/", "", true, scope::operate, change, delete_key},
     route{"POST", "/api/v1/limits", "", false, scope::operate, change, post_limits, with_body},
-    route{"POST", "/api/v1/halt", "", false, scope::operate, change, post_halt, with_body},
+    route{"POST", "/api/v1/halt", "", false, scope::stop, change, post_halt, with_body},
     route{"POST", "/api/v1/resume", "", false, scope::operate, change, post_resume, with_body},
     route{"GET", "/api/v1/gateway", "", false, scope::read, " ", get_from_gateway},
     route{"GET", "/api/v1/gateway/relay", "", false, scope::operate, " ", get_from_gateway},
@@ -136,7 +138,7 @@ constexpr std::array routes{
     route{"GET", "/healthz/role", "", false, scope::none, " ", get_role},
     route{"GET", "/livez", "", false, scope::none, " ", get_livez},
     route{"GET", "/healthz", "", false, scope::none, " ", get_livez},
-    route{"GET", "/readyz", "", false, scope::none, " verbose ", get_readyz},
+    route{"GET", "/readyz", "", false, scope::none, " verbose pool only ", get_readyz},
     route{"GET", "/metrics", "", false, scope::read, " ", get_metrics},
 };
 
@@ -237,7 +239,7 @@ void relay(const access_rules& rules, const api_call& call, const std::string& n
   if (call.request.method != "GET" && !is_relayed_write(call.request))
     return call.fail(
         bad_request("another node can only be looked at from here, have an actor restarted, get a fault, or have its "
-                    "proxies steered",
+                    "proxies steered or its alarms acknowledged",
                     "ask that node itself"));
   if (call.request.origin == net::http_origin::tcp && call.request.authorization.empty())
     return call.fail({403, "forbidden", "over TCP it takes a token to look at another node", "use the unix socket"});

@@ -2,6 +2,7 @@
 #include "actors/orders/order_records.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/api_call.hpp"
+#include "control/dashboard/dashboard_routes.hpp"
 #include "control/orders/order_holders.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/strategies/rule_requests.hpp"
@@ -128,6 +129,19 @@ std::optional<Command> scoped(const api_call& call, reading<Command> read) {
   return fault ? std::nullopt : std::optional{std::move(read).value()};
 }
 
+/// A halt replaces the one of its scope, so one that lets more pass can lift a part of it. This node may not have read
+/// the latest halt, so the request alone decides.
+std::optional<api_fault> why_no_partial_halt(const api_call& call, const risk::command::halt& wanted) {
+  if ((wanted.rule.mode == risk::halt_mode::halted && !wanted.rule.keeps_orders) || call.dashboard == nullptr)
+    return std::nullopt;
+  auto fault = why_not_allowed(call.dashboard->rules, call.request, scope::operate);
+  if (fault) {
+    fault->message = "a halt with reduce_only or keep_orders could replace a stricter one, so it needs scope operate";
+    fault->hint = "halt without these options, or give the operate token";
+  }
+  return fault;
+}
+
 } // namespace
 
 void get_strategies(api_call& call) {
@@ -177,6 +191,8 @@ void post_halt(api_call& call) {
   auto wanted = scoped(call, read_halt(call.request.body));
   if (!wanted)
     return;
+  if (const auto fault = why_no_partial_halt(call, *wanted))
+    return call.fail(*fault);
   wanted->rule.at_ms = base::to_unix_ms(call.views.clock->now().wall);
   change_rules(call, std::move(*wanted));
 }

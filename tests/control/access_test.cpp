@@ -55,9 +55,9 @@ bool is_let_in(const test::heard_reply& reply) {
 SCENARIO("every route does for a token what its scope says, and nothing else") {
   const std::map<std::string, std::vector<scope>> good_for{
       {read_token, {scope::none, scope::read}},
-      {operate_token, {scope::none, scope::read, scope::operate}},
-      {trade_token, {scope::none, scope::read, scope::trade}},
-      {both_token, {scope::none, scope::read, scope::operate, scope::trade}},
+      {operate_token, {scope::none, scope::read, scope::operate, scope::stop}},
+      {trade_token, {scope::none, scope::read, scope::trade, scope::stop}},
+      {both_token, {scope::none, scope::read, scope::operate, scope::trade, scope::stop}},
       {"", {scope::none, scope::read}},
       {"token-of-nobody-00001", {scope::none}}};
   api_rig rig;
@@ -83,7 +83,9 @@ SCENARIO(
     const bool looks = route.method == "GET" && route.path != "/api/v1/gateway/relay"; // which gives a token
     CHECK(looks == (route.needed == scope::none || route.needed == scope::read));
     CHECK(control::is_health(route.path) == (route.needed == scope::none));
-    if (route.path.starts_with("/api/v1/orders") && !looks)
+    const bool stops = route.path == "/api/v1/halt" || (route.path == "/api/v1/orders" && route.method == "DELETE");
+    CHECK(stops == (route.needed == scope::stop));
+    if (route.path.starts_with("/api/v1/orders") && !looks && !stops)
       CHECK(route.needed == scope::trade);
   }
 }
