@@ -275,6 +275,8 @@ class launch:
         say(f"\nOpen the map:  {self.link}\n")
         say(f"log in again   {cafctl} {page_node}ui   (a link logs in once)")
         say(f"ask it         {address}{cafctl} status | sup tree | conn ls | event tail; see the tutorial")
+        if self.arguments.nodes > 1:
+            say(f"ask any node   export CAF_ADDR={shlex.quote(','.join(map(str, self.sockets)))}")
         say(f"ports          control API {self.control}, gateway {self.cluster.gateway_ports[0]}")
         say("simulators     " + ", ".join(f"{each.title} {port} and {control}"
                                           for each, (port, control) in self.simulators.items()))

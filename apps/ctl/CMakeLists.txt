@@ -8,7 +8,7 @@ cafnode_module(ctl PRECOMPILED net
           all_nodes.hpp master_commands.hpp master_views.hpp pool_commands.hpp pool_views.hpp output.hpp
           position_views.hpp show.hpp tls_commands.hpp tree.hpp views.hpp words.hpp ui_command.hpp
           strategy_commands.hpp strategy_views.hpp cluster_config_views.hpp rollout_watch.hpp
-          cluster_schema.hpp
+          cluster_schema.hpp address_list.hpp alarm_commands.hpp
           ${ctl_headers}
   SOURCES chaos_commands.cpp client.cpp commands.cpp completion.cpp config_commands.cpp config_offline.cpp
           config_views.cpp fault.cpp file_offers.cpp fill_commands.cpp find.cpp grammar.cpp
@@ -18,13 +18,14 @@ cafnode_module(ctl PRECOMPILED net
           position_commands.cpp position_views.cpp show.cpp tls_commands.cpp tls_inspect.cpp tree.cpp views.cpp
           all_nodes.cpp master_commands.cpp master_views.cpp pool_commands.cpp pool_views.cpp
     rolling_restart.cpp words.cpp cancel_all_command.cpp ui_command.cpp strategy_commands.cpp strategy_views.cpp
-          cluster_config_views.cpp rollout_watch.cpp cluster_schema.cpp ${ctl_sources}
+          cluster_config_views.cpp rollout_watch.cpp cluster_schema.cpp address_list.cpp alarm_commands.cpp
+          ${ctl_sources}
   DEPS cafnode::base cafnode::conf cafnode::identity cafnode::net cafnode::terminal Boost::json ${ctl_deps}
   PRIVATE_DEPS fmt::fmt)
 
 
 cafnode_program(cafctl INSTALL node
   SOURCES app_grammar.cpp chaos_line.cpp config_line.cpp instrument_line.cpp line.cpp main.cpp node_line.cpp
-          master_line.cpp order_line.cpp
+          alarm_line.cpp master_line.cpp order_line.cpp
           position_line.cpp tls_line.cpp ui_line.cpp strategy_line.cpp ${cafctl_sources}
   DEPS cafnode::ctl cafnode::exchange_check cafnode::setup cafnode::testnet_init fmt::fmt)

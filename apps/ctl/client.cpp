@@ -7,6 +7,7 @@
 #include <boost/json/object.hpp>
 #include <boost/json/parse.hpp>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -16,6 +17,7 @@ namespace cafnode::ctl {
 namespace {
 
 constexpr std::size_t pages_max = 1'000; // a node that always names a next page must not hold us for ever
+constexpr std::chrono::milliseconds probe_patience{1'000}; // TCP, TLS and a request, half around the world
 
 template<class Number>
 std::optional<Number> parse_number(std::string_view text) {
@@ -55,6 +57,87 @@ void add_other_lists(boost::json::object& merged, boost::json::object& page, std
 
 bool is_success(int status) {
   return status >= 200 && status < 300;
+}
+
+net::http_call request_of(const node_address& node, net::http_question what, const std::string& relay,
+                          std::chrono::milliseconds timeout) {
+  net::http_call asked;
+  asked.host = node.host;
+  asked.port = node.port;
+  asked.socket = node.socket;
+  asked.tls = node.tls;
+  asked.trusted_only = what.method != "GET" || !node.token.empty();
+  asked.method = what.method;
+  asked.target = what.target;
+  asked.timeout = timeout;
+  if (what.method != "GET")
+    asked.headers.emplace_back("X-Caf-Node", "1");
+  if (!node.token.empty() && node.socket.empty())
+    asked.headers.emplace_back("Authorization", fmt::format("Bearer {}", node.token.reveal()));
+  if (!relay.empty())
+    asked.headers.emplace_back("X-Caf-Relay", relay);
+  if (!what.body.empty())
+    asked.headers.emplace_back("Content-Type", "application/json");
+  asked.body = std::move(what.body);
+  return asked;
+}
+
+/// What one node made of a request.
+struct node_reply {
+  answer said;
+  bool is_final = true; // false: another node may do better
+
+  /// Of several replies the worthiest is shown. That something may have happened counts more than a later refusal.
+  [[nodiscard]] int worth() const {
+    if (said)
+      return is_final ? 5 : 4;
+    if (said.fault().code == exit_code::timed_out)
+      return said.fault().word == "answer_lost" ? 2 : 3;
+    return said.fault().code == exit_code::unreachable ? 0 : 1;
+  }
+
+  [[nodiscard]] std::string shortfall() const { return said ? "the log has not confirmed it" : said.fault().message; }
+};
+
+node_reply ask_one_node(const node_address& node, const net::http_call& asked) {
+  const auto answered = net::http_fetch(asked);
+  if (!answered && answered.fault().sent && asked.method != "GET")
+    return {base::failure{ctl_fault{exit_code::timed_out, "answer_lost", answered.fault().detail,
+                                    "it may still have happened: look before asking again"}},
+            false};
+  if (!answered)
+    return {base::failure{fault_of_failure(answered.fault(), node.text())}, false};
+  if (const auto status = answered.value().status; !is_success(status))
+    return {base::failure{fault_of_answer(status, answered.value().body)}, status != 503 && status != 504};
+  boost::json::error_code bad;
+  boost::json::value parsed = boost::json::parse(answered.value().body, bad);
+  if (bad)
+    return {base::failure{ctl_fault{exit_code::failed, "broken_answer", "the answer is not JSON: " + bad.message(),
+                                    fmt::format("is it caf-node that listens on {}?", node.text())}},
+            false};
+  const auto* durable = asked.method == "GET" ? nullptr : parsed.find_pointer("/durable", bad);
+  const bool is_final = durable == nullptr || *durable != false;
+  return {std::move(parsed), is_final};
+}
+
+/// A halt, a cancel, and the wait for cancels: they mean the same at every node, and a second one does no harm.
+bool lowers_risk(std::string_view method, std::string_view target) {
+  const auto path = target.substr(0, target.find('?'));
+  return (method == "POST" && path == "/api/v1/halt") || (method == "DELETE" && path == "/api/v1/orders") ||
+         (method == "GET" && path == "/api/v1/cancels");
+}
+
+/// None: it answers. A host that accepts connections may still be frozen, so only an answer counts.
+std::optional<ctl_fault> probe_node(const node_address& node, std::chrono::milliseconds timeout) {
+  const auto answered = net::http_fetch(request_of(node, {"GET", "/livez", {}, {}}, {}, timeout));
+  if (!answered)
+    return fault_of_failure(answered.fault(), node.text());
+  if (is_success(answered.value().status))
+    return std::nullopt;
+  return ctl_fault{exit_code::unreachable,
+                   "broken_answer",
+                   fmt::format("{} answers /livez with status {}", node.text(), answered.value().status),
+                   {}};
 }
 
 } // namespace
@@ -114,43 +197,76 @@ std::string percent_encoded(std::string_view text) {
   return out;
 }
 
-net::http_call client::request(const std::string& method, const std::string& target, std::string body) const {
-  net::http_call asked;
-  asked.host = where_.host;
-  asked.port = where_.port;
-  asked.socket = where_.socket;
-  asked.tls = where_.tls;
-  asked.trusted_only = method != "GET" || !where_.token.empty();
-  asked.method = method;
-  asked.target = target;
-  asked.timeout = timeout_;
-  if (method != "GET")
-    asked.headers.emplace_back("X-Caf-Node", "1");
-  if (!where_.token.empty() && where_.socket.empty())
-    asked.headers.emplace_back("Authorization", fmt::format("Bearer {}", where_.token.reveal()));
-  if (!where_.relay.empty())
-    asked.headers.emplace_back("X-Caf-Relay", where_.relay);
-  if (!body.empty())
-    asked.headers.emplace_back("Content-Type", "application/json");
-  asked.body = std::move(body);
-  return asked;
+void node_list::pass_over(const std::string& address, const std::string& why) {
+  if (tell && told.insert(address).second)
+    tell(fmt::format("{}: {}", address, why));
+}
+
+base::result<std::size_t, ctl_fault> node_list::first_answering(const std::vector<std::size_t>& places,
+                                                                std::chrono::milliseconds timeout) {
+  std::vector<std::string> causes(places.size());
+  auto left = timeout;
+  for (auto patience = probe_patience; left.count() > 0; left -= patience, patience *= 2) {
+    const auto wait = std::min(patience, left);
+    probes.clear();
+    for (const auto place : places) {
+      probes.push_back(std::async(std::launch::async, probe_node, nodes[place], wait));
+      // Usually the first answers at once, and no other node is disturbed.
+      if (probes.size() == 1 && probes.front().wait_for(wait / 4) == std::future_status::ready && !probes.front().get())
+        return place;
+    }
+    bool may_be_slow = false;
+    for (std::size_t at = 0; at < places.size(); ++at) {
+      const auto& failed = probes[at].get();
+      if (!failed) {
+        for (std::size_t before = 0; before < at; ++before)
+          pass_over(nodes[places[before]].text(), causes[before]);
+        return places[at];
+      }
+      causes[at] = failed->message;
+      may_be_slow = may_be_slow || failed->code == exit_code::timed_out;
+    }
+    if (!may_be_slow)
+      break;
+  }
+  return base::failure{ctl_fault{exit_code::unreachable, "unreachable",
+                                 fmt::format("no node answers: {}", fmt::join(causes, "; ")),
+                                 "nothing was sent. Is caf-node running? --addr or CAF_ADDR says where"}};
+}
+
+const node_address& client::current() const {
+  return where_.list ? where_.list->nodes[where_.list->current] : where_;
 }
 
 answer client::call(const std::string& method, const std::string& target, std::string body) const {
-  const auto answered = net::http_fetch(request(method, target, std::move(body)));
-  if (!answered && answered.fault().sent && method != "GET")
-    return base::failure{ctl_fault{exit_code::timed_out, "answer_lost", answered.fault().detail,
-                                   "it may still have happened: look before asking again"}};
-  if (!answered)
-    return base::failure{fault_of_failure(answered.fault(), where_.text())};
-  if (!is_success(answered.value().status))
-    return base::failure{fault_of_answer(answered.value().status, answered.value().body)};
-  boost::json::error_code bad;
-  boost::json::value parsed = boost::json::parse(answered.value().body, bad);
-  if (bad)
-    return base::failure{ctl_fault{exit_code::failed, "broken_answer", "the answer is not JSON: " + bad.message(),
-                                   fmt::format("is it caf-node that listens on {}?", where_.text())}};
-  return parsed;
+  const auto ask = [&](const node_address& node) {
+    return ask_one_node(node, request_of(node, {method, target, {}, body}, where_.relay, timeout_));
+  };
+  auto best = ask(current());
+  auto* list = where_.list.get();
+  if (list == nullptr || best.is_final || !(lowers_risk(method, target) || (method == "GET" && list->repeats_reads)))
+    return std::move(best.said);
+  std::vector<std::size_t> others;
+  for (std::size_t place = 0; place < list->nodes.size(); ++place)
+    if (place != list->current)
+      others.push_back(place);
+  auto last = std::pair{list->current, best.shortfall()};
+  while (!others.empty()) {
+    const auto next = list->first_answering(others, std::min(timeout_, 3 * probe_patience));
+    if (!next)
+      break;
+    list->pass_over(list->nodes[last.first].text(), last.second);
+    others.erase(others.begin(), std::ranges::find(others, next.value()) + 1);
+    auto reply = ask(list->nodes[next.value()]);
+    last = {next.value(), reply.shortfall()};
+    if (reply.worth() > best.worth()) {
+      best = std::move(reply);
+      list->current = next.value();
+    }
+    if (best.said && best.is_final)
+      break;
+  }
+  return std::move(best.said);
 }
 
 answer client::change(const std::string& method, const std::string& target, std::string body) const {
@@ -190,12 +306,13 @@ answer client::get_pages(const std::string& target, char separator, std::string_
 }
 
 ctl_fault client::follow(const std::string& target, const std::function<void(std::string_view)>& on_line) const {
-  const auto answered = net::http_follow(request("GET", target, {}), [&on_line](std::string_view line) {
+  const auto asked = request_of(current(), {"GET", target, {}, {}}, where_.relay, timeout_);
+  const auto answered = net::http_follow(asked, [&on_line](std::string_view line) {
     on_line(line);
     return true;
   });
   if (!answered)
-    return fault_of_failure(answered.fault(), where_.text());
+    return fault_of_failure(answered.fault(), current().text());
   if (!is_success(answered.value().status))
     return fault_of_answer(answered.value().status, answered.value().body);
   return {exit_code::unreachable, "ended", "the node ended the stream", "it is stopping, or has stopped"};

@@ -9,12 +9,17 @@
 
 #include <chrono>
 #include <functional>
+#include <future>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace cafnode::ctl {
+
+struct node_list;
 
 /// Where the node's control API listens.
 struct node_address {
@@ -26,8 +31,26 @@ struct node_address {
   base::secret token;                          // empty: none
   std::string relay;                           // the node that it passes questions on to; empty: it answers itself
   bool guessed = false;                        // nobody said where, and no socket of a node was there
+  std::shared_ptr<node_list> list;             // that it was chosen from; null: no other node may be asked
 
   [[nodiscard]] std::string text() const;
+};
+
+/// Several nodes of one cluster, and the one that a command talks to. All clients of the command share it.
+struct node_list {
+  std::vector<node_address> nodes;
+  std::size_t current = 0;
+  bool repeats_reads = false; // no read depends on an earlier one, so another node may answer the next
+  std::function<void(const std::string&)> tell{}; // why a node is passed over; may be empty
+  std::set<std::string> told{};                   // the addresses that it was said of
+  // Those of later nodes end by themselves, while the command goes on.
+  std::vector<std::shared_future<std::optional<ctl_fault>>> probes{};
+
+  /// The first of the nodes at `places` that answers a health check; a silent one costs a second. The fault has each
+  /// node's cause.
+  [[nodiscard]] base::result<std::size_t, ctl_fault> first_answering(const std::vector<std::size_t>& places,
+                                                                     std::chrono::milliseconds timeout);
+  void pass_over(const std::string& address, const std::string& why);
 };
 
 /// Reads "HOST:PORT", "HOST" or "[V6]:PORT", with or without "http://" or "https://" before it; "/PATH" and
@@ -45,7 +68,8 @@ struct node_address {
 
 using answer = base::result<boost::json::value, ctl_fault>;
 
-/// Asks the control API of one node.
+/// Asks the control API of one node. If that node was chosen from a list, a halt or a cancel that it does not confirm
+/// is repeated at the others. No other change is ever sent twice.
 class client {
 public:
   client(node_address where, std::chrono::milliseconds timeout) : where_{std::move(where)}, timeout_{timeout} {}
@@ -63,7 +87,7 @@ public:
   [[nodiscard]] ctl_fault follow(const std::string& target, const std::function<void(std::string_view)>& on_line) const;
 
 private:
-  [[nodiscard]] net::http_call request(const std::string& method, const std::string& target, std::string body) const;
+  [[nodiscard]] const node_address& current() const;
   [[nodiscard]] answer call(const std::string& method, const std::string& target, std::string body) const;
 
   node_address where_;

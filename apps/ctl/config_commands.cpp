@@ -6,6 +6,7 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/rollout_watch.hpp"
 #include "apps/ctl/show.hpp"
+#include "runtime/base/spelling.hpp"
 #include "runtime/base/standard_output.hpp"
 
 #include <fmt/format.h>
@@ -14,6 +15,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <fstream>
+#include <unistd.h>
 
 namespace cafnode::ctl {
 
@@ -55,13 +57,6 @@ private:
   bool first_ = true;
 };
 
-std::string user() {
-  const char* name = std::getenv("USER");
-  std::string out = name == nullptr ? "" : name;
-  std::erase_if(out, [](unsigned char letter) { return std::isalnum(letter) == 0 && letter != '_' && letter != '-'; });
-  return out.substr(0, 64);
-}
-
 options patient(options chosen) {
   if (chosen.timeout == options{}.timeout)
     chosen.timeout = apply_timeout;
@@ -79,6 +74,36 @@ void warn_of_cluster(const options& chosen) {
   if (status && count_at(status.value(), "/version") != 0)
     base::write_error(
         "cafctl: this is about one node alone, and the cluster has a configuration: add --cluster for all\n");
+}
+
+/// Asks whoever is at a terminal before one node of a cluster goes back to a version of its own numbering. None: go on.
+std::optional<ctl_fault> why_no_lone_rollback(const options& chosen, const apply_options& how) {
+  if (how.cluster || how.is_sure || ::isatty(STDIN_FILENO) != 1 || ::isatty(STDERR_FILENO) != 1)
+    return std::nullopt;
+  const client node{chosen.where, chosen.timeout};
+  const answer nodes = node.get("/api/v1/nodes");
+  if (!nodes && nodes.fault().code != exit_code::not_found) // a release without clusters has no such route
+    return nodes.fault();
+  if (!nodes || !is_so(nodes.value(), "/clustered"))
+    return std::nullopt;
+  std::string name = "this node";
+  for (const value& each : list_at(nodes.value(), "/nodes"))
+    name = is_so(each, "/self") ? text_at(each, "/name") : name;
+  const answer kept = node.get(target{"/api/v1/config/version"}.add("version", how.version).text());
+  const auto why = kept ? text_at(kept.value(), "/why") : "";
+  const auto about = kept ? fmt::format("from {}{}", text_at(kept.value(), "/at"),
+                                        why.empty() || why == "-" ? "" : fmt::format(", \"{}\"", why))
+                          : "not known: " + kept.fault().message;
+  base::write_error(fmt::format("Without --cluster this changes {0} alone, and {1} is that node's own number, not the "
+                                "cluster's.\nIts version {1} is {2}.\nRoll back {0} alone? [y/N] ",
+                                printable(name), how.version, printable(about)));
+  std::string said;
+  for (int letter = std::getchar(); letter != EOF && letter != '\n'; letter = std::getchar())
+    said += static_cast<char>(letter);
+  if (const auto word = base::to_lower(base::trim_blanks(said)); word == "y" || word == "yes")
+    return std::nullopt;
+  return ctl_fault{exit_code::failed, "not_confirmed", "nothing was done",
+                   "`cafctl config history --cluster` has the cluster's numbers, and --cluster rolls back all nodes"};
 }
 
 /// The node's own version; 0: it is not known, or not needed.
@@ -118,7 +143,7 @@ exit_code send_to_cluster(const options& chosen, target where, const apply_optio
 
 exit_code send(const options& chosen, target where, const apply_options& how, std::string body) {
   const auto healthy = how.healthy_within.empty() ? std::nullopt : parse_span(how.healthy_within);
-  where.add("who", user()).add("why", how.why).add("index", how.index).add("force", how.force ? "1" : "");
+  where.add("who", user_name()).add("why", how.why).add("index", how.index).add("force", how.force ? "1" : "");
   where.add("healthy_within_ms", is_zero_span(how.healthy_within) ? "0"
                                  : healthy                        ? fmt::to_string(healthy->count())
                                                                   : "");
@@ -164,7 +189,7 @@ exit_code plan_config(const options& chosen, const std::string& file, bool clust
   if (!text)
     return fail(chosen, text.fault());
   target where{config_path(cluster, "/plan")};
-  where.add("file", file).add("who", user()).add("force", force ? "1" : "");
+  where.add("file", file).add("who", user_name()).add("force", force ? "1" : "");
   const answer plan = client{chosen.where, cluster ? patient(chosen).timeout : chosen.timeout}.change(
       "POST", where.text(), std::move(text).value());
   if (!plan) {
@@ -193,6 +218,8 @@ exit_code apply_config(const options& chosen, const apply_options& how) {
 }
 
 exit_code roll_config_back(const options& chosen, const apply_options& how) {
+  if (const auto why_not = why_no_lone_rollback(chosen, how))
+    return fail(chosen, *why_not);
   target where{config_path(how.cluster, "/rollback")};
   where.add("version", how.version);
   return send(chosen, std::move(where), how, {});

@@ -15,6 +15,7 @@ struct apply_options {
   std::string healthy_within; // a span
   bool force = false;
   bool cluster = false; // for all nodes, instead of the one that is asked
+  bool is_sure = false; // nobody is asked before one node of a cluster is rolled back
 };
 
 // Each does one command: data to standard output, faults to standard error.

@@ -18,6 +18,16 @@ void add_config_order(CLI::App& command, line& said) {
   command.add_flag("--force", said.config.force, "Even if the interrupted connections have orders");
 }
 
+CLI::App* add_rollback(CLI::App& config, line& said) {
+  CLI::App* rollback = add(
+      config, "rollback", "Apply a version that is kept",
+      [](const line& with) { return roll_config_back(with.chosen, with.config); }, said);
+  rollback->add_option("VERSION", said.config.version, "Its number")->required()->check(check_sequence);
+  add_config_order(*rollback, said);
+  rollback->add_flag("-y,--yes", said.config.is_sure, "Do not ask before one node of a cluster is rolled back alone");
+  return rollback;
+}
+
 } // namespace
 
 void add_config(CLI::App& app, line& said) {
@@ -53,11 +63,7 @@ void add_config(CLI::App& app, line& said) {
   apply->add_option("--hash", said.config.hash, "Only if the file is the one that was planned")->check(check_text);
   apply->add_option("--node", said.config.node, "Only if the node has this name")->check(check_text);
   add_config_order(*apply, said);
-  CLI::App* rollback = add(
-      *config, "rollback", "Apply a version that is kept",
-      [](const line& with) { return roll_config_back(with.chosen, with.config); }, said);
-  rollback->add_option("VERSION", said.config.version, "Its number")->required()->check(check_sequence);
-  add_config_order(*rollback, said);
+  CLI::App* rollback = add_rollback(*config, said);
   CLI::App* history = add(
       *config, "history", "The versions that are kept",
       [](const line& with) { return show_config_history(with.chosen, with.config.cluster); }, said);

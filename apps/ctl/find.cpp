@@ -1,5 +1,6 @@
 #include "apps/ctl/find.hpp"
 
+#include "apps/ctl/address_list.hpp"
 #include "conf/loopback.hpp"
 #include "conf/secret_source.hpp"
 #include "runtime/net/local_folders.hpp"
@@ -12,6 +13,7 @@
 #include <algorithm>
 #include <dirent.h>
 #include <memory>
+#include <numeric>
 #include <optional>
 #include <set>
 #include <sys/stat.h>
@@ -104,6 +106,48 @@ bool goes_in_clear(const node_address& where) {
          !conf::is_loopback_address(where.host);
 }
 
+std::optional<ctl_fault> add_credentials(std::vector<node_address>& nodes, const node_wish& wish) {
+  std::shared_ptr<const net::tls_context> tls;
+  for (auto& node : nodes) {
+    if (!wish.token_file.empty() && &node == &nodes.front()) {
+      auto token = conf::read_token(wish.token_file);
+      if (!token)
+        return ctl_fault{exit_code::usage, "token_file", token.fault(), "--token-file or CAF_TOKEN_FILE"};
+      node.token = std::move(token).value();
+    } else if (!wish.token_file.empty()) {
+      node.token = nodes.front().token;
+    }
+    if (!wish.token_file.empty() && goes_in_clear(node))
+      return ctl_fault{exit_code::usage, "token_in_clear", "the token would cross the network in clear",
+                       nodes.size() == 1 ? "write https:// before the address"
+                                         : fmt::format("write https:// before {}", node.text())};
+    if (node.encrypted && !tls) {
+      auto context = net::make_tls_client({wish.ca_file, true});
+      if (!context)
+        return ctl_fault{exit_code::usage, "ca_file", context.fault(), "--ca-file or CAF_CA_FILE"};
+      tls = std::move(context).value();
+    }
+    node.tls = node.encrypted ? tls : nullptr;
+  }
+  return std::nullopt;
+}
+
+found chosen_from(const std::shared_ptr<node_list>& list, const node_choice& how) {
+  std::vector<std::size_t> places(list->nodes.size());
+  std::iota(places.begin(), places.end(), std::size_t{0});
+  const auto first = list->first_answering(places, how.timeout);
+  if (!first && how.first_only)
+    return base::failure{ctl_fault{first.fault().code, first.fault().word, first.fault().message,
+                                   "this command changes the node that takes it, so only the first address was tried: "
+                                   "name the node with --addr"}};
+  if (!first)
+    return base::failure{first.fault()};
+  list->current = first.value();
+  auto where = list->nodes[list->current];
+  where.list = list;
+  return where;
+}
+
 } // namespace
 
 std::vector<std::string> live_sockets(const std::vector<std::string>& folders) {
@@ -116,26 +160,43 @@ std::vector<std::string> live_sockets(const std::vector<std::string>& folders) {
   return live;
 }
 
-found find_node(const node_wish& wish, const std::vector<std::string>& folders) {
-  auto where = where_is(wish.address, folders);
-  if (!where)
-    return where;
-  if (!wish.token_file.empty()) {
-    auto token = conf::read_token(wish.token_file);
-    if (!token)
-      return base::failure{ctl_fault{exit_code::usage, "token_file", token.fault(), "--token-file or CAF_TOKEN_FILE"}};
-    where.value().token = std::move(token).value();
-    if (goes_in_clear(where.value()))
-      return base::failure{ctl_fault{exit_code::usage, "token_in_clear", "the token would cross the network in clear",
-                                     "write https:// before the address"}};
+base::result<std::vector<std::string>, std::string> addresses_in(const std::string& text) {
+  struct stat about {};
+
+  const auto whole = parse_address(text);
+  if (whole && !whole->socket.empty() && ::stat(whole->socket.c_str(), &about) == 0)
+    return std::vector<std::string>{text};
+  return split_addresses(text);
+}
+
+found find_node(const node_wish& wish, const std::vector<std::string>& folders, const node_choice& how) {
+  auto words = wish.address.empty() ? std::vector<std::string>(1) : std::vector<std::string>{};
+  if (words.empty()) {
+    auto listed = addresses_in(wish.address);
+    if (!listed)
+      return base::failure{ctl_fault{exit_code::usage, "usage", "--addr: " + listed.fault(), {}}};
+    words = std::move(listed).value();
   }
-  if (!where.value().encrypted)
-    return where;
-  auto context = net::make_tls_client({wish.ca_file, true});
-  if (!context)
-    return base::failure{ctl_fault{exit_code::usage, "ca_file", context.fault(), "--ca-file or CAF_CA_FILE"}};
-  where.value().tls = std::move(context).value();
-  return where;
+  const bool is_list = words.size() > 1;
+  words.resize(how.first_only ? 1 : words.size());
+  auto list = std::make_shared<node_list>(node_list{{}, 0, how.repeats_reads, how.tell});
+  std::vector<std::pair<std::string, ctl_fault>> absent; // names of nodes that do not run here now
+  for (const auto& word : words) {
+    auto where = where_is(word, folders);
+    if (where)
+      list->nodes.push_back(std::move(where).value());
+    else
+      absent.emplace_back(word, where.fault());
+  }
+  if (list->nodes.empty())
+    return base::failure{absent.front().second};
+  if (auto fault = add_credentials(list->nodes, wish))
+    return base::failure{std::move(*fault)};
+  if (!is_list)
+    return list->nodes.front();
+  for (const auto& [name, fault] : absent)
+    list->pass_over(name, fault.message);
+  return chosen_from(list, how);
 }
 
 } // namespace cafnode::ctl

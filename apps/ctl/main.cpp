@@ -25,10 +25,12 @@ namespace {
 
 void add_globals(CLI::App& app, line& said) {
   app.add_option("--addr", said.wish.address,
-                 "The node: its unix socket, its name, or HOST:PORT; by default the one that runs here")
+                 "The node: its unix socket, its name, or HOST:PORT; of several, with commas, the first that answers. "
+                 "By default the one that runs here")
       ->envname("CAF_ADDR")
       ->check([](const std::string& text) {
-        return parse_address(text) ? "" : "not an address: a path from /, a name or HOST:PORT";
+        const auto all = addresses_in(text);
+        return all ? std::string{} : all.fault();
       });
   app.add_option("--token-file", said.wish.token_file, "A file of mode 0600 with a token, for what TCP does not allow")
       ->envname("CAF_TOKEN_FILE")
@@ -161,8 +163,29 @@ std::string wrong_together(const line& said) {
   return said.market && said.order.post_only ? "a market order trades at once: it takes no --post-only" : "";
 }
 
-base::result<node_address, ctl_fault> find(const node_wish& wish) {
-  return find_node(wish, net::control_socket_folders([](const char* name) { return std::getenv(name); }, ::geteuid()));
+base::result<node_address, ctl_fault> find(const node_wish& wish, const node_choice& how) {
+  const auto folders = net::control_socket_folders([](const char* name) { return std::getenv(name); }, ::geteuid());
+  return find_node(wish, folders, how);
+}
+
+/// Whether the command would change whichever node takes it, so that the next address would mean another thing.
+bool changes_asked_node(const CLI::App& app, const line& said) {
+  const auto is = [&app](const char* group, const char* command) {
+    return app.got_subcommand(group) && app.get_subcommand(group)->got_subcommand(command);
+  };
+  if (is("config", "plan") || is("config", "apply") || is("config", "rollback"))
+    return !said.config.cluster;
+  return is("log", "recover") || is("backup", "save") ||
+         ((is("sup", "kill") || is("sup", "restart")) && said.wish.node.empty());
+}
+
+node_choice choice_for(const CLI::App& app, const line& said) {
+  node_choice how{said.chosen.timeout, changes_asked_node(app, said), said.chosen.watch.has_value()};
+  if (!said.chosen.as_json) // then standard error holds one JSON object at most
+    how.tell = [](const std::string& why) {
+      base::write_error(fmt::format("cafctl: passing over {}\n", printable(why)));
+    };
+  return how;
 }
 
 /// The value of an option that stands among the words, or in the environment.
@@ -182,7 +205,7 @@ int complete(const CLI::App& app, const std::vector<std::string>& words) {
   if (!asked_of_node(here).empty()) {
     const node_wish wish{wished(here, "--addr", "CAF_ADDR"), wished(here, "--token-file", "CAF_TOKEN_FILE"),
                          wished(here, "--ca-file", "CAF_CA_FILE")};
-    if (auto where = find(wish))
+    if (auto where = find(wish, {patience}))
       offers = offers_of_node(here, client{std::move(where).value(), patience});
   }
   put(offer_lines(here, offers));
@@ -225,7 +248,7 @@ int parse_and_run(CLI::App& app, line& said, int count, char** words) {
     return refuse({exit_code::usage, "usage", why, "leave it out, or give a --price"}, as_json);
   settle(said);
   if (said.needs_node) {
-    auto where = find(said.wish);
+    auto where = find(said.wish, choice_for(app, said));
     if (!where)
       return refuse(where.fault(), as_json);
     said.chosen.where = std::move(where).value();
@@ -248,6 +271,7 @@ int run(int count, char** words) {
   add_orders(app, said);
   add_fills(app, said);
   add_positions(app, said);
+  add_alarms(app, said);
   add_strategies(app, said);
   add_nodes(app, said);
   add_pools(app, said);

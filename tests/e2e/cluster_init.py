@@ -86,6 +86,19 @@ class Setup(unittest.TestCase):
         self.shell(f"cafctl --addr {hosts[0]['control']} --ca-file desk/operator/ca.crt log put user/a 2", 4)
         self.assertRegex(self.doctor(0), r"(?s)n1 runs.*7700/udp is held by this node.*n4 is linked")
 
+    def test_the_operators_shell_has_every_host_that_was_ever_added(self):
+        def addresses():
+            return self.shell(". desk/operator/env; echo $CAF_ADDR $OWN").strip()
+        hosts = [each["control"] for each in self.init(2)]
+        self.assertEqual(addresses(), ",".join(hosts))
+        file = self.folder / "desk/operator/env"  # as release 0.2.0 wrote it, with the second host chosen by hand
+        file.write_text(f"# export CAF_ADDR={hosts[0]} # n1\nexport CAF_ADDR={hosts[1]} # n2\nOWN=kept\n")
+        self.shell(f"rm -r desk/hosts/n1; cafctl cluster add desk n3,r3,{self.network}.3")
+        self.assertEqual(addresses(), f"{hosts[1]},{hosts[0]},https://{self.network}.3:7601 kept")
+        file.write_text("export CAF_ADDR=$HOSTS\n")
+        self.assertIn("by hand", self.shell(f"cafctl cluster add desk n4,r4,{self.network}.4"))
+        self.assertEqual(file.read_text(), "export CAF_ADDR=$HOSTS\n")
+
     def test_each_venue_that_is_named_gets_one_pool(self):
         self.shell(f"cafctl cluster init desk --venue OKX,bybit --venue okx --venue 'binance, deribit' "
                    f"a,x,{self.network}.1 b,x,{self.network}.2 --install-dir '{self.folder}/{{node}}'")

@@ -5,6 +5,7 @@
 #include "apps/ctl/show.hpp"
 #include "conf/scalar.hpp"
 #include "runtime/base/spelling.hpp"
+#include "runtime/base/standard_output.hpp"
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -174,8 +175,16 @@ exit_code extend_cluster(const options& chosen, const cluster_request& request) 
                                                  std::chrono::days{request.days});
   if (!made)
     return fail(chosen, folder_fault(made.fault()));
-  put(chosen.as_json ? json_line(hosts_json(cluster.value(), first, request.folder))
-                     : "The running nodes need no change.\n" + hosts_text(cluster.value(), first, request.folder));
+  const auto environment = setup::shell_word(request.folder + "/operator/env");
+  const auto why_not = setup::add_operator_addresses(request.folder, cluster.value());
+  if (!why_not.empty())
+    base::write_error(fmt::format("cafctl: add the new hosts to CAF_ADDR in {} by hand: {}\n", printable(environment),
+                                  printable(why_not)));
+  put(chosen.as_json
+          ? json_line(hosts_json(cluster.value(), first, request.folder))
+          : fmt::format("The running nodes need no change. A new host needs the key files of each exchange too.\n{}"
+                        "\n# then, here, so that cafctl knows all hosts\n. {}\n",
+                        hosts_text(cluster.value(), first, request.folder), printable(environment)));
   return exit_code::ok;
 }
 

@@ -209,4 +209,21 @@ result<bool> extend_cluster_folder(const std::string& folder, const cluster_layo
   return publish(folder + "/hosts", files.value());
 }
 
+std::string add_operator_addresses(const std::string& folder, const cluster_layout& cluster) {
+  const auto path = folder + "/operator/env";
+  const auto before = identity::read_public_file(path);
+  if (!before)
+    return before.fault().message;
+  const auto after = with_all_addresses({before.value().begin(), before.value().end()}, cluster);
+  if (!after)
+    return "it does not set CAF_ADDR to a plain list";
+  const auto draft = path + ".new";
+  std::error_code bad;
+  fs::remove(draft, bad);
+  if (const auto written = identity::write_new_file(draft, *after, identity::readers::owner); !written)
+    return written.fault().message;
+  fs::rename(draft, path, bad);
+  return bad ? bad.message() : "";
+}
+
 } // namespace cafnode::setup

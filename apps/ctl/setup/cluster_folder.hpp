@@ -33,4 +33,7 @@ using file_set = std::map<std::string, base::wiped_text>;
                                                            std::size_t first_new, base::wall_time now,
                                                            std::chrono::days life);
 
+/// Adds the cluster's hosts to the addresses in `operator/env`, at one moment. Gives why it could not; empty: it has.
+[[nodiscard]] std::string add_operator_addresses(const std::string& folder, const cluster_layout& cluster);
+
 } // namespace cafnode::setup

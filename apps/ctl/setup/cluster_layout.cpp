@@ -1,21 +1,25 @@
 #include "apps/ctl/setup/cluster_layout.hpp"
 
+#include "apps/ctl/address_list.hpp"
 #include "conf/endpoint_url.hpp"
 #include "conf/loopback.hpp"
 #include "conf/venue_profile.hpp"
 #include "runtime/base/json_text.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
 #include <set>
+#include <sstream>
 
 namespace cafnode::setup {
 
 namespace {
 
 constexpr std::string_view plain_characters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._-+@:";
+constexpr std::string_view address_setting = "export CAF_ADDR=";
 
 constexpr std::string_view node_file =
     R"(# What is this host's own. All else is pushed with: cafctl config apply cluster.yaml --cluster
@@ -164,6 +168,15 @@ std::string common_folder(const cluster_layout& cluster) {
   return folder;
 }
 
+/// Sets CAF_ADDR to `addresses`, followed by the cluster's hosts that are not among them.
+std::string address_line(std::vector<std::string> addresses, const cluster_layout& cluster) {
+  for (const host_layout& host : cluster.hosts)
+    if (const auto one = "https://" + endpoint(host.entry.address, host.control_port);
+        addresses.size() < ctl::addresses_max && std::ranges::count(addresses, one) == 0)
+      addresses.push_back(one);
+  return fmt::format("{}{}\n", address_setting, shell_word(fmt::format("{}", fmt::join(addresses, ","))));
+}
+
 } // namespace
 
 base::result<cluster_layout, std::string> add_hosts(cluster_layout cluster, const std::vector<host_entry>& hosts,
@@ -243,15 +256,29 @@ std::string key_file_name(conf::venue venue, std::string_view part) {
 }
 
 std::string environment_file_text(const cluster_layout& cluster, const std::string& folder) {
-  std::string text = fmt::format("# Points cafctl at {}. Load it with `. FILE`, and correct the path if you move it.\n"
-                                 "caf_operator={}\n"
-                                 "export CAF_CA_FILE=\"$caf_operator/ca.crt\"\n"
-                                 "export CAF_TOKEN_FILE=\"$caf_operator/operate.token\"\n",
-                                 cluster.name, shell_word(folder));
-  for (const host_layout& host : cluster.hosts)
-    text += fmt::format("{}export CAF_ADDR={} # {}\n", &host == &cluster.hosts.front() ? "" : "# ",
-                        shell_word("https://" + endpoint(host.entry.address, host.control_port)), host.entry.name);
-  return text;
+  return fmt::format("# Points cafctl at {}. Load it with `. FILE`, and correct the path if you move it.\n"
+                     "caf_operator={}\n"
+                     "export CAF_CA_FILE=\"$caf_operator/ca.crt\"\n"
+                     "export CAF_TOKEN_FILE=\"$caf_operator/operate.token\"\n"
+                     "# cafctl asks the first of these that answers.\n{}",
+                     cluster.name, shell_word(folder), address_line({}, cluster));
+}
+
+std::optional<std::string> with_all_addresses(const std::string& environment, const cluster_layout& cluster) {
+  std::string before, after, used, spare;
+  std::istringstream lines{environment};
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with(address_setting))
+      used += line.substr(address_setting.size()) + "\n";
+    else if (line.starts_with(fmt::format("# {}", address_setting))) // an earlier release listed the other hosts so
+      spare += line.substr(address_setting.size() + 2) + "\n";
+    else
+      (used.empty() ? before : after) += line + "\n";
+  }
+  const auto known = ctl::split_addresses(used + spare);
+  if (used.empty() || !known || (used + spare).find_first_of("$`") != std::string::npos)
+    return std::nullopt;
+  return before + address_line(known.value(), cluster) + after;
 }
 
 std::vector<std::string> deploy_commands(const host_layout& host, const std::string& folder) {

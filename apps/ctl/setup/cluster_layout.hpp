@@ -3,6 +3,7 @@
 #include "apps/ctl/setup/host_list.hpp"
 #include "runtime/base/result.hpp"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -55,8 +56,13 @@ add_hosts(cluster_layout cluster, const std::vector<host_entry>& hosts, const la
 /// What those configurations call the file with a key's `id`, `secret` or `passphrase`.
 [[nodiscard]] std::string key_file_name(conf::venue venue, std::string_view part);
 
-/// Shell commands that point cafctl at the first host. `folder` is the operator's, as an absolute path.
+/// Shell commands that point cafctl at all hosts. `folder` is the operator's, as an absolute path.
 [[nodiscard]] std::string environment_file_text(const cluster_layout& cluster, const std::string& folder);
+
+/// Such a file with the cluster's hosts added to its addresses, and all else as it is. None: it sets CAF_ADDR in a way
+/// that only a shell can read.
+[[nodiscard]] std::optional<std::string> with_all_addresses(const std::string& environment,
+                                                            const cluster_layout& cluster);
 
 /// The three commands that deploy a host from `folder`: the first runs here, the others on the host.
 [[nodiscard]] std::vector<std::string> deploy_commands(const host_layout& host, const std::string& folder);
