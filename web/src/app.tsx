@@ -73,7 +73,7 @@ function Header({dashboard, strategies}: FrameProps): VNode {
             {time(stream.now, stream.now, "s")} UTC
           </span>
         )}
-        {dashboard && <HaltButton scope={ALL} halts={strategies.halts} label="Halt all" />}
+        <HaltButton scope={ALL} halts={strategies.halts} label="Halt all" />
         {dashboard && <Access />}
         <button
           class="button"

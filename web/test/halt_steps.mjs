@@ -125,5 +125,30 @@ export function haltSteps({browser, demo, tab, click, sees, card, confirm, read,
       assert.equal(await page.locator("img[src=x]").count(), 0);
       assert.deepEqual(tab.faults, []);
     },
+
+    async "the halt button works while the stream is late, and if it never opens"() {
+      const late = await openTab(browser, cafctl("ui --print").trim());
+      let isHeld = false;
+      await late.page.routeWebSocket(/stream/, (socket) =>
+        socket.connectToServer().onMessage((message) => isHeld || socket.send(message)),
+      );
+      await late.page.reload();
+      await late.page.getByRole("button", {name: "May operate and trade"}).waitFor();
+      isHeld = true;
+      for (const name of ["late", "never-open"]) {
+        await late.page.getByText("No news from").waitFor();
+        await late.page.getByRole("button", {name: "Halt all"}).click();
+        await screenshot(late.page, `halt-stream-${name}`);
+        await late.page.getByRole("dialog").getByRole("button", {name: "Halt all trading"}).click();
+        await late.page.getByRole("dialog").waitFor({state: "detached"});
+        assert.deepEqual(
+          (await halts()).map((each) => each.scope),
+          ["all"],
+        );
+        cafctl("resume --all");
+        await late.page.reload();
+      }
+      await late.close();
+    },
   };
 }

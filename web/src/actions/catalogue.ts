@@ -17,7 +17,7 @@ type Check = [option: "force" | "reduceOnly" | "keepOrders", label: string];
 export interface Action {
   title: string; // also the words on the button that confirms it
   effect: string;
-  scope: Scope;
+  scope: Scope | "stop"; // a halt or a cancel: for operate and trade alike, and however old the page's data is
   isDestructive?: boolean;
   typeToConfirm?: string;
   targets?: {label: string; any: string; names: string[]};
@@ -119,6 +119,21 @@ export function transferMaster(to: string): Action {
   };
 }
 
+export function acknowledgeAlarms(node: string): Action {
+  return {
+    title: `Acknowledge the alarms of ${node}`,
+    scope: "operate",
+    reasonLabel: "Note",
+    effect: "The page and the status stop showing the alarms that this node has now. An event records that.",
+    command: ({reason}) => ["--node", node, "alarm", "ack", reason && "--why", reason],
+    request: ({reason}) => ({
+      method: "POST",
+      path: api(["alarms", "acknowledge"], {who: "dashboard", why: reason}),
+      node,
+    }),
+  };
+}
+
 export function killNode({name, self}: ClusterNode): Action {
   return {
     title: `Kill ${name}`,
@@ -135,7 +150,7 @@ export function killNode({name, self}: ClusterNode): Action {
 export function cancelAll(pools: string[]): Action {
   return {
     title: "Cancel all orders",
-    scope: "trade",
+    scope: "stop",
     isDestructive: true,
     effect: "Every open order is cancelled and not placed again, whatever this page's filters show.",
     targets: pools.length > 0 ? {label: "In", any: "the whole cluster", names: pools} : undefined,

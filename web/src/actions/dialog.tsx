@@ -26,13 +26,22 @@ function announce(text: string): void {
   }, DONE_SHOWN_MS);
 }
 
+function isAllowed({scope}: Action): boolean {
+  return stream.scopes.some((each) => each === scope || (scope === "stop" && each !== "read"));
+}
+
+/** Other actions are chosen by what the page shows, so they wait until that is current. */
+function isAvailable({scope}: Action): boolean {
+  return scope === "stop" || stream.isLive;
+}
+
 /** Absent without the scope, which the server checks as well. */
 export function ActionButton({action, label}: {action: Action; label: string}): VNode | null {
-  if (!stream.scopes.includes(action.scope)) return null;
+  if (!isAllowed(action)) return null;
   return (
     <button
       class={action.isDestructive ? "button risky" : "button"}
-      disabled={!stream.isLive}
+      disabled={!isAvailable(action)}
       title={action.title}
       onClick={() => ask(action)}
     >
@@ -133,7 +142,7 @@ function Confirmation({action}: {action: Action}): VNode {
         </button>
         <button
           class={action.isDestructive ? "button danger" : "button primary"}
-          disabled={isBusy || !isConfirmed || !stream.isLive}
+          disabled={isBusy || !isConfirmed || !isAvailable(action)}
           onClick={perform}
         >
           {isBusy ? "Working…" : action.title}

@@ -2,8 +2,8 @@
 import {ALL, scopeName} from "../strategies/rules";
 import {type Action, api, type Options} from "./catalogue";
 
-/** Whoever halts must learn soon that there is no master. */
-const HALT_TIMEOUT_MS = "5000";
+/** Long enough for a halt to outwait a master that has just died; whoever halts must learn soon that there is none. */
+const HALT_TIMEOUT_MS = "6000";
 
 /** How cafctl and the API name a scope such as "key:maker". */
 function whose(scope: string): {words: string[]; fields: object} {
@@ -27,7 +27,7 @@ export function halt(scope: string, isHalted: boolean): Action {
   const where = scope === ALL ? "on all nodes, also those made by hand," : `of ${scopeName(scope)}`;
   return {
     title: `Halt ${scopeName(scope)}`,
-    scope: "operate",
+    scope: "stop",
     isDestructive: true,
     effect:
       `New orders and edits ${where} are refused until you resume. Positions are not closed.` +

@@ -83,7 +83,7 @@ export class Stream {
 
   /** A browser is not told why an upgrade failed, so the token is tried over HTTP first. */
   private async open(attempt: number): Promise<void> {
-    const {status, error} = await call({method: "GET", path: "/api/v1/ui/session"});
+    const {status, body, error} = await call({method: "GET", path: "/api/v1/ui/session"});
     if (attempt !== this.attempt) return;
     if (status === 401 && token()) {
       keepToken(null);
@@ -91,7 +91,10 @@ export class Stream {
       return this.reconnect();
     }
     this.needsToken = status === 401;
+    if (this.needsToken) this.scopes = [];
     if (error) return this.onClosed();
+    this.scopes = body.scopes as Scope[]; // the halt button must not wait for a stream that may never open
+    this.changed();
     const socket = (this.socket = new WebSocket(
       `${location.origin.replace(/^http/, "ws")}/api/v1/stream`,
       streamProtocols(),

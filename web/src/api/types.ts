@@ -308,6 +308,7 @@ export interface History {
 export interface Halt {
   scope: string; // "all", "pool:NAME" or "key:NAME"
   mode: "halted" | "reduce_only";
+  local?: boolean; // only the node that serves the page knows it so far
   keep_orders: boolean;
   reason: string;
   at_ms: number;

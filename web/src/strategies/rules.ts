@@ -19,7 +19,7 @@ export function haltWord({mode}: Halt): string {
 }
 
 export function haltSentence(halt: Halt): string {
-  return `${scopeTitle(halt.scope)} is ${haltWord(halt)}`;
+  return `${scopeTitle(halt.scope)} is ${haltWord(halt)}${halt.local ? ", so far only on this node" : ""}`;
 }
 
 /** All trading, then pools, then keys. */
