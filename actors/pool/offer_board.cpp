@@ -18,6 +18,16 @@ std::shared_ptr<const offer_board::wanted_offers> offer_board::wanted() const {
   return wanted_;
 }
 
+void offer_board::note_changed(std::optional<std::set<std::string>> pools) {
+  const std::lock_guard guard{mutex_};
+  changed_ = std::move(pools);
+}
+
+bool offer_board::is_changed(const std::string& pool) const {
+  const std::lock_guard guard{mutex_};
+  return !changed_ || changed_->contains(pool);
+}
+
 void offer_board::show(offer_progress progress) {
   const std::lock_guard guard{mutex_};
   progress_ = std::move(progress);

@@ -5,6 +5,8 @@
 #include <atomic>
 #include <memory>
 #include <mutex>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,6 +39,10 @@ public:
 
   [[nodiscard]] std::uint64_t generation() const noexcept { return generation_; }
 
+  /// The pools that the node's latest change of configuration can affect; none: all of them.
+  void note_changed(std::optional<std::set<std::string>> pools);
+  [[nodiscard]] bool is_changed(const std::string& pool) const;
+
   void show(offer_progress progress);
   [[nodiscard]] offer_progress progress() const;
 
@@ -45,6 +51,7 @@ private:
   std::shared_ptr<const wanted_offers> wanted_ = std::make_shared<const wanted_offers>();
   std::atomic<std::uint64_t> generation_{0};
   offer_progress progress_;
+  std::optional<std::set<std::string>> changed_;
 };
 
 } // namespace cafnode::pool

@@ -82,7 +82,7 @@ std::string offer_follower::unwell() const {
     return sessions_.unwell();
   for (const auto& [name, row] : at_.tables().connections)
     if (row.node == at_.inputs.node && row.is_starting && row.cause == move_cause::first &&
-        !old_connections_.contains(name))
+        !old_connections_.contains(name) && board_.is_changed(row.pool))
       return fmt::format("{} is not live yet{}{}", name, row.said.trouble.empty() ? "" : ": ", row.said.trouble);
   return {};
 }

@@ -63,18 +63,22 @@ std::string why_unsettled(const pool_state& state, const pool_spec& offer) {
   return why_not_live(tables, pool);
 }
 
-std::string why_unsettled(const pool_board& board, base::time_point now) {
+std::string why_unsettled(const pool_board& board, base::time_point now, which_pools which) {
   const auto wanted = board.offers().wanted();
   const auto progress = board.offers().progress();
   if (progress.generation != wanted->generation)
     return "the pools of this node have not seen its configuration yet";
   if (!progress.is_taken || !progress.unwell.empty())
     return progress.is_taken ? progress.unwell : progress.hindrance;
-  return board.read([&wanted, now](const pool_picture& picture) -> std::string {
+  std::vector<const pool_spec*> meant;
+  for (const auto& each : wanted->offers)
+    if (which == which_pools::all || board.offers().is_changed(each.spec.name))
+      meant.push_back(&each.spec);
+  return board.read([&wanted, &meant, now](const pool_picture& picture) -> std::string {
     if (!wanted->offers.empty() && now >= picture.lease_until)
       return "this node does not reach a master";
-    for (const auto& each : wanted->offers)
-      if (auto why = why_unsettled(picture.state, each.spec); !why.empty())
+    for (const auto* each : meant)
+      if (auto why = why_unsettled(picture.state, *each); !why.empty())
         return why;
     return why_not_removed(picture.tables());
   });

@@ -100,6 +100,9 @@ struct cluster_wiring {
     given.read_file = parts.rollout->read_file;
     given.save = parts.rollout->save;
     given.pool_trouble = [board = boards.pools, &clock] { return pool::why_unsettled(*board, clock.now().steady); };
+    given.changed_pool_trouble = [board = boards.pools, &clock] {
+      return pool::why_unsettled(*board, clock.now().steady, pool::which_pools::changed);
+    };
     given.publish = std::bind_front(&cluster_events::on_rollout, events);
     supervision::child_spec child;
     child.id = "config";
@@ -166,6 +169,8 @@ gateway::gateway& assembled_node::open_gateway(gateway_parts parts) {
                                  std::move(actions),
                                  strategies_};
   inputs.proxies = depot_.egress;
+  inputs.is_node_ready = std::move(parts.is_node_ready);
+  inputs.is_full = std::move(parts.is_full);
   if (boards_.nodes)
     inputs.other_nodes = [nodes = boards_.nodes] { return others_heard(*nodes); };
   run_on_gateway_ = std::move(parts.run_and_wait);

@@ -99,6 +99,9 @@ void push_load::start_service(computer& host, std::size_t place) {
   given.pool_trouble = [&node, pools = member.pool_board()] {
     return pool::why_unsettled(*pools, node.world().home().timers().now().steady);
   };
+  given.changed_pool_trouble = [&node, pools = member.pool_board()] {
+    return pool::why_unsettled(*pools, node.world().home().timers().now().steady, pool::which_pools::changed);
+  };
   given.publish = [kept = history_, &host, alive = &node](observe::event happened) {
     if (!kept->is_over && host.node() == alive)
       host.told().of_cluster.push_back(std::move(happened));

@@ -36,6 +36,16 @@ void leave_for_restart(config_plan& plan) {
   }
 }
 
+/// None: any pool may be affected, since any may use the proxies.
+std::optional<std::set<std::string>> pools_changed_by(const config_plan& plan) {
+  if (plan.changes_egress)
+    return std::nullopt;
+  std::set<std::string> names;
+  for (const auto& each : plan.pools)
+    names.insert(each.name);
+  return names;
+}
+
 } // namespace
 
 base::result<pool_updater::offers, std::string> pool_updater::plan(config_plan& plan, const conf::node_config& running,
@@ -80,31 +90,52 @@ bool pool_updater::waits_for_restart() const {
   return !board_ || (!board_->offers().progress().is_taken && has_older_node(*board_));
 }
 
+/// Whether the log knows that this key is of the account that has the pool's orders.
+bool pool_updater::is_key_proven(const pool::pool_offer& offer) const {
+  return board_->read([&offer](const pool::pool_picture& picture) {
+    const auto* logged = pool::row_of(picture.tables().pools, offer.spec.name);
+    return logged == nullptr || picture.tables().is_one_account(logged->spec.identity, offer.spec.identity);
+  });
+}
+
 void pool_updater::check_logins(const config_plan& plan, const offers& wanted, const push_limits& limits,
                                 std::function<void(std::string refusal)> done) {
-  pool::login_request request;
+  offers checked, unproven;
   for (const auto& each : plan.pools) {
     if (!each.obstacle.empty() && !limits.force) // the change is refused for that
       return done({});
-    const bool risks_nothing = each.effect == pool_effect::add && each.orders_live == 0;
-    if (each.checks_login && (!risks_nothing || limits.healthy_within.count() > 0))
-      request.offers.push_back(*pool::find_offer(wanted, each.name));
+    const bool is_new = each.effect == pool_effect::add;
+    if (!each.checks_login || (is_new && each.orders_live == 0 && limits.healthy_within.count() == 0))
+      continue;
+    const auto& offer = *pool::find_offer(wanted, each.name);
+    if (!is_new || !limits.catches_up)
+      checked.push_back(offer);
+    else if (!is_key_proven(offer))
+      unproven.push_back(offer);
   }
-  if (request.offers.empty())
+  for (auto& each : unproven) // only for the proof, which the log needs before this node can serve that pool
+    ask_logins({std::move(each)}, false, [](const std::string&) {});
+  ask_logins(std::move(checked), !limits.force && !limits.catches_up, std::move(done));
+}
+
+void pool_updater::ask_logins(offers wanted, bool needs_answers, std::function<void(std::string refusal)> done) {
+  if (wanted.empty())
     return done({});
   const auto pools = pools_of(self_);
   if (!pools)
     return done("the pools of this node do not run now");
   process::ask(
-      self_, pools, logins_within, std::move(request),
-      [done, force = limits.force](const pool::pool_answer& answer) {
-        done(force && answer.end == pool::request_end::unavailable ? "" : answer.what.text);
+      self_, pools, logins_within, pool::login_request{std::move(wanted)},
+      [done, needs_answers](const pool::pool_answer& answer) {
+        done(!needs_answers && answer.end == pool::request_end::unavailable ? "" : answer.what.text);
       },
       [done](const caf::error&) { done("the pools of this node did not answer"); });
 }
 
 void pool_updater::apply(const config_plan& plan, offers wanted) {
   before_.reset();
+  if (board_)
+    board_->offers().note_changed(pools_changed_by(plan));
   if (plan.pools.empty())
     return;
   before_ = board_->offers().wanted()->offers;

@@ -34,7 +34,9 @@ public:
   [[nodiscard]] bool waits_for_restart() const;
 
   /// Calls `done` once, later or at once, with the reason to refuse the change; empty: there is none. An exchange that
-  /// cannot be reached is none if `limits` force the change and no live order depends on its answer.
+  /// cannot be reached is none if `limits` force the change or catch up, and no live order depends on its answer. A
+  /// node that catches up takes every pool that is new to it: the log gives no connection to a key that could hide
+  /// orders.
   void check_logins(const config_plan& plan, const offers& wanted, const push_limits& limits,
                     std::function<void(std::string refusal)> done);
 
@@ -48,6 +50,8 @@ public:
   [[nodiscard]] std::string unwell() const;
 
 private:
+  [[nodiscard]] bool is_key_proven(const pool::pool_offer& offer) const;
+  void ask_logins(offers wanted, bool needs_answers, std::function<void(std::string refusal)> done);
   void hand_over(offers wanted);
 
   process::process_base& self_;

@@ -16,6 +16,7 @@ struct push_limits {
   std::chrono::milliseconds orders_max{10'000}; // for orders in doubt to be settled, before anything is touched
   std::chrono::milliseconds telling_max{5'000}; // for running connections to hold orders, and to take new values over
   std::chrono::milliseconds healthy_within{30'000}; // for interrupted and new connections to be live; 0: not looked at
+  bool catches_up = false; // the cluster has decided on this configuration already, and the node only follows
 };
 
 enum class push_act : std::uint8_t {

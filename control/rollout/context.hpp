@@ -30,6 +30,7 @@ struct inputs {
   std::function<void(const applied_document&)> save; // may block for the disk
   std::function<std::string()> pool_trouble;         // empty: the pools are healthy and have this node's configuration
   std::function<void(observe::event)> publish;
+  std::function<std::string()> changed_pool_trouble; // as pool_trouble, of the pools that the latest change can affect
 };
 
 /// Work that another thread hands to the service.

@@ -124,8 +124,8 @@ void service::coordinate() {
   if (!is_rolling(log.state()) || at.steady < write_due_)
     return;
   const auto members = context_.members();
-  if (const auto next = advance(log.state(), {members, at.steady - stage_since_, context_.given().pool_trouble(),
-                                              base::to_unix_ms(at.wall)})) {
+  if (const auto next = advance(log.state(), {members, at.steady - stage_since_,
+                                              context_.given().changed_pool_trouble(), base::to_unix_ms(at.wall)})) {
     write_due_ = at.steady + idle_step;
     context_.write({0, std::string{state_key}, encode(*next), log.state_revision()}, [this](const auto& answer) {
       if (answer.was != consensus::fate::done)
