@@ -11,7 +11,7 @@
 #include "runtime/net/tls_context.hpp"
 
 #include <boost/json/array.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -33,7 +33,8 @@ base::failure<setup_failure> bad_usage(std::string text) {
 
 set_up<api_address> find_api(std::string address, const std::string& token_file, const std::string& ca_file) {
   std::error_code ignored;
-  if (!address.empty() && address.find(':') == std::string::npos &&
+  const auto listed = ctl::addresses_in(address);
+  if (listed && listed.value().size() == 1 && address.find(':') == std::string::npos &&
       (address.find('/') != std::string::npos || address.ends_with(".sock") ||
        std::filesystem::is_socket(address, ignored)))
     address = std::filesystem::absolute(address, ignored);
@@ -104,6 +105,13 @@ set_up<std::optional<seen_pool>> pool_for(const std::string& name, const found_c
   return bad_usage(fmt::format("--pool: the cluster has no pool '{}'; `cafctl pool ls` shows all", name));
 }
 
+void collect_names(found_cluster& cluster) {
+  cluster.names = layout_of(cluster_sight(cluster.nodes));
+  cluster.terms.pools.clear();
+  for (const auto& each : pools_of(cluster.nodes))
+    cluster.terms.pools.push_back(each.name);
+}
+
 /// Empty: the first node is master, or nobody is.
 std::string other_master(const found_cluster& cluster) {
   const auto& first = cluster.nodes.front();
@@ -130,11 +138,39 @@ set_up<found_cluster> find_cluster(const cluster_line& line, const std::string& 
   if (!nodes)
     return base::failure{setup_failure_of(nodes.fault())};
   found_cluster out{entry.value(), std::move(nodes).value(), {}, {}};
-  out.names = layout_of(cluster_sight(out.nodes));
   out.terms.is_one_node = !node.empty();
-  for (const auto& each : pools_of(out.nodes))
-    out.terms.pools.push_back(each.name);
+  collect_names(out);
   return out;
+}
+
+std::optional<setup_failure> keep_to_venue(found_cluster& cluster, const script& made, const cluster_line& line) {
+  const auto venue = conf::word_of(made.stage.venue);
+  const auto venues = read_venues(cluster.entry, cluster.nodes);
+  std::set<std::string> others, other_venues;
+  for (const auto& [exchange, its] : venues)
+    if (its != venue) {
+      others.insert(exchange);
+      other_venues.insert(its);
+    }
+  for (const auto& each : pools_of(cluster.nodes))
+    if (each.name == line.pool && others.contains(each.exchange))
+      return setup_failure{script_exit::usage,
+                           fmt::format("--pool: {0} trades at {1}, and this run is for {2}; add --venue {1}", each.name,
+                                       venues.at(each.exchange), venue)};
+  if (others.empty())
+    return std::nullopt;
+  if (others.size() == venues.size() && (has_workload(made) || other_venues.size() > 1))
+    return setup_failure{script_exit::usage,
+                         fmt::format("this run is for {}, and the cluster trades only at {}: --venue says which is the "
+                                     "simulator's",
+                                     venue, fmt::join(other_venues, ", "))};
+  if (others.size() == venues.size()) // a script without orders need not name the cluster's only venue
+    return std::nullopt;
+  for (auto& node : cluster.nodes)
+    hide_exchanges(node, others);
+  cluster.other_exchanges = std::move(others);
+  collect_names(cluster);
+  return std::nullopt;
 }
 
 std::vector<conf::fault> fit_script(script& made, const std::string& file, const found_cluster& cluster) {
@@ -150,6 +186,7 @@ set_up<remote_options> remote_options_of(const run_options& options, const scrip
   remote_options out;
   out.run = new_run(made);
   out.venue = made.stage.venue;
+  out.other_exchanges = cluster.other_exchanges;
   out.entry = out.trader = cluster.entry;
   if (!line.trade_token_file.empty()) {
     const auto trader =

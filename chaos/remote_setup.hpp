@@ -24,11 +24,17 @@ struct found_cluster {
   std::vector<node_snapshot> nodes;
   layout names;
   remote_terms terms;
+  std::set<std::string> other_exchanges{}; // that were taken out of all this
 };
 
 /// `node` is the value of --node; if it is empty, `line.addr` is looked up as cafctl does.
 [[nodiscard]] base::result<found_cluster, setup_failure> find_cluster(const cluster_line& line,
                                                                       const std::string& node);
+
+/// Takes the exchanges of other venues out of `cluster`, for a run with a simulator of the script's venue. Fails if the
+/// workload, or the pool that `line` names, would then have no place.
+[[nodiscard]] std::optional<setup_failure> keep_to_venue(found_cluster& cluster, const script& made,
+                                                         const cluster_line& line);
 
 /// Fits a script to the cluster, and gives what is wrong with it there.
 [[nodiscard]] std::vector<conf::fault> fit_script(script& made, const std::string& file, const found_cluster& cluster);

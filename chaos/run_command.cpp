@@ -181,6 +181,8 @@ script_exit run_on_cluster(script made, const run_options& options) {
   if (!cluster)
     return refuse(cluster.fault());
   cluster.value().terms.has_exchange = !options.exchange.empty();
+  if (const auto why = options.exchange.empty() ? std::nullopt : keep_to_venue(cluster.value(), made, options.cluster))
+    return refuse(*why);
   const auto faults = fit_script(made, options.script, cluster.value());
   base::write_error(conf::format_faults(faults));
   if (conf::has_errors(faults))

@@ -3,6 +3,7 @@
 #include "actors/venues/event.hpp"
 #include "runtime/base/time.hpp"
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -30,6 +31,22 @@ public:
     return true;
   }
 
+  /// So many lists that operators ask for may leave at once.
+  static constexpr int asked_burst = 8;
+
+  /// When a list that an operator asks of `connection` may leave: after the burst, one of the account's in each
+  /// `pause`. A connection that waits already keeps its time.
+  [[nodiscard]] base::time_point asked_turn(key connection, base::time_point now, std::chrono::milliseconds pause) {
+    const std::lock_guard guard{mutex_};
+    std::erase_if(asked_, [now](const auto& each) { return each.second <= now; });
+    const auto [turn, is_new] = asked_.try_emplace(connection);
+    if (is_new) {
+      asked_paid_at_ = std::max(asked_paid_at_, now) + pause;
+      turn->second = std::max(now, asked_paid_at_ - asked_burst * pause);
+    }
+    return turn->second;
+  }
+
   void publish(key login, listing answer) {
     const std::lock_guard guard{mutex_};
     if (const auto poll = polls_.find(login); poll != polls_.end())
@@ -51,7 +68,9 @@ private:
   };
 
   mutable std::mutex mutex_;
-  std::map<key, state> polls_; // of the keys that have asked lately
+  std::map<key, state> polls_;            // of the keys that have asked lately
+  std::map<key, base::time_point> asked_; // the connections that wait for their turn
+  base::time_point asked_paid_at_{};      // when the whole burst is there again
 };
 
 } // namespace cafnode::session

@@ -52,22 +52,22 @@ std::vector<connection_injector::connection> connection_injector::connections_me
   return found;
 }
 
-bool connection_injector::finds_a_link() {
+bool connection_injector::finds_a_link(const std::set<std::string>& among) {
   constexpr std::size_t tries_max = 4;
   auto all = connections_meant({});
+  std::erase_if(all, [&among](const connection& each) { return !among.empty() && !among.contains(each.shown); });
   all.resize(std::min(all.size(), tries_max));
   return std::ranges::any_of(all, [this](const connection& each) {
-    return asks_over_http_ ? hear(each).has_value() : line_of(each).has_value();
+    if (!asks_over_http_)
+      return line_of(each).has_value();
+    return probe_server([this] { return exchange_->lines().http_requests(); }, [&] { return ask_for_list(each); });
   });
 }
 
-/// Makes it list its open orders, and gives the line whose count of requests follows that.
-std::optional<std::int64_t> connection_injector::hear(const connection& wanted) const {
-  const auto& lines = exchange_->lines();
-  const json_caller node{cluster_.address_of(wanted.node)};
+/// Makes it list its open orders.
+bool connection_injector::ask_for_list(const connection& wanted) const {
   const auto target = fmt::format("/api/v1/connections/{}/reconcile?timeout_ms=2000", wanted.name);
-  return probe_link([&] { return asks_over_http_ ? lines.http_requests() : lines.requests(); },
-                    [&] { return static_cast<bool>(node.call("POST", target)); });
+  return static_cast<bool>(json_caller{cluster_.address_of(wanted.node)}.call("POST", target));
 }
 
 /// One that is held is not heard: it is where it was.
@@ -76,7 +76,7 @@ std::optional<exchange_lines::line> connection_injector::line_of(const connectio
   if (asks_over_http_)
     return find_order_line(
         wanted.name, lines, [this] { return exchange_->audit_so_far(); }, [] {});
-  if (const auto heard = hear(wanted))
+  if (const auto heard = probe_link([&] { return lines.requests(); }, [&] { return ask_for_list(wanted); }))
     lines_[wanted.shown] = *heard;
   if (const auto known = lines_.find(wanted.shown); known != lines_.end())
     for (auto& each : lines.all())

@@ -7,6 +7,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,8 +27,8 @@ public:
 
   [[nodiscard]] injected_fault inject(const fault_order& order);
 
-  /// Whether one of the cluster's first few connections is found at the simulator. Injects nothing.
-  [[nodiscard]] bool finds_a_link();
+  /// Whether one of the first few of these connections is found at the simulator; empty: of all. Injects nothing.
+  [[nodiscard]] bool finds_a_link(const std::set<std::string>& among);
 
 private:
   struct connection {
@@ -39,7 +40,7 @@ private:
 
   [[nodiscard]] std::vector<connection> connections_meant(const std::string& target) const;
   [[nodiscard]] std::optional<exchange_lines::line> line_of(const connection& wanted);
-  [[nodiscard]] std::optional<std::int64_t> hear(const connection& wanted) const;
+  [[nodiscard]] bool ask_for_list(const connection& wanted) const;
   [[nodiscard]] std::string not_found(const std::string& name) const;
   void move(const fault_order& order, injected_fault& done) const;
   void break_lines(const fault_order& order, injected_fault& done);

@@ -31,6 +31,8 @@ void read_choice(const json::value& pool, std::string_view key, Choice& into) {
 seen_pool pool_in(const json::value& row) {
   seen_pool pool;
   pool.name = text_in(row, "name");
+  const auto account = text_in(row, "account"); // EXCHANGE/ACCOUNT
+  pool.exchange = account.substr(0, account.find('/'));
   read_choice(row, "strategy", pool.rules.strategy);
   read_choice(row, "durability", pool.rules.durability);
   read_choice(row, "after_loss", pool.rules.after_loss);
@@ -104,14 +106,43 @@ base::result<node_snapshot, call_failure> read_snapshot(const json_caller& api, 
   if (pools)
     for (const auto& row : list_in(pools.value(), "pools"))
       out.pools.push_back(pool_in(row));
-  for (const auto& row : connections.rows)
+  for (const auto& row : connections.rows) {
     out.seen.connections.push_back({text_in(row, "name"), text_in(row, "path"), text_in(row, "phase")});
+    out.links[text_in(row, "name")] = {text_in(row, "exchange"),
+                                       static_cast<std::size_t>(number_in(member_of(row, "orders"), "in_doubt"))};
+  }
   for (const auto& row : tree.rows)
     out.seen.actors.push_back({text_in(row, "path"), text_in(row, "state")});
   if (with_metrics)
     if (const auto text = api.text("GET", "/metrics"))
       add_metrics(text.value(), out.seen.metrics);
   return out;
+}
+
+void hide_exchanges(node_snapshot& node, const std::set<std::string>& exchanges) {
+  std::erase_if(node.pools, [&exchanges](const seen_pool& each) { return exchanges.contains(each.exchange); });
+  auto& seen = node.seen;
+  std::erase_if(seen.connections, [&](const seen_connection& each) {
+    const auto& link = node.links[each.name];
+    if (!exchanges.contains(link.exchange))
+      return false;
+    seen.orders_in_doubt -= std::min(seen.orders_in_doubt, link.in_doubt);
+    std::erase_if(seen.actors, [&each](const auto& actor) { return (actor.path + "/").starts_with(each.path + "/"); });
+    return true;
+  });
+}
+
+std::map<std::string, std::string> read_venues(const api_address& entry, const std::vector<node_snapshot>& nodes) {
+  std::map<std::string, std::string> venues;
+  for (const auto& each : nodes) {
+    const json_caller api{&each == &nodes.front() ? entry : through(entry, each.node.name)};
+    if (!each.answers)
+      continue;
+    if (const auto shown = api.call("GET", "/api/v1/dashboard/node"))
+      for (const auto& row : list_in(shown.value(), "exchanges"))
+        venues.try_emplace(text_in(row, "name"), text_in(row, "venue"));
+  }
+  return venues;
 }
 
 base::result<std::vector<node_snapshot>, stage_failure> survey(const api_address& entry) {

@@ -5,6 +5,8 @@
 #include "chaos/stage/stage_failure.hpp"
 #include "conf/node_config.hpp"
 
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,8 +18,15 @@ struct pool_slot {
   std::string node;  // empty: it is not placed
 };
 
+/// A connection of a node, as far as its exchange matters.
+struct exchange_link {
+  std::string exchange;
+  std::size_t in_doubt = 0;
+};
+
 struct seen_pool {
   std::string name;
+  std::string exchange;
   conf::pool_config rules; // its strategy, durability and after_loss
   std::vector<pool_slot> connections;
   std::size_t unsettled = 0; // orders in doubt or to be placed again, and hedges that are owed
@@ -32,8 +41,16 @@ struct node_snapshot {
   bool allows_chaos = false;
   std::vector<seen_node> members{}; // that have not left; empty: it is in no cluster
   std::vector<seen_pool> pools{};
-  sight seen{}; // under its own names
+  sight seen{};                                 // under its own names
+  std::map<std::string, exchange_link> links{}; // by connection
 };
+
+/// Takes the pools and connections of these exchanges out of what a node showed.
+void hide_exchanges(node_snapshot& node, const std::set<std::string>& exchanges);
+
+/// The venue of each exchange that a node of `nodes` has, by the exchange's name.
+[[nodiscard]] std::map<std::string, std::string> read_venues(const api_address& entry,
+                                                             const std::vector<node_snapshot>& nodes);
 
 /// The API of `node`, reached through `entry`.
 [[nodiscard]] api_address through(api_address entry, const std::string& node);

@@ -98,7 +98,7 @@ std::vector<told_event> remote_cluster::news() {
 std::vector<node_snapshot> remote_cluster::snapshots() const {
   std::vector<node_snapshot> all;
   for (const auto& node : nodes_)
-    all.push_back(node.poller->snapshot());
+    hide_exchanges(all.emplace_back(node.poller->snapshot()), hidden_);
   return all;
 }
 

@@ -27,7 +27,8 @@ constexpr std::int64_t wait_max_us = 20'000;
 
 class cluster_stage final : public remote_stage {
 public:
-  explicit cluster_stage(remote_options options) : options_{std::move(options)}, cluster_{options_.entry} {}
+  explicit cluster_stage(remote_options options)
+      : options_{std::move(options)}, cluster_{options_.entry, options_.other_exchanges} {}
 
   ~cluster_stage() override {
     while (!active_.empty())
@@ -170,10 +171,18 @@ private:
   /// Orders go to the cluster's exchange, which may be a real one: they need proof that it is this simulator.
   bool is_exchange_of_cluster() {
     if (options_.has_workload)
-      return !exchange_->lines().all().empty() && connection_faults_->finds_a_link();
+      return !exchange_->lines().all().empty() && connection_faults_->finds_a_link(workload_connections());
     const auto seen = cluster_sight(options_.nodes);
     return std::ranges::count(seen.connections, "live", &seen_connection::phase) == 0 ||
            !exchange_->lines().all().empty();
+  }
+
+  [[nodiscard]] std::set<std::string> workload_connections() const {
+    std::set<std::string> names;
+    if (options_.pool)
+      for (const auto& each : options_.pool->connections)
+        names.insert(each.name);
+    return names;
   }
 
   /// The first of the venue's markets that has a connection at the simulator.

@@ -30,6 +30,7 @@ struct remote_options {
   bool wants_metrics = false;
   bool strikes_any_order = false; // others_fill and others_cancel; else only the workload's
   conf::venue venue = conf::venue::deribit;
+  std::set<std::string> other_exchanges; // of other venues: the run neither looks at them nor asks them anything
 };
 
 /// Nodes that run already, on any hosts, reached through the control API of one of them. Every fault is a lease that

@@ -85,4 +85,37 @@ std::optional<std::int64_t> probe_link(const std::function<request_counts()>& co
   return link_probe{counts, ask}.find();
 }
 
+bool probe_server(const std::function<request_counts()>& counts, const std::function<bool()>& ask) {
+  constexpr int hits_min = 4;
+  constexpr int misses_max = 2;
+  constexpr int looks_max = 2; // the cluster's own upkeep, such as a cancel timer, may fall into one
+  int hits = 0;
+  for (int misses = 0; hits < hits_min && misses <= misses_max;) {
+    const auto before = counts();
+    if (!ask())
+      return false;
+    const auto asked = steady_clock::now();
+    while (counts() == before && steady_clock::now() < asked + window_max)
+      std::this_thread::sleep_for(window_min / asks_per_window);
+    const auto took = steady_clock::now() - asked;
+    if (took >= window_max) {
+      ++misses;
+      continue;
+    }
+    // Requests of others that came so soon by chance would seldom pause for three times as long.
+    const auto window = 3 * took + window_min;
+    std::this_thread::sleep_for(window + window_min); // the answer, and further pages of the list
+    const auto pauses = [&] {
+      const auto settled = counts();
+      std::this_thread::sleep_for(window);
+      return counts() == settled;
+    };
+    bool has_paused = false;
+    for (int look = 0; look < looks_max && !has_paused; ++look)
+      has_paused = pauses();
+    ++(has_paused ? hits : misses);
+  }
+  return hits == hits_min;
+}
+
 } // namespace cafnode::chaos

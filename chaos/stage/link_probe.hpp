@@ -10,4 +10,9 @@ namespace cafnode::chaos {
 [[nodiscard]] std::optional<std::int64_t> probe_link(const std::function<request_counts()>& counts,
                                                      const std::function<bool()>& ask);
 
+/// Whether the server that `counts` its requests is the one that a connection asks. For requests that are dear, and
+/// belong to no link: it asks six times at most, and four times a request must follow at once, and then none for
+/// longer.
+[[nodiscard]] bool probe_server(const std::function<request_counts()>& counts, const std::function<bool()>& ask);
+
 } // namespace cafnode::chaos

@@ -104,6 +104,20 @@ SCENARIO("what the exchange tells corrects the budget, but never raises it") {
   CHECK(rig.burst(cancelling) == 5);
 }
 
+SCENARIO("however often operators ask for a dear list, the account sends a burst and then one in each pause") {
+  open_order_poll poll;
+  const int one = 0;
+  const int other = 0;
+  const base::time_point now{1h};
+  for (int asked = 0; asked < open_order_poll::asked_burst; ++asked)
+    CHECK(poll.asked_turn(&one, now, 15s) == now);
+  for (int asked = 0; asked < 100; ++asked)
+    CHECK(poll.asked_turn(&one, now + 1s, 15s) == now + 15s);
+  CHECK(poll.asked_turn(&other, now + 1s, 15s) == now + 30s);
+  CHECK(poll.asked_turn(&one, now + 15s, 15s) == now + 45s);
+  CHECK(poll.asked_turn(&one, now + 5min, 15s) == now + 5min);
+}
+
 SCENARIO("one connection polls for all that have its key") {
   open_order_poll poll;
   const int one = 0;

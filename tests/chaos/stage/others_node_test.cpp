@@ -82,6 +82,19 @@ SCENARIO("a far connection's link is found beside one that is always busy") {
   }
 }
 
+SCENARIO("a server is recognised by a few requests, and not by those of others") {
+  request_counts counts{{0, 10}};
+  int asks = 0;
+  const auto ask_elsewhere = [&] { return ++asks > 0; };
+  WHEN("each ask arrives") {
+    CHECK(probe_server([&] { return counts; }, [&] { return ++counts[0] > 0 && ask_elsewhere(); }));
+  }
+  WHEN("only somebody else is busy there") {
+    CHECK_FALSE(probe_server([&] { return request_counts{{0, ++counts[0]}}; }, ask_elsewhere));
+  }
+  CHECK(asks <= 6);
+}
+
 SCENARIO("what somebody else has applied while a run went on is not taken back") {
   const std::string earlier = "node:\n  region: tokyo\n  io_threads: 1\n";
   const std::string ours = "node:\n  region: tokyo\n  io_threads: 2\n";
