@@ -61,11 +61,11 @@ def wait_for(what, look):
 class exchange:
     """An exchange-sim on free ports, which logs to a file of its own."""
 
-    def __init__(self, binaries):
+    def __init__(self, binaries, *flags):
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="chaos-exchange-"))
         self.audit = self.folder / "audit.jsonl"
         self.process = subprocess.Popen([binaries / "exchange-sim", "--port", "0", "--control-port", "0", "--audit",
-                                         self.audit], stdout=subprocess.PIPE, text=True)
+                                         self.audit, *flags], stdout=subprocess.PIPE, text=True)
         said = iter(self.process.stdout)
         self.port = int(next(line for line in said if line.startswith("websocket")).split(":")[2].split("/")[0])
         self.control = next(line for line in said if line.startswith("control")).split("//")[1].strip(" /\n")
