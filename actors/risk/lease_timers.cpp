@@ -63,4 +63,12 @@ std::vector<command::any> lease_timers::due(const rule_book& rules, const std::s
   return commands;
 }
 
+std::set<std::uint64_t> lease_timers::run_out(const rule_book& rules, const std::string& node, base::time_point now) {
+  std::set<std::uint64_t> numbers;
+  for (const auto& each : due(rules, node, now))
+    if (const auto* released = std::get_if<command::release_lease>(&each))
+      numbers.insert(released->number);
+  return numbers;
+}
+
 } // namespace cafnode::risk

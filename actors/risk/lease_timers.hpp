@@ -5,6 +5,7 @@
 
 #include <map>
 #include <mutex>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,9 @@ public:
 
   /// What `node` has to tell the log so that the book and the countdowns agree. Gives the same until the book changes.
   [[nodiscard]] std::vector<command::any> due(const rule_book& rules, const std::string& node, base::time_point now);
+
+  /// The numbers of the leases that `node` holds and whose countdown has run out.
+  [[nodiscard]] std::set<std::uint64_t> run_out(const rule_book& rules, const std::string& node, base::time_point now);
 
 private:
   struct countdown {

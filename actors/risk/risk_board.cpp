@@ -12,14 +12,39 @@ std::shared_ptr<orders::order_stream> risk_board::stream() const {
   return stream_;
 }
 
-void risk_board::publish(rule_book rules) {
-  auto next = std::make_shared<const rule_book>(std::move(rules));
+void risk_board::change_rules(const std::function<void()>& change) {
   {
     const std::lock_guard admitting{admission_};
     const std::lock_guard guard{mutex_};
-    rules_.swap(next);
+    change();
+    rules_ =
+        local_halts_.empty() ? published_ : std::make_shared<const rule_book>(published_->with_local(local_halts_));
   }
   wake_listeners();
+}
+
+void risk_board::publish(rule_book rules) {
+  auto next = std::make_shared<const rule_book>(std::move(rules));
+  change_rules([&] { published_.swap(next); });
+}
+
+void risk_board::halt_here(const std::string& scope, const halt_rule& halt) {
+  change_rules([&] {
+    if (local_halts_.size() >= rule_book::scopes_max && !local_halts_.contains(scope) && scope != all_scope)
+      return;
+    auto& known = local_halts_.try_emplace(scope, halt).first->second;
+    known = stricter_of(known, halt);
+    known.is_local = false; // as it is to be written
+  });
+}
+
+void risk_board::drop_local_halt(const std::string& scope) {
+  change_rules([&] { local_halts_.erase(scope); });
+}
+
+rule_book::by_name<halt_rule> risk_board::local_halts() const {
+  const std::lock_guard guard{mutex_};
+  return local_halts_;
 }
 
 void risk_board::publish(std::shared_ptr<orders::order_stream> stream) {

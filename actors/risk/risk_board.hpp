@@ -20,7 +20,7 @@ namespace cafnode::risk {
 /// gates, the gateway and the control API read them here. Any thread.
 class risk_board {
 public:
-  /// Never null.
+  /// With the local halts. Never null.
   [[nodiscard]] std::shared_ptr<const rule_book> rules() const;
   /// Null: a cluster's node has not caught up with the log yet.
   [[nodiscard]] std::shared_ptr<orders::order_stream> stream() const;
@@ -29,7 +29,14 @@ public:
   void publish(rule_book rules);
   void publish(std::shared_ptr<orders::order_stream> stream);
 
-  /// `wake` is called after each `publish`, and must return at once. An empty one ends that.
+  /// A halt that this node has taken for a cluster. It acts here from now on, beside what `publish` gives, until
+  /// `drop_local_halt`. Beyond rule_book::scopes_max local halts, only that of all trading is taken.
+  void halt_here(const std::string& scope, const halt_rule& halt);
+  /// The log has this halt, or has refused it.
+  void drop_local_halt(const std::string& scope);
+  [[nodiscard]] rule_book::by_name<halt_rule> local_halts() const;
+
+  /// `wake` is called after each change, and must return at once. An empty one ends that.
   void on_change(const std::string& listener, std::function<void()> wake);
 
   /// Held from the check of an own connection's request until its ledger has it, so that two connections cannot both
@@ -44,6 +51,8 @@ public:
   [[nodiscard]] lease_timers& leases() noexcept { return leases_; }
 
 private:
+  /// Calls `change` under the locks, and shows what it has made of the published rules and the local halts.
+  void change_rules(const std::function<void()>& change);
   void wake_listeners();
 
   std::mutex admission_;
@@ -52,7 +61,9 @@ private:
   lease_timers leases_;
 
   mutable std::mutex mutex_;
-  std::shared_ptr<const rule_book> rules_ = std::make_shared<const rule_book>();
+  std::shared_ptr<const rule_book> published_ = std::make_shared<const rule_book>();
+  rule_book::by_name<halt_rule> local_halts_;
+  std::shared_ptr<const rule_book> rules_ = published_; // the two together
   std::shared_ptr<orders::order_stream> stream_;
   std::map<std::string, std::function<void()>> listeners_;
 };

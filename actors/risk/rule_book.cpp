@@ -1,5 +1,7 @@
 #include "actors/risk/rule_book.hpp"
 
+#include "runtime/base/points.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -40,7 +42,86 @@ std::string change_text(const command::set_limits& what) {
   return text;
 }
 
+scope_limits changed_by(scope_limits limits, const command::set_limits& what) {
+  if (what.clears && what.instrument.empty())
+    limits = {};
+  auto& row = limits.instruments[what.instrument];
+  if (what.clears)
+    row = {};
+  override_with(row, what.limits);
+  if (what.instrument.empty())
+    drop_zeros(row);
+  if (has_none(row))
+    limits.instruments.erase(what.instrument);
+  limits.rate = what.rate.value_or(limits.rate);
+  return limits;
+}
+
+bool allows_more(const scope_limits& next, const scope_limits& before) {
+  const auto is_raised = [&](const auto& row) {
+    const auto was = before.of(row.first);
+    const auto is = next.of(row.first);
+    return std::ranges::any_of(limit_fields,
+                               [&](auto field) { return was.*field && (!(is.*field) || is.*field > was.*field); });
+  };
+  return (before.rate != 0 && (next.rate == 0 || next.rate > before.rate)) ||
+         std::ranges::any_of(before.instruments, is_raised) || std::ranges::any_of(next.instruments, is_raised);
+}
+
+read_version read_version_of(const command::any& what) {
+  return std::visit(
+      [](const auto& one) -> read_version {
+        if constexpr (requires { one.read; })
+          return one.read;
+        else
+          return std::nullopt;
+      },
+      what);
+}
+
 } // namespace
+
+std::string crossed_text(std::string_view scope) {
+  std::string name{scope == all_scope ? "the halt of all trading" : scope};
+  std::ranges::replace(name, ':', ' ');
+  return fmt::format("{} {}", name, crossed_note);
+}
+
+std::string scope_of(const command::any& what) {
+  if (const auto* created = std::get_if<command::create_key>(&what))
+    return key_scope(created->key.name);
+  if (const auto* revoked = std::get_if<command::revoke_key>(&what))
+    return key_scope(revoked->name);
+  return std::visit(
+      [](const auto& one) -> std::string {
+        if constexpr (requires { one.scope; })
+          return one.scope;
+        else
+          return {};
+      },
+      what);
+}
+
+void set_read_version(command::any& what, std::uint64_t version) {
+  std::visit(
+      [&](auto& one) {
+        if constexpr (requires { one.read; })
+          one.read = version;
+      },
+      what);
+}
+
+bool covers(const halt_rule& halt, const halt_rule& other) noexcept {
+  return (halt.mode == halt_mode::halted || other.mode != halt_mode::halted) &&
+         (!halt.keeps_orders || other.keeps_orders);
+}
+
+halt_rule stricter_of(const halt_rule& older, halt_rule newer) {
+  if (older.mode == halt_mode::halted)
+    newer.mode = halt_mode::halted;
+  newer.keeps_orders = newer.keeps_orders && older.keeps_orders;
+  return newer;
+}
 
 instrument_limits scope_limits::of(std::string_view instrument) const {
   instrument_limits found;
@@ -51,10 +132,58 @@ instrument_limits scope_limits::of(std::string_view instrument) const {
   return found;
 }
 
-rule_result rule_book::apply(const command::any& what, const std::string& sender) {
-  auto result = std::visit([&](const auto& one) { return take(one, sender); }, what);
-  version_ += result.refusal.empty() ? 1 : 0;
+rule_result rule_book::apply(const command::any& what, const std::string& sender, bool has_conditions) {
+  const auto scope = has_conditions ? scope_of(what) : std::string{};
+  const auto read = has_conditions && !CAFNODE_MUTANT(old_change_applies) ? read_version_of(what) : std::nullopt;
+  const auto changed = changed_.find(scope);
+  const bool would_undo =
+      read && *read < (changed != changed_.end() ? changed->second : others_changed_) && is_widened_by(what);
+  const auto* halt = std::get_if<command::halt>(&what);
+  if (would_undo && halt == nullptr)
+    return {crossed_text(scope)};
+  // A halt is never refused for being late: what is stricter of the two stays.
+  auto result = would_undo ? take(command::halt{scope, stricter_of(halts_.at(scope), halt->rule)}, sender)
+                           : std::visit([&](const auto& one) { return take(one, sender); }, what);
+  if (!result.refusal.empty())
+    return result;
+  ++version_;
+  if (!scope.empty()) // also if it has changed nothing: who repeats a halt means it anew
+    note_change(scope);
   return result;
+}
+
+void rule_book::note_change(const std::string& scope) {
+  changed_[scope] = version_;
+  if (changed_.size() <= scopes_max)
+    return;
+  const auto oldest = std::ranges::min_element(changed_, {}, [](const auto& each) { return each.second; });
+  others_changed_ = oldest->second;
+  changed_.erase(oldest);
+}
+
+bool rule_book::is_widened_by(const command::any& what) const {
+  if (const auto* limits = std::get_if<command::set_limits>(&what)) {
+    const auto known = limits_.find(limits->scope);
+    return known != limits_.end() && allows_more(changed_by(known->second, *limits), known->second);
+  }
+  if (const auto* halt = std::get_if<command::halt>(&what)) {
+    const auto known = halts_.find(halt->scope);
+    return known != halts_.end() && !covers(halt->rule, known->second);
+  }
+  if (const auto* created = std::get_if<command::create_key>(&what))
+    return find_key(created->key.name) == nullptr;
+  const auto* resume = std::get_if<command::resume>(&what);
+  return resume != nullptr && halts_.contains(resume->scope);
+}
+
+rule_book rule_book::with_local(const by_name<halt_rule>& halts) const {
+  auto made = *this;
+  for (const auto& [scope, halt] : halts) {
+    auto& shown = made.halts_.try_emplace(scope, halt).first->second;
+    shown = stricter_of(shown, halt);
+    shown.is_local = true;
+  }
+  return made;
 }
 
 std::string rule_book::why_unknown(const std::string& scope) const {
@@ -67,17 +196,7 @@ rule_result rule_book::take(const command::set_limits& what, const std::string& 
   if (auto why = why_unknown(what.scope); !why.empty())
     return {std::move(why)};
   const auto known = limits_.find(what.scope);
-  auto next = known == limits_.end() || (what.clears && what.instrument.empty()) ? scope_limits{} : known->second;
-  auto& row = next.instruments[what.instrument];
-  if (what.clears)
-    row = {};
-  override_with(row, what.limits);
-  if (what.instrument.empty())
-    drop_zeros(row);
-  if (has_none(row))
-    next.instruments.erase(what.instrument);
-  next.rate = what.rate.value_or(next.rate);
-
+  auto next = changed_by(known == limits_.end() ? scope_limits{} : known->second, what);
   auto rows = next.instruments.size();
   for (const auto& [scope, each] : limits_)
     rows += scope == what.scope ? 0 : each.instruments.size();

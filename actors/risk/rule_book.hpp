@@ -56,18 +56,45 @@ struct rule_result {
   std::vector<rule_news> news{};
 };
 
+/// The end of the refusal of a command that would undo a change which its node had not read.
+inline constexpr std::string_view crossed_note =
+    "has changed since this node read it: nothing was changed; look at it, and ask again if this is still wanted";
+
+/// That refusal, whole.
+[[nodiscard]] std::string crossed_text(std::string_view scope);
+
+/// Whose key, limits or halt the command changes; empty: it is about a lease.
+[[nodiscard]] std::string scope_of(const command::any& what);
+
+/// Makes the command conditional on this version of the rules, if it is of a kind that can allow more.
+void set_read_version(command::any& what, std::uint64_t version);
+
+/// Whether `halt` refuses and cancels all that `other` does.
+[[nodiscard]] bool covers(const halt_rule& halt, const halt_rule& other) noexcept;
+
+/// `newer`, made as strict as `older`.
+[[nodiscard]] halt_rule stricter_of(const halt_rule& older, halt_rule newer);
+
 /// Keys, limits, halts and leases. The same commands make the same book on every node. Pure.
 class rule_book {
 public:
   static constexpr std::size_t keys_max = 256;
-  static constexpr std::size_t scopes_max = 512;       // with limits, and with halts
+  static constexpr std::size_t scopes_max = 512;       // with limits, with halts, and with a known change
   static constexpr std::size_t limit_rows_max = 4'096; // of all scopes
   static constexpr std::size_t leases_max = 32;        // of one key
 
   template<class Row>
   using by_name = std::map<std::string, Row, std::less<>>;
 
-  rule_result apply(const command::any& what, const std::string& sender);
+  /// Without `has_conditions` it does what a node of an older version does: it ignores what the command's node had
+  /// read.
+  rule_result apply(const command::any& what, const std::string& sender, bool has_conditions = true);
+
+  /// Whether the command would let an order pass, or rest, that the rules forbid now.
+  [[nodiscard]] bool is_widened_by(const command::any& what) const;
+
+  /// The same rules with these halts on top, which are marked as local.
+  [[nodiscard]] rule_book with_local(const by_name<halt_rule>& halts) const;
 
   /// `node` no longer times its leases: it is lost, or has restarted. A lease that only it held goes to `successor` for
   /// the rest of its timeout, once.
@@ -112,6 +139,7 @@ private:
   rule_result take(const command::release_lease& what, const std::string& sender);
   [[nodiscard]] std::string why_unknown(const std::string& scope) const;
   [[nodiscard]] bool make_room_for_key();
+  void note_change(const std::string& scope);
   rule_news end_lease(std::uint64_t number, const std::string& why);
 
   std::uint64_t version_ = 0;
@@ -120,6 +148,8 @@ private:
   by_name<halt_rule> halts_;     // likewise
   std::map<std::uint64_t, strategy_lease> leases_;
   std::uint64_t last_lease_ = 0;
+  by_name<std::uint64_t> changed_;   // by scope: the version that its latest change made
+  std::uint64_t others_changed_ = 0; // the latest version that was dropped from there
   base::unknown_fields unknown_;
 };
 

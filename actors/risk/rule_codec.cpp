@@ -10,12 +10,12 @@ namespace command {
 
 template<class Archive>
 void fields(Archive& all, set_limits& of) {
-  all(of.scope, of.instrument, of.limits, of.rate, of.clears);
+  all(of.scope, of.instrument, of.limits, of.rate, of.clears, of.read);
 }
 
 template<class Archive>
 void fields(Archive& all, create_key& of) {
-  all(of.key, of.limits);
+  all(of.key, of.limits, of.read);
 }
 
 template<class Archive>
@@ -25,12 +25,12 @@ void fields(Archive& all, revoke_key& of) {
 
 template<class Archive>
 void fields(Archive& all, halt& of) {
-  all(of.scope, of.rule);
+  all(of.scope, of.rule, of.read);
 }
 
 template<class Archive>
 void fields(Archive& all, resume& of) {
-  all(of.scope);
+  all(of.scope, of.read);
 }
 
 template<class Archive>

@@ -57,8 +57,13 @@ struct halt_rule {
   bool keeps_orders = false; // else those that it would refuse are cancelled
   std::string reason{};
   std::int64_t at_ms = 0;
+  bool is_local = false; // this node has taken it, and the log does not have it yet; never set in the log
   base::unknown_fields unknown{};
 };
+
+/// The version of the rules that a command's node had read when it was asked. If the command's scope has changed since,
+/// the command cannot allow more than the rules do by then. None: it has no condition.
+using read_version = std::optional<std::uint64_t>;
 
 /// All that can change the rules. Alternatives are appended, never moved.
 namespace command {
@@ -70,12 +75,14 @@ struct set_limits {
   instrument_limits limits{};
   std::optional<std::uint32_t> rate{}; // orders and edits per second, over all instruments; 0: no limit
   bool clears = false;                 // first drops the instrument's limits; without an instrument, all of the scope
+  read_version read{};
 };
 
 /// A revoked key's name can be used again. Its limits, halt and positions stay.
 struct create_key {
   strategy_key key;
   set_limits limits{};
+  read_version read{};
 };
 
 struct revoke_key {
@@ -85,10 +92,12 @@ struct revoke_key {
 struct halt {
   std::string scope;
   halt_rule rule{};
+  read_version read{};
 };
 
 struct resume {
   std::string scope;
+  read_version read{};
 };
 
 /// The sending node times the lease of this session from now on, beside any other node that does.

@@ -27,7 +27,7 @@ void fields(Archive& all, scope_limits& of) {
 
 template<class Archive>
 void fields(Archive& all, halt_rule& of) {
-  all(of.unknown, of.mode, of.keeps_orders, of.reason, of.at_ms);
+  all(of.unknown, of.mode, of.keeps_orders, of.reason, of.at_ms, of.is_local);
 }
 
 template<class Archive>
@@ -37,7 +37,8 @@ void fields(Archive& all, strategy_lease& of) {
 
 template<class Archive>
 void fields(Archive& all, rule_book& of) {
-  all(of.unknown_, of.version_, of.last_lease_, of.keys_, of.limits_, of.halts_, of.leases_);
+  all(of.unknown_, of.version_, of.last_lease_, of.keys_, of.limits_, of.halts_, of.leases_, of.changed_,
+      of.others_changed_);
 }
 
 template<class Archive>

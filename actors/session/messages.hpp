@@ -13,6 +13,8 @@
 #include <caf/actor.hpp>
 
 #include <cstdint>
+#include <functional>
+#include <optional>
 #include <string>
 #include <variant>
 
@@ -110,6 +112,7 @@ struct cancel_by_id {
   std::string order_id;
   std::string instrument{};
   std::string label{};
+  bool in_batch = false; // see venues::order_ref
 };
 
 /// The exchange's mass cancel: every order of the account, also those of others.
@@ -117,17 +120,22 @@ struct cancel_everything {
   std::string instrument; // empty: all
 };
 
-/// One request for the exchange. Gate to client; answered by order_news with the same token.
-struct order_command {
-  std::uint64_t token = 0;
-  std::variant<venues::order_request, venues::edit_request, cancel_by_id, orders::question, cancel_everything> what;
-  std::uint64_t epoch = 0; // of the master that has decided it; 0: it needs none
-};
-
 /// The client did not send a command: nothing reached the exchange.
 struct not_sent {
   std::string why;
   bool is_expired = false;
+  std::optional<refusal_reason> rule{}; // of the risk rule that has stopped it
+};
+
+/// Asked right before an order or an edit is written: a halt may have come while it waited. None: it may be sent.
+using permission_check = std::function<std::optional<not_sent>()>;
+
+/// One request for the exchange. Gate to client; answered by order_news with the same token.
+struct order_command {
+  std::uint64_t token = 0;
+  std::variant<venues::order_request, venues::edit_request, cancel_by_id, orders::question, cancel_everything> what;
+  std::uint64_t epoch = 0;    // of the master that has decided it; 0: it needs none
+  permission_check stopped{}; // empty: nothing stops it
 };
 
 /// What the exchange says of orders. Client to gate; token 0: news that nobody asked for.

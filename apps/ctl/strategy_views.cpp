@@ -157,7 +157,8 @@ std::string halt_lines(const value& document, const look& how) {
     auto scope = text_at(halt, "/scope");
     std::ranges::replace(scope, ':', ' ');
     const auto reason = text_at(halt, "/reason");
-    out += tinted(fmt::format("{:<13}{}{}", halt_word(halt), scope == "all" ? "all trading" : scope,
+    out += tinted(fmt::format("{:<13}{}{}{}", halt_word(halt), scope == "all" ? "all trading" : scope,
+                              is_so(halt, "/local") ? " (at this node; the cluster's log does not have it yet)" : "",
                               reason.empty() || reason == "-" ? "" : ": " + reason),
                   tint::bad, how) +
            "\n";

@@ -67,6 +67,9 @@ own_rules::own_rules(own_rules_inputs inputs) : inputs_{std::move(inputs)} {
     store(risk::written(rules_));
   }
   inputs_.risk->publish(rules_);
+  for (const auto& [scope, halt] : rules_.halts())
+    if (halt.is_local)
+      inputs_.risk->halt_here(scope, halt);
 }
 
 void own_rules::store(std::string bytes) {

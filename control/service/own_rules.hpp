@@ -27,7 +27,8 @@ struct own_rules_inputs {
 
 /// The risk rules of a node's own connections. Without a cluster the rules live here, and in the node's journal. In a
 /// cluster they come from the log, and only the halts are copied to the journal, so that they hold from the first
-/// moment of a restart. Either way it cancels the own connections' orders that the rules forbid. Any thread.
+/// moment of a restart, and so that a local halt is still written after one. Either way it cancels the own connections'
+/// orders that the rules forbid. Any thread.
 class own_rules {
 public:
   /// Publishes what the journal has. Before any connection is made.

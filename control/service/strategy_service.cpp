@@ -9,6 +9,9 @@ namespace {
 /// Time for a strategy to reach another node before the master gives this one up.
 constexpr std::chrono::milliseconds failover_margin{500};
 
+constexpr std::string_view not_writable = "this node has halted, but its part of the log does not run now: other nodes "
+                                          "may still trade. It writes the halt later; halt at the other nodes too";
+
 } // namespace
 
 strategy_service::strategy_service(std::shared_ptr<own_rules> own, std::shared_ptr<order_service> orders,
@@ -21,10 +24,20 @@ strategy_service::strategy_service(std::shared_ptr<own_rules> own, std::shared_p
       clock_{clock} {}
 
 void strategy_service::change(risk::command::any what, milliseconds deadline, completion<done> finish) {
-  if (pools_)
-    orders_->change_rules(std::move(what), deadline, std::move(finish));
-  else
-    own_->change(what, finish);
+  if (!pools_)
+    return own_->change(what, finish);
+  risk::set_read_version(what, risk_->rules()->version());
+  const auto* halt = std::get_if<risk::command::halt>(&what);
+  if (halt == nullptr)
+    return orders_->change_rules(std::move(what), deadline, std::move(finish));
+  risk_->halt_here(halt->scope, halt->rule);
+  orders_->change_rules(
+      std::move(what), deadline, [finish = std::move(finish)](const base::result<done, action_failure>& outcome) {
+        if (outcome || outcome.fault().fault != action_fault::unavailable)
+          return finish(outcome);
+        finish(base::failure{
+            action_failure{action_fault::timed_out, std::string{not_writable}, {}, outcome.fault().reason}});
+      });
 }
 
 void strategy_service::hold(const std::string& key, const std::string& session, milliseconds timeout,

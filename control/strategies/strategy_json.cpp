@@ -46,7 +46,8 @@ void write_halt(json_writer& out, const std::string& scope, const risk::halt_rul
   out.open_object()
       .field("scope", scope)
       .field("mode", halt.mode == risk::halt_mode::halted ? "halted" : "reduce_only");
-  out.field("keep_orders", halt.keeps_orders).field("reason", halt.reason).field("at_ms", halt.at_ms).close_object();
+  out.field("keep_orders", halt.keeps_orders).field("reason", halt.reason).field("at_ms", halt.at_ms);
+  out.field("local", halt.is_local).close_object();
 }
 
 void write_scope(json_writer& out, const std::string& scope, const risk::rule_book& rules,

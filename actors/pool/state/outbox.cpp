@@ -27,6 +27,19 @@ std::optional<std::string> outbox::next(std::uint64_t seen, base::time_point now
   return written(one.what);
 }
 
+void outbox::withdraw(std::uint64_t place) {
+  auto at = committed_;
+  const auto visit = [&](command::any& each) {
+    if (++at == place)
+      each = command::sign{};
+  };
+  for (auto& one : open_)
+    for (auto& each : one.what.commands)
+      visit(each);
+  for (auto& each : waiting_)
+    visit(each.first);
+}
+
 base::time_point outbox::taken(std::uint64_t number, base::time_point now) {
   base::time_point sent{};
   for (; !open_.empty() && open_.front().what.number <= number; open_.pop_front()) {

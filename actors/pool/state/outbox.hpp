@@ -22,6 +22,10 @@ public:
   /// agreed level by then.
   [[nodiscard]] std::optional<std::string> next(std::uint64_t seen, base::time_point now, std::uint32_t level = 0);
 
+  /// The command at this place is not sent, or not again: a sign takes its place. The log may still take a copy that is
+  /// on its way.
+  void withdraw(std::uint64_t place);
+
   /// All that is on its way is sent once more.
   void send_again() noexcept { sent_ = 0; }
 

@@ -83,9 +83,14 @@ struct connection_row {
   std::vector<attempt_name> inherited; // what was not settled when this epoch began
   std::uint64_t planned = 0;           // the number of its latest order
   std::uint64_t given_up = 0;          // what that was at the last recovery of the log
+  /// The end of its label blocks at the latest halt. Orders of a block that began by then are from before that halt.
+  std::int64_t halted_until_ms = 0;
   base::unknown_fields unknown{};
 
   [[nodiscard]] bool takes_orders() const noexcept { return said.is_live && said.is_swept && heir.empty(); }
+
+  /// It is live, and its owner knows nothing that would keep an order back.
+  [[nodiscard]] bool is_healthy() const noexcept { return said.is_live && said.trouble.empty(); }
 };
 
 /// What a user's id stands for in a pool: an order of a connection, several parts, or, with neither, nothing for good.
@@ -163,6 +168,8 @@ struct pool_tables {
   [[nodiscard]] bool can_serve(const pool_spec& offer, const pool_spec& pool) const;
   /// Nodes that offer this version, absent ones included.
   [[nodiscard]] std::size_t votes_for(const pool_spec& pool) const;
+  /// Whether the pool's orders wait for a second region, and only one has a node with a lease.
+  [[nodiscard]] bool lacks_second_region(const pool_spec& pool) const;
   /// Thousandths of the account that nobody holds.
   [[nodiscard]] std::uint32_t free_of(std::string_view account) const;
 };

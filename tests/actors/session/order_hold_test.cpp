@@ -1,3 +1,4 @@
+#include "actors/risk/risk_board.hpp"
 #include "actors/session/messages.hpp"
 #include "runtime/process/tell.hpp"
 #include "tests/actors/session/session_world.hpp"
@@ -98,6 +99,23 @@ SCENARIO("a cancel timer may be set once its deadline is durable, or after four 
     world.world.pass(500ms);
   }
   CHECK(may_set());
+}
+
+SCENARIO("an order that has passed the checks is not sent if a halt comes while it waits") {
+  const auto disk = std::make_shared<pausing_journal>();
+  test::session_world world{test::session_world::standard(), std::nullopt, {}, disk};
+  const auto board = world.context->outside.risk = std::make_shared<risk::risk_board>();
+  world.go_live();
+  disk->pause();
+  const auto answer = world.ask_gate(wanted());
+  REQUIRE(world.book().live().size() == 1);
+  board->halt_here("all", {.keeps_orders = true});
+  disk->resume();
+  world.world.run();
+  CHECK(world.machine().placed.empty());
+  REQUIRE(answer->has_value());
+  CHECK((*answer)->reason == session::refusal_reason::halted);
+  CHECK(world.book().live().empty());
 }
 
 SCENARIO("an edit waits for the disk if its order would outlive a crash") {

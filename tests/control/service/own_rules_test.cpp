@@ -32,4 +32,25 @@ SCENARIO("a node whose stored rules cannot be read starts halted, unless a later
   }
 }
 
+SCENARIO("a halt that the log does not have is still to be written after a restart, and one that it has is not") {
+  const stopped_clock clock;
+  own_rules_inputs inputs{"a",
+                          &clock,
+                          std::make_shared<session::board>(),
+                          std::make_shared<risk::risk_board>(),
+                          std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>()),
+                          true};
+  own_rules before{inputs};
+  risk::rule_book logged;
+  logged.apply(risk::command::halt{"pool:q"}, "b");
+  inputs.risk->publish(logged);
+  inputs.risk->halt_here("all", {});
+  before.follow();
+  inputs.risk = std::make_shared<risk::risk_board>();
+  const own_rules after{inputs};
+  CHECK(inputs.risk->rules()->halts().size() == 2);
+  CHECK(inputs.risk->local_halts().size() == 1);
+  CHECK(inputs.risk->local_halts().contains("all"));
+}
+
 } // namespace cafnode::control
