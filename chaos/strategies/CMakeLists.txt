@@ -1,7 +1,8 @@
 # Strategies and their operator in a simulated pool, and the checker of limits, halts, leases and the order stream.
 cafnode_module(chaos_strategy_checker
   HEADERS run_evidence.hpp strategy_checker.hpp strategy_history.hpp strategy_plan.hpp
-  SOURCES lease_checker.cpp limit_checker.cpp run_evidence.cpp strategy_plan.cpp stream_checker.cpp
+  SOURCES cut_off_checker.cpp
+          lease_checker.cpp limit_checker.cpp run_evidence.cpp strategy_plan.cpp stream_checker.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_plan cafnode::orders fmt::fmt)
 
 cafnode_module(chaos_strategies PRECOMPILED caf

@@ -1,5 +1,6 @@
 #include "chaos/strategies/rule_operator.hpp"
 
+#include "actors/risk/rule_book.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
 
 #include <fmt/format.h>
@@ -10,7 +11,7 @@ namespace {
 
 constexpr std::chrono::seconds operator_patience{2};
 
-risk::command::any command_of(const rule_change& what, std::string_view instrument) {
+risk::command::any command_of(const rule_change& what, std::string_view instrument, std::int64_t now_us) {
   const auto key = what.scope.substr(what.scope.find(':') + 1);
   const auto& limits = what.limits;
   switch (what.kind) {
@@ -25,8 +26,11 @@ risk::command::any command_of(const rule_change& what, std::string_view instrume
                                      {limits.amount, limits.value, limits.collar, limits.position},
                                      limits.rate};
   case change_kind::halt:
-    return risk::command::halt{
-        what.scope, {what.is_reduce_only ? risk::halt_mode::reduce_only : risk::halt_mode::halted, what.keeps_orders}};
+    return risk::command::halt{what.scope,
+                               {what.is_reduce_only ? risk::halt_mode::reduce_only : risk::halt_mode::halted,
+                                what.keeps_orders,
+                                {},
+                                now_us / 1000}};
   case change_kind::resume:
     break;
   }
@@ -50,11 +54,13 @@ void rule_operator::tick() {
   const auto now = world_.time().now();
   if (queue_.empty() || now < waits_until_)
     return;
-  auto& at = *world_.computers()[via_++ % world_.computers().size()];
+  via_ = std::exchange(queue_.front().node, std::nullopt).value_or(via_);
+  const auto node = via_++ % world_.computers().size();
+  auto& at = *world_.computers()[node];
   if (at.node() == nullptr)
     return;
   waits_until_ = now + operator_patience + std::chrono::milliseconds{200};
-  history_.changes.push_back({queue_.front(), world_.age_us()});
+  history_.changes.push_back({queue_.front(), world_.age_us(), never_us, node});
   const auto on_answer = [this, &at, place = history_.changes.size() - 1, which = ++tries_](const auto& answer) {
     if (at.weather().sealed) // a process that is killed says nothing
       return;
@@ -69,11 +75,13 @@ void rule_operator::tick() {
     if (which != tries_)
       return;
     waits_until_ = {};
-    if (fault == control::action_fault::refused)
+    const bool is_crossed = !answer && answer.fault().text.ends_with(risk::crossed_note);
+    history_.teeth["change_crossed"] += is_crossed ? 1 : 0;
+    if (fault == control::action_fault::refused && !is_crossed)
       queue_.pop_front();
   };
-  at.node()->strategies().change(command_of(queue_.front(), market_of(world_.plan()).instrument), operator_patience,
-                                 on_answer);
+  at.node()->strategies().change(command_of(queue_.front(), market_of(world_.plan()).instrument, world_.age_us()),
+                                 operator_patience, on_answer);
 }
 
 } // namespace cafnode::chaos

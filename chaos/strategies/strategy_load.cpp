@@ -1,5 +1,6 @@
 #include "chaos/strategies/strategy_load.hpp"
 
+#include "actors/pool/pool_board.hpp"
 #include "chaos/run/prices.hpp"
 #include "chaos/strategies/client_events.hpp"
 
@@ -73,10 +74,32 @@ void strategy_load::tick() {
     lift_halts();
 }
 
+void strategy_load::watch_absence(std::size_t node) {
+  auto& at = *world_.computers()[node];
+  auto& known = nodes_[node];
+  const auto* tables = at.node() != nullptr ? &at.node()->member()->pools().tables() : nullptr;
+  const auto* own = tables != nullptr ? pool::row_of(tables->nodes, at.name()) : nullptr;
+  const bool has_restarted = own != nullptr && std::exchange(known.run, own->run) != own->run;
+  if (own != nullptr && !has_restarted && at.node()->strategies().is_current()) {
+    if (const auto ended = std::exchange(known.absence, std::nullopt))
+      history_.absences[*ended].to_us = world_.age_us();
+    return;
+  }
+  if (!known.absence) {
+    known.absence = history_.absences.size();
+    history_.absences.push_back({node, world_.age_us(), never_us, true});
+  }
+  history_.absences[*known.absence].has_session &=
+      own != nullptr && !has_restarted && std::ranges::any_of(tables->connections, [&at](const auto& each) {
+        return each.second.node == at.name() && each.second.said.is_live;
+      });
+}
+
 /// Each stream that a node publishes is read from its first event.
 void strategy_load::watch(std::size_t node) {
   auto& at = *world_.computers()[node];
   auto& known = nodes_[node];
+  watch_absence(node);
   const auto start = at.node() != nullptr ? at.starts() : 0;
   if (const auto before = std::exchange(known.start, start); before != 0 && before != start)
     history_.node_ends.push_back({node, world_.age_us(), never_us, known.is_master});

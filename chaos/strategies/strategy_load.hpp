@@ -34,12 +34,15 @@ private:
   struct watched_node {
     std::uint64_t start = 0; // of its process; 0: none runs
     bool is_master = false;
+    std::uint64_t run = 0;                // of its pools
+    std::optional<std::size_t> absence{}; // its place in the history, while it lasts
     std::optional<stream_reader> reader{};
   };
 
   [[nodiscard]] strategy_trader& partner_of(std::size_t strategy);
   void tick();
   void watch(std::size_t node);
+  void watch_absence(std::size_t node);
   void supply_marks();
   void lift_halts();
 

@@ -179,6 +179,20 @@ strategy_plan draw_strategies(std::uint64_t seed, const strategy_setting& settin
   return plan;
 }
 
+void cross_changes(base::rng& chance, std::size_t node, std::chrono::milliseconds resumed_at, strategy_plan& plan) {
+  const auto scope =
+      one_of(chance, {scope_of_key(key_names.front()), "pool:" + std::string{pool_name}, std::string{"all"}});
+  const rule_change halt{.kind = change_kind::halt, .scope = scope, .keeps_orders = chance.chance(1, 2)};
+  rule_change older{.kind = change_kind::resume, .scope = scope, .at = resumed_at, .node = node};
+  if (chance.chance(1, 4)) { // a halt that allows more
+    older.kind = change_kind::halt;
+    older.is_reduce_only = true;
+  }
+  plan.changes = {halt, older, halt};
+  plan.changes.back().at = resumed_at + 1ms;
+  plan.restricts_users |= !scope.starts_with("key:");
+}
+
 void scale_to(const simulated_market& market, strategy_plan& plan) {
   for (auto* changes : {&plan.setup, &plan.changes})
     for (auto& each : *changes) {

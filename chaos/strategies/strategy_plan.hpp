@@ -2,9 +2,11 @@
 
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "runtime/base/numeric.hpp"
+#include "runtime/base/rng.hpp"
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,8 +30,9 @@ struct rule_change {
   limit_set limits{};
   bool is_reduce_only = false;
   bool keeps_orders = false;
-  bool needs_lease = true;        // of a new key
-  std::chrono::milliseconds at{}; // not before; changes are made one after the other
+  bool needs_lease = true;           // of a new key
+  std::chrono::milliseconds at{};    // not before; changes are made one after the other
+  std::optional<std::size_t> node{}; // that is asked first; none: the next in turn
 };
 
 enum class strategy_act : std::uint8_t {
@@ -95,6 +98,9 @@ struct strategy_setting {
 };
 
 [[nodiscard]] strategy_plan draw_strategies(std::uint64_t seed, const strategy_setting& setting);
+
+/// Replaces the plan's changes: a halt, a resume that is given to `node` at `resumed_at`, and the same halt again.
+void cross_changes(base::rng& chance, std::size_t node, std::chrono::milliseconds resumed_at, strategy_plan& plan);
 
 /// Turns the amounts of a plan that was just drawn into those of this market.
 void scale_to(const simulated_market& market, strategy_plan& plan);

@@ -76,6 +76,7 @@ void strategy_session::on_note(std::size_t node, const std::string& text) {
 void strategy_session::on_lease(std::size_t node, std::uint64_t number, std::int64_t asked_us) {
   auto& lease = history_.leases[number];
   lease.confirmed_us = std::max(lease.confirmed_us, asked_us);
+  lease.confirmed_at[node] = std::max(lease.confirmed_at[node], asked_us);
   lease.is_kept = true;
   if (std::exchange(held_at_, node) != node && number == lease_)
     ++history_.teeth["lease_moved"];
