@@ -231,7 +231,7 @@ int run(int argc, char** argv) {
   app.fallthrough();
   bool json = false;
   app.add_flag("--json", json, "One JSON object a benchmark instead of a table");
-  app.add_flag("--full")->description("All cases at their full sizes; without it a run ends within a minute");
+  app.add_flag("--full")->description("All cases at their full sizes; without it a run takes a minute or a few");
   // It chooses the defaults of the other flags, so it is read before them.
   auto sizes = std::count(argv, argv + argc, std::string_view{"--full"}) != 0 ? run_sizes{} : short_sizes();
   std::function<report()> bench;

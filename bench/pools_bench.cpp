@@ -5,6 +5,7 @@
 #include "bench/contest.hpp"
 #include "bench/edits_bench.hpp"
 #include "bench/pool_bed.hpp"
+#include "bench/stop_bench.hpp"
 #include "chaos/plan/world_plan.hpp"
 #include "chaos/script/scene.hpp"
 
@@ -314,20 +315,34 @@ std::pair<std::vector<double>, std::vector<double>> place_times(conf::pool_durab
   return {orders, commits};
 }
 
+bench_case run_pools_case(const std::string& name, const pools_options& options) {
+  const auto few_rounds = std::min(options.rounds, big_rounds_max);
+  if (name == "move")
+    return move_case(options);
+  if (name == "placement")
+    return placement_case(options);
+  if (name == "big_takeover")
+    return big_takeover_case(few_rounds, options.folder);
+  if (name == "edits")
+    return edits_case(options.folder);
+  if (name == "idle_node")
+    return idle_node_case(options.folder);
+  if (name == "cancel_all")
+    return cancel_all_case(options.folder);
+  if (name == "halt" || name == "halt_exclusive")
+    return halt_case(name == "halt_exclusive", options.rounds, options.folder);
+  if (name == "cancel_alone")
+    return cancel_alone_case(few_rounds, options.folder);
+  return loss_case(name, options);
+}
+
 } // namespace
 
 report run_pools(const pools_options& options) {
   report out{"pools", {}};
   for (const auto& name : options.cases) {
     progress(name);
-    out.cases.push_back(name == "move"        ? move_case(options)
-                        : name == "placement" ? placement_case(options)
-                        : name == "big_takeover"
-                            ? big_takeover_case(std::min(options.rounds, big_rounds_max), options.folder)
-                        : name == "edits"      ? edits_case(options.folder)
-                        : name == "idle_node"  ? idle_node_case(options.folder)
-                        : name == "cancel_all" ? cancel_all_case(options.folder)
-                                               : loss_case(name, options));
+    out.cases.push_back(run_pools_case(name, options));
   }
   return out;
 }

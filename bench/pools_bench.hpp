@@ -22,6 +22,9 @@ struct pools_options {
                                  "placement",
                                  "big_takeover",
                                  "cancel_all",
+                                 "halt",
+                                 "halt_exclusive",
+                                 "cancel_alone",
                                  "edits",
                                  "idle_node"};
   std::size_t rounds = 30;

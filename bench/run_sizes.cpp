@@ -21,7 +21,7 @@ run_sizes short_sizes() {
   sizes.cluster.nodes = {3};
   sizes.failover.cases = {"sigkill"};
   sizes.failover.rounds = 10;
-  sizes.pools.cases = {"node_killed", "placement", "edits"};
+  sizes.pools.cases = {"node_killed", "placement", "edits", "halt", "halt_exclusive", "cancel_alone"};
   sizes.pools.rounds = 2;
   sizes.dashboard = {40, 18'000};
   sizes.gateway.rounds = 4000;

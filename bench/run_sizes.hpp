@@ -35,7 +35,7 @@ struct run_sizes {
   foresight_options foresight;
 };
 
-/// The defaults, with which each benchmark ends within a minute on two free cores.
+/// The defaults, with which each benchmark ends within a minute on two free cores; `pools` takes a few.
 [[nodiscard]] run_sizes short_sizes();
 
 } // namespace cafnode::bench
