@@ -6,6 +6,18 @@
 
 namespace cafnode::pool {
 
+namespace {
+
+/// In a cluster without pools no node reports its level before the first halt, and that halt must not wait for a dead
+/// host. Its greeting has named its release, and every release after 0.1 knows halts.
+bool is_down_with_rules(const cluster::cluster_view& view, const std::string& node) {
+  const auto* row = view.find(node);
+  return row != nullptr && (row->state == cluster::member_state::down || row->state == cluster::member_state::left) &&
+         !row->about.version.empty() && !row->about.version.starts_with("0.1.");
+}
+
+} // namespace
+
 base::time_point draw_older_version(base::time_point now) {
   if (CAFNODE_MAYBE("pool.node_of_format_6")) // beyond the faults of a run
     return now + std::chrono::seconds{40};
@@ -27,7 +39,11 @@ std::vector<std::string> keeper_context::members() const {
 std::string keeper_context::why_not(const orders::feature& feature) const {
   if (tables().agreed_level >= feature.level)
     return {};
-  if (auto who = tables().who_lacks(feature, members()); !who.empty() || tables().level() >= feature.level)
+  auto awaited = members();
+  if (feature.level == orders::features::risk_rules.level)
+    std::erase_if(awaited,
+                  [view = inputs.nodes->latest()](const auto& name) { return is_down_with_rules(*view, name); });
+  if (auto who = tables().who_lacks(feature, awaited); !who.empty() || tables().level() >= feature.level)
     return who;
   return "the master has not yet allowed " + std::string{feature.name};
 }
