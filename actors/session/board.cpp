@@ -57,6 +57,16 @@ void connection_record::set_closed(last_close closed) {
   view_.closed = std::move(closed);
 }
 
+void connection_record::set_obstacle(std::string obstacle) {
+  const std::lock_guard guard{mutex_};
+  view_.obstacle = std::move(obstacle);
+}
+
+void connection_record::set_own_orders(bool has_them) {
+  const std::lock_guard guard{mutex_};
+  view_.has_own_orders = has_them;
+}
+
 void connection_record::set_client(const caf::actor& client) {
   const std::lock_guard guard{mutex_};
   client_ = client.address();

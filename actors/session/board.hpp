@@ -94,6 +94,8 @@ struct connection_view {
   std::string cause;             // why it is in this phase
   std::uint64_t incarnation = 0; // of the client; counts its starts
   last_close closed;             // cause empty: never closed
+  std::string obstacle{};        // why it can send no order while it is live; empty: it can
+  bool has_own_orders = false;   // it logs in to trade, and is of no pool
 };
 
 /// One connection's place on the board. Thread-safe.
@@ -106,6 +108,8 @@ public:
   // Written by the session.
   void set_phase(phase value, base::moment at, std::string cause);
   void set_closed(last_close closed);
+  void set_obstacle(std::string obstacle);
+  void set_own_orders(bool has_them);
   void set_client(const caf::actor& client); // a new incarnation; its gate is forgotten
   void set_gate(const caf::actor& gate);
   void set_orders(std::shared_ptr<const orders::kept_ledger> orders);

@@ -109,6 +109,10 @@ field_list fields_of(fact::order_alarm& one) {
   return {kv("label", std::move(one.label)), kv("order_id", std::move(one.order_id))};
 }
 
+field_list fields_of(fact::order_dropped& one) {
+  return {kv("label", std::move(one.label)), kv("order_id", std::move(one.order_id))};
+}
+
 field_list fields_of(fact::order_again& one) {
   return {kv("label", std::move(one.label)), kv("before", std::move(one.before)), kv("attempt", one.attempt),
           kv("amount", one.amount.to_string())};

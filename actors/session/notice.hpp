@@ -122,9 +122,16 @@ struct fill_seen {
 /// What a fill is told as.
 [[nodiscard]] fill_seen seen(const orders::told_fill& fill);
 
-/// An order of ours is not as it should be, and somebody should look at it.
+/// An order of ours is not as it should be, and a person has to look at it. Never for an everyday event.
 struct order_alarm {
   static constexpr std::string_view kind = "order_alarm";
+  std::string label;
+  std::string order_id;
+};
+
+/// An order has ended for an everyday reason, and is not placed again. Only its user has to know.
+struct order_dropped {
+  static constexpr std::string_view kind = "order_dropped";
   std::string label;
   std::string order_id;
 };
@@ -155,10 +162,10 @@ struct others_traded {
   std::string trades;     // with spaces between
 };
 
-using any =
-    std::variant<phase_changed, link_closed, refused, upkeep_failed, heartbeat_missed, heartbeat_by_client, silent,
-                 private_stream_silent, protocol_fault, subscription_missing, platform_changed, order_changed,
-                 order_in_doubt, reconciled, fill_seen, order_alarm, order_again, position_differs, others_traded>;
+using any = std::variant<phase_changed, link_closed, refused, upkeep_failed, heartbeat_missed, heartbeat_by_client,
+                         silent, private_stream_silent, protocol_fault, subscription_missing, platform_changed,
+                         order_changed, order_in_doubt, reconciled, fill_seen, order_alarm, order_again,
+                         position_differs, others_traded, order_dropped>;
 
 template<class... Fact>
 constexpr std::array<std::string_view, sizeof...(Fact)> kinds_of(const std::variant<Fact...>*) {

@@ -10,6 +10,7 @@ namespace cafnode::session::gate {
 namespace {
 
 constexpr std::chrono::seconds timer_warning_every{5};
+constexpr std::int64_t covered_after_placing_ms = 1'000; // an order leaves only with more than this left of its timer
 
 /// Whether the edit under way is one that an exchange answers with a cancel.
 bool edit_may_cancel(const orders::intent& one, const venues::order_report& report) {
@@ -21,12 +22,22 @@ bool edit_may_cancel(const orders::intent& one, const venues::order_report& repo
 } // namespace
 
 /// A timer may be the account's, and held off or set last by any of its connections.
+void cancel_explainer::each_ledger(const std::function<void(const orders::ledger&)>& look) const {
+  look(core_.book());
+  if (core_.context.positions != nullptr)
+    core_.context.positions->each_ledger(look);
+}
+
+bool cancel_explainer::was_timer_held(const std::string& instrument, std::int64_t from_ms,
+                                      std::int64_t until_ms) const {
+  bool was_held = false;
+  each_ledger([&](const orders::ledger& book) {
+    was_held = was_held || book.losses().was_held(instrument, from_ms, until_ms);
+  });
+  return was_held;
+}
+
 bool cancel_explainer::is_at_deadline(const std::string& instrument, std::int64_t placed_ms, std::int64_t at_ms) const {
-  const auto each_ledger = [this](const std::function<void(const orders::ledger&)>& look) {
-    look(core_.book());
-    if (core_.context.positions != nullptr)
-      core_.context.positions->each_ledger(look);
-  };
   std::optional<std::int64_t> from_ms;
   each_ledger([&](const orders::ledger& book) {
     if (const auto from = book.losses().fired_from(instrument, at_ms))
@@ -35,12 +46,7 @@ bool cancel_explainer::is_at_deadline(const std::string& instrument, std::int64_
   // An order leaves only after a confirmed renewal, which has replaced every earlier deadline.
   if (from_ms && *from_ms < placed_ms)
     from_ms = at_ms;
-  bool was_held = false;
-  if (from_ms)
-    each_ledger([&](const orders::ledger& book) {
-      was_held = was_held || book.losses().was_held(instrument, *from_ms, at_ms);
-    });
-  return from_ms && !was_held;
+  return from_ms && !was_timer_held(instrument, *from_ms, at_ms);
 }
 
 cancel_explainer::finding cancel_explainer::explain(venues::order_report& report, const orders::attempt* known) const {
@@ -75,9 +81,19 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
     report.cancel_reason = venues::to_string(cancel_cause::connection_lost);
     return by_timer;
   }
-  if (edit_may_cancel(*one, report))
+  const bool is_by_edit = edit_may_cancel(*one, report);
+  if (is_by_edit)
     report.cancel_reason = venues::to_string(cancel_cause::edit);
-  return config.cancel_on_disconnect && config.traits.has_cancel_timer ? finding::unexplained : finding::none;
+  if (!config.cancel_on_disconnect || !config.traits.has_cancel_timer)
+    return finding::none;
+  const bool may_be_timer = report.updated_ms - known->report.created_ms > covered_after_placing_ms &&
+                            !was_timer_held(one->asked.instrument, report.updated_ms, report.updated_ms);
+  if (is_by_edit && !may_be_timer)
+    return finding::none;
+  // A cancel is sent before it is written down, and in a pool by any node: this ledger may never hear who asked for it.
+  const bool may_be_ours = core_.context.outside.tenure || !core_.context.was_live;
+  return may_be_ours && !may_be_timer && !CAFNODE_MUTANT(own_cancel_is_alarm) ? finding::by_other_session
+                                                                              : finding::unexplained;
 }
 
 void cancel_explainer::tell(finding found, const venues::order_report& report) {
@@ -94,9 +110,13 @@ void cancel_explainer::tell(finding found, const venues::order_report& report) {
                    "this order showed up, cancelled, after it was taken for absent and placed again: the exchange "
                    "lags by more than orders.query_lag");
   if (found == finding::unexplained)
-    context.notify(fact::order_alarm{report.label, report.order_id}, now,
-                   "this order was cancelled unasked, and not at a known deadline of the cancel timer: it is not "
-                   "placed again; place a new order if it is still wanted");
+    core_.raise_as_owner({report.label, report.order_id},
+                         "this order was cancelled unasked, and not at a known deadline of the cancel timer: it is not "
+                         "placed again; place a new order if it is still wanted");
+  if (found == finding::by_other_session)
+    context.notify(fact::order_dropped{report.label, report.order_id}, now,
+                   "this order was cancelled through another session, and not by the cancel timer: it is not placed "
+                   "again");
   if (found == finding::timer_while_live && now.steady >= quiet_until_) {
     quiet_until_ = now.steady + timer_warning_every;
     context.notify(fact::upkeep_failed{{}}, now,

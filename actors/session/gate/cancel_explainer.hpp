@@ -7,15 +7,16 @@
 namespace cafnode::session::gate {
 
 /// Says why an order was cancelled where the exchange's word is not enough, and tells a person what follows from that.
-/// A cancel that nothing of ours explains is a person's, and its order is never placed again.
+/// A cancel that nothing in this ledger explains is somebody else's, and its order is never placed again.
 class cancel_explainer {
 public:
   enum class finding : std::uint8_t {
     none,
     timer_while_live, // the timer ran out although the connection is up
     label_hit,        // our cancel of an absent order's label has found the order
-    unexplained,      // a timer runs, and this is not its deadline
+    unexplained,      // a timer runs, this is not its deadline, and a person has to find out who it was
     came_late,        // it was taken for absent, and has a replacement
+    by_other_session, // not by the timer, so by another node, an earlier process or a person
   };
 
   explicit cancel_explainer(gate_core& core) : core_{core} {}
@@ -28,6 +29,9 @@ public:
 
 private:
   [[nodiscard]] bool is_at_deadline(const std::string& instrument, std::int64_t placed_ms, std::int64_t at_ms) const;
+  /// Whether renewals are known to have kept the timer from running out throughout this span.
+  [[nodiscard]] bool was_timer_held(const std::string& instrument, std::int64_t from_ms, std::int64_t until_ms) const;
+  void each_ledger(const std::function<void(const orders::ledger&)>& look) const;
 
   gate_core& core_;
   base::time_point quiet_until_{}; // one warning stands for all orders that a timer takes

@@ -56,6 +56,16 @@ std::int64_t gate_core::valid_until_ms(const base::moment& asked) const {
   return context.exchange.ms(asked + valid);
 }
 
+void gate_core::raise_as_owner(fact::order_alarm alarm, std::string cause) const {
+  if (!context.outside.tenure || CAFNODE_MUTANT(alarm_of_old_owner))
+    return context.notify(std::move(alarm), now(), std::move(cause));
+  context.orders->records().when_synced(
+      context.orders->latest_record(),
+      [sink = context.outside.notices, found = context.make_notice(std::move(alarm), now(), std::move(cause))] {
+        sink->publish(found);
+      });
+}
+
 /// Cancel-on-disconnect ends only the orders that this socket placed: not those that were adopted, or found unplanned.
 bool gate_core::may_outlive_crash(const orders::attempt& order) const {
   return !context.config.cancel_on_disconnect || !context.config.traits.end_with_connection || order.planned_ms == 0 ||

@@ -37,12 +37,12 @@ bool only_confirms_edit(const orders::attempt* known, const venues::order_report
 }
 
 /// Where only the gateway checks deadlines, an edit that was given up can still come, and undo a later one.
-bool is_repriced_unasked(gate_core& core, const orders::attempt* known, const venues::order_report& report) {
+bool is_repriced_unasked(const gate_core& core, const orders::attempt* known, const venues::order_report& report) {
   return core.context.config.traits.signs_deadline && known != nullptr && !known->edit && known->clear_from_ms == 0 &&
          known->report.state == venues::order_state::open && report.state == venues::order_state::open &&
          known->report.kind == venues::order_kind::limit && report.order_id == known->report.order_id &&
          (report.lacks & (venues::field_price | venues::field_updated)) == 0 &&
-         report.updated_ms > known->report.updated_ms && report.price != known->report.price && core.may_decide();
+         report.updated_ms > known->report.updated_ms && report.price != known->report.price;
 }
 
 /// Whether this is an order with a legacy label that no earlier run of this connection can have left:
@@ -53,7 +53,7 @@ bool is_foreign_legacy(const gate_core& core, const std::string& label) {
 }
 
 void raise_repriced(const gate_core& core, const venues::order_report& report) {
-  core.context.notify(fact::order_alarm{report.label, report.order_id}, core.now(),
+  core.raise_as_owner({report.label, report.order_id},
                       fmt::format("this order's price has changed to {} with no edit under way: the exchange has "
                                   "carried out an old edit late, or somebody else has edited it",
                                   report.price.to_string()));
@@ -99,7 +99,9 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
   // Nobody waits for the answer to this restore any more, and it is not tried again.
   if (before != nullptr && before->number > 1 && before->standing == orders::standing::in_doubt &&
       report.state == venues::order_state::rejected && core_.context.config.traits.only_acknowledges)
-    core_.context.notify(fact::order_alarm{report.label, report.order_id}, core_.now(),
+    tell_refused_restore({report.label, report.order_id},
+                         report.cause() == venues::cancel_cause::post_only ? venues::refusal_reason::would_cross
+                                                                           : venues::refusal_reason::exchange_refused,
                          "a loss took this order, and the exchange has rejected its replacement");
   asked_ms -= asked_ms != 0 ? orders::extra_lag_ms(core_.context.config.care.proof) : 0;
   const auto settled_ms = report.updated_ms + orders::ledger_limits{}.lag_max_ms;
@@ -172,12 +174,16 @@ void ledger_writer::stop_double(const orders::told_fill& fill) {
 }
 
 void ledger_writer::raise_alarm(const orders::applied& taken, const std::string& order_id) {
-  // A node of a pool that is cut off hears of what its successor does.
-  const auto& tenure = core_.context.outside.tenure;
-  if (taken.alarm == orders::alarm_kind::stray && tenure && tenure->is_swept)
-    tenure->stranger = core_.context.orders->latest_record();
-  if (taken.alarm != orders::alarm_kind::none && (!tenure || core_.may_decide()))
-    core_.context.notify(fact::order_alarm{taken.label, order_id}, core_.now(), std::string{words_of(taken.alarm)});
+  if (taken.alarm == orders::alarm_kind::none)
+    return;
+  if (const auto& tenure = core_.context.outside.tenure; tenure && taken.alarm == orders::alarm_kind::stray) {
+    if (tenure->is_swept) // it may be a successor's
+      tenure->stranger = core_.context.orders->latest_record();
+    // With `durability: local`, every takeover adopts the orders that left ahead of their records.
+    if (const auto parts = core_.book().labels().read(taken.label); !tenure->is_swept && parts && parts->epoch != 0)
+      return;
+  }
+  core_.raise_as_owner({taken.label, order_id}, std::string{words_of(taken.alarm)});
 }
 
 void ledger_writer::doubt(const std::string& label, const std::string& why) {
@@ -210,6 +216,24 @@ void ledger_writer::give_up(std::uint64_t intent, const std::string& why) {
   fact::order_alarm alarm{one->latest().report.label, one->latest().report.order_id};
   core_.apply(orders::command::unwanted{intent, why});
   core_.context.notify(std::move(alarm), core_.now(), why);
+}
+
+void ledger_writer::drop(std::uint64_t intent, const std::string& why) {
+  const auto* one = core_.find_live(intent);
+  if (one == nullptr)
+    return;
+  fact::order_dropped dropped{one->latest().report.label, one->latest().report.order_id};
+  core_.apply(orders::command::unwanted{intent, why});
+  core_.context.notify(std::move(dropped), core_.now(), why);
+}
+
+/// That the market has run through a quote, or that the position has closed meanwhile, is what the order's flags are
+/// for.
+void ledger_writer::tell_refused_restore(fact::order_alarm order, venues::refusal_reason why, std::string cause) const {
+  if (why == venues::refusal_reason::would_cross || why == venues::refusal_reason::not_reducing)
+    core_.context.notify(fact::order_dropped{order.label, order.order_id}, core_.now(), std::move(cause));
+  else
+    core_.context.notify(std::move(order), core_.now(), std::move(cause));
 }
 
 void ledger_writer::conclude(const orders::command::any& proven) {
@@ -264,9 +288,9 @@ bool ledger_writer::notice_rollback(const std::string& label, const std::string&
   if (is_news && !tenure)
     orders::mark_rollback(context.orders->records());
   if (is_news)
-    context.notify(fact::order_alarm{label, {}}, core_.now(),
-                   "the state was put back from a copy: the exchange shows a label that it never gave out. Orders that "
-                   "rest are adopted and fills are counted; no order from before is placed again");
+    core_.raise_as_owner(
+        {label, {}}, "the state was put back from a copy: the exchange shows a label that it never gave out. Orders "
+                     "that rest are adopted and fills are counted; no order from before is placed again");
   return true;
 }
 

@@ -26,6 +26,10 @@ public:
   void conclude(const orders::command::any& proven);
   /// The order is not placed again, and an alarm says why.
   void give_up(std::uint64_t intent, const std::string& why);
+  /// Likewise for an everyday reason, without an alarm.
+  void drop(std::uint64_t intent, const std::string& why);
+  /// The exchange has refused the replacement of a lost order.
+  void tell_refused_restore(fact::order_alarm order, venues::refusal_reason why, std::string cause) const;
 
   /// Takes a label that the ledger never gave out as proof of a rollback, while that is checked. False: it is none.
   bool notice_rollback(const std::string& label, const std::string& instrument, std::int64_t at_ms);

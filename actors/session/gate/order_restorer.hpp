@@ -23,8 +23,8 @@ private:
   [[nodiscard]] std::optional<waiting_edit> amend(std::uint64_t intent);
   [[nodiscard]] bool is_lost_for_long(const orders::intent& one) const;
   [[nodiscard]] bool is_too_small(const orders::intent& one) const;
-  /// Null: nothing speaks against placing it again.
-  [[nodiscard]] const char* why_not_again(const orders::intent& one, const base::moment& at) const;
+  /// False: nothing speaks against placing it again.
+  bool give_up_if_due(const orders::intent& one, const base::moment& at);
   void on_placed_again(const orders::errand& task, const std::string& label, order_outcome answer, waiting_edit& edit);
 
   gate_core& core_;

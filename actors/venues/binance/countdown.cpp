@@ -26,6 +26,13 @@ bool countdown::covers(std::string_view symbol) const {
          link_.now().steady < *found->second.confirmed + 2 * period();
 }
 
+std::string countdown::why_not_set(base::time_point now) const {
+  for (const auto& [symbol, of] : timers_)
+    if (of.has_failed && (!of.confirmed || now >= *of.confirmed + 2 * period()))
+      return "no order leaves before the countdown of " + symbol.substr(0, 40) + " is set";
+  return {};
+}
+
 bool countdown::start(const std::string& symbol) {
   if (timers_.size() >= active_symbols::symbols_max && !timers_.contains(symbol))
     return false;

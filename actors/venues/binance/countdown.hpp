@@ -22,6 +22,10 @@ public:
   /// Whether an order may leave now: the countdown runs, and will not fire before its next renewal can arrive.
   [[nodiscard]] bool covers(std::string_view symbol) const;
 
+  /// Why no order can leave in some symbol: its countdown is running out, and the last request for it has failed.
+  /// Empty: there is no such symbol.
+  [[nodiscard]] std::string why_not_set(base::time_point now) const;
+
   /// Sets it for an order that waits, unless a request for that is under way. False: that cannot be done now.
   [[nodiscard]] bool start(const std::string& symbol);
 

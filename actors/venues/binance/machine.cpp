@@ -135,6 +135,8 @@ public:
     return may_query(now, out) ? queries_.fills_of(order, is_old) : 0;
   }
 
+  [[nodiscard]] std::string why_no_orders(base::time_point now) const override { return orders_.why_no_orders(now); }
+
   void log_out(base::moment, venues::outbox&) override {}
 
   [[nodiscard]] bool has_logout() const noexcept override { return false; }
@@ -175,6 +177,7 @@ private:
     } else if (const auto asked = probes_.on_answer(trade_lane, answer.id); asked && answer.result != nullptr) {
       in.go_to(answer.result);
       link_.heard_time(read_server_time(in), *asked);
+      orders_.heard_weight(answer.weight, *asked);
     }
     link_.tell_notes(in);
     if (answer.has_error)

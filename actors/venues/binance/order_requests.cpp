@@ -1,6 +1,8 @@
 #include "actors/venues/binance/order_requests.hpp"
 
 #include "actors/venues/binance/venue.hpp"
+#include "actors/venues/rest/query_string.hpp"
+#include "actors/venues/wire/exact_number.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
@@ -11,6 +13,10 @@ namespace {
 
 constexpr std::int64_t default_window_ms = 5000;
 constexpr std::int64_t window_max_ms = 60'000;
+constexpr std::size_t batch_max = 10;
+constexpr const char* weight_is_kept =
+    "the outgoing address has little weight left in this minute, and that is kept for cancels";
+constexpr const char* batch_path = "/fapi/v1/batchOrders";
 
 std::string_view method_of(venues::endpoint kind) {
   return kind == venues::endpoint_place  ? "order.place"
@@ -51,10 +57,16 @@ void order_requests::not_sent(request_id id, std::string why, venues::refusal_re
   calls_.refuse({id, 0, venues::disposition::retry, "not sent: " + std::move(why), false, reason});
 }
 
+std::string order_requests::why_no_orders(base::time_point now) const {
+  if (link_.is_held_at(now))
+    return "Binance has warned this outgoing address (429), and going on would get it banned";
+  const auto now_ms = link_.exchange_ms() + (now - link_.now().steady) / std::chrono::milliseconds{1};
+  return weight_.takes_orders(now_ms) ? countdown_.why_not_set(now) : weight_is_kept;
+}
+
 bool order_requests::refuse_if_held(request_id id) {
   if (link_.is_held())
-    not_sent(id, "Binance has warned this outgoing address (429), and going on would get it banned",
-             venues::refusal_reason::over_budget);
+    not_sent(id, why_no_orders(link_.now().steady), venues::refusal_reason::over_budget);
   return link_.is_held();
 }
 
@@ -64,6 +76,10 @@ order_requests::request_id order_requests::place(const venues::order_request& or
     return id;
   if (const auto why = unsupported_in(order); !why.empty()) {
     calls_.refuse({id, 0, venues::disposition::reject, std::string{why}, false, venues::refusal_reason::bad_request});
+    return id;
+  }
+  if (may_stay_open(order) && !order.reduce_only && !weight_.takes_orders(link_.exchange_ms())) {
+    not_sent(id, weight_is_kept, venues::refusal_reason::over_budget);
     return id;
   }
   link_.symbols().placing(order.instrument, link_.now().steady);
@@ -92,7 +108,7 @@ void order_requests::release(const std::string& symbol, const std::optional<venu
     else if (!refuse_if_held(one.id) && !link_.out().send_held(one.id, trade_lane,
                                                                frame_of(one.id, method_of(venues::endpoint_place),
                                                                         place_parameters(one.order), valid_until_ms)))
-      not_sent(one.id, "this node's lease has run out", venues::refusal_reason::not_live);
+      not_sent(one.id, "a halt came, or a lease ended, while it was held back", venues::refusal_reason::not_live);
   }
 }
 
@@ -107,9 +123,76 @@ order_requests::request_id order_requests::modify(const venues::edit_request& ch
 
 order_requests::request_id order_requests::cancel(const venues::order_ref& order) {
   const auto id = calls_.begin(venues::endpoint_cancel, order.instrument, 0);
-  if (id != 0)
-    send(id, method_of(venues::endpoint_cancel), order_parameters(order), 0);
+  if (id == 0)
+    return 0;
+  // A cancel by label stays on the socket, where it cannot overtake its order.
+  if (!weight_.takes_cancels(link_.exchange_ms()) && venues::parse_whole(order.order_id).has_value()) {
+    batches_.add(id, std::string{order.order_id}, order.instrument);
+    return id;
+  }
+  weight_.spend(1, link_.exchange_ms());
+  send(id, method_of(venues::endpoint_cancel), order_parameters(order), 0);
   return id;
+}
+
+void order_requests::heard_weight(limit_use told, base::time_point sent_at) {
+  weight_.heard(told, link_.exchange_ms() - (link_.now().steady - sent_at) / std::chrono::milliseconds{1});
+}
+
+void order_requests::send_batches() {
+  for (const auto& each : batches_.take_unsent(batch_max)) {
+    auto what = symbol_call(batch_path, each.group, 1);
+    venues::rest::add_parameter(what.query, "orderIdList", '[' + each.rows + ']');
+    what.method = "DELETE";
+    what.is_urgent = true;
+    const auto done = [this, first = each.ids.front()](const rest_outcome& answer) { on_batch_answer(first, answer); };
+    if (rest_.has_room(true))
+      rest_.ask(std::move(what), done);
+    else
+      done({venues::request_failed{0, 0, venues::disposition::retry, "not sent: too many REST requests wait"}});
+  }
+}
+
+/// The answer is a list in the order of the request, of orders and errors.
+void order_requests::on_batch_answer(request_id first, const rest_outcome& answer) {
+  const auto ids = batches_.take_answered(first);
+  const auto take = [this](request_id id) {
+    if (calls_.take(id))
+      return true;
+    static_cast<void>(calls_.was_late(id));
+    return false;
+  };
+  const auto fail = [this](request_id id, venues::request_failed failure) {
+    failure.request = id;
+    link_.out().emit(failure);
+  };
+  std::vector<reader::mark> rows;
+  auto failure = answer.failure;
+  if (auto* in = answer.result; !failure) {
+    const auto note_row = [&] {
+      rows.push_back(in->here());
+      return in->skip();
+    };
+    if (!in->each("answer", note_row) || rows.size() != ids.size())
+      failure = rest_.unreadable(batch_path, *in);
+  }
+  for (std::size_t place = 0; place < ids.size(); ++place) {
+    if (!take(ids[place]))
+      continue;
+    if (failure) {
+      fail(ids[place], *failure);
+      continue;
+    }
+    auto& in = *answer.result;
+    error_report error{400};
+    in.go_to(rows[place]);
+    if (read_error(in, error) && error.code < 0) {
+      fail(ids[place], failure_of(batch_path, error));
+      continue;
+    }
+    in.go_to(rows[place]);
+    tell_result(ids[place], venues::endpoint_cancel, false, in);
+  }
 }
 
 /// Binance refuses an edit that changes nothing. The order is what was asked for, so it is the answer.
@@ -140,6 +223,7 @@ void order_requests::on_answer(const answer_frame& answer, reader& in) {
          answer.has_error ? failure_of("an answer to no request", answer.error).text : "an answer to no request"});
   if (!request)
     return;
+  heard_weight(answer.weight, request->sent_at);
   tell_order_counts(answer, *request);
   if (!answer.has_error) {
     in.go_to(answer.result);
@@ -195,10 +279,13 @@ bool order_requests::tick() {
     return one.due <= now;
   });
   countdown_.tick();
+  send_batches();
   return calls_.tick();
 }
 
 std::optional<base::time_point> order_requests::next_due() const {
+  if (batches_.has_unsent())
+    return link_.now().steady;
   return sooner(calls_.next_due(), countdown_.next_due());
 }
 

@@ -88,10 +88,14 @@ void cancel_timer::on_fired(std::string_view tag) {
     due_ = std::max(not_before_, link_.now().steady);
 }
 
+bool cancel_timer::covers_orders_at(base::time_point now) const noexcept {
+  const base::duration period = period_of(link_.config());
+  return !is_wanted() || (runs_until_ && now + std::min<base::duration>(margin, period / 4) < *runs_until_);
+}
+
 bool cancel_timer::covers_orders() {
   const auto now = link_.now().steady;
-  const base::duration period = period_of(link_.config());
-  if (!is_wanted() || (runs_until_ && now + std::min<base::duration>(margin, period / 4) < *runs_until_))
+  if (covers_orders_at(now))
     return true;
   if (due_ && not_before_ <= now)
     set();

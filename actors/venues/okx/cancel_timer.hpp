@@ -32,6 +32,9 @@ public:
   /// Whether an order may leave now. If not, the timer is set as soon as it can be.
   [[nodiscard]] bool covers_orders();
 
+  /// The same answer, without a request.
+  [[nodiscard]] bool covers_orders_at(base::time_point now) const noexcept;
+
   /// Why it does not, for a person.
   [[nodiscard]] std::string why_not_set() const;
 

@@ -155,6 +155,10 @@ public:
 
   [[nodiscard]] venues::credits setup_cost() const override { return {.other = handshake_.requests() * query_credits}; }
 
+  [[nodiscard]] std::string why_no_orders(base::time_point now) const override {
+    return timer_.covers_orders_at(now) ? std::string{} : timer_.why_not_set();
+  }
+
   [[nodiscard]] std::int64_t take_exchange_ms() noexcept override { return link_.take_heard_ms(); }
 
   [[nodiscard]] venues::traffic traffic() const noexcept override {

@@ -125,6 +125,23 @@ SCENARIO("where no cause is told, a cancel is a loss only at the timer's deadlin
   }
 }
 
+SCENARIO("in a pool any node may have sent a cancel, so only one that the timer may have caused raises an alarm") {
+  timer_world at;
+  const auto label = rest_one(at);
+  const auto due_ms = at.set_timer();
+  at.context->outside.tenure = std::make_shared<session::tenure>();
+  WHEN("the timer was known to be running") {
+    at.stream(timer_world::cancelled(label, due_ms - 1));
+    CHECK(at.notices->count("order_alarm") == 0);
+    CHECK(at.notices->latest("order_dropped", "label") == label);
+  }
+  WHEN("the last known deadline has long passed") {
+    at.stream(timer_world::cancelled(label, due_ms + 5000));
+    CHECK(at.notices->latest("order_alarm", "label") == label);
+  }
+  CHECK(at.machine().placed.size() == 1);
+}
+
 SCENARIO("a deadline that passed before an order was placed does not explain its cancel") {
   timer_world at;
   at.peer_says(venues::cancel_timer_set{"BTC-PERPETUAL", at.now_ms() - 500, at.now_ms() + 5000, false});
@@ -186,7 +203,7 @@ SCENARIO("a cancel that the stream tells ahead of an edit's answer is that edit'
       at.request("edit"), timer_world::cancelled(label, at.now_ms(), venues::cancel_cause::edit), {}});
   CHECK(answer->value().reason == session::refusal_reason::cancelled);
   CHECK(answer->value().order.cause() == venues::cancel_cause::edit);
-  CHECK(at.notices->count("order_alarm") == 1);
+  CHECK(at.notices->count("order_alarm") == 0);
   CHECK(at.machine().placed.size() == 1);
 }
 

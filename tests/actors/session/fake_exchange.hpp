@@ -98,6 +98,10 @@ public:
 
   void tick(base::moment, venues::outbox&) override {}
 
+  [[nodiscard]] std::string why_no_orders(base::time_point) const override { return obstacle; }
+
+  std::string obstacle; // to new orders; empty: none
+
   void change(const venues::live_settings& settings, base::moment, venues::outbox&) override {
     changes.push_back(settings);
   }

@@ -194,7 +194,7 @@ SCENARIO("an edit for which the exchange cancels the order is answered so, with 
   CHECK(edited->value().outcome == outcome::refused);
   CHECK(edited->value().reason == refusal_reason::cancelled);
   CHECK(edited->value().sent == was_sent::yes);
-  CHECK(world.notices->count("order_alarm") == 1);
+  CHECK(world.notices->count("order_alarm") == 0);
 }
 
 SCENARIO("more cancels than the budget allows are all taken, and leave as it comes back") {

@@ -1,0 +1,47 @@
+#include "actors/session/obstacle_watch.hpp"
+
+#include "actors/session/session_context.hpp"
+#include "runtime/base/points.hpp"
+
+#include <utility>
+
+namespace cafnode::session {
+
+obstacle_watch::obstacle_watch(process::process_base& client, session_context& context, const client_path& path,
+                               const std::unique_ptr<venues::machine>& machine)
+    : client_{client}, context_{context}, path_{path}, machine_{machine} {
+  context_.outside.record->set_own_orders(context_.config.has_orders && !context_.outside.tenure);
+}
+
+void obstacle_watch::follow(phase now_in) {
+  timer_.cancel();
+  if (now_in != phase::live || !context_.config.has_orders || CAFNODE_MUTANT(obstacles_unwatched))
+    return;
+  shown_ = context_.outside.record->view().obstacle;
+  agreed_at_ = client_.now().steady;
+  look();
+}
+
+void obstacle_watch::look() {
+  timer_ = client_.after(look_every, [this] { look(); });
+  const auto now = client_.now().steady;
+  auto found = find_obstacle(now);
+  if (found.empty() != shown_.empty() && now - agreed_at_ < settles_after)
+    return;
+  agreed_at_ = now;
+  if (found != shown_)
+    context_.outside.record->set_obstacle(shown_ = std::move(found));
+}
+
+std::string obstacle_watch::find_obstacle(base::time_point now) const {
+  if (path_.is_banned())
+    return "the exchange has banned its address: see `cafctl egress ls`";
+  if (auto why = machine_ ? machine_->why_no_orders(now) : std::string{}; !why.empty())
+    return why;
+  if (const auto& budget = context_.outside.budget; budget && budget->is_held(now))
+    return "requests that got no answer hold this node's whole quota for orders";
+  const auto trouble = context_.orders->records().trouble();
+  return trouble.empty() ? trouble : "orders cannot be written down: " + trouble;
+}
+
+} // namespace cafnode::session
