@@ -15,6 +15,7 @@ struct pool_health {
   std::uint32_t p99_us = 0;  // of the slowest connection
   std::size_t open = 0;
   std::size_t in_doubt = 0;
+  bool can_trade = false; // an order and a cancel could be sent through it from this node
 };
 
 [[nodiscard]] pool_health health_of(const pool::pool_picture& picture, const pool::pool_row& pool,

@@ -277,9 +277,12 @@ void coordinator::rebalance(round& now, const pool_spec& pool) {
   }
 }
 
-/// A first start and a planned move are no news unless they take long; a recovery has to last for a second.
+/// A first start and a planned move are no news unless they take long; a recovery has to last for a second. A live
+/// connection that can send no order degrades its pool, and stays where it is: a move would not help.
 void coordinator::grade(round& now, const pool_row& pool) const {
   std::uint32_t failed = 0, steady = 0;
+  bool has_obstacle =
+      pool.spec.count != 0 && pool.grade != pool_grade::starting && now.tables.lacks_second_region(pool.spec);
   for (const auto& [name, row] : now.tables.connections) {
     if (row.pool != pool.spec.name || row.number > pool.spec.count)
       continue;
@@ -289,11 +292,12 @@ void coordinator::grade(round& now, const pool_row& pool) const {
                                             (row.is_starting && (row.was_released || row.cause == move_cause::first)));
     failed += !row.said.is_live && (!is_expected || age > start_max) ? 1 : 0;
     steady += row.said.is_live && (age >= 1s || pool.grade == pool_grade::starting) ? 1 : 0;
+    has_obstacle = has_obstacle || (row.said.is_live && !row.is_healthy() && age >= 1s);
   }
-  const auto next = steady == pool.spec.count   ? pool_grade::healthy
-                    : failed == pool.spec.count ? pool_grade::down
-                    : failed != 0               ? pool_grade::degraded
-                                                : pool.grade;
+  const auto next = steady == pool.spec.count && !has_obstacle ? pool_grade::healthy
+                    : failed == pool.spec.count                ? pool_grade::down
+                    : failed != 0 || has_obstacle              ? pool_grade::degraded
+                                                               : pool.grade;
   if (next != pool.grade)
     now.decided.emplace_back(command::grade{pool.spec.name, next});
 }

@@ -20,6 +20,12 @@ std::vector<responder> responders(const pool_tables& tables, const lookout& seen
          std::uint64_t{row.said.latency_us} * (1 + (busy != nullptr ? *busy : 0)) + queue_us + node->link.round_trip_us,
          row.said.latency_us != 0});
   }
+  // One that can send no order is asked only if all are so: its refusal then names the cause.
+  const auto has_obstacle = [&tables](const responder& each) {
+    return !tables.connections.at(each.connection).is_healthy();
+  };
+  if (!std::ranges::all_of(all, has_obstacle))
+    std::erase_if(all, has_obstacle);
   std::ranges::stable_sort(all, {}, [incumbent](const responder& each) {
     return std::pair{!each.is_measured, each.connection == incumbent ? each.cost_us : each.cost_us * 11 / 10 + 500};
   });

@@ -87,6 +87,15 @@ void lookout::look_at_proxies(
   }
 }
 
+void lookout::look_at_master(const std::string& name) {
+  constexpr std::chrono::seconds margin{1}; // a master that has hung is replaced by then
+  if (std::exchange(master_, name) != name)
+    master_since_ = lease_now;
+  const auto* seen = row_of(nodes, name);
+  const auto since = seen != nullptr ? std::max(seen->spoke, master_since_) : master_since_;
+  silent_master = lease_now - since > node_lease + margin ? name : std::string{};
+}
+
 void lookout::look_at_connection(const std::string& name, const connection_row& row) {
   auto& seen = connections.try_emplace(name, connection_sight{now, row.epoch, false, false, now}).first->second;
   const bool had_owner = std::exchange(seen.has_owner, !row.node.empty());

@@ -76,6 +76,9 @@ struct lookout {
                        const std::function<std::optional<egress::node_standing>(std::string_view node,
                                                                                 std::string_view pool)>& standing);
 
+  /// After `look`: who is master, as far as this node knows; empty: nobody, or this node has no lease.
+  void look_at_master(const std::string& name);
+
   /// For a node that the tables had at the last look, if it had so many connections.
   [[nodiscard]] fitness fitness_of(const pool_tables& tables, const std::string& node, const pool_spec& pool,
                                    std::uint32_t count) const;
@@ -86,6 +89,9 @@ struct lookout {
   base::time_point now{};
   base::time_point lease_now{};
   evacuation_policy evacuations;
+  /// A master that has written nothing to the pools' log for longer than a lease, as one of an older release that
+  /// cannot read it. No connection fails over meanwhile. Empty: there is none.
+  std::string silent_master;
 
 private:
   void look_at_node(node_sight& seen, const node_row& row) const;
@@ -93,6 +99,8 @@ private:
   void look_at_connection(const std::string& name, const connection_row& row);
 
   base::time_point second_due_{};
+  std::string master_;
+  base::time_point master_since_{}; // by the lease clock
 };
 
 } // namespace cafnode::pool

@@ -238,10 +238,19 @@ void pool_state::take(const command::grade& what) {
     return;
   const auto total = pool->spec.count;
   std::uint32_t healthy = 0;
-  for (const auto& [name, row] : is_.connections)
-    healthy += row.pool == what.pool && row.number <= total && row.said.is_live ? 1 : 0;
+  std::uint32_t live = 0;
+  std::string obstacle = is_.lacks_second_region(pool->spec) ? ", but its orders need a second region" : "";
+  for (const auto& [name, row] : is_.connections) {
+    if (row.pool != what.pool || row.number > total || !row.said.is_live)
+      continue;
+    ++live;
+    if (row.is_healthy())
+      ++healthy;
+    else
+      obstacle = fmt::format(", but {} can send no order: {}", name, row.said.trouble);
+  }
   tell(is_well ? happened::recovered : happened::degraded, what.pool,
-       fmt::format("{} of {} connections are live", healthy, total),
+       fmt::format("{} of {} connections are live{}", live, total, obstacle),
        {kv("total_connections", total), kv("healthy_connections", healthy), kv("failed_connections", total - healthy)});
 }
 

@@ -110,6 +110,18 @@ std::size_t pool_tables::votes_for(const pool_spec& pool) const {
   }));
 }
 
+bool pool_tables::lacks_second_region(const pool_spec& pool) const {
+  const std::string* first = nullptr;
+  for (const auto& [name, node] : nodes) {
+    if (node.has_lapsed)
+      continue;
+    if (first != nullptr && *first != node.is.region)
+      return false;
+    first = &node.is.region;
+  }
+  return pool.rules.durability == conf::pool_durability::global;
+}
+
 std::uint32_t pool_tables::free_of(std::string_view account) const {
   std::uint32_t left = 1000;
   for (const auto& [name, node] : nodes)
