@@ -6,7 +6,7 @@ cafnode_module(control PRECOMPILED caf
   HEADERS access.hpp api_call.hpp api_fault.hpp body_fields.hpp chaos/chaos_json.hpp cluster/relay.hpp
           cluster/cluster_metrics.hpp cluster/member_event.hpp control_actions.hpp
           cluster/exchange_latencies.hpp cluster/log_settings.hpp cluster/placement_price.hpp cluster/role_event.hpp
-          events/alarm_tally.hpp
+          events/alarm_tally.hpp readiness.hpp
           events/event_followers.hpp events/event_kinds.hpp events/event_pages.hpp http_api.hpp json_keys.hpp
           json_writer.hpp node_views.hpp orders/order_finder.hpp orders/order_holders.hpp orders/order_json.hpp
           orders/page_place.hpp push/config_drift.hpp push/config_json.hpp push/config_keeper.hpp
@@ -40,7 +40,7 @@ cafnode_module(control PRECOMPILED caf
           telemetry/tree_metrics.cpp
           tree/actor_sight.cpp tree/restart_answer.cpp tree/tree_changes.cpp tree/tree_history.cpp tree/tree_json.cpp
           tree/tree_node.cpp tree/tree_routes.cpp tree/tree_store.cpp tree/tree_view.cpp
-          events/alarm_tally.cpp view_json.cpp
+          events/alarm_routes.cpp events/alarm_tally.cpp readiness.cpp view_json.cpp
     pools/hedge_summary.cpp pools/pool_metrics.cpp pools/pool_orders.cpp pools/pool_routes.cpp pools/pool_summary.cpp
     pools/forecast_summary.cpp pools/topology_routes.cpp pools/topology_survey.cpp
     orders/cancel_all_routes.cpp orders/order_refusal.cpp

@@ -42,6 +42,7 @@ void post_connection_close(api_call& call);
 void post_connection_reconcile(api_call& call);
 void get_events(api_call& call);
 void get_event_kinds(api_call& call);
+void post_alarms_acknowledge(api_call& call);
 void get_orders(api_call& call);
 void get_order(api_call& call);
 void get_fills(api_call& call);

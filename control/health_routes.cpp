@@ -1,5 +1,5 @@
 #include "control/api_call.hpp"
-#include "control/pools/pool_summary.hpp"
+#include "control/readiness.hpp"
 #include "control/request_reader.hpp"
 #include "control/view_json.hpp"
 
@@ -11,20 +11,8 @@ namespace cafnode::control {
 
 namespace {
 
-std::string_view stage_fault(node_stage stage) {
-  switch (stage) {
-  case node_stage::starting:
-    return "the node is starting";
-  case node_stage::draining:
-    return "the node is draining";
-  case node_stage::serving:
-    break;
-  }
-  return {};
-}
-
 /// Names of checks, and why each is not well; empty: it is.
-using checks = std::array<std::pair<std::string_view, std::string>, 2>;
+using checks = std::array<std::pair<std::string_view, std::string>, 4>;
 
 /// What is well is left out when nobody asks for all.
 std::string readiness_json(std::string_view status, const checks& all, bool verbose) {
@@ -54,15 +42,20 @@ void get_livez(api_call& call) {
 }
 
 void get_readyz(api_call& call) {
-  std::string why_not{stage_fault(call.views.stage->load())};
-  if (why_not.empty() && call.views.why_not_configured)
-    why_not = call.views.why_not_configured();
-  if (why_not.empty() && call.views.pools)
-    why_not = why_behind(*call.views.pools);
-  const std::string_view status = why_not.empty() ? to_string(health_of(call.views)) : "not_ready";
-  // Cancels and all that looks are taken even where no order can be written down: that alone sends nobody away.
-  const checks all{std::pair{"stage", why_not}, std::pair{"journal", why_no_orders(call.views)}};
-  call.answer(readiness_json(status, all, has_flag(call.request, "verbose")), why_not.empty() ? 200 : 503);
+  const auto pool = read_text(call.request, "pool", text_kind::word);
+  if (!pool)
+    return call.fail(pool.fault());
+  const auto only = call.request.query_value("only");
+  if (!only.empty() && only != "stage")
+    return call.fail(bad_request("only is not 'stage'", "leave it out for all checks"));
+  auto found = readiness_of(call.views, pool.value());
+  if (!only.empty()) // a rolling update must go on while an exchange is down
+    found = {std::move(found.stage), {}, {}};
+  const std::string_view status = found.is_ready() ? to_string(health_of(call.views)) : "not_ready";
+  // The journal decides nothing by itself: pools do not need it, and it is among the obstacles of other connections.
+  const checks all{std::pair{"stage", found.stage}, std::pair{"journal", why_no_orders(call.views)},
+                   std::pair{"trading", found.trading}, std::pair{"gateway", found.gateway}};
+  call.answer(readiness_json(status, all, has_flag(call.request, "verbose")), found.is_ready() ? 200 : 503);
 }
 
 void get_metrics(api_call& call) {

@@ -96,6 +96,12 @@ struct node_views {
   std::function<std::string()> why_not_configured = {};
 
   std::shared_ptr<egress::board> egress = {}; // its commands do not wait either; null: there are no proxies
+
+  /// Which version of the cluster's configuration the node refuses, and why; empty: none. May be empty.
+  std::function<std::string()> why_config_refused = {};
+
+  /// Set by the gateway while it has no room for another socket.
+  std::shared_ptr<std::atomic<bool>> is_gateway_full = std::make_shared<std::atomic<bool>>(false);
 };
 
 } // namespace cafnode::control

@@ -6,6 +6,7 @@
 #include "control/events/alarm_tally.hpp"
 #include "control/orders/order_holders.hpp"
 #include "control/pools/pool_summary.hpp"
+#include "control/readiness.hpp"
 #include "control/strategies/strategy_json.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
@@ -33,6 +34,7 @@ struct totals {
   std::uint64_t connections = 0;
   std::uint64_t asked = 0, answered = 0, missed = 0, by_client = 0;
   std::uint64_t orders_sent = 0, orders_open = 0, orders_in_doubt = 0;
+  std::vector<std::string> obstacles; // of the node's own connections; pools tell of theirs
 
   [[nodiscard]] std::uint64_t live() const { return in_phase[static_cast<std::size_t>(phase::live)]; }
 };
@@ -42,7 +44,10 @@ totals total_of(const session::board& board) {
   for (const auto& record : board.all()) {
     const auto& counted = record->counters;
     ++sum.connections;
-    ++sum.in_phase[static_cast<std::size_t>(record->view().phase)];
+    const auto view = record->view();
+    ++sum.in_phase[static_cast<std::size_t>(view.phase)];
+    if (view.has_own_orders && view.phase == phase::live && !view.obstacle.empty())
+      sum.obstacles.push_back(fmt::format("{} can send no order: {}", view.name, view.obstacle));
     sum.asked += counted.heartbeats_asked.load(std::memory_order_relaxed);
     sum.answered += counted.heartbeats_answered.load(std::memory_order_relaxed);
     sum.missed += counted.heartbeats_missed.load(std::memory_order_relaxed);
@@ -54,11 +59,21 @@ totals total_of(const session::board& board) {
   return sum;
 }
 
+std::string config_refusal(const node_views& views) {
+  return views.why_config_refused ? views.why_config_refused() : std::string{};
+}
+
 /// What is not as it should be, in sentences for the operator; none: all is well.
 std::vector<std::string> what_is_wrong(const node_views& views, const totals& sum, const tree_counts& tree) {
   std::vector<std::string> all;
+  if (auto refusal = config_refusal(views); !refusal.empty())
+    all.push_back(std::move(refusal));
   if (auto refuses = why_no_orders(views); !refuses.empty())
     all.push_back("no new order is taken: " + refuses);
+  else
+    all.insert(all.end(), sum.obstacles.begin(), sum.obstacles.end());
+  if (views.is_gateway_full->load())
+    all.emplace_back(gateway_is_full);
   if (sum.live() != sum.connections)
     all.push_back(fmt::format("{} of {} connections are not live", sum.connections - sum.live(), sum.connections));
   if (const auto view = views.cluster ? views.cluster->latest() : nullptr; view && !view->trouble.empty())
@@ -237,6 +252,8 @@ std::string status_json(const node_views& views) {
   const tree_counts tree = views.tree->counts();
   json_writer out;
   write_state(out.open_object(), views, what_is_wrong(views, sum, tree));
+  if (const auto refusal = config_refusal(views); !refusal.empty())
+    out.field("config_refused", refusal);
   write_node(out, views.facts, now);
   write_totals(out, sum, deserted_orders(views));
   write_tree_counts(out, tree);
@@ -265,6 +282,7 @@ void write_connection(json_writer& out, const session::connection_record& record
   out.field("phase", session::to_string(view.phase)).field("since", view.since.wall);
   out.field("in_phase_ms", milliseconds_between(view.since.steady, now.steady)).field("cause", view.cause);
   out.field("incarnation", view.incarnation);
+  out.field("obstacle", view.phase == phase::live ? view.obstacle : std::string{});
   const auto proxy = proxies.find(view.name);
   out.field("proxy", proxy == proxies.end() ? std::nullopt : std::optional{proxy->second});
   write_last_close(out, view.closed);

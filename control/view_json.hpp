@@ -9,8 +9,7 @@
 
 namespace cafnode::control {
 
-/// What the node is like as a whole, worst first: `draining`, `starting`, `degraded` (a connection is not live, a
-/// supervisor gave up, or no order can be written down), `ok`.
+/// What the node is like as a whole, worst first: `draining`, `starting`, `degraded` (the status says why), `ok`.
 enum class node_health : std::uint8_t { ok, degraded, starting, draining };
 
 [[nodiscard]] std::string_view to_string(node_health value) noexcept;

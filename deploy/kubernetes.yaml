@@ -96,8 +96,8 @@ spec:
           livenessProbe:
             httpGet: {path: /livez, port: health}
             timeoutSeconds: 5
-          readinessProbe:
-            httpGet: {path: /readyz, port: health}
+          readinessProbe: # only the stage: an exchange's outage must not stop a rolling update
+            httpGet: {path: "/readyz?only=stage", port: health}
             periodSeconds: 2
           resources: # no CPU limit: its pauses can outlast a lease
             requests: {cpu: "2", memory: 1Gi}

@@ -8,7 +8,9 @@
 #include "runtime/net/http_error.hpp"
 #include "runtime/net/ws_request.hpp"
 
+#include <algorithm>
 #include <atomic>
+#include <utility>
 
 namespace cafnode::gateway {
 
@@ -62,10 +64,8 @@ void gateway::serve(const net::http_request& request, std::shared_ptr<net::http_
   hurry();
   if (!net::is_same_origin(request))
     return reply->send(net::http_error(403, "wrong_origin", "this request comes from a page of another site"));
-  if (is_draining_ || (path == "/readyz" && !context_->inputs.strategies->is_current()))
-    return reply->send(net::http_error(
-        503, "unavailable", is_draining_ ? "this node is stopping" : "this node is not in touch with the cluster's log",
-        "go to another node"));
+  if (is_draining_)
+    return reply->send(net::http_error(503, "unavailable", "this node is stopping", "go to another node"));
   if (path == "/v1" || path == "/ws/api/v2")
     return upgrade(request, *reply, path == "/v1");
   if (path == "/api/v2" || path.starts_with("/api/v2/"))
@@ -73,9 +73,37 @@ void gateway::serve(const net::http_request& request, std::shared_ptr<net::http_
   if (path == "/v1/openrpc.json")
     return reply->send({200, "application/json", std::string{openrpc_document()}});
   if (path == "/readyz")
-    return reply->send({200, "text/plain", "ok\n"});
+    return answer_readiness(request, *reply);
   reply->send(net::http_error(404, "not_found", "there is nothing at " + control::shown(path),
                               "the native API is a WebSocket at /v1; Deribit's is at /ws/api/v2 and /api/v2"));
+}
+
+/// Anybody may ask, so the answer names no pool and no address.
+void gateway::answer_readiness(const net::http_request& request, net::http_reply& reply) {
+  const auto& inputs = context_->inputs;
+  const char* why_not = note_if_full()                     ? "this gateway has no room for another socket"
+                        : !inputs.strategies->is_current() ? "this node is not in touch with the cluster's log"
+                        : inputs.is_node_ready && !inputs.is_node_ready(request.query_value("pool"))
+                            ? "this node can send no order now"
+                            : nullptr;
+  if (why_not != nullptr)
+    return reply.send(net::http_error(503, "unavailable", why_not, "go to another node"));
+  reply.send({200, "text/plain", "ok\n"});
+}
+
+/// Sockets without a login do not count: they make room.
+bool gateway::note_if_full() {
+  const auto& inputs = context_->inputs;
+  const auto keeps_its_place = [](const auto& each) {
+    const auto socket = each.lock();
+    return socket && !socket->is_anonymous();
+  };
+  const bool is_full =
+      context_->sockets.size() >= inputs.config.sockets_max &&
+      std::cmp_greater_equal(std::ranges::count_if(context_->sockets, keeps_its_place), inputs.config.sockets_max);
+  if (inputs.is_full)
+    inputs.is_full->store(is_full);
+  return is_full;
 }
 
 void gateway::upgrade(const net::http_request& request, net::http_reply& reply, bool is_native) {
@@ -154,6 +182,7 @@ void gateway::tick() {
     context.market.tick();
   context.orders.check_waiters();
   tick_sockets();
+  note_if_full();
   const bool is_idle = context.sockets.empty() && context.market.is_idle() && context.orders.is_idle();
   // One more quick turn: what was asked for a moment ago may not have begun yet.
   const bool was_busy = std::exchange(is_busy_, !is_idle);

@@ -32,6 +32,9 @@ public:
 private:
   void upgrade(const net::http_request& request, net::http_reply& reply, bool is_native);
   void make_room();
+  /// Whether it would refuse another socket. Shows that to the node, too.
+  bool note_if_full();
+  void answer_readiness(const net::http_request& request, net::http_reply& reply);
   /// Has `take_news` run soon, by way of `post`. It is for any thread.
   [[nodiscard]] std::function<void()> waker(std::function<void(std::function<void()>)> post);
   void take_news();

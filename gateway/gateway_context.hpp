@@ -25,6 +25,9 @@ struct gateway_inputs {
   std::shared_ptr<control::strategy_service> strategies;
   std::function<std::vector<std::string>()> other_nodes{}; // that this one hears; empty: it is in no cluster
   std::shared_ptr<egress::board> proxies{};                // null: exchanges are dialed directly
+  /// Whether the node could trade, through this pool unless that is empty. Empty: it always could.
+  std::function<bool(std::string_view pool)> is_node_ready{};
+  std::shared_ptr<std::atomic<bool>> is_full{}; // where the gateway shows that it has no room; null: nowhere
 };
 
 /// What the sockets and the requests of one gateway share. Of its thread.

@@ -14,10 +14,12 @@ namespace cafnode::node {
 struct gateway_parts {
   std::string version;
   gateway::event_loop loop;
-  process::home* home = nullptr;                           // the loop's thread
-  std::function<void(std::function<void()>)> run_and_wait; // on that thread
-  decltype(control::control_actions::ask_node) ask_node{}; // empty: no other node relays market data
-  observe::registry* metrics = nullptr;                    // null: requests are not counted
+  process::home* home = nullptr;                              // the loop's thread
+  std::function<void(std::function<void()>)> run_and_wait;    // on that thread
+  decltype(control::control_actions::ask_node) ask_node{};    // empty: no other node relays market data
+  observe::registry* metrics = nullptr;                       // null: requests are not counted
+  std::function<bool(std::string_view pool)> is_node_ready{}; // as in gateway_inputs
+  std::shared_ptr<std::atomic<bool>> is_full{};               // likewise
 };
 
 } // namespace cafnode::node

@@ -39,6 +39,9 @@ struct event_filter {
   bool follow = false;
 };
 
+/// Who runs this command, for the records of a node; empty: the environment does not say.
+[[nodiscard]] std::string user_name();
+
 // Each does one command: data to standard output, faults to standard error.
 [[nodiscard]] exit_code show_status(const options& chosen);
 [[nodiscard]] exit_code show_tree(const options& chosen, const tree_part& part);

@@ -90,6 +90,9 @@ void add_topology(CLI::App& app, line& said);
 void add_master(CLI::App& app, line& said);
 void add_log(CLI::App& app, line& said);
 
+/// `alarm ack`.
+void add_alarms(CLI::App& app, line& said);
+
 void add_ui(CLI::App& app, line& said);
 
 /// The commands about what can be traded.

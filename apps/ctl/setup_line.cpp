@@ -85,7 +85,11 @@ void add_doctor(CLI::App& app, line& said) {
   const auto state_folder = std::make_shared<std::string>();
   CLI::App* doctor = add(
       app, "doctor", "Check this host for a node, before or while it runs; ends with 1 when a check fails",
-      [config_file, state_folder](const line& with) { return run_doctor(with.chosen, *config_file, *state_folder); },
+      [config_file, state_folder](const line& with) {
+        auto chosen = with.chosen;
+        chosen.where = parse_address(with.wish.address).value_or(node_address{});
+        return run_doctor(chosen, *config_file, *state_folder);
+      },
       said);
   doctor->add_option("--config", *config_file, "The node's configuration")
       ->envname(conf::config_variable)

@@ -24,8 +24,9 @@ std::string recent_text(const value& status, const std::string& level, tint with
   if (count == 0)
     return {};
   const auto last = [&](const char* field) { return text_at(status, "/" + level + "/last/" + field); };
-  const auto line = fmt::format("{:<13}{} on this node, the last at {}: {} (cafctl event tail --kind {})", level + "s",
-                                count, last("at"), last("cause"), last("kind"));
+  const auto line =
+      fmt::format("{:<13}{} on this node, the last at {}: {} (cafctl event tail --kind {}; cafctl alarm ack)",
+                  level + "s", count, last("at"), last("cause"), last("kind"));
   return tinted(wrapped(line, 13, how), with, how) + "\n";
 }
 
@@ -248,6 +249,8 @@ std::string connection_text(const value& each, const look& how) {
   };
   line("path", text_at(each, "/path"));
   line("cause", text_at(each, "/cause"));
+  if (const auto obstacle = text_at(each, "/obstacle"); obstacle != "-")
+    line("no orders", tinted(obstacle, tint::warn, how));
   if (const auto proxy = text_at(each, "/proxy"); proxy != "-")
     line("proxy", proxy);
   line("client", fmt::format("incarnation {}, {} dials, {} times live", text_at(each, "/incarnation"),

@@ -222,6 +222,7 @@ std::optional<exit_code> running_node::listen_for_control() {
   add_config(actions, host_->system(), core_->config());
   if (is_clustered()) {
     sight_->views.why_not_configured = [status = opened_.of_cluster] { return status->why_not_ready(); };
+    sight_->views.why_config_refused = [status = opened_.of_cluster] { return status->why_refused(); };
     add_cluster(actions, host_->system(), cluster_); // it answers only once the node has joined
     add_pools(actions, host_->system(), sight_->views);
   }

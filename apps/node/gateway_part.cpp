@@ -2,6 +2,7 @@
 
 #include "apps/assembly/gateway_parts.hpp"
 #include "apps/node/cluster_settings.hpp"
+#include "control/readiness.hpp"
 #include "gateway/gateway.hpp"
 #include "gateway/rpc/request.hpp"
 #include "runtime/host/actor_host.hpp"
@@ -55,7 +56,11 @@ public:
         core_{*inputs.core},
         gateway_{&core_.open_gateway({CAFNODE_VERSION, event_loop_of(*inputs.host), &unit_,
                                       std::bind_front(&gateway_thread::run_and_wait, this), inputs.ask_node,
-                                      &inputs.sight->metrics})} {
+                                      &inputs.sight->metrics,
+                                      [views = inputs.sight->views](std::string_view pool) {
+                                        return control::readiness_of(views, pool).is_ready();
+                                      },
+                                      inputs.sight->views.is_gateway_full})} {
     unit_.use_escape_hook([](std::string_view text) {
       gateway_log.error("an exception left a callback of the gateway", {observe::kv("err", text)});
     });

@@ -56,6 +56,9 @@ net::http_handler health_port_handler(net::http_handler api) {
     net::http_request bare;
     bare.method = "GET";
     bare.path = bare.target = request.path;
+    for (const auto& each : request.query)
+      if (each.first == "only" || each.first == "pool")
+        bare.query.push_back(each);
     api(std::move(bare), std::make_shared<verdict_reply>(std::move(reply)));
   };
 }

@@ -8,10 +8,10 @@
 #include "control/cluster/cluster_metrics.hpp"
 #include "control/egress/egress_metrics.hpp"
 #include "control/pools/pool_metrics.hpp"
+#include "control/readiness.hpp"
 #include "control/telemetry/board_metrics.hpp"
 #include "control/telemetry/tree_metrics.hpp"
 #include "runtime/net/dial_service.hpp"
-#include "runtime/observe/event_log.hpp"
 #include "runtime/observe/metric_names.hpp"
 #include "runtime/observe/process_metrics.hpp"
 #include "web/embedded_page.hpp"
@@ -24,15 +24,12 @@ namespace cafnode::node {
 namespace {
 
 void add_metrics(observe::registry& metrics, const std::shared_ptr<session::board>& board,
-                 const std::shared_ptr<control::node_stage_cell>& stage,
                  const std::shared_ptr<control::tree_view>& tree, const base::clock_source& clock,
                  const conf::node_config& config) {
   control::add_board_metrics(metrics, board, clock, config);
   control::add_tree_metrics(metrics, tree);
   observe::add_process_metrics(metrics);
   metrics.gauge_of(observe::metric::build_info, {CAFNODE_VERSION}).set(1);
-  metrics.add_reading(observe::metric::ready, {},
-                      [stage] { return *stage == control::node_stage::serving ? 1.0 : 0.0; });
   metrics.add_reading(observe::metric::log_dropped, {"queue_full"},
                       [] { return static_cast<double>(observe::log_lines_dropped()); });
   metrics.add_reading(observe::metric::log_dropped, {"unwritten"},
@@ -62,7 +59,9 @@ node_sight::node_sight(const conf::node_config& config, const base::clock_source
   views.dashboard->page = web::embedded_page();
   views.dashboard->measure = [machine = machine_watch{""}]() mutable { return machine.look(); };
   told = std::make_shared<control::telemetry>(tree, views.events, metrics);
-  add_metrics(metrics, board, stage, tree, clock, config);
+  add_metrics(metrics, board, tree, clock, config);
+  metrics.add_reading(observe::metric::ready, {},
+                      [this] { return control::readiness_of(views).is_ready() ? 1.0 : 0.0; });
   metrics.add_reading(observe::metric::events_lost, {},
                       [events = views.events] { return static_cast<double>(events->lost_by_subscribers()); });
   metrics.add_reading(observe::metric::halts, {},

@@ -52,8 +52,8 @@ bool is_relayed_write(const net::http_request& request) {
   if (path.starts_with("/api/v1/chaos/")) // the node that carries it out checks that it allows chaos
     return request.method == "POST" || request.method == "DELETE";
   return request.method == "POST" &&
-         (path == "/api/v1/tree/kill" || path == "/api/v1/tree/restart" || path.starts_with("/api/v1/egress/") ||
-          (path.starts_with("/api/v1/nodes/") && path.ends_with("/kill")) ||
+         (path == "/api/v1/alarms/acknowledge" || path == "/api/v1/tree/kill" || path == "/api/v1/tree/restart" ||
+          path.starts_with("/api/v1/egress/") || (path.starts_with("/api/v1/nodes/") && path.ends_with("/kill")) ||
           (path.starts_with("/api/v1/connections/") && path.ends_with("/reconcile")));
 }
 

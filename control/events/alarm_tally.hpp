@@ -8,7 +8,10 @@
 
 namespace cafnode::control {
 
-/// Counts the recent events that need a person, and that no state shows afterwards.
+/// A person has seen this node's alarms and warnings up to the event with the number `through`.
+inline constexpr std::string_view alarm_acknowledged = "alarm_acknowledged";
+
+/// Counts the recent events that need a person, and that no state shows afterwards, until one acknowledges them.
 class alarm_tally {
 public:
   static constexpr std::chrono::minutes shown_for{15};
@@ -20,6 +23,11 @@ public:
 
   /// Reads the events that are new since the last call.
   void collect(const observe::event_log& events, base::time_point now);
+
+  [[nodiscard]] std::uint64_t count() const noexcept { return count_; }
+
+  /// Null: there was none lately.
+  [[nodiscard]] const observe::event_ptr& last() const noexcept { return last_; }
 
   /// The member `alarm` or `warning`; nothing if there was none lately.
   void write(json_writer& out) const;

@@ -5,6 +5,7 @@
 #include "actors/risk/rule_book.hpp"
 #include "actors/session/notice.hpp"
 #include "control/cluster/role_event.hpp"
+#include "control/events/alarm_tally.hpp"
 #include "control/push/config_news.hpp"
 #include "control/rollout/event_kinds.hpp"
 #include "control/telemetry/telemetry.hpp"
@@ -34,6 +35,7 @@ std::set<std::string, std::less<>> known_kinds() {
   kinds.emplace(telemetry::node_changed);
   kinds.emplace(telemetry::role_changed);
   kinds.emplace(cluster_alarm_kind);
+  kinds.emplace(alarm_acknowledged);
   return kinds;
 }
 

@@ -80,6 +80,7 @@ void follower::apply(const version& target, applied_document next) {
   wanted.name = fmt::format("cluster version {}", target.number);
   wanted.why = target.why.empty() ? wanted.name : wanted.name + ": " + target.why;
   wanted.limits.force = target.force;
+  wanted.limits.catches_up = target.progress != progress::rolling;
   wanted.limits.healthy_within =
       std::chrono::milliseconds{target.progress == progress::rolling ? target.healthy_within_ms : 0};
   if (next.hash.empty()) {
@@ -148,6 +149,11 @@ void follower::show_readiness(const version* target) {
   const bool is_behind = target != nullptr && report_.running != target->number;
   given.status->in_sync = !is_behind && !(report_.differs && target != nullptr);
   given.status->running = report_.running;
+  if (context_.is_current()) // else it cannot know of a newer version, and the refusal stands
+    given.status->set_refusal(is_behind && report_.failed == target->number
+                                  ? fmt::format("this node refuses version {} of the cluster's configuration: {}",
+                                                target->number, report_.reason)
+                                  : std::string{});
   if (is_ready_)
     return;
   if (is_behind)

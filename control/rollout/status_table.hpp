@@ -55,9 +55,21 @@ public:
     why_not_ready_ = std::move(why_not);
   }
 
+  /// Empty: the node runs the version that it should, or has not failed at it.
+  [[nodiscard]] std::string why_refused() const {
+    const std::lock_guard guard{mutex_};
+    return why_refused_;
+  }
+
+  void set_refusal(std::string why) {
+    const std::lock_guard guard{mutex_};
+    why_refused_ = std::move(why);
+  }
+
 private:
   mutable std::mutex mutex_;
   applied_document document_;
+  std::string why_refused_;
   std::string why_not_ready_ = "the node has not looked for the cluster's configuration yet";
 };
 

@@ -98,6 +98,8 @@ control::http_api& api_rig::api() {
     views.instruments = [this] { return instruments; };
     views.records = records;
     views.egress = egress;
+    views.why_config_refused = [this] { return config_refusal; };
+    views.is_gateway_full = is_gateway_full;
     views.post = [this](std::function<void()> work) { posted_.push_back(std::move(work)); };
     api_ = std::make_unique<control::http_api>(std::move(views), actions, rules);
   }

@@ -68,6 +68,8 @@ public:
   std::map<std::string, std::shared_ptr<const orders::instrument_book>> instruments; // by exchange
   std::shared_ptr<const orders::order_records> records; // null: none; set before the first request
   std::shared_ptr<egress::board> egress;                // the same
+  std::string config_refusal;                           // empty: none
+  std::shared_ptr<std::atomic<bool>> is_gateway_full = std::make_shared<std::atomic<bool>>(false);
 
 private:
   control::http_api& api();

@@ -69,7 +69,42 @@ SCENARIO("the node is alive as long as it answers, whatever its connections do")
   CHECK(rig.ask("GET", "/healthz")->response.status == 200);
 }
 
-SCENARIO("the node is ready while it serves, even with connections down") {
+SCENARIO("the node is ready while one of the connections that trade could send an order") {
+  api_rig rig;
+  const auto alpha = rig.connection("alpha", phase::dialing);
+  const auto bravo = rig.connection("bravo", phase::live);
+  alpha->set_own_orders(true);
+  bravo->set_own_orders(true);
+  CHECK(rig.ask("GET", "/readyz")->response.status == 200);
+  CHECK(rig.ask("GET", "/readyz?pool=alpha")->response.status == 503);
+  bravo->set_obstacle("its address is banned");
+  const auto ready = rig.ask("GET", "/readyz");
+  CHECK(ready->response.status == 503);
+  CHECK(ready->at("/checks/0/why") == "alpha is not live; bravo can send no order");
+  CHECK(rig.ask("GET", "/readyz?only=stage")->response.status == 200);
+  CHECK(rig.ask("GET", "/readyz?only=other")->response.status == 400);
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/why/0") == "bravo can send no order: its address is banned");
+}
+
+SCENARIO("a node whose gateway is full is not ready") {
+  api_rig rig;
+  *rig.is_gateway_full = true;
+  CHECK(rig.ask("GET", "/readyz")->response.status == 503);
+  CHECK(rig.ask("GET", "/readyz")->at("/checks/0/name") == "gateway");
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/state") == "degraded");
+}
+
+SCENARIO("a node that refuses the cluster's configuration is degraded, and says why") {
+  api_rig rig;
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/config_refused") == "none");
+  rig.config_refusal = "a secret is missing";
+  const auto status = rig.ask("GET", "/api/v1/status");
+  CHECK(status->at("/state") == "degraded");
+  CHECK(status->at("/why/0") == rig.config_refusal);
+  CHECK(status->at("/config_refused") == rig.config_refusal);
+}
+
+SCENARIO("a connection that only reads market data does not decide whether the node is ready") {
   api_rig rig;
   rig.connection("alpha", phase::dialing);
   const auto ready = rig.ask("GET", "/readyz");

@@ -76,6 +76,27 @@ SCENARIO("the status has the alarms of orders for a quarter of an hour") {
   CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/count") == "1");
 }
 
+SCENARIO("an acknowledgement ends the alarms that were there, and is recorded with who made it") {
+  api_rig rig;
+  const auto acknowledge = [&rig] { return rig.ask("POST", "/api/v1/alarms/acknowledge?who=ann&why=checked"); };
+  CHECK(acknowledge()->at("/count") == "0");
+  CHECK(rig.events->last_seq() == 0);
+  for (const auto* kind : {"order_alarm", "position_differs", "upkeep_failed"})
+    rig.happened(kind);
+  const auto done = acknowledge();
+  CHECK(done->at("/count") == "3");
+  CHECK(done->at("/latest/0/kind") == "position_differs");
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm") == "none");
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/warning") == "none");
+  const auto recorded = rig.ask("GET", "/api/v1/events?kind=alarm_acknowledged");
+  CHECK(recorded->at("/events/0/fields/who") == "ann");
+  CHECK(recorded->at("/events/0/fields/why") == "checked");
+  const auto through = rig.events->last_seq();
+  rig.happened("order_alarm");
+  rig.events->publish({0, rig.clock->now(), "alarm_acknowledged", {}, {}, {}, {observe::kv("through", through)}});
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/count") == "1"); // it came in between
+}
+
 SCENARIO("the status counts the tree") {
   api_rig rig;
   rig.sink.publish(child_event(transition::child_started, "tokyo", "alpha", child_state::running));

@@ -131,15 +131,14 @@ def more_orders_than_a_page_holds_are_all_adopted(binaries, venue):
 
 
 @scenario(is_basic=True, needs=lambda venue: venue.cheap_lot)
-def a_remainder_too_small_is_given_up_with_an_alarm(binaries, venue):
+def a_remainder_too_small_is_dropped(binaries, venue):
     with trading(binaries, venue) as (rig, market):
-        rig.allowed_alarms = ("order_alarm",)
         instrument, rest = venue.cheap_lot
         rig.place("a", instrument=instrument, amount=str(venue.lot + rest))
         market.fill(FAR, venue.lot)
         rig.wait_for_order("a", "open", 1)
         market.tell("POST", "/market", action="cancel", order_id=market.book()[0], reason="cancel_on_disconnect")
-        wait_for("the node gives it up", lambda: rig.events("order_alarm"))
+        wait_for("the node gives it up", lambda: rig.events("order_dropped"))
         rig.wait_for_order("a", "cancelled", 1)
         expect(not market.log("order_rejected"), "the exchange was asked for it")
         rig.expect_placed(1)

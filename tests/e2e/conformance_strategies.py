@@ -99,7 +99,6 @@ def the_example_strategy_quotes(binaries, venue):
     with trading(binaries, venue) as (rig, market):
         environment = {**os.environ, "PYTHONPATH": str(ROOT / "clients/python"), "CAF_KEY": "maker",
                        "CAF_SECRET": rig.key("maker"), "CAF_GATEWAY": f"127.0.0.1:{rig.gateways[TOKYO]}"}
-        rig.allowed_alarms = ("order_alarm",)  # the market may run into an edited quote
         command = [sys.executable, "-B", ROOT / "clients/python/examples/market_maker.py", venue.instrument]
         nothing = subprocess.run([*command, "0"], env=environment, capture_output=True, text=True, timeout=60)
         expect("above 0" in nothing.stderr, f"an amount of 0 is not refused: {nothing.stderr}")

@@ -57,6 +57,21 @@ def a_timer_that_fires_while_connected_is_a_loss(binaries, venue):
 
 
 @scenario(needs=has_timer)
+def a_pool_whose_timer_cannot_be_set_is_not_healthy(binaries, venue):
+    with under_timer(binaries, venue, is_cluster=True) as (rig, market):
+        def connections():
+            return {each["name"]: each for each in rig.get("/pools/orders")["connections"]}
+        rig.place("a")
+        epochs = {name: each["epoch"] for name, each in connections().items()}
+        market.fault("http_error", params={"status": 502, "path": venue.timer_path})
+        wait_for("a connection is blocked", lambda: any(each["state"] == "blocked" for each in connections().values()))
+        expect(rig.get("/pools/orders")["state"] == "degraded", "the pool is not degraded")
+        market.heal()
+        rig.wait_until_ready()
+        expect({name: each["epoch"] for name, each in connections().items()} == epochs, "a connection was moved")
+
+
+@scenario(needs=has_timer)
 def what_a_person_cancels_under_a_timer_stays_cancelled(binaries, venue):
     with under_timer(binaries, venue) as (rig, market):
         rig.allowed_alarms = ("order_alarm",)

@@ -176,7 +176,7 @@ diagnosis examine_host(const doctor_request& request) {
   if (!read.usable())
     return result;
   examined_host host{read.config, state_folder_of(request, read.config), std::nullopt, request.timeout};
-  result.found.push_back(probe_node(host));
+  result.found.push_back(probe_node(host, request.socket));
   run_checks(plan_checks(std::make_shared<const examined_host>(std::move(host))), 2 * request.timeout, result);
   return result;
 }

@@ -11,6 +11,7 @@ struct doctor_request {
   std::string config_file;
   std::string state_folder; // empty: the service's for its file, else `state` beside the file if that is a cluster's
   std::chrono::milliseconds timeout{};
+  std::string socket{}; // of the node, where its flags have given it another name or socket than its file; may be empty
 };
 
 struct diagnosis {

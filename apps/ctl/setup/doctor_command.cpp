@@ -49,7 +49,8 @@ value findings_json(const setup::findings& found) {
 } // namespace
 
 exit_code run_doctor(const options& chosen, const std::string& config_file, const std::string& state_folder) {
-  const auto [found, has_stuck_checks] = setup::examine_host({config_file, state_folder, chosen.timeout});
+  const auto [found, has_stuck_checks] =
+      setup::examine_host({config_file, state_folder, chosen.timeout, chosen.where.socket});
   put(chosen.as_json ? json_line(findings_json(found)) : findings_text(found, chosen.how));
   if (has_stuck_checks)
     std::_Exit(static_cast<int>(exit_code::failed));

@@ -67,12 +67,15 @@ std::vector<proxy_facts> proxies_in(const boost::json::value& egress) {
 
 } // namespace
 
-finding probe_node(examined_host& host) {
+finding probe_node(examined_host& host, const std::string& named_socket) {
   const auto& name = host.config.name;
   if (host.config.control.socket == conf::socket_off)
     return {"node", verdict::warn, "control.socket is off, so a running node cannot be recognized",
             "its ports count as another program's"};
-  for (const auto& path : socket_paths(host.config))
+  auto paths = socket_paths(host.config);
+  if (!named_socket.empty())
+    paths.push_back(named_socket);
+  for (const auto& path : paths)
     if (const auto listener = host.node ? std::nullopt : net::listener_at(path))
       host.node = running_node{listener->process, listener->user, path};
   if (!host.node)
@@ -81,6 +84,9 @@ finding probe_node(examined_host& host) {
   if (version.is_null())
     return {"node", verdict::fail, fmt::format("{} runs, but does not answer at {}", name, host.node->socket),
             "check whether it is stopped or overloaded, and run this as its user"};
+  const auto status = ask_node(host, "/api/v1/status");
+  if (auto its_name = string_at(status, "/node/name"); !its_name.empty())
+    host.config.name = std::move(its_name);
   host.node->links = links_of(host);
   const auto egress = ask_node(host, "/api/v1/egress");
   host.node->proxies = proxies_in(egress);
@@ -95,6 +101,9 @@ finding probe_node(examined_host& host) {
             "the file's exchanges are checked instead; use the node's own cafctl"};
   host.config.exchanges = in_force.config.exchanges;
   host.config.egress = in_force.config.egress;
+  if (const auto refusal = string_at(status, "/config_refused"); !refusal.empty())
+    return {"node", verdict::fail, fmt::format("{} runs, but {}", name, refusal),
+            "give this host what is missing; the node tries again by itself"};
   const auto master = ask_node(host, "/api/v1/master");
   if (const auto trouble = string_at(master, "/trouble"); !trouble.empty() && string_at(master, "/backend") == "etcd")
     return {"node", string_at(master, "/master").empty() ? verdict::fail : verdict::warn,

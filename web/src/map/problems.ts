@@ -20,6 +20,11 @@ export function orderTotals({nodes, pools}: Dashboard): OrderTotals {
   };
 }
 
+/** Whether it has an alarm to acknowledge: of its orders, or of a pool. */
+export function hasAlarm({alarm, why}: ClusterNode): boolean {
+  return !!alarm || why.some((text) => text.includes("cafctl alarm ack"));
+}
+
 function orderProblems({name, alarm, orders: {deserted}}: ClusterNode): (string | false)[] {
   return [
     !!alarm &&

@@ -1,0 +1,75 @@
+#include "actors/pool/pool_board.hpp"
+#include "control/api_call.hpp"
+#include "control/events/alarm_tally.hpp"
+#include "control/request_reader.hpp"
+#include "runtime/observe/log.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace cafnode::control {
+
+namespace {
+
+const observe::channel alarm_log{"alarm"};
+
+/// What one acknowledgement covers.
+struct standing_alarms {
+  std::vector<observe::event> latest; // of each sort
+  std::uint64_t count = 0;
+  std::uint64_t through = 0; // the last event that was looked at
+};
+
+standing_alarms take_alarms(const node_views& views) {
+  standing_alarms all{{}, 0, views.events->last_seq()};
+  for (const auto level : {alarm_tally::level::alarm, alarm_tally::level::warning}) {
+    alarm_tally recent{level};
+    recent.collect(*views.events, views.clock->now().steady);
+    all.count += recent.count();
+    if (const auto& last = recent.last()) {
+      all.latest.push_back(*last);
+      all.through = std::max(all.through, last->seq);
+    }
+  }
+  if (views.pools)
+    for (auto& [pool, call] : views.pools->take_calls_for_help()) {
+      ++all.count;
+      all.latest.push_back(std::move(call));
+    }
+  return all;
+}
+
+} // namespace
+
+void post_alarms_acknowledge(api_call& call) {
+  const auto name = read_text(call.request, "who", text_kind::word);
+  const auto why = read_text(call.request, "why", text_kind::path);
+  if (!name || !why)
+    return call.fail(name ? why.fault() : name.fault());
+  const auto& views = call.views;
+  const auto who = name.value().empty() ? std::string{"somebody"} : name.value();
+  const auto taken = take_alarms(views);
+  if (taken.count != 0) {
+    const observe::field_list fields{observe::kv("who", who), observe::kv("why", why.value()),
+                                     observe::kv("count", taken.count), observe::kv("through", taken.through)};
+    alarm_log.write(observe::level::info, alarm_acknowledged, fields);
+    views.events->publish({0,
+                           views.clock->now(),
+                           std::string{alarm_acknowledged},
+                           views.facts.name,
+                           fmt::format("{} has acknowledged this node's alarms", who),
+                           {},
+                           fields});
+  }
+  json_writer out;
+  out.open_object().field("node", views.facts.name).field("count", taken.count).key("latest").open_array();
+  for (const auto& each : taken.latest)
+    out.raw(to_json(each));
+  out.close_array().close_object();
+  call.answer(std::move(out).take());
+}
+
+} // namespace cafnode::control
