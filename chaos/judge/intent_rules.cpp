@@ -71,13 +71,14 @@ bool has_expired(const case_file& all, const logged_order& order) {
          intent_of_label(next->first) == intent_of_label(order.label);
 }
 
-/// Whether an alarm about an order of this intent has such a cause.
+/// Whether an alarm about an order of this intent, or the news that it was dropped, has such a cause.
 template<class Test>
 bool has_alarm(const case_file& all, std::string_view intent, Test fits) {
   return std::ranges::any_of(all.orders(), [&](const auto& file) {
     return intent_of_label(file.first) == intent &&
            std::ranges::any_of(file.second.events, [&](const told_event* event) {
-             return event->what.kind == "order_alarm" && fits(std::string_view{event->what.cause});
+             return (event->what.kind == "order_alarm" || event->what.kind == "order_dropped") &&
+                    fits(std::string_view{event->what.cause});
            });
   });
 }
@@ -91,7 +92,8 @@ bool forbids_restore(std::string_view cause) {
 
 std::optional<excuse> excuse_of_loss(const case_file& all, std::string_view intent, const logged_order& last) {
   const auto blames_person = [](std::string_view cause) {
-    return cause.find("cancelled unasked") != std::string_view::npos;
+    return cause.find("cancelled unasked") != std::string_view::npos ||
+           cause.find("through another session") != std::string_view::npos;
   };
   if (has_expired(all, last))
     return excuse::dropped_after_acceptance;

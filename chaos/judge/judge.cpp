@@ -5,6 +5,7 @@
 #include "chaos/judge/order_tale.hpp"
 #include "chaos/judge/rollback_rules.hpp"
 #include "chaos/judge/rules.hpp"
+#include "chaos/judge/signal_rules.hpp"
 #include "chaos/judge/subjects.hpp"
 #include "chaos/judge/venue_rules.hpp"
 
@@ -127,6 +128,7 @@ std::span<const rule> all_rules() noexcept {
   static const auto all = [] {
     std::vector<rule> joined{rules.begin(), rules.end()};
     joined.insert(joined.end(), conduct_rules().begin(), conduct_rules().end());
+    joined.insert(joined.end(), signal_rules().begin(), signal_rules().end());
     return joined;
   }();
   return all;

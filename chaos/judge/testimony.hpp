@@ -101,6 +101,7 @@ struct shown_lists {
   std::int64_t at_us = 0;
   std::vector<shown_order> orders;
   std::vector<shown_member> members{};
+  bool is_pool_healthy = false; // at the node that has read most of the log; false also where that is not recorded
 };
 
 /// A time in which something was wrong on purpose. Whoever breaks something says so; what the exchange broke by itself,
@@ -131,6 +132,7 @@ struct testimony {
   std::int64_t rest_us = 0;         // what the exchange logged later need not be known yet
   std::vector<told_post> posts{};   // only in a simulated cluster
   std::optional<pool_facts> pool{}; // none: the nodes have connections of their own
+  bool is_simulated = false;        // so nothing has happened that `troubles` and the exchange's log lack
 };
 
 } // namespace cafnode::chaos

@@ -8,6 +8,7 @@
 #include "chaos/judge/venue_rules.hpp"
 #include "chaos/plan/run_plan.hpp"
 #include "control/cluster/member_event.hpp"
+#include "control/pools/pool_summary.hpp"
 #include "control/telemetry/to_event.hpp"
 
 #include <algorithm>
@@ -70,6 +71,13 @@ void add_pool_orders(shown_lists& into, world& where) {
     if (picture != nullptr && picture_at(where, *node) == picture)
       for (const auto& [name, row] : picture->tables().connections)
         add_orders(into.orders, node->name(), name, *picture->state.ledger(name), ended_seen);
+}
+
+/// As `cafctl pool ls` shows it.
+bool is_shown_healthy(world& where) {
+  const auto* picture = picture_of(where);
+  const auto* row = picture != nullptr ? pool::row_of(picture->tables().pools, pool_name) : nullptr;
+  return row != nullptr && control::health_of(*picture, *row, base::time_point::min()).state == "healthy";
 }
 
 pool_lists lists_of(world& where, computer& node) {
@@ -161,6 +169,7 @@ void observer::look() {
   }
   if (world_.plan().pool)
     add_pool_orders(lists, world_);
+  lists.is_pool_healthy = world_.plan().pool && world_.second_exchange() == nullptr && is_shown_healthy(world_);
   looks_.push_back(std::move(lists));
 }
 
@@ -185,6 +194,7 @@ testimony observer::told() const {
   std::ranges::stable_sort(all.events, {}, &told_event::at_us);
   std::ranges::stable_sort(all.letters, {}, &told_letter::at_us);
   all.looks = looks_;
+  all.is_simulated = true;
   std::ranges::stable_sort(all.leases, {}, &told_lease::from_us);
   all.troubles = troubles_;
   if (world_.plan().cluster && !world_.plan().pool) { // the first node trades only as master
@@ -203,12 +213,14 @@ pool_testimony observer::told_of_pool(std::span<const pool_order> orders) const 
     for (const auto& each : node->told().of_cluster)
       if (each.kind == pool::happened::cover_failed)
         all.failed_covers.emplace(field_of(each, "id"));
-    for (const auto& each : node->told().notices)
-      if (const auto* alarm = std::get_if<session::fact::order_alarm>(&each.what)) {
+    for (const auto& each : node->told().notices) {
+      const auto* alarm = std::get_if<session::fact::order_alarm>(&each.what);
+      const auto* dropped = std::get_if<session::fact::order_dropped>(&each.what);
+      if (alarm != nullptr)
         all.alarmed.insert(alarm->label);
-        if (is_refused_remainder(each.cause))
-          all.given_up.emplace(intent_of_label(alarm->label));
-      }
+      if ((alarm != nullptr || dropped != nullptr) && is_refused_remainder(each.cause))
+        all.given_up.emplace(intent_of_label(alarm != nullptr ? alarm->label : dropped->label));
+    }
     all.lists.push_back(lists_of(world_, *node));
   }
   return all;
