@@ -9,7 +9,7 @@ namespace {
 std::string_view audit_op(std::string_view method) {
   if (method == "order.place" || method == "order.modify")
     return method == "order.place" ? "place" : "edit";
-  return method == "order.cancel" ? "cancel" : "cancel_all";
+  return method == "order.cancel-all" ? "cancel_all" : "cancel";
 }
 
 /// The socket's own calls, which the faults of requests spare.
@@ -75,9 +75,12 @@ api_status dispatcher::check_window(api_call& call, const request_tag& tag) {
   if (!tag.is_order)
     return outcome;
   const std::string label = call.given.logged(tag.method == "order.place" ? "newClientOrderId" : "origClientOrderId");
-  note_order_request(
-      host_, tag,
-      {audit_op(tag.method), call.given.logged("symbol"), label, call.given.logged("orderId"), window.deadline_ms});
+  const auto names = tag.method == "order.cancel-batch"
+                         ? read_order_names(call.given, exchange_)
+                         : std::vector<order_name>{{nullptr, call.given.logged("orderId"), label}};
+  for (const order_name& each : names)
+    note_order_request(host_, tag,
+                       {audit_op(tag.method), call.given.logged("symbol"), each.label, each.id, window.deadline_ms});
   if (outcome.failed())
     note_expired(host_, tag, label);
   return outcome;

@@ -66,6 +66,7 @@ constexpr auto endpoints = std::to_array<endpoint>({
     {"POST", "/fapi/v1/order", "order.place", with_signature, 0},
     {"PUT", "/fapi/v1/order", "order.modify", with_signature, 0},
     {"DELETE", "/fapi/v1/order", "order.cancel", with_signature, 1},
+    {"DELETE", "/fapi/v1/batchOrders", "", with_signature, 1},
     {"DELETE", "/fapi/v1/allOpenOrders", "", with_signature, 1},
     {"GET", "/fapi/v1/order", "order.status", with_signature, 1, query_order},
     {"GET", "/fapi/v1/openOrders", "", with_signature, 1, list_open_orders, 40},
@@ -100,7 +101,7 @@ constexpr auto endpoints = std::to_array<endpoint>({
 
 std::string_view endpoint::name(bool over_http) const {
   if (read == nullptr && method.empty())
-    return "order.cancel-all";
+    return path.ends_with("batchOrders") ? "order.cancel-batch" : "order.cancel-all";
   return over_http && !method.starts_with("order.") ? path : method;
 }
 

@@ -44,6 +44,8 @@ std::function<void()> order_gateway::prepare(order_call& call, const outcome_sin
     by.deadline_ms = call.deadline_ms;
   if (call.tag.method == "order.place")
     return prepare_place(call, by, done);
+  if (call.tag.method == "order.cancel-batch")
+    return prepare_batch(call, by, done);
   if (call.tag.method == "order.cancel-all") {
     const symbol_row* on = exchange_.read_symbol(call.given);
     if (on == nullptr)
@@ -71,6 +73,23 @@ std::function<void()> order_gateway::prepare_place(order_call& call, const order
   return pipeline_.enter(call.tag.account, std::move(row), [this, by, wants_result, done](const order_row& arrived) {
     done(actions_.place(by, arrived, wants_result));
   });
+}
+
+/// The answer has an order or an error for each name, in the order of the request.
+std::function<void()> order_gateway::prepare_batch(order_call& call, const order_sender& by, const outcome_sink& done) {
+  auto names = read_order_names(call.given, exchange_);
+  if (call.given.mistake().failed())
+    return {};
+  return [this, by, done, names = std::move(names)] {
+    std::string rows;
+    for (const order_name& named : names) {
+      const api_reply one = actions_.cancel(by, named);
+      add_row(rows, !one.outcome.failed() ? one.result
+                                          : R"({"code":)" + std::to_string(one.outcome.code) + R"(,"msg":)" +
+                                                quote(one.outcome.message) + "}");
+    }
+    done({{}, "[" + rows + "]"});
+  };
 }
 
 /// An order that has not reached the engine has no id yet, so only its label can name it.

@@ -81,6 +81,24 @@ order_name read_order_name(request_params& given, const backend& exchange) {
   return named;
 }
 
+std::vector<order_name> read_order_names(request_params& given, const backend& exchange) {
+  constexpr std::size_t batch_max = 10;
+  const symbol_row* on = exchange.read_symbol(given);
+  const bool by_id = !given.text("orderIdList").empty();
+  const std::string_view name = by_id ? "orderIdList" : "origClientOrderIdList";
+  const auto wrapped = json_object(R"({"list":)" + std::string{given.text(name)} + "}");
+  const auto* list = wrapped ? wrapped->at("list").if_array() : nullptr;
+  std::vector<order_name> names;
+  for (const auto& each : list != nullptr ? *list : boost::json::array{})
+    if (const auto id = read_integer(each); by_id && id)
+      names.push_back({on, std::to_string(*id)});
+    else if (!by_id && each.is_string())
+      names.push_back({on, {}, std::string{each.get_string()}});
+  if (names.empty() || names.size() != list->size() || names.size() > batch_max)
+    given.refuse_param(name);
+  return names;
+}
+
 order_change read_order_change(request_params& given) {
   return {read_word(given, "side", {"BUY", "SELL"}, -1117) == "BUY", read_required(given, "quantity"),
           read_required(given, "price"), given.flag("reduceOnly"), given.integer("modifyId")};

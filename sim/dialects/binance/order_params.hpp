@@ -25,6 +25,7 @@ struct order_change {
 /// Each notes its mistakes in `given`, and what it gives is then of no use.
 [[nodiscard]] order_row read_new_order(request_params& given, const backend& exchange, bool is_hedged);
 [[nodiscard]] order_name read_order_name(request_params& given, const backend& exchange);
+[[nodiscard]] std::vector<order_name> read_order_names(request_params& given, const backend& exchange); // of a batch
 [[nodiscard]] order_change read_order_change(request_params& given);
 
 /// Notes one of Binance's codes, with its usual message, as a mistake.

@@ -13,6 +13,7 @@ namespace cafnode::sim::bybit {
 struct admission {
   status outcome{};
   allowance limit{};
+  std::string extension = "{}"; // `retExtInfo`: the results of a batch
 };
 
 /// Keys, signatures, receive windows and rate limits, and the faults that refuse a request before it is read.

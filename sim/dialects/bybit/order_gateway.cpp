@@ -5,6 +5,8 @@
 #include "sim/dialects/bybit/order_params.hpp"
 #include "sim/dialects/bybit/private_streams.hpp"
 
+#include <fmt/format.h>
+
 namespace cafnode::sim::bybit {
 
 namespace {
@@ -27,6 +29,23 @@ status status_on(const symbol_row& on, refusal why) {
   return status_of(why);
 }
 
+/// The orders of a batch, each with the category of the whole. Empty: there are none, or too many.
+std::vector<params> rows_of_batch(const params& given) {
+  const auto group = given.logged("category");
+  const auto* list = given.find("request");
+  std::vector<params> rows;
+  if (list == nullptr || !list->is_array() || list->get_array().size() > (group == "spot" ? 10U : 20U))
+    return rows;
+  for (const auto& each : list->get_array()) {
+    if (!each.is_object())
+      return {};
+    auto row = each.get_object();
+    row["category"] = group;
+    rows.emplace_back(std::move(row));
+  }
+  return rows;
+}
+
 bool would_trade(const listing& at, const order& open, numeric price) {
   return at.book.first_against(open.direction, price) != nullptr;
 }
@@ -41,6 +60,8 @@ order_gateway::order_gateway(host_services& host, backend& exchange, access_cont
       pipeline_{host, options_.engine_delay_ms, [this] { publish_private(host_, exchange_); }} {}
 
 void order_gateway::serve(client& from, order_call call) {
+  if (call.tag.method == "order.cancel-batch")
+    return serve_batch(from, call);
   const std::string label = call.given.logged("orderLinkId");
   note_order_request(host_, call.tag,
                      {audit_op(call.tag.method), call.given.logged("symbol"), label, call.given.logged("orderId"),
@@ -57,6 +78,45 @@ void order_gateway::serve(client& from, order_call call) {
   if (!admitted.outcome.failed())
     return pass_on(call, admitted, std::move(decided));
   deliver_reply(host_, call.tag, [answer = call.answer, admitted](client& to) { answer(to, admitted, "{}"); });
+}
+
+/// Batches have a limit of their own, which counts orders. Each order has its result, and the whole succeeds anyway.
+void order_gateway::serve_batch(client& from, const order_call& call) {
+  auto rows = rows_of_batch(call.given);
+  if (rows.empty())
+    return call.answer(from, {{10001, "params error: request must hold 1 to 20 orders, on spot 1 to 10"}}, "{}");
+  for (const params& row : rows)
+    note_order_request(host_, call.tag,
+                       {"cancel", row.logged("symbol"), row.logged("orderLinkId"), row.logged("orderId"),
+                        call.timestamp_ms + call.window_ms});
+  admission whole{access_.check_window(call.timestamp_ms, call.window_ms)};
+  if (whole.outcome.failed()) {
+    note_expired(host_, call.tag, {});
+    return call.answer(from, whole, "{}");
+  }
+  const std::string group = call.given.logged("category");
+  std::string named;
+  std::string results;
+  std::vector<std::function<void()>> work;
+  for (params& row : rows) {
+    const admission admitted = access_.admit(from, call.tag, group == "spot");
+    if (named.empty() && admitted.outcome.failed())
+      return call.answer(from, admitted, "{}");
+    whole.limit = admitted.limit;
+    order_call one{call.tag, std::move(row), call.timestamp_ms, call.window_ms, {}};
+    decision decided = admitted.outcome.failed() ? decision{admitted.outcome} : decide(one);
+    add_row(named, fmt::format(R"({{"category":{},"symbol":{},"orderId":{},"orderLinkId":{}}})", quote(group),
+                               quote(one.given.logged("symbol")), quote(one.given.logged("orderId")),
+                               quote(one.given.logged("orderLinkId"))));
+    add_row(results, fmt::format(R"({{"code":{},"msg":{}}})", decided.outcome.code, quote(decided.outcome.message)));
+    if (decided.execute)
+      work.push_back(std::move(decided.execute));
+  }
+  whole.extension = R"({"list":[)" + results + "]}";
+  pass_on(call, whole, {{}, R"({"list":[)" + named + "]}", [work = std::move(work)] {
+                          for (const auto& each : work)
+                            each();
+                        }});
 }
 
 order_gateway::decision order_gateway::decide(order_call& call) {

@@ -10,7 +10,7 @@
 namespace cafnode::sim::bybit {
 
 /// An order request of a known account, over REST or the trade socket. The tag's method is order.create, order.amend,
-/// order.cancel or order.cancel-all.
+/// order.cancel, order.cancel-batch or order.cancel-all.
 struct order_call {
   request_tag tag;
   params given;
@@ -43,6 +43,7 @@ private:
     std::weak_ptr<pipeline::in_flight> under_way{};
   };
 
+  void serve_batch(client& from, const order_call& call);
   [[nodiscard]] decision decide(order_call& call);
   [[nodiscard]] decision create(order_call& call);
   [[nodiscard]] decision amend(order_call& call, const target& named);

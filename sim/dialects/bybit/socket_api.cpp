@@ -75,7 +75,8 @@ void socket_api::on_message(client& from, std::string_view text) {
     return ping(from, head);
   if (head.op == "auth" && state.kind != socket_kind::market)
     return log_in(from, head, *request);
-  if (is_trade && (head.op == "order.create" || head.op == "order.amend" || head.op == "order.cancel"))
+  if (is_trade && (head.op == "order.create" || head.op == "order.amend" || head.op == "order.cancel" ||
+                   head.op == "order.cancel-batch"))
     return trade_request(from, head, *request);
   if (!is_trade && (head.op == "subscribe" || head.op == "unsubscribe"))
     return change_topics(from, head, *request);
@@ -217,10 +218,10 @@ void socket_api::answer_order(client& to, const request_head& head, const admiss
     fmt::format_to(std::back_inserter(header), R"("{}":"{}",)", name, value);
   deliver(host_, to,
           make_frame(fmt::format(
-              R"({{{}"retCode":{},"retMsg":{},"op":"{}","data":{},"retExtInfo":{{}},"header":{{{}"Traceid":"{:032x}",)"
+              R"({{{}"retCode":{},"retMsg":{},"op":"{}","data":{},"retExtInfo":{},"header":{{{}"Traceid":"{:032x}",)"
               R"("Timenow":"{}"}},"connId":"{}"}})",
               id_member("reqId", head.id), outcome.outcome.code, quote(outcome.outcome.message), head.op, result,
-              header, host_.chance.next(), now, session_of(to).id)));
+              outcome.extension, header, host_.chance.next(), now, session_of(to).id)));
 }
 
 void socket_api::reply(client& to, const std::string& op, std::string text) {

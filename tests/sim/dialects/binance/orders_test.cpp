@@ -235,4 +235,16 @@ TEST_CASE("the end of a socket cancels nothing; the countdown cancels its symbol
   CHECK(column(b.get("/v1/openOrders"), "/clientOrderId") == texts{"other"});
 }
 
+TEST_CASE("a batch of cancels answers with an order or an error for each") {
+  bench b;
+  const std::string id = b.rest("a");
+  b.rest("b");
+  const json answer = b.over_rest("DELETE", "/v1/batchOrders", "symbol=BTCUSDT&orderIdList=%5B" + id + "%2C7%5D");
+  CHECK(text_at(answer, "/0/status") == "CANCELED");
+  CHECK(code_of(answer.at(1)) == -2011);
+  CHECK(text_at(b.over_rest("DELETE", "/v1/batchOrders", "symbol=BTCUSDT&origClientOrderIdList=%5B%22b%22%5D"),
+                "/0/status") == "CANCELED");
+  CHECK(code_of(b.over_rest("DELETE", "/v1/batchOrders", "symbol=BTCUSDT&orderIdList=%5B%5D")) != 0);
+}
+
 } // namespace cafnode::sim::binance::test

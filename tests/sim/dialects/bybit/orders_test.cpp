@@ -249,4 +249,20 @@ TEST_CASE("the same calls give the same frames and the same audit log") {
   CHECK(run() == run());
 }
 
+TEST_CASE("a batch of cancels has a limit of its own, counted by orders, and a result for each order") {
+  bench b{{{"orders_per_second", 3}}};
+  b.pause = 20ms;
+  for (const auto* label : {"a", "b", "c"})
+    b.place(label);
+  boost::json::array rows;
+  for (const auto* label : {"a", "x", "b", "c"})
+    rows.push_back(object{{"symbol", "BTCUSDT"}, {"orderLinkId", label}});
+  const json answer = b.ask(*b.trade, b.order_request("order.cancel-batch", {{"request", rows}}));
+  CHECK(code_of(answer) == 0);
+  CHECK(column(answer.at_pointer("/retExtInfo/list"), "/code") == texts{"0", "110001", "0", "10006"});
+  CHECK(code_of(b.cancel("c")) == 0);
+  CHECK(std::ranges::count(b.statuses(), "Cancelled") == 3);
+  CHECK(code_of(b.ask(*b.trade, b.order_request("order.cancel-batch", {}))) == 10001);
+}
+
 } // namespace cafnode::sim::bybit::test
