@@ -20,7 +20,7 @@ cafnode_module(venues
     bybit/encode.cpp bybit/handshake.cpp bybit/machine.cpp bybit/market_news.cpp bybit/mass_cancel.cpp
     bybit/rest_client.cpp bybit/subscriptions.cpp bybit/venue.cpp rest/pager.cpp rest/ping_watch.cpp
     rest/request_queue.cpp rest/signature.cpp rest/client.cpp rest/connection.cpp rest/fields.cpp rest/json_params.cpp
-    rest/history.cpp rest/order_calls.cpp rest/query_calls.cpp rest/subscriptions.cpp
+    rest/cancel_batches.cpp rest/history.cpp rest/order_calls.cpp rest/query_calls.cpp rest/subscriptions.cpp
     wire/exact_number.cpp wire/json_index.cpp wire/json_reader.cpp wire/json_text.cpp
     bybit/queries.cpp
     okx/account_news.cpp okx/decode_frame.cpp okx/decode_market.cpp okx/decode_rest.cpp okx/encode.cpp okx/handshake.cpp

@@ -52,6 +52,7 @@ struct order_ref {
   std::string_view instrument;
   std::string_view order_id;
   std::string_view label; // may be empty
+  bool in_batch = false;  // of a cancel: it is paid from the limit of batches, and goes with others of this moment
 };
 
 /// Fields that a report can lack: the exchange left them out, or they could not be read. Bits of `lacks`.

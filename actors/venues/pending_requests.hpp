@@ -42,6 +42,7 @@ public:
   using request_ledger::request_ledger;
   using request_ledger::set_deadlines;
   using request_ledger::settle;
+  using request_ledger::settle_in_order;
   using request_ledger::size;
   using request_ledger::traffic;
 

@@ -13,6 +13,7 @@ enum endpoint : std::uint8_t {
   endpoint_edit = 2,
   endpoint_cancel = 4,
   endpoint_cancel_all = 8,
+  endpoint_cancel_batch = 16, // counted by orders
 };
 
 /// A limit of an account beside its credit pools: so many requests within any window of that length.
@@ -21,6 +22,7 @@ struct rate_rule {
   bool per_instrument = false;
   std::int64_t limit = 0; // 0 in a venue's row: `rate.matching_per_second` for each second of the window
   std::chrono::milliseconds window{1000};
+  std::int64_t times = 1; // in a venue's row with the limit 0: it is so many times that
 
   friend bool operator==(const rate_rule&, const rate_rule&) = default;
 };

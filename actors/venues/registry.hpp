@@ -40,6 +40,7 @@ struct order_traits {
   bool tells_cancel_cause = true;     // false: a cancel by the timer, or by an edit, is reported as a user's
   std::chrono::seconds poll_every{5}; // between two routine lists of the open orders, where `polled_per_account`
   std::chrono::milliseconds list_gap{0}; // at least, between two lists that a connection needs for orders in doubt
+  std::uint8_t cancel_batch_min = 0;     // so many cancels count against a limit of batches; 0: there is no such limit
 };
 
 /// Round trips and pages that the bounds of a takeover count with. The defaults are Deribit's.

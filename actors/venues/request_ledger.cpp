@@ -3,6 +3,7 @@
 #include "runtime/base/invariant.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace cafnode::venues {
 
@@ -61,6 +62,18 @@ void request_ledger::settle(request_id id) noexcept {
     }
 }
 
+void request_ledger::settle_in_order(request_id id) noexcept {
+  settle(id);
+  note_arrived(id);
+}
+
+void request_ledger::note_arrived(request_id id) noexcept {
+  arrived_id_ = std::max(arrived_id_, id);
+  for (auto& late : late_)
+    if (late.id < arrived_id_ && !std::exchange(late.given_up, true))
+      count_answer(late);
+}
+
 std::optional<ledger_entry> request_ledger::take_overdue(base::time_point now) {
   give_up_late(now);
   auto* const first = first_due();
@@ -75,6 +88,7 @@ std::optional<ledger_entry> request_ledger::take_overdue(base::time_point now) {
   const auto overdue = *at;
   first->waiting.erase(at);
   late_.push_back(overdue);
+  note_arrived(arrived_id_);
   return overdue;
 }
 

@@ -36,8 +36,8 @@ public:
   /// `room` for the owner's requests, and a few more for the machine's own.
   request_ledger(deadlines allowed, std::size_t room);
 
-  /// A request that has no answer so long after its deadline counts as answered in `traffic`: it will have none, and
-  /// the exchange has long charged it. Else answers lost on a link that stays up would use up the account's budget.
+  /// A request that is overdue counts as answered in `traffic` once a later one has its answer: a socket keeps their
+  /// order, so the exchange has charged it. Without such an answer it counts as answered so long after its deadline.
   static constexpr std::chrono::seconds late_max{30};
 
   /// Room for what no owner asked for: heartbeats, login, subscriptions.
@@ -58,6 +58,10 @@ public:
 
   /// Forgets a request that has its outcome.
   void settle(request_id id) noexcept;
+
+  /// As `settle`, for a request that the exchange has answered. For a ledger whose requests are sent on one socket, in
+  /// the order of their ids.
+  void settle_in_order(request_id id) noexcept;
 
   /// Takes one request whose deadline is over at `now`, that which was over first.
   std::optional<ledger_entry> take_overdue(base::time_point now);
@@ -103,10 +107,12 @@ private:
 
   [[nodiscard]] queue* first_due() noexcept;
   void give_up_late(base::time_point now) noexcept;
+  void note_arrived(request_id id) noexcept;
   void count_answer(const ledger_entry& answered) noexcept;
 
   std::size_t room_;
   request_id last_id_ = 0;
+  request_id arrived_id_ = 0; // the youngest request that the exchange has answered
   venues::traffic traffic_;
   std::array<queue, 2> queues_; // orders, others
   entries late_;                // oldest deadline first, at most room_ + own_room

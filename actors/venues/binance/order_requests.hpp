@@ -3,7 +3,8 @@
 #include "actors/venues/binance/countdown.hpp"
 #include "actors/venues/binance/decode_answer.hpp"
 #include "actors/venues/binance/encode.hpp"
-#include "actors/venues/rest/order_calls.hpp"
+#include "actors/venues/binance/socket_weight.hpp"
+#include "actors/venues/rest/cancel_batches.hpp"
 
 #include <map>
 #include <vector>
@@ -20,7 +21,14 @@ public:
   /// 0: there is no room, or `valid_until_ms` is over. An order waits for the countdown of its symbol, if there is one.
   request_id place(const venues::order_request& order);
   request_id modify(const venues::edit_request& change);
+  /// When the socket's weight is spent, cancels go in batches by REST.
   request_id cancel(const venues::order_ref& order);
+
+  /// From the answer to a request of the trade lane that was sent at that time.
+  void heard_weight(limit_use told, base::time_point sent_at);
+
+  /// See venues::machine.
+  [[nodiscard]] std::string why_no_orders(base::time_point now) const;
 
   void on_answer(const answer_frame& answer, reader& in);
 
@@ -56,6 +64,8 @@ private:
   void not_sent(request_id id, std::string why, venues::refusal_reason reason = venues::refusal_reason::none);
   bool refuse_if_held(request_id id);
   void release(const std::string& symbol, const std::optional<venues::request_failed>& failure);
+  void send_batches();
+  void on_batch_answer(request_id first, const rest_outcome& answer);
   bool ask_if_unchanged(const answer_frame& answer);
   void tell_result(request_id id, venues::endpoint kind, bool may_cancel, reader& in);
   void tell_order_counts(const answer_frame& answer, const venues::rest::order_calls::taken& request);
@@ -63,6 +73,8 @@ private:
   rest_client& rest_;
   connection& link_;
   venues::rest::order_calls calls_;
+  venues::rest::cancel_batches batches_{calls_};
+  socket_weight weight_;
   countdown countdown_;
   std::vector<waiting_order> waiting_; // for a countdown; each is one of `calls_`
   std::map<request_id, sent_edit> edits_;

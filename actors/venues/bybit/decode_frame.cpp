@@ -4,12 +4,14 @@ namespace cafnode::bybit {
 
 namespace {
 
-constexpr key_set<12> frame_keys{
-    "frame",
-    0,
-    {"topic", "data", "type", "ts", "op", "reqId", "req_id", "retMsg", "ret_msg", "retCode", "success", "header"}};
+constexpr key_set<13> frame_keys{"frame",
+                                 0,
+                                 {"topic", "data", "type", "ts", "op", "reqId", "req_id", "retMsg", "ret_msg",
+                                  "retCode", "success", "header", "retExtInfo"}};
 constexpr key_set<3> header_keys{"header", 0, {"X-Bapi-Limit", "X-Bapi-Limit-Status", "Timenow"}};
 constexpr key_set<1> taken_keys{"data", 0, {"orderId"}};
+constexpr key_set<1> extension_keys{"retExtInfo", 0, {"list"}};
+constexpr key_set<2> result_keys{"retExtInfo.list", 0, {"code", "msg"}};
 
 template<class Row>
 bool read_rows(reader& in, std::vector<Row>& to) {
@@ -50,6 +52,19 @@ bool read_header(reader& in, frame_head& to) {
   });
 }
 
+/// Results are known by their places, so one without a code keeps its own.
+[[gnu::noinline]] bool read_batch_results(reader& in, frame_head& to) {
+  const auto read_result = [&] {
+    auto& result = to.results.emplace_back();
+    return in.peek() != '{' || in.walk(result_keys, [&](std::size_t key, std::string_view name) {
+      return key == 0 ? in.whole(name, result.code.emplace()) : read_word(in, name, result.message);
+    });
+  };
+  return in.peek() != '{' || in.walk(extension_keys, [&](std::size_t, std::string_view name) {
+    return in.peek() != '[' || in.each(name, read_result);
+  });
+}
+
 bool read_head_field(reader& in, std::size_t key, std::string_view name, frame_head& to) {
   switch (key) {
   case 0:
@@ -73,8 +88,10 @@ bool read_head_field(reader& in, std::size_t key, std::string_view name, frame_h
     return in.whole(name, to.code.emplace());
   case 10:
     return in.flag(name, to.success.emplace());
-  default:
+  case 11:
     return read_header(in, to);
+  default:
+    return read_batch_results(in, to);
   }
 }
 

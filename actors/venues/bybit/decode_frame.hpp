@@ -15,6 +15,12 @@ enum class topic_kind : std::uint8_t { none, book, ticker, trades, orders, execu
 
 using venues::rest::limit_status; // in headers of REST and of the trade lane
 
+/// What became of one order of a batch.
+struct batch_result {
+  std::optional<std::int64_t> code;
+  std::string_view message;
+};
+
 /// What stands around the data of a frame: news of a topic, or the answer to an operation.
 struct frame_head {
   std::string_view topic;
@@ -27,6 +33,7 @@ struct frame_head {
   std::optional<std::int64_t> code; // of the trade lane
   std::string_view message;
   std::string_view order_id;
+  std::vector<batch_result> results; // of a batch, in the order of its request
   limit_status limits;
   std::int64_t exchange_ms = 0;
   std::string_view raw_data; // of a topic of the kind `other`

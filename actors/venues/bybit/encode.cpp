@@ -19,7 +19,8 @@ std::string begin_trade_frame(const trade_request& head, std::string_view op, st
   frame.append(R"(","header":{"X-BAPI-TIMESTAMP":")").append(std::to_string(head.window.timestamp_ms));
   frame.append(R"(","X-BAPI-RECV-WINDOW":")").append(std::to_string(head.window.window_ms));
   frame.append(R"("},"op":")").append(op).append(R"(","args":[{"category":")").append(word_of(head.category)) += '"';
-  add_text(frame, "symbol", symbol);
+  if (!symbol.empty())
+    add_text(frame, "symbol", symbol);
   return frame;
 }
 
@@ -86,6 +87,16 @@ std::string write_cancel(const trade_request& head, const venues::order_ref& ord
   name_order(frame, order.order_id, order.label);
   frame += "}]}";
   return frame;
+}
+
+std::string write_cancel_row(const venues::order_ref& order) {
+  auto row = R"({"symbol":)" + base::json_string(order.instrument);
+  name_order(row, order.order_id, order.label);
+  return row += '}';
+}
+
+std::string write_cancel_batch(const trade_request& head, std::string_view rows) {
+  return begin_trade_frame(head, "order.cancel-batch", {}).append(R"(,"request":[)").append(rows) += "]}]}";
 }
 
 std::string_view unsupported_in(const venues::order_request& order, venues::bybit_category category) {

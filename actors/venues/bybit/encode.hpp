@@ -33,6 +33,10 @@ inline constexpr std::string_view ping_frame = R"({"op":"ping"})";
 [[nodiscard]] std::string write_amend(const trade_request& head, const venues::edit_request& change);
 [[nodiscard]] std::string write_cancel(const trade_request& head, const venues::order_ref& order);
 
+/// One order of `write_cancel_batch`, whose `rows` are such between commas.
+[[nodiscard]] std::string write_cancel_row(const venues::order_ref& order);
+[[nodiscard]] std::string write_cancel_batch(const trade_request& head, std::string_view rows);
+
 /// What Bybit would silently ignore of an order; empty: nothing.
 [[nodiscard]] std::string_view unsupported_in(const venues::order_request& order, venues::bybit_category category);
 

@@ -76,6 +76,8 @@ public:
   [[nodiscard]] std::optional<base::time_point> next_due() const override {
     if (!asked_ping_at_ || link_.is_over())
       return std::nullopt;
+    if (orders_.has_batches())
+      return link_.now().steady;
     const auto due = sooner(ping_due(), pings_.next_due());
     if (!link_.has_login())
       return sooner(due, sooner(rest_.next_due(), topics_.next_due()));
@@ -92,6 +94,7 @@ public:
     topics_.tick();
     rest_.tick();
     queries_.tick();
+    orders_.send_batches();
     if (orders_.tick())
       ping(trade_lane); // is it the answer that was lost, or the lane?
     if (link_.is_over() || now.steady < ping_due())

@@ -10,8 +10,11 @@ namespace cafnode::bybit {
 namespace {
 
 constexpr std::int64_t default_window_ms = 5000;
+constexpr std::size_t batch_max = 10; // of spot; Bybit's page on limits says so of all
 
 std::string_view op_of(venues::endpoint kind) {
+  if (kind == venues::endpoint_cancel_batch)
+    return "order.cancel-batch";
   return kind == venues::endpoint_place  ? "order.create"
          : kind == venues::endpoint_edit ? "order.amend"
                                          : "order.cancel";
@@ -71,16 +74,56 @@ order_requests::request_id order_requests::amend(const venues::edit_request& cha
 }
 
 order_requests::request_id order_requests::cancel(const venues::order_ref& order) {
-  const auto head = begin(venues::endpoint_cancel, order.instrument, 0);
-  if (head)
+  const auto head =
+      begin(order.in_batch ? venues::endpoint_cancel_batch : venues::endpoint_cancel, order.instrument, 0);
+  if (head && order.in_batch)
+    batches_.add(head->id, write_cancel_row(order));
+  else if (head)
     link_.send(trade_lane, write_cancel(*head, order));
   return head ? head->id : 0;
+}
+
+void order_requests::send_batches() {
+  for (const auto& each : batches_.take_unsent(batch_max))
+    link_.send(
+        trade_lane,
+        write_cancel_batch({each.ids.front(), {link_.exchange_ms(), default_window_ms}, link_.category()}, each.rows));
+}
+
+/// The code of the whole is 0 also when single orders fail.
+void order_requests::on_batch_answer(const std::vector<request_id>& ids, const frame_head& head) {
+  const auto op = op_of(venues::endpoint_cancel_batch);
+  const bool has_results = head.results.size() == ids.size();
+  auto remaining = head.limits.remaining;
+  for (std::size_t place = 0; place < ids.size(); ++place) {
+    const auto result = *head.code != 0 ? batch_result{head.code, head.message}
+                        : has_results   ? head.results[place]
+                                        : batch_result{};
+    if (result.code == code_over_rate)
+      remaining = 0;
+    if (!take(ids[place])) {
+      static_cast<void>(was_late(ids[place]));
+    } else if (result.code == 0) {
+      link_.out().emit(venues::order_acknowledged{ids[place], {}});
+    } else {
+      auto failure = result.code ? failure_of(op, *result.code, result.message)
+                                 : venues::request_failed{0, 0, venues::disposition::unknown,
+                                                          std::string{op} + ": the answer lacks this order's result"};
+      failure.request = ids[place];
+      link_.out().emit(failure);
+    }
+  }
+  if (remaining)
+    link_.out().emit(venues::rate_reported{venues::endpoint_cancel_batch, {}, head.limits.limit, *remaining});
+  on_error(head);
 }
 
 void order_requests::on_answer(const frame_head& head) {
   const auto id = head.request_id();
   if (!head.code)
     return link_.complain({fault_kind::wrong_shape, "'retCode' is not there: " + std::string{head.op.substr(0, 40)}});
+  if (const auto ids = batches_.take_answered(id); !ids.empty())
+    return on_batch_answer(ids, head);
   const auto request = take(id);
   if (!request) {
     if (!was_late(id) && *head.code != code_restarting)

@@ -2,7 +2,7 @@
 
 #include "actors/venues/bybit/encode.hpp"
 #include "actors/venues/bybit/rest_client.hpp"
-#include "actors/venues/rest/order_calls.hpp"
+#include "actors/venues/rest/cancel_batches.hpp"
 
 namespace cafnode::bybit {
 
@@ -20,13 +20,20 @@ public:
 
   void on_answer(const frame_head& head);
 
+  /// Sends the cancels that were gathered for a batch. Due at once while `has_batches`.
+  void send_batches();
+
+  [[nodiscard]] bool has_batches() const noexcept { return batches_.has_unsent(); }
+
 private:
   [[nodiscard]] std::optional<trade_request> begin(venues::endpoint kind, std::string_view instrument,
                                                    std::int64_t valid_until_ms);
+  void on_batch_answer(const std::vector<request_id>& ids, const frame_head& head);
   void on_error(const frame_head& head);
 
   rest_client& rest_;
   connection& link_;
+  venues::rest::cancel_batches batches_{*this};
   bool has_told_ending_ = false;
 };
 

@@ -24,10 +24,11 @@ namespace cafnode::bybit {
 /// What each REST request costs of `credits::other`.
 inline constexpr std::int64_t query_credits = 500;
 
-inline constexpr std::array<venues::rate_rule, 4> rate_rules{{{.endpoints = venues::endpoint_place},
+inline constexpr std::array<venues::rate_rule, 5> rate_rules{{{.endpoints = venues::endpoint_place},
                                                               {.endpoints = venues::endpoint_edit},
                                                               {.endpoints = venues::endpoint_cancel},
-                                                              {.endpoints = venues::endpoint_cancel_all}}};
+                                                              {.endpoints = venues::endpoint_cancel_all},
+                                                              {.endpoints = venues::endpoint_cancel_batch}}};
 
 /// Bybit's row in the registry.
 inline constexpr venues::venue registry_row{
@@ -48,7 +49,8 @@ inline constexpr venues::venue registry_row{
                .has_day_orders = false,
                .only_acknowledges = true,
                .signs_deadline = true,
-               .polled_per_account = true},
+               .polled_per_account = true,
+               .cancel_batch_min = 1},
     .rate_rules = rate_rules,
     .address = {.http_requests = 600,
                 .http_window = std::chrono::seconds{5},

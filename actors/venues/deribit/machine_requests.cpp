@@ -251,7 +251,7 @@ void protocol_machine::on_result(base::moment now, venues::outbox& out) {
   const auto request = head.id ? pending_.find(*head.id) : std::nullopt;
   if (!request)
     return on_answer_to_nobody(now, out);
-  pending_.settle(request->id);
+  pending_.settle_in_order(request->id);
   if (!is_owners(request->kind))
     return on_own_result(*request, now, out);
   venues::event answer;
@@ -278,7 +278,7 @@ void protocol_machine::on_error(base::moment now, venues::outbox& out) {
       shut(venues::give_up::over_rate, "too_many_requests: back off, the exchange ends this session", out, wait);
     return;
   }
-  pending_.settle(request->id);
+  pending_.settle_in_order(request->id);
   if (is_owners(request->kind))
     on_owners_error(*request, now, out);
   else

@@ -126,6 +126,14 @@ std::string write_operation(venues::request_id id, std::string_view op, std::int
   return frame;
 }
 
+std::string write_cancel_row(std::int64_t instrument_code, const venues::order_ref& order) {
+  return R"({"instIdCode":)" + std::to_string(instrument_code) + cancel_arguments(order) + '}';
+}
+
+std::string write_cancel_batch(venues::request_id id, std::string_view rows) {
+  return R"({"id":")" + std::to_string(id) + R"(","op":"batch-cancel-orders","args":[)" + std::string{rows} + "]}";
+}
+
 std::string_view unsupported_in(const venues::order_request& order, venues::okx_market market) {
   const bool is_market = order.kind == venues::order_kind::market;
   if (order.tif == venues::time_in_force::good_til_day)

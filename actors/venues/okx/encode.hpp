@@ -28,6 +28,10 @@ inline constexpr std::string_view pong_frame = "pong";
 [[nodiscard]] std::string write_operation(venues::request_id id, std::string_view op, std::int64_t valid_until_ms,
                                           std::int64_t instrument_code, std::string_view arguments);
 
+/// One order of `write_cancel_batch`, whose `rows` are such between commas.
+[[nodiscard]] std::string write_cancel_row(std::int64_t instrument_code, const venues::order_ref& order);
+[[nodiscard]] std::string write_cancel_batch(venues::request_id id, std::string_view rows);
+
 /// What OKX would silently ignore of an order, or cannot do; empty: nothing.
 [[nodiscard]] std::string_view unsupported_in(const venues::order_request& order, venues::okx_market market);
 

@@ -12,7 +12,11 @@ namespace {
 using venues::disposition;
 using venues::refusal_reason;
 
+constexpr std::size_t cancels_of_batch_max = 20;
+
 std::string_view op_of(venues::endpoint kind) {
+  if (kind == venues::endpoint_cancel_batch)
+    return "batch-cancel-orders";
   return kind == venues::endpoint_place ? "order" : kind == venues::endpoint_edit ? "amend-order" : "cancel-order";
 }
 
@@ -47,7 +51,9 @@ order_requests::request_id order_requests::amend(const venues::edit_request& cha
 }
 
 order_requests::request_id order_requests::cancel(const venues::order_ref& order) {
-  const auto id = calls_.begin(venues::endpoint_cancel, order.instrument, 0);
+  const auto* listed = order.in_batch ? codes_.find(order.instrument) : nullptr;
+  const auto id =
+      calls_.begin(listed != nullptr ? venues::endpoint_cancel_batch : venues::endpoint_cancel, order.instrument, 0);
   if (id == 0)
     return 0;
   std::erase_if(held_, [&](const operation& one) { // the cancel must not overtake its order
@@ -56,7 +62,10 @@ order_requests::request_id order_requests::cancel(const venues::order_ref& order
       refuse(one.id, disposition::reject, refusal_reason::cancelled, "cancelled before it was sent");
     return is_its;
   });
-  return submit({id, venues::endpoint_cancel, std::string{order.instrument}, {}, cancel_arguments(order)});
+  if (listed == nullptr)
+    return submit({id, venues::endpoint_cancel, std::string{order.instrument}, {}, cancel_arguments(order)});
+  batches_.add(id, write_cancel_row(listed->code, order));
+  return id;
 }
 
 order_requests::request_id order_requests::submit(operation what) {
@@ -98,7 +107,8 @@ bool order_requests::settle(const operation& what) {
     if (!what.held_until || what.kind == venues::endpoint_cancel)
       link_.send(venues::first_lane, frame);
     else if (!link_.out().send_held(what.id, venues::first_lane, frame))
-      refuse(what.id, disposition::retry, refusal_reason::not_master, "the node's lease ended while it was held back");
+      refuse(what.id, disposition::retry, refusal_reason::not_master,
+             "a halt came, or a lease ended, while it was held back");
   }
   return true;
 }
@@ -114,6 +124,8 @@ void order_requests::release() {
 
 bool order_requests::tick() {
   release();
+  for (const auto& each : batches_.take_unsent(cancels_of_batch_max))
+    link_.send(venues::first_lane, write_cancel_batch(each.ids.front(), each.rows));
   return calls_.tick();
 }
 
@@ -124,17 +136,29 @@ void order_requests::abandon() {
 }
 
 std::optional<base::time_point> order_requests::next_due() const {
+  if (batches_.has_unsent())
+    return link_.now().steady;
   return sooner(calls_.next_due(), held_.empty() ? std::nullopt : held_.front().held_until);
 }
 
 void order_requests::on_answer(const decoded_frame& frame) {
   const auto& head = frame.head;
   const auto id = number_in(head.request);
-  const auto* result = frame.results.empty() ? nullptr : &frame.results.front();
-  if (!head.code || (*head.code == 0 && result == nullptr)) // it runs into its deadline
+  const auto& results = frame.results;
+  if (!head.code || (*head.code == 0 && results.empty())) // it runs into its deadline
     return link_.complain(
         {fault_kind::wrong_shape, "an answer without its code: " + std::string{head.op.substr(0, 40)}});
-  const bool has_own_code = result != nullptr && result->code != 0;
+  const auto ids = batches_.take_answered(id);
+  if (ids.empty())
+    return on_result(id, head, results.empty() ? nullptr : &results.front());
+  if (!results.empty() && results.size() != ids.size()) // they run into their deadline
+    return link_.complain({fault_kind::wrong_shape, "the answer to a batch has not one result for each order"});
+  for (std::size_t place = 0; place < ids.size() && !link_.is_over(); ++place)
+    on_result(ids[place], head, results.empty() ? nullptr : &results[place], true);
+}
+
+void order_requests::on_result(request_id id, const frame_head& head, const result_row* result, bool is_of_batch) {
+  const bool has_own_code = result != nullptr && (result->code != 0 || is_of_batch);
   const int code = !has_own_code ? *head.code : CAFNODE_MUTANT(okx_scode_ignored) ? 0 : result->code;
   const auto message = has_own_code ? result->message : head.message;
   if (const auto request = calls_.take(id)) {

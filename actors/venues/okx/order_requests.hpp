@@ -3,7 +3,7 @@
 #include "actors/venues/okx/cancel_timer.hpp"
 #include "actors/venues/okx/decode_frame.hpp"
 #include "actors/venues/okx/instrument_codes.hpp"
-#include "actors/venues/rest/order_calls.hpp"
+#include "actors/venues/rest/cancel_batches.hpp"
 
 #include <deque>
 #include <string>
@@ -60,12 +60,15 @@ private:
   /// False: it has to wait.
   bool settle(const operation& what);
   void refuse(request_id id, venues::disposition how, venues::refusal_reason why, std::string text);
+  /// `result` is null if the answer has none for this request. In a batch, only its own code counts.
+  void on_result(request_id id, const frame_head& head, const result_row* result, bool is_of_batch = false);
   void on_failure(const venues::rest::order_calls::taken& request, venues::request_failed failure);
 
   connection& link_;
   instrument_codes& codes_;
   cancel_timer& timer_;
   venues::rest::order_calls calls_;
+  venues::rest::cancel_batches batches_{calls_};
   std::deque<operation> held_;                         // each has its place in `calls_`
   std::unordered_map<std::string, std::string> edits_; // the `reqId` by label, until its result has come
 };

@@ -26,12 +26,13 @@ inline constexpr std::int64_t query_credits = 500;
 
 inline constexpr std::chrono::seconds rate_window{2};
 
-inline constexpr std::array<venues::rate_rule, 5> rate_rules{
+inline constexpr std::array<venues::rate_rule, 6> rate_rules{
     {{venues::endpoint_place, true, 0, rate_window},
      {venues::endpoint_edit, true, 0, rate_window},
      {venues::endpoint_cancel, true, 0, rate_window},
      {venues::endpoint_place | venues::endpoint_edit, false, 1000, rate_window},
-     {venues::endpoint_cancel_all, false, 0, rate_window}}};
+     {venues::endpoint_cancel_all, false, 0, rate_window},
+     {venues::endpoint_cancel_batch, true, 0, rate_window, 5}}};
 
 /// OKX's row in the registry.
 inline constexpr venues::venue registry_row{
@@ -53,7 +54,8 @@ inline constexpr venues::venue registry_row{
                .only_acknowledges = true,
                .signs_deadline = true,
                .polled_per_account = true,
-               .has_cancel_timer = true},
+               .has_cancel_timer = true,
+               .cancel_batch_min = 2},
     .rate_rules = rate_rules,
     .address = {.dials = 3, .dial_window = std::chrono::seconds{1}, .region_status = 451},
     // Trips: the socket (4), the time and the instruments over new REST connections (4), the login beside the check of

@@ -11,7 +11,8 @@ order_calls::order_calls(connection& link, std::string_view lane_name, op_namer 
       ledger_{{link.config().answer_deadline, link.config().query_deadline}, link.config().pending_max} {}
 
 request_id order_calls::begin(endpoint kind, std::string_view instrument, std::int64_t valid_until_ms) {
-  const bool has_room = kind == endpoint_cancel ? ledger_.has_room() : ledger_.has_room_for_owner();
+  const bool has_room =
+      kind == endpoint_cancel || kind == endpoint_cancel_batch ? ledger_.has_room() : ledger_.has_room_for_owner();
   if (!has_room || (valid_until_ms != 0 && valid_until_ms <= link_.exchange_ms()))
     return 0;
   const auto id = ledger_.add(kind, {cost_class::matching, 1}, true, link_.now().steady);

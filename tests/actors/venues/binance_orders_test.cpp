@@ -228,4 +228,64 @@ TEST_CASE("binance: a position is signed, and one in hedge mode stops the connec
   CHECK((one.ended == give_up::refused && has(one.end_text, "hedge mode") && one.events.empty()));
 }
 
+namespace {
+
+/// A cancel whose answer tells this count of the address's weight.
+void hear_weight(rig& one, int count) {
+  one.accept(one.venue->cancel_order({"BTCUSDT", "11", "a"}, one.now, one), order_row({{"status", "CANCELED"}}),
+             R"(,"rateLimits":[{"rateLimitType":"REQUEST_WEIGHT","interval":"MINUTE","intervalNum":1,"limit":2400,)"
+             R"("count":)" +
+                 std::to_string(count) + "}]");
+  one.sent.clear();
+  one.events.clear();
+}
+
+} // namespace
+
+TEST_CASE("binance: the last tenth of the socket's weight is kept for cancels, until the minute is over") {
+  rig one;
+  one.go_live();
+  one.pass(1s);
+  hear_weight(one, 2160);
+  one.place();
+  one.pass(1ms);
+  CHECK(one.take<request_failed>().reason == refusal_reason::over_budget);
+  CHECK(one.sent[0].empty());
+  hear_weight(one, 2161);
+  one.venue->place(
+      {.instrument = "BTCUSDT", .amount = number("2"), .price = number("9"), .label = "x", .reduce_only = true},
+      one.now, one);
+  CHECK(one.sent[0].size() == 1);
+  one.now = one.now + 1min;
+  one.place();
+  CHECK(one.sent[0].size() == 2);
+}
+
+TEST_CASE("binance: cancels that the socket's weight has no room for go in a batch by REST") {
+  rig one;
+  one.go_live();
+  one.pass(1s);
+  hear_weight(one, 2391);
+  one.venue->cancel_order({"BTCUSDT", "10", "z"}, one.now, one);
+  const auto first = one.venue->cancel_order({"BTCUSDT", "11", "a"}, one.now, one);
+  const auto second = one.venue->cancel_order({"BTCUSDT", "12", "b"}, one.now, one);
+  one.pass(1ms);
+  CHECK(one.sent[0].size() == 1);
+  REQUIRE(one.asked.size() == 1);
+  CHECK((one.asked[0].method == "DELETE" && one.asked[0].is_urgent && one.asked[0].weight == 1));
+  CHECK(one.asked[0].target.starts_with("/fapi/v1/batchOrders?symbol=BTCUSDT&orderIdList=%5B11%2C12%5D&"));
+  SUBCASE("each has its row") {
+    one.answer("[" + order_row({{"status", "CANCELED"}}) + "," + error_body(-2011) + "]");
+    CHECK(one.all<order_accepted>().at(0).request == first);
+    const auto failed = one.take<request_failed>();
+    CHECK((failed.request == second && failed.disposition == disposition::gone));
+  }
+  SUBCASE("a row is missing") {
+    one.answer("[" + error_body(-2011) + "]");
+    CHECK(one.all<request_failed>().at(0).disposition == disposition::unknown);
+    CHECK(one.all<request_failed>().at(1).disposition == disposition::unknown);
+  }
+  CHECK(one.venue->pending() == 1);
+}
+
 } // namespace cafnode::test::binance_rig

@@ -220,4 +220,43 @@ TEST_CASE("bybit: cancel all of inverse contracts goes by the open orders") {
   CHECK(one.take<all_cancelled>().count == 1);
 }
 
+TEST_CASE("bybit: cancels of one moment go in a batch, and each has its own outcome") {
+  rig one;
+  one.go_live();
+  const auto first = one.venue->cancel_order({"BTCUSDT", "o1", "a", true}, one.now, one);
+  const auto second = one.venue->cancel_order({"ETHUSDT", "", "b", true}, one.now, one);
+  const auto third = one.venue->cancel_order({"BTCUSDT", "o3", "c", true}, one.now, one);
+  one.pass(1ms);
+  REQUIRE(one.sent[1].size() == 1);
+  CHECK(has(one.sent[1][0], R"("op":"order.cancel-batch","args":[{"category":"linear","request":[)"
+                            R"({"symbol":"BTCUSDT","orderId":"o1"},{"symbol":"ETHUSDT","orderLinkId":"b"},)"
+                            R"({"symbol":"BTCUSDT","orderId":"o3"}]}]})"));
+  const auto answer = [&](int code, const std::string& results) {
+    one.feed(1, R"({"reqId":")" + std::to_string(first) + R"(","retCode":)" + std::to_string(code) +
+                    R"(,"retMsg":"OK","op":"order.cancel-batch","data":{"list":[]},"retExtInfo":{"list":[)" + results +
+                    R"(]},"header":{"X-Bapi-Limit":"10","X-Bapi-Limit-Status":"7"}})");
+  };
+  SUBCASE("some fail") {
+    answer(0, R"({"code":0,"msg":"OK"},{"code":110001,"msg":"no such order"},{"code":10006,"msg":"too many"})");
+    const auto failed = one.all<request_failed>();
+    REQUIRE(failed.size() == 2);
+    CHECK((failed[0].request == second && failed[0].disposition == disposition::gone));
+    CHECK((failed[1].request == third && failed[1].reason == refusal_reason::over_budget));
+    CHECK(one.all<rate_reported>().at(0).endpoint == endpoint_cancel_batch);
+    CHECK(one.all<rate_reported>().at(0).remaining == 0);
+    CHECK(one.take<order_acknowledged>().request == first);
+  }
+  SUBCASE("the whole fails") {
+    answer(10016, "");
+    CHECK(one.all<request_failed>().size() == 3);
+  }
+  SUBCASE("a result is missing, so none can be placed") {
+    answer(0, R"({"code":0,"msg":"OK"},{"code":0,"msg":"OK"})");
+    CHECK(one.all<order_acknowledged>().empty());
+    CHECK(one.all<request_failed>().at(2).disposition == disposition::unknown);
+  }
+  CHECK(one.venue->pending() == 0);
+  CHECK(one.venue->traffic().answered == one.venue->traffic().sent);
+}
+
 } // namespace cafnode::test::bybit_rig

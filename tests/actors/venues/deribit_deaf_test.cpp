@@ -78,3 +78,13 @@ SCENARIO("an exchange that goes on with its feed and its heartbeats, and answers
     CHECK(rig.out.closed.empty());
   }
 }
+
+SCENARIO("a request whose answer is lost holds no credit once a later request of its socket is answered") {
+  deribit_rig rig;
+  rig.go_live();
+  rig.machine->cancel_order({"BTC-PERPETUAL", "o1", "a"}, rig.now, rig.out);
+  rig.pass(6s);
+  CHECK(rig.machine->traffic().answered.matching == 0);
+  rig.answer(rig.machine->list_open_orders(rig.now, rig.out), "[]");
+  CHECK(rig.machine->traffic().answered.matching == 1);
+}

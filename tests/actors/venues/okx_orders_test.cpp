@@ -208,4 +208,30 @@ TEST_CASE("okx: a liquidation is a warning, and no fill") {
   CHECK(has(one.take<upkeep_failed>().text, "liquidation: OKX has bought 2"));
 }
 
+TEST_CASE("okx: each cancel of a batch has its own code, whatever that of the whole is") {
+  rig one;
+  one.go_live();
+  const auto first = one.venue->cancel_order({swap_name, "1", "a", true}, one.now, one);
+  const auto second = one.venue->cancel_order({swap_name, "", "b", true}, one.now, one);
+  one.pass(1ms);
+  CHECK(one.sent[0].back() == R"({"id":"1","op":"batch-cancel-orders","args":[{"instIdCode":10459,"ordId":"1"},)"
+                              R"({"instIdCode":10459,"clOrdId":"b"}]})");
+  one.hear(R"({"id":"1","op":"batch-cancel-orders","code":"2","msg":"","data":[{"ordId":"1","sCode":"0","sMsg":""},)"
+           R"({"ordId":"","sCode":"51400","sMsg":"gone"}]})");
+  CHECK(one.all<order_acknowledged>().at(0).request == first);
+  const auto failed = one.take<request_failed>();
+  CHECK((failed.request == second && failed.disposition == disposition::gone));
+}
+
+TEST_CASE("okx: no cancel is left over for a batch of one, which would count as a single request") {
+  rig one;
+  one.go_live();
+  for (int each = 0; each < 21; ++each)
+    one.venue->cancel_order({swap_name, std::to_string(each), "a", true}, one.now, one);
+  one.pass(1ms);
+  REQUIRE(one.sent[0].size() == 2);
+  CHECK(std::ranges::count(one.sent[0][0], '{') == 1 + 11);
+  CHECK(std::ranges::count(one.sent[0][1], '{') == 1 + 10);
+}
+
 } // namespace cafnode::test::okx_rig
