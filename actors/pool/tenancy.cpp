@@ -84,7 +84,7 @@ void tenancy::hold_shares() {
   const auto until = at_.now() + (at_.has_lease() ? (at_.lease_end - at_.lease_now()) * 9 / 10 : base::duration{});
   for (const auto& [account, budget] : at_.picture.budgets) {
     const auto share = CAFNODE_MUTANT(share_ignored) ? 1000 : own != nullptr ? own->share_of(account) : 0;
-    budget->hold_share(share, until, session::floor_of(share), at_.now());
+    budget->hold_share(share, until, session::floor_of(share), at_.now(), cancel_quota_.of(account, share));
   }
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/pool/berth.hpp"
+#include "actors/pool/cancel_quota.hpp"
 #include "actors/pool/probe_set.hpp"
 #include "actors/pool/renewal_queue.hpp"
 #include "actors/pool/spare_set.hpp"
@@ -74,6 +75,7 @@ private:
   session_host sessions_;
   probe_set probes_{at_, sessions_};
   spare_set spares_{at_, sessions_};
+  cancel_quota cancel_quota_{at_};
   renewal_queue renewals_{at_.inputs.node};
   by_name<std::uint64_t> limits_from_; // by account: the version of the pool whose limits its budget has
   by_name<pool_offer> last_offers_;    // also of removed pools, while they have orders

@@ -14,8 +14,9 @@ constexpr std::chrono::milliseconds lost_together{100};
 
 } // namespace
 
-credit_pool::credit_pool(base::token_bucket_config config, base::time_point now, base::duration lost_after)
-    : config_{config}, lost_after_{lost_after}, at_{now} {
+credit_pool::credit_pool(base::token_bucket_config config, base::time_point now, base::duration lost_after,
+                         std::int64_t never_held)
+    : config_{config}, lost_after_{lost_after}, never_held_{never_held}, at_{now} {
   resize(config, now);
 }
 
@@ -25,7 +26,17 @@ void credit_pool::resize(base::token_bucket_config config, base::time_point now,
   advance(now);
   config_ = config;
   pace_permille_ = pace_permille;
-  micro_ = std::min(micro_, std::max<std::int64_t>(0, config_.pool - unanswered_) * micro_per_credit);
+  micro_ = std::min(micro_, ceiling());
+}
+
+std::int64_t credit_pool::ceiling() const noexcept {
+  const auto overlooked = never_held_ == 0 ? 0 : std::max<std::int64_t>(0, lost_total_ - config_.pool + never_held_);
+  return std::max<std::int64_t>(0, config_.pool - unanswered_ + overlooked) * micro_per_credit;
+}
+
+std::int64_t credit_pool::held_by_lost(base::time_point now) {
+  advance(now);
+  return lost_total_;
 }
 
 void credit_pool::refill_for(base::duration left, base::time_point now) {
@@ -42,16 +53,16 @@ base::duration credit_pool::refills_for(base::time_point now) {
 
 void credit_pool::refill(base::time_point to) {
   CAFNODE_INVARIANT(to >= at_, "credit pool: the clock ran backwards");
-  const std::int64_t ceiling = std::max<std::int64_t>(0, config_.pool - unanswered_) * micro_per_credit;
+  const auto most = ceiling();
   const auto elapsed = std::chrono::duration_cast<std::chrono::microseconds>(to - at_).count();
   // Not all of it is counted when the clock stands between two microseconds.
   at_ += std::chrono::microseconds{elapsed};
-  if (micro_ >= ceiling)
+  if (micro_ >= most)
     return;
   // A credit a second is a micro-credit a microsecond; the division keeps the product inside 64 bits.
   const auto paced = elapsed * pace_permille_ / 1000;
-  const bool full = paced >= (ceiling - micro_) / config_.per_second + 1;
-  micro_ = full ? ceiling : std::min(ceiling, micro_ + paced * config_.per_second);
+  const bool full = paced >= (most - micro_) / config_.per_second + 1;
+  micro_ = full ? most : std::min(most, micro_ + paced * config_.per_second);
 }
 
 void credit_pool::settle(std::int64_t cost) {
@@ -63,6 +74,7 @@ void credit_pool::advance(base::time_point now) {
   while (!lost_.empty() && lost_.front().due <= now) {
     refill(std::max(at_, lost_.front().due));
     settle(lost_.front().cost);
+    lost_total_ -= lost_.front().cost;
     lost_.pop_front();
   }
   refill(now);
@@ -93,14 +105,14 @@ void credit_pool::answered(std::int64_t cost, base::time_point now) {
 void credit_pool::unsent(std::int64_t cost, base::time_point now) {
   advance(now);
   settle(cost);
-  micro_ = std::min(micro_ + cost * micro_per_credit,
-                    std::max<std::int64_t>(0, config_.pool - unanswered_) * micro_per_credit);
+  micro_ = std::min(micro_ + cost * micro_per_credit, ceiling());
 }
 
 void credit_pool::lost(std::int64_t cost, base::time_point now) {
   advance(now);
   if (cost == 0)
     return;
+  lost_total_ += cost;
   const auto due = now + lost_after_;
   if (!lost_.empty() && due - lost_.back().due < lost_together)
     lost_.back().cost += cost;

@@ -26,7 +26,9 @@ public:
   static constexpr std::chrono::seconds lost_after_default{5};
   static constexpr std::chrono::seconds lost_after_orders{30};
 
-  credit_pool(base::token_bucket_config config, base::time_point now, base::duration lost_after = lost_after_default);
+  /// Lost requests never hold the last `never_held` credits. Whoever takes these risks that the lost ones still arrive.
+  credit_pool(base::token_bucket_config config, base::time_point now, base::duration lost_after = lost_after_default,
+              std::int64_t never_held = 0);
 
   /// Another size and refill from now on. What is there and does not fit any more is gone.
   void resize(base::token_bucket_config config, base::time_point now, std::int64_t pace_permille = 1000);
@@ -60,6 +62,9 @@ public:
 
   [[nodiscard]] std::int64_t unanswered() const noexcept { return unanswered_; }
 
+  /// Of those, what was lost with its connection.
+  [[nodiscard]] std::int64_t held_by_lost(base::time_point now);
+
   /// The shortest time after which `cost` above `reserve` can be there if nobody else takes any and every answer comes
   /// at once; zero when they are there now. `duration::max()`: never.
   [[nodiscard]] base::duration wait_for(std::int64_t cost, base::time_point now, std::int64_t reserve = 0);
@@ -72,6 +77,8 @@ private:
     std::int64_t cost = 0;
   };
 
+  /// The most that can be there, in millionths.
+  [[nodiscard]] std::int64_t ceiling() const noexcept;
   void advance(base::time_point now);
   void refill(base::time_point to);
   void settle(std::int64_t cost);
@@ -81,6 +88,8 @@ private:
   base::duration lost_after_;
   std::int64_t micro_ = 0; // millionths of a credit, so that slow refills lose nothing
   std::int64_t unanswered_ = 0;
+  std::int64_t lost_total_ = 0; // of those
+  std::int64_t never_held_;
   base::time_point at_;
   std::deque<lost_requests> lost_; // by due time; those of 100 ms are one, so their number is bounded
 };

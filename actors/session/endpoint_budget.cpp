@@ -38,7 +38,8 @@ void endpoint_budget::use(std::vector<venues::rate_rule> rules) {
   }
 }
 
-void endpoint_budget::share(std::uint32_t permille, base::time_point now) {
+void endpoint_budget::share(std::uint32_t permille, base::time_point now, bool rounds_up) {
+  rounds_up_ = rounds_up;
   if (permille > share_) {
     const auto is_settled = [&](const rule_state& each) { return now >= grown_at_ + each.rule.window; };
     share_before_ = std::ranges::all_of(rules_, is_settled) ? share_ : share_before_;
@@ -63,12 +64,13 @@ std::int64_t endpoint_budget::slots(const rule_state& of, base::time_point now) 
     if (of.rule.window > short_window_max)
       usable += (share_ - usable) * (now - grown_at_) / of.rule.window;
   }
-  return std::max<std::int64_t>(1, limit * usable / 1000);
+  return std::max<std::int64_t>(1, (limit * usable + (rounds_up_ ? 999 : 0)) / 1000);
 }
 
-base::duration endpoint_budget::wait_for(const rule_state& rule, window& held, base::time_point now) const {
+base::duration endpoint_budget::wait_for(const rule_state& rule, window& held, std::int64_t room,
+                                         base::time_point now) const {
   drop_free(held.free_at, now);
-  const auto over = held.unanswered + std::ssize(held.free_at) - slots(rule, now);
+  const auto over = held.unanswered + std::ssize(held.free_at) + room - 1 - slots(rule, now);
   if (over < 0 || CAFNODE_MUTANT(endpoint_limit_ignored))
     return {};
   auto free = over < std::ssize(held.free_at) ? held.free_at[static_cast<std::size_t>(over)] : now + rule.rule.window;
@@ -79,7 +81,9 @@ base::duration endpoint_budget::wait_for(const rule_state& rule, window& held, b
 
 base::duration endpoint_budget::wait_for(const charge& what, base::time_point now) {
   base::duration longest{};
-  for_each(what, [&](const rule_state& rule, window& held) { longest = std::max(longest, wait_for(rule, held, now)); });
+  for_each(what, [&](const rule_state& rule, window& held) {
+    longest = std::max(longest, wait_for(rule, held, what.room, now));
+  });
   return longest;
 }
 
@@ -87,7 +91,7 @@ bool endpoint_budget::waits_for_instrument(const charge& what, base::time_point 
   bool own_is_full = false;
   bool common_is_full = false;
   for_each(what, [&](const rule_state& rule, window& held) {
-    if (wait_for(rule, held, now) > base::duration{})
+    if (wait_for(rule, held, what.room, now) > base::duration{})
       (rule.rule.per_instrument ? own_is_full : common_is_full) = true;
   });
   return own_is_full && !common_is_full;

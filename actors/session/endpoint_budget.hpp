@@ -17,6 +17,7 @@ namespace cafnode::session {
 struct charge {
   std::uint8_t endpoint = 0; // a venues::endpoint; 0: no rule counts it
   std::string_view instrument{};
+  std::int64_t room = 1; // it takes one slot, but only while so many are free
 };
 
 /// Keeps an account within limits of the kind "so many in any window", per endpoint and per instrument. The exchange
@@ -30,7 +31,8 @@ public:
   /// This node's part of each limit, in thousandths; one slot at least. What a share grows by is there one window
   /// later, since another node or process may just have used it. Where a window is long, it comes gradually, and all of
   /// it once the exchange has told what is left of that window.
-  void share(std::uint32_t permille, base::time_point now);
+  /// `rounds_up`: the account has a slot to spare for each other node.
+  void share(std::uint32_t permille, base::time_point now, bool rounds_up = false);
 
   [[nodiscard]] bool counts(const charge& what) const noexcept;
 
@@ -64,7 +66,8 @@ private:
   };
 
   [[nodiscard]] std::int64_t slots(const rule_state& of, base::time_point now) const noexcept;
-  [[nodiscard]] base::duration wait_for(const rule_state& rule, window& held, base::time_point now) const;
+  [[nodiscard]] base::duration wait_for(const rule_state& rule, window& held, std::int64_t room,
+                                        base::time_point now) const;
 
   /// Calls `act(rule, window)` for each rule that counts the request.
   template<class Act>
@@ -74,6 +77,7 @@ private:
   std::uint32_t share_ = 0;
   std::uint32_t share_before_ = 0; // counts until one window after `grown_at_`
   base::time_point grown_at_{};
+  bool rounds_up_ = false;
 };
 
 } // namespace cafnode::session

@@ -14,6 +14,8 @@ namespace {
 base::token_bucket_config bucket_above(const std::vector<venues::rate_rule>& rules) {
   base::token_bucket_config bucket{0, 0};
   for (const auto& rule : rules) {
+    if (rule.endpoints == venues::endpoint_cancel_batch) // such cancels never wait for the bucket
+      continue;
     bucket.pool += 2 * rule.limit;
     bucket.per_second += std::max(rule.limit, (rule.limit * 1000 + rule.window.count() - 1) / rule.window.count());
   }
@@ -67,7 +69,7 @@ rate_limits rate_limits_of(const conf::exchange_config& exchange) {
   limits.subscribe = {venue_of(exchange).subscribe_credits * rate.use_percent / 100, limits.other.per_second};
   for (auto rule : venue_of(exchange).rate_rules) {
     const auto whole = rule.limit > 0 ? rule.limit : rate.matching_per_second * rule.window.count() / 1000;
-    rule.limit = part(whole);
+    rule.limit = part(whole * rule.times);
     limits.rules.push_back(rule);
   }
   if (!limits.rules.empty())

@@ -52,23 +52,41 @@ bool gate_policy::has_slot(const charge& what, base::time_point now, base::time_
   return slot.wait == base::duration{};
 }
 
-gate_verdict gate_policy::admit_order(bool live, base::time_point now, const charge& what) {
+gate_verdict gate_policy::admit_order(bool live, base::time_point now, const charge& what, bool reduces) {
   if (!live)
     return gate_verdict::not_live;
-  if (in_flight_ >= limits_.in_flight_max)
+  // Cancels have up to twice as many requests in flight as orders, and a reducing order must find room beside both.
+  if (in_flight_ >= (reduces ? 4 : 1) * limits_.in_flight_max)
     return gate_verdict::too_many_asked;
+  const auto& account = spending_->budget();
+  if (account && !reduces && account->exits().is_claimed(now))
+    return gate_verdict::over_rate;
   if (CAFNODE_MAYBE("gate.order_budget_spent") || !has_slot(what, now, order_slot_at_) || !spending_->take_order(now)) {
     slot_.unsent(now);
+    if (account && reduces)
+      account->exits().waits_until(now + order_wait(now));
     return gate_verdict::over_rate;
   }
   ++in_flight_;
   return gate_verdict::pass;
 }
 
-gate_verdict gate_policy::admit_cancel(bool live, base::time_point now, const charge& what) {
+bool gate_policy::has_cancel_slot(const charge& what, std::int64_t batch_room, base::time_point now) {
+  if (has_slot(what, now, cancel_slot_at_))
+    return true;
+  base::time_point batch_at;
+  if (batch_room == 0)
+    return false;
+  if (has_slot({venues::endpoint_cancel_batch, what.instrument, batch_room}, now, batch_at))
+    return slot_.is_of_batch(); // not if no rule counts batches
+  cancel_slot_at_ = std::min(cancel_slot_at_, batch_at);
+  return false;
+}
+
+gate_verdict gate_policy::admit_cancel(bool live, base::time_point now, const charge& what, std::int64_t batch_room) {
   if (!live)
     return gate_verdict::not_live;
-  if (CAFNODE_MAYBE("gate.cancel_budget_spent") || !has_slot(what, now, cancel_slot_at_) ||
+  if (CAFNODE_MAYBE("gate.cancel_budget_spent") || !has_cancel_slot(what, batch_room, now) ||
       !spending_->take_cancel(now)) {
     slot_.unsent(now);
     return gate_verdict::over_rate;

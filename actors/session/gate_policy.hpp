@@ -44,10 +44,15 @@ public:
   void use(gate_limits limits);
 
   /// A new order or an edit: leaves the reserve alone.
-  gate_verdict admit_order(bool live, base::time_point now, const charge& what = {});
+  /// One that `reduces` has room of its own in flight, and while it waits for the budget no other passes.
+  gate_verdict admit_order(bool live, base::time_point now, const charge& what = {}, bool reduces = false);
 
-  /// A cancel: may use the reserve, and passes whatever waits for an answer.
-  gate_verdict admit_cancel(bool live, base::time_point now, const charge& what = {});
+  /// A cancel: may use the reserve, and passes whatever waits for an answer. When its own limit is used up, it takes a
+  /// slot of the limit of batches if `batch_room` of those are free; 0: it cannot go in a batch.
+  gate_verdict admit_cancel(bool live, base::time_point now, const charge& what = {}, std::int64_t batch_room = 0);
+
+  /// Whether the cancel that was admitted last, and is not sent yet, goes in a batch.
+  [[nodiscard]] bool is_for_batch() const noexcept { return slot_.is_of_batch(); }
 
   /// The slot of the request that was admitted last, for whoever sends it.
   [[nodiscard]] rate_slot take_slot() noexcept { return std::move(slot_); }
@@ -86,6 +91,7 @@ public:
 private:
   /// False: the endpoint has no room before `free_at`.
   [[nodiscard]] bool has_slot(const charge& what, base::time_point now, base::time_point& free_at);
+  [[nodiscard]] bool has_cancel_slot(const charge& what, std::int64_t batch_room, base::time_point now);
 
   gate_limits limits_;
   spender* spending_; // never null

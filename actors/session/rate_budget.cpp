@@ -14,18 +14,34 @@ namespace {
 constexpr std::chrono::milliseconds poll_min{5};
 constexpr std::chrono::milliseconds poll_max{1000};
 
+constexpr std::int64_t credits_never_held = 1; // so that cancels go on one at a time
+
+bool is_cancel(std::uint8_t endpoints) {
+  return endpoints != 0 && (endpoints & ~(venues::endpoint_cancel | venues::endpoint_cancel_batch)) == 0;
+}
+
+void divide_rules(const std::vector<venues::rate_rule>& rules, endpoint_budget& cancels, endpoint_budget& others) {
+  std::vector<venues::rate_rule> of_cancels;
+  std::vector<venues::rate_rule> of_others;
+  for (const auto& each : rules)
+    (is_cancel(each.endpoints) ? of_cancels : of_others).push_back(each);
+  cancels.use(std::move(of_cancels));
+  others.use(std::move(of_others));
+}
+
 } // namespace
 
 rate_budget::rate_budget(rate_limits limits, base::time_point now)
     : whole_{limits},
       limits_{limits},
       latest_{now},
-      matching_{limits.matching, now, credit_pool::lost_after_orders},
+      matching_{limits.matching, now, credit_pool::lost_after_orders, credits_never_held},
       other_{limits.other, now},
       subscribe_{limits.subscribe, now} {
   CAFNODE_INVARIANT(limits.reserve_percent >= 0 && limits.reserve_percent < 100, "the reserve is 0 to 99 %");
-  endpoints_.use(limits.rules);
+  divide_rules(limits.rules, cancel_endpoints_, endpoints_);
   endpoints_.share(share_, now);
+  cancel_endpoints_.share(share_, now);
 }
 
 void rate_budget::go_on(const std::optional<refills>& left, std::function<void(const refills&)> keep,
@@ -56,9 +72,14 @@ void rate_budget::use(rate_limits limits, base::time_point now) {
   const auto at = latest(now);
   if (limits.rules.empty())
     limits.rules = whole_.rules;
-  endpoints_.use(limits.rules);
+  divide_rules(limits.rules, cancel_endpoints_, endpoints_);
   whole_ = std::move(limits);
-  resize(share_, at);
+  resize(at);
+}
+
+std::int64_t reserve_of(const rate_limits& limits) noexcept {
+  const std::int64_t least = limits.reserve_percent > 0 && limits.matching.pool > 1 ? 1 : 0;
+  return std::max(least, limits.matching.pool * limits.reserve_percent / 100);
 }
 
 rate_limits pools_of(rate_limits whole, std::uint32_t share) noexcept {
@@ -71,67 +92,86 @@ rate_limits pools_of(rate_limits whole, std::uint32_t share) noexcept {
   return whole;
 }
 
-void rate_budget::hold_share(std::uint32_t share, base::time_point until, std::uint32_t floor, base::time_point now) {
+void rate_budget::hold_share(std::uint32_t share, base::time_point until, std::uint32_t floor, base::time_point now,
+                             std::optional<cancel_share> cancels) {
   const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   shared_until_ = until;
+  leased_ = share;
   floor_ = floor;
-  resize(at < until ? share : floor, at);
+  cancels_ = cancels.value_or(cancel_share{share, floor});
+  resize(at);
 }
 
-void rate_budget::resize(std::uint32_t share, base::time_point now) const {
-  share_ = share;
-  limits_ = pools_of(whole_, share);
-  endpoints_.share(share, now);
-  matching_.resize(limits_.matching, now, std::max(share, 1U));
-  other_.resize(limits_.other, now, std::max(share, 1U));
-  subscribe_.resize(limits_.subscribe, now, std::max(share, 1U));
+/// A node that is alone sends no orders, so all of `matching` is for its cancels.
+void rate_budget::resize(base::time_point now) const {
+  is_alone_ = now >= shared_until_;
+  share_ = is_alone_ ? floor_ : leased_;
+  const auto matching_share = is_alone_ ? std::max(floor_, cancels_.alone) : leased_;
+  limits_ = pools_of(whole_, share_);
+  limits_.matching = pools_of(whole_, matching_share).matching;
+  endpoints_.share(share_, now);
+  cancel_endpoints_.share(is_alone_ ? cancels_.alone : cancels_.leased, now, cancels_.rounds_up);
+  matching_.resize(limits_.matching, now, std::max(matching_share, 1U));
+  other_.resize(limits_.other, now, std::max(share_, 1U));
+  subscribe_.resize(limits_.subscribe, now, std::max(share_, 1U));
 }
 
 base::time_point rate_budget::latest(base::time_point now) const {
   latest_ = std::max(latest_, now);
-  if (latest_ >= shared_until_ && share_ != floor_)
-    resize(floor_, latest_);
+  if (latest_ >= shared_until_ && !is_alone_)
+    resize(latest_);
   return latest_;
+}
+
+endpoint_budget& rate_budget::slots_of(std::uint8_t endpoint) const noexcept {
+  return is_cancel(endpoint) ? cancel_endpoints_ : endpoints_;
 }
 
 bool rate_budget::take_order(base::time_point now) {
   const std::lock_guard guard{mutex_};
-  const bool taken = matching_.take(1, latest(now), reserve());
-  note_spent(latest_);
+  const auto at = latest(now);
+  const bool taken = matching_.held_by_lost(at) < limits_.matching.pool && matching_.take(1, at, reserve());
+  note_spent(at);
   return taken;
 }
 
 bool rate_budget::take_cancel(base::time_point now) {
   const std::lock_guard guard{mutex_};
-  const bool taken = matching_.take(1, latest(now));
-  note_spent(latest_);
+  const auto at = latest(now);
+  const bool has_rule = cancel_endpoints_.counts({venues::endpoint_cancel});
+  if (has_rule)
+    matching_.force(1, at);
+  const bool taken = has_rule || matching_.take(1, at);
+  note_spent(at);
   return taken;
 }
 
 rate_budget::slot_answer rate_budget::take_slot(const charge& what, base::time_point now) {
   const std::lock_guard guard{mutex_};
-  if (!endpoints_.counts(what))
+  auto& slots = slots_of(what.endpoint);
+  if (!slots.counts(what))
     return {};
-  const auto wait = endpoints_.wait_for(what, latest(now));
+  const auto wait = slots.wait_for(what, latest(now));
   if (wait == base::duration{})
-    endpoints_.take(what);
-  return {wait == base::duration{}, wait, wait > base::duration{} && endpoints_.waits_for_instrument(what, latest_)};
+    slots.take(what);
+  return {wait == base::duration{}, wait, wait > base::duration{} && slots.waits_for_instrument(what, latest_)};
 }
 
 void rate_budget::free_slot(const charge& what, bool was_sent, base::time_point now) {
   const std::lock_guard guard{mutex_};
-  was_sent ? endpoints_.answered(what, latest(now)) : endpoints_.unsent(what);
+  auto& slots = slots_of(what.endpoint);
+  was_sent ? slots.answered(what, latest(now)) : slots.unsent(what);
 }
 
 void rate_budget::correct(const venues::rate_reported& told, base::time_point now) {
   const std::lock_guard guard{mutex_};
-  endpoints_.correct(told, latest(now));
+  slots_of(told.endpoint).correct(told, latest(now));
 }
 
 void rate_budget::use_rules(std::vector<venues::rate_rule> rules) {
   const std::lock_guard guard{mutex_};
-  endpoints_.use(rules);
+  divide_rules(rules, cancel_endpoints_, endpoints_);
   whole_.rules = std::move(rules);
 }
 
@@ -182,12 +222,19 @@ void rate_budget::lost(const venues::credits& cost, base::time_point now) {
 
 base::duration rate_budget::order_wait(base::time_point now) const {
   const std::lock_guard guard{mutex_};
-  return matching_.wait_for(1, latest(now), reserve());
+  const auto at = latest(now);
+  return matching_.wait_for(1, at, reserve());
+}
+
+bool rate_budget::is_held(base::time_point now) const {
+  const std::lock_guard guard{mutex_};
+  const auto lost = matching_.held_by_lost(latest(now));
+  return lost + reserve() >= limits_.matching.pool;
 }
 
 base::duration rate_budget::cancel_wait(base::time_point now) const {
   const std::lock_guard guard{mutex_};
-  return matching_.wait_for(1, latest(now));
+  return cancel_endpoints_.counts({venues::endpoint_cancel}) ? base::duration{} : matching_.wait_for(1, latest(now));
 }
 
 base::duration rate_budget::query_wait(std::int64_t credits, base::time_point now) const {

@@ -2,6 +2,7 @@
 
 #include "actors/session/credit_pool.hpp"
 #include "actors/session/endpoint_budget.hpp"
+#include "actors/session/exit_priority.hpp"
 #include "actors/session/open_order_poll.hpp"
 #include "actors/session/renewal_turn.hpp"
 #include "actors/session/setup_queue.hpp"
@@ -31,6 +32,18 @@ struct rate_limits {
   return (share + 4) / 5;
 }
 
+/// The credits of `matching` that orders leave to cancels: one at least, unless it is the only one.
+[[nodiscard]] std::int64_t reserve_of(const rate_limits& limits) noexcept;
+
+/// What a node of a cluster may use for cancels, in thousandths of an account's limits.
+struct cancel_share {
+  std::uint32_t leased = 0; // of the limits that count only cancels, while its share lasts
+  std::uint32_t alone = 0;  // of all that a cancel needs, after that
+  bool rounds_up = false;   // see endpoint_budget::share
+
+  friend bool operator==(const cancel_share&, const cancel_share&) = default;
+};
+
 /// The pools of a share of `whole`: none so small that a request does not fit. The refills are left as they are.
 [[nodiscard]] rate_limits pools_of(rate_limits whole, std::uint32_t share) noexcept;
 
@@ -52,12 +65,15 @@ public:
 
   /// For an account that other nodes use too: so many thousandths of its limits until then, and `floor` after that,
   /// by the clock alone. A share that grows brings no credits along: who had it before may have spent them.
-  void hold_share(std::uint32_t share, base::time_point until, std::uint32_t floor, base::time_point now);
+  /// Without `cancels`, cancels have the same.
+  void hold_share(std::uint32_t share, base::time_point until, std::uint32_t floor, base::time_point now,
+                  std::optional<cancel_share> cancels = {});
 
   /// One request that makes or changes an order: leaves the reserve alone.
   bool take_order(base::time_point now);
 
-  /// One request that cancels: may use the reserve.
+  /// One request that cancels: may use the reserve, and one credit that lost requests cannot hold. Where rules count
+  /// cancels, only their slots hold one back.
   bool take_cancel(base::time_point now);
 
   struct slot_answer {
@@ -76,6 +92,8 @@ public:
 
   [[nodiscard]] renewal_turn& renewals() noexcept { return renewals_; }
 
+  [[nodiscard]] exit_priority& exits() noexcept { return exits_; }
+
   /// A query that costs `credits`.
   bool take_query(std::int64_t credits, base::time_point now);
 
@@ -92,6 +110,9 @@ public:
   /// How long until an order would pass if nobody else asked.
   [[nodiscard]] base::duration order_wait(base::time_point now) const;
   [[nodiscard]] base::duration cancel_wait(base::time_point now) const;
+
+  /// Whether lost requests hold so many credits that no order passes, however long the pool refills.
+  [[nodiscard]] bool is_held(base::time_point now) const;
 
   /// How long until a query of that cost would pass if nobody else asked.
   [[nodiscard]] base::duration query_wait(std::int64_t credits, base::time_point now) const;
@@ -135,7 +156,9 @@ public:
 
 private:
   /// What orders leave to cancels.
-  [[nodiscard]] std::int64_t reserve() const noexcept { return limits_.matching.pool * limits_.reserve_percent / 100; }
+  [[nodiscard]] std::int64_t reserve() const noexcept { return reserve_of(limits_); }
+
+  [[nodiscard]] endpoint_budget& slots_of(std::uint8_t endpoint) const noexcept;
 
   /// The latest time that any of the threads has shown: theirs may overtake each other on the way to the lock.
   [[nodiscard]] base::time_point latest(base::time_point now) const;
@@ -143,12 +166,15 @@ private:
   [[nodiscard]] base::duration turn_wait(ticket which, base::time_point now);
   void note_spent(base::time_point now);
 
-  void resize(std::uint32_t share, base::time_point now) const;
+  void resize(base::time_point now) const;
 
   rate_limits whole_;
   mutable rate_limits limits_; // of the share
   mutable std::uint32_t share_ = 1000;
+  std::uint32_t leased_ = 1000;
   std::uint32_t floor_ = 1000;
+  cancel_share cancels_{1000, 1000};
+  mutable bool is_alone_ = false; // `shared_until_` is over
   base::time_point shared_until_ = base::time_point::max();
   mutable std::mutex mutex_;
   mutable base::time_point latest_;
@@ -156,8 +182,10 @@ private:
   mutable credit_pool other_;
   mutable credit_pool subscribe_;
   mutable endpoint_budget endpoints_;
+  mutable endpoint_budget cancel_endpoints_; // the rules that count nothing but cancels of named orders
   open_order_poll polls_;
   renewal_turn renewals_;
+  exit_priority exits_;
   setup_queue queue_;
   spent_note spent_;
   std::function<void(const refills&)> keep_; // empty: nobody wants to know

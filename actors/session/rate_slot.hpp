@@ -30,6 +30,8 @@ public:
 
   ~rate_slot() { answered({}); }
 
+  [[nodiscard]] bool is_of_batch() const noexcept { return budget_ && endpoint_ == venues::endpoint_cancel_batch; }
+
   /// The exchange has counted the request, or never will.
   void answered(base::time_point now) {
     if (const auto budget = std::exchange(budget_, nullptr))

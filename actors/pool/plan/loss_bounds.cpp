@@ -62,7 +62,7 @@ loss_bound paid(const pool_spec& pool, std::uint32_t share, const inheritance& g
   const auto sooner = [&](microseconds all) {
     return std::min(all, gets.later + (all - gets.later) * std::max(share, 1U) / later_share);
   };
-  const auto reserve = session::pools_of(pool.limits, later_share).matching.pool * own.reserve_percent / 100;
+  const auto reserve = session::reserve_of(session::pools_of(pool.limits, later_share));
   const auto ruled = terms.places_per_kilosecond * std::max(share, 1U);
   const microseconds by_rule{ruled != 0 ? gets.load.orders * 1'000'000'000'000 / ruled : 0};
   return {sooner(proven), sooner(proven + std::max(wait(own.matching, gets.load.orders + reserve), by_rule))};

@@ -1,6 +1,7 @@
 #include "actors/pool/plan/shares.hpp"
 
 #include "actors/pool/plan/node_selector.hpp"
+#include "actors/pool/state/pool_state.hpp"
 
 #include <set>
 
@@ -33,34 +34,88 @@ by_name<std::uint32_t> parts_in(const pool_tables& tables, const lookout& seen, 
   return parts;
 }
 
+/// Adds the grants that divide what these nodes hold, and what is free, by their parts. A share that is within
+/// `tolerance` of its aim stays.
+void deal(const pool_tables& tables, const std::string& account, const by_name<std::uint32_t>& of_nodes,
+          std::uint32_t tolerance, std::vector<command::grant>& grants) {
+  const auto held_by = [&tables, &account](const std::string& node) {
+    const auto* share = row_of(tables.nodes.at(node).shares, account);
+    return share != nullptr ? share->held : 0;
+  };
+  auto left = tables.free_of(account);
+  std::uint64_t whole = left;
+  std::uint64_t all_parts = 0;
+  for (const auto& [node, count] : of_nodes) {
+    whole += held_by(node);
+    all_parts += count;
+  }
+  for (const auto& [node, count] : of_nodes) {
+    const auto held = held_by(node), has = tables.nodes.at(node).share_of(account);
+    const auto next =
+        std::min(static_cast<std::uint32_t>(whole * count / std::max<std::uint64_t>(all_parts, 1)), held + left);
+    if (next + tolerance >= has && next <= has + tolerance)
+      continue;
+    left -= next - std::min(next, held);
+    grants.push_back({node, account, next});
+  }
+}
+
+/// The open orders of an account, by who would cancel them.
+struct order_spread {
+  by_name<std::uint32_t> owned;
+  std::uint32_t stray = 0; // their connection is not live: any session may have to
+  std::set<std::string, std::less<>> cancelling;
+};
+
+order_spread spread_of(const pool_state& state, const std::string& account, const by_name<std::uint32_t>& heard) {
+  order_spread spread;
+  for (const auto& [name, row] : state.tables().connections) {
+    if (state.tables().spec_of(row).account != account)
+      continue;
+    const auto& live = state.ledger(name)->book().live();
+    const bool is_served = row.said.is_live && heard.contains(row.node);
+    (is_served ? spread.owned[row.node] : spread.stray) += static_cast<std::uint32_t>(live.size());
+    if (is_served && std::ranges::any_of(live, [](const auto& each) { return !each.second.is_wanted; }))
+      spread.cancelling.insert(row.node);
+  }
+  return spread;
+}
+
 } // namespace
 
 std::vector<command::grant> next_grants(const pool_tables& tables, const lookout& seen) {
+  constexpr std::uint32_t by_rounding = 1;
   std::set<std::string> accounts;
   for (const auto& [pool, row] : tables.pools)
     accounts.insert(row.spec.account);
   std::vector<command::grant> grants;
-  for (const auto& account : accounts) {
-    const auto of_nodes = parts_in(tables, seen, account);
-    const auto held_by = [&tables, &account](const std::string& node) {
-      const auto* share = row_of(tables.nodes.at(node).shares, account);
-      return share != nullptr ? share->held : 0;
-    };
-    auto left = tables.free_of(account);
-    std::uint32_t whole = left, all_parts = 0;
-    for (const auto& [node, count] : of_nodes) {
-      whole += held_by(node);
-      all_parts += count;
-    }
-    for (const auto& [node, count] : of_nodes) {
-      const auto held = held_by(node), has = tables.nodes.at(node).share_of(account);
-      const auto next = std::min(whole * count / std::max(all_parts, 1U), held + left);
-      if (next + 1 >= has && next <= has + 1) // by rounding
-        continue;
-      left -= next - std::min(next, held);
-      grants.push_back({node, account, next});
-    }
-  }
+  for (const auto& account : accounts)
+    deal(tables, account, parts_in(tables, seen, account), by_rounding, grants);
+  return grants;
+}
+
+std::string cancels_of(std::string_view account) {
+  return std::string{account} + " cancels";
+}
+
+std::vector<command::grant> next_cancel_grants(const pool_state& state, const lookout& seen, const std::string& account,
+                                               std::size_t few) {
+  constexpr std::uint32_t not_worth_an_entry = 30;
+  const auto& tables = state.tables();
+  auto parts = parts_in(tables, seen, account);
+  const auto spread = spread_of(state, account, parts);
+  std::size_t open = spread.stray;
+  for (const auto& [node, count] : spread.owned)
+    open += count;
+  const auto takers = static_cast<std::uint32_t>(spread.owned.size());
+  if (open > few && takers != 0)
+    for (auto& [node, part] : parts)
+      part = spread.owned.contains(node) ? spread.owned.at(node) * takers + spread.stray : 0;
+  std::vector<command::grant> grants;
+  deal(tables, cancels_of(account), parts, not_worth_an_entry, grants);
+  std::erase_if(grants, [&](const command::grant& each) {
+    return spread.cancelling.contains(each.node) && each.share < tables.nodes.at(each.node).share_of(each.account);
+  });
   return grants;
 }
 

@@ -14,4 +14,22 @@ namespace cafnode::pool {
 /// that has said so, or its lease is over. Pure.
 [[nodiscard]] std::vector<command::grant> next_grants(const pool_tables& tables, const lookout& seen);
 
+/// The name under which an account's limits for cancels are dealt out, where they follow the orders.
+[[nodiscard]] std::string cancels_of(std::string_view account);
+
+/// As `next_grants`, for `cancels_of(account)`. While more than `few` orders are open, each node gets the part of them
+/// that it would have to cancel. A node that is cancelling gives nothing up.
+[[nodiscard]] std::vector<command::grant> next_cancel_grants(const pool_state& state, const lookout& seen,
+                                                             const std::string& account, std::size_t few);
+
+/// What a node without a lease may use for cancels, in thousandths of the nodes' limits.
+///
+/// It cannot tell whether the others are dead, or have taken all of its `share` but the floor. So it goes beyond the
+/// floor only by its part of the `headroom` that the account has above the nodes' limits, which `cut_off_max` nodes may
+/// claim beside a master. And it stays within its share, since all nodes may be alone at once.
+[[nodiscard]] constexpr std::uint32_t lone_share(std::uint32_t share, std::uint32_t headroom,
+                                                 std::uint32_t cut_off_max) noexcept {
+  return std::min(share, session::floor_of(share) + headroom / std::max(cut_off_max, 1U));
+}
+
 } // namespace cafnode::pool

@@ -20,6 +20,7 @@ constexpr std::array<std::string_view, 1> bybit_orders{"order.create"};
 void configure_bybit(const world_plan& world, conf::exchange_config& exchange) {
   exchange.bybit.category = bybit_categories[world.market];
   exchange.cancel_on_disconnect = world.has_switch;
+  exchange.orders.exclusive_account = world.is_exclusive;
 }
 
 std::string bybit_limits(const world_plan& world) {
@@ -31,7 +32,7 @@ std::string bybit_limits(const world_plan& world) {
 void draw_bybit(world_plan& world, std::size_t accounts, base::rng& chance) {
   world.market = chance.next() % bybit_markets.size();
   world.query_lag = std::chrono::seconds{chance.chance(2, 3) ? 2 : 0};
-  world.has_switch = chance.chance(1, 4);
+  world.is_exclusive = world.has_switch = chance.chance(1, 4);
   world.keeps_lag = chance.chance(1, 4);
   settings_text settings{accounts};
   for (const auto* name :

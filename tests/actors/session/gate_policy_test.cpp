@@ -81,3 +81,18 @@ SCENARIO("every refusal says what to do") {
   for (const auto verdict : {gate_verdict::not_live, gate_verdict::over_rate, gate_verdict::too_many_asked})
     CHECK(explain(verdict).find("nothing was sent") != std::string::npos);
 }
+
+SCENARIO("a cancel takes a slot of the batches when its own are used up, and never waits for the orders' credits") {
+  using namespace cafnode::venues;
+  const rate_limits limits{
+      {2, 1}, {1000, 100}, 20, {1, 1}, {{endpoint_cancel, false, 2}, {endpoint_cancel_batch, false, 3}}};
+  spender spending{std::make_shared<rate_budget>(limits, time_point{-1h})};
+  gate_policy policy{{100, 5000ms}, spending};
+  std::vector<rate_slot> held;
+  const auto admit = [&](std::int64_t batch_room) {
+    if (policy.admit_cancel(true, time_point{}, {endpoint_cancel, "BTC"}, batch_room) != gate_verdict::pass)
+      return 'w';
+    return held.emplace_back(policy.take_slot()).is_of_batch() ? 'b' : 's';
+  };
+  CHECK(std::string{admit(2), admit(2), admit(0), admit(2), admit(1), admit(2), admit(1), admit(1)} == "sswbbwbw");
+}

@@ -176,3 +176,38 @@ SCENARIO("a turn that is left after it was given gives back the credits of both 
   const auto next = budget.enter(standing::fresh, cost, time_point{});
   CHECK(budget.poll(next, time_point{}).granted);
 }
+
+SCENARIO("however small a share is, orders leave a credit to cancels") {
+  rate_budget budget{{{2, 1}, {1000, 100}, 20}, long_ago};
+  CHECK(budget.take_order(time_point{}));
+  CHECK_FALSE(budget.take_order(time_point{}));
+  CHECK(budget.take_cancel(time_point{}));
+}
+
+SCENARIO("when lost requests hold the whole pool, cancels go on one at a time and orders wait") {
+  rate_budget budget{{{5, 1}, {1000, 100}, 0}, long_ago};
+  for (int i = 0; i < 5; ++i)
+    REQUIRE(budget.take_cancel(time_point{}));
+  CHECK_FALSE(budget.is_held(time_point{}));
+  budget.lost({5, 0, 0}, time_point{});
+  CHECK(budget.is_held(time_point{10s}));
+  CHECK_FALSE(budget.take_order(time_point{10s}));
+  CHECK(budget.take_cancel(time_point{10s}));
+  CHECK_FALSE(budget.take_cancel(time_point{15s}));
+  budget.answered({1, 0, 0}, time_point{15s});
+  CHECK(budget.take_cancel(time_point{16s}));
+  CHECK_FALSE(budget.is_held(time_point{31s}));
+}
+
+SCENARIO("a node that is left alone keeps its saved credits for cancels, and only the floor of the others") {
+  rate_budget budget{{{16, 4}, {40'000, 8'000}, 20}, long_ago};
+  budget.hold_share(333, time_point{1s}, 67, time_point{}, cafnode::session::cancel_share{333, 317});
+  int sent = 0;
+  for (time_point at{2s}; at < time_point{6500ms}; at += 10ms)
+    if (budget.take_cancel(at)) {
+      budget.answered({1, 0, 0}, at);
+      ++sent;
+    }
+  CHECK(sent == 10);
+  CHECK(budget.credits_left(time_point{1min}) == 40 * 67);
+}

@@ -87,7 +87,7 @@ SCENARIO("a Bybit entry gives its connections the row's rules, with its own lag,
   CHECK_FALSE(settings.traits.end_with_connection);
   CHECK(settings.address.ban_status == 403);
   const auto limits = session::rate_limits_of(exchange);
-  REQUIRE(limits.rules.size() == 4);
+  REQUIRE(limits.rules.size() == 5);
   CHECK(limits.rules[0].limit == 8);
   CHECK(limits.matching.per_second >= 4 * 8);
   CHECK(limits.other.pool >= 25 * settings.query_credits);
