@@ -142,6 +142,8 @@ bool ledger::hear_living(attempt& which, venues::order_report news, std::int64_t
   // The last word on a change counts, though the exchange's clock was set back in between.
   if (which.clear_from_ms != 0 && asked_ms >= which.clear_from_ms && shows_change(which, news))
     news.updated_ms = std::max(news.updated_ms, which.report.updated_ms + 1);
+  if (news.filled < which.report.filled) // its average lacks fills too
+    news.average_price = which.report.average_price;
   auto [weight, now] = read_beside(std::move(news), which.report);
   if (weight == weight::stale)
     return false;
@@ -277,8 +279,11 @@ std::optional<told_fill> ledger::add_fill(intent& one, attempt& which, const ven
   }
   one.filled = one.filled + what.amount;
   which.traded = which.traded + what.amount;
-  // So much is filled at the least, whatever its reports have come to.
-  which.report.filled = std::max(which.report.filled, which.traded);
+  // So much is filled at the least, whatever its reports have come to. Their average lacks this fill then.
+  if (which.report.filled < which.traded) {
+    which.report.filled = which.traded;
+    which.report.average_price = {};
+  }
   exposures_.add_fill(one, what.amount);
   auto& position = positions_[one.asked.instrument];
   position = position + (one.asked.side == venues::side::buy ? what.amount : -what.amount);

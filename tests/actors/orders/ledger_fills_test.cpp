@@ -1,3 +1,4 @@
+#include "actors/orders/order_view.hpp"
 #include "tests/actors/orders/ledger_desk.hpp"
 
 #include <doctest/doctest.h>
@@ -109,4 +110,24 @@ SCENARIO("an order that trades was there, whatever was said of it, and what is l
       CHECK_FALSE(has_to_go(one, one.latest()));
     }
   }
+}
+
+SCENARIO("the average of a report does not stand for a fill that came after it") {
+  ledger_desk desk;
+  const auto label = desk.place();
+  auto half = ledger_desk::report(label, order_state::open, 5);
+  half.average_price = whole(100);
+  desk.book.apply(command::reported{half, 0});
+  desk.trade("t1", label, 5);
+  venues::fill_report last;
+  last.trade_id = "t2";
+  last.label = label;
+  last.order_id = "1";
+  last.instrument = "BTC-PERPETUAL";
+  last.amount = whole(5);
+  last.price = whole(110);
+  desk.book.apply(command::traded{last});
+  const auto view = view_of(desk.at(label), desk.book.labels(), "alpha");
+  CHECK(view.status == order_status::filled);
+  CHECK(view.average_price == whole(105));
 }
