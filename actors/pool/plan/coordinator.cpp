@@ -15,6 +15,7 @@ constexpr auto gathering = 2s;  // for the other nodes, before the first one get
 constexpr auto start_max = 10s; // then a connection is tried elsewhere, or taken from a node that does not release it
 constexpr auto dark_max = 2s;   // likewise, where its node's probe fails too
 constexpr auto paced_for = 3s;
+constexpr auto query_lag_max = 30s; // the highest `orders.query_lag`: the log does not have the owner's setting
 
 /// Whether a node that is heard does not offer the pool or reach its exchange: a push may be on its way there.
 bool is_spreading(const pool_tables& tables, const lookout& seen, const pool_spec& pool) {
@@ -37,6 +38,12 @@ bool is_removed(const pool_state& state, const pool_spec& pool) {
 bool waits_for_ban(const lookout& seen, const connection_row& row) {
   const auto* last = row_of(seen.nodes.at(row.node).banned_at, row.pool);
   return last != nullptr && seen.now - *last < start_max;
+}
+
+/// After a rollback, a connection that starts waits `orders.query_lag` and reads the fills again. A move would begin
+/// that wait anew.
+bool may_wait_for_fills(const connection_row& row) {
+  return row.is_starting && row.given_up != 0 && row.given_up >= row.planned;
 }
 
 /// Closed links mean an ended process. Whoever has raised `lost_after` wants that patience then, too.
@@ -75,8 +82,9 @@ std::optional<command::assign> need_of(const pool_state& state, const lookout& s
     return age < start_max ? std::nullopt : need(move_cause::failed, row.node + " does not hand it over");
   if (const auto why = why_unwelcome(state.tables(), *node, pool); !why.empty())
     return need(move_cause::drained, fmt::format("{} {}", row.node, why), true);
-  const auto patience =
-      (node->reach_of(pool.exchange) != nullptr ? start_max : dark_max) * (1U << std::min(sight.vain_moves, 5U));
+  const bool reaches = node->reach_of(pool.exchange) != nullptr;
+  const auto patience = (reaches ? start_max : dark_max) * (1U << std::min(sight.vain_moves, 5U)) +
+                        (reaches && may_wait_for_fills(row) ? query_lag_max : 0s);
   if (!row.said.is_live && seen.now - sight.active_at() >= patience && !waits_for_ban(seen, row))
     return need(move_cause::failed, fmt::format("it does not become live on {}: {}", row.node, row.said.trouble), true);
   return std::nullopt;

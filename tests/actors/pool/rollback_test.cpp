@@ -33,6 +33,20 @@ SCENARIO("after a restore a pool's orders stay wanted, unless it covers them or 
     }
 }
 
+SCENARIO("after a rollback, a connection has time to wait for the longest query lag before it is moved") {
+  pool_rig rig;
+  rig.spec.count = 1;
+  rig.starts = false;
+  rig.join({"a1", "b1"});
+  rig.pass(3s);
+  const auto epoch = rig.row("q-1").epoch;
+  rig.write("q-1", orders::command::unwanted{77, std::string{orders::rollback_note}});
+  rig.pass(35s);
+  CHECK(rig.row("q-1").epoch == epoch);
+  rig.pass(5s);
+  CHECK(rig.row("q-1").epoch > epoch);
+}
+
 SCENARIO("a rollback that one connection reports holds for all, and nothing from before is covered") {
   pool_rig rig;
   rig.spec.rules.cover = conf::pool_cover::each_fill;
