@@ -41,6 +41,24 @@ bool is_over_limit(const keeper_context& at, const pool_spec& pool, const sessio
   return (refused || risk::check_prices(rules, request)) && !CAFNODE_MUTANT(split_unchecked);
 }
 
+/// As many parts as leave each the instrument's minimum value. Without a price to judge that by, the order stays whole.
+std::vector<order_part> valid_parts(const keeper_context& at, const pool_spec& pool, const session::place_order& order,
+                                    const venues::instrument_rules& listed, std::vector<responder> ranked) {
+  auto parts = parts_of(order.amount, listed, pool.rules.part_lots, ranked);
+  if (parts.empty() || listed.value_min.is_zero())
+    return parts;
+  std::optional price{order.price};
+  if (const auto& board = at.inputs.depot.risk; order.kind != venues::order_kind::limit)
+    price = board ? board->marks().ask({pool.exchange, order.instrument}, at.now()).mark : std::nullopt;
+  if (!price)
+    return {};
+  while (!parts.empty() && orders::wrong_value(listed, parts.back().amount, *price)) { // the last is the smallest
+    ranked.resize(parts.size() - 1);
+    parts = parts_of(order.amount, listed, pool.rules.part_lots, ranked);
+  }
+  return parts;
+}
+
 /// Whether orders of one pool share this name: some exchanges count their ids per instrument.
 bool is_shared_id(const pool_state& state, const std::vector<std::pair<std::string, std::string>>& holders,
                   const std::string& name) {
@@ -131,7 +149,7 @@ void order_router::place_anew(job& one, const pool_spec& pool, session::place_or
   const bool fits = rules != nullptr &&
                     (order.kind != venues::order_kind::limit || !orders::wrong_price(*rules, order.price)) &&
                     !is_over_limit(at_, pool, order, *rules);
-  auto parts = fits ? parts_of(order.amount, *rules, pool.rules.part_lots, ranked) : std::vector<order_part>{};
+  auto parts = fits ? valid_parts(at_, pool, order, *rules, ranked) : std::vector<order_part>{};
   if (!parts.empty() && !at_.why_not(command::split{{}, {}, {}, parts}).empty()) // lots that an older node cannot hold
     parts.clear();
   if (parts.empty()) {

@@ -94,9 +94,11 @@ void tell_wish(const value& order, story& all) {
   const bool is_limit = text_at(order, "/type") != "market";
   const std::string amount = text_at(order, "/asked/amount"), price = text_at(order, "/asked/price");
   const auto placed = count_at(order, "/placed_ms");
-  all.push_back({placed, act::sent, placed > 0,
-                 fmt::format("sent: {} at {}, as {}", amount, is_limit ? price : "the market",
-                             text_at(order, "/attempts/0/label"))});
+  const bool is_split = text_at(order, "/note").find("distributed, and one part is told here") != std::string::npos;
+  all.push_back(
+      {placed, act::sent, placed > 0,
+       fmt::format("{}: {} at {}, {}as {}", is_split ? "split" : "sent", amount, is_limit ? price : "the market",
+                   is_split ? "and one part sent " : "", text_at(order, "/attempts/0/label"))});
   const auto& edits = list_at(order, "/edits");
   if (const auto earlier = count_at(order, "/edit_count") - std::ssize(edits); earlier > 0 && !edits.empty())
     all.push_back({count_at(edits.front(), "/at_ms"), act::changed, false,
@@ -114,7 +116,9 @@ void tell_wish(const value& order, story& all) {
                    fmt::format("edited to {} at {}{}", text_at(each, "/amount"), text_at(each, "/price"),
                                at_ms > 0 ? "" : " while it was lost")});
   }
-  if (edits.empty() && is_limit && (amount != text_at(order, "/amount") || price != text_at(order, "/price")))
+  // The amount of a split order is that of the parts that were placed.
+  if (edits.empty() && is_limit &&
+      ((!is_split && amount != text_at(order, "/amount")) || price != text_at(order, "/price")))
     all.push_back({std::max(placed, count_at(order, "/attempts/0/created_ms")), act::changed, false,
                    "changed since then to " + terms_of(order)});
 }

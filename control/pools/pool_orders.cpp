@@ -61,6 +61,8 @@ std::optional<held_order> whole_of(const pool::pool_picture& picture, const std:
       old_amount = old_amount + std::max(claim->parts[at].amount, *filled);
       old_filled = old_filled + *filled;
       told.push_back(fmt::format("{} over long ago, {} filled", name, filled->to_string()));
+    } else {
+      told.push_back(fmt::format("{} not placed, {} missing", name, claim->parts[at].amount.to_string()));
     }
   }
   if (!found)

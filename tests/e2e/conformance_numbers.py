@@ -1,7 +1,7 @@
 """Conformance: a cheap coin, whose prices have over eight places and whose amounts go to hundreds of billions."""
 from decimal import Decimal
 
-from conformance_rig import scenario, trading
+from conformance_rig import prepared, scenario, trading
 from gateway_rig import eventually
 from real_processes import expect, wait_for
 
@@ -48,6 +48,21 @@ async def a_cheap_coin_trades_exactly(binaries, venue):
 @scenario(is_basic=True, needs=lambda venue: venue.cheap_coin)
 async def a_cheap_coin_trades_exactly_in_a_pool(binaries, venue):
     await buy_twice_and_restart(binaries, venue, is_cluster=True)
+
+
+@scenario(is_basic=True, needs=lambda venue: venue.cheap_coin and venue.cheap_lot)
+def each_part_of_a_split_order_has_the_minimum_value(binaries, venue):
+    name, price = venue.cheap_coin[0], Decimal("0.000004")
+    with prepared(binaries, venue, is_cluster=True) as (rig, market):
+        rig.exchange["connections"][0]["pool"]["strategy"] = "distribute"
+        rig.start_all()
+        listed = f"/instruments/{name}"
+        wait_for("the instrument is known", lambda: rig.request("GET", listed)[0] == 200)
+        least = Decimal(rig.get(listed)["value_min"]) / price
+        rig.place("two", price, instrument=name, amount=str(int(2 * least)))
+        market.wait_for_book((price, least), (price, least))
+        rig.place("one", price, instrument=name, amount=str(int(2 * least - 1)))
+        market.wait_for_book((price, least), (price, least), (price, 2 * least - 1))
 
 
 @scenario(needs=lambda venue: venue.too_fine)

@@ -85,6 +85,16 @@ SCENARIO("the story of an order is told by time, and what it waits for at the en
         "live again\n");
 }
 
+SCENARIO("a split order whose parts are not all placed is not told as changed") {
+  const auto text =
+      order_text(boost::json::parse(
+                     R"({"id":"big","type":"limit","amount":"5","price":"9","asked":{"amount":"10","price":"9"},)"
+                     R"("note":"distributed, and one part is told here: big::1 open","attempts":[{"label":"a.1"}]})"),
+                 {});
+  CHECK(text.find("split: 10 at 9, and one part sent as a.1") != std::string::npos);
+  CHECK(text.find("changed since then") == std::string::npos);
+}
+
 SCENARIO("what came of a request is shown with the words that came with it") {
   const value again = boost::json::parse(R"({"outcome":"done","text":"this order was placed before","id":"hedge-7",)"
                                          R"("connection":"a","order":{"label":"a.1","state":"open"}})");
