@@ -201,6 +201,9 @@ queries::request_id queries::balances() {
   if (id != 0)
     rest_.ask(symbol_call(balances_path, {}, 5), [this, id](const rest_outcome& outcome) {
       auto list = rows_of<venues::balance_report>(rest_, balances_path, outcome);
+      if (!list.failure && list.unreadable != 0) // a currency that is left out would look like zero
+        list.failure =
+            venues::request_failed{.request = id, .text = "a balance does not fit: it is 10^18 or more, or no number"};
       answer(id, list.failure, venues::balances_listed{id, std::move(list.rows)});
     });
   return id;

@@ -164,10 +164,14 @@ queries::request_id queries::positions() {
 queries::request_id queries::balances() {
   const auto id = begin("balances");
   if (id != 0)
-    read_list<venues::balance_report>(rest_, {"/v5/account/wallet-balance", {"accountType=UNIFIED"}},
-                                      [this, id](list_outcome<venues::balance_report> list) {
-                                        answer(id, list.failure, venues::balances_listed{id, std::move(list.rows)});
-                                      });
+    read_list<venues::balance_report>(
+        rest_, {"/v5/account/wallet-balance", {"accountType=UNIFIED"}},
+        [this, id](list_outcome<venues::balance_report> list) {
+          if (!list.failure && list.unreadable != 0) // a currency that is left out would look like zero
+            list.failure = venues::request_failed{.request = id,
+                                                  .text = "a balance does not fit: it is 10^18 or more, or no number"};
+          answer(id, list.failure, venues::balances_listed{id, std::move(list.rows)});
+        });
   return id;
 }
 

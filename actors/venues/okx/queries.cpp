@@ -193,13 +193,17 @@ queries::request_id queries::positions() {
 }
 
 queries::request_id queries::balances() {
-  return ask_rows<wallet_row>("balances", {"/api/v5/account/balance"},
-                              [](request_id id, std::vector<wallet_row>& rows, std::size_t) {
-                                venues::balances_listed found{id, {}};
-                                for (const auto& one : rows)
-                                  found.balances.insert(found.balances.end(), one.coins.begin(), one.coins.end());
-                                return found;
-                              });
+  return ask_rows<wallet_row>(
+      "balances", {"/api/v5/account/balance"},
+      [](request_id id, std::vector<wallet_row>& rows, std::size_t unreadable) -> venues::event {
+        if (unreadable != 0) // a currency that is left out would look like zero
+          return venues::request_failed{.request = id,
+                                        .text = "a balance does not fit: it is 10^18 or more, or no number"};
+        venues::balances_listed found{id, {}};
+        for (const auto& one : rows)
+          found.balances.insert(found.balances.end(), one.coins.begin(), one.coins.end());
+        return found;
+      });
 }
 
 queries::request_id queries::instruments() {

@@ -237,4 +237,12 @@ TEST_CASE("binance: an instrument that is too fine is refused by name, and the r
          rules.state == instrument_state::paused));
 }
 
+TEST_CASE("binance: a balance that does not fit fails the list") {
+  rig one;
+  one.go_live();
+  one.venue->list_balances(one.now, one);
+  one.answer(R"([{"asset":"USDT","balance":"1"},{"asset":"PEPE","balance":"1000000000000000000"}])");
+  CHECK(one.take<request_failed>().text.starts_with("a balance does not fit"));
+}
+
 } // namespace cafnode::test::binance_rig

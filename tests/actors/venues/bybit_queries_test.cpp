@@ -240,4 +240,12 @@ TEST_CASE("bybit: instruments need no login, and one that is too fine costs only
   CHECK(one.venue->read("/v5/x y", "{}", one.now, one) == 0);
 }
 
+TEST_CASE("bybit: a balance that does not fit fails the list") {
+  rig one;
+  one.go_live();
+  one.venue->list_balances(one.now, one);
+  one.answer(page(R"({"coin":[{"coin":"A","walletBalance":"1"},{"coin":"B","walletBalance":"1000000000000000000"}]})"));
+  CHECK(one.take<request_failed>().text.starts_with("a balance does not fit"));
+}
+
 } // namespace cafnode::test::bybit_rig

@@ -187,4 +187,10 @@ TEST_CASE_FIXTURE(live_rig, "okx: cancel all lists the orders and cancels them i
   }
 }
 
+TEST_CASE_FIXTURE(live_rig, "okx: a balance that does not fit fails the list") {
+  one.venue->list_balances(one.now, one);
+  one.answer(R"({"details":[{"ccy":"PEPE","cashBal":"1000000000000000000","eq":"1","availBal":"1"}]})");
+  CHECK(one.take<request_failed>().text.starts_with("a balance does not fit"));
+}
+
 } // namespace cafnode::test::okx_rig
