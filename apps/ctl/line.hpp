@@ -21,7 +21,7 @@ namespace cafnode::ctl {
 /// What the command line says, as it is read.
 struct line {
   options chosen;
-  std::string timeout = "5s", output = "table", watch;
+  std::string timeout = "5s", step_timeout = "1m", output = "table", watch;
   bool no_color = false, market = false;
   std::string path, name, amount, price, shell, fault, run, to, with;
   bool ask = false, renew = false, sure = false, fitness = false;

@@ -20,12 +20,18 @@ void add_drains(CLI::App& nodes, line& said) {
   drain->add_option("NAME", said.name, "The node")->required()->check(check_text);
   CLI::App* roll = add(
       nodes, "roll", "Restart all nodes in turn, without losing a pool's orders",
-      [](const line& with) { return roll_nodes(with.chosen, with.with, with.sure); }, said);
+      [](const line& with) {
+        return roll_nodes(with.chosen, with.with, with.sure, parse_span(with.step_timeout).value());
+      },
+      said);
   roll->add_option("--with", said.with, "The command that restarts a node: 'ssh {node} systemctl restart caf-node'")
       ->required()
       ->check([](const std::string& text) {
         return text.find("{node}") == std::string::npos ? "does not name {node}" : "";
       });
+  roll->add_option("--step-timeout", said.step_timeout, "How long a drain, the command or a node's return may take")
+      ->check(check_span)
+      ->capture_default_str();
   for (auto* each : {drain, roll})
     each->add_flag("--force", said.sure, by_force);
 }

@@ -16,6 +16,8 @@ namespace cafnode::ctl {
 /// Without a name, the key of each pool.
 [[nodiscard]] exit_code rotate_keys(const options& chosen, const std::string& name, bool by_force);
 /// Drains each node in turn, has the shell run `command` with its name for {node}, and waits until it is back.
-[[nodiscard]] exit_code roll_nodes(const options& chosen, const std::string& command, bool by_force);
+/// Each of these steps may take `step_max`.
+[[nodiscard]] exit_code roll_nodes(const options& chosen, const std::string& command, bool by_force,
+                                   std::chrono::milliseconds step_max);
 
 } // namespace cafnode::ctl

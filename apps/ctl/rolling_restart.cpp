@@ -3,54 +3,95 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/pool_commands.hpp"
 #include "apps/ctl/show.hpp"
+#include "runtime/base/standard_output.hpp"
 
 #include <fmt/format.h>
 
+#include <array>
 #include <csignal>
 #include <set>
+#include <spawn.h>
 #include <sys/wait.h>
 #include <thread>
+#include <unistd.h>
 
 namespace cafnode::ctl {
 
 namespace {
 
-constexpr std::chrono::minutes step_max{1};
+/// Gives why the command has not succeeded; empty: it has. It stays in the terminal's process group, so that it can
+/// ask for a password and gets Ctrl-C.
+std::string run_shell(std::string command, std::chrono::milliseconds time_max) {
+  std::string shell = "sh", flag = "-c";
+  const std::array<char*, 4> words{shell.data(), flag.data(), command.data(), nullptr};
+  pid_t child = 0;
+  if (::posix_spawn(&child, "/bin/sh", nullptr, nullptr, words.data(), environ) != 0)
+    return "`" + command + "` could not be started";
+  for (const auto end = std::chrono::steady_clock::now() + time_max; std::chrono::steady_clock::now() < end;
+       std::this_thread::sleep_for(std::chrono::milliseconds{10})) {
+    int status = 0;
+    if (const auto ended = ::waitpid(child, &status, WNOHANG); ended != 0)
+      return ended == child && status == 0 ? "" : "`" + command + "` failed";
+  }
+  ::kill(child, SIGKILL);
+  ::waitpid(child, nullptr, 0);
+  return fmt::format("`{}` has not ended in time, and what it started may still run; --step-timeout gives it longer",
+                     command);
+}
 
-/// Ctrl-C goes to the command alone while that runs, and is meant for both.
-bool run_shell(const std::string& command) {
-  const int status = std::system(command.c_str());
-  if (WIFSIGNALED(status) && WTERMSIG(status) == SIGINT)
-    end_interrupted(SIGINT);
-  return status == 0;
+/// A node's own connections place orders only while it is master. True where the node cannot be asked.
+bool may_have_own_connections(const options& chosen, const value& log) {
+  auto there = chosen.where;
+  if (text_at(log, "/master") != text_at(log, "/node"))
+    there.relay = text_at(log, "/master");
+  const auto all = client{there, chosen.timeout}.get("/api/v1/connections");
+  return !all || std::ranges::any_of(list_at(all.value(), "/connections"), [](const value& each) {
+    return !text_at(each, "/path").starts_with("cluster/") && !text_at(each, "/name").ends_with("-probe");
+  });
 }
 
 class roller {
 public:
-  roller(const options& chosen, bool by_force) : node_{chosen.where, chosen.timeout}, by_force_{by_force} {}
+  roller(const options& chosen, bool by_force, std::chrono::milliseconds step_max)
+      : node_{chosen.where, chosen.timeout}, by_force_{by_force}, is_quiet_{chosen.as_json}, step_max_{step_max} {}
 
   /// Each gives why it has not gone on; empty: it has.
   [[nodiscard]] std::string roll(const std::string& name, std::string command) {
     if (auto why = until([&] { return why_unwell({}); }); !why.empty())
       return why;
     const auto before = incarnation_of(name);
+    announce(name, "draining");
     if (const auto drained = node_.change("POST", "/api/v1/nodes/" + name + (by_force_ ? "/drain?force" : "/drain"));
         !drained)
       return drained.fault().message + (drained.fault().hint.empty() ? "" : "; " + drained.fault().hint);
     for (auto at = command.find("{node}"); at != std::string::npos; at = command.find("{node}"))
       command.replace(at, 6, name);
     auto why = until([&] { return why_unwell(name); });
-    if (why.empty() && !run_shell(command))
-      why = "`" + command + "` failed";
-    if (why.empty())
+    if (why.empty()) {
+      announce(name, "running `" + command + "`");
+      why = run_shell(command, step_max_);
+    }
+    if (why.empty()) {
+      announce(name, "waiting for its return");
       why = until([&] {
         const auto now = incarnation_of(name);
         return now.empty() || now == before ? name + " has not restarted" : why_unwell({});
       });
+    }
     restarted_.insert(name);
     return why.empty() || node_.change("POST", "/api/v1/nodes/" + name + "/undrain")
                ? why
                : why + "; it may still be marked as drained";
+  }
+
+  [[nodiscard]] std::string make_master(const std::string& name) const {
+    announce(name, "making it master again, for its own connections");
+    return until([&]() -> std::string {
+      if (const auto log = node_.get("/api/v1/master"); log && text_at(log.value(), "/master") == name)
+        return {};
+      const auto done = node_.change("POST", "/api/v1/master/transfer?to=" + name);
+      return done ? "" : done.fault().message;
+    });
   }
 
   /// What would stop it half way; each drain looks again for orders that it would cancel.
@@ -101,6 +142,11 @@ public:
   }
 
 private:
+  void announce(const std::string& name, const std::string& step) const {
+    if (!is_quiet_)
+      base::write_error(fmt::format("{}: {}\n", name, step));
+  }
+
   [[nodiscard]] std::string incarnation_of(const std::string& name) const {
     if (const auto all = node_.get("/api/v1/nodes"))
       for (const value& each : list_at(all.value(), "/nodes"))
@@ -121,7 +167,7 @@ private:
   }
 
   [[nodiscard]] std::string until(const std::function<std::string()>& why_not) const {
-    for (const auto end = std::chrono::steady_clock::now() + step_max;;
+    for (const auto end = std::chrono::steady_clock::now() + step_max_;;
          std::this_thread::sleep_for(std::chrono::milliseconds{100})) {
       auto why = why_not();
       if (auto worse = why_in_vain(); !worse.empty())
@@ -133,12 +179,15 @@ private:
 
   client node_;
   bool by_force_;
+  bool is_quiet_;
+  std::chrono::milliseconds step_max_;
   std::set<std::string> restarted_;
 };
 
 } // namespace
 
-exit_code roll_nodes(const options& chosen, const std::string& command, bool by_force) {
+exit_code roll_nodes(const options& chosen, const std::string& command, bool by_force,
+                     std::chrono::milliseconds step_max) {
   const auto stop = [&chosen](const std::string& text) {
     return fail(chosen, {exit_code::conflict, "stopped", text, "see `cafctl node ls` and `cafctl pool show`"});
   };
@@ -146,9 +195,13 @@ exit_code roll_nodes(const options& chosen, const std::string& command, bool by_
   if (!log)
     return fail(chosen, log.fault());
   const last_words at_interrupt{"cafctl: a node may still be marked as drained: cafctl node ls\n"};
-  roller nodes{chosen, by_force};
+  roller nodes{chosen, by_force, step_max};
   if (const auto why = nodes.why_not_begun(log.value()); !why.empty())
     return stop("nothing was restarted: " + why);
+  const auto master = text_at(log.value(), "/master");
+  const bool hands_back = may_have_own_connections(chosen, log.value());
+  const auto own_orders_wait =
+      fmt::format("the orders of {0}'s own connections wait until it is master: `cafctl master transfer {0}`", master);
   std::vector<std::string> names;
   for (const value& each : list_at(log.value(), "/seats")) // the master last: it hands over once
     names.insert(text_at(each, "/role") == "MASTER" ? names.end() : names.begin(), text_at(each, "/node"));
@@ -157,11 +210,14 @@ exit_code roll_nodes(const options& chosen, const std::string& command, bool by_
       return stop("a node has a name that is not for a shell");
     const auto begun = std::chrono::steady_clock::now();
     if (const auto why = nodes.roll(name, command); !why.empty())
-      return stop(fmt::format("stopped at {}: {}", name, why));
+      return stop(
+          fmt::format("stopped at {}: {}{}", name, why, hands_back && name == master ? "; " + own_orders_wait : ""));
     const auto ms = (std::chrono::steady_clock::now() - begun) / std::chrono::milliseconds{1};
     put(chosen.as_json ? json_line({{"node", name}, {"took_ms", ms}})
                        : fmt::format("{} is drained, restarted and back after {} ms\n", name, ms));
   }
+  if (const auto why = hands_back ? nodes.make_master(master) : ""; !why.empty())
+    return stop(fmt::format("all nodes are restarted, but {} ({})", own_orders_wait, why));
   return exit_code::ok;
 }
 

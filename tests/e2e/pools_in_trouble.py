@@ -83,7 +83,7 @@ def roll_in_vain(one, change):
     one.place(TOKYO, "a")
     roll = subprocess.Popen([one.plan.binaries / "cafctl", "--addr", one.plan.folder / f"{TOKYO}.sock", "node", "roll",
                              "--with", "echo {node}"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-    first = roll.stdout.readline().strip()
+    first = next(line.strip() for line in roll.stdout if line.strip() in ALL)
     end(one, first, signal.SIGTERM)
     one.start(first, "wrong.yaml")
     said = roll.stdout.read()
