@@ -145,6 +145,27 @@ std::string losses_text(const value& pool, const look& how) {
                    tinted("At worst: no credits are left, and a request was on its way.", tint::dim, how) + "\n";
 }
 
+std::string names_at(const value& of, std::string_view pointer) {
+  std::string out;
+  for (const value& each : list_at(of, pointer))
+    out += (out.empty() ? "" : ", ") + text_at(each, "");
+  return out;
+}
+
+std::string log_format_text(const value& pool, const look& how) {
+  const auto level = text_at(pool, "/format/level"), newest = text_at(pool, "/format/newest");
+  if (level == "-") // an older node does not say
+    return {};
+  auto out = "format    " + level + (level == newest ? ", the newest of this release" : " of " + newest);
+  if (const auto older = names_at(pool, "/format/held_back_by"); !older.empty())
+    out += "; the switch waits for " + older;
+  if (const auto stalled = names_at(pool, "/format/not_reading"); !stalled.empty())
+    out += "\n" + tinted("up, but not reading the pools' log: " + stalled +
+                             "; if `cafctl node show` has an older version, stop or upgrade that node",
+                         tint::bad, how);
+  return out + "\n";
+}
+
 } // namespace
 
 std::string pools_text(const value& pools, const look& how) {
@@ -189,6 +210,7 @@ std::string pool_text(const value& pool, const look& how) {
                   at("/after_loss"), at("/cover"), at("/cover") == "none" ? "" : " (" + at("/cover_owed") + " held)");
   if (at("/predict") != "-") // an older node has no forecasts
     out += "predict   " + at("/predict") + ", on this node\n";
+  out += log_format_text(pool, how);
   if (count_at(pool, "/spares_max") != 0)
     out += fmt::format("spares    {} live on this node, of {} at most; `conn ls` has all, `event tail` failed logins\n",
                        at("/spares_live"), at("/spares_max"));

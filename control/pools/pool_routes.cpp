@@ -135,6 +135,24 @@ void write_own_settings(json_writer& out, const node_views& views, const pool::p
             }));
 }
 
+/// An older node that starts after the switch cannot report its level any more: it is heard, but has no lease.
+void write_format(json_writer& out, const pool::pool_tables& tables, const consensus::log_status& log) {
+  out.key("format").open_object().field("level", tables.level()).field("newest", orders::newest_level);
+  out.key("held_back_by").open_array();
+  for (const auto& [name, node] : tables.nodes)
+    if (node.said.level < orders::newest_level)
+      out.value(name);
+  for (const auto& each : log.seats)
+    if (tables.level() < orders::newest_level && !tables.nodes.contains(each.sits.node))
+      out.value(each.sits.node);
+  out.close_array().key("not_reading").open_array();
+  for (const auto& each : log.seats)
+    if (const auto* node = pool::row_of(tables.nodes, each.sits.node);
+        each.is_heard && (node != nullptr ? node->has_lapsed && !node->is.offers.empty() : tables.agreed_level != 0))
+      out.value(each.sits.node);
+  out.close_array().close_object();
+}
+
 void write_pool(json_writer& out, const node_views& views, const pool_picture& picture, const pool::pool_row& row) {
   const auto& pool = row.spec;
   const auto& rules = pool.rules;
@@ -166,6 +184,7 @@ void write_pool(json_writer& out, const node_views& views, const pool_picture& p
   for (const auto& each : warnings_of(picture, pool, losses))
     out.value(each);
   out.close_array();
+  write_format(out, picture.tables(), log);
   write_members(out, picture, pool);
   out.field("orders_outlive_node", picture.terms_of(pool.name).adopts);
   out.field("cancel_after_ms", picture.terms_of(pool.name).cancel_after.count());

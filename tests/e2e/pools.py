@@ -64,6 +64,7 @@ def healthy(binaries, *changes):
 def any_node_answers(binaries, _):
     with healthy(binaries) as one:
         says(one, TOKYO, "pool show quotes", "4 healthy", "region ", "LIVE AGAIN", "predict   advise")
+        says(one, TOKYO, "pool show quotes", "format    7, the newest of this release\n")
         says(one, TOKYO, "pool explain", "FITNESS", FRANKFURT)
         says(one, TOKYO, f"node show {SINGAPORE} --fitness", "cpu_usage", "memory_usage", "network_latency")
         expect("first responder" in one.place(TOKYO, "a")["why_there"], "it is said why")
@@ -116,6 +117,28 @@ def moves_keep_the_queue(binaries, _):
         expect(roll.wait() == 0 and len(one.book()) == 7 and set(before) < set(one.book()), "no order was lost")
         says(one, SINGAPORE, "order cancel big", "cancelled")
         wait_for("all parts are gone", lambda: len(one.book()) == 3)
+
+
+def a_roll_gives_own_orders_back(binaries, other):
+    entry = f"""  - name: other
+    venue: deribit
+    url: {{host: 127.0.0.1, port: {other.port}, tls: false}}
+    auth: {{client_id: sim-key, client_secret: {{from: env, name: CAF_DERIBIT_CLIENT_SECRET}}}}
+    connections: [{{name: own}}]
+"""
+    with healthy(binaries, ("exchanges:\n", "exchanges:\n" + entry)) as one:
+        master = one.json(TOKYO, "master show")["master"]
+        one.place(master, "mine", "own")
+        code, said = one.ask(TOKYO, "node", "roll", "--with", "exec sleep 60 # {node}", "--step-timeout", "8s")
+        expect(code == 6 and ": running `exec sleep" in said and "has not ended in time" in said, f"it hangs: {said}")
+        wait_for("the drain has ended", lambda: "being drained" not in one.ask(TOKYO, "pool", "explain")[1])
+        roll = subprocess.Popen([binaries / "cafctl", "--addr", one.plan.folder / f"{TOKYO}.sock", "node", "roll",
+                                 "--with", "echo {node}"], stdout=subprocess.PIPE, text=True)
+        for name in (line.strip() for line in roll.stdout if line.strip() in ALL):
+            end(one, name, signal.SIGTERM)
+            one.start(name)
+        expect(roll.wait() == 0, "the roll ends well")
+        wait_for("the own order rests again", lambda: len(other.ask("/orders")) == 1)
 
 
 def alerts_and_bad_input(binaries, _):
@@ -176,4 +199,5 @@ def cover_is_for_losses(binaries, _):
 
 
 if __name__ == "__main__":
-    check("pools", [any_node_answers, moves_keep_the_queue, alerts_and_bad_input, cover_is_for_losses])
+    check("pools", [any_node_answers, moves_keep_the_queue, a_roll_gives_own_orders_back, alerts_and_bad_input,
+                    cover_is_for_losses])
