@@ -9,6 +9,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include <algorithm>
 #include <cstdio>
 #include <exception>
 #include <functional>
@@ -52,6 +53,18 @@ int print_tables() {
   return 0;
 }
 
+/// The parser by itself would read 010 as octal.
+void read_numbers_as_decimal(CLI::App& app) {
+  for (auto* command : app.get_subcommands({}))
+    for (auto* option : command->get_options())
+      if (const auto type = option->get_type_name(); type.starts_with("UINT") || type.starts_with("INT"))
+        option->transform([](std::string text) {
+          if (!text.empty() && text.find_first_not_of("0123456789") == std::string::npos)
+            text.erase(0, std::min(text.find_first_not_of('0'), text.size() - 1));
+          return text;
+        });
+}
+
 /// What waits to be written may find no place, and then the command has said nothing.
 int end(int how) {
   if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)
@@ -78,12 +91,17 @@ int main(int argc, char** argv) {
   });
   const auto run_script_command = add_script_commands(app);
   try {
+    read_numbers_as_decimal(app);
     app.parse(argc, argv);
     if (const int ended = run_script_command(); ended >= 0)
       return ended;
     return end(chosen());
   } catch (const CLI::ParseError& problem) {
-    return app.exit(problem) == 0 ? 0 : 2;
+    if (problem.get_exit_code() == 0 || !app.get_subcommands().empty() || app.remaining().empty())
+      return app.exit(problem) == 0 ? 0 : 2;
+    std::fprintf(stderr, "caf-chaos: there is no command '%s': `caf-chaos --help` names all\n",
+                 app.remaining().front().c_str());
+    return 2;
   } catch (const std::exception& problem) {
     if (std::ferror(stdout) != 0)
       return end(1); // fmt throws when there is no place any more

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <set>
+#include <sstream>
 #include <utility>
 #include <vector>
 
@@ -28,6 +29,23 @@ const mutant* find_mutant(const simulation_info& info, std::string_view name) {
   return nullptr;
 }
 
+std::string excused_text(std::uint64_t findings) {
+  return fmt::format("{} {} excused", findings, findings == 1 ? "finding was" : "findings were");
+}
+
+/// The tally's lines, each with a seed to replay.
+std::string excuse_lines(const sweep_report& report) {
+  std::istringstream lines{report.totals.excuses.to_text()};
+  std::string text;
+  for (std::string line; std::getline(lines, line); text += line + '\n')
+    for (const auto& [which, seed] : report.first_excused)
+      if (line.starts_with("excused: " + which.first + " ") &&
+          (which.second.empty() ? line.ends_with(" runs")
+                                : line.find(" on " + which.second + ",") != std::string::npos))
+        line += fmt::format(", first in seed {}", seed);
+  return text;
+}
+
 int replay(simulation& subject, trial wanted, std::size_t shrink_tries, const console& to) {
   wanted.made_for = purpose::replay;
   auto result = subject.run(wanted); // in this process, where a debugger sees it
@@ -37,6 +55,13 @@ int replay(simulation& subject, trial wanted, std::size_t shrink_tries, const co
       result = subject.run(wanted);
   }
   to.out(result.story);
+  if (!wanted.omitted.empty())
+    to.out("this run was shrunk to what still breaks the rule; `--shrink 0` gives the original\n");
+  std::uint64_t excused = 0;
+  for (const auto& [name, times] : result.excused)
+    excused += times;
+  if (excused != 0 || !result.venue.empty())
+    to.out(excused_text(excused) + "\n");
   return result.violations.empty() ? 0 : 1;
 }
 
@@ -65,7 +90,7 @@ int sweep_and_report(simulation& subject, const trial& first, const search_optio
       explain(subject, first, failed, options.shrink_tries, to);
   }
   to.out(subject.summary(report.totals));
-  to.out(report.totals.excuses.to_text());
+  to.out(excuse_lines(report));
   auto problems = subject.problems(report.totals);
   for (auto& each : report.totals.excuses.problems())
     problems.push_back(std::move(each));
@@ -74,11 +99,15 @@ int sweep_and_report(simulation& subject, const trial& first, const search_optio
   for (const auto rule : {crashed, endless, not_the_same})
     if (const auto found = report.failures_by_rule.find(rule); found != report.failures_by_rule.end())
       to.out(fmt::format("RED: {} lives: {}\n", found->second, rule));
+  const auto excused = report.excused == 0 ? "" : "; " + excused_text(report.excused);
   if (report.failed_runs > 0)
-    to.out(fmt::format("{} broke a rule; the command after `again:` tells the story of one\n", report.failed_runs));
+    to.out(fmt::format("{} broke a rule; the command after `again:` tells the story of one{}\n", report.failed_runs,
+                       excused));
+  else if (!problems.empty() && report.excused != 0)
+    to.out(excused_text(report.excused) + "\n");
   if (report.failed_runs > 0 || !problems.empty())
     return 1;
-  to.out("no rule was broken\n");
+  to.out(report.excused == 0 ? "no rule was broken\n" : "no rule was broken without an excuse" + excused + "\n");
   return 0;
 }
 

@@ -75,6 +75,11 @@ private:
     for (const auto& [name, count] : result.counters)
       report_.totals.counters[name] += count;
     report_.totals.excuses.add(result.venue, result.excused);
+    for (const auto& [name, times] : result.excused) {
+      report_.excused += times;
+      auto& first = report_.first_excused.try_emplace({name, result.venue}, seed).first->second;
+      first = std::min(first, seed);
+    }
     subject_.collect(result);
     if (has_failed || seed % repeat_every_ == 0)
       repeats_.emplace_back(seed, std::move(result));

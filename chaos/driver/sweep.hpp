@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace cafnode::chaos::driver {
@@ -29,6 +30,8 @@ struct sweep_report {
   std::uint64_t failed_runs = 0;
   std::map<std::string, std::uint64_t, std::less<>> failures_by_rule;
   std::vector<failure> failures; // by seed: the first `failures_max`, and beyond those the first of each rule
+  std::uint64_t excused = 0;     // findings
+  std::map<std::pair<std::string, std::string>, std::uint64_t> first_excused; // the lowest seed, by excuse and venue
 
   static constexpr std::size_t failures_max = 100;
 };

@@ -12,18 +12,21 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::array excuse_rows{
-    excuse_row{excuse::second_order_in_lag, "second_order_in_lag", excuse_kind::known_fault,
-               "two_at_once overfilled cancel_overruled I1_doubled I2_too_much I3_restored_unwanted",
-               "The node takes an order for absent once `orders.query_lag` has passed. Where labels are freed, a "
-               "longer lag makes it place the order again. It raises an alarm, and one order at most is left."},
+    excuse_row{
+        excuse::second_order_in_lag, "second_order_in_lag", excuse_kind::known_fault,
+        "two_at_once overfilled cancel_overruled I1_doubled I2_too_much I3_restored_unwanted",
+        "The node takes an order for absent once its deadline and `orders.query_lag` have passed. The order can "
+        "stay hidden for longer: queries lag, or the engine holds the order and takes it past its deadline. "
+        "Where labels are freed, the node then places it again. It raises an alarm, and one order at most is left."},
     excuse_row{excuse::second_order_unnoticed, "second_order_unnoticed", excuse_kind::known_fault,
                "two_at_once overfilled cancel_overruled",
                "As `second_order_in_lag`, but the first order ends before the node hears of it, so there is no alarm."},
     excuse_row{
         excuse::wrong_proof_in_lag, "wrong_proof_in_lag", excuse_kind::known_fault,
         "dead_but_lives done_but_not ended_wrong filled_wrong fill_untold I3_lives_after_cancel I12_refused_and_placed",
-        "After a lag beyond `orders.query_lag`, the node reports an order as never placed or as gone, although it "
-        "rests or has traded."},
+        "Queries lag, or the engine holds an order, for longer than `orders.query_lag`. The node then reports the "
+        "order "
+        "as never placed or as gone, although it rests or has traded."},
     excuse_row{excuse::position_alarm_in_lag, "position_alarm_in_lag", excuse_kind::known_fault, "position_alarm",
                "After a lag beyond `orders.query_lag`, the node compares a position with a list of trades that is too "
                "old, and raises a false alarm."},

@@ -89,7 +89,7 @@ std::string excuse_tally::to_text() const {
       text += fmt::format("excused: {:<28} {:>6} times in {:>5} of {} runs", name, sum.times, sum.runs, of_venue.runs);
       if (!venue.empty())
         text += fmt::format(" on {}, {} runs allowed", venue,
-                            excused_runs_max(recorded_permille(name, venue), of_venue.runs));
+                            std::min(of_venue.runs, excused_runs_max(recorded_permille(name, venue), of_venue.runs)));
       text += '\n';
     }
   const bool has_venue = std::ranges::any_of(venues_, [](const auto& each) { return !each.first.empty(); });

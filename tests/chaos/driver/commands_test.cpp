@@ -28,10 +28,23 @@ TEST_CASE_FIXTURE(toy_command, "a clean sweep prints its sums and ends with 0") 
 TEST_CASE_FIXTURE(toy_command, "a sweep prints its excuses, and fails when one is more common than recorded") {
   toy.excused = {3, 4};
   CHECK(search(toy, options, to) == 0);
-  CHECK(printed("4 times in     2 of 20 runs on deribit, 2 runs allowed\nno rule was broken\n"));
+  CHECK(printed("4 times in     2 of 20 runs on deribit, 2 runs allowed, first in seed 3\n"));
+  CHECK(out.ends_with("no rule was broken without an excuse; 4 findings were excused\n"));
   toy.excused.insert(5);
   CHECK(search(toy, options, to) == 1);
   CHECK(printed("RED: the excuse toy_excuse has grown: 3 of 20 runs on deribit took it"));
+  CHECK(out.ends_with("\n6 findings were excused\n"));
+}
+
+TEST_CASE_FIXTURE(toy_command, "a short sweep allows no more runs than it has, and a replay counts its excuses") {
+  toy.excused = {1};
+  options.seeds = 1;
+  CHECK(search(toy, options, to) == 0);
+  CHECK(printed("1 of 1 runs on deribit, 1 runs allowed"));
+  out.clear();
+  options.replay = 1;
+  CHECK(search(toy, options, to) == 0);
+  CHECK(out.ends_with("\n2 findings were excused\n"));
 }
 
 TEST_CASE_FIXTURE(toy_command, "a sweep that proves too little fails") {
@@ -56,7 +69,7 @@ TEST_CASE_FIXTURE(toy_command, "a replay prints the smallest run that fails, unl
   toy.clashing = {9};
   options.replay = 9;
   CHECK(search(toy, options, to) == 1);
-  CHECK(out == "steps 4 17\n");
+  CHECK(out == "steps 4 17\nthis run was shrunk to what still breaks the rule; `--shrink 0` gives the original\n");
   options.shrink_tries = 0;
   CHECK(search(toy, options, to) == 1);
   CHECK(printed("steps 0 1 2 3 4 5"));
