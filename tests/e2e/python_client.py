@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """The parts of the Python client that need no node: addresses, numbers, and the bounds of its inbox."""
+import asyncio
 import pathlib
 import sys
 import unittest
@@ -38,6 +39,17 @@ class Inputs(unittest.TestCase):
         self.assertEqual([client.digits_of(each) for each in (0.1, Decimal("1E+3"), "1e-8", 10, Decimal("2.50"))],
                          ["0.1", "1000", "0.00000001", "10", "2.5"])
         self.assertRaises(ValueError, client.digits_of, "ten")
+
+    def test_a_huge_exponent_is_not_written_out(self):
+        for each in ("1e100000", "-1e-100000", "1e9999999"):
+            self.assertRaisesRegex(ValueError, "does not fit", client.digits_of, Decimal(each))
+
+    def test_a_request_over_the_limit_is_not_sent(self):
+        async def call():
+            await connection.Connection(socket, print).call("order.place", {"label": "x" * 70_000})
+        socket = mock.MagicMock(send=mock.AsyncMock())
+        self.assertRaisesRegex(ValueError, "a node takes 65536", asyncio.run, call())
+        socket.send.assert_not_called()
 
     def test_prices_are_rounded_away_from_the_market(self):
         option = cafnode.Instrument("X", "option", "BTC", "open", False, Decimal("0.0001"),

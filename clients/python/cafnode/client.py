@@ -15,14 +15,20 @@ from .records import Balance, Event, Fill, Instrument, Number, Order, Side, read
 from .session import Session
 
 Channel = Literal["ticker", "book", "trades"]
+EXPONENT_MAX = 100  # beyond it a number is not written out; up to it the node judges
 RENEWALS_PER_LEASE = 5
 IDLE_RENEWAL_SECONDS = 1.0  # without a lease, a renewal still finds out that the node is cut off
 
 
 def digits_of(number: Number | None) -> str | None:
+    if number is None:
+        return None
     try:
+        value = Decimal(str(number))
+        if value and abs(value.adjusted()) > EXPONENT_MAX:
+            raise ValueError(f"{value:.3e} does not fit: a number has at most 18 places, and is below 10^18")
         # The default context would round at 28 digits, and a node takes 36.
-        return None if number is None else format(Decimal(str(number)).normalize(Context(prec=MAX_PREC)), "f")
+        return format(value.normalize(Context(prec=MAX_PREC)), "f")
     except InvalidOperation:
         raise ValueError(f"{number!r} is not a number") from None
 

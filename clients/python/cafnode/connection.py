@@ -16,6 +16,7 @@ PING_SECONDS = 0.5
 PONG_SECONDS = 1.0  # a frozen node is left well within the usual lease of 5 s
 CLOSE_SECONDS = 0.1
 MESSAGE_BYTES_MAX = 64 << 20  # a list of instruments has megabytes
+REQUEST_BYTES_MAX = 64 << 10  # a node closes the socket on a longer one
 USUAL_PORT = 7610
 
 Fields = dict[str, Any]
@@ -65,6 +66,8 @@ class Connection:
         """The result. `first` gets it before any notification that follows it is handled."""
         number, response = next(self._ids), asyncio.get_running_loop().create_future()
         text = json.dumps({"jsonrpc": "2.0", "id": number, "method": method, "params": params})
+        if len(text) > REQUEST_BYTES_MAX:
+            raise ValueError(f"the request {method} has {len(text)} bytes, and a node takes {REQUEST_BYTES_MAX}")
         if not self.is_open:
             raise Disconnected(self.close_reason)
         self._waiting[number] = response, first
