@@ -48,10 +48,13 @@ std::string instrument_rules_text(const value& each, const look& how) {
   const auto line = [&out](std::string_view title, const std::string& text) {
     out += fmt::format("{:<10}{}\n", title, text);
   };
-  line("prices", "multiples of " + ticks_text(each));
-  line("amounts", fmt::format("{}{} at least, in steps of {}; a contract is {}", text_at(each, "/amount_min"),
-                              text_at(each, "/unit_size") == "-" ? "" : " contracts", text_at(each, "/amount_step"),
-                              contract_text(each)));
+  // A rule that is not given, or does not fit, is 0.
+  line("prices", text_at(each, "/tick") == "0" ? "no tick is known" : "multiples of " + ticks_text(each));
+  line("amounts", text_at(each, "/amount_min") == "0" && text_at(each, "/amount_step") == "0"
+                      ? "no step is known"
+                      : fmt::format("{}{} at least, in steps of {}; a contract is {}", text_at(each, "/amount_min"),
+                                    text_at(each, "/unit_size") == "-" ? "" : " contracts",
+                                    text_at(each, "/amount_step"), contract_text(each)));
   if (const std::string why = text_at(each, "/unusable"); why != "-")
     line("unusable", why);
   if (const std::string least = text_at(each, "/value_min"); least != "-")

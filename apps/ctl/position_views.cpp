@@ -12,7 +12,7 @@ namespace {
 /// Since when both agree, as far as anybody knows.
 cell agreement_of(const value& each) {
   if (text_at(each, "/compared_ms") == "-")
-    return {"not compared yet", tint::dim};
+    return {"not compared", tint::dim};
   if (text_at(each, "/agree") != "yes")
     return {"they differ", tint::warn};
   return {moment_text(count_at(each, "/agree_since_ms"))};
@@ -36,9 +36,13 @@ std::string positions_text(const value& positions, const look& how) {
               agreement_of(each)});
   const auto& all = list_at(positions, "/positions");
   const auto was_compared = [](const value& each) { return text_at(each, "/compared_ms") != "-"; };
-  if (all.empty() || std::ranges::any_of(all, was_compared))
-    return rows.text(how);
-  return rows.text(how) + "a node compares only the accounts that it has a connection to: ask another with --node\n";
+  auto out = rows.text(how);
+  if (std::ranges::all_of(all, was_compared))
+    return out;
+  out += "spot is never compared: look at the account's balances\n";
+  if (std::ranges::none_of(all, was_compared))
+    out += "a node compares only the accounts that it has a connection to: ask another with --node\n";
+  return out;
 }
 
 } // namespace cafnode::ctl

@@ -147,10 +147,12 @@ void get_instrument(api_call& call) {
   const auto exchange = read_text(call.request, "exchange", text_kind::connection);
   if (!exchange)
     return call.fail(exchange.fault());
-  std::vector<std::string> near;
+  std::vector<std::string> near, unread;
   json_writer out;
   bool is_listed = false;
   for (const auto& [name, table] : tables_of(call.views, exchange.value())) {
+    if (!table || !table->complete())
+      unread.push_back(name);
     if (!table)
       continue;
     const auto* exact = table->find(call.name);
@@ -170,7 +172,10 @@ void get_instrument(api_call& call) {
     return call.answer(std::move(out).take());
   }
   call.fail(
-      {404, "not_found", fmt::format("no exchange lists an instrument '{}'", shown(call.name)),
+      {404, "not_found",
+       unread.empty() ? fmt::format("no exchange lists an instrument '{}'", shown(call.name))
+                      : fmt::format("the instrument '{}' is not known yet: this node has not read the whole list of {}",
+                                    shown(call.name), fmt::join(unread, ", ")),
        near.empty() ? "cafctl instrument ls shows the names" : fmt::format("near it: {}", fmt::join(near, ", "))});
 }
 

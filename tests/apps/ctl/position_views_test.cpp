@@ -17,7 +17,8 @@ SCENARIO("a position shows since when both agree, that they differ, or that nobo
   CHECK(text == "INSTRUMENT  ACCOUNT       OURS  BESIDE  EXCHANGE  AGREE SINCE\n"
                 "A           deribit/main    24     100       124  2026-12-21 06:00:49.361\n"
                 "B           deribit/main     1       0         2  they differ\n"
-                "C           deribit/main     1       -         -  not compared yet\n");
+                "C           deribit/main     1       -         -  not compared\n"
+                "spot is never compared: look at the account's balances\n");
 }
 
 SCENARIO("a node that has compared no position points to the others") {

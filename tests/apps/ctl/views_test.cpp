@@ -103,6 +103,11 @@ SCENARIO("an instrument is shown for each exchange that lists it, with its least
   CHECK(text.find("value     1 at least") != std::string::npos);
 }
 
+SCENARIO("an instrument whose tick does not fit is not said to have multiples of 0") {
+  const auto text = instrument_text(boost::json::parse(R"({"name":"TINY","tick":"0","unusable":"too fine"})"), {});
+  CHECK(text.find("prices    no tick is known\n") != std::string::npos);
+}
+
 SCENARIO("one connection is shown in full") {
   const std::string text = connection_text(connections.at("connections").at(0), {});
   CHECK(text.starts_with("alpha  deribit  live for 1m 2s\n"));

@@ -90,5 +90,6 @@ SCENARIO("one instrument is shown, or the names near it") {
   CHECK(mistyped->response.status == 404);
   CHECK(mistyped->at("/error/hint") == "near it: ETH-PERPETUAL, BTC-PERPETUAL");
   CHECK(rig.ask("GET", "/api/v1/instruments/ETH-PERPETUAL?exchange=new")->response.status == 404);
+  CHECK(rig.ask("GET", "/api/v1/instruments/X?exchange=new")->at("/error/message").ends_with("whole list of new"));
   CHECK(rig.ask("GET", "/api/v1/instruments?exchange=nobody")->response.status == 404);
 }
