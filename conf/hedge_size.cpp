@@ -10,7 +10,8 @@
 namespace cafnode::conf {
 
 base::result<base::numeric, std::string> parse_positive_decimal(std::string_view text) {
-  const auto number = base::numeric::parse((text.starts_with('.') ? "0" : "") + std::string{text});
+  const auto plain = base::normalize_number(text);
+  const auto number = base::numeric::parse(plain ? plain.value() : std::string{text});
   if (number && number.value() > base::numeric{})
     return number.value();
   const auto* why = number                                                ? "is not above zero"

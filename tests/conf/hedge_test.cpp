@@ -31,6 +31,7 @@ SCENARIO("a size is read as people write it, and printed in one way") {
   for (const auto& [text, printed] : {std::pair{"amount", "amount"},
                                       {"Amount/Price", "amount / price"},
                                       {" .5*amount ", "amount * 0.5"},
+                                      {"amount / 10_000_000", "amount / 10000000"},
                                       {"price * amount / 1e2", "amount * price / 100"},
                                       {"amount / 0.01 / price * 3", "amount * 3 / price / 0.01"}})
     CHECK(write_hedge_size(parse_hedge_size(text).value()) == printed);
