@@ -34,6 +34,12 @@ bool is_scan(const errand& which) noexcept {
   return which.intent == 0 && which.what.ask.kind == question_kind::closed_orders;
 }
 
+/// Whether a whole list of an instrument's trades has all that `what` would ask for.
+bool is_answered_by(const std::optional<step>& what, const question& trades) noexcept {
+  return what && what->act == step::act::ask && what->ask.kind == question_kind::fills_since &&
+         what->ask.instrument == trades.instrument && what->ask.since_ms >= trades.since_ms;
+}
+
 bool is_alike(const step& one, const step& other) noexcept {
   // Each try to place an order again has a label of its own.
   return one.act == other.act && one.ask.kind == other.ask.kind && one.ask.is_old == other.ask.is_old &&
@@ -336,6 +342,15 @@ void caretaker::answered(const errand& which, const answer_worth& worth, const l
     go_on(which, book, now);
     return on_closed_orders(which, worth, book, now);
   }
+  if (asked.kind == question_kind::fills_since && worth.is_whole) // one list for all who wait for a part of it
+    for (const auto& [number, one] : book.live()) {
+      const auto of = courses_.find(number);
+      if (of == courses_.end() || of->second.is_under_way || !is_in_doubt(one) ||
+          !is_answered_by(next_step(one, of->second.known, limits_.proof), asked))
+        continue;
+      add_evidence(of->second.known, asked, worth, at_ms);
+      plan(one, now);
+    }
   if (!is_list(which))
     return go_on(which, book, now);
   is_listing_ = false;
