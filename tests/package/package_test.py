@@ -106,7 +106,7 @@ def check_refusals(args, moved, folder):
     cases = [
         ("NONE", "find_package(cafnode 0.1 REQUIRED COMPONENTS supervision cluster)",
          r"no component 'cluster' in .*; it has: supervision"),
-        ("NONE", "find_package(cafnode 0.3 REQUIRED COMPONENTS supervision)", r"version: 0\.2\."),
+        ("NONE", "find_package(cafnode 0.99 REQUIRED COMPONENTS supervision)", r"version: 0\.3\."),
         ("CXX", "set(CMAKE_DISABLE_FIND_PACKAGE_fmt ON)\nfind_package(cafnode 0.1 REQUIRED)",
          r"was built with fmt .*libfmt-dev"),
         ("CXX", "set(CAF_INCLUDE_DIR nowhere)\nfind_package(cafnode 0.1 REQUIRED)",
