@@ -55,6 +55,14 @@ bool was_crossed(const case_file& all, const logged_order& order) {
          });
 }
 
+/// Whether a halt of everything cancelled orders while this order lived. Its cancel is then the halt's.
+bool was_halted(const case_file& all, const logged_order& order) {
+  return std::ranges::any_of(all.told().events, [&order](const told_event& each) {
+    return each.what.kind == "halted" && each.what.subject == "all" && field_of(each.what, "orders_cancelled") != "0" &&
+           order.lived_at(each.at_us);
+  });
+}
+
 /// What earlier orders of its intent have filled. An edit's amount includes that.
 base::numeric filled_before(const case_file& all, const logged_order& order) {
   base::numeric sum;
@@ -146,7 +154,8 @@ void find_false_refusals(const case_file& all, findings& out) {
     const auto& last = file->logged.front()->steps.back();
     const bool is_cut_to_fills = answer.act == user_act::edit && file->logged.front()->end == "filled" &&
                                  last.what == order_step::edited && last.at_us >= answer.asked_us;
-    if (happened && !was_crossed(all, *file->logged.front()))
+    const bool is_of_halt = answer.act == user_act::cancel && was_halted(all, *file->logged.front());
+    if (happened && !is_of_halt && !was_crossed(all, *file->logged.front()))
       out.push_back({answer.label, answer.at_us,
                      fmt::format("the {} was refused ({}), and it happened", name_of(answer.act), answer.text),
                      excuse_if(is_cut_to_fills, excuse::edit_ends_order)});
