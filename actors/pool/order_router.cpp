@@ -335,7 +335,16 @@ void order_router::give_up(job& one) {
   const auto why = one.hindrance.empty() ? "the request was too old when it was read" : one.hindrance;
   const std::string_view without_master =
       at_.has_lease() ? "" : ". No master has confirmed this node lately: `cafctl status` says why";
-  if (one.out_under || one.heard || one.is_doubtful || one.command > at_.out.committed() ||
+  // An owner may have barred the ID or begun to cancel before it turned the request away.
+  const auto has_taken_effect = [&] {
+    if (!std::holds_alternative<session::cancel_order>(one.wanted.wish) ||
+        !at_.tables().connections.contains(one.connection))
+      return false;
+    const auto* claim = claim_on(one.pool, name);
+    const auto known = at_.picture.state.ledger(one.connection)->find(name);
+    return known ? !known->is_wanted : claim != nullptr && claim->connection.empty() && claim->parts.empty();
+  };
+  if (one.out_under || one.heard || one.is_doubtful || one.command > at_.out.committed() || has_taken_effect() ||
       (is_place && at_.tables().claim_of(one.pool, name) != nullptr))
     finish(one, answer_of(request_end::unknown, fmt::format("{}: it is not known what has become of {}{}",
                                                             why.substr(0, why.find(": nothing was sent")),
