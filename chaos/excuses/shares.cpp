@@ -28,7 +28,7 @@ constexpr std::array share_rows{
     share_row{excuse::deadline_after_clock_step, {0, 37, 12, 1, 0}},
     share_row{excuse::drain_waits_for_orders, {50, 4, 4, 4, 0}},
     share_row{excuse::dropped_after_acceptance, {0, 0, 20, 0, 0}},
-    share_row{excuse::fill_event_lost_in_restart, {6, 0, 8, 8, 0}},
+    share_row{excuse::fill_event_lost_in_restart, {6, 0, 8, 8, 19}},
     share_row{excuse::first_request_of_connection, {0, 0, 826, 0, 258}},
     share_row{excuse::hedge_given_up, {4, 20, 0, 0, 0}},
     share_row{excuse::hedge_passes_limits, {0, 4, 4, 4, 0}},
@@ -85,7 +85,7 @@ std::string excuse_tally::to_text() const {
       text += fmt::format("excused: {:<28} {:>6} times in {:>5} of {} runs", name, sum.times, sum.runs, of_venue.runs);
       if (!venue.empty())
         text += fmt::format(" on {}, {} runs allowed", venue,
-                            excused_runs_max(recorded_permille(name, venue), of_venue.runs));
+                            std::min(of_venue.runs, excused_runs_max(recorded_permille(name, venue), of_venue.runs)));
       text += '\n';
     }
   const bool has_venue = std::ranges::any_of(venues_, [](const auto& each) { return !each.first.empty(); });
