@@ -129,9 +129,6 @@ def a_roll_gives_own_orders_back(binaries, other):
     with healthy(binaries, ("exchanges:\n", "exchanges:\n" + entry)) as one:
         master = one.json(TOKYO, "master show")["master"]
         one.place(master, "mine", "own")
-        code, said = one.ask(TOKYO, "node", "roll", "--with", "exec sleep 60 # {node}", "--step-timeout", "8s")
-        expect(code == 6 and ": running `exec sleep" in said and "has not ended in time" in said, f"it hangs: {said}")
-        wait_for("the drain has ended", lambda: "being drained" not in one.ask(TOKYO, "pool", "explain")[1])
         roll = subprocess.Popen([binaries / "cafctl", "--addr", one.plan.folder / f"{TOKYO}.sock", "node", "roll",
                                  "--with", "echo {node}"], stdout=subprocess.PIPE, text=True)
         for name in (line.strip() for line in roll.stdout if line.strip() in ALL):
@@ -139,6 +136,15 @@ def a_roll_gives_own_orders_back(binaries, other):
             one.start(name)
         expect(roll.wait() == 0, "the roll ends well")
         wait_for("the own order rests again", lambda: len(other.ask("/orders")) == 1)
+        tries = []
+
+        def has_begun():  # a roll is refused while connections still move back from the last one
+            tries.append(one.ask(TOKYO, "node", "roll", "--with", "exec sleep 60 # {node}", "--step-timeout", "8s"))
+            return "nothing was restarted" not in tries[-1][1]
+
+        wait_for("a second roll begins", has_begun)
+        code, said = tries[-1]
+        expect(code == 6 and ": running `exec sleep" in said and "has not ended in time" in said, f"it hangs: {said}")
 
 
 def alerts_and_bad_input(binaries, _):
