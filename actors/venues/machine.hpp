@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -99,6 +100,14 @@ public:
 
 enum class auth_method : std::uint8_t { none, client_credentials, client_signature };
 
+/// Where an account's open orders are, for an exchange whose list of the whole account is costly. The machines of one
+/// session hand it on to each other.
+struct listing_state {
+  std::string client_id;                       // whose account it is
+  std::optional<base::time_point> whole_asked; // the last list of the whole account that succeeded
+  std::set<std::string> instruments;           // in which an order was placed, heard of or looked for
+};
+
 struct machine_config {
   auth_method auth = auth_method::client_credentials;
   std::string client_id;
@@ -116,6 +125,7 @@ struct machine_config {
   std::chrono::milliseconds cancel_after{30'000};  // of a cancel timer, where `cancel_on_disconnect` is one
   std::string timer_tag =
       {}; // 1 to 16 letters and digits, the same on every node; empty: this connection sets no timer
+  std::shared_ptr<listing_state> listing = {}; // null: no earlier connection is known
 };
 
 /// What can change while a machine runs.

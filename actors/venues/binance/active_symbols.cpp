@@ -4,6 +4,13 @@
 
 namespace cafnode::binance {
 
+active_symbols::active_symbols(bool keeps_orders, const venues::machine_config& config)
+    : keeps_orders_{keeps_orders},
+      listing_{config.listing ? config.listing : std::make_shared<venues::listing_state>()} {
+  if (listing_->client_id != config.client_id || listing_->instruments.size() > used_max)
+    *listing_ = {config.client_id, {}, {}};
+}
+
 active_symbols::symbol_state* active_symbols::touch(std::string_view symbol, base::time_point now) {
   use(symbol);
   auto found = symbols_.find(symbol);
@@ -35,12 +42,13 @@ void active_symbols::heard(const venues::order_report& order, base::time_point n
 }
 
 void active_symbols::use(std::string_view symbol) {
-  if (!symbol.empty() && used_.size() <= used_max && std::ranges::find(used_, symbol) == used_.end())
-    used_.emplace(symbol);
+  auto& used = listing_->instruments;
+  if (!symbol.empty() && used.size() <= used_max && std::ranges::find(used, symbol) == used.end())
+    used.emplace(symbol);
 }
 
 std::set<std::string> active_symbols::used() const {
-  return used_.size() <= used_max ? used_ : std::set<std::string>{};
+  return listing_->instruments.size() <= used_max ? listing_->instruments : std::set<std::string>{};
 }
 
 void active_symbols::listed(base::time_point asked) {

@@ -1,10 +1,13 @@
 #pragma once
 
+#include "actors/venues/machine.hpp"
 #include "actors/venues/order.hpp"
 #include "runtime/base/time.hpp"
 
 #include <chrono>
 #include <map>
+#include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -22,7 +25,7 @@ public:
   static constexpr std::size_t used_max = 8;      // symbols that are listed one by one
 
   /// `keeps_orders`: a symbol stays active for as long as it has orders, and not only while they are young.
-  explicit active_symbols(bool keeps_orders) : keeps_orders_{keeps_orders} {}
+  active_symbols(bool keeps_orders, const venues::machine_config& config);
 
   /// An order is about to be placed.
   void placing(std::string_view symbol, base::time_point now);
@@ -37,6 +40,11 @@ public:
 
   /// All open orders were listed and `heard`: those that were not, and are not young, have ended unseen.
   void listed(base::time_point asked);
+
+  /// When the whole account was last listed, by this connection or an earlier one of its session.
+  [[nodiscard]] std::optional<base::time_point> whole_asked() const noexcept { return listing_->whole_asked; }
+
+  void listed_whole(base::time_point asked) noexcept { listing_->whole_asked = asked; }
 
   /// Forgets the others.
   [[nodiscard]] std::set<std::string> names(base::time_point now);
@@ -62,7 +70,7 @@ private:
   bool keeps_orders_;
   bool has_news_ = false;
   std::map<std::string, symbol_state, std::less<>> symbols_;
-  std::set<std::string> used_; // one more than `used_max` at most
+  std::shared_ptr<venues::listing_state> listing_; // has one instrument more than `used_max` at most
 };
 
 } // namespace cafnode::binance

@@ -53,7 +53,7 @@ public:
 
 private:
   signer secret_{config().client_secret};
-  active_symbols symbols_{has_countdown()};
+  active_symbols symbols_{has_countdown(), config()};
   base::time_point held_until_{};
 };
 

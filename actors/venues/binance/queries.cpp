@@ -23,7 +23,8 @@ constexpr const char* balances_path = "/fapi/v3/balance";
 constexpr const char* instruments_path = "/fapi/v1/exchangeInfo";
 constexpr const char* cancel_all_path = "/fapi/v1/allOpenOrders";
 constexpr std::size_t orders_per_page = 1000;
-constexpr std::chrono::minutes whole_list_every{5}; // it finds a symbol of which the stream has told nothing
+constexpr std::chrono::minutes whole_list_every{5};      // it finds a symbol of which the stream has told nothing
+constexpr std::chrono::minutes whole_list_after_loss{1}; // so reconnects in a row pay for it once
 constexpr key_set<1> cancelled_keys{"answer", 1, {"code"}};
 
 venues::rest::call open_orders_call(std::string_view symbol) {
@@ -54,7 +55,10 @@ struct mass_cancel {
 
 } // namespace
 
-queries::queries(rest_client& rest) : query_calls{rest, query_credits}, rest_{rest}, link_{rest.link()} {}
+queries::queries(rest_client& rest) : query_calls{rest, query_credits}, rest_{rest}, link_{rest.link()} {
+  if (const auto asked = link_.symbols().whole_asked())
+    whole_list_due_ = *asked + whole_list_after_loss;
+}
 
 venues::orders_listed queries::listing_of(request_id id, row_list<order_row>& list) {
   venues::orders_listed listed{id, {}, 0, list.unreadable};
@@ -77,8 +81,10 @@ queries::request_id queries::open_orders() {
       whole_list_due_ = asked + whole_list_every;
     rest_.ask(open_orders_call({}), [this, id, asked](const rest_outcome& outcome) {
       auto list = rows_of<order_row>(rest_, open_orders_path, outcome);
-      if (!list.failure && list.unreadable == 0)
+      if (!list.failure && list.unreadable == 0) {
         whole_list_due_ = asked + whole_list_every;
+        link_.symbols().listed_whole(asked);
+      }
       end_open_orders(id, asked, list);
     });
     return id;

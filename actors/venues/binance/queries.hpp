@@ -13,7 +13,7 @@ public:
   explicit queries(rest_client& rest);
 
   /// The list of the whole account weighs 40, and that of a symbol 1. So once the account was listed, only the symbols
-  /// in use are, and the whole account again every five minutes.
+  /// in use are, and the whole account again every five minutes. After a reconnect it is due a minute after the last.
   request_id open_orders();
 
   /// By its id, or by its label if it has none.

@@ -72,6 +72,29 @@ TEST_CASE("binance: the whole account is listed again after five minutes, and wi
   CHECK(weight_of_list("[]") == 40);
 }
 
+TEST_CASE("binance: reconnects within a minute pay for the whole account's list once") {
+  auto config = trading();
+  config.listing = std::make_shared<venues::listing_state>();
+  const auto weight_after = [&config](base::duration span) {
+    rig one{config};
+    one.go_live();
+    one.now.steady += span;
+    one.venue->list_open_orders(one.now, one);
+    const auto weight = one.asked.at(0).weight;
+    one.answer("[" + order_row() + "]");
+    return weight;
+  };
+  CHECK(weight_after(0s) == 40);
+  CHECK(weight_after(59s) == 1);
+  SUBCASE("but again after that") {
+    CHECK(weight_after(61s) == 40);
+  }
+  SUBCASE("but again with another key") {
+    config.client_id = "another";
+    CHECK(weight_after(1s) == 40);
+  }
+}
+
 TEST_CASE("binance: what is no list is never taken for an empty one") {
   rig one;
   one.go_live();
