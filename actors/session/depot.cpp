@@ -169,7 +169,10 @@ void depot::forget_unwanted() {
     return std::ranges::find(wanted_.exchanges, each.first, &wanted_exchange::path) == wanted_.exchanges.end();
   });
   drop_expired(budgets_);
-  drop_expired(logins_);
+  // A connection that a pool takes away and gives back must still wait for its refused key.
+  std::erase_if(logins_, [now = inputs_.clock->now().steady](const auto& each) {
+    return each.second.use_count() == 1 && !each.second->is_holding(now);
+  });
   drop_expired(dials_);
   drop_expired(instruments_);
   drop_expired(trust_);
@@ -248,7 +251,7 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   const auto address = fmt::format("{}:{}", exchange.url.host, exchange.url.port);
   add_sockets(outside, cell, seat, inputs_.egress);
   outside.make_machine = [cell, nonces = base::rng{seed}, record = outside.record, clock = inputs_.clock,
-                          pool_id = pool_id_of(wanted),
+                          pool_id = pool_id_of(wanted), listing = std::make_shared<venues::listing_state>(),
                           owner = kept_owner(inputs_.records, session_config_of(wanted).ledger)]() mutable
       -> base::result<std::unique_ptr<venues::machine>, std::string> {
     const auto now = cell->get();
@@ -261,6 +264,7 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
     if (auto wrong = owner.take(ready.value().client_id, orders, base::to_unix_ms(clock->now().wall)))
       return base::failure{std::move(*wrong)};
     ready.value().nonce_seed = nonces.next();
+    ready.value().listing = listing;
     if (ready.value().auth != venues::auth_method::none) // also without a timer: one may be switched on later
       ready.value().timer_tag = record->orders()->book().labels().tag();
     return venue_of(*now->exchange).make(std::move(ready).value());
@@ -291,7 +295,10 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   });
   // A pool's login is checked before its revision changes: earlier refusals say nothing of it.
   const auto key = key_name(entry.auth) + (wanted.tenure ? fmt::format(" {}", wanted.revision) : "");
-  outside.logins = shared_by(logins_, {exchange.name, key}, [] { return std::make_shared<login_hold>(); });
+  auto& hold = logins_[{exchange.name, key}];
+  if (!hold)
+    hold = std::make_shared<login_hold>();
+  outside.logins = hold;
   return outside;
 }
 

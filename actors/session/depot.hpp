@@ -111,7 +111,7 @@ private:
   std::map<place_key, shared_place> places_;
   std::map<std::string, place_key, std::less<>> current_; // of each wanted name, the place that is meant
   std::map<std::pair<std::string, std::string>, std::weak_ptr<rate_budget>> budgets_; // by exchange and account
-  std::map<std::pair<std::string, std::string>, std::weak_ptr<login_hold>> logins_;   // by exchange and client id
+  std::map<std::pair<std::string, std::string>, std::shared_ptr<login_hold>> logins_; // by exchange and client id
   std::map<std::pair<std::string, std::string>, std::weak_ptr<dial_pace>> dials_;     // by exchange and address
   std::map<std::pair<std::string, std::string>, std::weak_ptr<orders::instrument_book>> instruments_; // likewise
   std::map<std::string, std::weak_ptr<net::tls_source>> trust_; // by file of authorities

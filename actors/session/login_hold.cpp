@@ -49,4 +49,9 @@ void login_hold::left(who one) {
     trying_ = 0;
 }
 
+bool login_hold::is_holding(base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  return refusals_ != 0 && now < until_;
+}
+
 } // namespace cafnode::session

@@ -34,6 +34,9 @@ public:
   /// `one` ended without a word of the exchange on its key.
   void left(who one);
 
+  /// Whether the wait after a refusal still lasts.
+  [[nodiscard]] bool is_holding(base::time_point now);
+
 private:
   std::mutex mutex_;
   std::uint32_t refusals_ = 0; // since the last login that was accepted

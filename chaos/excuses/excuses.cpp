@@ -141,8 +141,7 @@ constexpr std::array excuse_rows{
                "gets no event. It is still in the list of fills."},
     excuse_row{excuse::refusal_unknown_to_new_owner, "refusal_unknown_to_new_owner", excuse_kind::known_fault,
                "refused_key_tried",
-               "A pool gives a connection whose login was refused to a new owner, which tries the key at once. That "
-               "may be the same node, after it was cut off."},
+               "A pool gives a connection whose login was refused to a new owner, which tries the key at once."},
 };
 
 constexpr bool is_in_order_of_enum() {

@@ -149,15 +149,6 @@ bool has_pool_restarted(const case_file& all, const std::string& node, std::int6
   });
 }
 
-/// Whether a pool took the connection from an owner that was not heard in that time. It may have come back to that
-/// node.
-bool was_assigned(const case_file& all, std::string_view connection, std::int64_t from_us, std::int64_t to_us) {
-  return std::ranges::any_of(all.told().events, [&](const told_event& each) {
-    return each.what.kind == "connection_assigned" && each.at_us >= from_us && each.at_us <= to_us &&
-           connection_of(each.what) == connection && each.what.cause.ends_with(" is not heard");
-  });
-}
-
 /// Some exchanges lock a key after a few wrong logins: whoever was refused rests, until another shows that it is let
 /// in.
 void find_tried_keys(const case_file& all, findings& out) {
@@ -172,12 +163,11 @@ void find_tried_keys(const case_file& all, findings& out) {
       refused.clear();
     else if (const auto since = refused.find(connection); to == "dialing" && since != refused.end()) {
       const auto rested = event.at_us - since->second->at_us;
-      const auto reason =
-          event.node != since->second->node || was_assigned(all, connection, since->second->at_us, event.at_us)
-              ? excuse::refusal_unknown_to_new_owner
-              : excuse_if(all.has_restarted(since->second->at_us, event.at_us) ||
-                              has_pool_restarted(all, event.node, since->second->at_us, event.at_us),
-                          excuse::refusal_forgotten_at_restart);
+      const auto reason = event.node != since->second->node
+                              ? excuse::refusal_unknown_to_new_owner
+                              : excuse_if(all.has_restarted(since->second->at_us, event.at_us) ||
+                                              has_pool_restarted(all, event.node, since->second->at_us, event.at_us),
+                                          excuse::refusal_forgotten_at_restart);
       if (rested < rests_us && !was_configured(all, since->second->at_us, event.at_us))
         out.push_back(
             {{},

@@ -17,7 +17,9 @@ SCENARIO("a refused key rests for 30 s from the first, twice as long each time, 
   for (const auto wait : {30s, 60s, 120s, 240s, 480s, 600s, 600s}) {
     CHECK(key.refused(1, now) == wait);
     CHECK(key.ask(1, now + wait - 1ms) > 0ms);
+    CHECK(key.is_holding(now + wait - 1ms));
     now += wait;
+    CHECK(!key.is_holding(now));
     REQUIRE(key.ask(1, now) == 0ms);
   }
   key.accepted();
