@@ -207,6 +207,7 @@ void cancel_relay::relay(const std::string& connection, watched_connection& watc
   const auto now = at_.now();
   const auto& live = at_.picture.state.ledger(connection)->book().live();
   const bool is_able = is_owner_able(connection);
+  const bool is_remote = at_.tables().connections.at(connection).node != at_.inputs.node;
   std::size_t handed = 0;
   for (auto& [number, one] : watched.orders) {
     collect_result(one);
@@ -216,12 +217,15 @@ void cancel_relay::relay(const std::string& connection, watched_connection& watc
   for (auto& [number, one] : watched.orders) {
     const auto& logged = live.at(number);
     // The log has it before a new owner could restore the order. The owner may be heard while no master is.
-    if (logged.is_wanted && (!is_able || now - one.since >= log_patience)) {
+    const bool is_unlogged = logged.is_wanted && (!is_able || now - one.since >= log_patience);
+    if (is_unlogged) {
       if (!std::exchange(one.is_owner_told, true))
         at_.out.push(command::unwanted{connection, number});
       tell_owner_(connection, logged.latest().report.label); // again, if it found no room or has run out of time
     }
-    const bool is_left_to_owner = is_able && now - std::max(one.since, watched.progress_at) < owner_patience;
+    // An owner that the log has not told may be cut off, although it still counts as heard.
+    const bool is_left_to_owner =
+        is_able && !(is_unlogged && is_remote) && now - std::max(one.since, watched.progress_at) < owner_patience;
     if (one.is_over || one.handed || handed >= handed_max || is_left_to_owner || CAFNODE_MUTANT(cancel_needs_owner))
       continue;
     const auto order = latest_of(connection, logged).report;

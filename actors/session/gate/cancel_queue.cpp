@@ -188,6 +188,8 @@ void cancel_queue::serve() {
     const auto intent = queue_[place];
     const auto* one = core_.find_live(intent);
     const bool is_under_way = in_flight_.has(in_flight_table::kind::cancel, intent);
+    if (is_under_way && committed_.contains(intent))
+      in_flight_.release_cancel(intent);
     const bool is_due = core_.can_cancel && one != nullptr && !one->latest().is_over() && !is_under_way;
     const auto at = core_.now().steady;
     if (is_due && waits_for_mass_cancel(at))

@@ -116,9 +116,26 @@ void in_flight_table::send(request what, order_command command) {
   }
   if (!waits)
     return leave(std::move(command), nullptr);
-  barrier_.after(
-      core_.context.orders->latest_record(),
-      [this, command = std::move(command)](const char* failure) mutable { leave(std::move(command), failure); });
+  const auto token = command.token;
+  added.held = std::move(command);
+  barrier_.after(core_.context.orders->latest_record(),
+                 [this, token](const char* failure) { release(token, failure); });
+}
+
+void in_flight_table::release(std::uint64_t token, const char* failure) {
+  const auto at = open_.find(token);
+  if (auto command = at != open_.end() ? std::exchange(at->second.held, std::nullopt) : std::nullopt)
+    leave(std::move(*command), failure);
+}
+
+/// A cancel by label keeps waiting: a new owner must find its record, or would take it for a person's.
+void in_flight_table::release_cancel(std::uint64_t intent) {
+  const auto found = std::ranges::find_if(open_, [intent](const auto& each) {
+    const auto* cancel = each.second.held ? std::get_if<cancel_by_id>(&each.second.held->what) : nullptr;
+    return cancel != nullptr && each.second.what.intent == intent && !cancel->order_id.empty();
+  });
+  if (found != open_.end())
+    release(found->first, nullptr);
 }
 
 void in_flight_table::leave(order_command command, const char* failure) {

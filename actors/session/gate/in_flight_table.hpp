@@ -27,6 +27,8 @@ public:
       : core_{core}, barrier_{barrier}, writer_{writer} {}
 
   void send(request what, order_command command);
+  /// The cancel of this order leaves now if it waits for a commit, which may never come.
+  void release_cancel(std::uint64_t intent);
 
   /// False: this is no answer to a request of this table.
   bool take(const order_news& news);
@@ -60,11 +62,13 @@ private:
     rate_slot slot{};
     base::numeric amount{}; // that an edit asks for
     base::numeric price{};
+    std::optional<order_command> held{}; // until its record is committed
   };
 
   using table = std::map<std::uint64_t, entry>;
 
   void leave(order_command command, const char* failure);
+  void release(std::uint64_t token, const char* failure);
   [[nodiscard]] entry remove(table::iterator at);
   void finish(entry& one, order_outcome answer);
   void settle_unsent(entry one, refusal_reason reason, const std::string& why);
