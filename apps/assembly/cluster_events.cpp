@@ -25,12 +25,8 @@ observe::level level_of_pool_event(std::string_view name) {
 
 } // namespace
 
-cluster_events::cluster_events(std::string node, const base::clock_source& clock, const cluster_parts& parts)
-    : node_{std::move(node)},
-      clock_{&clock},
-      publish_{parts.publish},
-      alert_{parts.alert},
-      on_log_failure_{parts.on_log_failure} {}
+cluster_events::cluster_events(const base::clock_source& clock, const cluster_parts& parts)
+    : clock_{&clock}, publish_{parts.publish}, alert_{parts.alert}, on_log_failure_{parts.on_log_failure} {}
 
 void cluster_events::on_member(const cluster::member_row& row, std::optional<cluster::member_state> before) const {
   auto happened = control::to_event(row, before, clock_->now());
@@ -69,7 +65,6 @@ void cluster_events::on_pool(observe::event happened, bool is_alert) const {
   if (!alert_ || !is_alert)
     return publish_(std::move(happened));
   publish_(happened);
-  happened.fields.push_back(observe::kv("told_by", node_));
   alert_(happened);
 }
 

@@ -8,7 +8,7 @@ namespace cafnode::node {
 class cluster_events {
 public:
   /// `clock` outlives it.
-  cluster_events(std::string node, const base::clock_source& clock, const cluster_parts& parts);
+  cluster_events(const base::clock_source& clock, const cluster_parts& parts);
 
   void on_member(const cluster::member_row& row, std::optional<cluster::member_state> before) const;
   void on_role(const consensus::log_status& now, consensus::node_role before, bool is_takeover) const;
@@ -18,7 +18,6 @@ public:
   void on_rollout(observe::event happened) const;
 
 private:
-  std::string node_;
   const base::clock_source* clock_;
   std::function<void(observe::event)> publish_;
   std::function<void(const observe::event&)> alert_;

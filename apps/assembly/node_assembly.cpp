@@ -185,7 +185,7 @@ void assembled_node::close_gateway() {
 }
 
 base::result<cluster::cluster_log*, join_fault> assembled_node::join(cluster_parts parts) {
-  const cluster_wiring wiring{first_config_, boards_, parts, {first_config_.name, *depot_.clock, parts}};
+  const cluster_wiring wiring{first_config_, boards_, parts, {*depot_.clock, parts}};
   const auto opened = parts.open(wiring.log());
   if (!opened)
     return base::failure{opened.fault()};

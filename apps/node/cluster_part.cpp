@@ -1,7 +1,6 @@
 #include "apps/node/cluster_part.hpp"
 
 #include "apps/assembly/node_assembly.hpp"
-#include "apps/node/alert_sink.hpp"
 #include "apps/node/asker.hpp"
 #include "apps/node/cluster_news.hpp"
 #include "apps/node/machine_watch.hpp"
@@ -68,7 +67,7 @@ public:
     parts.publish = [told = inputs_.sight->told](observe::event happened) {
       told->publish_beside_log(std::move(happened));
     };
-    parts.alert = std::bind_front(&alert_sink::raise, &alerts_);
+    parts.alert = std::bind_front(&control::telemetry::alert, inputs_.sight->told);
     parts.on_log_failure = [end = inputs_.end_node](const std::string&) { end(); };
     parts.tree_events = inputs_.sight->told;
     parts.rollout = rollout_parts_of(inputs_);
@@ -162,7 +161,6 @@ private:
 
   cluster_inputs inputs_;
   std::uint64_t life_id_ = cluster::draw_life_id();
-  alert_sink alerts_{inputs_.config->alerts};
   std::shared_ptr<identity::link_tls_source> tls_;
   std::unique_ptr<cluster::node_ports> ports_;
   cluster::cluster_log* log_ = nullptr; // of those

@@ -1,18 +1,15 @@
 #include "apps/node/egress_events.hpp"
 
 #include "actors/egress/views.hpp"
-#include "apps/node/alert_sink.hpp"
 #include "runtime/observe/log.hpp"
 
 #include <algorithm>
 
 namespace cafnode::node {
 
-std::function<void(observe::event, bool)> egress_publisher(std::shared_ptr<control::telemetry> told,
-                                                           const conf::node_config& config) {
+std::function<void(observe::event, bool)> egress_publisher(std::shared_ptr<control::telemetry> told) {
   static const observe::channel egress_log{"egress"};
-  return [to = std::move(told), node = config.name, where = config.alerts,
-          alerts = std::shared_ptr<alert_sink>{}](observe::event happened, bool is_alert) mutable {
+  return [to = std::move(told)](observe::event happened, bool is_alert) {
     auto fields = happened.fields;
     fields.push_back(observe::kv("cause", happened.cause));
     const bool is_error = is_alert && happened.kind != egress::happened::recovered;
@@ -22,12 +19,8 @@ std::function<void(observe::event, bool)> egress_publisher(std::shared_ptr<contr
     if (observe::channel::enabled(level))
       egress_log.write(level, happened.kind, std::move(fields));
     to->publish_beside_log(happened);
-    if (!is_alert)
-      return;
-    if (!alerts) // its threads cost a node without proxies nothing
-      alerts = std::make_shared<alert_sink>(where);
-    happened.fields.push_back(observe::kv("told_by", node));
-    alerts->raise(happened);
+    if (is_alert)
+      to->alert(std::move(happened));
   };
 }
 

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "conf/node_config.hpp"
 #include "control/telemetry/telemetry.hpp"
 
 #include <functional>
@@ -8,8 +7,8 @@
 
 namespace cafnode::node {
 
-/// Gives what logs and publishes the events of proxies, and raises their alerts. For one thread.
+/// Gives what logs and publishes the events of proxies, and raises their alerts.
 [[nodiscard]] std::function<void(observe::event, bool is_alert)>
-egress_publisher(std::shared_ptr<control::telemetry> told, const conf::node_config& config);
+egress_publisher(std::shared_ptr<control::telemetry> told);
 
 } // namespace cafnode::node

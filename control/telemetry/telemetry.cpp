@@ -46,7 +46,19 @@ void telemetry::publish(const supervision::event& happened) {
 void telemetry::publish(session::notice happened) {
   counts_.count(happened);
   const auto severity = severity_of(happened);
-  put(session_log, severity, session::to_event(std::move(happened)));
+  const bool needs_person = std::holds_alternative<session::fact::order_alarm>(happened.what) ||
+                            std::holds_alternative<session::fact::position_differs>(happened.what);
+  auto event = session::to_event(std::move(happened));
+  if (auto due = next_alarm_alert_.load();
+      needs_person && event.at.steady >= due &&
+      next_alarm_alert_.compare_exchange_strong(due, event.at.steady + alarm_alert_pause))
+    alert(event);
+  put(session_log, severity, std::move(event));
+}
+
+void telemetry::alert(observe::event happened) const {
+  if (hooks_)
+    hooks_(std::move(happened));
 }
 
 void telemetry::publish(const config_news& happened) {

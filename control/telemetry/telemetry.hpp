@@ -6,6 +6,9 @@
 #include "runtime/observe/event_log.hpp"
 #include "runtime/observe/log.hpp"
 
+#include <atomic>
+#include <chrono>
+#include <functional>
 #include <memory>
 #include <string_view>
 
@@ -26,6 +29,15 @@ public:
   /// What the log cannot tell: it is not told to it.
   void publish_beside_log(observe::event happened);
 
+  /// Alarms about orders and positions come in bursts, which must not push other alerts out of their queue.
+  static constexpr std::chrono::seconds alarm_alert_pause{10};
+
+  /// Before anything is published. `hooks` must not wait.
+  void send_alerts_to(std::function<void(observe::event)> hooks) { hooks_ = std::move(hooks); }
+
+  /// Hands an event to the alert hooks. Those of connections that need a person get there by `publish`.
+  void alert(observe::event happened) const;
+
   /// The kind of the event that lines of the log begin to be lost.
   static constexpr std::string_view log_failing = "log_failing";
 
@@ -43,6 +55,8 @@ private:
   std::shared_ptr<observe::event_log> events_;
   event_counts counts_;
   observe::counter& published_;
+  std::function<void(observe::event)> hooks_;
+  std::atomic<base::time_point> next_alarm_alert_{base::time_point::min()};
 };
 
 } // namespace cafnode::control

@@ -5,7 +5,7 @@ import http.client
 import json
 
 from cluster_config import Cluster
-from gateway_rig import Socket, check_async, eventually, trading_nodes
+from gateway_rig import Nodes, Socket, check_async, eventually, trading_nodes
 from master import ends_with, says
 from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO
 from real_processes import exchange, expect, wait_for
@@ -54,6 +54,20 @@ async def an_acknowledgement_reaches_every_node(binaries):
         says(nodes, TOKYO, "alarm ack", f"{FRANKFURT}: not asked", f"{SINGAPORE}: ")
 
 
+async def an_order_alarm_reaches_the_alert_hook(binaries):
+    with exchange(binaries) as market, Nodes(binaries, market, is_alone=True) as nodes:
+        heard = nodes.plan.folder / "alerts"
+        hook = f"alerts: {{command: 'echo \"$CAF_NODE_ALERT\" >> {heard}'}}\nexchanges:"
+        nodes.start(TOKYO, changes=[("\nexchanges:", "\n" + hook)])
+        nodes.wait_until_ready()
+        nodes.ctl("order place quotes buy 10 BTC-PERPETUAL --price 30000")
+        nodes.tell_exchange("/faults", type="reject_next", params={"code": 10009, "message": "not_enough_funds"})
+        nodes.tell_exchange("/kill", target="all")
+        await eventually("the hook has run", lambda: heard.exists() and heard.read_text().endswith("\n"))
+        alert = json.loads(heard.read_text().splitlines()[0])
+        expect(alert["kind"] == "order_alarm" and alert["fields"]["told_by"] == TOKYO, f"the alert is {alert}")
+
+
 def refuse_configuration(binaries):
     with exchange(binaries) as market, Cluster(binaries, market) as nodes:
         nodes.begin(*ALL)
@@ -80,4 +94,4 @@ async def a_node_that_refuses_the_configuration_says_why(binaries):
 if __name__ == "__main__":
     check_async("signals", [a_full_gateway_is_not_ready, an_acknowledgement_reaches_every_node,
                             a_node_without_a_lease_is_not_ready_and_a_recovery_is_acknowledged,
-                            a_node_that_refuses_the_configuration_says_why])
+                            a_node_that_refuses_the_configuration_says_why, an_order_alarm_reaches_the_alert_hook])

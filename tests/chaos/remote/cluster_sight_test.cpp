@@ -18,7 +18,7 @@ std::vector<node_snapshot> two_nodes() {
   for (const auto* name : {"tokyo-1", "tokyo-2"}) {
     auto& node = nodes.emplace_back(node_snapshot{{name, "tokyo"}, "then", true});
     node.members = {{"tokyo-1", "tokyo"}, {"tokyo-2", "tokyo"}};
-    node.pools = {{"quotes", {}, {{"quotes-1", "live", "tokyo-2"}}}};
+    node.pools = {{"quotes", "deribit", {}, {{"quotes-1", "live", "tokyo-2"}}}};
     node.seen.connections = {{"alpha", "tokyo/deribit/alpha", "live"}};
   }
   nodes.back().seen.connections.push_back({"quotes-1", "cluster/pools/sessions/quotes-1", "live"});
