@@ -13,7 +13,8 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr base::duration tick = 20ms; // later than the moment that is waited for
+constexpr base::duration tick = 20ms;              // later than the moment that is waited for
+constexpr std::int64_t trades_wait_max_ms = 5'000; // after an order's look-up, for those of others
 
 lane lane_of(const step& what) noexcept {
   return what.act == step::act::cancel        ? lane::cancels
@@ -38,6 +39,22 @@ bool is_scan(const errand& which) noexcept {
 bool is_answered_by(const std::optional<step>& what, const question& trades) noexcept {
   return what && what->act == step::act::ask && what->ask.kind == question_kind::fills_since &&
          what->ask.instrument == trades.instrument && what->ask.since_ms >= trades.since_ms;
+}
+
+/// The next steps of an instrument's orders in doubt, among the first of an agenda.
+std::vector<step> doubts_ahead(const auto& agenda, const auto& courses, const ledger& book, std::string_view instrument,
+                               const proof_rules& rules) {
+  constexpr std::size_t looked_at_max = 64;
+  std::vector<step> steps;
+  auto at = agenda.begin();
+  for (std::size_t count = 0; count < looked_at_max && at != agenda.end(); ++count, ++at) {
+    const auto one = book.live().find(at->second);
+    if (one == book.live().end() || !is_in_doubt(one->second) || one->second.asked.instrument != instrument)
+      continue;
+    if (auto next = next_step(one->second, courses.at(at->second).known, rules))
+      steps.push_back(std::move(*next));
+  }
+  return steps;
 }
 
 bool is_alike(const step& one, const step& other) noexcept {
@@ -207,9 +224,27 @@ std::optional<errand> caretaker::take(lane from, std::uint64_t number, const led
       list_due_ = std::max(now.steady, list_free_at_);
     return std::nullopt;
   }
+  errand taken{number, *what};
+  if (what->ask.kind == question_kind::fills_since && is_in_doubt(found->second) && of.known.trades_from_ms == 0) {
+    // One list of trades serves all doubts of its instrument: it lets their look-ups pass, and begins with the
+    // earliest.
+    const auto others =
+        doubts_ahead(agendas_[static_cast<std::size_t>(from)], courses_, book, what->ask.instrument, limits_.proof);
+    const auto is_due_look_up = [&](const step& each) {
+      return each.ask.kind == question_kind::by_label && until(each.from_ms, now) == base::duration{};
+    };
+    if (exchange_->ms(now) - of.known.looked_up_ms < trades_wait_max_ms &&
+        std::ranges::any_of(others, is_due_look_up)) {
+      set_due(number, of, from, now.steady + 5 * tick);
+      return std::nullopt;
+    }
+    for (const auto& each : others)
+      if (each.ask.kind == question_kind::fills_since)
+        taken.what.ask.since_ms = std::min(taken.what.ask.since_ms, each.ask.since_ms);
+  }
   of.is_under_way = true;
   of.known.sought_trades = of.known.sought_trades || what->ask.kind == question_kind::fills_of_order;
-  return errand{number, *what};
+  return taken;
 }
 
 std::optional<errand> caretaker::next(lane from, const ledger& book, base::moment now) {
