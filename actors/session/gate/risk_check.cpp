@@ -5,6 +5,7 @@
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/tenure.hpp"
+#include "actors/venues/combination_name.hpp"
 
 namespace cafnode::session::gate {
 
@@ -28,9 +29,12 @@ risk::checked_request risk_check::restoring(const orders::intent& one) const {
 
 bool risk_check::reduces(bool is_reduce_only, std::string_view instrument) const {
   const auto& instruments = core_.context.outside.instruments;
-  const auto table = is_reduce_only && instruments ? instruments->table() : nullptr;
+  if (!is_reduce_only || !instruments)
+    return false;
+  const auto table = instruments->table();
   const auto* listed = table ? table->find(instrument) : nullptr;
-  return listed != nullptr && listed->enforces_reduce_only();
+  // The way out must not depend on the list. Every venue refuses the flag on a spot pair, which leaves combinations.
+  return listed != nullptr ? listed->enforces_reduce_only() : !venues::is_combination_name(instrument);
 }
 
 bool risk_check::add_evidence(const risk::rule_book& rules, risk::checked_request& request) const {
@@ -72,7 +76,7 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
   if (!refused) // a reducing order waits a moment for its collar
     return {{}, is_coming};
   const bool may_wait = refused->reason == refusal_reason::stale_mark
-                            ? is_coming || (request.terms.reduce_only && lacks_instruments)
+                            ? is_coming
                             : refused->reason == refusal_reason::limit_value && lacks_instruments;
   return {std::move(refused), may_wait};
 }

@@ -33,7 +33,7 @@ public:
                                               std::optional<base::numeric> price) const;
   [[nodiscard]] risk::checked_request restoring(const orders::intent& one) const;
 
-  /// Whether the exchange holds such an order to reducing. False while its instrument is not known.
+  /// Whether the exchange holds such an order to reducing.
   [[nodiscard]] bool reduces(bool is_reduce_only, std::string_view instrument) const;
 
   /// Before any budget is taken. Counts nothing.

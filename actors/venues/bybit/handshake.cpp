@@ -104,9 +104,9 @@ void handshake::subscribe() {
         rest_, {.path = "/v5/position/list", .queries = {std::move(query)}, .rows_enough = 1},
         [this, names_symbol](const list_outcome<venues::position_report>& list) {
           // A site need not list that contract. A list that is down must not keep cancels back.
-          if (list.failure && !(names_symbol && list.failure->breaks_a_rule) &&
-              list.failure->disposition != venues::disposition::unknown &&
-              list.failure->disposition != venues::disposition::retry)
+          const bool is_down = list.failure && (list.failure->disposition == venues::disposition::unknown ||
+                                                list.failure->disposition == venues::disposition::retry);
+          if (list.failure && !is_down && !(names_symbol && list.failure->breaks_a_rule))
             return link_.fail_setup(*list.failure);
           --checks_left_;
           finish_if_done();

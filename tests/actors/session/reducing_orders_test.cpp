@@ -56,6 +56,17 @@ TEST_CASE_FIXTURE(drained_world, "reducing orders go first, immediate ones befor
   CHECK(prices_sent() == std::vector<std::int64_t>{4, 3, 5, 1, 2});
 }
 
+TEST_CASE_FIXTURE(drained_world,
+                  "without the list of instruments, a reduce-only order goes first unless it is a combo") {
+  context->outside.instruments = std::make_shared<orders::instrument_book>();
+  ask_for(1, false);
+  ask_for(2, true, "BTC-FS-27DEC24_PERP");
+  ask_for(3, true, "BTC-27DEC24-40000-C");
+  ask_for(4, true, "BTC-USDT-SWAP");
+  world.pass(2100ms);
+  CHECK(prices_sent() == std::vector<std::int64_t>{3, 4, 1, 2});
+}
+
 TEST_CASE_FIXTURE(drained_world, "a line that is full of other orders has room for reducing ones, up to a bound") {
   for (std::size_t each = 0; each < context->config.gate.in_flight_max; ++each)
     REQUIRE_FALSE(ask_for(1, false)->has_value());
