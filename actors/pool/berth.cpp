@@ -133,6 +133,23 @@ void berth::repeat_cancels_to_new_gate() {
       cancelled.push_back(number);
   if (!cancelled.empty())
     cancel(cancelled);
+  session::cancels_committed of_users;
+  for (const auto number : cancelled_here_) // the earlier gate may have ended before it marked the order
+    if (const auto one = record->orders()->read([number](const orders::ledger& book) { return book.find(number); });
+        one && !orders::is_settled(*one) && record->orders()->cancel_later(one->latest().report.label, [] {}))
+      of_users.intents.push_back(number);
+  if (!of_users.intents.empty())
+    process::tell(at_.self, gate, std::move(of_users));
+}
+
+void berth::note_cancel(const std::string& name) {
+  record->orders()->read([&](const orders::ledger& book) {
+    const auto is_live = [&book](std::uint64_t number) { return book.live().contains(number); };
+    if (cancelled_here_.size() >= 2 * book.live().size())
+      std::erase_if(cancelled_here_, std::not_fn(is_live));
+    if (const auto number = book.number_of(name); is_live(number))
+      cancelled_here_.insert(number);
+  });
 }
 
 void berth::answered(const std::string& instrument, base::duration round_trip) {

@@ -6,6 +6,8 @@
 #include "actors/pool/trip_meter.hpp"
 #include "actors/session/tenure.hpp"
 
+#include <set>
+
 namespace cafnode::pool {
 
 /// One connection of a pool under one epoch, on the node that has it: between its session and the log.
@@ -47,6 +49,8 @@ public:
   void kept(const kept_record& what, std::uint64_t entry);
   /// The log has cancelled these orders: the session has to send the cancels.
   void cancel(const std::vector<std::uint64_t>& intents) const;
+  /// A user cancels this order. A later gate of this session then needs no commit to send that cancel.
+  void note_cancel(const std::string& name);
   /// Tells the log what has changed; `is_due`: its figures, too.
   void report(bool is_due);
   /// `round_trip` is from the order's leaving to the exchange's answer; zero: nothing was sent.
@@ -84,7 +88,8 @@ private:
   peak_ewma latency_;
   base::duration queued_{};
   trip_meter trips_;
-  caf::actor_id informed_gate_ = 0; // it knows which orders the log has cancelled
+  std::set<std::uint64_t> cancelled_here_; // by users; twice the live orders at most
+  caf::actor_id informed_gate_ = 0;        // it knows which orders the log has cancelled
 };
 
 } // namespace cafnode::pool

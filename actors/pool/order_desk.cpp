@@ -161,6 +161,7 @@ void order_desk::begin(open_wish& one, berth& here, const session::edit_order& o
 void order_desk::begin(open_wish& one, berth& here, const session::cancel_order& order) {
   const auto orders = here.record->orders();
   one.bars = !orders->find(order.name);
+  here.note_cancel(order.name);
   if (here.record->gate())
     return ask_gate(one, here, order);
   answer(one, {request_end::answered, session::cancel_while_down(*here.record, order.name, [] {})});

@@ -211,6 +211,9 @@ void order_dispatcher::cancel_while_down(const order_call<session::cancel_order>
 template<class Order>
 void order_dispatcher::ask_pools(const order_call<Order>& call) {
   const auto keeper = process::services_of(system()).names().whereis(pool::keeper_name);
+  if constexpr (std::is_same_v<Order, session::cancel_order>)
+    if (!keeper && deadlines_.size() < waiting_cancels_max)
+      return await_pools(call);
   if (!keeper)
     return call.answer->fail(action_fault::unavailable, refusal_reason::not_live,
                              "the pools of this node do not run now: this request has sent nothing",
@@ -224,6 +227,24 @@ void order_dispatcher::ask_pools(const order_call<Order>& call) {
       [answer = call.answer](const caf::error&) { // one that was killed says nothing in its last moment
         answer->fail(action_fault::timed_out, refusal_reason::no_answer, "the keeper of the pools did not answer");
       });
+}
+
+void order_dispatcher::await_pools(const order_call<session::cancel_order>& call) {
+  const auto number = ++last_deadline_;
+  call.answer->begin();
+  deadlines_[number] = after(pool::pool_tick, [this, number, call] {
+    const auto fired = deadlines_.extract(number);
+    const auto waited = now().steady - call.asked.steady;
+    if (waited + 2 * pool::pool_tick >= call.deadline / 2)
+      call.answer->fail(action_fault::timed_out, refusal_reason::no_answer,
+                        "the pools of this node do not run now. It has kept the cancel, and sends it if they are back "
+                        "within five minutes; cancel at another node too");
+    if (process::services_of(system()).names().whereis(pool::keeper_name))
+      ask_pools(order_call<session::cancel_order>{
+          call.target, call.order, waited < call.deadline / 2 ? call.asked : now(), call.deadline, call.answer});
+    else if (waited < cancel_waits_for)
+      await_pools(call);
+  });
 }
 
 // -- all orders, and the end ------------------------------------------------------------------------------------------

@@ -35,6 +35,10 @@ public:
   /// Orders and edits beyond this are refused. The rest of process_base::asks_max is for cancels.
   static constexpr std::size_t open_max = 3'072;
 
+  /// While the pools of this node restart, so many cancels wait for them, each for so long.
+  static constexpr std::size_t waiting_cancels_max = 2'048;
+  static constexpr std::chrono::minutes cancel_waits_for{5};
+
   order_dispatcher(caf::actor_config& config, std::shared_ptr<const service_inputs> inputs, bool is_closed,
                    std::function<void(caf::actor_id)> on_end);
 
@@ -58,6 +62,7 @@ private:
   [[nodiscard]] std::shared_ptr<session::connection_record> route(const order_call<Order>& call);
   template<class Order>
   void ask_pools(const order_call<Order>& call);
+  void await_pools(const order_call<session::cancel_order>& call);
   template<class Order>
   void ask_gate(const order_call<Order>& call, const std::shared_ptr<session::connection_record>& connection);
   void cancel_while_down(const order_call<session::cancel_order>& call,
@@ -70,7 +75,7 @@ private:
   bool is_closed_;
   std::function<void(caf::actor_id)> on_end_;
   std::shared_ptr<void> open_ = std::make_shared<int>(); // one owner more for each open request
-  std::map<std::uint64_t, process::timer> deadlines_;    // of cancels that wait for the disk
+  std::map<std::uint64_t, process::timer> deadlines_;    // of cancels that wait for the disk or the pools
   std::uint64_t last_deadline_ = 0;
   process::timer end_timer_;
 };

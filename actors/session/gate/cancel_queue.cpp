@@ -32,6 +32,12 @@ bool can_cancel(const gate_core& core) {
   return core.can_cancel && (core.is_live || !CAFNODE_MUTANT(cancel_waits_for_list));
 }
 
+/// Its user has asked for its cancel in advance.
+bool ends_with_loss(const gate_core& core, std::uint64_t intent) {
+  const auto* one = core.find_live(intent);
+  return one != nullptr && one->asked.after_loss == orders::after_loss::cancel;
+}
+
 bool can_cancel_by_label(const gate_core& core) {
   const auto& proof = core.context.config.care.proof;
   return proof.cancels_absent || proof.remembers_labels;
@@ -244,7 +250,8 @@ void cancel_queue::repeat_unconfirmed() {
   auto& ledger = *core_.context.orders;
   const bool is_logged = !core_.context.outside.tenure || ledger.records().is_synced(ledger.latest_record());
   for (const auto& [intent, retry] : unconfirmed_)
-    if (retry.is_due(core_.now().steady) && (is_logged || committed_.contains(intent)) &&
+    if (retry.is_due(core_.now().steady) &&
+        (is_logged || committed_.contains(intent) || ends_with_loss(core_, intent)) &&
         !in_flight_.has(in_flight_table::kind::cancel, intent) && queued_.insert(intent).second)
       queue_.push_back(intent);
   if (std::ranges::all_of(unconfirmed_, [](const auto& each) { return each.second.is_final; }))
@@ -314,7 +321,8 @@ void cancel_queue::send(orders::errand task, bool by_user) {
   const std::string instrument{core_.charge_of(venues::endpoint_cancel, task.intent).instrument};
   order_command command{0, cancel_by_id{task.what.order_id, instrument, task.what.label}};
   // In a pool this gate may have a successor already, whose orders are not this one's to cancel unless a user says so.
-  const bool waits = by_label || (!by_user && core_.context.outside.tenure && !committed_.contains(task.intent));
+  const bool is_asked_for = by_user || committed_.contains(task.intent) || ends_with_loss(core_, task.intent);
+  const bool waits = by_label || (core_.context.outside.tenure && !is_asked_for);
   in_flight_table::request request{in_flight_table::kind::cancel, task.what.label, task.intent, waits, {}};
   request.done = [this, by_label, task = std::move(task)](const order_outcome& said) {
     const bool is_gone = said.outcome == outcome::refused && said.reason == refusal_reason::order_in_doubt;
