@@ -81,14 +81,15 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
     report.cancel_reason = venues::to_string(cancel_cause::connection_lost);
     return by_timer;
   }
-  const bool is_by_edit = edit_may_cancel(*one, report);
+  const bool has_crossed = core_.crossing_edits.contains(report.label);
+  const bool is_by_edit = has_crossed || edit_may_cancel(*one, report);
   if (is_by_edit)
     report.cancel_reason = venues::to_string(cancel_cause::edit);
   if (!config.cancel_on_disconnect || !config.traits.has_cancel_timer)
     return finding::none;
   const bool may_be_timer = report.updated_ms - known->report.created_ms > covered_after_placing_ms &&
                             !was_timer_held(one->asked.instrument, report.updated_ms, report.updated_ms);
-  if (is_by_edit && !may_be_timer)
+  if (has_crossed || (is_by_edit && !may_be_timer))
     return finding::none;
   // A cancel is sent before it is written down, and in a pool by any node: this ledger may never hear who asked for it.
   const bool may_be_ours = core_.context.outside.tenure || !core_.context.was_live;

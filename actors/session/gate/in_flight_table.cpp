@@ -175,6 +175,8 @@ in_flight_table::entry in_flight_table::remove(table::iterator at) {
   by_order_.erase(by_order_.find({one.what.kind, one.what.intent}));
   cancels_ -= one.what.kind == kind::cancel ? 1 : 0;
   awaiting_reports_ -= one.awaits_report ? 1 : 0;
+  if (one.refusal)
+    core_.crossing_edits.erase(one.what.label);
   core_.policy.answered();
   return one;
 }
@@ -215,6 +217,7 @@ bool in_flight_table::take(const order_news& news) {
     core_.apply(orders::command::edit_settled{what.label});
     writer_.doubt(what.label, failed->text);
     at->second.refusal = *failed;
+    core_.crossing_edits.insert(what.label);
     await_report(at);
   }
   return true;
