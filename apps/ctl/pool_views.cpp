@@ -156,7 +156,7 @@ std::string log_format_text(const value& pool, const look& how) {
   const auto level = text_at(pool, "/format/level"), newest = text_at(pool, "/format/newest");
   if (level == "-") // an older node does not say
     return {};
-  auto out = "format    " + level + (level == newest ? ", the newest of this release" : " of " + newest);
+  auto out = "log       level " + level + (level == newest ? ", the newest of this release" : " of " + newest);
   if (const auto older = names_at(pool, "/format/held_back_by"); !older.empty())
     out += "; the switch waits for " + older;
   if (const auto stalled = names_at(pool, "/format/not_reading"); !stalled.empty())
