@@ -3,7 +3,6 @@
 #include "actors/session/io_seats.hpp"
 #include "apps/assembly/node_assembly.hpp"
 #include "apps/node/actions.hpp"
-#include "apps/node/alert_sink.hpp"
 #include "apps/node/backup_service.hpp"
 #include "apps/node/cluster_part.hpp"
 #include "apps/node/config_desk.hpp"
@@ -51,7 +50,6 @@ private:
   [[nodiscard]] bool is_clustered() const { return options_.insecure_dev || !config_.cluster.identity.empty(); }
 
   bool open_log();
-  void open_alerts();
   void make_host();
   void allow_chaos();
   std::optional<exit_code> open_records();
@@ -76,7 +74,6 @@ private:
   std::size_t control_connections_ = 0;
   ending_bell bell_;
   std::unique_ptr<node_sight> sight_;
-  std::shared_ptr<alert_sink> alerts_;
   std::shared_ptr<faults::fault_desk> chaos_; // null: not allowed
   std::unique_ptr<host::actor_host> host_;
   std::unique_ptr<control_server> control_;
@@ -101,15 +98,6 @@ bool running_node::open_log() {
   if (!started)
     std::fprintf(stderr, "caf-node: %s\n", started.fault().c_str());
   return started.has_value();
-}
-
-void running_node::open_alerts() {
-  alerts_ = std::make_shared<alert_sink>(config_.alerts);
-  sight_->told->send_alerts_to([sink = std::weak_ptr{alerts_}, node = config_.name](observe::event happened) {
-    happened.fields.push_back(observe::kv("told_by", node));
-    if (const auto open = sink.lock())
-      open->raise(happened);
-  });
 }
 
 void running_node::make_host() {
@@ -325,7 +313,7 @@ void running_node::read_again() {
 exit_code running_node::serve() {
   for (const auto& note : opened_.chosen.notes)
     log.warn(note);
-  open_alerts();
+  sight_->open_alerts(config_);
   if (const auto refused = open_records()) // before there is any thread that could dial
     return *refused;
   make_host();
@@ -369,7 +357,7 @@ exit_code running_node::end(news why) {
   control_.reset();
   gateway_.reset();
   cluster_.reset();
-  alerts_.reset(); // while the log can still tell of those that it drops
+  sight_->alerts.reset(); // while the log can still tell of those that it drops
   if (report.stuck.empty())
     host_->shutdown({}, std::chrono::milliseconds{0});
   log.info("the node has stopped");

@@ -4,6 +4,7 @@
 #include "actors/orders/order_records.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/risk/risk_board.hpp"
+#include "apps/node/alert_sink.hpp"
 #include "apps/node/machine_watch.hpp"
 #include "control/cluster/cluster_metrics.hpp"
 #include "control/egress/egress_metrics.hpp"
@@ -121,6 +122,15 @@ void node_sight::look_at(const process::services& services) {
       return static_cast<double>(services.dead_letters_by_kind().counts[place]);
     });
   }
+}
+
+void node_sight::open_alerts(const conf::node_config& config) {
+  alerts = std::make_shared<alert_sink>(config.alerts);
+  told->send_alerts_to([sink = std::weak_ptr{alerts}, node = config.name](observe::event happened) {
+    happened.fields.push_back(observe::kv("told_by", node));
+    if (const auto open = sink.lock())
+      open->raise(happened);
+  });
 }
 
 } // namespace cafnode::node

@@ -13,6 +13,8 @@
 
 namespace cafnode::node {
 
+class alert_sink;
+
 /// Everything by which a node can be seen: what its tree and its sessions write to, and what the control API reads.
 struct node_sight {
   /// `clock` outlives it.
@@ -34,11 +36,15 @@ struct node_sight {
   void look_at(const std::shared_ptr<const cluster::cluster_board>& nodes,
                const std::shared_ptr<const cluster::master_board>& master);
 
+  /// Sends alerts to the hooks for as long as `alerts` is kept. After the log is opened, and before any actor runs.
+  void open_alerts(const conf::node_config& config);
+
   observe::registry metrics;
   std::shared_ptr<control::node_stage_cell> stage;
   std::shared_ptr<session::board> board;
   std::shared_ptr<control::tree_view> tree;
   std::shared_ptr<control::telemetry> told;
+  std::shared_ptr<alert_sink> alerts;
   std::shared_ptr<risk::risk_board> risk;
   std::shared_ptr<egress::board> egress;
   std::shared_ptr<pool::pool_board> pools; // null: the node is in no cluster
