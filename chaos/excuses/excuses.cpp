@@ -108,10 +108,12 @@ constexpr std::array excuse_rows{
                "A node that is killed before a 429 is on its disk meets the warning again. One request is excused, "
                "since a node that starts sends its first one alone."},
     excuse_row{
-        excuse::address_weight_spent, "address_weight_spent", excuse_kind::known_fault,
+        excuse::address_weight_spent, "address_weight_spent", excuse_kind::exchange_limit,
         "connection_away in_doubt_too_long",
-        "Binance counts the weight of an address by the minute. Many reconnects in a row spend the reserve too. The "
-        "next reconnect, or a query for an order in doubt, then waits for the following minute."},
+        "Binance counts the weight of an address by the minute, and a node never passes its share of that. Several "
+        "connections that start behind one proxy spend the share on their first lists and their countdowns. A "
+        "reconnect, or a query for an order in doubt, then waits for the following minute.",
+        "https://developers.binance.com/docs/derivatives/usds-margined-futures/general-info#ip-limits"},
     excuse_row{excuse::refused_key_rests, "refused_key_rests", excuse_kind::known_fault, "connection_away",
                "Each refused login doubles the wait before the next one, so a connection can stay away for a minute "
                "after its key works again."},

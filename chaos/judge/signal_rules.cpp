@@ -34,9 +34,9 @@ public:
     return order_ != nullptr && (std::ranges::any_of(all_.exchange().lags, is_too_long) || follows_rollback());
   }
 
-  /// The exchange itself or a person has cancelled the order: no request of a node did.
+  /// The exchange itself or a person has cancelled the order: no request did that the node's state knows of.
   [[nodiscard]] bool was_cancelled_by_others() const {
-    return order_ != nullptr && order_->end == "cancelled" && !order_->steps.back().by;
+    return order_ != nullptr && order_->end == "cancelled" && (!order_->steps.back().by || follows_rollback());
   }
 
   /// An edit has reached the order that the engine had held, or that the state does not know of.
@@ -85,6 +85,7 @@ struct alarm_claim {
 
 /// The first that fits counts. An everyday event has no row, so an alarm for one breaks the rule.
 constexpr std::array alarm_claims{
+    alarm_claim{"does not list the past", &raised_alarm::follows_any_fault},
     alarm_claim{"put back from a copy", &raised_alarm::follows_rollback},
     alarm_claim{"from a backup or a copy", &raised_alarm::follows_rollback},
     alarm_claim{"that no record tells of", &raised_alarm::has_lost_its_record},
@@ -101,7 +102,6 @@ constexpr std::array alarm_claims{
     alarm_claim{"no longer knows it", &raised_alarm::follows_exchange_fault},
     alarm_claim{"tells some fills of this order no more", &raised_alarm::follows_exchange_fault},
     alarm_claim{"the exchange refuses a query", &raised_alarm::follows_exchange_fault},
-    alarm_claim{"does not list the past", &raised_alarm::follows_any_fault},
     alarm_claim{"a mass cancel got no answer", &raised_alarm::follows_any_fault},
     alarm_claim{"before all of its cancels have left", &raised_alarm::follows_any_fault},
     alarm_claim{"taken out of the configuration", &raised_alarm::follows_any_fault},

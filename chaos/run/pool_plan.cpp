@@ -72,6 +72,10 @@ bool has_strategies(std::uint64_t seed) {
   return seed % 8 >= 6 || (seed >= strategy_seeds_from && seed < push_seeds_from);
 }
 
+bool is_halt_run(std::uint64_t seed) {
+  return seed >= halt_seeds_from && seed < push_seeds_from;
+}
+
 /// Hedges and the limits of strategies need the first market.
 void draw_venue(run_plan& plan, conf::venue venue) {
   auto chance = stream(plan.seed, "venue");
@@ -375,11 +379,69 @@ void add_others_and_quiet(run_plan& plan) {
 }
 
 /// What only some seeds have.
+/// Users place so many resting orders from `from` on, one every 100 ms.
+void add_quotes(run_plan& plan, std::chrono::milliseconds from, std::size_t count) {
+  const auto amount = plan.operations.front().amount;
+  for (std::size_t each = 0; each < count; ++each)
+    plan.operations.push_back(
+        {from + 100ms * each, user_act::place, each % plan.world.pool->count, 0, true, 100, amount});
+}
+
+/// The pool is halted at that time, and has no other rule.
+void halt_pool(run_plan& plan, std::chrono::milliseconds at, std::size_t node) {
+  auto& trading = plan.trading;
+  const auto scope = "pool:" + std::string{pool_name};
+  std::erase_if(trading.setup, [&scope](const rule_change& each) { return each.scope == scope; });
+  trading.changes = {{.kind = change_kind::halt, .scope = scope, .at = at, .node = node}};
+  trading.restricts_users = true;
+}
+
+/// Storms meet these moments too seldom, or hide them behind other faults.
+void make_halt_run(run_plan& plan) {
+  auto chance = stream(plan.seed, "halt");
+  auto& world = plan.world;
+  const auto names = node_names(world);
+  const auto node = static_cast<std::size_t>(chance.between(0, std::ssize(names) - 1));
+  const auto at = 1ms * chance.between(700, 1'200);
+  plan.faults.clear();
+  world.orders_per_second = world.orders_burst = ample_rate;
+  switch (plan.seed % 4) {
+  case 0: // a resume is held up until after the next halt
+    add_fault(plan, at, {"net_cut", names[node], {}, 4'800ms});
+    cross_changes(chance, node, at + 1ms * chance.between(0, 200), plan.trading);
+    return add_quotes(plan, 6'500ms, 12);
+  case 1: // no node has a master
+    for (const auto& each : names)
+      add_fault(plan, at + 1s, {"net_cut", each, {}, 11s});
+    if (plan.seed % 8 == 1) // leases run out
+      return plan.trading.changes.clear();
+    return halt_pool(plan, at + 1ms * chance.between(1'200, 4'000), node);
+  case 2: // a node that has not read the halt sends orders ahead of the log
+    world.pool->rules.durability = conf::pool_durability::local;
+    world.pool->rules.strategy = conf::pool_config{}.strategy;
+    add_fault(plan, at, {"net_cut", names[node], {}, 4s});
+    add_quotes(plan, at + 200ms, 24);
+    return halt_pool(plan, at + 50ms, (node + 1) % names.size());
+  default:
+    break;
+  }
+  if (world.cancel_after != 0ms && world.has_switch) // the sockets stay, and the timer cannot be set
+    return add_fault(plan, at, {"exchange_http_error", "", {}, world.cancel_after * 7 / 4});
+  world.orders_per_second = simulated(world.venue).lowest_tier; // every node has more to cancel than its share
+  world.orders_burst = 20;
+  add_quotes(plan, 0ms, 40);
+  halt_pool(plan, 7s, node);
+}
+
 void add_extras(run_plan& plan) {
   const auto seed = plan.seed;
   const bool is_storm = plan.mood == pool_mood::storm;
   if (has_strategies(seed))
     add_strategies(plan);
+  if (is_halt_run(seed)) {
+    make_halt_run(plan);
+    return add_others_and_quiet(plan);
+  }
   if (seed % 16 == 5 || (seed >= push_seeds_from && seed < proxy_seeds_from))
     add_pushes(plan);
   if (is_storm && plan.world.has_switch)
@@ -407,7 +469,9 @@ run_plan draw_pool_plan(std::uint64_t seed, conf::venue venue) {
   run_plan plan;
   plan.seed = seed;
   plan.mood = static_cast<pool_mood>(std::min<std::int64_t>(chance.between(0, 9), 2));
-  plan.takes_rare_branches = plan.mood == pool_mood::storm;
+  if (is_halt_run(seed))
+    plan.mood = pool_mood::storm;
+  plan.takes_rare_branches = plan.mood == pool_mood::storm && !is_halt_run(seed);
   plan.world = draw_world(chance, plan.mood);
   draw_venue(plan, venue);
   plan.size = {.nodes = plan.world.nodes.size(), .connections = plan.world.pool->count, .span = 4s, .venue = venue};

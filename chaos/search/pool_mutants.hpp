@@ -41,7 +41,8 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"share_taken_early", "actors/pool/plan/coordinator.cpp", "gives a share away before its lease is over"},
     pool_mutant{"cancel_share_ignored", "actors/pool/cancel_quota.cpp", "uses all cancels of the account on each node",
                 "I11_account_overdrawn"}
-        .on("bybit"),
+        .on("bybit")
+        .from_seed(halt_seeds_from),
     pool_mutant{"loss_unnoticed", "actors/pool/plan/coordinator.cpp", "waits for a lost node to come back"},
     pool_mutant{"moved_without_logout", "actors/pool/tenancy.cpp", "closes a connection that is being moved"},
     pool_mutant{"fill_uncovered", "actors/pool/state/pool_state_orders.cpp", "owes no cover for a fill"},
@@ -61,16 +62,16 @@ inline constexpr std::array pool_mutants{
                 "halt_outlived"},
     pool_mutant{"old_change_applies", "actors/risk/rule_book.cpp", "lets a late resume lift a newer halt",
                 "halt_passed"}
-        .from_seed(strategy_seeds_from),
+        .from_seed(halt_seeds_from),
     pool_mutant{"halt_acknowledged_early", "actors/pool/rule_writer.cpp",
                 "acknowledges a halt that a node has not read", "halt_passed"}
-        .from_seed(strategy_seeds_from),
+        .from_seed(halt_seeds_from),
     pool_mutant{"halt_waits_for_master", "actors/pool/rule_writer.cpp", "cancels nothing for a halt that the log lacks",
                 "halt_needs_master"}
-        .from_seed(strategy_seeds_from),
+        .from_seed(halt_seeds_from),
     pool_mutant{"lease_waits_for_master", "actors/pool/rule_writer.cpp",
                 "cancels nothing when a lease runs out without a master", "lease_needs_master"}
-        .from_seed(strategy_seeds_from),
+        .from_seed(halt_seeds_from),
     pool_mutant{"lost_lease_kept", "actors/pool/state/pool_state.cpp", "keeps the leases of a lost node", "lease_late"},
     pool_mutant{"lease_end_ignored", "actors/pool/state/pool_state_orders.cpp", "cancels nothing when a lease ends",
                 "lease_outlived"},
@@ -111,7 +112,8 @@ inline constexpr std::array pool_mutants{
         .on("binance"),
     pool_mutant{"obstacles_unwatched", "actors/session/obstacle_watch.cpp",
                 "calls a connection healthy that can send no order", "healthy_untrue"}
-        .on("okx"),
+        .on("okx")
+        .from_seed(halt_seeds_from),
     pool_mutant{"okx_timer_without_permit", "actors/venues/okx/cancel_timer.cpp", "renews the timer without the lease",
                 "timer_unpermitted"}
         .on("okx"),

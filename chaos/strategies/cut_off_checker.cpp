@@ -15,10 +15,10 @@ constexpr std::int64_t unwritten_us = 600'000;       // for which a node leaves 
 constexpr std::int64_t cancel_alone_us = 1'500'000;  // the relay's patience with the log, and the way to the exchange
 constexpr std::int64_t way_us = 100'000;             // from a node's socket to the exchange
 
-/// Each attempt that the node knew of when it was cut off must be gone soon after `unwanted_us`.
+/// Each attempt that the node knew of when it was cut off must be gone soon after `unwanted_us` and `wait_us`.
 void check_gone(run_evidence& run, const std::string& rule, const traced_order& order, const node_absence& absence,
-                std::int64_t unwanted_us) {
-  const auto by_us = unwanted_us + cancel_alone_us;
+                std::int64_t unwanted_us, std::int64_t wait_us) {
+  const auto by_us = unwanted_us + wait_us + cancel_alone_us;
   const auto known_us = absence.from_us - noticed_after_us - run.bounds.commit_us;
   for (const auto* each : order.attempts) {
     if (by_us > absence.to_us || each->placed_us > known_us || !each->lived_at(unwanted_us))
@@ -39,7 +39,7 @@ void check_lease(run_evidence& run, const traced_order& order, const node_absenc
       confirmed->second + lease.timeout_us < absence.from_us - noticed_after_us + run.bounds.commit_us)
     return; // the node may not have held it
   const auto run_out_us = std::min(last->second, absence.from_us) + lease.timeout_us;
-  check_gone(run, "lease_needs_master", order, absence, std::max(run_out_us, absence.from_us) + lease_left_us);
+  check_gone(run, "lease_needs_master", order, absence, std::max(run_out_us, absence.from_us), lease_left_us);
 }
 
 void check_local_halts(run_evidence& run, const traced_order& order, const node_absence& absence) {
@@ -47,7 +47,7 @@ void check_local_halts(run_evidence& run, const traced_order& order, const node_
     if (change.what.kind == change_kind::halt && change.node == absence.node && change.done_us == never_us &&
         change.asked_us >= absence.from_us - noticed_after_us + 2 * run.bounds.commit_us &&
         change.asked_us < absence.to_us && ends_order(change.what, order))
-      check_gone(run, "halt_needs_master", order, absence, change.asked_us + unwritten_us);
+      check_gone(run, "halt_needs_master", order, absence, change.asked_us, unwritten_us);
 }
 
 } // namespace

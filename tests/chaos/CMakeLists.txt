@@ -89,6 +89,11 @@ add_test(NAME many_proxies COMMAND caf-chaos sim --first 30000000 --seeds 500 --
 add_test(NAME many_pools_with_proxies COMMAND caf-chaos pools --first 30000000 --seeds 300)
 set_tests_properties(some_proxies some_pools_with_proxies PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(many_proxies many_pools_with_proxies PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+# From seed 15,000,000 one fault meets a halt at the worst moment.
+foreach(venue IN ITEMS deribit bybit okx binance)
+  add_test(NAME some_${venue}_halts_in_pools COMMAND caf-chaos pools --venue ${venue} --first 15000000 --seeds 8)
+  set_tests_properties(some_${venue}_halts_in_pools PROPERTIES LABELS chaos TIMEOUT 600)
+endforeach()
 # From seed 8,000,000 nodes keep spares.
 add_test(NAME some_spares COMMAND caf-chaos pools --first 8000000 --seeds 20)
 add_test(NAME many_spares COMMAND caf-chaos pools --first 8000020 --seeds 300)
@@ -123,7 +128,7 @@ foreach(run IN ITEMS okx-998 okx-1107 okx-1131 okx-1209 okx-4995 okx-5011 binanc
     binance-7006759 binance-7007479 binance-7101207 binance-7105693 binance-7105976 binance-7107241 binance-7107264
     binance-5200100 binance-5201185 bybit-5201539 bybit-5201676 bybit-5301560 binance-5301484
     bybit-6101228 bybit-6101420 okx-6100644 binance-30000031 binance-30000127 binance-30000140
-    binance-6300884
+    binance-6300884 binance-6500021 binance-6500451
     binance-7108236 okx-5200070 okx-5200091 okx-5200244 okx-5200504 okx-5201900)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME life_${run} COMMAND caf-chaos sim --venue ${words})
@@ -139,7 +144,8 @@ foreach(seed IN ITEMS 32 79)
 endforeach()
 foreach(run IN ITEMS deribit-5200156 bybit-5200341 bybit-5300655 bybit-5300660 binance-5200568 binance-5300142
     binance-30000003 bybit-5300524 binance-6100703 binance-6101007 okx-6100259 okx-6100707
-    okx-6100835 binance-6300585 deribit-574 okx-437)
+    okx-6100835 binance-6300585 deribit-574 okx-437
+    deribit-63 deribit-6500392 deribit-6500543 bybit-6500179 bybit-6500239 binance-6500468)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME pool_run_${run} COMMAND caf-chaos pools --venue ${words})
 endforeach()

@@ -55,7 +55,8 @@ SCENARIO("a pool faces every rule but those for a node's own connections, and th
     FAIL_CHECK(to_text(each));
   CHECK(left_out(found) == std::set<std::string>{"rollback_unnoticed", "outside_lease", "doubt_denied", "ban_knocked",
                                                  "label_sent_twice", "cancel_overruled", "timer_missing",
-                                                 "timer_unpermitted", "ban_earned", "listen_key_deleted"});
+                                                 "timer_unpermitted", "ban_earned", "listen_key_deleted",
+                                                 "healthy_untrue"});
   for (const auto* rule : {"flags_dropped", "others_touched", "edit_undone", "done_but_not", "lives_unseen"})
     CHECK_MESSAGE(found.dangers.checked.at(rule) > 0, rule);
 }

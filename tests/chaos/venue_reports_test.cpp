@@ -140,8 +140,18 @@ SCENARIO("where labels are freed, a user's cancel reaches an order that all quer
   }
 }
 
+SCENARIO("an order that no query shows is cancelled by its label") {
+  auto plan = hidden_order(conf::venue::bybit, {"exchange_lose_events", "", {}, 1s});
+  plan.operations.push_back({.at = 7s, .act = user_act::cancel, .amount = {}});
+  const auto run = clean_run(plan);
+  REQUIRE(run.exchange.orders.size() == 1);
+  CHECK_FALSE(run.exchange.orders.begin()->second.lived_at(11 * log_second));
+  CHECK(times_told(run, "order_alarm", "") == 0);
+}
+
 SCENARIO("an order that was wrongly proven absent is still looked for after a restart") {
   auto plan = hidden_order(conf::venue::bybit, {"exchange_lose_events", "", {}, 1s});
+  plan.faults.push_back({6900ms, {"exchange_reject_next", "", {}, 6s}}); // so that no cancel finds it
   plan.operations.push_back({.at = 7s, .act = user_act::cancel, .amount = {}});
   plan.faults.push_back({13s, {"kill_node", "", {}, 1s}});
   const auto run = clean_run(plan);
