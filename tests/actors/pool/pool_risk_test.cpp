@@ -151,6 +151,7 @@ TEST_CASE_FIXTURE(strategy_rig, "the sender of a rule learns why it was refused"
 }
 
 TEST_CASE_FIXTURE(strategy_rig, "the log lets a reduce-only order pass a limit only by the evidence in its record") {
+  upgrade();
   rule(position_150);
   auto closing = keyed("plain", 200);
   closing.terms.reduce_only = true;

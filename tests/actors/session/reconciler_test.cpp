@@ -138,7 +138,8 @@ SCENARIO("a day order is placed again within its day, and not after it") {
     one.reconnect(is_over ? 4min : 1min);
     one.peer_says(venues::orders_listed{one.request("order o1"), {one.lost(label)}});
     CHECK(one.machine().placed.size() == (is_over ? 0 : 1));
-    CHECK(one.alarms() == (is_over ? 1 : 0));
+    CHECK(one.notices->count("order_dropped") == (is_over ? 1 : 0));
+    CHECK(one.alarms() == 0);
   }
 }
 

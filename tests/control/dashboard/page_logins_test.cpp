@@ -54,7 +54,7 @@ TEST_CASE_FIXTURE(login_fixture, "a link grants no more than its maker has or wa
   const auto made = over_tcp("POST", "/api/v1/ui/links", operator_token);
   const auto session = redeem(made->at("/code"));
   CHECK(scopes(session) == R"(["read","operate"])");
-  CHECK(over_tcp("DELETE", "/api/v1/orders", session)->response.status == 403);
+  CHECK(over_tcp("POST", "/api/v1/orders", session)->response.status == 403);
   CHECK(scopes(redeem(link(R"({"read_only":true})"))) == R"(["read"])");
 }
 
