@@ -262,6 +262,13 @@ void exchange_client::handle(const Answer& answer) {
   tell_gate({token, std::move(dated)});
 }
 
+/// The gate hears of it as it does from exchanges that only acknowledge.
+void exchange_client::handle(const venues::cancel_counted& counted) {
+  if (counted.count != 0)
+    return handle(venues::order_acknowledged{counted.request, {}});
+  handle(venues::request_failed{counted.request, 0, venues::disposition::gone, "no open order has this label"});
+}
+
 void exchange_client::handle(const venues::order_updated& updated) {
   tell_gate({0, updated});
 }

@@ -85,7 +85,7 @@ private:
 
   void handle(const venues::read_answered& answer);
 
-  void handle(const venues::cancel_counted&) {}
+  void handle(const venues::cancel_counted& counted);
 
   void handle(const venues::heartbeat_seen&) {}
   template<class Answer>

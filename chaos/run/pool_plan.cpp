@@ -181,6 +181,15 @@ void hold_up_edits(base::rng& chance, run_plan& plan) {
         {1ms * chance.between(2'000, plan.size.span.count()), user_act::edit, 0, each, true, 0, {}});
 }
 
+/// The pool is halted at that time, and has no other rule.
+void halt_pool(run_plan& plan, std::chrono::milliseconds at, std::size_t node) {
+  auto& trading = plan.trading;
+  const auto scope = "pool:" + std::string{pool_name};
+  std::erase_if(trading.setup, [&scope](const rule_change& each) { return each.scope == scope; });
+  trading.changes = {{.kind = change_kind::halt, .scope = scope, .at = at, .node = node}};
+  trading.restricts_users = true;
+}
+
 /// Nothing is wrong but cuts between nodes. Either a node is cut off just before it is asked to resume, and comes back
 /// after the next halt; or no node reaches another for longer than any strategy's lease.
 void cut_off_rules(base::rng& chance, run_plan& plan) {
@@ -196,6 +205,8 @@ void cut_off_rules(base::rng& chance, run_plan& plan) {
   const auto at = 1ms * chance.between(1'500, 4'000);
   for (const auto& each : names)
     add_fault(plan, at, fault_order{"net_cut", each, {}, 11s});
+  if (chance.chance(1, 2))
+    halt_pool(plan, at + 1ms * chance.between(200, 3'000), 0);
 }
 
 /// Storms get losses after the rules have changed, and a restart that finds fills in its checkpoint. Half of the
@@ -385,15 +396,6 @@ void add_quotes(run_plan& plan, std::chrono::milliseconds from, std::size_t coun
   for (std::size_t each = 0; each < count; ++each)
     plan.operations.push_back(
         {from + 100ms * each, user_act::place, each % plan.world.pool->count, 0, true, 100, amount});
-}
-
-/// The pool is halted at that time, and has no other rule.
-void halt_pool(run_plan& plan, std::chrono::milliseconds at, std::size_t node) {
-  auto& trading = plan.trading;
-  const auto scope = "pool:" + std::string{pool_name};
-  std::erase_if(trading.setup, [&scope](const rule_change& each) { return each.scope == scope; });
-  trading.changes = {{.kind = change_kind::halt, .scope = scope, .at = at, .node = node}};
-  trading.restricts_users = true;
 }
 
 /// Storms meet these moments too seldom, or hide them behind other faults.

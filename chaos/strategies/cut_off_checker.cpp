@@ -15,19 +15,19 @@ constexpr std::int64_t unwritten_us = 600'000;       // for which a node leaves 
 constexpr std::int64_t cancel_alone_us = 1'500'000;  // the relay's patience with the log, and the way to the exchange
 constexpr std::int64_t way_us = 100'000;             // from a node's socket to the exchange
 
-/// Each attempt that the node knew of when it was cut off must be gone soon after `unwanted_us` and `wait_us`.
+/// Each attempt that the node knew of when it was cut off must be gone `wait_us` after `since_us`, or soon after.
 void check_gone(run_evidence& run, const std::string& rule, const traced_order& order, const node_absence& absence,
-                std::int64_t unwanted_us, std::int64_t wait_us) {
-  const auto by_us = unwanted_us + wait_us + cancel_alone_us;
+                std::int64_t since_us, std::int64_t wait_us) {
+  const auto by_us = since_us + wait_us + cancel_alone_us;
   const auto known_us = absence.from_us - noticed_after_us - run.bounds.commit_us;
   for (const auto* each : order.attempts) {
-    if (by_us > absence.to_us || each->placed_us > known_us || !each->lived_at(unwanted_us))
+    if (by_us > absence.to_us || each->placed_us > known_us || !each->lived_at(since_us))
       continue;
     ++run.found.teeth[rule == "lease_needs_master" ? "lease_ended_alone" : "halted_alone"];
     if (each->lived_at(by_us))
       run.blame(rule, &order, by_us,
                 fmt::format("node {} reached no master, and had to cancel it from {} ms on", absence.node + 1,
-                            unwanted_us / 1000));
+                            (since_us + wait_us) / 1000));
   }
 }
 
@@ -39,7 +39,8 @@ void check_lease(run_evidence& run, const traced_order& order, const node_absenc
       confirmed->second + lease.timeout_us < absence.from_us - noticed_after_us + run.bounds.commit_us)
     return; // the node may not have held it
   const auto run_out_us = std::min(last->second, absence.from_us) + lease.timeout_us;
-  check_gone(run, "lease_needs_master", order, absence, std::max(run_out_us, absence.from_us), lease_left_us);
+  check_gone(run, "lease_needs_master", order, absence, absence.from_us,
+             std::max<std::int64_t>(0, run_out_us - absence.from_us) + lease_left_us);
 }
 
 void check_local_halts(run_evidence& run, const traced_order& order, const node_absence& absence) {

@@ -38,11 +38,6 @@ bool ends_with_loss(const gate_core& core, std::uint64_t intent) {
   return one != nullptr && one->asked.after_loss == orders::after_loss::cancel;
 }
 
-bool can_cancel_by_label(const gate_core& core) {
-  const auto& proof = core.context.config.care.proof;
-  return proof.cancels_absent || proof.remembers_labels;
-}
-
 cancel_result result_of(const order_outcome& said) {
   if (said.outcome == outcome::done)
     return orders::is_over(said.order.state) ? cancel_result::gone : cancel_result::taken;
@@ -240,9 +235,7 @@ bool cancel_queue::is_unconfirmed(std::uint64_t intent) const {
   if (one == nullptr || one->is_wanted || !can_cancel(core_))
     return false;
   const auto& which = one->latest();
-  if (which.standing == orders::standing::in_doubt)
-    return which.is_known() || can_cancel_by_label(core_);
-  return which.standing == orders::standing::open && !core_.is_live;
+  return which.standing == orders::standing::in_doubt || (which.standing == orders::standing::open && !core_.is_live);
 }
 
 void cancel_queue::repeat_unconfirmed() {
@@ -279,7 +272,7 @@ void cancel_queue::serve_relayed() {
   std::set<std::string, std::less<>> full; // as in `serve`
   for (std::size_t place = 0; place < relayed_.size();) {
     const auto one = relayed_[place].lock();
-    if (one && (!can_cancel(core_) || (one->order_id.empty() && !can_cancel_by_label(core_)))) {
+    if (one && !can_cancel(core_)) {
       one->result = cancel_result::failed;
     } else if (one) {
       if (!has_room())

@@ -187,6 +187,15 @@ std::string_view write_label_query(frame_writer& to, venues::request_id id, std:
   return to.finish();
 }
 
+/// Without the currency it would count against the limit of mass cancels.
+std::string_view write_label_cancel(frame_writer& to, venues::request_id id, std::string_view label,
+                                    std::string_view instrument) {
+  to.begin(id, request_kind::cancel_by_label);
+  to.text("currency", currency_of(instrument));
+  to.text("label", label);
+  return to.finish();
+}
+
 std::string_view write_trades_of_order(frame_writer& to, venues::request_id id, std::string_view order_id,
                                        bool is_old) {
   to.begin(id, request_kind::trades_of_order);

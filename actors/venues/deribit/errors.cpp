@@ -121,7 +121,7 @@ constexpr std::array table = std::to_array<error_rule>({
     {13043, "quotes_frozen", disposition::pause, disposition::pause},
     {13403, "scope_exceeded", disposition::fatal, disposition::fatal},
     {13503, "unavailable", disposition::pause, disposition::pause},
-    {13666, "request_cancelled_by_user", disposition::reject, disposition::reject},
+    {13666, "request_cancelled_by_user", disposition::retry, disposition::retry},
     {13777, "replaced", disposition::gone, disposition::gone},
     {13778, "raw_subscriptions_not_available_for_unauthorized", disposition::reauthenticate,
      disposition::reauthenticate},

@@ -64,6 +64,7 @@ public:
   venues::request_id place(const venues::order_request& order, base::moment now, venues::outbox& out) override;
   venues::request_id edit(const venues::edit_request& change, base::moment now, venues::outbox& out) override;
   venues::request_id cancel(std::string_view order_id, base::moment now, venues::outbox& out) override;
+  venues::request_id cancel_order(const venues::order_ref& order, base::moment now, venues::outbox& out) override;
   venues::request_id cancel_by_label(std::string_view label, base::moment now, venues::outbox& out) override;
   venues::request_id cancel_all(std::string_view instrument, base::moment now, venues::outbox& out) override;
   venues::request_id list_open_orders(base::moment now, venues::outbox& out) override;

@@ -67,6 +67,16 @@ request_id protocol_machine::cancel(std::string_view order_id, base::moment now,
   return ask(request_kind::cancel, "order_id", order_id, now, out);
 }
 
+request_id protocol_machine::cancel_order(const venues::order_ref& order, base::moment now, venues::outbox& out) {
+  if (!order.order_id.empty())
+    return cancel(order.order_id, now, out);
+  if (!takes_requests())
+    return 0;
+  const auto id = pending_.add(request_kind::cancel_by_label, now.steady);
+  out.send(write_label_cancel(memory_of_thread().writer, id, order.label, order.instrument));
+  return id;
+}
+
 request_id protocol_machine::cancel_by_label(std::string_view label, base::moment now, venues::outbox& out) {
   return ask(request_kind::cancel_by_label, "label", label, now, out);
 }

@@ -101,6 +101,14 @@ SCENARIO("every change of an order is asked in the exchange's words and answered
     REQUIRE(accepted.size() == 1);
     CHECK(accepted[0].order.state == venues::order_state::cancelled);
   }
+  WHEN("an order without an ID is cancelled") {
+    const auto id = rig.machine->cancel_order({"BTC-PERPETUAL", "", "n1.c4.7"}, rig.now, rig.out);
+    CHECK(
+        rig.out.sent.back() ==
+        R"({"jsonrpc":"2.0","id":5,"method":"private/cancel_by_label","params":{"currency":"BTC","label":"n1.c4.7"}})");
+    rig.answer(id, "0");
+    CHECK(rig.out.all<venues::cancel_counted>().at(0).count == 0);
+  }
   WHEN("orders are cancelled by label") {
     const auto id = rig.machine->cancel_by_label("n1.c4.7", rig.now, rig.out);
     CHECK(rig.out.sent.back() ==
