@@ -39,6 +39,7 @@ async def a_halt_acts_without_a_master_and_outlives_a_restart(binaries):
         expect(post(nodes, last, "resume", 1000)[0] == 409, "no resume overtakes it")
         nodes.kill(last)
         nodes.start(last)
+        await eventually("it answers", lambda: nodes.ask(last, "status")[0] != 3)
         expect(halts_at(nodes, last) == [("all", True)], "the restarted node still has it")
         for name in dead:
             nodes.start(name)

@@ -94,15 +94,15 @@ def during_a_takeover(binaries, _):
 def without_a_master(binaries, _):
     with healthy(binaries) as one:
         place_on_each(one)
-        held = sum(node == TOKYO for node in one.where(TOKYO).values())
         for name in (SINGAPORE, FRANKFURT):
             one.signal(name, signal.SIGSTOP)
         says(one, TOKYO, "pool ls", "unknown")
         ends_with(one, TOKYO, "order cancel --all --timeout 2s", 7, "does not reach a master")
-        wait_for("the node has cancelled what it holds", lambda: len(one.book()) == 4 - held)
+        wait_for("the node has cancelled all, also what the others hold", lambda: not one.book())
         for name in (SINGAPORE, FRANKFURT):
             one.signal(name, signal.SIGCONT)
-        wait_for("the log has taken the cancel for the others", lambda: not one.book())
+        ends_with(one, TOKYO, "order cancel --all --timeout 20s", 0)
+        expect(not one.book(), "an order has come back")
 
 
 def beside_the_last_release(binaries, _):

@@ -42,11 +42,9 @@ bool was_changed(const fake_node& node) {
 } // namespace
 
 SCENARIO("a list of addresses is read as people type it") {
-  for (const auto* text :
-       {"a:1,b:2", "a:1, b:2", " a:1 b:2 ", "a:1;b:2;", "a:1\r\nb:2\r\n", "a:1\tb:2", ",a:1,,b:2,", "a:1,b:2,a:1",
-        R"(["a:1", "b:2"])", "[a:1, b:2]", "'a:1' 'b:2'", "- a:1\n- b:2\n", "# hosts\na:1 # tokyo\nb:2",
-        "a:1,\xC2\xA0"
-        "b:2"})
+  for (const auto* text : {"a:1,b:2", "a:1, b:2", " a:1 b:2 ", "a:1;b:2;", "a:1\r\nb:2\r\n", "a:1\tb:2", ",a:1,,b:2,",
+                           "a:1,b:2,a:1", R"(["a:1", "b:2"])", "[a:1, b:2]", "'a:1' 'b:2'", "- a:1\n- b:2\n",
+                           "# hosts\na:1 # tokyo\nb:2", "a:1,\u00A0b:2"})
     CHECK_MESSAGE(split_list(text) == "a:1|b:2", text);
   CHECK(split_list("[::1]") == "[::1]");
   CHECK(split_list("[::1]:7601,[::2]") == "[::1]:7601|[::2]");
