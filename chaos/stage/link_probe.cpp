@@ -88,12 +88,9 @@ std::optional<std::int64_t> probe_link(const std::function<request_counts()>& co
 bool probe_server(const std::function<request_counts()>& counts, const std::function<bool()>& ask) {
   constexpr int hits_min = 4;
   constexpr int misses_max = 2;
-  constexpr int looks_max = 2;                // the cluster's own upkeep, such as a cancel timer, may fall into one
-  constexpr milliseconds credit_pause{1'200}; // a node's share of OKX's queries pays for about one list a second
+  constexpr int looks_max = 2; // the cluster's own upkeep, such as a cancel timer, may fall into one
   int hits = 0;
   for (int misses = 0; hits < hits_min && misses <= misses_max;) {
-    if (hits + misses != 0)
-      std::this_thread::sleep_for(credit_pause);
     const auto before = counts();
     if (!ask())
       return false;

@@ -244,7 +244,7 @@ def a_chaos_run_and_a_reconcile_spare_other_budgets(binaries, _):
         expect("chaos-" in site.operator("order ls --all quotes"), "the workload went elsewhere")
         expect(weight() - before < 4 * 40, f"the run has cost Binance a weight of {weight() - before}")
         expect("--venue binance" in chaos("deribit", "--pool perps", 2), "a pool of another venue is taken")
-        expect("only at" in chaos("deribit", "--venue okx", 2), "a venue that the cluster lacks is taken")
+        expect("no connection" in chaos("deribit", "--venue okx", 3), "another venue's simulator is taken")
         for venue in "binance", "bybit", "okx":
             chaos(venue, f"--venue {venue}")
         before = weight()
