@@ -127,6 +127,20 @@ async def next_event(events, kind, matches=lambda _: True):
                 return event
 
 
+async def the_client_cancels_all_truly_and_spares_the_exit(binaries):
+    with trading_nodes(binaries) as nodes:
+        async with cafnode.Client([nodes.url()], "bot", nodes.key("bot"), lease=30, timeout=3) as client:
+            for round in range(4):
+                await client.place(BTC, "buy", 10, 50_000)
+                await asyncio.gather(client.cancel_all(), client.place(BTC, "buy", 20, 50_000 + round))
+                expect([each["amount"] for each in nodes.book()] == [20], f"the book is {nodes.book()}")
+            nodes.tell_exchange("/faults", type="reject_next", count=1000)
+            try:
+                expect(False, f"a cancel that has left an order gives {await client.cancel_all()}")
+            except cafnode.Unknown as why:
+                expect("1 of 1 orders may still live" in str(why), str(why))
+
+
 async def the_client_leaves_a_frozen_node(binaries):
     with trading_nodes(binaries) as nodes:
         secret, urls = nodes.key("bot"), [nodes.url(name) for name in ALL]
@@ -237,5 +251,6 @@ async def the_example_quotes_through_the_loss_of_a_region(binaries):
 if __name__ == "__main__":
     check_async("strategy_failover", [
         two_nodes_share_the_last_room, a_stream_resumes_at_another_node, a_lease_ends_with_its_node,
-        a_halt_outlives_the_cluster, the_client_leaves_a_frozen_node, the_client_renews_only_for_a_live_loop,
+        a_halt_outlives_the_cluster, the_client_cancels_all_truly_and_spares_the_exit,
+        the_client_leaves_a_frozen_node, the_client_renews_only_for_a_live_loop,
         the_client_is_current_and_cancels_without_a_majority, the_example_quotes_through_the_loss_of_a_region])
