@@ -147,7 +147,7 @@ private:
   void end_reading(const instrument_reader::outcome& how);
   void note_failure(const venues::request_failed& failed);
 
-  void note_failure(const auto&) {}
+  void note_failure(const auto&) { obstacles_.note_service(); }
 
   // -- steps ---------------------------------------------------------------------------------------------------------
   void advance(phase to, std::string cause);

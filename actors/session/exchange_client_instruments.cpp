@@ -66,6 +66,7 @@ void exchange_client::end_reading(const instrument_reader::outcome& how) {
 
 /// A request has failed, perhaps since what is known of an instrument is out of date.
 void exchange_client::note_failure(const venues::request_failed& failed) {
+  obstacles_.note_refusal(failed);
   if (failed.breaks_a_rule && context_->outside.instruments)
     context_->outside.instruments->doubt();
 }

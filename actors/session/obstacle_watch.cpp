@@ -33,11 +33,24 @@ void obstacle_watch::look() {
     context_.outside.record->set_obstacle(shown_ = std::move(found));
 }
 
+void obstacle_watch::note_refusal(const venues::request_failed& failed) {
+  using enum venues::disposition;
+  if (failed.breaks_a_rule || (failed.disposition != pause && failed.disposition != fatal))
+    return;
+  ++refusals_;
+  refusal_ = failed.text.substr(0, 120);
+  refused_at_ = client_.now().steady;
+}
+
 std::string obstacle_watch::find_obstacle(base::time_point now) const {
   if (path_.is_banned())
     return "the exchange has banned its address: see `cafctl egress ls`";
   if (auto why = machine_ ? machine_->why_no_orders(now) : std::string{}; !why.empty())
     return why;
+  // One refusal may be about its request alone. A connection that asks nothing more must not stay blocked.
+  constexpr std::chrono::seconds refusal_counts_for{20};
+  if (refusals_ > 1 && now - refused_at_ < refusal_counts_for)
+    return "the exchange refuses its requests: " + refusal_;
   if (const auto& budget = context_.outside.budget; budget && budget->is_held(now))
     return "requests that got no answer hold this node's whole quota for orders";
   const auto trouble = context_.orders->records().trouble();

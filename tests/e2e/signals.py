@@ -8,7 +8,7 @@ from cluster_config import Cluster
 from gateway_rig import Nodes, Socket, check_async, eventually, trading_nodes
 from master import ends_with, says
 from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO
-from real_processes import exchange, expect, wait_for
+from real_processes import exchange, expect, node, wait_for
 
 
 def verdicts(nodes):
@@ -68,6 +68,15 @@ async def an_order_alarm_reaches_the_alert_hook(binaries):
         expect(alert["kind"] == "order_alarm" and alert["fields"]["told_by"] == TOKYO, f"the alert is {alert}")
 
 
+async def a_pool_is_not_healthy_during_maintenance(binaries):
+    with trading_nodes(binaries) as nodes:
+        nodes.ctl("order place quotes buy 10 BTC-PERPETUAL --price 30000")  # so that it asks for its open orders
+        nodes.tell_exchange("/faults", type="maintenance")
+        says(nodes, TOKYO, "pool show quotes", "degraded", "system_maintenance")
+        node.answer_of(http.client.HTTPConnection(nodes.market.control, timeout=5), "DELETE", "/faults", None)
+        says(nodes, TOKYO, "pool show quotes", "is healthy")
+
+
 def refuse_configuration(binaries):
     with exchange(binaries) as market, Cluster(binaries, market) as nodes:
         nodes.begin(*ALL)
@@ -94,4 +103,5 @@ async def a_node_that_refuses_the_configuration_says_why(binaries):
 if __name__ == "__main__":
     check_async("signals", [a_full_gateway_is_not_ready, an_acknowledgement_reaches_every_node,
                             a_node_without_a_lease_is_not_ready_and_a_recovery_is_acknowledged,
-                            a_node_that_refuses_the_configuration_says_why, an_order_alarm_reaches_the_alert_hook])
+                            a_node_that_refuses_the_configuration_says_why, an_order_alarm_reaches_the_alert_hook,
+                            a_pool_is_not_healthy_during_maintenance])
