@@ -58,6 +58,7 @@ void rule_writer::ask(const rule_request& wanted, on_answer done) {
     return done(
         answer_of(request_end::unavailable, refusal_reason::too_many_requests, "too many logins wait at this node"));
   job one{wanted, std::move(done), risk::scope_of(wanted.what)};
+  one.asked = at_.now();
   if (const auto& board = at_.inputs.depot.risk; board && std::holds_alternative<risk::command::resume>(wanted.what)) {
     if (board->local_halts().contains(one.scope))
       return one.done(answer_of(request_end::answered,
@@ -96,7 +97,11 @@ void rule_writer::settle() {
 std::optional<pool_answer> rule_writer::advance(std::uint64_t ticket, job& one) {
   if (one.entry != 0)
     return confirm(one);
-  if (at_.now() >= one.wanted.until)
+  // A node that has long been cut off says so soon, so that the halt goes on to the other nodes.
+  const bool is_in_vain = is_halt(one.wanted.what) && one.wanted.until != base::time_point::max() &&
+                          at_.picture.has_caught_up && !at_.has_lease() && at_.now() - heard_at_ >= node_lease &&
+                          at_.now() - one.asked >= 2 * unwritten_max;
+  if (at_.now() >= one.wanted.until || is_in_vain)
     return give_up(one);
   // Only a halt is worth writing whenever a master is back: all else might come when nobody wants it any more.
   const auto& what = one.wanted.what;

@@ -46,6 +46,7 @@ private:
     std::uint64_t sent_at = 0;                    // likewise of its command
     std::uint64_t entry = 0;                      // that has it
     std::set<std::string> unread{};               // nodes that may still act by the rules before that entry
+    base::time_point asked{};
   };
 
   /// A halt of this node that the log does not have.

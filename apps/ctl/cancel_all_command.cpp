@@ -61,8 +61,8 @@ exit_code tell_cancelled(const options& chosen, const value& report, const cance
   if (!is_so(report, "/durable"))
     base::write_error("cafctl: not every cancel is known to be written down: run this command again\n");
   else if (count_at(report, "/left") > 0)
-    base::write_error(
-        "cafctl: their cancels hold, and are sent as soon as they can be; `cafctl order ls` shows them\n");
+    base::write_error("cafctl: their cancels hold, and are sent as soon as they can be; `cafctl order ls` shows them, "
+                      "with --node NAME those of another node's own connections\n");
   return exit_code::timed_out;
 }
 

@@ -17,6 +17,7 @@ namespace cafnode::ctl {
 namespace {
 
 constexpr std::size_t pages_max = 1'000; // a node that always names a next page must not hold us for ever
+constexpr const char* https_hint = ". If that port has TLS, nothing has: write https:// before the address";
 constexpr std::chrono::milliseconds probe_patience{1'000}; // TCP, TLS and a request, half around the world
 
 template<class Number>
@@ -103,7 +104,8 @@ node_reply ask_one_node(const node_address& node, const net::http_call& asked) {
   const auto answered = net::http_fetch(asked);
   if (!answered && answered.fault().sent && asked.method != "GET")
     return {base::failure{ctl_fault{exit_code::timed_out, "answer_lost", answered.fault().detail,
-                                    "it may still have happened: look before asking again"}},
+                                    std::string{"it may still have happened: look before asking again"} +
+                                        (node.tls || !node.socket.empty() ? "" : https_hint)}},
             false};
   if (!answered)
     return {base::failure{fault_of_failure(answered.fault(), node.text())}, false};
@@ -231,7 +233,8 @@ base::result<std::size_t, ctl_fault> node_list::first_answering(const std::vecto
   }
   return base::failure{ctl_fault{exit_code::unreachable, "unreachable",
                                  fmt::format("no node answers: {}", fmt::join(causes, "; ")),
-                                 "nothing was sent. Is caf-node running? --addr or CAF_ADDR says where"}};
+                                 "nothing was sent. Is caf-node running? --addr or CAF_ADDR says where. A port with "
+                                 "TLS needs https:// and --ca-file"}};
 }
 
 const node_address& client::current() const {

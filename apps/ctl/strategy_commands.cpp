@@ -18,6 +18,13 @@ namespace cafnode::ctl {
 
 namespace {
 
+/// A pasted reason must not stand in the way of a halt.
+std::string on_one_line(std::string text) {
+  for (char& each : text)
+    each = each == '\n' || each == '\r' || each == '\t' ? ' ' : each;
+  return text;
+}
+
 using boost::json::object;
 
 object scope_fields(const rule_scope& scope) {
@@ -144,7 +151,7 @@ exit_code halt_trading(const options& chosen, const halt_options& wanted) {
   body["reduce_only"] = wanted.is_reduce_only;
   body["keep_orders"] = wanted.keeps_orders;
   if (!wanted.reason.empty())
-    body["reason"] = wanted.reason;
+    body["reason"] = on_one_line(wanted.reason);
   auto said = post_rule(chosen, "/api/v1/halt", body);
   if (!said && (said.fault().code == exit_code::timed_out || said.fault().code == exit_code::conflict)) {
     auto fault = said.fault();

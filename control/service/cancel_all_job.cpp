@@ -73,6 +73,14 @@ private:
                                         : "cannot be reached");
       nodes_[row.about.node].has_answered = true;
     }
+    if (inputs_.pools) // after a restart, only the log knows a member that has been down since
+      inputs_.pools->read([&](const pool::pool_picture& picture) {
+        for (const auto& [name, row] : picture.tables().nodes)
+          if (name != inputs_.node && view->find(name) == nullptr) {
+            tally_.missed(name, "cannot be reached");
+            nodes_[name].has_answered = true;
+          }
+      });
     return names;
   }
 

@@ -41,11 +41,12 @@ cafnode_script_test(spares ${Python3_EXECUTABLE}
 cafnode_script_test(strategy_api ${CAFNODE_CLIENT_PYTHON}
   EXTENDED waiting_for_the_exchange_is_no_hang bad_input_costs_its_sender_alone)
 cafnode_script_test(halts ${CAFNODE_CLIENT_PYTHON}
-  EXTENDED a_halt_acts_without_a_master_and_outlives_a_restart a_lease_ends_without_a_master)
+  EXTENDED a_halt_acts_without_a_master_and_outlives_a_restart a_lease_ends_without_a_master
+           a_node_that_is_cut_off_answers_a_halt_soon a_member_that_is_down_is_named_after_a_restart)
 cafnode_script_test(exits ${CAFNODE_CLIENT_PYTHON} EXTENDED a_cancel_is_timed_and_a_late_one_fails_the_status)
 cafnode_script_test(signals ${CAFNODE_CLIENT_PYTHON}
   EXTENDED a_node_without_a_lease_is_not_ready_and_a_recovery_is_acknowledged
-           a_node_that_refuses_the_configuration_says_why)
+           a_node_that_refuses_the_configuration_says_why a_pool_is_not_healthy_during_maintenance)
 cafnode_script_test(strategy_failover ${CAFNODE_CLIENT_PYTHON}
   EXTENDED two_nodes_share_the_last_room a_lease_ends_with_its_node a_halt_outlives_the_cluster
            the_client_leaves_a_frozen_node the_client_renews_only_for_a_live_loop

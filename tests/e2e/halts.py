@@ -2,6 +2,7 @@
 """Halts and leases on three real nodes, of which two are dead or one is frozen."""
 import json
 import signal
+import time
 
 from gateway_rig import Socket, check_async, eventually, trading_nodes
 from real_cluster import ALL
@@ -75,6 +76,27 @@ async def a_halt_waits_for_a_silent_node(binaries):
         await eventually("the silent node reads it", lambda: halts_at(nodes, silent) == [("all", False)])
 
 
+async def a_node_that_is_cut_off_answers_a_halt_soon(binaries):
+    with trading_nodes(binaries) as nodes:
+        last, _ = await one_node_left(nodes, 30_000)
+        began = time.monotonic()
+        code, said = nodes.ask(last, "--timeout", "60s", "halt", "--all", "--reason", "two\nlines")
+        expect(code == 7 and "other nodes may still trade" in said, f"it ends with {code}: {said}")
+        expect(time.monotonic() - began < 30, "it has waited for a master that the other nodes may have")
+
+
+async def a_member_that_is_down_is_named_after_a_restart(binaries):
+    with trading_nodes(binaries) as nodes:
+        for name in ALL:
+            nodes.kill(name)
+        for name in ALL[:2]:
+            nodes.start(name)
+        nodes.wait_until_ready(*ALL[:2])
+        code, said = nodes.ask(ALL[0], "order", "cancel", "--all")
+        expect(code == 7 and f"{ALL[2]} cannot be reached" in said, f"it ends with {code}: {said}")
+
+
 if __name__ == "__main__":
     check_async("halts", [a_halt_acts_without_a_master_and_outlives_a_restart, a_lease_ends_without_a_master,
-                          a_halt_waits_for_a_silent_node])
+                          a_halt_waits_for_a_silent_node, a_node_that_is_cut_off_answers_a_halt_soon,
+                          a_member_that_is_down_is_named_after_a_restart])

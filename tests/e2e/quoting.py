@@ -101,7 +101,7 @@ def without_a_master(binaries, _):
         wait_for("the node has cancelled all, also what the others hold", lambda: not one.book())
         for name in (SINGAPORE, FRANKFURT):
             one.signal(name, signal.SIGCONT)
-        ends_with(one, TOKYO, "order cancel --all --timeout 20s", 0)
+        wait_for("the log takes the cancel", lambda: one.ask(TOKYO, "order", "cancel", "--all")[0] == 0)
         expect(not one.book(), "an order has come back")
 
 
