@@ -18,7 +18,6 @@
 #include "web/embedded_page.hpp"
 
 #include <unistd.h>
-#include <utility>
 
 namespace cafnode::node {
 

@@ -145,7 +145,8 @@ endforeach()
 foreach(run IN ITEMS deribit-5200156 bybit-5200341 bybit-5300655 bybit-5300660 binance-5200568 binance-5300142
     binance-30000003 bybit-5300524 binance-6100703 binance-6101007 okx-6100259 okx-6100707
     okx-6100835 binance-6300585 deribit-574 okx-437
-    deribit-63 deribit-6600360 deribit-6600595 deribit-6500392 deribit-6500543 bybit-6500179 bybit-6500239 binance-6500468)
+    deribit-63 deribit-6600360 deribit-6600595 deribit-6500392 deribit-6500543
+    bybit-6500179 bybit-6500239 binance-6500468 okx-6700233 okx-6701707)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME pool_run_${run} COMMAND caf-chaos pools --venue ${words})
 endforeach()

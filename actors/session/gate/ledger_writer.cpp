@@ -84,6 +84,11 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
     }
     return false;
   }
+  // Trades are never taken back: this report is older than the answer that has told of the fill.
+  if (before != nullptr && before->report.state == venues::order_state::filled &&
+      report.state == venues::order_state::open && report.order_id == before->report.order_id &&
+      report.filled < before->report.filled)
+    return false;
   // What has rested was not rejected on arrival: an edit has made it cross, or a request for it has failed.
   const bool had_rested = before != nullptr && before->report.state == venues::order_state::open &&
                           report.state == venues::order_state::rejected;

@@ -178,6 +178,9 @@ void order_restorer::on_placed_again(const orders::errand& task, const std::stri
       answer.outcome = outcome::in_doubt;
       answer.order.state = venues::order_state::unknown;
       answer.text = "the lost order has the new terms, and is placed as soon as it can be; for now: " + answer.text;
+    } else if (const auto ended = core_.book().find(task.intent); ended && !ended->is_wanted) {
+      answer.order.state = venues::order_state::cancelled; // meanwhile, so nobody misses it
+      answer.reason = refusal_reason::cancelled;
     } else if (answer.sent == was_sent::yes) {
       answer.order.state = venues::order_state::cancelled;
       answer.text = "a loss took this order, and the exchange does not take it again: " + answer.text;
