@@ -130,10 +130,19 @@ async def next_event(events, kind, matches=lambda _: True):
 async def the_client_cancels_all_truly_and_spares_the_exit(binaries):
     with trading_nodes(binaries) as nodes:
         async with cafnode.Client([nodes.url()], "bot", nodes.key("bot"), lease=30, timeout=3) as client:
-            for round in range(4):
-                await client.place(BTC, "buy", 10, 50_000)
-                await asyncio.gather(client.cancel_all(), client.place(BTC, "buy", 20, 50_000 + round))
-                expect([each["amount"] for each in nodes.book()] == [20], f"the book is {nodes.book()}")
+            spared = 0
+            for round in range(30):  # the lowest tier has no credit for some
+                amount = 10 * (round + 1)
+                _, placed = await asyncio.gather(client.cancel_all(), client.place(BTC, "buy", amount, 50_000),
+                                                 return_exceptions=True)
+                if isinstance(placed, cafnode.Refused) and placed.reason == "over_budget":
+                    continue
+                expect(isinstance(placed, cafnode.Order), f"the order has met {placed!r}")
+                await eventually("it alone rests", lambda: [each["amount"] for each in nodes.book()] == [amount])
+                spared += 1
+                if spared == 4:
+                    break
+            expect(spared == 4, f"only {spared} orders were placed")
             nodes.tell_exchange("/faults", type="reject_next", count=1000)
             try:
                 expect(False, f"a cancel that has left an order gives {await client.cancel_all()}")

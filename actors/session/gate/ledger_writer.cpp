@@ -52,6 +52,13 @@ bool is_foreign_legacy(const gate_core& core, const std::string& label) {
   return !leaves_orders && core.book().labels().read_legacy(label) && core.book().find_attempt(label) == nullptr;
 }
 
+/// Trades are never taken back, so such a report is older than the answer that has told of the fill.
+bool precedes_fill(const gate_core& core, const venues::order_report& report) {
+  const auto* known = report.state == venues::order_state::open ? core.book().find_attempt(report.label) : nullptr;
+  return known != nullptr && known->report.state == venues::order_state::filled &&
+         report.order_id == known->report.order_id && report.filled < known->report.filled;
+}
+
 void raise_repriced(const gate_core& core, const venues::order_report& report) {
   core.raise_as_owner({report.label, report.order_id},
                       fmt::format("this order's price has changed to {} with no edit under way: the exchange has "
@@ -71,7 +78,7 @@ void ledger_writer::learn_edited(const venues::order_report& report) {
 
 bool ledger_writer::take(venues::order_report report, std::string_view source, std::int64_t asked_ms,
                          bool answers_edit) {
-  if (is_foreign_legacy(core_, report.label) || orders::is_leg(core_.book(), report))
+  if (is_foreign_legacy(core_, report.label) || orders::is_leg(core_.book(), report) || precedes_fill(core_, report))
     return false;
   if (!adopts_after_rollback(report.label, report.instrument, report.created_ms) && orders::is_over(report.state) &&
       is_bygone(report.label))
@@ -84,11 +91,6 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
     }
     return false;
   }
-  // Trades are never taken back: this report is older than the answer that has told of the fill.
-  if (before != nullptr && before->report.state == venues::order_state::filled &&
-      report.state == venues::order_state::open && report.order_id == before->report.order_id &&
-      report.filled < before->report.filled)
-    return false;
   // What has rested was not rejected on arrival: an edit has made it cross, or a request for it has failed.
   const bool had_rested = before != nullptr && before->report.state == venues::order_state::open &&
                           report.state == venues::order_state::rejected;
