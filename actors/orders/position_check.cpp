@@ -67,17 +67,17 @@ numeric take_earlier(std::vector<unknown_trade>& trades, std::int64_t before_ms)
   return ours;
 }
 
-/// Whether the ledgers have learned a fill since the agreement that is older than the agreement.
-bool has_late_fill(const std::vector<unknown_trade>& trades, const position_check::line& of) {
+bool has_fill_until(const std::vector<unknown_trade>& trades, std::int64_t until_ms) {
+  return std::ranges::any_of(trades,
+                             [until_ms](const auto& each) { return each.is_in_ledger && each.at_ms <= until_ms; });
+}
+
+/// The sum of the fills that the ledgers have learned since the agreement, and that are older than the agreement.
+numeric late_fills(const std::vector<unknown_trade>& trades, const position_check::line& of) {
   numeric since;
-  bool has_older = false;
-  for (const auto& each : trades) {
-    if (each.is_in_ledger && each.at_ms > of.agreed_ms)
-      since = since + each.change;
-    else if (each.is_in_ledger)
-      has_older = true;
-  }
-  return has_older && since != of.ours - of.ours_agreed;
+  for (const auto& each : trades)
+    since = since + (each.is_in_ledger && each.at_ms > of.agreed_ms ? each.change : numeric{});
+  return has_fill_until(trades, of.agreed_ms) ? of.ours - of.ours_agreed - since : numeric{};
 }
 
 } // namespace
@@ -118,6 +118,8 @@ void position_check::compare(const own_positions& before, const listed_positions
     const bool is_free = is_first && each.ours.is_zero() && !is_traded; // nothing of it can be ours
     if (is_free)
       each.beside = beside;
+    if (is_first)
+      each.baseline_ms = listed.at_ms;
     if (beside == each.beside && (!is_first || is_free || each.differed > 0)) {
       const bool is_guessed = is_traded && (is_first || each.is_guessed);
       changed_ = changed_ || is_first || is_guessed != each.is_guessed;
@@ -156,13 +158,20 @@ position_finding position_check::explain(const std::string& instrument, std::vec
       size_in(now.sizes, instrument) != at->second.ours) // a fill came meanwhile
     return found;
   auto& of = at->second;
-  std::stable_sort(trades.begin(), trades.end(),
-                   [](const unknown_trade& one, const unknown_trade& other) { return one.at_ms < other.at_ms; });
+  std::ranges::stable_sort(trades, {}, &unknown_trade::at_ms);
   const auto change = of.exchange - of.ours - of.beside;
   // An agreement that lacked a fill of ours was chance: it lacked earlier trades too, which offset the fill.
-  const bool was_chance = of.looks_back_at != 0 && has_late_fill(trades, of);
+  const auto late = of.looks_back_at != 0 ? late_fills(trades, of) : numeric{};
+  const bool may_be_in_baseline = !late.is_zero() && has_fill_until(trades, of.baseline_ms);
   std::erase_if(trades, [](const unknown_trade& each) { return each.is_in_ledger; });
-  const bool needs_earlier = was_chance && find_run(trades, change, of.agreed_ms, listed_ms_, slack_ms_);
+  const bool needs_earlier = !late.is_zero() && find_run(trades, change, of.agreed_ms, listed_ms_, slack_ms_);
+  // A node that lags behind the cluster's log takes fills of other nodes for what the account held before.
+  if (may_be_in_baseline && !needs_earlier && find_run(trades, change + late, of.agreed_ms, listed_ms_, slack_ms_)) {
+    of.beside = of.beside - late;
+    of.ours_agreed = of.ours_agreed + late;
+    changed_ = true;
+    return found;
+  }
   const auto own_earlier =
       of.looks_back_at != 0 && !needs_earlier ? take_earlier(trades, of.agreed_ms - slack_ms_) : numeric{};
   const auto made = find_run(trades, change, of.agreed_ms, listed_ms_, slack_ms_);

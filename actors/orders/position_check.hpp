@@ -81,6 +81,7 @@ public:
     std::int64_t since_ms = 0;  // and ever since then; 0: they do not agree
     std::uint32_t differed = 0; // times in a row
     bool is_guessed = false; // `beside`: it was taken while we had orders there, of which fills may have been missing
+    std::int64_t baseline_ms = 0; // when `beside` was first taken; not stored
     // Since the last agreement, and not stored:
     bool has_own_fill = false;
     std::uint32_t looks_back_at = 0; // the count of `differed` at which trades are read from `look_back_ms` earlier

@@ -207,6 +207,25 @@ SCENARIO("a fill that is learned late is no alarm if a liquidation had offset it
   }
 }
 
+SCENARIO("a fill that a lagging node took for what the account held is counted once") {
+  auto one = agreed();
+  const unknown_trade fill{"t1", whole(10), one.at_ms - 1000, true, true};
+  for (int i = 0; i < 2; ++i)
+    one.compare(100, 10);
+  REQUIRE(one.explain({}).what == verdict::open);
+  WHEN("nothing else has changed") {
+    one.compare(100, 10);
+    CHECK(one.explain({fill}).what == verdict::open);
+    one.compare(100, 10);
+    CHECK_FALSE(one.check.is_unsure());
+    CHECK(one.check.lines().at(perpetual).beside == whole(90));
+  }
+  WHEN("the position has changed without a trade too") {
+    one.compare(103, 10);
+    CHECK(one.explain({fill}).what == verdict::differs);
+  }
+}
+
 SCENARIO("an instrument that was left out of a comparison did not agree then") {
   desk one;
   const own_positions ours{size(10), {}, {}}; // it has closed what the account held
