@@ -24,6 +24,20 @@ order_status status_of(const intent& one) {
   return is_known || is_withdrawn ? order_status::cancelled : order_status::rejected;
 }
 
+/// Whether the fills show that the edit under way has taken effect: they may come before the report of it.
+bool is_edit_proven(const intent& one) {
+  const auto& latest = one.latest();
+  if (!latest.edit || latest.edit->amount.is_zero() || latest.report.amount.is_zero())
+    return false;
+  const auto is_beyond = [&](const fill& each, base::numeric limit) {
+    return one.asked.side == venues::side::buy ? each.price > limit : each.price < limit;
+  };
+  return latest.traded > latest.report.amount || std::ranges::any_of(one.fills, [&](const fill& each) {
+           return each.order_id == latest.report.order_id && each.at_ms >= latest.report.updated_ms &&
+                  is_beyond(each, latest.report.price) && !is_beyond(each, latest.edit->price);
+         });
+}
+
 /// A risk rule's note begins with its word: "halted: ...".
 std::string word_of_note(const std::string& note) {
   const auto end = note.find_first_not_of("abcdefghijklmnopqrstuvwxyz_");
@@ -60,8 +74,9 @@ order_view view_of(const intent& one, const label_shape& labels, std::string_vie
   view.label = one.origin.label;
   view.connection = connection;
   view.terms = one.asked;
-  view.terms.amount = one.amount;
-  view.terms.price = one.price;
+  const bool is_proven = is_edit_proven(one);
+  view.terms.amount = is_proven ? latest.edit->amount + (one.filled - latest.traded) : one.amount;
+  view.terms.price = is_proven ? latest.edit->price : one.price;
   view.filled = one.filled;
   // An inverse contract's average is not the weighted one, so the exchange's figure stands where it covers all fills.
   const bool has_average =
@@ -71,8 +86,8 @@ order_view view_of(const intent& one, const label_shape& labels, std::string_vie
   view.is_in_doubt =
       !view.is_over() && (is_in_doubt(one) || wants_again(one) || (one.attempts.size() > 1 && !latest.is_known()));
   view.is_cancelling = !view.is_over() && !one.is_wanted;
-  view.is_edited =
-      one.amount != one.asked.amount || (one.asked.kind == venues::order_kind::limit && one.price != one.asked.price);
+  view.is_edited = view.terms.amount != one.asked.amount ||
+                   (one.asked.kind == venues::order_kind::limit && view.terms.price != one.asked.price);
   for (const auto& each : one.attempts) {
     view.created_ms = view.created_ms != 0 ? view.created_ms : each.report.created_ms;
     view.updated_ms = std::max(view.updated_ms, each.report.updated_ms);

@@ -131,3 +131,26 @@ SCENARIO("the average of a report does not stand for a fill that came after it")
   CHECK(view.status == order_status::filled);
   CHECK(view.average_price == whole(105));
 }
+
+SCENARIO("a fill that comes before the report of an edit shows the new terms, if it proves them") {
+  const auto view_after = [](std::int64_t amount, std::int64_t fill_price) {
+    ledger_desk desk;
+    const auto label = desk.place();
+    desk.say(label, order_state::open);
+    desk.book.apply(command::edit{label, {.amount = whole(amount), .price = whole(105)}});
+    venues::fill_report fill;
+    fill.trade_id = "t1";
+    fill.label = label;
+    fill.order_id = "1";
+    fill.instrument = "BTC-PERPETUAL";
+    fill.amount = whole(amount);
+    fill.price = whole(fill_price);
+    fill.at_ms = 2;
+    desk.book.apply(command::traded{fill});
+    return view_of(desk.at(label), desk.book.labels(), "alpha");
+  };
+  const auto larger = view_after(20, 100);
+  CHECK((larger.status == order_status::filled && larger.terms.amount == whole(20) && larger.is_edited));
+  CHECK(view_after(10, 103).terms.price == whole(105));
+  CHECK(view_after(10, 100).terms.price == whole(100)); // the order may have filled as it was
+}
