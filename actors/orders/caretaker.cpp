@@ -41,6 +41,17 @@ bool is_answered_by(const std::optional<step>& what, const question& trades) noe
          what->ask.instrument == trades.instrument && what->ask.since_ms >= trades.since_ms;
 }
 
+/// Whether the trades of this instrument are being asked for, on behalf of an order in doubt.
+bool is_reading_trades(const auto& courses, const ledger& book, std::string_view instrument, const proof_rules& rules) {
+  return std::ranges::any_of(courses, [&](const auto& each) {
+    const auto found = each.second.is_under_way ? book.live().find(each.first) : book.live().end();
+    if (found == book.live().end() || found->second.asked.instrument != instrument || !is_in_doubt(found->second))
+      return false;
+    const auto asked = next_step(found->second, each.second.known, rules);
+    return asked && asked->act == step::act::ask && asked->ask.kind == question_kind::fills_since;
+  });
+}
+
 /// The next steps of an instrument's orders in doubt, among the first of an agenda.
 std::vector<step> doubts_ahead(const auto& agenda, const auto& courses, const ledger& book, std::string_view instrument,
                                const proof_rules& rules) {
@@ -228,6 +239,10 @@ std::optional<errand> caretaker::take(lane from, std::uint64_t number, const led
   if (what->ask.kind == question_kind::fills_since && is_in_doubt(found->second) && of.known.trades_from_ms == 0) {
     // One list of trades serves all doubts of its instrument: it lets their look-ups pass, and begins with the
     // earliest.
+    if (is_reading_trades(courses_, book, what->ask.instrument, limits_.proof)) {
+      set_due(number, of, from, now.steady + 10 * tick); // its answer comes sooner, as a rule
+      return std::nullopt;
+    }
     const auto others =
         doubts_ahead(agendas_[static_cast<std::size_t>(from)], courses_, book, what->ask.instrument, limits_.proof);
     const auto is_due_look_up = [&](const step& each) {

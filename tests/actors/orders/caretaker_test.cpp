@@ -41,6 +41,25 @@ SCENARIO("absence takes three answers, each given when the order could not be on
   }
 }
 
+SCENARIO("orders in doubt that are due together share one list of trades") {
+  care_desk desk;
+  for (int i = 0; i < 3; ++i)
+    desk.place();
+  desk.begin();
+  std::size_t lists = 0;
+  for (int round = 0; round < 200 && desk.book.doubt_count() > 0; ++round, desk.pass(100ms)) {
+    std::vector<errand> together;
+    while (auto one = desk.care.next(lane::questions, desk.book, desk.now))
+      together.push_back(std::move(*one));
+    for (const auto& each : together) {
+      lists += each.what.ask.kind == question_kind::fills_since ? 1 : 0;
+      desk.answer(each);
+    }
+  }
+  CHECK(desk.book.doubt_count() == 0);
+  CHECK(lists == 1);
+}
+
 SCENARIO("what its user has cancelled goes at once, whatever else is to be found out") {
   care_desk desk;
   const auto label = desk.place();
