@@ -18,8 +18,8 @@
 
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
-#include <vector>
 
 namespace cafnode::orders {
 
@@ -126,6 +126,8 @@ struct session_context {
   bool retries_at_once = false;            // a person asked for it while it waited after a refusal
   bool was_live = false;                   // in this process
   std::optional<base::time_point> lost_at; // the first close since it was live; none: there was none
+  /// The labels of orders whose edit was refused as crossing, until a report says whether that has cancelled them.
+  std::set<std::string, std::less<>> crossing_edits;
   link_pulse pulse;
   heartbeat_watch answers;
   std::uint64_t last_token = 0; // names commands of the gate; never used twice, whichever gate asks

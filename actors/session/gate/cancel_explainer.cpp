@@ -81,7 +81,7 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
     report.cancel_reason = venues::to_string(cancel_cause::connection_lost);
     return by_timer;
   }
-  const bool has_crossed = core_.crossing_edits.contains(report.label);
+  const bool has_crossed = core_.context.crossing_edits.contains(report.label);
   const bool is_by_edit = has_crossed || edit_may_cancel(*one, report);
   if (is_by_edit)
     report.cancel_reason = venues::to_string(cancel_cause::edit);

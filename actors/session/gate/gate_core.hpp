@@ -60,8 +60,6 @@ public:
   std::optional<orders::rollback_check> rollback; // none: no check runs
   bool is_live = false;                           // the connection takes orders
   bool can_cancel = false;                        // it is logged in, reconciled or not
-  /// The labels of orders whose edit was refused as crossing, until it is known whether that has cancelled them.
-  std::set<std::string, std::less<>> crossing_edits;
   /// Has the gate act on all that has changed. For timers; a call from within such a round does nothing.
   const std::function<void()> attend;
 

@@ -175,8 +175,6 @@ in_flight_table::entry in_flight_table::remove(table::iterator at) {
   by_order_.erase(by_order_.find({one.what.kind, one.what.intent}));
   cancels_ -= one.what.kind == kind::cancel ? 1 : 0;
   awaiting_reports_ -= one.awaits_report ? 1 : 0;
-  if (one.refusal)
-    core_.crossing_edits.erase(one.what.label);
   core_.policy.answered();
   return one;
 }
@@ -217,7 +215,9 @@ bool in_flight_table::take(const order_news& news) {
     core_.apply(orders::command::edit_settled{what.label});
     writer_.doubt(what.label, failed->text);
     at->second.refusal = *failed;
-    core_.crossing_edits.insert(what.label);
+    std::erase_if(core_.context.crossing_edits,
+                  [this](const auto& label) { return core_.find_live(core_.book().number_of(label)) == nullptr; });
+    core_.context.crossing_edits.insert(what.label);
     await_report(at);
   }
   return true;
@@ -384,6 +384,8 @@ void in_flight_table::settle_reported() {
     const auto at = next++;
     if (auto answer = at->second.awaits_report ? reported(at->second) : std::nullopt) {
       auto one = remove(at);
+      if (one.refusal)
+        core_.context.crossing_edits.erase(one.what.label);
       finish(one, std::move(*answer));
     }
   }
