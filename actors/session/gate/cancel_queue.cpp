@@ -28,6 +28,9 @@ constexpr std::int64_t label_cancel_late_ms = 30'000;
 /// A query is cheaper than a cancel, and usually tells within this time whether an order in doubt needs one.
 constexpr std::chrono::milliseconds query_head_start{1000};
 
+/// A cancel that found no room on its way has cost the exchange nothing, so its pause does not grow.
+constexpr std::chrono::milliseconds unsent_pause{50};
+
 bool can_cancel(const gate_core& core) {
   return core.can_cancel && (core.is_live || !CAFNODE_MUTANT(cancel_waits_for_list));
 }
@@ -321,6 +324,8 @@ void cancel_queue::send(orders::errand task, bool by_user) {
     const bool is_gone = said.outcome == outcome::refused && said.reason == refusal_reason::order_in_doubt;
     if (by_label && (said.sent == was_sent::no || said.reason == refusal_reason::over_budget))
       core_.care.failed(task, core_.book(), core_.now());
+    else if (said.sent == was_sent::no && said.reason == refusal_reason::too_many_requests)
+      core_.care.put_back(task, core_.now().steady + unsent_pause);
     else
       core_.care.answered(task, {0, !by_label || is_gone}, core_.book(), core_.now());
     finish_try(task.intent, said);
