@@ -1,5 +1,6 @@
 #include "actors/session/gate/ledger_writer.hpp"
 
+#include "actors/orders/ledger_change.hpp"
 #include "actors/orders/legs.hpp"
 #include "actors/orders/rollback.hpp"
 #include "actors/orders/rollback_mark.hpp"
@@ -59,6 +60,34 @@ bool precedes_fill(const gate_core& core, const venues::order_report& report) {
          report.order_id == known->report.order_id && report.filled < known->report.filled;
 }
 
+/// Whether a loss has taken an order that a sweep found. Until its client repeats it, nobody knows its `after_loss`.
+bool is_unnamed_loss(const gate_core& core, const venues::order_report& report) {
+  if (report.state != venues::order_state::cancelled || report.cause() != venues::cancel_cause::connection_lost)
+    return false;
+  const auto parts = core.book().labels().read(report.label);
+  const auto* one = core.find_live(core.book().number_of(report.label));
+  return parts && one != nullptr && one->is_wanted && one->id == orders::unnamed_id(parts->epoch);
+}
+
+void tell_change(const gate_core& core, const std::string& label, const venues::order_report& report,
+                 std::string_view source) {
+  const auto* known = core.book().find_attempt(label);
+  const auto& shown = known != nullptr ? known->report : report;
+  core.context.notify(fact::order_changed{label, shown.order_id, shown.state, shown.filled, source}, core.now(),
+                      report.cancel_reason);
+}
+
+void tell_unnamed_loss(const gate_core& core, const venues::order_report& report) {
+  core.context.notify(fact::order_dropped{report.label, report.order_id}, core.now(),
+                      "a loss took this order, and no record has its terms: it is not placed again");
+}
+
+/// Nobody waits for the answer to this restore any more, and it is not tried again.
+bool rejects_restore(const gate_core& core, const orders::attempt* known, const venues::order_report& report) {
+  return known != nullptr && known->number > 1 && known->standing == orders::standing::in_doubt &&
+         report.state == venues::order_state::rejected && core.context.config.traits.only_acknowledges;
+}
+
 void raise_repriced(const gate_core& core, const venues::order_report& report) {
   core.raise_as_owner({report.label, report.order_id},
                       fmt::format("this order's price has changed to {} with no edit under way: the exchange has "
@@ -103,9 +132,7 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
     report.state = venues::order_state::cancelled;
     report.cancel_reason = venues::to_string(venues::cancel_cause::edit);
   }
-  // Nobody waits for the answer to this restore any more, and it is not tried again.
-  if (before != nullptr && before->number > 1 && before->standing == orders::standing::in_doubt &&
-      report.state == venues::order_state::rejected && core_.context.config.traits.only_acknowledges)
+  if (rejects_restore(core_, before, report))
     tell_refused_restore({report.label, report.order_id},
                          report.cause() == venues::cancel_cause::post_only ? venues::refusal_reason::would_cross
                                                                            : venues::refusal_reason::exchange_refused,
@@ -123,18 +150,18 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
   const auto finding = cancels_.explain(report, before);
   const bool is_quiet = only_confirms_edit(before, report); // a quoting bot would flood the event log
   const bool is_repriced = is_repriced_unasked(core_, before, report);
+  const bool is_dropped = is_unnamed_loss(core_, report);
   const auto taken = core_.apply(orders::command::reported{report, asked_ms});
   if (!taken.changed)
     return false;
   if (is_repriced)
     raise_repriced(core_, report);
+  if (is_dropped)
+    tell_unnamed_loss(core_, report);
   raise_alarm(taken, report.order_id);
   cancels_.tell(finding, report);
-  const auto* known = core_.book().find_attempt(taken.label);
-  const auto& shown = known != nullptr ? known->report : report;
   if (!is_quiet)
-    core_.context.notify(fact::order_changed{taken.label, shown.order_id, shown.state, shown.filled, source},
-                         core_.now(), report.cancel_reason);
+    tell_change(core_, taken.label, report, source);
   return true;
 }
 
