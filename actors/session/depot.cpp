@@ -6,6 +6,7 @@
 #include "actors/session/from_config.hpp"
 #include "actors/session/order_owner.hpp"
 #include "actors/session/tenure.hpp"
+#include "actors/venues/listing_state.hpp"
 #include "conf/fingerprint.hpp"
 #include "conf/secret_source.hpp"
 #include "conf/venue_profile.hpp"
@@ -175,6 +176,7 @@ void depot::forget_unwanted() {
   });
   drop_expired(dials_);
   drop_expired(instruments_);
+  drop_expired(listings_);
   drop_expired(trust_);
 }
 
@@ -250,8 +252,10 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   outside.record = std::make_shared<connection_record>(wanted.name, exchange.name, wanted.path);
   const auto address = fmt::format("{}:{}", exchange.url.host, exchange.url.port);
   add_sockets(outside, cell, seat, inputs_.egress);
+  const auto listing = shared_by(listings_, {exchange.name, key_name(entry.auth)},
+                                 [] { return std::make_shared<venues::listing_state>(); });
   outside.make_machine = [cell, nonces = base::rng{seed}, record = outside.record, clock = inputs_.clock,
-                          pool_id = pool_id_of(wanted), listing = std::make_shared<venues::listing_state>(),
+                          pool_id = pool_id_of(wanted), listing,
                           owner = kept_owner(inputs_.records, session_config_of(wanted).ledger)]() mutable
       -> base::result<std::unique_ptr<venues::machine>, std::string> {
     const auto now = cell->get();

@@ -22,6 +22,10 @@ namespace cafnode::egress {
 class board;
 } // namespace cafnode::egress
 
+namespace cafnode::venues {
+class listing_state;
+} // namespace cafnode::venues
+
 namespace cafnode::session {
 
 /// What connections are made of besides their configuration. All of it outlives the depot.
@@ -114,6 +118,7 @@ private:
   std::map<std::pair<std::string, std::string>, std::shared_ptr<login_hold>> logins_; // by exchange and client id
   std::map<std::pair<std::string, std::string>, std::weak_ptr<dial_pace>> dials_;     // by exchange and address
   std::map<std::pair<std::string, std::string>, std::weak_ptr<orders::instrument_book>> instruments_; // likewise
+  std::map<std::pair<std::string, std::string>, std::weak_ptr<venues::listing_state>> listings_; // by exchange and key
   std::map<std::string, std::weak_ptr<net::tls_source>> trust_; // by file of authorities
   std::map<std::string, std::uint32_t> groups_;                 // of exchanges, by path: all are stopped side by side
   std::uint32_t last_group_ = 0;

@@ -148,6 +148,11 @@ venues::request_id exchange_client::submit(const orders::question& question) {
   using orders::question_kind;
   switch (question.kind) {
   case question_kind::open_orders:
+    for (const auto& [number, one] : context_->orders->book().live())
+      machine_->expect_orders_in(one.asked.instrument);
+    if (const auto& tenure = context_->outside.tenure)
+      for (const auto& each : tenure->unswept.instruments)
+        machine_->expect_orders_in(each);
     return machine_->list_open_orders(now(), *this);
   case question_kind::closed_orders:
     return question.offset == 0 ? machine_->list_closed_orders(question.instrument, question.is_old, now(), *this)

@@ -100,13 +100,7 @@ public:
 
 enum class auth_method : std::uint8_t { none, client_credentials, client_signature };
 
-/// Where an account's open orders are, for an exchange whose list of the whole account is costly. The machines of one
-/// session hand it on to each other.
-struct listing_state {
-  std::string client_id;                       // whose account it is
-  std::optional<base::time_point> whole_asked; // the last list of the whole account that succeeded
-  std::set<std::string> instruments;           // in which an order was placed, heard of or looked for
-};
+class listing_state;
 
 struct machine_config {
   auth_method auth = auth_method::client_credentials;
@@ -125,7 +119,7 @@ struct machine_config {
   std::chrono::milliseconds cancel_after{30'000};  // of a cancel timer, where `cancel_on_disconnect` is one
   std::string timer_tag =
       {}; // 1 to 16 letters and digits, the same on every node; empty: this connection sets no timer
-  std::shared_ptr<listing_state> listing = {}; // null: no earlier connection is known
+  std::shared_ptr<listing_state> listing = {}; // null: no other connection is known
 };
 
 /// What can change while a machine runs.
@@ -203,6 +197,9 @@ public:
   /// Cancels every order of the account, whoever placed it; of one instrument, unless that is empty. 0 also where an
   /// exchange has no mass cancel.
   virtual request_id cancel_all(std::string_view, base::moment, outbox&) { return 0; }
+
+  /// The owner may have orders in this instrument. Said before `list_open_orders`, which may leave other ones out.
+  virtual void expect_orders_in(std::string_view /*instrument*/) {}
 
   /// All of them: where the exchange has pages, the answer comes after the last one, or is `request_failed`.
   virtual request_id list_open_orders(base::moment now, outbox& out) = 0;

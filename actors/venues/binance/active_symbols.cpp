@@ -7,12 +7,11 @@ namespace cafnode::binance {
 active_symbols::active_symbols(bool keeps_orders, const venues::machine_config& config)
     : keeps_orders_{keeps_orders},
       listing_{config.listing ? config.listing : std::make_shared<venues::listing_state>()} {
-  if (listing_->client_id != config.client_id || listing_->instruments.size() > used_max)
-    *listing_ = {config.client_id, {}, {}};
+  listing_->begin(config.client_id);
 }
 
 active_symbols::symbol_state* active_symbols::touch(std::string_view symbol, base::time_point now) {
-  use(symbol);
+  listing_->use(symbol);
   auto found = symbols_.find(symbol);
   if (found == symbols_.end()) {
     if (symbol.empty() || (symbols_.size() >= symbols_max && names(now).size() >= symbols_max))
@@ -39,16 +38,6 @@ void active_symbols::heard(const venues::order_report& order, base::time_point n
     return;
   auto& mark = symbol->orders[order.order_id];
   mark = {now, is_over || mark.is_over}; // an answer may come after the news of the end
-}
-
-void active_symbols::use(std::string_view symbol) {
-  auto& used = listing_->instruments;
-  if (!symbol.empty() && used.size() <= used_max && std::ranges::find(used, symbol) == used.end())
-    used.emplace(symbol);
-}
-
-std::set<std::string> active_symbols::used() const {
-  return listing_->instruments.size() <= used_max ? listing_->instruments : std::set<std::string>{};
 }
 
 void active_symbols::listed(base::time_point asked) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/venues/listing_state.hpp"
 #include "actors/venues/machine.hpp"
 #include "actors/venues/order.hpp"
 #include "runtime/base/time.hpp"
@@ -7,7 +8,6 @@
 #include <chrono>
 #include <map>
 #include <memory>
-#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -22,7 +22,6 @@ public:
   static constexpr std::chrono::seconds doubt_lasts{70};
   static constexpr std::size_t symbols_max = 2048;
   static constexpr std::size_t orders_max = 8192; // of one symbol
-  static constexpr std::size_t used_max = 8;      // symbols that are listed one by one
 
   /// `keeps_orders`: a symbol stays active for as long as it has orders, and not only while they are young.
   active_symbols(bool keeps_orders, const venues::machine_config& config);
@@ -32,19 +31,11 @@ public:
 
   void heard(const venues::order_report& order, base::time_point now);
 
-  /// An order of this symbol is looked for, so a list must not leave the symbol out.
-  void use(std::string_view symbol);
-
-  /// Every symbol that an order was placed, heard of or looked for in. Empty: there is none, or more than `used_max`.
-  [[nodiscard]] std::set<std::string> used() const;
+  /// It hears of each symbol that becomes active.
+  [[nodiscard]] venues::listing_state& listing() const noexcept { return *listing_; }
 
   /// All open orders were listed and `heard`: those that were not, and are not young, have ended unseen.
   void listed(base::time_point asked);
-
-  /// When the whole account was last listed, by this connection or an earlier one of its session.
-  [[nodiscard]] std::optional<base::time_point> whole_asked() const noexcept { return listing_->whole_asked; }
-
-  void listed_whole(base::time_point asked) noexcept { listing_->whole_asked = asked; }
 
   /// Forgets the others.
   [[nodiscard]] std::set<std::string> names(base::time_point now);
@@ -70,7 +61,7 @@ private:
   bool keeps_orders_;
   bool has_news_ = false;
   std::map<std::string, symbol_state, std::less<>> symbols_;
-  std::shared_ptr<venues::listing_state> listing_; // has one instrument more than `used_max` at most
+  std::shared_ptr<venues::listing_state> listing_; // never null
 };
 
 } // namespace cafnode::binance

@@ -79,7 +79,7 @@ public:
   [[nodiscard]] std::optional<base::time_point> next_due() const override {
     if (!is_open_ || link_.is_over())
       return std::nullopt;
-    const auto due = sooner(sooner(probes_.next_due(), ends_at_), rest_.next_due());
+    const auto due = sooner(sooner(probes_.next_due(), ends_at_), sooner(rest_.next_due(), queries_.lists_due()));
     return sooner(due, link_.has_login() ? sooner(key_.next_due(), orders_.next_due()) : feeds_.next_due());
   }
 
@@ -91,6 +91,8 @@ public:
     key_.tick();
     feeds_.tick();
     rest_.tick();
+    if (!link_.is_over())
+      queries_.retry_lists();
     if (orders_.tick())
       probes_.ask_trade_lane();
     if (link_.is_over() || !ends_at_ || now.steady < *ends_at_)
@@ -129,6 +131,8 @@ public:
   request_id cancel_order(const venues::order_ref& order, base::moment now, venues::outbox& out) override {
     return may_trade(now, out) ? orders_.cancel(order) : 0;
   }
+
+  void expect_orders_in(std::string_view instrument) override { link_.symbols().listing().use(instrument); }
 
   request_id list_order_fills(const venues::order_ref& order, bool is_old, base::moment now,
                               venues::outbox& out) override {

@@ -23,8 +23,10 @@ constexpr const char* balances_path = "/fapi/v3/balance";
 constexpr const char* instruments_path = "/fapi/v1/exchangeInfo";
 constexpr const char* cancel_all_path = "/fapi/v1/allOpenOrders";
 constexpr std::size_t orders_per_page = 1000;
-constexpr std::chrono::minutes whole_list_every{5};      // it finds a symbol of which the stream has told nothing
-constexpr std::chrono::minutes whole_list_after_loss{1}; // so reconnects in a row pay for it once
+constexpr std::chrono::minutes whole_list_every{5};        // it finds a symbol of which the stream has told nothing
+constexpr std::chrono::minutes whole_list_after_loss{1};   // so reconnects in a row pay for it once
+constexpr std::chrono::milliseconds whole_list_polled{10}; // while another connection asks for it
+constexpr const char* any_symbol = "BTCUSDT"; // with none in use, its list still shows that orders can be read
 constexpr key_set<1> cancelled_keys{"answer", 1, {"code"}};
 
 venues::rest::call open_orders_call(std::string_view symbol) {
@@ -55,10 +57,7 @@ struct mass_cancel {
 
 } // namespace
 
-queries::queries(rest_client& rest) : query_calls{rest, query_credits}, rest_{rest}, link_{rest.link()} {
-  if (const auto asked = link_.symbols().whole_asked())
-    whole_list_due_ = *asked + whole_list_after_loss;
-}
+queries::queries(rest_client& rest) : query_calls{rest, query_credits}, rest_{rest}, link_{rest.link()} {}
 
 venues::orders_listed queries::listing_of(request_id id, row_list<order_row>& list) {
   venues::orders_listed listed{id, {}, 0, list.unreadable};
@@ -70,33 +69,59 @@ venues::orders_listed queries::listing_of(request_id id, row_list<order_row>& li
 }
 
 queries::request_id queries::open_orders() {
-  const auto id = begin("open orders");
-  if (id == 0)
-    return 0;
+  const auto id = waiting_lists_.size() < link_.config().pending_max ? begin("open orders") : 0;
+  if (id != 0)
+    list_open_orders(id);
+  return id;
+}
+
+void queries::retry_lists() {
+  if (link_.now().steady >= lists_due_)
+    for (const auto id : std::exchange(waiting_lists_, {}))
+      list_open_orders(id);
+}
+
+std::optional<base::time_point> queries::lists_due() const {
+  return waiting_lists_.empty() ? std::nullopt : std::optional{lists_due_};
+}
+
+void queries::list_open_orders(request_id id) {
+  auto& listing = link_.symbols().listing();
   const auto asked = link_.now().steady;
-  const auto symbols = link_.symbols().used();
-  if (!whole_list_due_ || asked >= *whole_list_due_ || symbols.empty() || !link_.trades() ||
-      CAFNODE_MUTANT(binance_polls_whole_account)) {
-    if (whole_list_due_) // if it fails, the next try is a cheap one
+  auto symbols = link_.trades() && !CAFNODE_MUTANT(binance_polls_whole_account) ? listing.instruments() : std::nullopt;
+  const auto last = listing.whole_asked();
+  const bool is_due = !symbols || !last || (asked >= *last + whole_list_after_loss && asked >= whole_list_due_);
+  if (is_due && listing.begin_whole(asked)) {
+    if (symbols) // if it fails, the next try is a cheap one
       whole_list_due_ = asked + whole_list_every;
-    rest_.ask(open_orders_call({}), [this, id, asked](const rest_outcome& outcome) {
-      auto list = rows_of<order_row>(rest_, open_orders_path, outcome);
-      if (!list.failure && list.unreadable == 0) {
-        whole_list_due_ = asked + whole_list_every;
-        link_.symbols().listed_whole(asked);
-      }
-      end_open_orders(id, asked, list);
-    });
-    return id;
+    return list_whole_account(id);
   }
-  const auto all = std::make_shared<symbol_lists>(symbol_lists{symbols.size(), {}});
-  for (const auto& symbol : symbols)
+  if (!symbols) {
+    lists_due_ = asked + whole_list_polled;
+    return waiting_lists_.push_back(id);
+  }
+  if (symbols->empty())
+    symbols->emplace(any_symbol);
+  const auto all = std::make_shared<symbol_lists>(symbol_lists{symbols->size(), {}});
+  for (const auto& symbol : *symbols)
     rest_.ask(open_orders_call(symbol), [this, id, asked, all](const rest_outcome& outcome) {
       all->add(rows_of<order_row>(rest_, open_orders_path, outcome));
       if (all->waiting == 0)
         end_open_orders(id, asked, all->list);
     });
-  return id;
+}
+
+void queries::list_whole_account(request_id id) {
+  rest_.ask(open_orders_call({}), [this, id, asked = link_.now().steady](const rest_outcome& outcome) {
+    auto list = rows_of<order_row>(rest_, open_orders_path, outcome);
+    const bool is_whole = !list.failure && list.unreadable == 0;
+    for (const auto& row : list.rows)
+      link_.symbols().listing().use(row.order.instrument);
+    link_.symbols().listing().end_whole(asked, is_whole);
+    if (is_whole)
+      whole_list_due_ = asked + whole_list_every;
+    end_open_orders(id, asked, list);
+  });
 }
 
 void queries::end_open_orders(request_id id, base::time_point asked, row_list<order_row>& list) {
@@ -110,7 +135,7 @@ queries::request_id queries::look_up(const venues::order_ref& order) {
   const auto id = order.order_id.empty() && order.label.empty() ? 0 : begin("the look-up of an order");
   if (id == 0)
     return 0;
-  link_.symbols().use(order.instrument);
+  link_.symbols().listing().use(order.instrument);
   const bool by_id = !order.order_id.empty();
   const std::string name{by_id ? order.order_id : order.label};
   auto what = symbol_call(order_path, order.instrument, 1);
@@ -142,7 +167,7 @@ queries::request_id queries::closed_orders(std::string_view instrument, std::siz
   const auto id = begin("closed orders");
   if (id == 0)
     return 0;
-  link_.symbols().use(instrument);
+  link_.symbols().listing().use(instrument);
   auto what = symbol_call(all_orders_path, instrument, 5, "limit=1000");
   const auto next_page = offset == 0 ? next_pages_.end() : next_pages_.find(instrument);
   const auto cursor = next_page == next_pages_.end() ? std::string{} : next_page->second;

@@ -13,8 +13,13 @@ public:
   explicit queries(rest_client& rest);
 
   /// The list of the whole account weighs 40, and that of a symbol 1. So once the account was listed, only the symbols
-  /// in use are, and the whole account again every five minutes. After a reconnect it is due a minute after the last.
+  /// in use are, and the whole account again every five minutes. For a new connection it is due a minute after the last
+  /// of any connection with its key.
   request_id open_orders();
+
+  /// For lists that wait for another connection's list of the whole account.
+  void retry_lists();
+  [[nodiscard]] std::optional<base::time_point> lists_due() const;
 
   /// By its id, or by its label if it has none.
   request_id look_up(const venues::order_ref& order);
@@ -29,12 +34,16 @@ public:
 
 private:
   venues::orders_listed listing_of(request_id id, row_list<order_row>& list);
+  void list_open_orders(request_id id);
+  void list_whole_account(request_id id);
   void end_open_orders(request_id id, base::time_point asked, row_list<order_row>& list);
   void cancel_symbols(request_id id, const std::string& instrument, row_list<order_row> open);
 
   rest_client& rest_;
   connection& link_;
-  std::optional<base::time_point> whole_list_due_;             // none: the whole account was never listed
+  base::time_point whole_list_due_{};     // by the lists of this connection
+  std::vector<request_id> waiting_lists_; // fewer than the owner may have open
+  base::time_point lists_due_{};
   std::map<std::string, std::string, std::less<>> next_pages_; // by symbol: the time up to which closed orders go on
 };
 

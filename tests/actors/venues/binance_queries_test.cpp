@@ -1,3 +1,4 @@
+#include "actors/venues/listing_state.hpp"
 #include "tests/actors/venues/binance_rig.hpp"
 
 namespace cafnode::test::binance_rig {
@@ -92,6 +93,44 @@ TEST_CASE("binance: reconnects within a minute pay for the whole account's list 
   SUBCASE("but again with another key") {
     config.client_id = "another";
     CHECK(weight_after(1s) == 40);
+  }
+}
+
+TEST_CASE("binance: of connections that start together, one pays for the whole account's list") {
+  auto config = trading();
+  config.listing = std::make_shared<venues::listing_state>();
+  rig first{config};
+  rig second{config};
+  for (auto* each : {&first, &second}) {
+    each->go_live();
+    each->venue->list_open_orders(each->now, *each);
+  }
+  const auto weights_after = [&second](base::duration span) {
+    second.now.steady += span;
+    REQUIRE(second.venue->next_due() <= second.now.steady);
+    second.venue->tick(second.now, second);
+    std::int64_t sum = 0;
+    for (const auto& each : second.asked)
+      sum += each.weight;
+    return sum;
+  };
+  CHECK(first.asked.at(0).weight == 40);
+  CHECK(weights_after(10ms) == 0);
+  SUBCASE("the other lists the symbols of that answer, and its own") {
+    second.venue->expect_orders_in("ETHUSDT");
+    first.answer("[" + order_row() + "]");
+    CHECK(weights_after(10ms) == 2);
+  }
+  SUBCASE("the other asks even if no symbol is in use") {
+    first.answer("[]");
+    CHECK(weights_after(10ms) == 1);
+  }
+  SUBCASE("the other pays if that list fails") {
+    first.answer("", 500);
+    CHECK(weights_after(10ms) == 40);
+  }
+  SUBCASE("the other pays if no answer comes") {
+    CHECK(weights_after(venues::listing_state::whole_awaited) == 40);
   }
 }
 

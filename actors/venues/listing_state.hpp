@@ -1,0 +1,48 @@
+#pragma once
+
+#include "runtime/base/time.hpp"
+
+#include <chrono>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace cafnode::venues {
+
+/// Where an account's open orders are, for an exchange whose list of the whole account is costly. The connections of a
+/// node that log in with one key share it, so that one of them pays for that list. Any thread.
+class listing_state {
+public:
+  static constexpr std::size_t instruments_max = 8; // that are listed one by one
+  /// Others wait so long at most for a list of the whole account that is under way.
+  static constexpr std::chrono::seconds whole_awaited{2};
+
+  /// A connection begins. What is known of another key, or of too many instruments, is forgotten.
+  void begin(std::string_view client_id);
+
+  /// An order of this instrument was placed, heard of or looked for.
+  void use(std::string_view instrument);
+
+  /// The instruments in use. None: only a list of the whole account will do.
+  [[nodiscard]] std::optional<std::set<std::string>> instruments() const;
+
+  /// When the last list of the whole account that succeeded was asked for.
+  [[nodiscard]] std::optional<base::time_point> whole_asked() const;
+
+  /// False: another list of the whole account is under way. After true, `end_whole` follows.
+  [[nodiscard]] bool begin_whole(base::time_point now);
+
+  /// After `use` for each of its orders.
+  void end_whole(base::time_point asked, bool has_succeeded);
+
+private:
+  mutable std::mutex mutex_;
+  std::string client_id_;
+  std::optional<base::time_point> whole_asked_;
+  std::optional<base::time_point> whole_begun_;
+  std::set<std::string, std::less<>> instruments_; // one more than `instruments_max` at most
+};
+
+} // namespace cafnode::venues
