@@ -181,16 +181,13 @@ std::string_view write_simple(frame_writer& to, venues::request_id id, request_k
 
 std::string_view write_label_query(frame_writer& to, venues::request_id id, std::string_view label,
                                    std::string_view instrument) {
-  to.begin(id, request_kind::order_state_by_label);
-  to.text("currency", currency_of(instrument));
-  to.text("label", label);
-  return to.finish();
+  return write_by_label(to, id, request_kind::order_state_by_label, label, instrument);
 }
 
-/// Without the currency it would count against the limit of mass cancels.
-std::string_view write_label_cancel(frame_writer& to, venues::request_id id, std::string_view label,
-                                    std::string_view instrument) {
-  to.begin(id, request_kind::cancel_by_label);
+/// Without the currency a cancel would count against the limit of mass cancels.
+std::string_view write_by_label(frame_writer& to, venues::request_id id, request_kind kind, std::string_view label,
+                                std::string_view instrument) {
+  to.begin(id, kind);
   to.text("currency", currency_of(instrument));
   to.text("label", label);
   return to.finish();

@@ -58,8 +58,8 @@ private:
                                             std::string_view key = {}, std::string_view value = {});
 [[nodiscard]] std::string_view write_label_query(frame_writer& to, venues::request_id id, std::string_view label,
                                                  std::string_view instrument);
-[[nodiscard]] std::string_view write_label_cancel(frame_writer& to, venues::request_id id, std::string_view label,
-                                                  std::string_view instrument);
+[[nodiscard]] std::string_view write_by_label(frame_writer& to, venues::request_id id, request_kind kind,
+                                              std::string_view label, std::string_view instrument);
 [[nodiscard]] std::string_view write_trades_of_order(frame_writer& to, venues::request_id id, std::string_view order_id,
                                                      bool is_old);
 [[nodiscard]] std::string_view write_trades_between(frame_writer& to, venues::request_id id,

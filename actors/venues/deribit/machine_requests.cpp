@@ -73,7 +73,7 @@ request_id protocol_machine::cancel_order(const venues::order_ref& order, base::
   if (!takes_requests())
     return 0;
   const auto id = pending_.add(request_kind::cancel_by_label, now.steady);
-  out.send(write_label_cancel(memory_of_thread().writer, id, order.label, order.instrument));
+  out.send(write_by_label(memory_of_thread().writer, id, request_kind::cancel_by_label, order.label, order.instrument));
   return id;
 }
 
