@@ -43,6 +43,8 @@ struct guarded_address {
     owner->with([&](egress_state& state, base::moment now) {
       state.addresses.banned(from, retry_after, now, status);
       state.routes.tick(now.steady);
+      if (through)
+        state.holds.met_ban(hold, now.steady);
       state.holds.tick(now.steady);
       state.save_bans(now);
     });

@@ -5,12 +5,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace cafnode::egress {
 
 namespace {
 
 constexpr std::chrono::milliseconds look_again{50};
+constexpr std::chrono::milliseconds look_for_answer{10}; // a takeover waits so long
+constexpr std::chrono::milliseconds urgent_wait_max{250};
+constexpr std::chrono::minutes first_request_kept{5}; // longer than a start lasts
 constexpr std::chrono::seconds first_try_awaited{30};
 constexpr std::chrono::seconds start_wait_max{1};
 constexpr std::chrono::seconds failure_remembered{30};
@@ -97,17 +101,33 @@ bool address_table::is_starting(base::duration window, base::time_point now) con
 std::optional<hold_up> address_table::after_start(const outgoing_address& from, address_use use,
                                                   base::time_point now) const {
   const auto rule = window_of(from.rules, use);
-  if (rule.limit == 0 || !is_starting(rule.length, now))
-    return std::nullopt;
-  if (use.is_dial && rule.length <= start_wait_max)
+  if (use.is_dial && rule.limit != 0 && rule.length <= start_wait_max && is_starting(rule.length, now))
     return hold_up{fmt::format("the node has just started, and {} may have used its dials", address_text(from)),
                    *started_ + rule.length + rule.length / 10 - now};
-  const auto first = first_awaited_until_.find(from.requests);
-  if (use.is_dial || first == first_awaited_until_.end() || first->second <= now)
+  const auto first = first_requests_.find(from.requests);
+  if (use.is_dial || first == first_requests_.end() || first->second.awaited_until <= now)
     return std::nullopt;
-  return hold_up{
-      fmt::format("the node has just started, and its first request finds out what {} has used", address_text(from)),
-      look_again};
+  if (first->second.is_after_start)
+    return hold_up{
+        fmt::format("the node has just started, and its first request finds out what {} has used", address_text(from)),
+        look_again};
+  if (use.is_urgent && first->second.awaited_until - start_wait_max + urgent_wait_max <= now)
+    return std::nullopt;
+  return hold_up{fmt::format("the first request after a dial finds out whether {} is served", address_text(from)),
+                 look_for_answer};
+}
+
+void address_table::note_first_request(const outgoing_address& from, address_use use, base::time_point now) {
+  if (from.rules.used_header.empty())
+    return;
+  const auto [at, is_new] = first_requests_.try_emplace(from.requests);
+  auto& first = at->second;
+  if (is_new)
+    first.is_due = first.is_after_start = is_starting(from.rules.http_window, now);
+  if (use.is_dial && !first.is_due && now >= first.awaited_until + start_wait_max)
+    first = {.is_due = true};
+  if (!use.is_dial && std::exchange(first.is_due, false))
+    first.awaited_until = now + start_wait_max;
 }
 
 std::optional<hold_up> address_table::near_limit(const outgoing_address& from, address_use use,
@@ -130,8 +150,8 @@ void address_table::counted(const outgoing_address& from, std::int64_t used, bas
   const std::chrono::milliseconds window = from.rules.http_window;
   const auto until =
       sent.steady + window - std::chrono::milliseconds{base::to_unix_ms(sent.wall)} % window + window_end_margin;
-  if (const auto first = first_awaited_until_.find(from.requests); first != first_awaited_until_.end())
-    first->second = sent.steady;
+  if (const auto first = first_requests_.find(from.requests); first != first_requests_.end())
+    first->second.awaited_until = std::min(first->second.awaited_until, sent.steady);
   auto& known = counts_[from.requests];
   if (until > known.until + window / 2)
     known = {used, until};
@@ -195,14 +215,16 @@ bool address_table::take(const outgoing_address& from, address_use use, base::ti
     std::erase_if(windows_, [now](const auto& each) { return each.second.back() <= now; });
     std::erase_if(failing_until_, [now](const auto& each) { return each.second <= now; });
     std::erase_if(counts_, [now](const auto& each) { return each.second.until <= now; });
+    std::erase_if(first_requests_, [now](const auto& each) {
+      return !each.second.is_due && now > each.second.awaited_until + first_request_kept;
+    });
   }
   if (const auto rule = window_of(from.rules, use); rule.limit != 0) {
     auto& ends = windows_[{use.is_dial ? from.dials : from.requests, use.is_dial}];
     ends.erase(ends.begin(), std::ranges::upper_bound(ends, now));
     ends.insert(ends.end(), static_cast<std::size_t>(use.weight), end_of_use(rule, now));
   }
-  if (!use.is_dial && !from.rules.used_header.empty() && is_starting(from.rules.http_window, now))
-    first_awaited_until_.try_emplace(from.requests, now + start_wait_max);
+  note_first_request(from, use, now);
   if (const auto found = counts_.find(from.requests); !use.is_dial && found != counts_.end())
     found->second.used += use.weight;
   const bool is_first = std::ranges::any_of(from.names, [this](budget_id name) {

@@ -40,7 +40,8 @@ public:
 
   /// The process starts, and does not know what an earlier one has used. No dial leaves until a short window of dials
   /// has passed. Where the exchange tells its count, the first request leaves alone, and the others wait a second at
-  /// most for its answer.
+  /// most for its answer. So does the first request after a dial, for which urgent ones wait a quarter of that:
+  /// the connection may come from a node at the same address that could not tell of a ban.
   void start_slowly(base::time_point now) noexcept { started_ = now; }
 
   /// None: it may leave, and `take` has to follow if it does.
@@ -87,6 +88,15 @@ private:
     base::time_point until{};
   };
 
+  /// A request that finds out alone what the exchange thinks of an address.
+  struct first_request {
+    base::time_point awaited_until{};
+    bool is_due = false;
+    bool is_after_start = false;
+  };
+
+  void note_first_request(const outgoing_address& from, address_use use, base::time_point now);
+
   [[nodiscard]] bool is_starting(base::duration window, base::time_point now) const;
 
   [[nodiscard]] std::optional<hold_up> after_start(const outgoing_address& from, address_use use,
@@ -107,7 +117,7 @@ private:
   std::map<budget_id, exchange_count> counts_;
   std::map<budget_id, base::time_point> failing_until_; // by the budget of dials
   std::optional<base::time_point> started_;
-  std::map<budget_id, base::time_point> first_awaited_until_; // of addresses used in the first window after the start
+  std::map<budget_id, first_request> first_requests_;
   base::time_point log_awaited_until_{};
   base::time_point sweeps_at_{};
 };

@@ -25,7 +25,7 @@ base::duration doubled(base::duration first, std::uint32_t times, base::duration
 /// Between the checks of one route, so that all checks from its address take a quarter of this node's dials.
 base::duration dial_gap(const route& on, const route_table& routes) {
   const auto dials_milli = on.rules.dials * routes.plan().settings.share_percent * on.budget->part().permille / 100;
-  if (dials_milli == 0)
+  if (dials_milli == 0 || on.is_dial_uncounted)
     return {};
   const auto sharers =
       std::ranges::count(routes.routes_of({}), on.budget_name, [](const route_ptr& each) { return each->budget_name; });

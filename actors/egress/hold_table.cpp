@@ -233,6 +233,7 @@ void hold_table::close_socket(number which, bool is_side, bool was_open, const n
   auto& on = *held.on;
   held.has_main_socket = held.has_main_socket && is_side;
   on.budget->close_socket(is_side, held.is_silent && was_open, now.steady);
+  on.is_dial_uncounted = !was_open && how != nullptr && (how->cause == proxy_failed || how->cause == proxy_refused);
   if (how == nullptr || how->at_home || how->cause == by_us || how->cause == by_peer)
     return;
   if (how->cause == upgrade_refused) {
@@ -275,11 +276,15 @@ void hold_table::fell_silent(number which, std::string why, base::time_point now
 }
 
 void hold_table::banned(number which, std::uint16_t status, base::duration retry_after, base::moment now) {
+  routes_.banned(*holds_.at(which).on, status, retry_after, now);
+  met_ban(which, now.steady);
+}
+
+void hold_table::met_ban(number which, base::time_point now) {
   const auto& held = holds_.at(which);
-  routes_.banned(*held.on, status, retry_after, now);
-  pin_banned(now.steady);
+  pin_banned(now);
   if (!held.is_check) // a successor's address is not yet the last one of its connection
-    bans_.add_waiting(held.on->budget_name, memories_.at(held.request.connection).name, now.steady);
+    bans_.add_waiting(held.on->budget_name, memories_.at(held.request.connection).name, now);
 }
 
 void hold_table::pin_banned(base::time_point now) {

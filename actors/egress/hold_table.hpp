@@ -65,6 +65,9 @@ public:
   void fell_silent(number which, std::string why, base::time_point now);
   void banned(number which, std::uint16_t status, base::duration retry_after, base::moment now);
 
+  /// This hold has met the running ban of its address. Its connection takes no other one meanwhile.
+  void met_ban(number which, base::time_point now);
+
   /// Gives how many market data connections are asked to leave these routes.
   std::size_t ask_to_rotate(const std::vector<route_ptr>& from, base::time_point now);
 

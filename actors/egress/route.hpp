@@ -45,6 +45,7 @@ struct route {
 
   base::time_point spent_until{}; // a session with orders lacked dials or weight of its address until then
   base::time_point check_at{};
+  bool is_dial_uncounted = false; // the last one ended at the proxy, so the exchange has not seen it
   bool is_being_checked = false;
   bool is_check_due = false; // an operator waits
 

@@ -64,6 +64,31 @@ TEST_CASE("after a start the first request leaves alone, until its answer tells 
   }
 }
 
+TEST_CASE("after a dial the first request leaves alone, and urgent ones wait only briefly") {
+  weight_rig rig;
+  const auto socket = rig.open(rig.guard());
+  rig.pass(1s);
+  const auto first = rig.ask(rig.guard());
+  const auto second = rig.ask(rig.guard());
+  CHECK((first->has_left() && !second->has_left()));
+  SUBCASE("no answer comes") {
+    const auto urgent = rig.ask(rig.guard(), 1, true);
+    CHECK(!urgent->has_left());
+    rig.pass(300ms);
+    CHECK((urgent->has_left() && !second->has_left()));
+  }
+  SUBCASE("the address is served") {
+    first->answer_with_count("10");
+    rig.pass(10ms);
+    CHECK(second->has_left());
+  }
+  SUBCASE("the address was warned") {
+    first->answer(429, 4s);
+    rig.pass(1s);
+    CHECK(!second->has_left());
+  }
+}
+
 TEST_CASE("after a start no dial leaves while those of an earlier process may still count") {
   guard_rig rig{0, "tokyo-1", {}, conf::venue::okx};
   rig.state().addresses.start_slowly(rig.now());
@@ -122,6 +147,19 @@ TEST_CASE("live sessions spread out from a proxy that has spent its share") {
   CHECK((moved && moved->proxy_id() == "p2"));
 }
 
+TEST_CASE("a connection whose successor meets a venue's ban takes no third address") {
+  weight_rig rig{3};
+  auto feed = rig.take("feed", purpose::market_data);
+  REQUIRE(rig.proxies->drain(feed->proxy_id(), true, false).has_value());
+  rig.pass(1s);
+  std::shared_ptr<way> next = feed->successor();
+  REQUIRE(next);
+  rig.guard(next).banned(100s);
+  next = nullptr;
+  feed = nullptr;
+  CHECK(says(rig.refusal("feed"), "has banned the address"));
+}
+
 TEST_CASE("while the exchange fails, a third of the dials goes at once, and the rest is kept for its return") {
   weight_rig rig{1};
   const auto way = rig.take("alpha");
@@ -178,6 +216,7 @@ TEST_CASE("what others have used of the address holds requests until the exchang
   rig.pass(19s);
   CHECK(rig.leaving(1) == 0);
   rig.pass(1s);
+  rig.ask(rig.guard())->answer_with_count("1"); // the first after the dial
   CHECK(rig.leaving(100) == 18);
 }
 
