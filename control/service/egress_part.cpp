@@ -13,6 +13,7 @@
 #include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/process/control.hpp"
 
+#include <atomic>
 #include <map>
 #include <utility>
 
@@ -66,18 +67,22 @@ decltype(egress::egress_inputs::check_login) login_checks(caf::actor_system& sys
           seat = std::move(seat)](const egress::due_check& check, std::shared_ptr<egress::way> through,
                                   const std::function<void(egress::login_result)>& done) -> std::optional<caf::actor> {
     const auto budget = account_of(in, check);
-    if (!budget)
+    if (!budget || budget->waiting() != 0) // a connection that waits for its set-up has a proxy, and goes first
       return std::nullopt;
     const auto cost = budget->affordable({0, queries_of_a_login * session::venue_of(*check.exchange).query_credits, 0});
     if (!budget->take_query(cost.other, in.sessions.clock->now().steady))
       return std::nullopt;
-    // However the check ends, its requests have arrived by then, or never will.
-    const std::shared_ptr<void> settles{
-        nullptr, [budget, cost, clock = in.sessions.clock](void*) { budget->lost(cost, clock->now().steady); }};
+    // Unless the check has passed, its requests may still be on their way.
+    const auto has_passed = std::make_shared<std::atomic<bool>>(false);
+    const std::shared_ptr<void> settles{nullptr, [budget, cost, has_passed, clock = in.sessions.clock](void*) {
+                                          *has_passed ? budget->answered(cost, clock->now().steady)
+                                                      : budget->lost(cost, clock->now().steady);
+                                        }};
     const auto name = std::string{egress::root_name} + "/" + through->proxy_id();
     return session::start_login_check(
         system, seat, {name, name, {}, check.exchange, check.user.entry}, check.user.login,
-        [done, settles](session::login_outcome outcome) {
+        [done, settles, has_passed](session::login_outcome outcome) {
+          *has_passed = outcome.failure.empty();
           done({std::move(outcome.failure), outcome.is_refused});
         },
         {}, std::move(through));
