@@ -23,6 +23,7 @@ bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& li
     if (before.node.empty() || before.is_heard != seen.link.is_heard)
       seen.link_since = now;
     look_at_node(seen, row);
+    look_at_setbacks(seen, row, tables);
   }
   strangers = static_cast<std::size_t>(std::ranges::count_if(links, [&](const linked_node& each) {
     const auto* row = row_of(tables.nodes, each.node);
@@ -64,6 +65,22 @@ void lookout::look_at_node(node_sight& seen, const node_row& row) const {
   }
   if (std::exchange(seen.heard_at, row.heard_at) != row.heard_at)
     seen.spoke = lease_now;
+}
+
+/// After an exchange's outage every node has had a setback, and none of them is at fault.
+void lookout::look_at_setbacks(node_sight& seen, const node_row& row, const pool_tables& tables) const {
+  for (auto at = seen.setbacks.begin(); at != seen.setbacks.end();) {
+    const auto* pool = row_of(tables.pools, at->first);
+    const bool reaches = pool != nullptr && row.reach_of(pool->spec.exchange) != nullptr;
+    at->second.was_dark |= !reaches;
+    if (!reaches || !at->second.was_dark) {
+      ++at;
+      continue;
+    }
+    at = seen.setbacks.erase(at);
+    if (seen.setbacks.empty())
+      seen.calm_from = now + seen.returns.span();
+  }
 }
 
 void lookout::look_at_orders(const pool_state& state) {

@@ -33,6 +33,7 @@ struct lookout {
   struct setback {
     base::time_point until{};
     std::string why;
+    bool was_dark = false; // its probe has missed the exchange since: the setback ends when the probe is back
   };
 
   struct node_sight {
@@ -95,6 +96,7 @@ struct lookout {
 
 private:
   void look_at_node(node_sight& seen, const node_row& row) const;
+  void look_at_setbacks(node_sight& seen, const node_row& row, const pool_tables& tables) const;
   void look_at_forecasts(const pool_tables& tables);
   void look_at_connection(const std::string& name, const connection_row& row);
 

@@ -42,6 +42,23 @@ SCENARIO("a node on which a connection has failed is the last resort") {
   CHECK(rig.seen.nodes.at("c1").setbacks.empty());
 }
 
+SCENARIO("a setback ends when the node finds the exchange again") {
+  pool_rig rig;
+  rig.spec.count = 3;
+  rig.join({"a1", "b1", "c1"});
+  rig.pass(2s);
+  rig.say("c1", command::connection_report{"q-3", 1, false, true, false, "it does not answer"});
+  rig.pass(12s);
+  const auto reaches = std::exchange(rig.up.at("c1").reaches, {});
+  rig.pass(1s);
+  REQUIRE(rig.seen.nodes.at("c1").setbacks.contains("q"));
+  rig.up.at("c1").reaches = reaches;
+  rig.pass(1s);
+  CHECK(rig.seen.nodes.at("c1").setbacks.empty());
+  rig.pass(2min);
+  CHECK(rig.on("c1") == 1);
+}
+
 SCENARIO("a node is lost") {
   pool_rig rig;
   rig.spec.rules.node_max = 2;
