@@ -2,12 +2,23 @@
 
 #include "control/service/strategy_service.hpp"
 
+#include <algorithm>
+
 namespace cafnode::gateway {
 
 namespace {
 
 constexpr std::chrono::milliseconds hold_patience{2000};
+constexpr std::chrono::seconds cancel_spread{1}; // by then a cancel of all orders has reached every node that is well
 constexpr std::size_t id_prefix_bytes = 6;
+
+bool matches(const orders::order_filter& filter, const session::place_order& order) {
+  orders::intent like;
+  like.asked.instrument = order.instrument;
+  like.asked.side = order.side;
+  like.origin = order.origin;
+  return filter.matches(like);
+}
 
 session::order_outcome outcome_of(const control::action_failure& failed) {
   const bool is_unknown = failed.fault == control::action_fault::timed_out;
@@ -39,29 +50,57 @@ control::completion<session::order_outcome> order_entry::on_loop(on_outcome done
   };
 }
 
-void order_entry::place(const std::string& pool, session::place_order order, milliseconds timeout,
-                        on_outcome done) const {
-  orders_.place_order(pool, std::move(order), timeout, on_loop(std::move(done)));
+bool order_entry::must_wait(const session::place_order& order, std::uint64_t last_cancel) const {
+  return std::any_of(cancels_.begin(), cancels_.upper_bound(last_cancel), [&](const auto& each) {
+    return loop_.now() < each.second.until && matches(each.second.filter, order);
+  });
 }
 
-void order_entry::edit(const std::string& pool, session::edit_order order, milliseconds timeout,
-                       on_outcome done) const {
+void order_entry::release(const std::function<bool(const session::place_order&)>& wanted) {
+  for (auto at = held_.begin(); at != held_.end();) {
+    if (must_wait(at->order, at->last_cancel) && !(wanted && wanted(at->order))) {
+      ++at;
+      continue;
+    }
+    orders_.place_order(at->pool, std::move(at->order), at->timeout, on_loop(std::move(at->done)));
+    at = held_.erase(at);
+  }
+}
+
+void order_entry::place(const std::string& pool, session::place_order order, milliseconds timeout, on_outcome done) {
+  release();
+  if (must_wait(order, last_cancel_))
+    held_.push_back({pool, std::move(order), timeout, std::move(done), last_cancel_});
+  else
+    orders_.place_order(pool, std::move(order), timeout, on_loop(std::move(done)));
+}
+
+void order_entry::edit(const std::string& pool, session::edit_order order, milliseconds timeout, on_outcome done) {
+  release([&order](const auto& held) { return held.id == order.name; });
   order.waits_at_most = session::order_wait_max;
   orders_.edit_order(pool, std::move(order), timeout, on_loop(std::move(done)));
 }
 
-void order_entry::cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done) const {
+void order_entry::cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done) {
+  release([&name](const auto& held) { return held.id == name; });
   orders_.cancel_order(pool, {std::move(name), session::order_wait_max}, timeout, on_loop(std::move(done)));
 }
 
-void order_entry::cancel_all(control::cancel_all_request wanted, milliseconds timeout, on_cancelled done) const {
-  orders_.cancel_all(std::move(wanted), timeout,
-                     [dispatch = loop_.dispatch, done = std::move(done)](
-                         base::result<control::cancel_all_report, control::action_failure> answer) {
-                       dispatch([done, answer = std::move(answer)] {
-                         answer ? done(answer.value()) : done(base::failure{outcome_of(answer.fault())});
-                       });
-                     });
+void order_entry::cancel_all(control::cancel_all_request wanted, milliseconds timeout, on_cancelled done) {
+  release([&wanted](const auto& held) { return matches(wanted.filter, held); });
+  const auto number = ++last_cancel_;
+  cancels_.emplace(number, open_cancel{wanted.filter, loop_.now() + cancel_spread});
+  const auto finish = [this, number, done = std::move(done)](
+                          const base::result<control::cancel_all_report, control::action_failure>& answer) {
+    cancels_.erase(number);
+    release();
+    answer ? done(answer.value()) : done(base::failure{outcome_of(answer.fault())});
+  };
+  orders_.cancel_all(
+      std::move(wanted), timeout,
+      [dispatch = loop_.dispatch, finish](base::result<control::cancel_all_report, control::action_failure> answer) {
+        dispatch([finish, answer = std::move(answer)] { finish(answer); });
+      });
 }
 
 void order_entry::with_lease(const std::string& key, const std::string& session, milliseconds timeout, on_lease done) {
@@ -94,6 +133,7 @@ void order_entry::wait_until(std::function<bool()> holds, base::time_point until
 }
 
 void order_entry::check_waiters() {
+  release();
   const auto now = loop_.now();
   auto looked_at = std::exchange(waiters_, {});
   while (!looked_at.empty()) {
@@ -109,6 +149,7 @@ void order_entry::check_waiters() {
 
 void order_entry::stop() {
   waiters_.clear();
+  held_.clear();
   holding_.clear();
 }
 

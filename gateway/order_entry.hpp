@@ -30,10 +30,12 @@ public:
   order_entry(const event_loop& loop, control::control_actions orders,
               std::shared_ptr<control::strategy_service> strategies);
 
-  void place(const std::string& pool, session::place_order order, milliseconds timeout, on_outcome done) const;
-  void edit(const std::string& pool, session::edit_order order, milliseconds timeout, on_outcome done) const;
-  void cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done) const;
-  void cancel_all(control::cancel_all_request wanted, milliseconds timeout, on_cancelled done) const;
+  /// In a cluster, a cancel of all orders also takes those that reach a node before the cancel has. So an order waits
+  /// for the answer to one that would match it, for a second at most, or until a later request concerns it.
+  void place(const std::string& pool, session::place_order order, milliseconds timeout, on_outcome done);
+  void edit(const std::string& pool, session::edit_order order, milliseconds timeout, on_outcome done);
+  void cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done);
+  void cancel_all(control::cancel_all_request wanted, milliseconds timeout, on_cancelled done);
 
   /// Renews the session's lease, and takes it up or starts one if this node does not hold it. Callers are answered in
   /// their order.
@@ -48,7 +50,7 @@ public:
   /// Orders or rules have changed, or time has passed.
   void check_waiters();
 
-  [[nodiscard]] bool is_idle() const noexcept { return waiters_.empty(); }
+  [[nodiscard]] bool is_idle() const noexcept { return waiters_.empty() && held_.empty(); }
 
   void stop();
 
@@ -62,13 +64,32 @@ private:
     std::function<void(bool)> then;
   };
 
+  struct open_cancel {
+    orders::order_filter filter;
+    base::time_point until;
+  };
+
+  struct held_order {
+    std::string pool;
+    session::place_order order;
+    milliseconds timeout;
+    on_outcome done;
+    std::uint64_t last_cancel = 0; // it waits for none that came later
+  };
+
   [[nodiscard]] control::completion<session::order_outcome> on_loop(on_outcome done) const;
+  [[nodiscard]] bool must_wait(const session::place_order& order, std::uint64_t last_cancel) const;
+  /// Passes on the held orders that need not wait any more, and those that are `wanted`.
+  void release(const std::function<bool(const session::place_order&)>& wanted = {});
 
   const event_loop& loop_;
   control::control_actions orders_;
   std::shared_ptr<control::strategy_service> strategies_;
   std::map<std::pair<std::string, std::string>, std::vector<on_lease>> holding_; // by key and session
   std::list<waiter> waiters_;
+  std::map<std::uint64_t, open_cancel> cancels_; // by their number; clients' limits on open requests bound both
+  std::list<held_order> held_;
+  std::uint64_t last_cancel_ = 0;
   std::string id_prefix_;
   std::uint64_t last_id_ = 0;
 };

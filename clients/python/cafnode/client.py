@@ -17,7 +17,6 @@ from .session import Session
 Channel = Literal["ticker", "book", "trades"]
 EXPONENT_MAX = 100  # beyond it a number is not written out; up to it the node judges
 RENEWALS_PER_LEASE = 5
-CANCEL_SPREAD_SECONDS = 1.0  # by then a cancel_all has reached every node that is well
 IDLE_RENEWAL_SECONDS = 1.0  # without a lease, a renewal still finds out that the node is cut off
 
 
@@ -62,7 +61,6 @@ class Client:
         self._renewal: asyncio.Task[None] | None = None
         self._renewed_at = 0.0
         self._requests: dict[object, tuple[str, Fields]] = {}  # placements and edits that may still be repeated
-        self._cancels: dict[asyncio.Event, Fields] = {}  # calls of cancel_all without an answer, and their filters
 
     @classmethod
     def from_environment(cls, **options: Any) -> "Client":
@@ -151,13 +149,7 @@ class Client:
         """The key's orders, of all its sessions. Gives how many there were; raises Unknown if one may still live."""
         wanted = given(instrument=instrument, side=side)
         self._supersede(lambda _, earlier: wanted.items() <= earlier.items())
-        answered = asyncio.Event()
-        self._cancels[answered] = wanted
-        try:
-            result = await self.call("order.cancel_all", **wanted, timeout_ms=0)
-        finally:
-            answered.set()
-            del self._cancels[answered]
+        result = await self.call("order.cancel_all", **wanted, timeout_ms=0)
         if result["left"]:
             raise Unknown("no_answer", f"{result['left']} of {result['matched']} orders may still live; the node goes "
                           "on cancelling them", "maybe")
@@ -215,10 +207,6 @@ class Client:
         self._requests[request] = method, params
         renewals = asyncio.create_task(self._renew_while_waiting())
         try:
-            if method == "order.place" and self._cancels:
-                await self._await_cancels(params)
-                if request not in self._requests:
-                    raise Refused("cancelled", "it was cancelled while it waited for cancel_all: nothing was sent")
             with self._session.inbox.watching(params["id"]) as watch:
                 result = await self._session.call(method, params | {"timeout_ms": 0}, self._timeout,
                                                   lambda: request in self._requests)
@@ -231,14 +219,6 @@ class Client:
         finally:
             renewals.cancel()
             self._requests.pop(request, None)
-
-    async def _await_cancels(self, order: Fields) -> None:
-        """In a cluster, a cancel of all orders also takes those that reach a node before the cancel has."""
-        with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(CANCEL_SPREAD_SECONDS):
-                for answered, wanted in list(self._cancels.items()):
-                    if wanted.items() <= order.items():
-                        await answered.wait()
 
     def _supersede(self, matches: Callable[[str, Fields], bool]) -> None:
         """A repetition must not undo a later request."""
