@@ -40,6 +40,7 @@ void cancel_all_tally::read_log(const pool::pool_picture& picture, base::time_po
     const auto [at, is_new] = pooled_.try_emplace(name);
     auto& row = at->second;
     const bool was_swept = row.is_swept;
+    row.pool = connection.pool;
     row.owner = connection.node;
     row.is_swept = connection.unswept.instruments.empty();
     row.has_wanted = std::ranges::any_of(
@@ -103,6 +104,19 @@ std::string cancel_all_tally::why_not_durable() const {
                      : "nothing is kept for the others until all nodes are upgraded: ask again when a master is back");
 }
 
+/// Of those that have orders left. Without a master, no node that answers will get one.
+std::set<std::string> cancel_all_tally::pools_without_session() const {
+  std::set<std::string> pools;
+  for (const auto& [name, row] : pooled_)
+    if (!has_master_ && merged(name, row).left != 0)
+      pools.insert(row.pool);
+  for (const auto& [node, said] : nodes_)
+    for (const auto& each : said.held.connections)
+      if (const auto* row = each.is_pooled ? pool::row_of(pooled_, each.name) : nullptr)
+        pools.erase(row->pool);
+  return pools;
+}
+
 cancel_all_report cancel_all_tally::report() const {
   cancel_all_report made;
   const auto add = [&made](const held_connection& row) {
@@ -134,6 +148,9 @@ cancel_all_report cancel_all_tally::report() const {
       made.warnings.push_back(node + " " + row.trouble +
                               ": orders of connections of its own, if it has any, may not be cancelled");
   }
+  for (const auto& each : pools_without_session())
+    made.warnings.push_back("no node that answers has a connection of the pool " + each +
+                            " to cancel through: ask a node that has one, or cancel at the exchange");
   if (!has_master_ && !wanted_.only_waits &&
       (pooled_.empty() ? needs_other_nodes() || !wanted_.pool.empty() || is_held_in_pool_ : !made.is_durable)) {
     made.is_durable = false;

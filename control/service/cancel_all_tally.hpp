@@ -48,6 +48,7 @@ private:
 
   struct pooled_row {
     held_connection in_log{};
+    std::string pool{};
     std::string owner{};
     bool is_covered = false;
     bool is_swept = true;
@@ -56,6 +57,7 @@ private:
 
   [[nodiscard]] bool needs_other_nodes() const;
   [[nodiscard]] std::string why_not_durable() const;
+  [[nodiscard]] std::set<std::string> pools_without_session() const;
   [[nodiscard]] held_connection merged(const std::string& name, const pooled_row& row) const;
 
   cancel_all_request wanted_;

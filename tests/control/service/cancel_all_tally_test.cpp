@@ -88,4 +88,18 @@ SCENARIO("a report says which nodes were not reached, and that there is no maste
   CHECK(report.warnings.front().starts_with("z1 cannot be reached"));
 }
 
+SCENARIO("a report says when no node that answers can send a pool's cancels") {
+  tally_rig rig;
+  const auto says_so = [&rig](bool has_master) {
+    return std::ranges::any_of(rig.read(has_master).warnings, [](const std::string& each) {
+      return each.starts_with("no node that answers has a connection of the pool q");
+    });
+  };
+  rig.tally.missed(rig.row("q-1").node, "cannot be reached");
+  CHECK(says_so(false));
+  CHECK_FALSE(says_so(true)); // it will move the connection
+  rig.tally.heard(rig.row("q-2").node, {{{"q-2", true}}}, true);
+  CHECK_FALSE(says_so(false));
+}
+
 } // namespace cafnode::pool
