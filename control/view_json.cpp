@@ -91,15 +91,18 @@ std::vector<std::string> what_is_wrong(const node_views& views, const totals& su
   return all;
 }
 
-/// Connections of a node that is not heard are not known to be live.
-void write_cluster(json_writer& out, const cluster::cluster_board& board, const consensus::log_status& log) {
+/// Connections of a node that is not heard are not known to be live, and others may have them by now.
+void write_cluster(json_writer& out, const node_views& views) {
+  const auto& board = *views.cluster;
+  const auto log = views.master->latest();
   std::uint64_t nodes = 0, up = 0, connections = 0, live = 0;
   const auto view = board.latest();
   for (const auto& row : view->rows) {
     if (row.state == cluster::member_state::left)
       continue;
     ++nodes;
-    connections += row.about.health.connections;
+    const auto moved = views.pools && !cluster::is_heard(row.state) ? taken_from(*views.pools, row.about.node) : 0;
+    connections += row.about.health.connections - std::min<std::uint64_t>(moved, row.about.health.connections);
     up += cluster::is_heard(row.state) ? 1 : 0;
     live += cluster::is_heard(row.state) ? row.about.health.live : 0;
   }
@@ -268,7 +271,7 @@ std::string status_json(const node_views& views) {
   out.key("chaos").open_object().field("allowed", views.chaos != nullptr);
   out.field("faults", views.chaos ? views.chaos->count() : 0).close_object();
   if (views.cluster)
-    write_cluster(out, *views.cluster, views.master->latest());
+    write_cluster(out, views);
   out.key("events").open_object().field("last_seq", views.events->last_seq()).close_object();
   out.close_object();
   return std::move(out).take();

@@ -175,6 +175,15 @@ std::vector<std::string> pool_troubles(const pool::pool_board& board, base::time
   });
 }
 
+std::uint64_t taken_from(const pool::pool_board& board, std::string_view node) {
+  return board.read([node](const pool::pool_picture& picture) {
+    return static_cast<std::uint64_t>(std::ranges::count_if(picture.tables().connections, [node](const auto& each) {
+      return each.second.before == node && each.second.cause == pool::move_cause::lost && !each.second.node.empty() &&
+             each.second.node != node;
+    }));
+  });
+}
+
 std::string why_behind(const pool::pool_board& board) {
   return board.read([](const pool::pool_picture& picture) {
     return picture.offered.empty() || picture.has_caught_up ? ""

@@ -44,4 +44,7 @@ struct foreseen_loss {
 /// Empty: this node knows all that its pools have done before it came.
 [[nodiscard]] std::string why_behind(const pool::pool_board& board);
 
+/// How many connections other nodes have taken over since this one was lost.
+[[nodiscard]] std::uint64_t taken_from(const pool::pool_board& board, std::string_view node);
+
 } // namespace cafnode::control
