@@ -1,6 +1,7 @@
 #include "apps/ctl/grammar.hpp"
 
 #include "apps/ctl/words.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
 
@@ -84,6 +85,11 @@ void take_word(grammar_walk& at, const std::string& word) {
 mistake unknown_command(const command_word& root, const grammar_walk& at) {
   const command_word& group = *at.path.back();
   const std::string where = words_to(at);
+  const auto typed = base::to_lower(at.unknown_command);
+  if (&group == &root && find_command(root, "halt") != nullptr &&
+      (typed == "stop" || typed == "kill" || typed == "panic"))
+    return {fmt::format("'{}' is not a command of {}", at.unknown_command, where),
+            "to stop all trading and cancel its orders: cafctl halt --all"};
   auto near = meant_by(at.unknown_command, names_of(group));
   std::string meant = near.empty() ? "" : listed(near);
   if (near.empty()) { // right in its last word, but in another group or in none

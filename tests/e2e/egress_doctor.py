@@ -68,6 +68,7 @@ def a_banned_address_is_not_dialed_and_failing_proxies_are_named(binaries, _):
         rig.wait_for_state("banned", banned)
         dials = rig.market.addresses()[banned.address]["total_connections"]
         doctor(rig, f"warn egress: deribit: the address {banned.address} of {banned.id} is banned", reached(rig, good),
+               "warn status: ",
                *(f"warn egress: deribit: {name} fails on the running node" for name in broken))
         expect(rig.market.addresses()[banned.address]["total_connections"] == dials, "the banned address was used")
 

@@ -17,6 +17,7 @@ struct running_node {
   std::string socket;
   std::vector<link_facts> links{};
   std::vector<proxy_facts> proxies{};
+  std::vector<std::string> troubles{}; // why its status is not ok
 };
 
 /// What the checks of `cafctl doctor` look at.

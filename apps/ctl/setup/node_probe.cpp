@@ -65,6 +65,14 @@ std::vector<proxy_facts> proxies_in(const boost::json::value& egress) {
   return proxies;
 }
 
+std::vector<std::string> troubles_in(const boost::json::value& status) {
+  std::vector<std::string> troubles;
+  for (auto next = string_at(status, "/why/0"); !next.empty();
+       next = string_at(status, fmt::format("/why/{}", troubles.size())))
+    troubles.push_back(std::move(next));
+  return troubles;
+}
+
 } // namespace
 
 finding probe_node(examined_host& host, const std::string& named_socket) {
@@ -108,6 +116,7 @@ finding probe_node(examined_host& host, const std::string& named_socket) {
   if (const auto trouble = string_at(master, "/trouble"); !trouble.empty() && string_at(master, "/backend") == "etcd")
     return {"node", string_at(master, "/master").empty() ? verdict::fail : verdict::warn,
             name + " runs, and has trouble with its log", trouble};
+  host.node->troubles = troubles_in(status);
   return {"node", verdict::ok, fmt::format("{} runs, at {}", name, host.node->socket)};
 }
 

@@ -196,6 +196,7 @@ SCENARIO("a mistyped command or option ends with 2 and says what was perhaps mea
     CHECK(run.status == 2);
     return run.err;
   };
+  CHECK(hint({"stop"}).ends_with("cafctl halt --all\n"));
   CHECK(hint({"staus"}) == "cafctl: 'staus' is not a command of cafctl\n        did you mean 'status'?\n");
   CHECK(hint({"conn", "shwo", "a"}).find("did you mean 'show'?") != std::string::npos);
   CHECK(hint({"tree"}).find("did you mean 'sup tree'?") != std::string::npos);
