@@ -57,8 +57,11 @@ std::int64_t draw_tier(const life_size& size, std::size_t accounts, base::rng& c
   return chance.chance(1, 8) ? lowest : std::max(lowest, 2 * wanted);
 }
 
-void draw_exchange(world_plan& world, const life_size& size, std::size_t accounts, base::rng& chance) {
+void draw_exchange(world_plan& world, std::uint64_t seed, const life_size& size, std::size_t accounts,
+                   base::rng& chance) {
   world.orders_per_second = draw_tier(size, accounts, chance);
+  if (world.venue == conf::venue::okx && stream(seed, "low rate").chance(1, 32)) // no burst spends its lowest tier
+    world.orders_per_second = 10;
   world.orders_burst = 4 * world.orders_per_second;
   constexpr std::array rules{self_trade_rule::reject_taker, self_trade_rule::allow, self_trade_rule::cancel_maker};
   world.self_trades = rules[static_cast<std::size_t>(chance.between(0, rules.size() - 1))];
@@ -103,7 +106,7 @@ world_plan draw_world(std::uint64_t seed, const life_size& size) {
          {},
          simulated(size.venue).has_spreads ? draw_traded(seed, i) : traded_kind::inverse});
   }
-  draw_exchange(world, size, static_cast<std::size_t>(accounts) * size.nodes, whole);
+  draw_exchange(world, seed, size, static_cast<std::size_t>(accounts) * size.nodes, whole);
   return world;
 }
 

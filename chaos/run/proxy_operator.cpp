@@ -68,7 +68,10 @@ void proxy_operator::rehearse_ban() {
   const auto& banned = *sessions[plan_.seed % sessions.size()];
   ban(banned.address, plan_.first_ban, &banned);
   const auto is_heard = [this] { return std::ranges::any_of(network_.history().dials, &dial_record::ban_us); };
-  wait(plan_.first_ban, is_heard);
+  // The dial may wait for the account's credits for longer than one ban lasts.
+  for (const auto end = world_.time().now() + recovery_max;
+       !wait(plan_.first_ban, is_heard) && world_.time().now() < end;)
+    ban(banned.address, plan_.first_ban, nullptr);
   world_.time().pass(1500ms);
   if (plan_.restarts_in_ban)
     hooks_.strike({"kill_node", banned.by.node, {}, 200ms});

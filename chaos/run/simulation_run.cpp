@@ -116,6 +116,13 @@ void count_sanctions(const run_plan& plan, run_history& history) {
   history.hazards["region_refused"] = refuses_region ? exchange.knocks.size() : 0;
 }
 
+void note_users(strategy_load& strategies, const workload& users) {
+  for (const auto& each : users.pool_orders()) {
+    strategies.note_user(each.price, each.amount);
+    strategies.note_user(each.edited_price, {});
+  }
+}
+
 } // namespace
 
 simulation_run::simulation_run(run_plan plan, bool keeps_story)
@@ -160,6 +167,7 @@ void simulation_run::warm_up() {
     start_proxies();
   if (!plan_.trading.strategies.empty()) {
     strategies_ = std::make_unique<strategy_load>(*world_, plan_.trading);
+    note_users(*strategies_, workload_); // the rehearsal of proxies has placed orders
     strategies_->set_up();
     if (!pass_until(start_max, [this] { return strategies_->is_ready(); }))
       add_first(overdue_, {"never_healthy", {}, world_->age_us(), "the strategies cannot log in", {}});
@@ -339,12 +347,8 @@ void simulation_run::forget() {
 
 void simulation_run::ask(std::size_t index, const user_operation& wanted) {
   static_cast<void>(workload_.ask(index, wanted));
-  if (!strategies_)
-    return;
-  for (const auto& each : workload_.pool_orders()) {
-    strategies_->note_user(each.price, each.amount);
-    strategies_->note_user(each.edited_price, {});
-  }
+  if (strategies_)
+    note_users(*strategies_, workload_);
 }
 
 struck_fault simulation_run::strike(const fault_order& fault) {

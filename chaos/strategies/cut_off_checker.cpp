@@ -51,6 +51,20 @@ void check_local_halts(run_evidence& run, const traced_order& order, const node_
       check_gone(run, "halt_needs_master", order, absence, change.asked_us, unwritten_us);
 }
 
+/// Whether a change that may widen was held up at this node while a newer halt of its scope was acknowledged.
+bool has_crossed_change(const strategy_history& history, const node_absence& absence) {
+  return std::ranges::any_of(history.changes, [&](const asked_change& older) {
+    const bool may_widen = older.what.kind == change_kind::resume || older.what.is_reduce_only;
+    if (!may_widen || older.node != absence.node || older.done_us != never_us ||
+        older.asked_us < absence.from_us - noticed_after_us)
+      return false;
+    return std::ranges::any_of(history.changes, [&](const asked_change& newer) {
+      return newer.what.kind == change_kind::halt && !newer.what.is_reduce_only &&
+             newer.what.scope == older.what.scope && newer.asked_us > older.asked_us && newer.done_us < absence.to_us;
+    });
+  });
+}
+
 } // namespace
 
 void check_cut_off_nodes(run_evidence& run) {
@@ -61,6 +75,7 @@ void check_cut_off_nodes(run_evidence& run) {
     check_halt_obeyed(run, one, "halt_overtaken");
   }
   for (const auto& absence : run.history.absences) {
+    run.found.teeth["change_crossed"] += has_crossed_change(run.history, absence) ? 1 : 0;
     if (!absence.has_session)
       continue;
     for (const auto& [name, order] : run.orders) {

@@ -128,7 +128,7 @@ foreach(run IN ITEMS okx-998 okx-1107 okx-1131 okx-1209 okx-4995 okx-5011 binanc
     binance-7006759 binance-7007479 binance-7101207 binance-7105693 binance-7105976 binance-7107241 binance-7107264
     binance-5200100 binance-5201185 bybit-5201539 bybit-5201676 bybit-5301560 binance-5301484
     bybit-6101228 bybit-6101420 okx-6100644 binance-30000031 binance-30000127 binance-30000140
-    binance-6300884 binance-6500021 binance-6500451
+    binance-6300884 binance-6500021 binance-6500451 binance-6700815
     binance-7108236 okx-5200070 okx-5200091 okx-5200244 okx-5200504 okx-5201900)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME life_${run} COMMAND caf-chaos sim --venue ${words})
@@ -146,7 +146,10 @@ foreach(run IN ITEMS deribit-5200156 bybit-5200341 bybit-5300655 bybit-5300660 b
     binance-30000003 bybit-5300524 binance-6100703 binance-6101007 okx-6100259 okx-6100707
     okx-6100835 binance-6300585 deribit-574 okx-437
     deribit-63 deribit-6600360 deribit-6600595 deribit-6500392 deribit-6500543
-    bybit-6500179 bybit-6500239 binance-6500468 okx-6700233 okx-6701707)
+    bybit-6500179 bybit-6500239 binance-6500468 okx-6700233 okx-6701707
+    deribit-6701951 okx-6700332 binance-6600684 binance-10000337
+    binance-30000023 binance-30000063 binance-30000091 binance-30000137 binance-30000164
+    deribit-30000094 okx-30000071 binance-6800102)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME pool_run_${run} COMMAND caf-chaos pools --venue ${words})
 endforeach()
