@@ -3,6 +3,7 @@
 #include "actors/orders/intent.hpp"
 
 #include <deque>
+#include <map>
 
 namespace cafnode::session::gate {
 
@@ -22,6 +23,12 @@ public:
   /// `is_answer`: the report is the answer to the edit under way.
   [[nodiscard]] verdict judge(const orders::attempt& known, const venues::order_report& news, bool is_answer);
 
+  /// Before a report of this order is taken. The price of an edit in doubt is remembered until the next edit.
+  void note_edit(const orders::attempt& known);
+
+  /// Whether the report has that price: queries that lag may show an edit only after it was given up.
+  [[nodiscard]] bool shows_last_edit(const venues::order_report& news) const;
+
 private:
   struct replaced_terms {
     std::string order_id;
@@ -32,7 +39,8 @@ private:
     friend bool operator==(const replaced_terms&, const replaced_terms&) = default;
   };
 
-  std::deque<replaced_terms> replaced_; // oldest first
+  std::deque<replaced_terms> replaced_;                 // oldest first
+  std::map<std::string, base::numeric> doubted_prices_; // by label; `replaced_max` at most
 };
 
 } // namespace cafnode::session::gate

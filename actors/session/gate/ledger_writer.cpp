@@ -149,7 +149,9 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
   }
   const auto finding = cancels_.explain(report, before);
   const bool is_quiet = only_confirms_edit(before, report); // a quoting bot would flood the event log
-  const bool is_repriced = is_repriced_unasked(core_, before, report);
+  if (before != nullptr)
+    echoes_.note_edit(*before);
+  const bool is_repriced = is_repriced_unasked(core_, before, report) && !echoes_.shows_last_edit(report);
   const bool is_dropped = is_unnamed_loss(core_, report);
   const auto taken = core_.apply(orders::command::reported{report, asked_ms});
   if (!taken.changed)
