@@ -3,6 +3,7 @@
 #include "actors/venues/binance/active_symbols.hpp"
 #include "actors/venues/binance/decode_account.hpp"
 #include "actors/venues/binance/errors.hpp"
+#include "actors/venues/binance/known_labels.hpp"
 #include "actors/venues/binance/signer.hpp"
 #include "actors/venues/rest/connection.hpp"
 
@@ -25,6 +26,8 @@ public:
   [[nodiscard]] const signer& secret() const noexcept { return secret_; }
 
   [[nodiscard]] active_symbols& symbols() noexcept { return symbols_; }
+
+  [[nodiscard]] known_labels& labels() noexcept { return labels_; }
 
   [[nodiscard]] bool has_countdown() const noexcept {
     return trades() && config().cancel_on_disconnect && !config().timer_tag.empty();
@@ -54,6 +57,7 @@ public:
 private:
   signer secret_{config().client_secret};
   active_symbols symbols_{has_countdown(), config()};
+  known_labels labels_;
   base::time_point held_until_{};
 };
 

@@ -63,6 +63,7 @@ venues::orders_listed queries::listing_of(request_id id, row_list<order_row>& li
   venues::orders_listed listed{id, {}, 0, list.unreadable};
   for (auto& row : list.rows) {
     link_.heard(row);
+    link_.labels().note(row.order);
     listed.orders.push_back(std::move(row.order));
   }
   return listed;

@@ -82,7 +82,7 @@ private:
     }
     listed_ = {0, std::move(list.rows), until_ms_ != 0, 0, list.unreadable, until_ms_ != 0 ? until_ms_ + 1 : 0};
     for (const auto& fill : listed_.fills)
-      labels_.try_emplace(fill.order_id);
+      labels_.try_emplace(fill.order_id, wanted_label{rest_.link().labels().find(symbol_, fill.order_id)});
     ask_labels();
   }
 
@@ -112,8 +112,10 @@ private:
       return done_({}, std::move(list.failure));
     for (auto& row : list.rows)
       if (const auto found = labels_.find(row.order.order_id);
-          found != labels_.end() && row.order.instrument == symbol_ && (row.order.lacks & venues::field_label) == 0)
+          found != labels_.end() && row.order.instrument == symbol_ && (row.order.lacks & venues::field_label) == 0) {
+        rest_.link().labels().note(row.order);
         found->second.label = std::move(row.order.label);
+      }
     ask_labels();
   }
 

@@ -180,6 +180,18 @@ TEST_CASE("binance: trades take their labels from their orders") {
   }
 }
 
+TEST_CASE("binance: the label of an order that was listed is not asked for again") {
+  rig one;
+  one.go_live();
+  one.venue->list_open_orders(one.now, one);
+  one.answer("[" + order_row() + "]");
+  one.take<orders_listed>();
+  one.venue->list_fills_since("BTCUSDT", start_ms - 1000, one.now, one);
+  one.answer("[" + trade_row(2, 11) + "]");
+  CHECK(one.asked.empty());
+  CHECK(one.take<fills_listed>().fills.at(0).label == "a");
+}
+
 TEST_CASE("binance: a span of trades is cut until it fits a page, and goes on from there") {
   rig one;
   one.go_live();
