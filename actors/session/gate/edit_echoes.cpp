@@ -23,15 +23,15 @@ edit_echoes::verdict edit_echoes::judge(const orders::attempt& known, const venu
   return verdict::newer;
 }
 
-void edit_echoes::note_edit(const orders::attempt& known) {
-  if (!known.edit)
+void edit_echoes::note_edit(const orders::attempt* known) {
+  if (known == nullptr || !known->edit)
     return;
-  doubted_prices_.erase(known.report.label);
-  if (known.standing != orders::standing::in_doubt)
+  doubted_prices_.erase(known->report.label);
+  if (known->standing != orders::standing::in_doubt)
     return;
   if (doubted_prices_.size() == replaced_max)
     doubted_prices_.erase(doubted_prices_.begin());
-  doubted_prices_.emplace(known.report.label, known.edit->price);
+  doubted_prices_.emplace(known->report.label, known->edit->price);
 }
 
 bool edit_echoes::shows_last_edit(const venues::order_report& news) const {

@@ -24,7 +24,7 @@ public:
   [[nodiscard]] verdict judge(const orders::attempt& known, const venues::order_report& news, bool is_answer);
 
   /// Before a report of this order is taken. The price of an edit in doubt is remembered until the next edit.
-  void note_edit(const orders::attempt& known);
+  void note_edit(const orders::attempt* known);
 
   /// Whether the report has that price: queries that lag may show an edit only after it was given up.
   [[nodiscard]] bool shows_last_edit(const venues::order_report& news) const;

@@ -88,6 +88,17 @@ bool rejects_restore(const gate_core& core, const orders::attempt* known, const 
          report.state == venues::order_state::rejected && core.context.config.traits.only_acknowledges;
 }
 
+/// A change that is dated before the order's creation came after the exchange's clock was set back. It is newer than
+/// the terms with which the order was placed.
+void redate_change(const orders::attempt* known, venues::order_report& report) {
+  if (known == nullptr || report.lacks != 0 || report.order_id != known->report.order_id)
+    return;
+  const auto& first = known->report;
+  if (first.updated_ms == first.created_ms && report.updated_ms != 0 && report.updated_ms < first.created_ms &&
+      report.created_ms == first.created_ms && (report.amount != first.amount || report.price != first.price))
+    report.updated_ms = first.updated_ms + 1;
+}
+
 void raise_repriced(const gate_core& core, const venues::order_report& report) {
   core.raise_as_owner({report.label, report.order_id},
                       fmt::format("this order's price has changed to {} with no edit under way: the exchange has "
@@ -137,6 +148,8 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
                          report.cause() == venues::cancel_cause::post_only ? venues::refusal_reason::would_cross
                                                                            : venues::refusal_reason::exchange_refused,
                          "a loss took this order, and the exchange has rejected its replacement");
+  redate_change(before, report);
+  echoes_.note_edit(before);
   asked_ms -= asked_ms != 0 ? orders::extra_lag_ms(core_.context.config.care.proof) : 0;
   const auto settled_ms = report.updated_ms + orders::ledger_limits{}.lag_max_ms;
   const auto tie = before != nullptr && asked_ms < settled_ms ? echoes_.judge(*before, report, answers_edit)
@@ -149,8 +162,6 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
   }
   const auto finding = cancels_.explain(report, before);
   const bool is_quiet = only_confirms_edit(before, report); // a quoting bot would flood the event log
-  if (before != nullptr)
-    echoes_.note_edit(*before);
   const bool is_repriced = is_repriced_unasked(core_, before, report) && !echoes_.shows_last_edit(report);
   const bool is_dropped = is_unnamed_loss(core_, report);
   const auto taken = core_.apply(orders::command::reported{report, asked_ms});
