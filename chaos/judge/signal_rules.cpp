@@ -34,6 +34,17 @@ public:
     return order_ != nullptr && (std::ranges::any_of(all_.exchange().lags, is_too_long) || follows_rollback());
   }
 
+  /// Likewise; or its engine has held the order's request for so long, and the label with it.
+  [[nodiscard]] bool was_kept_hidden() const {
+    const auto holds_it = [this](const logged_lag& lag) {
+      return lag.is_of_order && lag.at_us <= at_us_ && lag.lasts_us > all_.limits().absence_margin_us &&
+             std::ranges::any_of(all_.exchange().requests, [&](const logged_request& each) {
+               return each.at_us == lag.at_us && each.label == label_;
+             });
+    };
+    return was_misreported() || std::ranges::any_of(all_.exchange().lags, holds_it);
+  }
+
   /// The exchange itself or a person has cancelled the order: no request did that the node's state knows of.
   [[nodiscard]] bool was_cancelled_by_others() const {
     return order_ != nullptr && order_->end == "cancelled" && (!order_->steps.back().by || follows_rollback());
@@ -91,6 +102,7 @@ constexpr std::array alarm_claims{
     alarm_claim{"that no record tells of", &raised_alarm::has_lost_its_record},
     alarm_claim{"that was over lives", &raised_alarm::was_misreported},
     alarm_claim{"a second order carries", &raised_alarm::was_misreported},
+    alarm_claim{"refused a second one", &raised_alarm::was_kept_hidden},
     alarm_claim{"by more than orders.query_lag", &raised_alarm::was_misreported},
     alarm_claim{"cancelled unasked", &raised_alarm::was_cancelled_by_others},
     alarm_claim{"with no edit under way", &raised_alarm::was_edited_late},
