@@ -215,6 +215,7 @@ bool in_flight_table::take(const order_news& news) {
     core_.apply(orders::command::edit_settled{what.label});
     writer_.doubt(what.label, failed->text);
     at->second.refusal = *failed;
+    // A label stays for as long as its order seems to live: a query that lags still shows it as open.
     std::erase_if(core_.context.crossing_edits,
                   [this](const auto& label) { return core_.find_live(core_.book().number_of(label)) == nullptr; });
     core_.context.crossing_edits.insert(what.label);
@@ -384,8 +385,6 @@ void in_flight_table::settle_reported() {
     const auto at = next++;
     if (auto answer = at->second.awaits_report ? reported(at->second) : std::nullopt) {
       auto one = remove(at);
-      if (one.refusal)
-        core_.context.crossing_edits.erase(one.what.label);
       finish(one, std::move(*answer));
     }
   }
