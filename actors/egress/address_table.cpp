@@ -23,6 +23,8 @@ constexpr std::chrono::seconds window_end_margin{1}; // the exchange's clock may
 constexpr std::int64_t counted_percent_orders = 90;
 constexpr std::int64_t counted_percent_others = 75;
 constexpr std::int64_t urgent_percent = 97; // of the exchange's limit, by its count and by ours
+constexpr std::int64_t lent_permille =
+    500; // of an address that nodes divide: what one node's urgent requests may reach
 
 struct window_rule {
   std::int64_t limit = 0;
@@ -167,7 +169,13 @@ std::optional<hold_up> address_table::over_budget(const outgoing_address& from, 
     return std::nullopt;
   const bool may_pass_share = use.is_urgent && from.proxy.empty(); // the rest of a proxy is promised to others
   const auto percent = std::max<std::int64_t>(from.percent, may_pass_share ? urgent_percent : 0);
-  const auto all = std::max<std::int64_t>(1, rule.limit * percent * use.permille / 100'000);
+  // Other nodes' parts of an address are mostly unused, and the exchange's count shows whether they are now.
+  const auto count = use.is_urgent && !use.is_dial ? counts_.find(from.requests) : counts_.end();
+  const bool may_borrow =
+      count != counts_.end() &&
+      (count->second.until <= now || count->second.used + use.weight <= rule.limit * percent * lent_permille / 100'000);
+  const auto permille = std::max<std::int64_t>(use.permille, may_borrow ? lent_permille : 0);
+  const auto all = std::max<std::int64_t>(1, rule.limit * percent * permille / 100'000);
   const auto allowed = static_cast<std::size_t>(use.purpose == purpose::orders ? all : all - all / 4);
   const auto& ends = found->second;
   // What is heavier than the whole budget leaves when the window is empty.

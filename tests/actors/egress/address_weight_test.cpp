@@ -41,6 +41,21 @@ TEST_CASE("cancels and cancel timers have a reserve that queries cannot spend") 
   CHECK(!shared.ask(shared.guard(), 10, true)->has_left());
 }
 
+TEST_CASE("urgent requests borrow other nodes' parts of an address while the exchange counts little") {
+  weight_rig rig{1};
+  auto& addresses = rig.state().addresses;
+  const auto from = proxy_address(rig.exchange, rig.route_of("p1"), 20); // 480, and a fifth of that for this node
+  const auto leaves = [&](bool is_urgent) {
+    return !addresses.hindrance(from, {false, purpose::orders, 200, 10, is_urgent}, rig.now());
+  };
+  static_cast<void>(addresses.take(from, {false, purpose::orders, 200, 96}, rig.now()));
+  CHECK_FALSE(leaves(true));
+  addresses.counted(from, 230, rig.clock.at);
+  CHECK((leaves(true) && !leaves(false)));
+  addresses.counted(from, 231, rig.clock.at);
+  CHECK_FALSE(leaves(true));
+}
+
 TEST_CASE("after a start the first request leaves alone, until its answer tells the count or a second has passed") {
   weight_rig rig;
   rig.state().addresses.start_slowly(rig.now());
