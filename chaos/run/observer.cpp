@@ -169,7 +169,7 @@ void observer::look() {
   }
   if (world_.plan().pool)
     add_pool_orders(lists, world_);
-  lists.is_pool_healthy = world_.plan().pool && world_.second_exchange() == nullptr && is_shown_healthy(world_);
+  lists.is_pool_healthy = world_.plan().pool && is_shown_healthy(world_);
   looks_.push_back(std::move(lists));
 }
 
