@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace cafnode::session::gate {
@@ -53,11 +54,18 @@ bool is_foreign_legacy(const gate_core& core, const std::string& label) {
   return !leaves_orders && core.book().labels().read_legacy(label) && core.book().find_attempt(label) == nullptr;
 }
 
-/// Trades are never taken back, so such a report is older than the answer that has told of the fill.
+/// Trades are never taken back, so such a report is older than the answer or the trades that have told of the fill.
 bool precedes_fill(const gate_core& core, const venues::order_report& report) {
-  const auto* known = report.state == venues::order_state::open ? core.book().find_attempt(report.label) : nullptr;
-  return known != nullptr && known->report.state == venues::order_state::filled &&
-         report.order_id == known->report.order_id && report.filled < known->report.filled;
+  if (report.state != venues::order_state::open)
+    return false;
+  const auto is_filled_since = [&report](const orders::attempt& known) {
+    return known.report.state == venues::order_state::filled && report.order_id == known.report.order_id &&
+           report.filled < known.report.filled;
+  };
+  if (const auto* known = core.book().find_attempt(report.label))
+    return is_filled_since(*known);
+  const auto ended = core.book().find(core.book().number_of(report.label));
+  return ended && std::ranges::any_of(ended->attempts, is_filled_since);
 }
 
 /// Whether a loss has taken an order that a sweep found. Until its client repeats it, nobody knows its `after_loss`.
