@@ -22,7 +22,7 @@ struct share_row {
 
 /// Lower a share when a fault is mended. Raise one only when the runs have changed, not the product.
 constexpr std::array share_rows{
-    share_row{excuse::address_weight_spent, {0, 0, 0, 220, 0}},
+    share_row{excuse::address_weight_spent, {0, 0, 0, 60, 0}},
     share_row{excuse::cancel_lost_in_rollback, {56, 34, 16, 34, 0}},
     share_row{excuse::countdown_looks_like_person, {0, 0, 0, 141, 0}},
     share_row{excuse::deadline_after_clock_step, {0, 37, 12, 1, 0}},
