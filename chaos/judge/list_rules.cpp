@@ -52,6 +52,14 @@ void blame_first(const case_file& all, findings& out, const verdict_on_moment& i
         out.push_back(std::move(found));
 }
 
+/// After a rollback two orders can have one label, and the list says by its id which of them it means.
+const logged_order& order_shown(const case_file& all, const moment& now) {
+  const auto& logged = all.find(now.order->label)->logged;
+  const auto named =
+      std::ranges::find_if(logged, [&now](const logged_order* each) { return each->order_id == now.shown->order_id; });
+  return named == logged.end() ? *now.order : **named;
+}
+
 constexpr std::int64_t look_takes_us = 100'000;
 
 /// Whether the node sent this label again after that time, having proven that the first try was lost.
@@ -116,10 +124,11 @@ void find_called_live(const case_file& all, findings& out) {
       return {}; // it is on its way
     if (now.order == nullptr)
       return fmt::format("shown as live by {}, and the exchange never had it", now.shown->connection);
-    if (now.order->lives() || now.order->over_us + bound >= now.at_us)
+    const auto& order = order_shown(all, now);
+    if (order.lives() || order.over_us + bound >= now.at_us)
       return {};
     return fmt::format("shown as live by {}, and it was over {:.3f} s before", now.shown->connection,
-                       seconds(now.at_us - now.order->over_us));
+                       seconds(now.at_us - order.over_us));
   });
 }
 
