@@ -1,11 +1,15 @@
 #!/usr/bin/env python3
-"""The parts of the Python client that need no node: addresses, numbers, and the bounds of its inbox."""
+"""The parts of the Python client that need no node: addresses, numbers, its inbox, and its pings."""
 import asyncio
 import pathlib
 import sys
+import threading
+import time
 import unittest
 from decimal import Decimal
 from unittest import mock
+
+import websockets
 
 sys.dont_write_bytecode = True
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "clients/python"))
@@ -101,6 +105,82 @@ class Inbox(unittest.TestCase):
         box.notify("lease_ended", {"lease": 2})
         box.note_lease(3)
         self.assertEqual(drained(box), [cafnode.LeaseEnded()] * 2)
+
+    def test_a_halt_and_an_outage_are_events_only_when_they_change(self):
+        box = inbox.Inbox()
+        free = {"pool": "p", "mode": "none", "scope": None, "reason": None, "at_ms": None}
+        halted = free | {"mode": "halted", "scope": "all", "at_ms": 1}
+        well = {"pool": "p", "state": "healthy", "can_trade": True, "healthy": 1, "total": 1}
+        down = well | {"state": "down", "can_trade": False, "healthy": 0}
+        for halt, state in ((free, well), (halted, down), (halted, down)):
+            box.notify("halt", halt)
+            box.notify("connection", state)
+        self.assertEqual((drained(box), list(box.halts)), ([cafnode.Halt(**halted), cafnode.PoolState(**down)], ["p"]))
+        box.notify("halt", free)
+        box.notify("of_a_later_version", {})
+        self.assertEqual((drained(box), box.halts), ([cafnode.Halt(**free)], {}))
+
+    def test_a_position_is_kept_by_pool_and_its_event_comes_once(self):
+        box = inbox.Inbox()
+        rows = [{"key": "k", "pool": pool, "instrument": "X", "size": size} for pool, size in (("a", "5"), ("b", "-2"))]
+        box.begin_stream({"stream": "1", "seq": 0, "resumed": False, "orders": [], "positions": rows})
+        for _ in range(2):
+            box.notify("position", rows[0] | {"size": "0", "certain": True, "reduce_only": False, "scope": "key",
+                                              "cause": "liquidation", "change": "-5", "at_ms": 1})
+        snapshot, change = drained(box)
+        self.assertEqual((snapshot.positions, change.cause, change.change), ({"X": 3}, "liquidation", -5))
+        self.assertEqual((box.positions["X"], box.position_in("a", "X"), box.position_in("b", "X")), (-2, 0, -2))
+
+    def test_orders_without_a_key_or_an_id_are_kept_apart(self):
+        box = inbox.Inbox()
+        box.sees_all_keys = True
+        for name in "ab":
+            box.notify("order", {"seq": 1, "order": order(name) | {"id": "", "key": ""}})
+        self.assertEqual(list(box.orders), ["a", "b"])
+
+
+class Pings(unittest.IsolatedAsyncioTestCase):
+    """The node has a thread of its own. It reads nothing, so answers no ping, while `self.runs` is clear."""
+
+    async def asyncSetUp(self):
+        asyncio.get_running_loop().set_debug(False)  # or it reports the busy handler
+        self.enterContext(mock.patch.multiple(connection, PING_SECONDS=0.01, PONG_SECONDS=0.6))
+        self.runs, self.is_frozen = threading.Event(), threading.Event()
+        loop = asyncio.new_event_loop()
+
+        async def freeze(socket, *_):
+            await socket.recv()
+            self.is_frozen.set()
+            self.runs.wait()
+            await socket.wait_closed()
+
+        async def serve():
+            return await websockets.serve(freeze, "127.0.0.1", 0)
+
+        async def stop():
+            server.close()
+            await server.wait_closed()
+        threading.Thread(target=loop.run_forever, daemon=True).start()
+        server = asyncio.run_coroutine_threadsafe(serve(), loop).result()
+        self.addCleanup(lambda: asyncio.run_coroutine_threadsafe(stop(), loop).result())
+        self.addCleanup(self.runs.set)
+        port = next(iter(server.sockets)).getsockname()[1]
+        self.link = await connection.Connection.open(f"ws://127.0.0.1:{port}", None, print)
+        await self.link._socket.send("freeze")
+        await asyncio.to_thread(self.is_frozen.wait)
+
+    async def test_a_silent_node_is_left(self):
+        await self.link.wait_closed(5)
+        self.assertEqual((self.link.is_open, self.link.close_reason), (False, "the node has not answered a ping"))
+
+    async def test_a_busy_handler_is_not_taken_for_a_silent_node(self):
+        await self.link.wait_closed(0.03)  # a ping is under way
+        time.sleep(0.7)
+        await self.link.wait_closed(0.01)
+        self.runs.set()
+        await self.link.wait_closed(0.7)
+        self.assertTrue(self.link.is_open)
+        await self.link.close()
 
 
 if __name__ == "__main__":

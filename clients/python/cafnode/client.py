@@ -11,7 +11,7 @@ from typing import Any, AsyncIterator, Callable, Literal, Mapping, Sequence
 
 from .connection import Fields
 from .errors import Error, Refused, Unknown
-from .records import Balance, Event, Fill, Instrument, Number, Order, Side, read
+from .records import Balance, Budget, Event, Fill, Halt, Instrument, Number, Order, PoolState, Side, read
 from .session import Session
 
 Channel = Literal["ticker", "book", "trades"]
@@ -58,7 +58,7 @@ class Client:
         tls = ssl.create_default_context(cafile=ca_file) if ca_file else None
         self._session = Session(addresses, secret.strip(), login, tls)
         self._timeout = timeout
-        self._renewal: asyncio.Task[None] | None = None
+        self._renewals: set[asyncio.Task[None]] = set()  # under way; each ends by its timeout
         self._renewed_at = 0.0
         self._requests: dict[object, tuple[str, Fields]] = {}  # placements and edits that may still be repeated
 
@@ -77,8 +77,8 @@ class Client:
         return self
 
     async def __aexit__(self, *_: object) -> None:
-        if self._renewal:
-            self._renewal.cancel()
+        for each in self._renewals:
+            each.cancel()
         await self._session.stop()
 
     @property
@@ -93,8 +93,27 @@ class Client:
 
     @property
     def positions(self) -> Mapping[str, Decimal]:
-        """What the key's fills add up to, by instrument; 0 for one that it has not traded."""
+        """The key's positions by instrument, summed over its pools; 0 for one that it has not traded."""
         return self._session.inbox.positions
+
+    def position(self, instrument: str, pool: str) -> Decimal:
+        """The key's position in one pool."""
+        return self._session.inbox.position_in(pool, instrument)
+
+    @property
+    def halts(self) -> Mapping[str, Halt]:
+        """By pool, for the pools in which the key is halted or reduce-only."""
+        return self._session.inbox.halts
+
+    @property
+    def pool_states(self) -> Mapping[str, PoolState]:
+        """By pool, as a node has last told them."""
+        return self._session.inbox.pool_states
+
+    @property
+    def budgets(self) -> Mapping[str, Budget]:
+        """By pool; empty before subscribe_budget()."""
+        return self._session.inbox.budgets
 
     async def events(self) -> AsyncIterator[Event]:
         """Own orders and fills, each once and in order, and the newest market data.
@@ -104,10 +123,10 @@ class Client:
         """
         inbox = self._session.inbox
         while True:
-            await asyncio.sleep(0)  # lets the socket be read while events are waiting
+            pause = self._renew_if_due()
+            await asyncio.sleep(0)  # sends the renewal, and lets the socket be read, before a handler takes the loop
             if self._session.failure:
                 raise self._session.failure
-            pause = self._renew_if_due()
             if (event := inbox.take()) is not None:
                 yield event
                 continue
@@ -190,6 +209,11 @@ class Client:
         result = await self.call("market.subscribe", **params)
         self._session.markets[channel, result["exchange"], result["instrument"]] = params
 
+    async def subscribe_budget(self) -> None:
+        """From now on events() has the newest Budget of each pool."""
+        await self.call("status.subscribe", budget=True)
+        self._session.wants_budget = True
+
     async def unsubscribe(self, channel: Channel, instrument: str, *, exchange: str | None = None) -> None:
         topics = [each for each in self._session.markets
                   if each[0] == channel and exchange in (None, each[1]) and each[2].upper() == instrument.upper()]
@@ -230,9 +254,11 @@ class Client:
     def _renew_if_due(self) -> float:
         """Gives the time between two renewals."""
         pause = self._renewal_pause()
-        if time.monotonic() - self._renewed_at >= pause and (self._renewal is None or self._renewal.done()):
+        if time.monotonic() - self._renewed_at >= pause:  # a busy handler may have kept the last response unread
             self._renewed_at = time.monotonic()
-            self._renewal = asyncio.create_task(self._renew_quietly(2 * pause))
+            renewal = asyncio.create_task(self._renew_quietly(2 * pause))
+            self._renewals.add(renewal)
+            renewal.add_done_callback(self._renewals.discard)
         return pause
 
     async def _renew_while_waiting(self) -> None:

@@ -3,6 +3,7 @@ import asyncio
 import itertools
 import json
 import ssl
+import time
 import urllib.parse
 from typing import Any, Callable
 
@@ -10,6 +11,7 @@ import websockets
 from websockets.exceptions import ConnectionClosed, WebSocketException
 
 from .errors import Disconnected, error_from
+from .patience import patience
 
 OPEN_SECONDS = 2.0
 PING_SECONDS = 0.5
@@ -41,15 +43,19 @@ class Connection:
         self._socket, self._notify = socket, notify
         self._ids = itertools.count(1)
         self._waiting: dict[int, tuple[asyncio.Future[Fields], Callable[[Fields], None] | None]] = {}
+        self._messages = 0  # received
+        self._is_silent = False
+        self._pinger = asyncio.create_task(self._ping())
         self._reader = asyncio.create_task(self._read())
 
     @classmethod
     async def open(cls, url: str, tls: ssl.SSLContext | None, notify: Callable[[str, Fields], None]) -> "Connection":
         options: Fields = {"ssl": tls} if tls and url.startswith("wss:") else {}
         try:
-            socket = await connect(
-                url, compression=None, open_timeout=OPEN_SECONDS, ping_interval=PING_SECONDS,
-                ping_timeout=PONG_SECONDS, close_timeout=CLOSE_SECONDS, max_size=MESSAGE_BYTES_MAX, **options)
+            # The library's timeouts also run while a handler blocks the loop. Its queue is emptied at each turn.
+            async with patience(OPEN_SECONDS):
+                socket = await connect(url, compression=None, open_timeout=None, ping_interval=None, max_queue=None,
+                                       close_timeout=CLOSE_SECONDS, max_size=MESSAGE_BYTES_MAX, **options)
         except (OSError, EOFError, WebSocketException) as why:
             raise Disconnected(str(why) or "no answer") from why
         return cls(socket, notify)
@@ -60,6 +66,8 @@ class Connection:
 
     @property
     def close_reason(self) -> str:
+        if self._is_silent:
+            return "the node has not answered a ping"
         return str(self._socket.close_reason or "the connection was lost")
 
     async def call(self, method: str, params: Fields, first: Callable[[Fields], None] | None = None) -> Fields:
@@ -90,13 +98,29 @@ class Connection:
         await self._socket.close()
         await self.wait_closed()
 
+    async def _ping(self) -> None:
+        while not self._is_silent:
+            await asyncio.sleep(PING_SECONDS)
+            asked_at, messages = time.monotonic(), self._messages
+            try:
+                async with patience(PONG_SECONDS):
+                    await (await self._socket.ping())
+            except ConnectionClosed:
+                return
+            except TimeoutError:  # after a busy time the pong may still lie behind messages that are being read
+                was_busy = time.monotonic() - asked_at > 2 * PONG_SECONDS
+                self._is_silent = not (was_busy and self._messages != messages)
+        self._socket.transport.abort()
+
     async def _read(self) -> None:
         try:
             async for text in self._socket:
+                self._messages += 1
                 self._take(json.loads(text))
         except ConnectionClosed:
             pass
         finally:
+            self._pinger.cancel()
             for response, _ in self._waiting.values():
                 if not response.done():
                     response.set_exception(Disconnected(self.close_reason))

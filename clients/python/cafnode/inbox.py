@@ -6,7 +6,8 @@ from decimal import Decimal
 from typing import Any, Iterator
 
 from .order_watch import OrderWatch
-from .records import Book, Event, Fill, LeaseEnded, Order, Snapshot, Stale, Ticker, Trade, Trades, read
+from .records import (Book, Budget, Event, Fill, Halt, LeaseEnded, Order, PoolState, PositionChanged, Snapshot, Stale,
+                      Ticker, Trade, Trades, read)
 
 ORDER_EVENTS_MAX = 100_000  # unread; beyond it a snapshot takes their place
 TRADES_MAX = 1_000  # unread, of one instrument
@@ -20,10 +21,11 @@ class Levels:
 
     def __init__(self) -> None:
         self.at_ms = 0
+        self.received_ms: int | None = None
         self.sides: dict[str, dict[Decimal, Decimal]] = {"bids": {}, "asks": {}}
 
     def apply(self, change: Fields) -> None:
-        self.at_ms = change["at_ms"]
+        self.at_ms, self.received_ms = change["at_ms"], change.get("received_ms")
         for name, levels in self.sides.items():
             if change["snapshot"]:
                 levels.clear()
@@ -35,7 +37,7 @@ class Levels:
 
     def as_book(self, topic: Topic) -> Book:
         return Book(topic[1], topic[2], self.at_ms, tuple(sorted(self.sides["bids"].items(), reverse=True)),
-                    tuple(sorted(self.sides["asks"].items())))
+                    tuple(sorted(self.sides["asks"].items())), self.received_ms)
 
 
 class Inbox:
@@ -44,12 +46,16 @@ class Inbox:
     def __init__(self) -> None:
         self.orders: dict[str, Order] = {}
         self.positions: dict[str, Decimal] = collections.defaultdict(Decimal)
+        self.halts: dict[str, Halt] = {}
+        self.pool_states: dict[str, PoolState] = {}
+        self.budgets: dict[str, Budget] = {}
         self.resume: Fields = {}  # the parameters with which orders.subscribe continues
         self.arrived = asyncio.Event()
         self.sees_all_keys = False
         self._watches: set[OrderWatch] = set()
         self._lease: int | None = None
-        self._positions_by_key: dict[tuple[str, str], Decimal] = {}
+        self._position_rows: dict[tuple[str, str], dict[str | None, Decimal]] = {}  # by key and instrument, then pool
+        self._position_news: dict[tuple[object, ...], tuple[object, ...]] = {}  # the last of each position
         self._own: collections.deque[Event] = collections.deque()
         self._market: dict[Topic, Event | Levels] = {}
         self._books: dict[Topic, Levels] = collections.defaultdict(Levels)
@@ -70,11 +76,11 @@ class Inbox:
             return
         self.orders.clear()
         self.positions.clear()
-        self._positions_by_key.clear()
+        self._position_rows.clear()
         for each in result["orders"]:
             self._note_order(read(Order, each))
         for each in result["positions"]:
-            self._note_position(each["key"], each["instrument"], Decimal(each["size"]))
+            self._note_position(each["key"], each.get("pool"), each["instrument"], Decimal(each["size"]))
         self._add(self._snapshot())
 
     def notify(self, method: str, params: Fields) -> None:
@@ -82,6 +88,16 @@ class Inbox:
             self._take_own(params)
         elif method == "lease_ended":
             self.note_lease(None if params["lease"] == self._lease else self._lease)
+        elif method == "halt":
+            self._take_halt(read(Halt, params))
+        elif method == "connection":
+            self._take_pool_state(read(PoolState, params))
+        elif method == "budget":
+            budget = read(Budget, params)
+            self.budgets[budget.pool] = self._market["budget", budget.pool, ""] = budget
+            self.arrived.set()
+        elif method == "position":
+            self._take_position(read(PositionChanged, params))
         elif method == "stale":
             self.mark_stale(read(Stale, params))
         elif method in ("ticker", "book", "trades"):
@@ -95,6 +111,10 @@ class Inbox:
             yield watch
         finally:
             self._watches.remove(watch)
+
+    def position_in(self, pool: str, instrument: str) -> Decimal:
+        return sum((sizes[pool] for (_, name), sizes in self._position_rows.items()
+                    if name == instrument and pool in sizes), Decimal(0))
 
     def note_lease(self, lease: int | None) -> None:
         """Another number than before means that the last lease has ended, also if no node could say so."""
@@ -118,9 +138,31 @@ class Inbox:
         for watch in self._watches:
             watch.take(order, fill)
         if fill:
-            self._note_position(fill.key, fill.instrument, fill.position)
+            self._note_position(fill.key, fill.pool, fill.instrument, fill.position)
             self._add(fill)
         self._add(order)
+
+    def _take_halt(self, halt: Halt) -> None:
+        """Each node tells the whole state at first. Only a change is an event."""
+        before = self.halts.pop(halt.pool, None)
+        if halt.mode != "none":
+            self.halts[halt.pool] = halt
+        if before != self.halts.get(halt.pool):
+            self._add(halt)
+
+    def _take_pool_state(self, state: PoolState) -> None:
+        before, self.pool_states[state.pool] = self.pool_states.get(state.pool), state
+        if state != before and (before or state.state != "healthy"):
+            self._add(state)
+
+    def _take_position(self, change: PositionChanged) -> None:
+        """Each node repeats the last one, with the size of now."""
+        self._note_position(change.key, change.pool, change.instrument, change.size)
+        which = change.scope, change.key, change.pool, change.instrument
+        news = change.cause, change.at_ms, change.certain, change.reduce_only
+        if self._position_news.get(which) != news:
+            self._position_news[which] = news
+            self._add(change)
 
     def _take_market(self, topic: Topic, params: Fields) -> None:
         if topic[0] == "ticker":
@@ -133,19 +175,25 @@ class Inbox:
             trades, missed = (unread.trades, unread.missed) if isinstance(unread, Trades) else ((), 0)
             trades += tuple(read(Trade, each) for each in params["trades"])
             missed += params["missed"] + max(0, len(trades) - TRADES_MAX)
-            self._market[topic] = Trades(topic[1], topic[2], trades[-TRADES_MAX:], missed)
+            self._market[topic] = Trades(topic[1], topic[2], trades[-TRADES_MAX:], missed, params.get("received_ms"))
         self.arrived.set()
 
     def _note_order(self, order: Order) -> None:
-        name = f"{order.id}@{order.key}" if self.sees_all_keys else order.id
+        name = order.order_id if not order.key else f"{order.id}@{order.key}" if self.sees_all_keys else order.id
         if order.is_open:
             self.orders[name] = order
         else:
             self.orders.pop(name, None)
 
-    def _note_position(self, key: str, instrument: str, size: Decimal) -> None:
-        self.positions[instrument] += size - self._positions_by_key.get((key, instrument), 0)
-        self._positions_by_key[key, instrument] = size
+    def _note_position(self, key: str, pool: str | None, instrument: str, size: Decimal) -> None:
+        """A node of an older version names no pool, and gives the sum over all."""
+        sizes = self._position_rows.setdefault((key, instrument), {})
+        before = sum(sizes.values())
+        if pool is None:
+            sizes.clear()
+        sizes.pop(None, None)
+        sizes[pool] = size
+        self.positions[instrument] += sum(sizes.values()) - before
 
     def _snapshot(self) -> Snapshot:
         return Snapshot(tuple(self.orders.values()), dict(self.positions))
@@ -153,5 +201,5 @@ class Inbox:
     def _add(self, event: Event) -> None:
         self._own.append(event)
         if len(self._own) > ORDER_EVENTS_MAX:
-            self._own = collections.deque([self._snapshot()])
+            self._own = collections.deque([self._snapshot(), *self.halts.values(), *self.pool_states.values()])
         self.arrived.set()

@@ -45,7 +45,7 @@ class Order:
 
 @dataclass(frozen=True)
 class Fill:
-    """`position` is the key's in the instrument after this fill."""
+    """`position` is the key's in the pool and instrument after this fill."""
 
     trade_id: str
     id: str
@@ -60,6 +60,7 @@ class Fill:
     maker: bool
     position: Decimal
     at_ms: int
+    pool: str | None = None  # None from a node of an older version
 
 
 @dataclass(frozen=True)
@@ -76,6 +77,55 @@ class LeaseEnded:
 
 
 @dataclass(frozen=True)
+class Halt:
+    """The strictest halt that the key's orders meet in a pool. The mode "none" says that it is lifted."""
+
+    pool: str
+    mode: Literal["none", "reduce_only", "halted"]
+    scope: str | None
+    reason: str | None
+    at_ms: int | None
+
+
+@dataclass(frozen=True)
+class PoolState:
+    """`healthy` of the pool's `total` connections can send orders."""
+
+    pool: str
+    state: str
+    can_trade: bool
+    healthy: int
+    total: int
+
+
+@dataclass(frozen=True)
+class Budget:
+    """How many requests could be sent at once. The account's other strategies spend from it too."""
+
+    pool: str
+    orders_left: int
+    edits_left: int
+    rate_left: int | None  # by the rate limits of the key and the pool
+    complete: bool  # False: a node's quota is unknown, and left out
+
+
+@dataclass(frozen=True)
+class PositionChanged:
+    """A position has changed, or come into doubt, by something else than a fill. `size` is the key's as now counted."""
+
+    key: str
+    pool: str
+    instrument: str
+    size: Decimal
+    certain: bool
+    reduce_only: bool
+    scope: Literal["key", "pool"]  # whose position it is about
+    cause: str
+    change: Decimal | None
+    at_ms: int
+
+
+@dataclass(frozen=True)
 class Ticker:
     exchange: str
     instrument: str
@@ -87,6 +137,8 @@ class Ticker:
     last: Decimal | None
     mark: Decimal | None
     index: Decimal | None
+    received_ms: int | None = None  # at the node
+    mark_at_ms: int | None = None
 
 
 @dataclass(frozen=True)
@@ -98,6 +150,7 @@ class Book:
     at_ms: int
     bids: tuple[Level, ...]
     asks: tuple[Level, ...]
+    received_ms: int | None = None  # at the node
 
 
 @dataclass(frozen=True)
@@ -117,6 +170,7 @@ class Trades:
     instrument: str
     trades: tuple[Trade, ...]
     missed: int
+    received_ms: int | None = None  # of the latest, at the node
 
 
 @dataclass(frozen=True)
@@ -170,7 +224,8 @@ class Instrument:
         return max((amount / step).to_integral_value(ROUND_CEILING), Decimal(1)) * step if step else amount
 
 
-Event = Order | Fill | Snapshot | LeaseEnded | Ticker | Book | Trades | Stale
+Event = (Order | Fill | Snapshot | LeaseEnded | Halt | PoolState | Budget | PositionChanged | Ticker | Book | Trades
+         | Stale)
 
 
 def read(kind: type[Record], fields: dict[str, Any]) -> Record:

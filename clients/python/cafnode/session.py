@@ -12,6 +12,7 @@ from typing import Callable, Sequence
 from .connection import Connection, Fields, url_of
 from .errors import Disconnected, Error, LoginFailed, Refused, Unknown
 from .inbox import Inbox, Topic
+from .patience import patience
 from .records import Stale
 
 LOGIN_SECONDS = 3.0
@@ -28,6 +29,7 @@ class Session:
     def __init__(self, nodes: Sequence[str], secret: str, login: Fields, tls: ssl.SSLContext | None) -> None:
         self.inbox = Inbox()
         self.markets: dict[Topic, Fields] = {}  # subscriptions, made again at each node
+        self.wants_budget = False
         self.welcome: Fields = {}  # the result of the last login
         self.failure: Error | None = None
         self._urls = [url_of(each) for each in nodes]
@@ -160,7 +162,7 @@ class Session:
     async def _enter(self, url: str, only_if_ready: bool) -> Connection | None:
         connection = await Connection.open(url, self._tls, self.inbox.notify)
         try:
-            async with asyncio.timeout(LOGIN_SECONDS):
+            async with patience(LOGIN_SECONDS):
                 welcome = await connection.call("login", self._signed_login())
                 if welcome["ready"] or not only_if_ready:
                     if self._connection and self._connection.is_open:
@@ -180,7 +182,8 @@ class Session:
     async def _subscribe(self, connection: Connection, welcome: Fields) -> None:
         self.inbox.sees_all_keys = not welcome["may_trade"]
         if welcome["ready"]:
-            await connection.call("orders.subscribe", dict(self.inbox.resume), self.inbox.begin_stream)
+            await asyncio.gather(connection.call("orders.subscribe", dict(self.inbox.resume), self.inbox.begin_stream),
+                                 self._subscribe_status(connection))
         if welcome["lease"]:
             self.inbox.note_lease(welcome["lease"])
         for topic, params in list(self.markets.items()):
@@ -188,6 +191,10 @@ class Session:
                 await connection.call("market.subscribe", params)
             except Refused as why:
                 self.inbox.mark_stale(Stale(*topic, why.reason, why.text))
+
+    async def _subscribe_status(self, connection: Connection) -> None:
+        with contextlib.suppress(Refused):  # a node of an older version
+            await connection.call("status.subscribe", {"budget": self.wants_budget})
 
     def _signed_login(self) -> Fields:
         now, nonce = time.time_ns() // 1_000_000, secrets.token_hex(8)
