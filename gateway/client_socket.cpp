@@ -17,7 +17,8 @@ constexpr std::size_t events_at_once = 64;
 
 class client_outlet final : public control::outlet {
 public:
-  explicit client_outlet(std::weak_ptr<net::ws_session> session) : session_{std::move(session)} {}
+  client_outlet(std::weak_ptr<net::ws_session> session, backlog_table& backlogs)
+      : session_{std::move(session)}, backlogs_{backlogs} {}
 
   [[nodiscard]] bool is_open() const override {
     const auto session = session_.lock();
@@ -36,11 +37,12 @@ public:
 
   void send(std::string message) override {
     if (const auto session = session_.lock())
-      session->send(std::move(message));
+      backlogs_.send(session, std::move(message));
   }
 
 private:
   std::weak_ptr<net::ws_session> session_;
+  backlog_table& backlogs_;
   mutable bool was_full_ = false;
 };
 
@@ -105,13 +107,13 @@ private:
 /// One socket's place in the stream of orders.
 class order_cursor {
 public:
-  order_cursor(std::string key, std::uint64_t stream, std::uint64_t after)
-      : key_{std::move(key)}, stream_{stream}, after_{after} {}
+  order_cursor(orders::stream_scope scope, std::uint64_t stream, std::uint64_t after)
+      : scope_{std::move(scope)}, stream_{stream}, after_{after} {}
 
   /// Null: there is none now. None: there is a gap.
   std::optional<orders::shared_event> next(const gateway_context& context) {
     if (const auto stream = fetched_.empty() ? context.stream() : nullptr) {
-      const auto more = stream->id() == stream_ ? stream->after(key_, after_, events_at_once) : std::nullopt;
+      const auto more = stream->id(scope_) == stream_ ? stream->after(scope_, after_, events_at_once) : std::nullopt;
       if (!more)
         return std::nullopt;
       fetched_.assign(more->rbegin(), more->rend());
@@ -125,7 +127,7 @@ public:
   }
 
 private:
-  std::string key_;
+  orders::stream_scope scope_;
   std::uint64_t stream_;
   std::uint64_t after_;
   std::vector<orders::shared_event> fetched_; // the next one last
@@ -141,7 +143,7 @@ client_socket::client_socket(std::shared_ptr<gateway_context> context)
 
 void client_socket::on_open(const std::shared_ptr<net::ws_session>& session) {
   session_ = session;
-  outlet_ = std::make_shared<client_outlet>(session);
+  outlet_ = std::make_shared<client_outlet>(session, context_->backlogs);
   client_ = context_->hub->add(outlet_);
   context_->sockets.push_back(weak_from_this());
 }
@@ -164,7 +166,11 @@ void client_socket::tick() {
 
 void client_socket::send(std::string text) {
   if (const auto session = session_.lock())
-    session->send(std::move(text));
+    context_->backlogs.send(session, std::move(text));
+}
+
+bool client_socket::has_room() const {
+  return outlet_->has_room();
 }
 
 void client_socket::close(close_code code, std::string reason) {
@@ -230,8 +236,8 @@ bool client_socket::add_feed(const std::string& name, std::unique_ptr<control::f
 }
 
 bool client_socket::follow_orders(const std::string& name, std::uint64_t stream, std::uint64_t after,
-                                  std::function<std::string(const orders::order_event&)> render) {
-  order_cursor cursor{std::string{stream_key(*key_)}, stream, after};
+                                  std::function<std::string(const orders::order_event&)> render, side_notices notices) {
+  order_cursor cursor{scope_of(*key_), stream, after};
   auto next = [self = weak_from_this(), context = context_.get(), cursor,
                render = std::move(render)]() mutable -> std::optional<std::string> {
     auto event = cursor.next(*context);
@@ -242,7 +248,18 @@ bool client_socket::follow_orders(const std::string& name, std::uint64_t stream,
       socket->close(close_code::elsewhere, "events of your orders are no longer kept: connect again for a snapshot");
     return std::nullopt;
   };
-  return add_feed(name, std::make_unique<order_feed>(*context_, std::move(next)));
+  auto next_of_both = [next = std::move(next), notices = std::move(notices)]() mutable -> std::optional<std::string> {
+    if (auto event = next(); event || !notices.peek)
+      return event;
+    auto notice = notices.peek();
+    if (notice.empty())
+      return std::nullopt;
+    if (auto event = next()) // the notice may include it, or not
+      return event;
+    notices.pop();
+    return notice;
+  };
+  return add_feed(name, std::make_unique<order_feed>(*context_, std::move(next_of_both)));
 }
 
 bool client_socket::unsubscribe(const std::string& name) {

@@ -25,6 +25,12 @@ enum class close_code : std::uint16_t {
   revoked = 4001,
 };
 
+/// Messages that are sent between the events of orders, each after all the events that it includes. Empty: none.
+struct side_notices {
+  std::function<std::string()> peek{}; // the next one, as of now; an empty text if there is none
+  std::function<void()> pop{};         // that one is sent
+};
+
 /// What every client's WebSocket has, whichever API it speaks: a login, subscriptions, and the limits that keep it from
 /// costing others anything.
 class client_socket : public net::ws_session_handler, public std::enable_shared_from_this<client_socket> {
@@ -44,6 +50,8 @@ public:
   virtual void tick();
 
   void send(std::string text);
+  /// False: its client is behind, and news that can be merged should wait.
+  [[nodiscard]] bool has_room() const;
   void close(close_code code, std::string reason);
   /// Frees its place at once.
   void drop();
@@ -78,7 +86,7 @@ public:
   /// The same for the events of the key's orders after that number of that stream. `render` may give an empty text. If
   /// events are lost before they are sent, the socket is closed.
   bool follow_orders(const std::string& name, std::uint64_t stream, std::uint64_t after,
-                     std::function<std::string(const orders::order_event&)> render);
+                     std::function<std::string(const orders::order_event&)> render, side_notices notices = {});
   /// False: there is none.
   bool unsubscribe(const std::string& name);
 

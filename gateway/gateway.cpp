@@ -182,6 +182,7 @@ void gateway::tick() {
     context.market.tick();
   context.orders.check_waiters();
   tick_sockets();
+  context.backlogs.recount();
   note_if_full();
   const bool is_idle = context.sockets.empty() && context.market.is_idle() && context.orders.is_idle();
   // One more quick turn: what was asked for a moment ago may not have begun yet.

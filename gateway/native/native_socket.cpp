@@ -72,6 +72,8 @@ public:
             state_->relayed_exchange.empty() ? nullptr : context().market.find(state_->relayed_exchange);
         market != nullptr && market->is_cut_off())
       close(close_code::elsewhere, "it does not reach the exchange either");
+    if (state_->status && is_open())
+      state_->status->tell(*this);
     if (state_->lease == 0 || context().rules()->leases().contains(state_->lease))
       return;
     auto out = begin_notification("lease_ended");
@@ -115,7 +117,12 @@ private:
     if (!spend(method->cost))
       return;
     const auto open = method->is_cancel ? nullptr : open_request(request.params);
-    const rpc_responder respond = [id = request.id, deliver = std::move(deliver), open](const rpc_reply& reply) {
+    auto* backlogs = method->name == "instruments" ? &context().backlogs : nullptr;
+    const rpc_responder respond = [id = request.id, deliver = std::move(deliver), open,
+                                   backlogs](const rpc_reply& reply) {
+      if (backlogs != nullptr && reply && !id.empty() && !backlogs->admits(reply.value().size()))
+        return deliver(response_text(
+            id, base::failure{native_refusal(refusal_reason::too_many_requests, std::string{no_room_for_list})}));
       deliver(id.empty() ? std::string{} : response_text(id, reply));
     };
     if (const auto denied = why_denied(*method))

@@ -98,11 +98,17 @@ public:
   void on_message(std::string_view text) override {
     const auto request = read_shadow_request(text);
     const auto open = is_cancel(request.method) ? nullptr : open_request(request.params);
-    const auto respond = responder_for(context().loop, request.id.empty() ? "null" : request.id,
-                                       [self = weak_from_this(), open](std::string response, bool) {
-                                         if (const auto socket = self.lock())
-                                           socket->send(std::move(response));
-                                       });
+    const auto deliver = [self = weak_from_this(), open](std::string response, bool) {
+      if (const auto socket = self.lock())
+        socket->send(std::move(response));
+    };
+    const auto respond = [answer = responder_for(context().loop, request.id.empty() ? "null" : request.id, deliver),
+                          &backlogs = context().backlogs,
+                          is_public = request.method.starts_with("public/")](const rpc_reply& reply) {
+      if (is_public && reply && !backlogs.admits(reply.value().size()))
+        return answer(base::failure{deribit_error(deribit_code::too_many_requests, std::string{no_room_for_list})});
+      answer(reply);
+    };
     if (!request.fault.empty()) {
       respond(base::failure{deribit_error(deribit_code::bad_request, request.fault)});
       return count_fault();
