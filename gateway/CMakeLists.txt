@@ -9,24 +9,28 @@ cafnode_module(gateway PRECOMPILED caf
     client_socket.hpp directory.hpp event_loop.hpp gateway.hpp gateway_context.hpp market/exchange_market.hpp
     market/exchange_read.hpp market/exchange_source.hpp market/market_json.hpp market/market_service.hpp
     market/order_book.hpp market/read_cache.hpp market/relay_source.hpp market/topic.hpp market/topic_table.hpp
-    native/native_call.hpp native/native_json.hpp native/native_socket.hpp operator_routes.hpp order_entry.hpp
+    native/native_call.hpp native/native_json.hpp native/native_socket.hpp
+    native/position_notices.hpp operator_routes.hpp order_entry.hpp
     rpc/credentials.hpp rpc/json.hpp rpc/params.hpp rpc/request.hpp shadow/http_input.hpp shadow/shadow_api.hpp
     shadow/shadow_call.hpp shadow/shadow_json.hpp
     market/exchange_connection.hpp market/exchange_dialer.hpp market/feed_item.hpp market/feed_publisher.hpp
     market/handover.hpp market/overlap_filter.hpp market/read_queue.hpp market/silence_watch.hpp market/source_spec.hpp
-    market/exchange_route.hpp
+    market/exchange_route.hpp market/feed_clock.hpp market/feed_watch.hpp market/topic_health.hpp
+    backlog_table.hpp native/status_reader.hpp status_board.hpp
   SOURCES
     client_socket.cpp directory.cpp gateway.cpp gateway_context.cpp market/exchange_market.cpp
     market/exchange_source.cpp market/market_json.cpp market/market_service.cpp market/order_book.cpp
-    market/read_cache.cpp market/relay_source.cpp market/topic.cpp market/topic_table.cpp native/data_methods.cpp
-    native/native_call.cpp native/native_json.cpp native/native_socket.cpp
+    market/read_cache.cpp market/relay_source.cpp market/topic_table.cpp native/data_methods.cpp
+    native/native_call.cpp native/native_json.cpp native/native_socket.cpp native/position_notices.cpp
     native/session_methods.cpp operator_routes.cpp order_entry.cpp rpc/credentials.cpp rpc/json.cpp rpc/params.cpp
     rpc/request.cpp shadow/http_input.cpp shadow/passed_reads.cpp shadow/shadow_api.cpp shadow/shadow_call.cpp
     shadow/shadow_channels.cpp shadow/shadow_json.cpp shadow/shadow_order_methods.cpp shadow/shadow_query_methods.cpp
     shadow/shadow_session_methods.cpp
     market/exchange_connection.cpp market/exchange_dialer.cpp market/feed_item.cpp market/feed_publisher.cpp
     market/handover.cpp market/overlap_filter.cpp market/read_queue.cpp market/exchange_route.cpp
+    market/feed_clock.cpp
+    backlog_table.cpp status_board.cpp
     "${CMAKE_CURRENT_BINARY_DIR}/openrpc_document.cpp"
-  POINTS native/order_methods.cpp
+  POINTS market/feed_watch.cpp market/topic.cpp native/order_methods.cpp native/status_reader.cpp
   DEPS cafnode::control cafnode::egress_core cafnode::net cafnode::risk cafnode::service cafnode::session Boost::json
   PRIVATE_DEPS fmt::fmt)

@@ -24,7 +24,9 @@ gateway_context::gateway_context(gateway_inputs given, relay_finder find_relay)
              inputs.proxies,
              std::move(find_relay),
              [this] { hub->flush(); }},
-      orders{loop, inputs.actions, inputs.strategies} {}
+      orders{loop, inputs.actions, inputs.strategies},
+      status{{loop, names, inputs.names, *risk, inputs.node, inputs.actions.ask_node}},
+      backlogs{*loop.clock} {}
 
 void gateway_context::ring_order_followers() {
   std::erase_if(order_followers, [](const auto& each) { return each.expired(); });

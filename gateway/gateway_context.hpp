@@ -1,10 +1,13 @@
 #pragma once
 
+#include "actors/orders/order_stream.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/stream/subscription_hub.hpp"
+#include "gateway/backlog_table.hpp"
 #include "gateway/directory.hpp"
 #include "gateway/market/market_service.hpp"
 #include "gateway/order_entry.hpp"
+#include "gateway/status_board.hpp"
 
 #include <memory>
 #include <string>
@@ -50,15 +53,22 @@ struct gateway_context {
   directory names;
   market_service market;
   order_entry orders;
+  status_board status;
+  backlog_table backlogs;
   std::vector<std::weak_ptr<client_socket>> sockets; // the oldest first
   std::vector<std::weak_ptr<std::function<void()>>> order_followers;
   /// Sessions whose sockets have logged out, by key: they last as long as the key is used.
   std::multimap<std::string, std::string> kept_sessions;
 };
 
-/// Whose orders a key sees: its own, or those of all keys if it may only look.
-[[nodiscard]] inline std::string_view stream_key(const risk::strategy_key& key) noexcept {
-  return key.may_trade ? std::string_view{key.name} : std::string_view{};
+/// Whose orders a key sees: its own, or all of its pools if it may only look.
+[[nodiscard]] inline orders::stream_scope scope_of(const risk::strategy_key& key) {
+  orders::stream_scope scope;
+  if (key.may_trade)
+    scope.key = key.name;
+  else
+    scope.pools = key.pools;
+  return scope;
 }
 
 } // namespace cafnode::gateway

@@ -12,7 +12,7 @@ namespace cafnode::gateway {
 
 namespace {
 
-constexpr std::string_view relay_route = "/api/v1/gateway/relay";
+constexpr std::string_view relay_route = status_board::peer_route;
 constexpr std::chrono::seconds data_patience{3}; // less than the control API's relay waits
 constexpr std::chrono::seconds peer_patience{2};
 
@@ -31,7 +31,7 @@ void answer_market(gateway_context& context, const net::http_request& request,
     return reply->send(to_response(control::bad_request("the parameter instrument is missing")));
   const auto kind = request.path.ends_with("/book") ? topic_kind::book : topic_kind::ticker;
   const auto named = exchange.value().empty() ? context.names.exchange_listing(instrument.value()) : exchange.value();
-  const auto wanted = context.market.subscribe(named, {kind, instrument.value()});
+  const auto wanted = context.market.subscribe("#operator", named, {kind, instrument.value()});
   if (!wanted) {
     const bool is_busy = wanted.fault().reason == refusal_reason::too_many_requests;
     return reply->send(
@@ -89,9 +89,12 @@ void answer_operator(gateway_context& context, const std::string& url, const net
     return answer_market(context, request, reply);
   json_writer out;
   out.open_object().field("url", url);
-  if (request.path == relay_route)
+  if (request.path == relay_route) {
+    context.status.describe_quotas(out.key("quotas"));
     return send_object(*reply, out.field("token", context.relay_token));
+  }
   out.field("sockets", context.sockets.size()).field("sockets_max", context.inputs.config.sockets_max);
+  out.field("unread_bytes", context.backlogs.bytes()).field("unread_dropped", context.backlogs.dropped());
   context.market.describe(out.key("markets"));
   send_object(*reply, out);
 }

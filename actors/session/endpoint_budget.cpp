@@ -3,6 +3,7 @@
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
+#include <limits>
 
 namespace cafnode::session {
 
@@ -95,6 +96,21 @@ bool endpoint_budget::waits_for_instrument(const charge& what, base::time_point 
       (rule.rule.per_instrument ? own_is_full : common_is_full) = true;
   });
   return own_is_full && !common_is_full;
+}
+
+std::int64_t endpoint_budget::free_slots(venues::endpoint what, base::time_point now) const {
+  auto least = std::numeric_limits<std::int64_t>::max();
+  for (const auto& each : rules_) {
+    if ((each.rule.endpoints & what) == 0)
+      continue;
+    std::int64_t most_held = 0;
+    for (const auto& [instrument, held] : each.windows) {
+      const std::int64_t waiting = held.free_at.end() - std::ranges::upper_bound(held.free_at, now);
+      most_held = std::max(most_held, held.unanswered + waiting);
+    }
+    least = std::min(least, slots(each, now) - most_held);
+  }
+  return least;
 }
 
 void endpoint_budget::take(const charge& what) {

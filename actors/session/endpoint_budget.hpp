@@ -42,6 +42,9 @@ public:
   /// Whether only a rule of its own instrument has no slot for it.
   [[nodiscard]] bool waits_for_instrument(const charge& what, base::time_point now);
 
+  /// Of the fullest window that counts this endpoint, whatever its instrument. The largest number if none does.
+  [[nodiscard]] std::int64_t free_slots(venues::endpoint what, base::time_point now) const;
+
   void take(const charge& what);
   void answered(const charge& what, base::time_point now);
   void unsent(const charge& what);

@@ -327,6 +327,14 @@ void rate_budget::drain(base::time_point now) {
   note_spent(at);
 }
 
+std::int64_t rate_budget::requests_left(venues::endpoint what, base::time_point now) const {
+  const std::lock_guard guard{mutex_};
+  const auto at = latest(now);
+  if (is_alone_) // what is there is for cancels
+    return 0;
+  return std::max<std::int64_t>(0, std::min(matching_.available(at) - reserve(), endpoints_.free_slots(what, at)));
+}
+
 std::int64_t rate_budget::matching_left(base::time_point now) const {
   const std::lock_guard guard{mutex_};
   return std::max<std::int64_t>(0, matching_.available(latest(now)));

@@ -151,6 +151,9 @@ public:
   /// The exchange says that the budget is gone.
   void drain(base::time_point now);
 
+  /// How many orders or edits would pass at once. Of limits per instrument, the one with the least room counts.
+  [[nodiscard]] std::int64_t requests_left(venues::endpoint what, base::time_point now) const;
+
   [[nodiscard]] std::int64_t matching_left(base::time_point now) const;
   [[nodiscard]] std::int64_t credits_left(base::time_point now) const;
 

@@ -2,6 +2,7 @@
 
 #include "gateway/client_socket.hpp"
 #include "gateway/native/native_json.hpp"
+#include "gateway/native/status_reader.hpp"
 #include "gateway/rpc/params.hpp"
 
 #include <functional>
@@ -21,6 +22,7 @@ struct native_state {
   bool ends_with_socket = false;
   bool has_had_lease = false;   // false: the node could not hold one at the login, or since
   std::string relayed_exchange; // of another node's socket
+  std::optional<status_reader> status{};
 };
 
 /// One request on its way through a method.

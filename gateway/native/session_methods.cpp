@@ -9,7 +9,7 @@
 
 namespace cafnode::gateway {
 
-// Logins and leases.
+// Logins, leases, and the status of their pools.
 
 namespace {
 
@@ -140,6 +140,14 @@ void logout(native_call& call) {
   call.socket->close(close_code::normal, "logged out");
 }
 
+void subscribe_status(native_call& call) {
+  const bool wants_budget = call.in.flag("budget").value_or(false);
+  if (call.is_faulty())
+    return;
+  call.respond(std::string{"{}"});
+  call.state->status.emplace(wants_budget).tell(*call.socket);
+}
+
 void discover(native_call& call) {
   if (!call.is_faulty())
     call.respond(std::string{openrpc_document()});
@@ -149,6 +157,7 @@ constexpr std::array methods_of_sessions{
     native_method{"login", native_access::anybody, login, 100},
     native_method{"lease.renew", native_access::key, renew_lease, 1, true},
     native_method{"logout", native_access::key, logout, 1, true},
+    native_method{"status.subscribe", native_access::key, subscribe_status, 20},
     native_method{"rpc.discover", native_access::anybody, discover, 100},
 };
 

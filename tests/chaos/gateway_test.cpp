@@ -31,8 +31,11 @@ struct gateway_cluster {
     for (const auto& each : where.computers())
       each->serve_strategies();
     where.time().pass(15s);
-    const risk::command::create_key key{{.name = "maker", .secret = base::secret{"secret"}, .lease_ms = 0}};
-    where.computers().front()->node()->strategies().change(key, 2s, [](const auto&) {});
+    change(risk::command::create_key{{.name = "maker", .secret = base::secret{"secret"}, .lease_ms = 0}});
+  }
+
+  void change(const risk::command::any& what) {
+    where.computers().front()->node()->strategies().change(what, 2s, [](const auto&) {});
     where.time().pass(2s);
   }
 
@@ -77,14 +80,22 @@ public:
     return response_to(send(method, std::move(params)));
   }
 
-  boost::json::object log_in(std::optional<std::int64_t> lease_ms) {
+  boost::json::object log_in(std::optional<std::int64_t> lease_ms, std::string_view key = "maker") {
     const auto now_ms = base::to_unix_ms(world_.time().agenda().now().wall);
-    boost::json::object params{{"key", "maker"},
-                               {"timestamp_ms", now_ms},
-                               {"signature", net::hmac_hex("secret", fmt::format("{}\n\n", now_ms))}};
+    boost::json::object params{
+        {"key", key}, {"timestamp_ms", now_ms}, {"signature", net::hmac_hex("secret", fmt::format("{}\n\n", now_ms))}};
     if (lease_ms)
       params["lease_ms"] = *lease_ms;
     return call("login", std::move(params));
+  }
+
+  /// The parameters of its notifications of that name.
+  [[nodiscard]] std::vector<boost::json::object> told(const char* method) const {
+    std::vector<boost::json::object> found;
+    for (const auto& each : messages)
+      if (each.contains("method") && each.at("method") == method)
+        found.push_back(each.at("params").as_object());
+    return found;
   }
 
   std::shared_ptr<memory_socket> socket;
@@ -183,4 +194,41 @@ SCENARIO("a node that was just cut off gives no snapshot that is older than what
     CHECK(client.call("orders.subscribe", {{"stream", stream}, {"after", 1}}) == boost::json::object{});
     CHECK(client.closed_by.starts_with("close 1013"));
   }
+}
+
+SCENARIO("only a client that has asked is told of the strictest halt that its key meets") {
+  gateway_cluster three;
+  scripted_client asking{three.where, 1}, older{three.where, 1};
+  asking.log_in({});
+  older.log_in({});
+  older.call("orders.subscribe");
+  asking.call("status.subscribe");
+  three.change(risk::command::halt{"key:maker", {.mode = risk::halt_mode::reduce_only}});
+  three.change(risk::command::halt{"pool:quotes", {.reason = "a drill"}});
+  three.change(risk::command::resume{"pool:quotes"});
+  three.change(risk::command::resume{"key:maker"});
+  std::vector<std::string> modes;
+  for (const auto& each : asking.told("halt"))
+    modes.emplace_back(each.at("mode").as_string());
+  REQUIRE(fmt::to_string(fmt::join(modes, " ")) == "none reduce_only halted reduce_only none");
+  CHECK(asking.told("halt").at(2).at("reason") == "a drill");
+  CHECK((asking.told("connection").size() == 1 && asking.told("budget").empty()));
+  CHECK(older.messages.size() == 2);
+}
+
+SCENARIO("the budget shows what orders have taken of a key's rate, and that a node has not told its quota") {
+  gateway_cluster three{distances::none};
+  three.change(risk::command::set_limits{.scope = "key:maker", .rate = 2});
+  scripted_client client{three.where, 0};
+  client.log_in({});
+  client.call("status.subscribe", {{"budget", true}});
+  client.send("order.place", buy_order("a"));
+  client.send("order.place", buy_order("b"));
+  three.where.time().pass(2s);
+  std::vector<std::int64_t> left;
+  for (const auto& each : client.told("budget"))
+    if (const auto now_left = each.at("rate_left").as_int64(); left.empty() || left.back() != now_left)
+      left.push_back(now_left);
+  CHECK(left == std::vector<std::int64_t>{2, 0, 1, 2});
+  CHECK(client.told("budget").back().at("complete") == false); // virtual gateways cannot ask each other
 }

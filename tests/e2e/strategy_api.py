@@ -49,10 +49,15 @@ async def every_method_is_as_described(binaries):
         expect([each["id"] for each in batch] == [0, 1, 2] and batch[1]["error"]["data"]["reason"] == "off_tick"
                and len(nodes.book()) == 2, f"each request of a batch has its own outcome: {batch}")
         expect((await bot.call("order.cancel_all"))["matched"] == 2 and not nodes.book(), "all are cancelled")
+        await eventually("the position is set", lambda: nodes.ask(
+            TOKYO, "position", "set", BTC, "-30", "--key", "bot", "--reason", "a test")[0] == 0)
+        expect((await bot.notice("position"))["size"] == "-30", "the strategy is told")
         for channel in ("ticker", "book", "trades"):
             await bot.call("market.subscribe", channel=channel, instrument=BTC)
             await bot.notice(channel)
         expect((await bot.call("market.unsubscribe", channel="book", instrument=BTC))["was_subscribed"], "it was")
+        await bot.call("status.subscribe", budget=True)
+        expect((await bot.notice("halt"))["mode"] == "none" and (await bot.notice("budget"))["complete"], "the status")
         nodes.tell_exchange("/kill", target="all")
         await bot.notice("stale")
         await bot.call("lease.renew")

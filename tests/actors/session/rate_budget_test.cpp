@@ -211,3 +211,16 @@ SCENARIO("a node that is left alone keeps its saved credits for cancels, and onl
   CHECK(sent == 10);
   CHECK(budget.credits_left(time_point{1min}) == 40 * 67);
 }
+
+SCENARIO("the requests that are left leave out the reserve, and go by the fullest window of their endpoint") {
+  namespace venues = cafnode::venues;
+  rate_budget budget{{{10, 5}, {1000, 100}, 20, {}, {{venues::endpoint_edit, true, 3}}}, long_ago};
+  for (const auto* instrument : {"a", "b", "b"})
+    REQUIRE(budget.take_slot({venues::endpoint_edit, instrument}, time_point{}).is_taken);
+  REQUIRE(budget.take_order(time_point{}));
+  CHECK(budget.requests_left(venues::endpoint_place, time_point{}) == 7);
+  CHECK(budget.requests_left(venues::endpoint_edit, time_point{}) == 1);
+  budget.free_slot({venues::endpoint_edit, "b"}, true, time_point{});
+  CHECK(budget.requests_left(venues::endpoint_edit, time_point{900ms}) == 1);
+  CHECK(budget.requests_left(venues::endpoint_edit, time_point{2s}) == 2);
+}

@@ -1,0 +1,118 @@
+#!/usr/bin/env python3
+"""What strategies and read-only keys are told on real nodes, and the gateway's memory beside readers that hang."""
+import asyncio
+import json
+import pathlib
+import resource
+import socket
+import struct
+import time
+
+from gateway_rig import BTC, Socket, check_async, eventually, signed, trading_nodes
+from real_cluster import TOKYO
+from real_processes import expect
+
+import cafnode
+
+HUNG_READERS = 1_000
+MEMORY_MB_MAX = 256
+
+
+async def next_event(events, kind, matches=lambda _: True):
+    async with asyncio.timeout(30):
+        async for event in events:
+            if isinstance(event, kind) and matches(event):
+                return event
+
+
+async def a_strategy_is_told_of_its_budget_a_halt_and_an_outage(binaries):
+    with trading_nodes(binaries) as nodes:
+        async with cafnode.Client(nodes.url(), "bot", nodes.key("bot"), lease=30) as client:
+            events = client.events()
+            await client.subscribe_budget()
+            full = await next_event(events, cafnode.Budget, lambda each: each.complete and each.edits_left >= 2)
+            expect(full.orders_left >= 3 * full.edits_left, f"the quotas of three nodes add up: {full}")
+            nodes.ctl("halt --pool quotes --reduce-only --reason drill")
+            halt = await next_event(events, cafnode.Halt)
+            expect((halt.mode, halt.scope, halt.reason) == ("reduce_only", "pool:quotes", "drill"), f"it is {halt}")
+            nodes.ctl("resume --pool quotes")
+            expect((await next_event(events, cafnode.Halt)).mode == "none" and not client.halts, "it is lifted")
+            nodes.tell_exchange("/faults", type="refuse_upgrade", target="all")
+            nodes.tell_exchange("/kill", target="all")
+            await next_event(events, cafnode.PoolState, lambda each: each.state == "down" and not each.can_trade)
+            await eventually("no budget is left", lambda: client.budgets["quotes"].orders_left == 0)
+
+
+async def a_read_only_key_sees_all_of_its_pool_and_no_other(binaries):
+    with trading_nodes(binaries, is_alone=True, changes=[("{name: quotes}", "{name: quotes}, {name: other}")]) as nodes:
+        bot = await Socket.open(nodes.url(), "bot", nodes.key("bot"), lease_ms=30_000)
+        await bot.place("far", None, type="market", pool="other")
+        await bot.place("near", None, type="market", pool="quotes")
+        nodes.ctl(f"order place --id before quotes buy 20 {BTC} --market")
+        copy = await Socket.open(nodes.url(), "copy", nodes.key("copy", "--read-only --pool quotes"))
+        first = await copy.call("orders.subscribe")
+        await bot.place("resting", pool="other")
+        nodes.ctl(f"order place --id after quotes buy 30 {BTC} --market")
+        fill = await copy.notice("fill", lambda each: each["fill"]["id"] == "after")
+        told = sorted([fill, *(params for _, params in copy.notices)], key=lambda each: each["seq"])
+        expect([each["seq"] - first["seq"] for each in told] == list(range(1, len(told) + 1)), f"no gaps: {told}")
+        expect({each["order"]["pool"] for each in told} == {"quotes"}, f"only its pool: {told}")
+        positions = {(each["key"], each["pool"], each["size"]) for each in (await copy.call("positions"))["positions"]}
+        expect(positions == {("bot", "quotes", "10"), ("", "quotes", "50")}, f"the positions are {positions}")
+        expect("far" not in {each["id"] for each in (await copy.call("fills"))["fills"]}, "nor fills of the other")
+
+
+def frame_of(method, **params):
+    text = json.dumps({"jsonrpc": "2.0", "id": 1, "method": method, "params": params}).encode()
+    size = bytes([0x80 | len(text)]) if len(text) < 126 else struct.pack("!BH", 0x80 | 126, len(text))
+    return b"\x81" + size + bytes(4) + text
+
+
+def hung_reader(port, secret):
+    """Logs in, subscribes to everything, and reads no more."""
+    wire = socket.socket()
+    wire.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
+    wire.settimeout(10)
+    wire.connect(("127.0.0.1", port))
+    wire.sendall(b"GET /v1 HTTP/1.1\r\nHost: 127.0.0.1\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+                 b"Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n")
+    expect(b" 101 " in wire.recv(4096), "a reader is let in")
+    wire.sendall(frame_of("login", **signed("hung", secret)) + frame_of("orders.subscribe")
+                 + frame_of("status.subscribe", budget=True)
+                 + b"".join(frame_of("market.subscribe", channel=each, instrument=BTC)
+                            for each in ("ticker", "book", "trades")))
+    return wire
+
+
+async def hung_readers_cost_only_themselves(binaries):
+    resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
+    with trading_nodes(binaries, is_alone=True, gateway=f"sockets_max: {HUNG_READERS + 10}") as nodes:
+        good = await Socket.open(nodes.url(), "good", nodes.key("good"), lease_ms=30_000)
+        await good.call("market.subscribe", channel="ticker", instrument=BTC)
+        await good.place("a")
+        secret = nodes.key("hung", "--read-only")
+        hung = [hung_reader(nodes.ports[TOKYO], secret) for _ in range(HUNG_READERS)]
+        slowest = 0.0
+        for turn in range(4):  # each asks for about 2.5 MB in all
+            for each in hung:
+                try:
+                    each.sendall(frame_of("rpc.discover") * 25)
+                except OSError:  # it is dropped
+                    pass
+            asked_at = time.monotonic()
+            await good.call("order.edit", id="a", price=50_001 + turn)
+            slowest = max(slowest, time.monotonic() - asked_at)
+            await good.call("rpc.discover")
+            await asyncio.sleep(1)
+        good.notices.clear()
+        await good.notice("ticker")
+        status = pathlib.Path(f"/proc/{nodes.processes[TOKYO].pid}/status").read_text()
+        peak_mb, dropped = int(status.split("VmHWM:")[1].split()[0]) // 1024, nodes.ctl("gateway")["unread_dropped"]
+        print(f"at most {peak_mb} MB; {dropped} readers dropped; the slowest edit took {slowest * 1000:.0f} ms")
+        expect(peak_mb < MEMORY_MB_MAX and dropped > 0, "the bound was reached, and has held")
+
+
+if __name__ == "__main__":
+    check_async("strategy_status", [a_strategy_is_told_of_its_budget_a_halt_and_an_outage,
+                                    a_read_only_key_sees_all_of_its_pool_and_no_other,
+                                    hung_readers_cost_only_themselves])
