@@ -4,6 +4,9 @@
 #include "actors/orders/order_view.hpp"
 #include "runtime/base/unknown_fields.hpp"
 
+#include <algorithm>
+#include <atomic>
+#include <concepts>
 #include <deque>
 #include <functional>
 #include <map>
@@ -11,10 +14,12 @@
 #include <mutex>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 namespace cafnode::orders {
 
+class kept_ledger;
 class ledger;
 struct applied;
 
@@ -22,13 +27,13 @@ struct streamed_fill {
   fill what;
   std::uint64_t trade_seq = 0;
   venues::trade_context market;
-  numeric position; // of the key in this instrument, after the fill
+  numeric position; // of the key in this pool and instrument, after the fill
   base::unknown_fields unknown{};
 };
 
-/// One change of a strategy's order.
+/// One change of an order.
 struct order_event {
-  std::uint64_t number = 0;        // among the events of its key, from 1
+  std::uint64_t number = 0;        // among the events of its key, from 1; 0: it has no key
   std::uint64_t number_of_all = 0; // among those of all keys
   order_view order;                // after the change
   std::optional<streamed_fill> fill{};
@@ -42,6 +47,27 @@ struct key_position {
   std::string key;
   std::string instrument;
   numeric size;
+  std::string pool{};
+};
+
+/// "quotes" of "quotes-2".
+[[nodiscard]] constexpr std::string_view pool_of_connection(std::string_view connection) noexcept {
+  return connection.substr(0, connection.rfind('-'));
+}
+
+/// Whose orders a reader sees. Their events are numbered without gaps.
+struct stream_scope {
+  stream_scope() = default;
+
+  template<std::convertible_to<std::string_view> Name>
+  stream_scope(const Name& of_key) : key{of_key} {}
+
+  [[nodiscard]] bool has_pool(std::string_view pool) const {
+    return pools.empty() || std::ranges::count(pools, pool) != 0;
+  }
+
+  std::string key;                // empty: all keys, and orders without one
+  std::vector<std::string> pools; // empty: all; only without a key
 };
 
 struct stream_snapshot {
@@ -59,16 +85,24 @@ struct key_history {
   base::unknown_fields unknown{};
 };
 
+/// How many of all events each pool has had.
+struct pool_counts {
+  std::uint64_t after = 0; // the number among all at which the counting began
+  std::map<std::string, std::uint64_t> by_pool{};
+  base::unknown_fields unknown{};
+};
+
 /// What a checkpoint has of an order_stream.
 struct saved_stream {
   std::uint64_t id = 0;
   std::vector<order_view> live{};
-  std::map<std::pair<std::string, std::string>, numeric> positions{}; // by key and instrument
+  std::map<std::pair<std::string, std::string>, numeric> positions{}; // by key and instrument; for older nodes
   std::map<std::string, key_history, std::less<>> histories{};
   base::unknown_fields unknown{};
+  std::optional<pool_counts> counts{}; // none: it has only the orders of strategies
 };
 
-/// The numbered changes of the orders of strategies. The same ledger commands give the same events, so a pool's stream
+/// The numbered changes of orders, for strategies. The same ledger commands give the same events, so a pool's stream
 /// is the same on every node. An empty key stands for all keys. Any thread.
 class order_stream {
 public:
@@ -76,10 +110,25 @@ public:
   static constexpr std::size_t fills_kept = 1'000;
   static constexpr std::size_t events_written = 20'000; // by a checkpoint, shared among the keys
 
+  /// Without `has_pools`, each connection is a pool of its own.
+  explicit order_stream(bool has_pools = false) : has_pools_{has_pools} {}
+
+  /// Adds the keys' positions in a ledger. A checkpoint's stream gets its positions so.
+  void add_positions(const ledger& book, std::string_view connection);
+  /// Adds `by.size` to that position.
+  void move_position(const key_position& by);
+  [[nodiscard]] numeric position_of(std::string_view key, std::string_view pool, std::string_view instrument) const;
+
   /// Takes in what a ledger has before it is followed.
   void adopt(const ledger& book, std::string_view connection);
   /// `what` was applied to `book`, with that result.
   void follow(const ledger& book, std::string_view connection, const command::any& what, const applied& done);
+  /// From now on it also has the orders of operators and hedges, which only read-only keys need. Below
+  /// features::all_orders_streamed, nodes would then number the events differently.
+  void include_all_orders(const std::vector<std::shared_ptr<const kept_ledger>>& followed);
+
+  [[nodiscard]] bool has_all_orders() const noexcept { return has_all_orders_; }
+
   /// Readers of another stream ID cannot resume.
   void use_id(std::uint64_t id);
   /// Drops the events of keys that are gone.
@@ -87,14 +136,15 @@ public:
   /// `wake` is called after each change, from the thread that made it. It must return at once.
   void on_change(std::function<void()> wake);
 
-  [[nodiscard]] std::uint64_t id() const;
-  [[nodiscard]] stream_snapshot snapshot(std::string_view key) const;
+  /// The same ID means the same numbers.
+  [[nodiscard]] std::uint64_t id(const stream_scope& scope = {}) const;
+  [[nodiscard]] stream_snapshot snapshot(const stream_scope& scope) const;
   /// At most `limit` events after that number. None: some of them are not kept, or the number is in the future.
-  [[nodiscard]] std::optional<std::vector<shared_event>> after(std::string_view key, std::uint64_t number,
+  [[nodiscard]] std::optional<std::vector<shared_event>> after(const stream_scope& scope, std::uint64_t number,
                                                                std::size_t limit) const;
-  [[nodiscard]] std::uint64_t last(std::string_view key) const;
+  [[nodiscard]] std::uint64_t last(const stream_scope& scope) const;
   /// The latest events that have fills, oldest first.
-  [[nodiscard]] std::vector<shared_event> fills(std::string_view key) const;
+  [[nodiscard]] std::vector<shared_event> fills(const stream_scope& scope) const;
 
   [[nodiscard]] saved_stream saved() const;
   /// Of a stream that has nothing yet.
@@ -103,12 +153,24 @@ public:
 private:
   [[nodiscard]] bool publish(const intent& one, order_view view, std::optional<streamed_fill> fill);
   [[nodiscard]] const key_history& history_of(std::string_view key) const;
+  [[nodiscard]] std::uint64_t id_in(const stream_scope& scope) const;
+  [[nodiscard]] std::uint64_t last_in(const stream_scope& scope) const;
+  [[nodiscard]] bool shows(const stream_scope& scope, const order_view& order) const;
+  /// Reads what the fills of orders without a key add up to in this ledger, and gives the sum over its pool.
+  numeric read_keyless_position(const ledger& book, std::string_view connection, const std::string& instrument);
 
+  [[nodiscard]] std::string pool_of(std::string_view connection) const;
+
+  bool has_pools_;
   mutable std::mutex mutex_;
   std::uint64_t id_ = 0;
-  std::map<std::string, key_history, std::less<>> histories_;        // by key
-  std::map<std::string, order_view> live_;                           // by order_id
-  std::map<std::pair<std::string, std::string>, numeric> positions_; // by key and instrument; none is zero
+  std::map<std::string, key_history, std::less<>> histories_;                      // by key
+  std::map<std::string, order_view> live_;                                         // by order_id
+  std::map<std::tuple<std::string, std::string, std::string>, numeric> positions_; // by key, pool and instrument
+  /// By pool and instrument, then by connection.
+  std::map<std::pair<std::string, std::string>, std::map<std::string, numeric>> keyless_positions_;
+  std::atomic<bool> has_all_orders_ = false;
+  pool_counts counts_; // without all orders they are this node's own: an older node's checkpoint has none
   std::function<void()> wake_;
   base::unknown_fields unknown_; // of what was restored
 };

@@ -1,5 +1,6 @@
 #include "control/service/strategy_service.hpp"
 #include "gateway/native/native_call.hpp"
+#include "gateway/native/position_notices.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -145,17 +146,14 @@ void place(native_call& call) {
   auto order = read_order(call.in);
   const auto named = call.in.text("pool", text_kind::connection);
   const auto timeout = read_timeout(call.in);
-  const auto pool = call.is_faulty() ? std::nullopt : call.pool(named);
+  if (call.is_faulty())
+    return;
+  auto& entry = call.context().orders;
+  const bool may_repeat = !order.id.empty();
+  order.id = orders::keyed_id(may_repeat ? order.id : entry.new_id(), call.key().name);
+  const auto pool = may_repeat ? pool_with(call, named, order.id) : call.pool(named);
   if (!pool || !renews_lease(call, timeout))
     return;
-  if (const auto other = call.context().names.find_namesake(call.key(), *pool, order.instrument))
-    return call.refuse(
-        refusal_reason::not_permitted,
-        fmt::format("{} is one instrument at {} and another at {}, and a key has one position for each name: "
-                    "nothing was sent; make a key for each, with --pool",
-                    order.instrument, pool->name, other->name));
-  auto& entry = call.context().orders;
-  order.id = orders::keyed_id(order.id.empty() ? entry.new_id() : order.id, call.key().name);
   order.origin.key = call.key().name;
   order.origin.lease = CAFNODE_MUTANT(order_without_lease) ? 0 : call.state->lease;
   auto done = answering(call, pool->name, order.id);
@@ -230,26 +228,29 @@ std::shared_ptr<orders::order_stream> stream_for(const native_call& call) {
   return stream;
 }
 
-void follow(client_socket& socket, std::uint64_t stream, std::uint64_t after) {
+void follow(client_socket& socket, std::uint64_t stream, std::uint64_t after, side_notices notices) {
   socket.follow_orders(
       "#orders", stream, after,
-      [&names = socket.context().names, sees_all = !socket.key()->may_trade](const orders::order_event& event) {
+      [&names = socket.context().names, sees_all = !socket.key()->may_trade,
+       seq = after](const orders::order_event& event) mutable {
         auto out = begin_notification(event.fill ? "fill" : "order");
-        out.open_object().field("seq", sees_all ? event.number_of_all : event.number);
+        out.open_object().field("seq", sees_all ? ++seq : event.number);
         write_order(out.key("order"), event.order, names.pool_of(event.order.connection));
         if (event.fill)
-          write_fill(out.key("fill"), event);
+          write_fill(out.key("fill"), event, names.pool_of(event.order.connection));
         return std::move(out.close_object().close_object()).take();
-      });
+      },
+      std::move(notices));
 }
 
 /// `after` is none for a snapshot.
 void begin_stream(client_socket& socket, std::optional<std::uint64_t> after, const rpc_responder& respond) {
   auto& context = socket.context();
   const auto stream = context.stream();
-  const auto key = stream_key(*socket.key());
-  const bool resumes = after && stream->after(key, *after, 0);
-  const auto snapshot = resumes ? orders::stream_snapshot{stream->id(), *after, {}, {}} : stream->snapshot(key);
+  const auto scope = scope_of(*socket.key());
+  const bool resumes = after && stream->after(scope, *after, 0);
+  auto notices = position_notices(socket, resumes); // before the snapshot, so that no change falls between
+  const auto snapshot = resumes ? orders::stream_snapshot{stream->id(scope), *after, {}, {}} : stream->snapshot(scope);
   json_writer out;
   out.open_object()
       .field("stream", std::to_string(snapshot.stream))
@@ -264,10 +265,10 @@ void begin_stream(client_socket& socket, std::optional<std::uint64_t> after, con
   respond(finished(out));
   auto first = snapshot.number;
   if (resumes && CAFNODE_MUTANT(resume_skips_missed))
-    first = stream->last(key);
+    first = stream->last(scope);
   if (resumes && first != 0 && CAFNODE_MUTANT(resume_repeats_last))
     --first;
-  follow(socket, snapshot.stream, first);
+  follow(socket, snapshot.stream, first, std::move(notices));
 }
 
 void subscribe_orders(native_call& call) {
@@ -279,12 +280,12 @@ void subscribe_orders(native_call& call) {
   const auto stream = stream_for(call);
   if (!stream)
     return;
-  if (!after || *name != std::to_string(stream->id()))
+  if (!after || *name != std::to_string(stream->id(scope_of(call.key()))))
     return begin_stream(*call.socket, std::nullopt, call.respond);
   auto& context = call.context();
   const auto number = static_cast<std::uint64_t>(*after);
-  const auto has_read = [&context, key = std::string{stream_key(call.key())}, number] {
-    return context.stream()->last(key) >= number;
+  const auto has_read = [&context, scope = scope_of(call.key()), number] {
+    return context.stream()->last(scope) >= number;
   };
   const auto resume = [socket = call.socket, number, respond = call.respond](bool is_read) {
     if (!is_read && !socket->context().inputs.strategies->is_current()) // its snapshot would take the client back
@@ -301,8 +302,8 @@ void list_fills(native_call& call) {
     return;
   json_writer out;
   out.open_object().key("fills").open_array();
-  for (const auto& each : stream->fills(stream_key(call.key())))
-    write_fill(out, *each);
+  for (const auto& each : stream->fills(scope_of(call.key())))
+    write_fill(out, *each, call.context().names.pool_of(each->order.connection));
   call.respond(finished(out.close_array()));
 }
 
@@ -311,7 +312,7 @@ void list_positions(native_call& call) {
   if (!stream)
     return;
   json_writer out;
-  write_positions(out.open_object(), stream->snapshot(stream_key(call.key())).positions);
+  write_positions(out.open_object(), stream->snapshot(scope_of(call.key())).positions);
   call.respond(finished(out));
 }
 

@@ -36,14 +36,14 @@ void respond_with(const shadow_call& call, const std::vector<order_view>& orders
 
 std::vector<order_view> open_of(const orders::order_stream& stream, const shadow_call& call,
                                 const order_selection& chosen) {
-  auto found = stream.snapshot(stream_key(*call.key)).orders;
+  auto found = stream.snapshot(scope_of(*call.key)).orders;
   std::erase_if(found, [&chosen](const order_view& each) { return !is_shown(each) || !chosen.matches(each); });
   std::ranges::stable_sort(found, std::greater{}, &order_view::created_ms);
   return found;
 }
 
 std::vector<order_view> ended_of(const shadow_call& call, const trading_pool& pool, const order_selection& chosen) {
-  auto found = call.context.names.ended_orders(pool.name, stream_key(*call.key));
+  auto found = call.context.names.ended_orders(pool.name, scope_of(*call.key).key);
   std::erase_if(found, [&chosen](const order_view& each) {
     return each.status == orders::order_status::rejected || !chosen.matches(each);
   });
@@ -90,7 +90,8 @@ std::optional<order_view> queried_order(shadow_call& call) {
   if (!current_stream(call))
     return std::nullopt;
   auto order = call.context.names.find_by_order_id(id);
-  if (order && !order->key.empty() && (order->key == call.key->name || !call.key->may_trade))
+  if (const auto scope = scope_of(*call.key); order && (scope.key.empty() || order->key == scope.key) &&
+                                              scope.has_pool(call.context.names.pool_of(order->connection)))
     return order;
   call.fail(deribit_code::order_not_found);
   return std::nullopt;
@@ -115,7 +116,7 @@ void get_trades_of_order(shadow_call& call) {
   const auto order = queried_order(call);
   if (!order)
     return;
-  auto found = call.context.stream()->fills(stream_key(*call.key));
+  auto found = call.context.stream()->fills(scope_of(*call.key));
   std::erase_if(found, [&order](const auto& each) { return each->order.order_id != order->order_id; });
   json_writer out;
   write_trades(out, found);
@@ -139,7 +140,7 @@ void get_trades(shadow_call& call) {
   const auto stream = current_stream(call);
   if (!stream)
     return;
-  auto found = stream->fills(stream_key(*call.key));
+  auto found = stream->fills(scope_of(*call.key));
   std::erase_if(found, [&](const orders::shared_event& each) {
     const auto number = static_cast<std::int64_t>(each->fill->trade_seq);
     const auto at_ms = each->fill->what.at_ms;

@@ -27,6 +27,49 @@ TEST_CASE_FIXTURE(strategy_rig, "the stream numbers the events of each key and o
   CHECK(stream->snapshot({}).orders.size() == 2);
 }
 
+TEST_CASE_FIXTURE(strategy_rig,
+                  "with a read-only key the stream has users' orders too, once all nodes can count them") {
+  write("q-1", order("of a user"));
+  fill("q-1", "of a user", 30);
+  rule(risk::command::create_key{{.name = "copy", .may_trade = false}});
+  CHECK(state.stream()->snapshot({}).orders.empty());
+  upgrade();
+  CHECK(state.stream()->snapshot({}).orders.at(0).id == "of a user");
+  restart_from_checkpoint();
+  rest("q-1", "bid");
+  fill("q-1", "bid@maker", 5);
+  fill("q-1", "of a user", 20);
+  CHECK(state.stream()->fills({}).back()->fill.value().position == whole(50));
+  CHECK(state.stream()->snapshot({}).positions.size() == 2);
+  CHECK((state.stream()->last("maker") == 3 && state.stream()->snapshot("maker").positions.size() == 1));
+}
+
+TEST_CASE("a reader of some pools gets their events only, numbered without gaps, also after a checkpoint") {
+  order_stream stream{true};
+  stream.include_all_orders({});
+  auto book = orders::make_ledger({"q-1", "pool", 64, ".-", 1}, {});
+  for (const auto* connection : {"a-1", "b-1", "a-2", "c-1", "b-1"}) {
+    const orders::command::any what = pool_rig::order(std::to_string(stream.last({})));
+    stream.follow(book, connection, what, book.apply(what));
+  }
+  orders::stream_scope scope;
+  scope.pools = {"a", "c"};
+  order_stream read{true};
+  read.restore(stream.saved());
+  for (const auto* each : {&stream, &read}) {
+    CHECK((each->snapshot(scope).orders.size() == 3 && each->last(scope) == 3));
+    const auto events = each->after(scope, 1, 9).value();
+    CHECK((events.size() == 2 && events.at(0)->order.id == "2" && events.at(1)->order.id == "3"));
+    CHECK_FALSE(each->after(scope, 4, 9));
+  }
+  CHECK((read.id(scope) == stream.id(scope) && stream.id(scope) != stream.id()));
+  auto of_older_node = stream.saved();
+  of_older_node.counts.reset();
+  order_stream apart{true};
+  apart.restore(of_older_node);
+  CHECK((apart.id(scope) != stream.id(scope) && apart.last(scope) == 0));
+}
+
 TEST_CASE_FIXTURE(strategy_rig, "an order that is lost and restored stays one open order") {
   rest("q-1", "bid");
   const auto first = last_event();
