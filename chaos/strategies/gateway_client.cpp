@@ -163,6 +163,7 @@ void gateway_client::on_login(connection& at, const call_outcome& said, std::int
     listener_.on_subscribed(at.node, subscribed.result);
     use();
   });
+  send(at, "status.subscribe", {}, [](const call_outcome&) {});
 }
 
 void gateway_client::watch(std::unique_ptr<connection>& place) {
@@ -214,6 +215,8 @@ void gateway_client::on_message(connection& at, const std::string& text) {
   const auto& params = message.at("params").as_object();
   if (*method == "lease_ended")
     return listener_.on_lease_ended(params.at("lease").to_number<std::uint64_t>());
+  if (!params.contains("seq"))
+    return listener_.on_notice(at.node, method->as_string(), params);
   resume_["after"] = params.at("seq");
   listener_.on_event(at.node, params);
 }

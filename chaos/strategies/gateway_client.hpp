@@ -52,6 +52,9 @@ public:
   virtual void on_subscribed(std::size_t node, const boost::json::object& result) = 0;
   /// The parameters of an `order` or a `fill`.
   virtual void on_event(std::size_t node, const boost::json::object& params) = 0;
+
+  /// Any other notification that is no part of the numbered stream.
+  virtual void on_notice(std::size_t /*node*/, std::string_view /*method*/, const boost::json::object& /*params*/) {}
 };
 
 /// A client of the native API in virtual time, with the rules and the times of clients/python. It logs in, renews its

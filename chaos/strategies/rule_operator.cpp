@@ -1,5 +1,6 @@
 #include "chaos/strategies/rule_operator.hpp"
 
+#include "actors/pool/pool_board.hpp"
 #include "actors/risk/rule_book.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
 
@@ -16,6 +17,9 @@ risk::command::any command_of(const rule_change& what, std::string_view instrume
   const auto& limits = what.limits;
   switch (what.kind) {
   case change_kind::create_key:
+    if (!what.reads_pool.empty())
+      return risk::command::create_key{
+          {.name = key, .secret = base::secret{secret_of_key(key)}, .pools = {what.reads_pool}, .may_trade = false}};
     return risk::command::create_key{
         {.name = key, .secret = base::secret{secret_of_key(key)}, .lease_ms = what.needs_lease ? 30'000 : 0}};
   case change_kind::revoke_key:
@@ -31,6 +35,9 @@ risk::command::any command_of(const rule_change& what, std::string_view instrume
                                 what.keeps_orders,
                                 {},
                                 now_us / 1000}};
+  case change_kind::set_position:
+    return risk::command::set_position{
+        what.scope, std::string{pool_name}, std::string{instrument}, what.size, {}, "operator", "a run", now_us / 1000};
   case change_kind::resume:
     break;
   }
@@ -38,14 +45,14 @@ risk::command::any command_of(const rule_change& what, std::string_view instrume
 }
 
 std::string change_text(const rule_change& what) {
-  constexpr std::array kinds{"create", "revoke", "limit", "halt", "resume"};
+  constexpr std::array kinds{"create", "revoke", "limit", "halt", "resume", "set the position of"};
   const auto& limits = what.limits;
   auto text = fmt::format("{} {}{}{}", kinds.at(static_cast<std::size_t>(what.kind)), what.scope,
                           what.is_reduce_only ? " reduce-only" : "", what.keeps_orders ? " keeping orders" : "");
   if (what.kind == change_kind::set_limits)
     text += fmt::format(" to amount {}, value {}, collar {}, position {}, rate {}", limits.amount.to_string(),
                         limits.value.to_string(), limits.collar.to_string(), limits.position.to_string(), limits.rate);
-  return text;
+  return what.kind == change_kind::set_position ? text + " to " + what.size.to_string() : text;
 }
 
 } // namespace
@@ -76,12 +83,19 @@ void rule_operator::tick() {
       return;
     waits_until_ = {};
     const bool is_crossed = !answer && answer.fault().text.ends_with(risk::crossed_note);
+    if (asked.what.kind == change_kind::set_position)
+      ++history_.teeth[answer ? "position_set" : "position_set_refused"];
     history_.teeth["change_crossed"] += is_crossed ? 1 : 0;
-    if (fault == control::action_fault::refused && !is_crossed)
+    if ((fault == control::action_fault::refused && !is_crossed) || asked.what.kind == change_kind::set_position)
       queue_.pop_front();
   };
-  at.node()->strategies().change(command_of(queue_.front(), market_of(world_.plan()).instrument, world_.age_us()),
-                                 operator_patience, on_answer);
+  auto command = command_of(queue_.front(), market_of(world_.plan()).instrument, world_.age_us());
+  if (auto* set = std::get_if<risk::command::set_position>(&command)) {
+    const auto& state = at.node()->member()->pools().state;
+    set->was = state.exposure_of(set->pool, risk::key_in(set->scope), set->instrument).position +
+               state.tables().rules.positions().correction(set->scope, set->pool, set->instrument);
+  }
+  at.node()->strategies().change(std::move(command), operator_patience, on_answer);
 }
 
 } // namespace cafnode::chaos

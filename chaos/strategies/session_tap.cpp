@@ -32,6 +32,10 @@ void session_tap::on_arrival(tapped_socket& at, const std::string& text) {
     note_order(at, params.at("id").as_string());
   if (method == "orders.subscribe" && params.contains("after"))
     note_resume(at, params.at("after").to_number<std::uint64_t>());
+  if (method == "status.subscribe") {
+    at.samples = history_.statuses.size();
+    history_.statuses.emplace_back();
+  }
   if (method == "logout" && lease_ != 0)
     history_.leases[lease_].is_released = true;
   if (holds || method == "order.place" || method == "order.edit") {
@@ -45,12 +49,14 @@ void session_tap::on_sent(tapped_socket& at, const std::string& text) {
   const auto& message = parsed.as_object();
   if (const auto* method = message.if_contains("method")) {
     at.lease = *method == "lease_ended" ? 0 : at.lease;
-    return;
+    return note_status(at, method->as_string(), message.at("params"));
   }
   if (at.holds.erase(message.at("id").as_int64()) == 0)
     return;
   update_lease();
   const auto* result = message.if_contains("result");
+  if (result != nullptr && at.samples)
+    sample_status(at);
   if (result == nullptr || result->at("lease").is_null())
     return;
   at.lease = result->at("lease").to_number<std::uint64_t>();
@@ -74,6 +80,28 @@ void session_tap::note_order(const tapped_socket& at, std::string_view id) {
 void session_tap::note_resume(const tapped_socket& at, std::uint64_t after) {
   if (const auto stream = world_.computers()[at.node]->node()->strategies().board()->stream())
     ++history_.teeth[stream->last(traits_.key) < after ? "stream_awaited" : "stream_resumed"];
+}
+
+void session_tap::note_status(tapped_socket& at, std::string_view method, const boost::json::value& params) {
+  if (method == "halt")
+    at.told.halt = params.at("mode").as_string();
+  if (method != "connection")
+    return;
+  at.told.told_healthy = params.at("healthy").as_int64();
+  ++at.told.notifications;
+}
+
+void session_tap::sample_status(const tapped_socket& at) {
+  auto& host = *world_.computers()[at.node];
+  if (host.node() == nullptr || !host.node()->strategies().is_current())
+    return;
+  auto& sample = history_.statuses[*at.samples].emplace_back(at.told);
+  sample.key = traits_.key;
+  sample.node = host.name();
+  sample.at_us = world_.age_us();
+  const auto& tables = host.node()->member()->pools().tables();
+  for (const auto& [name, row] : tables.connections)
+    sample.healthy += row.pool == pool_name && row.is_healthy() && row.number <= tables.spec_of(row).count ? 1 : 0;
 }
 
 void session_tap::update_lease() {

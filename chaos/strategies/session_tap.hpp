@@ -4,6 +4,8 @@
 #include "chaos/strategies/strategy_history.hpp"
 #include "chaos/world/memory_socket.hpp"
 
+#include <boost/json/value.hpp>
+
 namespace cafnode::chaos {
 
 /// Reads one session's sockets at the nodes' end, and writes into the history what the client cannot know: when a
@@ -21,12 +23,16 @@ private:
     std::size_t node = 0;
     std::uint64_t lease = 0;                      // as its node has said last
     std::map<std::int64_t, std::int64_t> holds{}; // requests for the lease without a response: when each arrived, by ID
+    std::optional<std::size_t> samples{};         // their place in the history, once it has asked for the status
+    status_sample told{};
   };
 
   void on_arrival(tapped_socket& at, const std::string& text);
   void on_sent(tapped_socket& at, const std::string& text);
   void note_order(const tapped_socket& at, std::string_view id);
   void note_resume(const tapped_socket& at, std::uint64_t after);
+  void note_status(tapped_socket& at, std::string_view method, const boost::json::value& params);
+  void sample_status(const tapped_socket& at);
   void update_lease();
 
   world& world_;

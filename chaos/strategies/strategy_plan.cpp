@@ -147,6 +147,19 @@ void draw_orders_at(base::rng& chance, const rule_change& revocation, strategy_p
     }
 }
 
+/// Somebody trades before the halt, so that there is a position. Only one of the two sides reduces it.
+void draw_exits_under(base::rng& chance, const rule_change& halt, strategy_plan& plan) {
+  for (std::size_t strategy = 0; strategy < strategy_count; ++strategy) {
+    if (halt.scope.starts_with("key:") && scope_of_key(plan.strategies[strategy].key) != halt.scope)
+      continue;
+    plan.steps.push_back({halt.at - time_within(chance, 100ms, 600ms), strategy, strategy_act::fill, strategy, true,
+                          base::numeric::whole(10)});
+    for (const bool buys : {true, false})
+      plan.steps.push_back({halt.at + time_within(chance, 100ms, 500ms), strategy, strategy_act::place, 0, buys,
+                            base::numeric::whole(10), price_range::resting, true});
+  }
+}
+
 } // namespace
 
 strategy_plan draw_strategies(std::uint64_t seed, const strategy_setting& setting) {
@@ -176,6 +189,14 @@ strategy_plan draw_strategies(std::uint64_t seed, const strategy_setting& settin
   for (const auto& each : plan.changes)
     if (each.kind == change_kind::revoke_key)
       draw_orders_at(chance, each, plan);
+  auto exits = stream(seed, "exits under halts");
+  for (const auto& each : plan.changes)
+    if (each.kind == change_kind::halt && each.is_reduce_only)
+      draw_exits_under(exits, each, plan);
+  if (stream(seed, "read-only keys").chance(1, 3)) {
+    plan.setup.push_back({.kind = change_kind::create_key, .scope = "key:copy", .reads_pool = std::string{pool_name}});
+    plan.setup.push_back({.kind = change_kind::create_key, .scope = "key:outsider", .reads_pool = "elsewhere"});
+  }
   return plan;
 }
 
@@ -191,6 +212,16 @@ void cross_changes(base::rng& chance, std::size_t node, std::chrono::millisecond
   plan.changes = {halt, older, halt};
   plan.changes.back().at = resumed_at + 1ms;
   plan.restricts_users |= !scope.starts_with("key:");
+}
+
+void add_position_sets(base::rng& chance, const simulated_market& market, strategy_plan& plan) {
+  for (const auto& step : plan.steps)
+    if ((step.act == strategy_act::fill || step.range == price_range::taking) && chance.chance(1, 4))
+      plan.changes.push_back({.kind = change_kind::set_position,
+                              .scope = scope_of_key(plan.strategies[step.strategy].key),
+                              .at = std::chrono::ceil<std::chrono::milliseconds>(step.at),
+                              .size = market.amount_of(units_of(chance, {0, 100, 200, 300}))});
+  std::ranges::stable_sort(plan.changes, {}, &rule_change::at);
 }
 
 void scale_to(const simulated_market& market, strategy_plan& plan) {

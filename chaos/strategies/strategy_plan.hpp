@@ -21,7 +21,7 @@ struct limit_set {
   std::uint32_t rate = 0; // per second
 };
 
-enum class change_kind : std::uint8_t { create_key, revoke_key, set_limits, halt, resume };
+enum class change_kind : std::uint8_t { create_key, revoke_key, set_limits, halt, resume, set_position };
 
 /// What an operator asks for.
 struct rule_change {
@@ -33,6 +33,8 @@ struct rule_change {
   bool needs_lease = true;           // of a new key
   std::chrono::milliseconds at{};    // not before; changes are made one after the other
   std::optional<std::size_t> node{}; // that is asked first; none: the next in turn
+  std::string reads_pool{};          // of a new key: it may only look, at this pool
+  base::numeric size{};              // of a position that is set
 };
 
 enum class strategy_act : std::uint8_t {
@@ -94,13 +96,16 @@ struct strategy_plan {
 struct strategy_setting {
   std::size_t nodes = 3;
   bool is_storm = true;
-  bool hedges_losses = false; // hedge orders change the pool's position, and no limit holds for them
+  bool hedges_losses = false; // hedge orders change the pool's position, and its limit does not hold for what reduces
 };
 
 [[nodiscard]] strategy_plan draw_strategies(std::uint64_t seed, const strategy_setting& setting);
 
 /// Replaces the plan's changes: a halt, a resume that is given to `node` at `resumed_at`, and the same halt again.
 void cross_changes(base::rng& chance, std::size_t node, std::chrono::milliseconds resumed_at, strategy_plan& plan);
+
+/// Adds an operator who sets the positions of keys, often just as an order of theirs is filled.
+void add_position_sets(base::rng& chance, const simulated_market& market, strategy_plan& plan);
 
 /// Turns the amounts of a plan that was just drawn into those of this market.
 void scale_to(const simulated_market& market, strategy_plan& plan);

@@ -87,8 +87,10 @@ private:
     const auto blame = [&](const std::string& rule, const std::string& why) {
       run_.blame(rule, traced(view.order_id), one.at_us, why + ": " + event_text(event));
     };
-    if (event.number != ++last_[view.key] || event.number_of_all != ++last_[{}])
+    if (event.number != (view.key.empty() ? 0 : ++last_[view.key]) || event.number_of_all != ++last_[{}])
       blame("stream_gap", "the numbers of its key or of all do not follow on");
+    if (view.key.empty()) // check_copies has the rules of these
+      return;
     const auto asked = std::ranges::find(run_.history.orders, view.id, &strategy_order::id);
     if (asked == run_.history.orders.end() || asked->key != view.key ||
         names_.try_emplace(view.id, view.order_id).first->second != view.order_id)
@@ -107,7 +109,7 @@ private:
     known.trades.insert(event.fill->what.trade_id);
     auto& position = positions_[view.key];
     position = position + (view.terms.side == venues::side::buy ? event.fill->what.amount : -event.fill->what.amount);
-    if (position != event.fill->position)
+    if (!possible_corrections(run_, "key:" + view.key, 0, one.at_us).contains(event.fill->position - position))
       blame("stream_position", "its fills add up to " + position.to_string());
   }
 
@@ -157,18 +159,30 @@ private:
       run_.blame("stream_wrong", nullptr, run_.history.rest_us, "the exchange never had " + view_text(view));
   }
 
+  void check_positions(const std::string& node, const orders::stream_snapshot& snapshot) {
+    std::map<std::string, numeric> corrections; // by key
+    for (const auto& each : run_.history.orders)
+      corrections[each.key] = -positions_[each.key];
+    for (const auto& each : snapshot.positions)
+      if (!each.key.empty())
+        corrections[each.key] += each.size;
+    const auto rest_us = run_.history.rest_us;
+    for (const auto& [key, correction] : corrections)
+      if (const auto right = possible_corrections(run_, "key:" + key, rest_us, rest_us); !right.contains(correction))
+        run_.blame(right == std::set{numeric{}} ? "stream_snapshot" : "position_set_wrong", nullptr, rest_us,
+                   fmt::format("{} counts {} beside the fills of {}, not {}", node, correction.to_string(), key,
+                               right.begin()->to_string()));
+  }
+
   void check_snapshot(const std::string& node, const orders::stream_snapshot& snapshot) {
     std::set<std::string> given, followed;
     for (const auto& each : snapshot.orders)
-      given.insert(view_text(each));
-    for (const auto& each : snapshot.positions)
-      given.insert(fmt::format("position of {}: {}", each.key, each.size.to_string()));
+      if (!each.key.empty())
+        given.insert(view_text(each));
+    check_positions(node, snapshot);
     for (const auto& [name, order] : shown_)
       if (!order.view.is_over())
         followed.insert(view_text(order.view));
-    for (const auto& [key, size] : positions_)
-      if (!size.is_zero())
-        followed.insert(fmt::format("position of {}: {}", key, size.to_string()));
     std::vector<std::string> odd;
     std::ranges::set_symmetric_difference(given, followed, std::back_inserter(odd));
     if (!odd.empty() || snapshot.number != last_[{}])
