@@ -117,6 +117,7 @@ struct order_config {
   std::chrono::milliseconds restore_within = std::chrono::minutes{45};
   bool exclusive_account = false;         // nothing but this node or cluster trades on the account
   std::chrono::milliseconds query_lag{0}; // how far the exchange's queries may be behind its book; 0: as its venue says
+  bool markers = true;                    // the node may send an order of its own to prove another absent
 };
 
 /// More than `intensity` crashes of our own within `period` end the connection's supervisor. An unreachable exchange

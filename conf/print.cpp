@@ -88,6 +88,8 @@ private:
       return false;
     if (key.path == "orders.query_lag")
       return objects.exchange->orders.query_lag.count() != 0;
+    if (key.path == "orders.markers") // older nodes refuse the key
+      return !objects.exchange->orders.markers;
     if (key.form == value_form::hedge_list)
       return !objects.connection->pool.hedges.empty();
     if (key.form == value_form::endpoint)

@@ -19,6 +19,7 @@ constexpr std::int64_t trades_wait_max_ms = 5'000; // after an order's look-up, 
 lane lane_of(const step& what) noexcept {
   return what.act == step::act::cancel        ? lane::cancels
          : what.act == step::act::place_again ? lane::orders
+         : what.act == step::act::mark        ? lane::markers
                                               : lane::questions;
 }
 
@@ -227,6 +228,10 @@ std::optional<errand> caretaker::take(lane from, std::uint64_t number, const led
       plan(found->second, now);
     return std::nullopt;
   }
+  if (what->seeks_marker) { // the end of the scan plans all who wait for it
+    scans_.poll(what->ask.instrument, now.steady, exchange_->ms(now));
+    return std::nullopt;
+  }
   if (from == lane::questions && waits_for_scan(book, *what, of, now.steady))
     return std::nullopt;
   if (is_list({0, *what})) { // one for all who wait for it
@@ -258,6 +263,7 @@ std::optional<errand> caretaker::take(lane from, std::uint64_t number, const led
         taken.what.ask.since_ms = std::min(taken.what.ask.since_ms, each.ask.since_ms);
   }
   of.is_under_way = true;
+  of.known.asked_after_ms = of.known.shown_ms;
   of.known.sought_trades = of.known.sought_trades || what->ask.kind == question_kind::fills_of_order;
   return taken;
 }
@@ -383,12 +389,14 @@ void caretaker::answered(const errand& which, const answer_worth& worth, const l
     if (const auto found = courses_.find(which.intent); found != courses_.end())
       add_evidence(found->second.known, asked, worth, at_ms);
   }
-  if (const auto found = courses_.find(which.intent); found != courses_.end() && cancels_label(which.what))
-    found->second.known.label_cancels =
-        worth.is_whole ? label_cancels_max : static_cast<std::uint8_t>(found->second.known.label_cancels + 1);
+  if (const auto found = courses_.find(which.intent); found != courses_.end() && cancels_label(which.what)) {
+    auto& known = found->second.known;
+    known.label_cancelled_ms = known.label_cancels < label_cancels_max ? at_ms : known.label_cancelled_ms;
+    known.label_cancels = worth.is_whole ? label_cancels_max : static_cast<std::uint8_t>(known.label_cancels + 1);
+  }
   if (asked.kind == question_kind::closed_orders) {
     if (worth.is_whole)
-      scans_.listed(asked, at_ms);
+      scans_.listed(asked, at_ms, worth.shown_ms);
     go_on(which, book, now);
     return on_closed_orders(which, worth, book, now);
   }
@@ -409,6 +417,14 @@ void caretaker::answered(const errand& which, const answer_worth& worth, const l
   if (worth.is_whole)
     listed_ms_ = at_ms;
   plan_all(book, now);
+}
+
+void caretaker::marked(const errand& which, marking how, const ledger& book, base::moment now) {
+  const auto& instrument = which.what.ask.instrument;
+  scans_.marked(instrument, how, exchange_->ms(now));
+  if (const auto found = courses_.find(which.intent); found != courses_.end())
+    found->second.is_under_way = false;
+  plan_doubts(instrument, book, now);
 }
 
 void caretaker::failed(const errand& which, const ledger& book, base::moment now) {

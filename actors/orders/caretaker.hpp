@@ -34,7 +34,7 @@ struct care_limits {
 };
 
 /// What kind of budget an errand needs, and whom it waits behind.
-enum class lane : std::uint8_t { questions, cancels, orders };
+enum class lane : std::uint8_t { questions, cancels, orders, markers };
 
 /// An errand that somebody is on.
 struct errand {
@@ -71,6 +71,9 @@ public:
 
   /// It was done, or answered, by whatever: a refusal for good is an answer, too.
   void answered(const errand& which, const answer_worth& worth, const ledger& book, base::moment now);
+
+  /// Ends an errand of the lane of markers.
+  void marked(const errand& which, marking how, const ledger& book, base::moment now);
 
   /// Nothing came of it that says anything.
   void failed(const errand& which, const ledger& book, base::moment now);
@@ -127,7 +130,7 @@ private:
   const exchange_clock* exchange_; // never null
   base::rng chance_;
   std::map<std::uint64_t, course> courses_; // of those that need something; bounded by the ledger
-  std::array<agenda, 3> agendas_;
+  std::array<agenda, 4> agendas_;
   std::set<std::uint64_t> unheard_; // of those in doubt at the begin: not asked about yet
   std::vector<command::any> conclusions_;
   closed_order_scans scans_;

@@ -1,6 +1,7 @@
 #include "actors/orders/closed_order_scans.hpp"
 
 #include <algorithm>
+#include <limits>
 
 namespace cafnode::orders {
 
@@ -50,16 +51,34 @@ void closed_order_scans::turn_page(const std::string& instrument, std::size_t ro
   found->second.due = now;
 }
 
-void closed_order_scans::listed(const question& asked, std::int64_t at_ms) {
+void closed_order_scans::listed(const question& asked, std::int64_t at_ms, std::int64_t shown_ms) {
   auto& latest = latest_[asked.instrument];
   if (asked.offset == 0)
     (asked.is_old ? latest.old_ms : latest.recent_ms) = at_ms;
+  if (asked.offset == 0)
+    latest.shown_ms = shown_ms;
+}
+
+void closed_order_scans::marked(const std::string& instrument, marking how, std::int64_t at_ms) {
+  auto& latest = latest_[instrument];
+  (how == marking::sent ? latest.marked_ms : latest.withheld_ms) = at_ms;
+  latest.has_ended = how == marking::needless;
+}
+
+void closed_order_scans::poll(const std::string& instrument, base::time_point now, std::int64_t at_ms) {
+  latest_[instrument].polled_ms = at_ms;
+  if (!is_running(instrument))
+    begin(instrument, now);
 }
 
 void closed_order_scans::add_evidence(const std::string& instrument, evidence& known) const {
   if (const auto found = latest_.find(instrument); found != latest_.end()) {
     known.closed_ms = found->second.recent_ms;
     known.old_closed_ms = found->second.old_ms;
+    known.marked_ms = found->second.marked_ms;
+    known.withheld_ms = found->second.withheld_ms;
+    known.polled_ms = found->second.polled_ms;
+    known.shown_ms = found->second.has_ended ? std::numeric_limits<std::int64_t>::max() : found->second.shown_ms;
   }
 }
 

@@ -12,8 +12,8 @@
 namespace cafnode::orders {
 
 /// Pages through the closed orders of instruments on which many orders are in doubt: one page settles up to a thousand
-/// of them. Also remembers when each instrument's closed orders were last listed, which counts for all its orders.
-/// Pure; it lasts as long as one connection.
+/// of them. Also remembers when each instrument's closed orders were last listed and how far they reached,
+/// which counts for all its orders. Pure; it lasts as long as one connection.
 class closed_order_scans {
 public:
   static constexpr std::chrono::seconds again_after{5}; // from the beginning of one scan of an instrument to the next
@@ -40,7 +40,14 @@ public:
   void end(const std::string& instrument) { running_.erase(instrument); }
 
   /// The closed orders were listed at that time, for a scan or for one order.
-  void listed(const question& asked, std::int64_t at_ms);
+  /// `shown_ms` as of answer_worth.
+  void listed(const question& asked, std::int64_t at_ms, std::int64_t shown_ms = 0);
+
+  /// A marker was due at that time of the exchange's clock.
+  void marked(const std::string& instrument, marking how, std::int64_t at_ms);
+
+  /// Begins a scan that looks for a marker, unless one runs.
+  void poll(const std::string& instrument, base::time_point now, std::int64_t at_ms);
 
   /// Adds those times to what is known of an order of this instrument.
   void add_evidence(const std::string& instrument, evidence& known) const;
@@ -56,6 +63,11 @@ private:
     std::optional<base::time_point> scanned;
     std::int64_t recent_ms = 0;
     std::int64_t old_ms = 0;
+    std::int64_t marked_ms = 0;
+    std::int64_t withheld_ms = 0;
+    std::int64_t polled_ms = 0;
+    std::int64_t shown_ms = 0;
+    bool has_ended = false;
   };
 
   // Both by instrument, and bounded by what an exchange lists.

@@ -3,6 +3,7 @@
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
+#include <chrono>
 
 namespace cafnode::orders {
 
@@ -12,6 +13,13 @@ using kind = question_kind;
 
 constexpr std::int64_t unclear_pause_max_ms = 20'000;
 constexpr std::int64_t trade_slack_ms = 60'000; // clocks differ
+constexpr std::int64_t marker_margin_ms = 100;  // the exchange's clock is known no better
+constexpr std::chrono::milliseconds marker_pause_min{2'000};
+constexpr std::chrono::milliseconds marker_pause_max{60'000};
+constexpr std::chrono::milliseconds poll_pause_min{100};
+constexpr std::chrono::milliseconds poll_pause_max{4'000};
+constexpr std::int64_t long_wait_ms = 60'000; // beyond it, that pause grows again
+constexpr std::int64_t withheld_pause_ms = 500;
 
 step ask(const attempt& about, kind what, std::int64_t from_ms = 0) {
   step made;
@@ -172,6 +180,40 @@ step with_label_cancelled(step next, const intent& one, const evidence& known, c
   return next;
 }
 
+/// The closed orders are read first, since an order that was placed anyway may serve. Then a marker is sent, and
+/// further ones while none shows. All pauses grow with the wait.
+step seek_marker(const attempt& which, const evidence& known, std::int64_t needed_ms) {
+  const auto first_ms = needed_ms + marker_margin_ms;
+  const auto began_ms = std::max(needed_ms, known.traded_ms);
+  const auto waited_ms = known.polled_ms - began_ms;
+  const auto pause_ms = std::min(std::clamp(waited_ms / 2, poll_pause_min.count(), poll_pause_max.count()) +
+                                     std::max<std::int64_t>(waited_ms - long_wait_ms, 0) / 10,
+                                 marker_pause_max.count());
+  auto poll = ask(which, kind::closed_orders,
+                  known.polled_ms < needed_ms          ? first_ms
+                  : known.polled_ms <= known.marked_ms ? known.marked_ms + poll_pause_min.count()
+                                                       : known.polled_ms + pause_ms);
+  poll.seeks_marker = true;
+  const auto patience_ms = std::clamp(known.marked_ms - began_ms, marker_pause_min.count(), marker_pause_max.count());
+  const bool lacks_marker = known.marked_ms < first_ms || known.polled_ms >= known.marked_ms + patience_ms;
+  auto marker = ask(which, kind::closed_orders, std::max(first_ms, known.withheld_ms + withheld_pause_ms));
+  marker.act = step::act::mark;
+  return known.polled_ms >= needed_ms && lacks_marker && marker.from_ms <= poll.from_ms ? marker : poll;
+}
+
+/// Time proves nothing: all those answers may have shown the past. A list of closed orders that has a change from after
+/// the deadline, and from after the cancel of the label, would have this order too if it had ended. A last look-up
+/// finds it if it rests, or lies beyond that page.
+step with_marker_shown(step next, const attempt& which, const evidence& known, const proof_rules& rules) {
+  if (!rules.needs_marker || next.act != step::act::conclude || is_used_up(which) || CAFNODE_MUTANT(absent_by_time))
+    return next;
+  const auto needed_ms = std::max(proof_ms(which, known, rules), known.label_cancelled_ms);
+  if (known.looked_up_after_ms >= needed_ms || (known.marked_ms >= needed_ms && CAFNODE_MUTANT(marker_not_awaited)))
+    return next;
+  return known.shown_ms >= needed_ms ? ask(which, which.is_known() ? kind::by_id : kind::by_label)
+                                     : seek_marker(which, known, needed_ms);
+}
+
 } // namespace
 
 std::optional<step> next_step(const intent& one, const evidence& known, const proof_rules& rules) {
@@ -192,9 +234,11 @@ std::optional<step> next_step(const intent& one, const evidence& known, const pr
       return made;
     }
   for (const auto& each : one.attempts) {
-    if (each.standing == standing::in_doubt)
-      return with_label_cancelled(find_out(each, known, more_patient(one, each, rules), extra_lag_ms(rules)), one,
-                                  known, rules);
+    if (each.standing == standing::in_doubt) {
+      const auto patient = more_patient(one, each, rules);
+      const auto found = find_out(each, known, patient, extra_lag_ms(rules));
+      return with_marker_shown(with_label_cancelled(found, one, known, rules), each, known, patient);
+    }
     if (is_filled_and_open(each)) // the news of its end was lost
       return ask(each, kind::by_id);
     if (each.is_known() && each.lacks_trades() && !CAFNODE_MUTANT(missing_fills_not_asked))

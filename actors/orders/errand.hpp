@@ -45,6 +45,21 @@ struct evidence {
   std::int64_t cancelled_ms = 0;   // the `unclear_ms` after which it was last tried to cancel it
   bool sought_trades = false;      // those of this order were asked for, whatever came of that
   std::uint8_t label_cancels = 0;  // that the exchange got; `label_cancels_max` once it has said that none is open
+  // Where a proof needs a marker:
+  std::int64_t label_cancelled_ms = 0; // the last of those cancels was answered
+  std::int64_t marked_ms = 0;          // a marker was last sent in its instrument
+  std::int64_t withheld_ms = 0;        // one was last due, and could not be sent
+  std::int64_t polled_ms = 0;          // the closed orders were last asked for to find one
+  std::int64_t shown_ms = 0;           // the newest change that they showed
+  std::int64_t asked_after_ms = 0;     // `shown_ms` when it was last asked about
+  std::int64_t looked_up_after_ms = 0; // `shown_ms` before the look-up of `looked_up_ms`
+};
+
+/// What came of a marker that was due.
+enum class marking : std::uint8_t {
+  sent,
+  withheld, // it may not be sent now, or cannot be
+  needless, // its instrument will never take an order again
 };
 
 /// A label is cancelled until the exchange says that no order has it, but not more often than this.
@@ -60,7 +75,7 @@ using venues::proof_rules;
 
 /// What has to be done next for an intent.
 struct step {
-  enum class act : std::uint8_t { ask, cancel, place_again, conclude };
+  enum class act : std::uint8_t { ask, cancel, place_again, conclude, mark };
 
   step::act act = act::ask;
   question ask;
@@ -69,6 +84,7 @@ struct step {
   command::any conclusion{}; // what is proven
   std::int64_t from_ms = 0;  // by the exchange's clock: an answer before that proves nothing; 0: now
   bool goes_first = false;   // it takes risk away
+  bool seeks_marker = false; // one answer serves all orders of the instrument
 };
 
 /// Whether it cancels an order that seems absent.

@@ -73,7 +73,8 @@ void instrument_book::gave_up(reader who, base::time_point now) {
 
 base::duration instrument_book::failed(reader who, base::time_point now, base::duration asked) {
   const std::lock_guard guard{mutex_};
-  const auto wait = std::max(retry_pause_, std::min<base::duration>(asked, good_for));
+  const auto own = !table_ && doubted_ ? retry_pause_ / 10 : retry_pause_; // something waits for the first list
+  const auto wait = std::max(own, std::min<base::duration>(asked, good_for));
   retry_pause_ = std::min<base::duration>(2 * retry_pause_, retry_after_max);
   reading_ = reading_ == who ? 0 : reading_;
   doubted_ = true;
@@ -96,7 +97,7 @@ std::vector<std::string> instrument_book::too_large_for(std::uint64_t limit) con
   return parts;
 }
 
-void instrument_book::doubt() {
+void instrument_book::doubt() const {
   const std::lock_guard guard{mutex_};
   doubted_ = true;
 }

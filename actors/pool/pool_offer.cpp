@@ -119,7 +119,8 @@ venue_terms venue_terms_of(const pool_offer& offer) {
           venue.orders.list_gap,
           venue.proof.cancels_absent,
           offer.spec.limits.rules,
-          1000 * (100 - exchange.rate.use_percent) / exchange.rate.use_percent};
+          1000 * (100 - exchange.rate.use_percent) / exchange.rate.use_percent,
+          venue.proof.needs_marker};
 }
 
 } // namespace cafnode::pool

@@ -63,6 +63,7 @@ venues::proof_rules proof_rules_of(const conf::exchange_config& exchange) {
   auto rules = venue_of(exchange).proof;
   if (const auto lag = exchange.orders.query_lag.count(); lag > 0)
     rules.lag_max_ms = lag;
+  rules.sends_markers = exchange.orders.markers;
   return rules;
 }
 

@@ -24,6 +24,13 @@ struct proof_rules {
   /// A cancel may name an order by its label alone, and sees the book itself. The label of an order that seems absent
   /// is cancelled before the order is placed again.
   bool cancels_absent = false;
+  /// Queries may be behind by any time. They prove nothing of an order until the closed orders of its instrument show
+  /// one from after its deadline: see orders/marker.hpp.
+  bool needs_marker = false;
+  /// The exchange refuses a bid that is far below the market, so a marker cannot have the lowest price.
+  bool has_bid_floor = false;
+  /// False: only orders that are placed anyway serve as markers.
+  bool sends_markers = true;
 };
 
 } // namespace cafnode::venues

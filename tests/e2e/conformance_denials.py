@@ -1,4 +1,5 @@
 """Conformance: an exchange that denies a listen key, or an order that it has."""
+import dataclasses
 import http.client
 import json
 
@@ -50,3 +51,52 @@ def an_order_that_queries_deny_for_too_long_rests_once(binaries, venue):
         market.heal()
         rig.wait_for_order("a", "open")
         market.wait_for_book((FAR, venue.lot))
+
+
+@scenario(needs=lambda venue: not venue.ends_with_connection)
+def an_order_that_traded_unseen_stays_in_doubt_while_queries_lag(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        price = rig.crossing_price()
+        rig.place("first")
+        market.fault("query_lag", params={"ms": 60_000})
+        silences = [market.fault(fault) for fault in ("drop_acks", "lose_events")]
+        expect(rig.try_place("a", price)[0] == 202, "an order without an answer is not in doubt")
+        for each in silences:
+            market.tell("DELETE", f"/faults/{each['id']}")
+        wait_for("a second marker follows the first", lambda: len(market.log("order_placed", of_markers=True)) > 1)
+        rig.expect_placed(2)
+        market.heal()
+        rig.wait_for_order("a", "filled", 1)
+        rig.expect_placed(2)
+        expect(not market.log("order_filled", of_markers=True), "a marker has traded")
+
+
+def lose_an_order(rig, market):
+    rig.place("first", FAR - 1)
+    market.fault("unknown_outcome", count=1, params={"execute": False})
+    market.fault("drop_acks", count=1)
+    expect(rig.try_place("a")[0] == 202, "an order without an answer is not in doubt")
+
+
+@scenario(needs=lambda venue: not venue.ends_with_connection)
+def no_marker_is_sent_under_a_halt(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        lose_an_order(rig, market)
+        rig.ctl("halt --all --keep-orders --reduce-only", by=rig.by)
+        wait_for("the wait is told", lambda: "no marker can be placed" in rig.log(TOKYO))
+        expect(not market.log("order_requested", of_markers=True), "a marker was sent")
+        rig.ctl("resume --all", by=rig.by)
+        rig.wait_for_order("a", "open")
+        rig.expect_placed(2)
+
+
+@scenario(needs=lambda venue: not venue.ends_with_connection)
+def without_markers_a_later_order_ends_a_doubt(binaries, venue):
+    entry = {**venue.entry, "orders": {**venue.entry["orders"], "markers": False}}
+    with trading(binaries, dataclasses.replace(venue, entry=entry)) as (rig, market):
+        rig.allowed_alarms = ("order_alarm",)
+        lose_an_order(rig, market)
+        wait_for("an alarm tells of the doubt", lambda: rig.events("order_alarm"))
+        rig.cancel("first")
+        rig.wait_for_order("a", "open")
+        expect(not market.log("order_requested", of_markers=True), "a marker was sent")

@@ -16,7 +16,7 @@ from real_processes import expect, wait_for
 
 FAR = 50_000  # a bid at this price rests
 ALARMS = ("order_alarm", "position_differs", "protocol_fault")
-EARLY = ("over_budget", "not_live", "not_master", "stale_mark", "too_many_requests")
+EARLY = ("over_budget", "not_live", "not_master", "stale_mark", "no_instrument_data", "too_many_requests")
 SCENARIOS = []
 os.environ.update(CONFORMANCE_SECRET="sim-secret", CONFORMANCE_WRONG_SECRET="not-the-secret",
                   CONFORMANCE_PASSPHRASE="sim-passphrase")
@@ -46,13 +46,14 @@ class Simulator(egress_rig.Exchange):
         expect(any(line.startswith("account") for line in self.process.stdout), "the simulator has not started")
         threading.Thread(target=self.process.stdout.read, daemon=True).start()
 
-    def log(self, kind):
-        """By the control API, which has every line that is due."""
+    def log(self, kind, of_markers=False):
+        """By the control API, which has every line that is due. The lines of markers are kept apart."""
         text, page = "", {"next": 0, "end": 1}
         while page["next"] < page["end"]:
             page = self.ask(f"/audit?after={page['next']}")
             text += page["text"]
-        return [entry for entry in map(json.loads, text.splitlines()) if entry["kind"] == kind]
+        return [entry for entry in map(json.loads, text.splitlines()) if entry["kind"] == kind
+                and entry.get("label", "").startswith("cafmark") == of_markers]
 
     def fault(self, type, **more):
         return self.tell("POST", "/faults", type=type, **more)

@@ -15,6 +15,9 @@ constexpr std::chrono::milliseconds own_work{30};
 constexpr microseconds work_of_row{200}; // of a page of orders
 
 /// The orders of lost connections, and how they are proven.
+/// From a marker's sending to the last look-up, if the closed orders are at most a second behind.
+constexpr std::chrono::seconds marker_shown_within{2};
+
 struct proof_load {
   std::int64_t orders = 0;
   std::int64_t pages = 0;   // for instruments with many orders
@@ -54,8 +57,9 @@ loss_bound paid(const pool_spec& pool, std::uint32_t share, const inheritance& g
     const auto missing = std::max<std::int64_t>(0, cost - (is_at_rest ? of.pool : 0));
     return microseconds{missing * 1'000'000'000 / (of.per_second * std::max(share, 1U))};
   };
+  const auto of_proof = terms.needs_marker ? 5 : 3; // questions
   const auto questions = terms.costs.setup_queries * gets.connections + gets.load.pages +
-                         (is_at_rest ? gets.load.lookups : 3 * gets.load.orders) * terms.costs.lookup_requests;
+                         (is_at_rest ? gets.load.lookups : of_proof * gets.load.orders) * terms.costs.lookup_requests;
   const auto proven = wait(own.subscribe, gets.connections * pool.setup.subscribe) +
                       wait(own.other, gets.connections * pool.setup.other + questions * pool.query_credits);
   const auto later_share = std::max({gets.later_share, share, 1U});
@@ -133,6 +137,7 @@ std::optional<loss_bounds> plain_bounds(const pool_state& state, const lookout& 
   const auto waves = static_cast<std::int64_t>((loads.size() + coordinator::starts_max - 1) / coordinator::starts_max);
   const std::chrono::milliseconds lag{terms.lag_max_ms};
   const auto unheard = node_lease + conf::cluster_config{}.order_way + terms.list_gap +
+                       (terms.needs_marker ? marker_shown_within : std::chrono::seconds{}) +
                        lag * (pool.rules.durability == conf::pool_durability::local ? 2 : 1);
   const auto more_pages = more_open_pages(state, pool, terms.costs.open_orders_per_page);
   for (auto& [name, gets] : heirs) {

@@ -19,6 +19,7 @@ struct venue_terms {
   bool cancels_absent = false;                 // an order that was proven absent is cancelled before it is placed again
   std::vector<venues::rate_rule> rate_rules{}; // of the account, as rate_limits::rules
   std::uint32_t headroom = 250;                // of the account above the nodes' limits, in thousandths of those
+  bool needs_marker = false;                   // as of venues::proof_rules
 };
 
 } // namespace cafnode::pool

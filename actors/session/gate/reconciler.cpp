@@ -78,6 +78,7 @@ bool should_have_been_streamed(const gate_core& core, const venues::order_report
 void reconciler::begin() {
   announced_ = false;
   asked_.clear();
+  markers_.forget();
   stream_.heard();
   core_.apply(orders::command::lost{});
   doubted_before_.clear();
@@ -148,6 +149,12 @@ void reconciler::serve() {
       wake_for(orders::lane::cancels);
     wake_for(orders::lane::orders);
   }
+  // A cancel may be waiting for a proof, so a marker does not wait for cancels.
+  if (core_.is_live) {
+    markers_.serve();
+    wake_for(orders::lane::markers);
+  }
+  wake_for(orders::lane::questions); // what was sent may have made one due
   if (next)
     timer_ = core_.self.after(std::max<base::duration>(*next - core_.now().steady, std::chrono::milliseconds{1}),
                               core_.attend);
@@ -189,7 +196,7 @@ bool reconciler::take(const order_news& news) {
   const auto question = asked_.extract(news.token);
   if (question)
     answered(question.mapped(), news);
-  return !question.empty() || rollback_.take(news);
+  return !question.empty() || rollback_.take(news) || markers_.take(news);
 }
 
 void reconciler::answered(const orders::errand& asked, const order_news& news) {

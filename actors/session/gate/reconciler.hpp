@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/session/gate/cancel_queue.hpp"
+#include "actors/session/gate/marker_sender.hpp"
 #include "actors/session/gate/order_restorer.hpp"
 #include "actors/session/stream_watch.hpp"
 
@@ -46,6 +47,7 @@ private:
   ledger_writer& writer_;
   rollback_checker rollback_{core_, writer_};
   order_restorer restorer_;
+  marker_sender markers_{core_};
   cancel_queue& cancels_;
   bool announced_ = true;                         // the client knows that all was found out, or has not asked yet
   std::map<std::uint64_t, orders::errand> asked_; // by token; bounded by care_limits::under_way_max

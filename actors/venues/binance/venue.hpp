@@ -29,6 +29,10 @@ inline constexpr std::array<venues::rate_rule, 2> rate_rules{
     {{.endpoints = venues::endpoint_place | venues::endpoint_edit, .limit = 300, .window = std::chrono::seconds{10}},
      {.endpoints = venues::endpoint_place | venues::endpoint_edit, .window = std::chrono::minutes{1}}}};
 
+/// Its streams on the socket of books, and on the other.
+[[nodiscard]] std::array<std::size_t, 2> load_of(venues::market_feed feed, std::string_view instrument,
+                                                 const venues::venue_settings& own);
+
 /// Binance's row in the registry.
 inline constexpr venues::venue registry_row{
     .name = "binance",
@@ -45,7 +49,8 @@ inline constexpr venues::venue registry_row{
               .trades_kept_ms = std::int64_t{6} * 24 * 3'600'000,
               .answers_are_dated = false,
               .remembers_labels = false,
-              .cancels_absent = true},
+              .cancels_absent = true,
+              .needs_marker = true},
     .orders = {.end_with_connection = false,
                .has_day_orders = false,
                .only_acknowledges = false,
@@ -72,6 +77,11 @@ inline constexpr venues::venue registry_row{
                  .closed_orders_per_page = 1000,
                  .setup_queries = 5,
                  .lookup_requests = 1},
-    .has_public_socket = true};
+    .has_public_socket = true,
+    .market = {.mark_every = std::chrono::seconds{1},
+               .checks_quiet_tickers = false,
+               .leaves_out_unknown = false,
+               .load_of = &load_of,
+               .socket_room = 1'024}};
 
 } // namespace cafnode::binance

@@ -30,6 +30,10 @@ inline constexpr std::array<venues::rate_rule, 5> rate_rules{{{.endpoints = venu
                                                               {.endpoints = venues::endpoint_cancel_all},
                                                               {.endpoints = venues::endpoint_cancel_batch}}};
 
+/// The characters of its topics.
+[[nodiscard]] std::array<std::size_t, 2> load_of(venues::market_feed feed, std::string_view instrument,
+                                                 const venues::venue_settings& own);
+
 /// Bybit's row in the registry.
 inline constexpr venues::venue registry_row{
     .name = "bybit",
@@ -44,7 +48,9 @@ inline constexpr venues::venue registry_row{
               .closed_kept_ms = std::int64_t{23} * 3'600'000,
               .trades_kept_ms = std::int64_t{700} * 24 * 3'600'000,
               .answers_are_dated = false,
-              .remembers_labels = true},
+              .remembers_labels = true,
+              .needs_marker = true,
+              .has_bid_floor = true},
     .orders = {.end_with_connection = false,
                .has_day_orders = false,
                .only_acknowledges = true,
@@ -65,6 +71,7 @@ inline constexpr venues::venue registry_row{
                  .closed_orders_per_page = 50,
                  .setup_queries = 5,
                  .lookup_requests = 2},
-    .has_public_socket = true};
+    .has_public_socket = true,
+    .market = {.leaves_out_unknown = false, .load_of = &load_of, .socket_room = 21'000}};
 
 } // namespace cafnode::bybit

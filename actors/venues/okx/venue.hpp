@@ -48,7 +48,8 @@ inline constexpr venues::venue registry_row{
               .closed_kept_ms = std::int64_t{110} * 60'000,
               .trades_kept_ms = std::int64_t{71} * 3'600'000,
               .answers_are_dated = false,
-              .cancels_absent = true},
+              .cancels_absent = true,
+              .needs_marker = true},
     .orders = {.end_with_connection = false,
                .has_day_orders = false,
                .only_acknowledges = true,
@@ -66,6 +67,11 @@ inline constexpr venues::venue registry_row{
                  .closed_orders_per_page = 100,
                  .setup_queries = 7,
                  .lookup_requests = 1},
-    .has_public_socket = true};
+    .has_public_socket = true,
+    .market = {.mark_every = std::chrono::seconds{10},
+               .checks_quiet_tickers = false,
+               .leaves_out_unknown = false,
+               .reader_requests = 80, // of 480 an hour on a socket; each is followed by one that unsubscribes
+               .reader_request_every = std::chrono::seconds{60}}};
 
 } // namespace cafnode::okx

@@ -193,6 +193,9 @@ status order_gateway::check_new(const order_request& asked, const order_row& row
     return exchange_.refuse(asked, {refusal_kind::nothing_to_reduce});
   if (const auto why = exchange_.core().check(asked, host_.now()))
     return exchange_.refuse(asked, *why);
+  if (const auto floor = scale(asked.at->mark, options_.bid_floor_percent, 100);
+      row.is_buy && !row.is_market && row.price < floor)
+    return exchange_.refuse(asked, {refusal_kind::price_too_low, floor});
   status low = row.reduce_only ? status{} : check_value(on, row.qty, row.is_market ? asked.at->mark : row.price);
   if (low.failed())
     note_rejected(host_, asked, low);

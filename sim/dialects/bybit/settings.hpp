@@ -18,10 +18,12 @@ struct settings final : host_settings {
   std::int64_t ban_ms = 600'000;
   std::int64_t private_sockets_max = 100;
   std::int64_t open_orders_max = 500;
+  std::int64_t market_lots_max = 0;
   std::int64_t idle_cut_ms = 600'000;
   std::int64_t idle_scan_ms = 30'000;
   std::int64_t engine_delay_ms = 2;
   bool engine_checks_window = false;
+  std::int64_t bid_floor_percent = 0;
   bool gateway_checks_label = true;
   std::int64_t label_memory_ms = 604'800'000;
   bool cancel_follows_orders = true;

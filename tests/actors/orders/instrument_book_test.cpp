@@ -153,3 +153,11 @@ SCENARIO("orders are checked while the list is replaced") {
   orders.join();
   CHECK(wrong == 0);
 }
+
+SCENARIO("a first reading that something waits for is tried again sooner") {
+  orders::instrument_book book;
+  const base::time_point now{};
+  REQUIRE(book.ask_turn(1, now).granted);
+  book.doubt();
+  CHECK(book.failed(1, now) == orders::instrument_book::retry_after / 10);
+}

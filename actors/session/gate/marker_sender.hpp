@@ -1,0 +1,43 @@
+#pragma once
+
+#include "actors/session/gate/gate_core.hpp"
+
+#include <deque>
+#include <map>
+
+namespace cafnode::session::gate {
+
+/// Sends the markers that proofs of absence wait for: see orders/marker.hpp. A marker is held to no limit of risk,
+/// since the order in doubt may use up the limit. It obeys halts, the rate budget and the node's lease.
+class marker_sender {
+public:
+  explicit marker_sender(gate_core& core) : core_{core} {}
+
+  /// Sends those that are due.
+  void serve();
+  /// False: this is no answer to a marker.
+  bool take(const order_news& news);
+  /// The connection that would have answered is gone.
+  void forget();
+
+private:
+  struct sent_marker {
+    std::string instrument;
+    rate_slot slot;
+  };
+
+  [[nodiscard]] std::optional<orders::marking> try_to_send(const orders::errand& task);
+  void send(venues::order_request marker, permission_check stopped);
+  void warn(const std::string& instrument, std::string_view why);
+  void warn_if_lasting(const orders::errand& task, std::string_view why);
+
+  gate_core& core_;
+  std::map<std::uint64_t, sent_marker> sent_;              // by token; bounded by gate_limits::in_flight_max
+  std::int64_t labelled_ms_ = 0;                           // in the latest label
+  std::deque<base::time_point> sent_at_;                   // of those of the last minute
+  std::map<std::string, base::time_point> withheld_since_; // by instrument, until one is sent or none is due
+  base::time_point withheld_at_{};
+  base::time_point quiet_until_{};
+};
+
+} // namespace cafnode::session::gate

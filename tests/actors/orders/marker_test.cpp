@@ -1,0 +1,174 @@
+#include "actors/orders/marker.hpp"
+#include "actors/orders/number_rules.hpp"
+#include "tests/actors/orders/care_fixture.hpp"
+
+#include <doctest/doctest.h>
+
+using namespace cafnode;
+using namespace cafnode::test;
+using namespace std::chrono_literals;
+
+namespace {
+
+venues::instrument_rules marked_future() {
+  venues::instrument_rules rules;
+  rules.name = "BTCUSDT";
+  rules.tick = numeric::scaled(1, 1);
+  rules.amount_min = rules.amount_step = numeric::scaled(1, 3);
+  rules.value_min = whole(100);
+  return rules;
+}
+
+/// Orders in doubt at an exchange that denies them, and whose closed orders are `lag` behind.
+struct lagging_exchange : care_desk {
+  explicit lagging_exchange(std::size_t orders = 1) {
+    care_limits limits;
+    limits.proof.cancels_absent = limits.proof.needs_marker = true;
+    care = caretaker{limits, exchange, 1};
+    for (std::size_t i = 0; i < orders; ++i)
+      place();
+    begin();
+  }
+
+  [[nodiscard]] std::int64_t now_ms() const { return base::to_unix_ms(now.wall); }
+
+  void run(base::duration span) {
+    for (const auto until = now.steady + span; now.steady < until && book.doubt_count() > 0; pass(10ms)) {
+      settle();
+      while (const auto cancel = care.next(lane::cancels, book, now))
+        answer(*cancel);
+      while (const auto marker = care.next(lane::markers, book, now)) {
+        if (how == marking::sent)
+          markers.push_back(now_ms());
+        care.marked(*marker, how, book, now);
+      }
+      while (const auto asked = care.next(lane::questions, book, now))
+        reply(*asked);
+    }
+  }
+
+  void reply(const errand& asked) {
+    answer_worth worth{now_ms()};
+    last_asked = asked.what.ask.kind;
+    if (last_asked == question_kind::closed_orders) {
+      ++lists;
+      worth.shown_ms = other_order_ms;
+      for (const auto at_ms : markers)
+        worth.shown_ms = at_ms + lag.count() <= now_ms() ? at_ms : worth.shown_ms;
+    }
+    care.answered(asked, worth, book, now);
+    settle();
+  }
+
+  std::chrono::milliseconds lag{0};
+  marking how = marking::sent;
+  std::int64_t other_order_ms = 0;
+  std::vector<std::int64_t> markers;
+  std::size_t lists = 0;
+  question_kind last_asked{};
+};
+
+} // namespace
+
+SCENARIO("a marker buys the least value at the lowest price that the exchange takes") {
+  auto rules = marked_future();
+  auto price = rules.tick;
+  WHEN("the exchange states a lowest price") {
+    price = rules.price_min = numeric::scaled(5568, 1);
+  }
+  WHEN("the largest order would be worth too little at one tick") {
+    rules.amount_max = whole(120);
+    price = numeric::scaled(9, 1);
+  }
+  const auto marker = marker_for(rules, {}, {}, std::nullopt).value();
+  CHECK(marker.side == venues::side::buy);
+  CHECK(marker.tif == venues::time_in_force::immediate_or_cancel);
+  CHECK(marker.price == price);
+  CHECK_FALSE(wrong_amount(rules, marker.amount));
+  CHECK_FALSE(wrong_value(rules, marker.amount, marker.price));
+  CHECK(wrong_value(rules, marker.amount - rules.amount_step, marker.price));
+}
+
+SCENARIO("where the lowest price will not do, a marker is far below the mark price, or behind the order in doubt") {
+  auto rules = marked_future();
+  venues::proof_rules proof;
+  WHEN("the contract is inverse") {
+    rules.is_inverse = true;
+  }
+  WHEN("the exchange refuses low bids") {
+    proof.has_bid_floor = true;
+  }
+  venues::order_report lost;
+  lost.side = venues::side::sell;
+  lost.price = whole(70'000);
+  const auto by_mark = marker_for(rules, proof, lost, whole(60'000)).value();
+  CHECK(by_mark.side == venues::side::buy);
+  CHECK(by_mark.price == whole(15'000));
+  CHECK_FALSE(wrong_value(rules, by_mark.amount, by_mark.price));
+  const auto by_order = marker_for(rules, proof, lost, std::nullopt).value();
+  CHECK(by_order.side == venues::side::sell);
+  CHECK(by_order.price == whole(280'000));
+  lost.kind = venues::order_kind::market;
+  CHECK_FALSE(marker_for(rules, proof, lost, std::nullopt));
+}
+
+SCENARIO("a marker's label fits every exchange, and is no label of an order") {
+  const label_shape labels{"alpha", "test", {}};
+  const auto label = marker_label(labels, label_shape::birth_ms_max);
+  CHECK(label.size() < label_shape::bytes_min);
+  CHECK(label.find_first_not_of("0123456789abcdefghijklmnopqrstuvwxyz") == std::string::npos);
+  CHECK_FALSE(labels.read(label));
+}
+
+SCENARIO("one marker proves several orders absent, each after a last look-up") {
+  lagging_exchange exchange{3};
+  exchange.run(8s);
+  CHECK(exchange.book.doubt_count() == 0);
+  CHECK(exchange.markers.size() == 1);
+  CHECK(exchange.lists == 2);
+  CHECK(exchange.last_asked == question_kind::by_label);
+}
+
+SCENARIO("an order stays in doubt while no list shows a marker, and the node asks less and less often") {
+  lagging_exchange exchange;
+  exchange.lag = 1h;
+  exchange.other_order_ms = fence_ms;
+  exchange.run(10min);
+  CHECK(exchange.book.doubt_count() == 1);
+  CHECK(exchange.markers.size() < 20);
+  CHECK(exchange.lists < 60);
+  WHEN("the lists catch up") {
+    exchange.lag = 0s;
+  }
+  WHEN("they show another order from after its deadline") {
+    exchange.other_order_ms = exchange.now_ms();
+  }
+  exchange.run(61s);
+  CHECK(exchange.book.doubt_count() == 0);
+}
+
+SCENARIO("no marker is sent where a later order of the account shows") {
+  lagging_exchange exchange;
+  exchange.other_order_ms = fence_ms + 2'500;
+  exchange.run(8s);
+  CHECK(exchange.book.doubt_count() == 0);
+  CHECK(exchange.markers.empty());
+}
+
+SCENARIO("an order stays in doubt while markers are withheld, and is proven soon after") {
+  lagging_exchange exchange;
+  exchange.how = marking::withheld;
+  exchange.run(1h);
+  CHECK(exchange.book.doubt_count() == 1);
+  exchange.how = marking::sent;
+  exchange.run(1s);
+  CHECK(exchange.book.doubt_count() == 0);
+}
+
+SCENARIO("an instrument that has ended needs no marker") {
+  lagging_exchange exchange;
+  exchange.lag = 1h;
+  exchange.how = marking::needless;
+  exchange.run(8s);
+  CHECK(exchange.book.doubt_count() == 0);
+}
