@@ -20,6 +20,9 @@ constexpr std::int64_t note_every_ms = 600'000; // so long a reading of trades m
 constexpr std::size_t hurried_max = 4;
 constexpr std::size_t trades_max = 10'000; // of others, between two comparisons
 constexpr std::size_t to_learn_max = 1000;
+constexpr std::size_t fills_searched_max = 1000; // for the latest of an instrument
+constexpr std::chrono::milliseconds baseline_retry_after{500};
+constexpr std::chrono::seconds baseline_turn_max{6}; // longer than a query may take
 
 void add(position_sizes& to, const position_sizes& more) {
   for (const auto& [instrument, size] : more) {
@@ -178,10 +181,11 @@ void account_positions::rest(base::time_point now) {
   due_ = hurried_ > 0 || CAFNODE_MAYBE("positions.compared_again") ? now : now + every;
 }
 
-std::optional<question> account_positions::next(comparer who, base::time_point now) {
+std::optional<question> account_positions::next(comparer who, base::time_point now, bool orders_wait) {
   const std::lock_guard guard{mutex_};
   bool skips_pause = false;
-  if (who_ != who && stage_ != stage::rests && now - touched_ < turn_max + pause_ - pause)
+  const auto turn = orders_wait ? base::duration{baseline_turn_max} : turn_max + pause_ - pause;
+  if (who_ != who && stage_ != stage::rests && now - touched_ < turn)
     return std::nullopt;
   if (who_ != who || is_asked_) // who was asked for it will not say it any more
     stage_ = stage::rests;
@@ -189,13 +193,15 @@ std::optional<question> account_positions::next(comparer who, base::time_point n
   who_ = who;
   if (stage_ == stage::rests) {
     // With a long pause ahead, the first fill in an instrument does not wait for its turn too.
-    if (now < due_ && !(pause_ > pause && has_new_instrument(before_.sizes, own().sizes)))
+    const auto due = orders_wait ? std::min(due_, touched_ + baseline_retry_after) : due_;
+    if (now < due && !(pause_ > pause && has_new_instrument(before_.sizes, own().sizes)))
       return std::nullopt;
     before_ = own();
     stage_ = stage::has_begun;
     touched_ = now;
-    // What an account holds from before is best learned before our first order, which a long pause would let pass.
-    skips_pause = pause_ > pause && check_.listed_ms() == 0 && before_.sizes.empty() && before_.traded.empty();
+    // The pause lets lists catch up with our fills, and before our first order there are none.
+    skips_pause =
+        (orders_wait || pause_ > pause) && check_.listed_ms() == 0 && before_.sizes.empty() && before_.traded.empty();
     if (!skips_pause)
       return std::nullopt;
   }
@@ -212,6 +218,14 @@ std::optional<question> account_positions::next(comparer who, base::time_point n
   is_asked_ = true;
   touched_ = now;
   return asked;
+}
+
+bool account_positions::lacks_baseline() const {
+  const std::lock_guard guard{mutex_};
+  if (check_.listed_ms() != 0 || CAFNODE_MUTANT(order_before_baseline))
+    return false;
+  const auto ours = own();
+  return ours.sizes.empty() && ours.traded.empty();
 }
 
 bool account_positions::is_at_it(comparer who) const {
@@ -270,6 +284,14 @@ std::optional<unknown_trade> account_positions::unknown(const venues::fill_repor
   return unknown_trade{trade.trade_id, change_by(trade), trade.at_ms, whose == owner::will_be_ledger};
 }
 
+unknown_trade account_positions::latest_fill(std::string_view instrument) const {
+  unknown_trade latest;
+  for (const auto& each : records_->latest_fills(fills_searched_max))
+    if (each.instrument == instrument && each.what.at_ms >= latest.at_ms && members_.contains(each.ledger))
+      latest = {each.what.trade_id, {}, each.what.at_ms, true, true};
+  return latest;
+}
+
 std::optional<position_finding> account_positions::traded(comparer who, const venues::fills_listed& page,
                                                           base::time_point now) {
   const std::lock_guard guard{mutex_};
@@ -288,7 +310,7 @@ std::optional<position_finding> account_positions::traded(comparer who, const ve
   }
   position_finding found;
   if (is_readable && !page.has_more)
-    found = check_.explain(doubted_.back(), std::move(trades_), own());
+    found = check_.explain(doubted_.back(), std::move(trades_), own(), latest_fill(doubted_.back()));
   write_down(false);
   doubted_.pop_back();
   begin_trades();
@@ -310,6 +332,11 @@ void account_positions::each_ledger(const std::function<void(const ledger&)>& lo
   const std::lock_guard guard{mutex_};
   for (const auto* each : ledgers_)
     each->read(std::cref(look));
+}
+
+std::vector<const kept_ledger*> account_positions::ledgers() const {
+  const std::lock_guard guard{mutex_};
+  return ledgers_;
 }
 
 std::set<std::string> account_positions::expired() const {

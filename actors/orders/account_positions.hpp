@@ -58,7 +58,11 @@ public:
   void hurry(base::time_point now);
 
   /// What this connection has to ask now, whose last question is over; none: nothing.
-  std::optional<question> next(comparer who, base::time_point now);
+  /// `orders_wait` for the baseline: it is read without a pause, and soon again if that fails.
+  std::optional<question> next(comparer who, base::time_point now, bool orders_wait = false);
+
+  /// Whether the positions were never read, and can still be read before anything of ours is in them.
+  [[nodiscard]] bool lacks_baseline() const;
 
   /// Whether this connection has begun to compare: it asks again after `pause`.
   [[nodiscard]] bool is_at_it(comparer who) const;
@@ -82,6 +86,9 @@ public:
   /// Shows each ledger of the account while nothing changes in it. The caller holds none of them.
   void each_ledger(const std::function<void(const ledger&)>& look) const;
 
+  /// Those of the account's connections.
+  [[nodiscard]] std::vector<const kept_ledger*> ledgers() const;
+
   /// Instruments that have ended and that some ledger still held at the last comparison.
   [[nodiscard]] std::set<std::string> expired() const;
 
@@ -93,6 +100,7 @@ private:
 
   [[nodiscard]] own_positions own() const;
   [[nodiscard]] std::optional<unknown_trade> unknown(const venues::fill_report& trade);
+  [[nodiscard]] unknown_trade latest_fill(std::string_view instrument) const;
   void rest(base::time_point now);
   void begin_trades();
   void write_down(bool is_due);

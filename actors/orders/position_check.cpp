@@ -1,5 +1,7 @@
 #include "actors/orders/position_check.hpp"
 
+#include "runtime/base/points.hpp"
+
 #include <algorithm>
 #include <optional>
 #include <utility>
@@ -11,6 +13,8 @@ namespace {
 using base::numeric;
 
 constexpr std::size_t trades_named = 20;
+constexpr std::size_t told_max = 1000;
+constexpr std::uint32_t changes_awaited_max = 3; // comparisons in a row: others may never stop trading
 
 numeric size_in(const position_sizes& all, std::string_view instrument) {
   const auto found = all.find(instrument);
@@ -80,6 +84,42 @@ numeric late_fills(const std::vector<unknown_trade>& trades, const position_chec
   return has_fill_until(trades, of.agreed_ms) ? of.ours - of.ours_agreed - since : numeric{};
 }
 
+/// Whether a list of the trades from `from_ms` on ends before one that is known. The positions were read before it, so
+/// they are read once more after it has caught up.
+bool must_catch_up(position_check::line& of, const std::vector<unknown_trade>& trades, std::int64_t from_ms,
+                   const unknown_trade& latest_fill) {
+  const auto lacks = [&](std::int64_t at_ms, std::string_view id) {
+    return at_ms > from_ms &&
+           std::ranges::none_of(trades, [&](const auto& each) { return each.at_ms >= at_ms || each.trade_id == id; });
+  };
+  const bool is_behind = (lacks(latest_fill.at_ms, latest_fill.trade_id) || lacks(of.told_ms, {})) &&
+                         !CAFNODE_MUTANT(stale_positions_trusted);
+  if (!std::exchange(of.was_behind, is_behind) && !is_behind)
+    return false;
+  of.looks_back_at = of.looks_back_at != 0 ? of.differed + 1 : 0;
+  return true;
+}
+
+/// The trades of others that make up a change, wherever they stand among those that have explained none yet.
+std::vector<unknown_trade> find_untold(std::vector<unknown_trade> trades, numeric change,
+                                       const position_check::line& of, std::int64_t from_ms) {
+  std::erase_if(trades, [&](const unknown_trade& each) {
+    return each.is_ours || each.at_ms < from_ms || std::ranges::find(of.told, each.trade_id) != of.told.end();
+  });
+  const auto made = trades.empty() ? std::nullopt : find_run(trades, change, trades.back().at_ms, 0, 0);
+  if (!made)
+    return {};
+  return {trades.begin() + static_cast<std::ptrdiff_t>(made->begin),
+          trades.begin() + static_cast<std::ptrdiff_t>(made->end)};
+}
+
+void note_told(position_check::line& of, const unknown_trade& trade) {
+  if (of.told.size() >= told_max)
+    of.told.erase(of.told.begin(), of.told.begin() + told_max / 2);
+  of.told.push_back(trade.trade_id);
+  of.told_ms = std::max(of.told_ms, trade.at_ms);
+}
+
 } // namespace
 
 void position_check::settle(line& of, std::int64_t at_ms) {
@@ -88,6 +128,7 @@ void position_check::settle(line& of, std::int64_t at_ms) {
   of.differed = 0;
   of.has_own_fill = false;
   of.looks_back_at = 0;
+  of.was_behind = false;
   of.ours_agreed = of.ours;
 }
 
@@ -107,6 +148,7 @@ void position_check::compare(const own_positions& before, const listed_positions
     // instrument list was not read yet, has never agreed.
     const auto agreed_ms = left_out.contains(name) ? 0 : listed_ms_;
     auto& each = lines_.try_emplace(name, line{{}, {}, {}, agreed_ms, agreed_ms, 0}).first->second;
+    const auto beside_before = each.exchange - each.ours;
     each.exchange = size_in(listed.sizes, name);
     each.has_own_fill = each.has_own_fill || each.ours != size_in(after.sizes, name);
     each.ours = size_in(after.sizes, name);
@@ -130,6 +172,8 @@ void position_check::compare(const own_positions& before, const listed_positions
       each.differed = 1;
     } else if (++each.differed > 1) {
       each.since_ms = 0;
+      // The trade behind a change since the last comparison may not be listed yet.
+      each.was_behind = each.was_behind || (beside != beside_before && each.differed <= changes_awaited_max);
       doubted_.push_back(name);
     }
   }
@@ -146,11 +190,11 @@ std::int64_t position_check::trades_from_ms(std::string_view instrument) const {
     return listed_ms_;
   const auto& of = found->second;
   const bool looks_back = of.looks_back_at != 0 && of.looks_back_at == of.differed;
-  return std::max<std::int64_t>(0, of.agreed_ms - slack_ms_ - (looks_back ? look_back_ms : 0));
+  return std::max<std::int64_t>(0, of.agreed_ms - slack_ms_ - (looks_back ? look_back_ms : late_trades_ms));
 }
 
 position_finding position_check::explain(const std::string& instrument, std::vector<unknown_trade> trades,
-                                         const own_positions& now) {
+                                         const own_positions& now, const unknown_trade& latest_fill) {
   position_finding found;
   found.instrument = instrument;
   const auto at = lines_.find(instrument);
@@ -159,7 +203,16 @@ position_finding position_check::explain(const std::string& instrument, std::vec
     return found;
   auto& of = at->second;
   std::ranges::stable_sort(trades, {}, &unknown_trade::at_ms);
+  if (must_catch_up(of, trades, trades_from_ms(instrument), latest_fill))
+    return found;
+  return explain_by(of, std::move(trades), std::move(found));
+}
+
+position_finding position_check::explain_by(line& of, std::vector<unknown_trade> trades, position_finding found) {
   const auto change = of.exchange - of.ours - of.beside;
+  auto untold = find_untold(trades, change, of, of.agreed_ms - slack_ms_ - late_trades_ms);
+  if (of.looks_back_at == 0)
+    take_earlier(trades, of.agreed_ms - slack_ms_);
   // An agreement that lacked a fill of ours was chance: it lacked earlier trades too, which offset the fill.
   const auto late = of.looks_back_at != 0 ? late_fills(trades, of) : numeric{};
   const bool may_be_in_baseline = !late.is_zero() && has_fill_until(trades, of.baseline_ms);
@@ -174,7 +227,7 @@ position_finding position_check::explain(const std::string& instrument, std::vec
   }
   const auto own_earlier =
       of.looks_back_at != 0 && !needs_earlier ? take_earlier(trades, of.agreed_ms - slack_ms_) : numeric{};
-  const auto made = find_run(trades, change, of.agreed_ms, listed_ms_, slack_ms_);
+  auto made = find_run(trades, change, of.agreed_ms, listed_ms_, slack_ms_);
   const bool may_have_earlier = of.looks_back_at == 0 && of.has_own_fill && !of.is_guessed;
   const bool has_earlier =
       !own_earlier.is_zero() && find_run(trades, change - own_earlier, of.agreed_ms, listed_ms_, slack_ms_);
@@ -182,33 +235,49 @@ position_finding position_check::explain(const std::string& instrument, std::vec
     of.looks_back_at = of.differed + 1;
     return found;
   }
+  if (!made && !untold.empty() && !of.is_guessed) {
+    trades = std::move(untold);
+    made = run{0, trades.size()};
+  }
   const auto later = std::find_if(trades.begin(), trades.end(),
                                   [&of](const unknown_trade& each) { return each.at_ms > of.agreed_ms; });
   const auto part = made.value_or(run{static_cast<std::size_t>(later - trades.begin()), trades.size()});
+  const std::span<const unknown_trade> all{trades};
+  if (!decide(of, all.subspan(part.begin, part.end - part.begin), made.has_value(), found))
+    of.looks_back_at = needs_earlier ? of.differed + 1 : of.looks_back_at;
+  return found;
+}
+
+/// `is_made`: the trades make up the change. False: a ledger has yet to learn one of them.
+bool position_check::decide(line& of, std::span<const unknown_trade> trades, bool is_made, position_finding& found) {
   numeric sum;
   numeric ours;
   bool has_ours = false;
-  for (auto i = part.begin; i < part.end; ++i) {
+  for (const auto& each : trades) {
     if (found.trades.size() < trades_named)
-      found.trades.push_back(trades[i].trade_id);
-    sum = sum + trades[i].change;
-    ours = ours + (trades[i].is_ours ? trades[i].change : numeric{});
-    has_ours = has_ours || trades[i].is_ours;
+      found.trades.push_back(each.trade_id);
+    sum = sum + each.change;
+    ours = ours + (each.is_ours ? each.change : numeric{});
+    has_ours = has_ours || each.is_ours;
   }
   found.exchange = of.exchange;
   found.expected = of.ours + of.beside + sum;
-  if (made && has_ours) {
-    of.looks_back_at = needs_earlier ? of.differed + 1 : of.looks_back_at;
-    return found;
-  }
-  if (made)
+  if (is_made && has_ours)
+    return false;
+  for (const auto& each : trades)
+    if (!each.is_ours)
+      note_told(of, each);
+  if (is_made)
     found.what = position_finding::verdict::others;
   else if (!std::exchange(of.is_guessed, false)) // else fills from before the guess were told late: it is made anew
     found.what = position_finding::verdict::differs;
+  found.change = of.exchange - of.ours - ours - of.beside;
+  found.since_ms = of.agreed_ms;
+  found.at_ms = listed_ms_;
   of.beside = of.exchange - of.ours - ours; // told once: from now on it is what the account holds
   changed_ = true;
   settle(of, listed_ms_);
-  return found;
+  return true;
 }
 
 bool position_check::is_unsure() const noexcept {

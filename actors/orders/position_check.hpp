@@ -7,6 +7,7 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -54,6 +55,9 @@ struct position_finding {
   base::numeric exchange;
   base::numeric expected;          // by what was there before, and all trades that are known
   std::vector<std::string> trades; // since the last agreement, that are in no ledger of ours; the first of them
+  base::numeric change{};          // of the account's position, beside what our own trades explain
+  std::int64_t since_ms = 0;       // it came about after this, and by `at_ms`
+  std::int64_t at_ms = 0;
 };
 
 /// Compares the changes of an account's positions with what our fills explain. What the account held before, or others
@@ -69,6 +73,10 @@ public:
   /// that a liquidation or a trade of others has offset. Before an alarm that follows a fill of ours, the trades are
   /// therefore read again from so much earlier.
   static constexpr std::int64_t look_back_ms = 3'600'000;
+
+  /// A stale list of positions can agree although others have traded since, and a clock that steps back dates a trade
+  /// too early. So trades are read from so long before the last agreement, and may explain what nothing else does.
+  static constexpr std::int64_t late_trades_ms = 120'000;
 
   /// For an exchange whose queries lag by more.
   void use_slack(std::int64_t ms) noexcept { slack_ms_ = ms; }
@@ -86,6 +94,10 @@ public:
     bool has_own_fill = false;
     std::uint32_t looks_back_at = 0; // the count of `differed` at which trades are read from `look_back_ms` earlier
     base::numeric ours_agreed{};     // `ours` at that agreement
+    // Not stored either:
+    std::vector<std::string> told{}; // the latest trades of others that have explained a change
+    std::int64_t told_ms = 0;        // the time of the newest of them
+    bool was_behind = false;         // the last list of trades lacked one that is known
   };
 
   /// `before` was read some seconds before the exchange was asked, `after` when it had answered. What moved between is
@@ -99,7 +111,9 @@ public:
   [[nodiscard]] std::int64_t trades_from_ms(std::string_view instrument) const;
 
   /// What a doubted instrument differs by is over with this, unless the verdict is `open`.
-  position_finding explain(const std::string& instrument, std::vector<unknown_trade> trades, const own_positions& now);
+  /// It stays open while `trades` lack `latest_fill`, our newest there: the exchange's lists are behind.
+  position_finding explain(const std::string& instrument, std::vector<unknown_trade> trades, const own_positions& now,
+                           const unknown_trade& latest_fill = {});
 
   /// Whether some have to be compared again soon.
   [[nodiscard]] bool is_unsure() const noexcept;
@@ -119,6 +133,8 @@ public:
 
 private:
   void settle(line& of, std::int64_t at_ms);
+  position_finding explain_by(line& of, std::vector<unknown_trade> trades, position_finding found);
+  bool decide(line& of, std::span<const unknown_trade> trades, bool is_made, position_finding& found);
 
   std::map<std::string, line, std::less<>> lines_; // bounded by what an exchange lists
   std::set<std::string> left_out_;                 // of the latest comparison, although we had fills there

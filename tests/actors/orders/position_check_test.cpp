@@ -154,7 +154,7 @@ SCENARIO("a fill of ours that its ledger does not have yet is no alarm, and not 
 SCENARIO("a trade between two of our orders is no alarm while one ledger has it and the other has not") {
   auto one = agreed();
   const auto traded_ms = one.at_ms + 1000;
-  for (int i = 0; i < 3; ++i)
+  for (int i = 0; i < 15; ++i)
     one.compare(100, 0); // neither knows of it
   for (int i = 0; i < 2; ++i)
     one.compare(100, 10);
@@ -184,7 +184,7 @@ SCENARIO("a trade between two of our orders is no alarm while one ledger has it 
 SCENARIO("a fill that is learned late is no alarm if a liquidation had offset it") {
   auto one = agreed();
   const auto traded_ms = one.at_ms + 1000;
-  for (int i = 0; i < 3; ++i)
+  for (int i = 0; i < 15; ++i)
     one.compare(100, 0);
   const auto agreed_ms = one.at_ms;
   for (int i = 0; i < 2; ++i)
@@ -221,6 +221,8 @@ SCENARIO("a fill that a lagging node took for what the account held is counted o
     CHECK(one.check.lines().at(perpetual).beside == whole(90));
   }
   WHEN("the position has changed without a trade too") {
+    one.compare(103, 10);
+    REQUIRE(one.explain({fill}).what == verdict::open); // its trade may not be listed yet
     one.compare(103, 10);
     CHECK(one.explain({fill}).what == verdict::differs);
   }
@@ -260,6 +262,40 @@ SCENARIO("nothing is concluded while fills are on their way") {
     THEN("it is compared again before anything is said") {
       CHECK(one.explain({}).what == verdict::open);
     }
+  }
+}
+
+SCENARIO("a difference is no alarm while the exchange's trades lack our latest fill") {
+  auto one = agreed();
+  const unknown_trade fill{"t1", whole(10), one.at_ms + 1000, true, true};
+  const auto verdict_with = [&](std::vector<unknown_trade> trades) {
+    one.compare(100, 10);
+    return one.check.explain(perpetual, std::move(trades), one.now, fill).what;
+  };
+  one.compare(100, 10);
+  for (int i = 0; i < 20; ++i)
+    REQUIRE(verdict_with({}) == verdict::open);
+  CHECK(verdict_with({fill}) == verdict::open); // the positions were read before
+  CHECK(verdict_with({fill}) == verdict::open); // it looks back
+  CHECK(verdict_with({fill}) == verdict::differs);
+}
+
+SCENARIO("a trade of others that a stale agreement lacked explains a change, once") {
+  auto one = agreed();
+  const unknown_trade trade{"t1", whole(5), one.at_ms - 20'000, false};
+  for (int i = 0; i < 2; ++i)
+    one.compare(105, 0);
+  REQUIRE(one.check.trades_from_ms(perpetual) < trade.at_ms);
+  CHECK(one.explain({trade}).what == verdict::others);
+  WHEN("the position changes by as much again") {
+    for (int i = 0; i < 2; ++i)
+      one.compare(110, 0);
+    CHECK(one.explain({trade}).what == verdict::differs);
+  }
+  WHEN("the lists fall back to before it") {
+    for (int i = 0; i < 2; ++i)
+      one.compare(100, 0);
+    CHECK(one.explain({}).what == verdict::open);
   }
 }
 
