@@ -64,7 +64,7 @@ void add_keys(CLI::App& app, line& said) {
           "A pool that it may trade in, or a single node's connection; all unless given; the first is its default")
       ->delimiter(',')
       ->allow_extra_args(false);
-  create->add_flag("--read-only", wanted->is_read_only, "It may not trade, and sees the orders of all keys");
+  create->add_flag("--read-only", wanted->is_read_only, "It may not trade, and sees all orders of its pools");
   create
       ->add_option("--lease", wanted->lease,
                    "The longest silence before its orders are cancelled: 30s unless given, or `off`")

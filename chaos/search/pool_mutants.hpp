@@ -49,10 +49,36 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"old_purpose_lost", "actors/old_formats/orders.cpp", "takes a hedge order of format 6 for a user's"},
     pool_mutant{"position_unchecked", "actors/risk/order_check.cpp", "does not check the position in the log",
                 "risk_position"},
+    pool_mutant{"liquidation_unreported", "actors/session/position_news.cpp", "keeps a liquidation from the rules",
+                "liquidation_untold"}
+        .on("bybit")
+        .from_seed(strategy_seeds_from),
+    pool_mutant{"liquidation_in_baseline", "actors/session/gate/position_monitor.cpp",
+                "takes a liquidation that no node has heard of for an earlier holding", "liquidation_untold"}
+        .on("bybit")
+        .from_seed(strategy_seeds_from + 110),
+    pool_mutant{"liquidation_ignored", "actors/risk/order_check.cpp", "lets a limit rest on an uncertain position",
+                "liquidation_passed"}
+        .on("bybit")
+        .from_seed(strategy_seeds_from),
+    pool_mutant{"position_set_during_fill", "actors/risk/rule_book.cpp",
+                "sets a position while a fill is on its way, which then counts twice", "position_set_wrong"}
+        .on("bybit")
+        .from_seed(strategy_seeds_from),
+    pool_mutant{"position_set_unchecked", "actors/risk/order_check.cpp",
+                "checks a limit against the fills alone, after the position was set", "risk_position"}
+        .on("bybit")
+        .from_seed(strategy_seeds_from + 130),
     pool_mutant{"rate_unchecked", "actors/risk/order_check.cpp", "does not count a scope's orders and edits",
                 "risk_rate"},
     pool_mutant{"reducing_limited", "actors/risk/order_check.cpp", "holds reduce-only orders to every limit",
                 "reducing_refused"},
+    pool_mutant{"contract_size_guessed", "actors/risk/order_check.cpp", "values an order without the instrument list",
+                "risk_value_unfounded"}
+        .from_seed(strategy_seeds_from),
+    pool_mutant{"cover_remainder_lost", "actors/pool/state/pool_state_orders.cpp",
+                "drops cover that is too little for an order", "cover_wrong"}
+        .on("bybit"),
     pool_mutant{"edit_unchecked", "actors/risk/order_check.cpp", "holds edits to no limit", "risk_amount"},
     pool_mutant{"restore_unchecked", "actors/risk/order_check.cpp", "holds restores to no limit", "risk_collar"},
     pool_mutant{"split_unchecked", "actors/pool/order_router_choice.cpp",
@@ -91,6 +117,19 @@ inline constexpr std::array pool_mutants{
                 "passes a client's order on without its session's lease", "lease_early"},
     pool_mutant{"lease_end_told_early", "gateway/native/order_methods.cpp",
                 "tells a client that its lease has ended while a renewal can still save it", "lease_passed"},
+    pool_mutant{"pool_halt_untold", "gateway/native/status_reader.cpp",
+                "does not tell a strategy that its pool is halted", "halt_untold"},
+    pool_mutant{"resume_untold", "gateway/native/status_reader.cpp", "does not tell a strategy that a halt is lifted",
+                "resume_untold"},
+    pool_mutant{"outage_untold", "gateway/native/status_reader.cpp",
+                "tells a strategy of its connections only when it subscribes", "outage_untold"},
+    pool_mutant{"copy_of_all_pools", "actors/orders/order_stream.cpp",
+                "shows a read-only key the orders of other pools", "copy_leak"},
+    pool_mutant{"copy_of_keys_only", "actors/orders/order_stream.cpp",
+                "hides the orders of operators and hedges from a read-only key", "copy_incomplete"},
+    pool_mutant{"copy_numbers_unsaved", "actors/orders/order_stream.cpp",
+                "leaves the numbers of each pool's events out of a checkpoint"}
+        .from_seed(strategy_seeds_from),
     pool_mutant{"config_unstaged", "control/rollout/rules.cpp", "lets all nodes take a new version at once",
                 "config_spread"},
     pool_mutant{"config_failure_ignored", "control/rollout/rules.cpp", "goes on with a rollout that failed on a node",
@@ -143,6 +182,14 @@ inline constexpr std::array hedge_mutants{
                    "hedge_not_once"},
     driver::mutant{"hedge_doubt_owed_again", "actors/pool/state/hedge_book.cpp",
                    "places a hedge again while its first order is in doubt", "hedge_not_once"},
+    driver::mutant{"hedge_unlimited", "actors/risk/order_check.cpp", "holds hedge orders to no limit",
+                   "hedge_over_limit"},
+    driver::mutant{"hedge_unvalued", "actors/pool/plan/hedge_plan.cpp",
+                   "does not compare a hedge's value with its fill's", "hedge_overvalued"},
+    driver::mutant{"hedge_source_guessed", "actors/pool/plan/hedge_plan.cpp",
+                   "hedges without the contract size of the fill", "hedge_overvalued"},
+    driver::mutant{"hedge_uncut", "actors/pool/plan/hedge_plan.cpp", "sends more than the exchange's largest order",
+                   "hedge_left"},
     driver::mutant{"hedge_hedged_again", "actors/pool/state/pool_state_orders.cpp", "hedges the fill of a hedge",
                    "hedge_hedged_again"},
 };
