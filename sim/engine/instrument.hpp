@@ -50,8 +50,9 @@ struct instrument {
   numeric contract;
   numeric multiplier = whole(1); // of a future whose amounts are contracts: the USD or base coin in one
   numeric min_amount;
-  numeric amount_step; // amounts are multiples of it
-  numeric max_amount;  // of one order
+  numeric amount_step;       // amounts are multiples of it
+  numeric max_amount;        // of one order
+  numeric max_market_amount; // zero: the venue has no limit of its own for market orders
   numeric maker_fee;
   numeric taker_fee;
   int leverage = 1;
@@ -70,6 +71,12 @@ struct instrument {
   [[nodiscard]] bool is_spread() const { return kind == instrument_kind::future_combo; }
 
   [[nodiscard]] numeric contracts_of(numeric amount) const { return divide(amount, contract); }
+
+  /// To so many lots. With 0, and on spot, a market order may be as large as any other.
+  void limit_market_orders(std::int64_t lots) {
+    const bool is_limited = lots != 0 && kind != instrument_kind::spot;
+    max_market_amount = is_limited ? numeric::from_units(amount_step.units() * lots) : max_amount;
+  }
 };
 
 [[nodiscard]] std::string_view name_of(instrument_kind kind);

@@ -55,6 +55,8 @@ check_result order_entry::check_shape(const order_request& asked) const {
   if (asked.amount > what.max_amount)
     return refusal{refusal_kind::amount_too_high, what.max_amount};
   const bool market = asked.type == order_type::market || asked.type == order_type::market_limit;
+  if (market && !what.max_market_amount.is_zero() && asked.amount > what.max_market_amount)
+    return refusal{refusal_kind::amount_too_high, what.max_market_amount};
   if (asked.post_only &&
       (market || asked.tif == time_in_force::fill_or_kill || asked.tif == time_in_force::immediate_or_cancel))
     return refusal{refusal_kind::post_only_not_allowed};

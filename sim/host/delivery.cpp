@@ -86,6 +86,14 @@ void deliver_event(host_services& host, client& to, std::string_view account, co
 }
 
 void deliver_reply(host_services& host, const request_tag& request, const std::function<void(client&)>& send) {
+  if (const auto late =
+          request.lists_instruments ? strike_query(host, fault_type::late_instruments, request) : std::nullopt) {
+    note_fault(host, "instruments_held", request, {{"ms", span_of(*late, 5000).count()}});
+    return host.after(span_of(*late, 5000), [&host, id = request.connection, send] {
+      if (client* to = host.find(id))
+        send(*to);
+    });
+  }
   if (strike_request(host, fault_type::drop_acks, request)) {
     const client* from = host.find(request.connection);
     if (from == nullptr)

@@ -16,6 +16,7 @@ struct request_tag {
   std::string method;    // as a fault's `method` names it
   bool is_order = false; // places, edits or cancels
   bool over_http = false;
+  bool lists_instruments = false;
 };
 
 /// Uses one strike of the first fault of `type` that hits the request, if its `method` is this one or "any". A fault
@@ -28,7 +29,8 @@ void deliver(host_services& host, client& to, frame_text frame, bool flush_now =
 /// Sends an account's own event. Faults: lose_events, duplicate_events, delay_events, reorder_events, and the above.
 void deliver_event(host_services& host, client& to, std::string_view account, const frame_text& frame);
 
-/// Has `send` answer the request, if its line is still there. Faults: drop_acks, duplicate_replies; setting shuffle_ms.
+/// Has `send` answer the request, if its line is still there. Faults: late_instruments, drop_acks,
+/// duplicate_replies; setting shuffle_ms.
 void deliver_reply(host_services& host, const request_tag& request, const std::function<void(client&)>& send);
 
 /// Draws whether the events of an order request leave before its reply: setting events_before_reply_percent.

@@ -53,6 +53,11 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(fault_type::coun
     "http_error",
     "bad_pages",
     "hedge_mode",
+    "late_instruments",
+    "mute_channel",
+    "lag_channel",
+    "cross_book",
+    "bad_mark",
 };
 
 constexpr std::size_t run_bytes_max = 200;
@@ -113,7 +118,21 @@ std::string check_refusal(const boost::json::object& params) {
                                                        : "'retry_after_s' must be a whole number from 0 to 1000000000";
 }
 
+/// The same for the faults of public channels.
+std::string check_channel(const fault_spec& spec) {
+  const auto is_among = [&spec](std::string_view param, std::initializer_list<std::string_view> words) {
+    return !spec.params.contains(param) || std::ranges::count(words, spec.text(param, "")) != 0;
+  };
+  if (!is_among("channel", {"all", "book", "ticker", "mark", "trades"}))
+    return "'channel' must be all, book, ticker, mark or trades";
+  if (!is_among("until", {"subscribe"}))
+    return "'until' can only be subscribe";
+  return is_among("how", {"frozen", "future", "zero"}) ? "" : "'how' must be frozen, future or zero";
+}
+
 std::string check_params(const fault_spec& spec) {
+  if (spec.type >= fault_type::mute_channel && spec.type <= fault_type::bad_mark)
+    return check_channel(spec);
   const std::int64_t status = spec.params.contains("status") ? spec.number("status", 0) : 503;
   if ((spec.type == fault_type::http_error || spec.type == fault_type::ban) && (status < 200 || status > 599))
     return "'status' must be a whole number from 200 to 599";
@@ -243,14 +262,19 @@ std::optional<fault_spec> fault_table::strike(fault_type type, std::uint64_t con
   const fault_spec* found = look(type, connection, account, address);
   if (found == nullptr)
     return std::nullopt;
-  for (auto& fault : active_) {
-    if (&fault.spec != found)
-      continue;
-    ++fault.struck;
-    if (fault.left > 0)
-      --fault.left;
-  }
+  for (const auto& fault : active_)
+    if (&fault.spec == found)
+      use(fault.id, false);
   return *found;
+}
+
+void fault_table::use(std::uint64_t id, bool is_last) {
+  auto& fault = *std::ranges::find(active_, id, &active_fault::id);
+  ++fault.struck;
+  if (is_last)
+    fault.spec.count = fault.left = 1;
+  if (fault.left > 0)
+    --fault.left;
 }
 
 std::vector<active_fault> fault_table::take_ended(base::time_point now) {

@@ -60,6 +60,11 @@ enum class fault_type : std::uint8_t {
   http_error,
   bad_pages,
   hedge_mode,
+  late_instruments,
+  mute_channel,
+  lag_channel,
+  cross_book,
+  bad_mark,
   count_of_types
 };
 
@@ -126,6 +131,9 @@ public:
   /// The same, and one strike of it is used. A copy, since the last strike ends it.
   std::optional<fault_spec> strike(fault_type type, std::uint64_t connection, std::string_view account,
                                    std::string_view address = {});
+
+  /// Uses one strike of this fault; all that it has, if `is_last`.
+  void use(std::uint64_t id, bool is_last);
 
   /// Takes out those whose time is over, whose strikes are used up or whose run is not heard of any more.
   std::vector<active_fault> take_ended(base::time_point now);

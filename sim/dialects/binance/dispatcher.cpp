@@ -21,8 +21,12 @@ bool is_about_session(const request_tag& tag) {
 
 void dispatcher::serve(client& from, api_call call) {
   const bool over_http = !from.ws;
-  request_tag tag{from.line->id(), std::string{from.account()}, std::string{call.route.name(over_http)},
-                  call.route.read == nullptr, over_http};
+  request_tag tag{from.line->id(),
+                  std::string{from.account()},
+                  std::string{call.route.name(over_http)},
+                  call.route.read == nullptr,
+                  over_http,
+                  call.route.path == "/fapi/v1/exchangeInfo"};
   const api_reply admitted = admit(from, call, tag);
   if (admitted.outcome.failed())
     return call.answer(from, admitted);

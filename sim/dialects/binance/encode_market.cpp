@@ -23,10 +23,12 @@ std::size_t places_of(numeric step) {
 } // of 0.1, 0.01, ...
 
 std::string encode_symbol(const symbol_row& on, const settings& options, std::int64_t band_permille) {
-  const auto lots = [&on](std::string_view filter) {
+  const auto lots = [&on](std::string_view filter, numeric most) {
     return fmt::format(R"({{"stepSize":"{0}","filterType":"{1}","maxQty":"{2}","minQty":"{0}"}})", on.step.to_string(),
-                       filter, on.qty_max.to_string());
+                       filter, most.to_string());
   };
+  const auto market_qty_max =
+      options.market_lots_max == 0 ? on.qty_max : numeric::from_units(on.step.units() * options.market_lots_max);
   return fmt::format(
       R"({{"symbol":"{0}","pair":"{0}","contractType":"PERPETUAL","deliveryDate":4133404800000,)"
       R"("onboardDate":1569398400000,"status":"TRADING","maintMarginPercent":"2.5000",)"
@@ -38,9 +40,9 @@ std::string encode_symbol(const symbol_row& on, const settings& options, std::in
       R"({{"notional":"{8}","filterType":"MIN_NOTIONAL"}},{{"multiplierDown":"{9}","multiplierUp":"{10}",)"
       R"("multiplierDecimal":"4","filterType":"PERCENT_PRICE"}}],"orderTypes":["LIMIT","MARKET"],)"
       R"("timeInForce":["GTC","IOC","FOK","GTX"]}})",
-      on.symbol, on.base, on.quote, places_of(on.step), padded(on.tick, numeric::scaled(1, 2)), lots("LOT_SIZE"),
-      lots("MARKET_LOT_SIZE"), options.open_orders_max, options.notional_min,
-      scale(whole(1), 1'000 - band_permille, 1'000).to_string(),
+      on.symbol, on.base, on.quote, places_of(on.step), padded(on.tick, numeric::scaled(1, 2)),
+      lots("LOT_SIZE", on.qty_max), lots("MARKET_LOT_SIZE", market_qty_max), options.open_orders_max,
+      options.notional_min, scale(whole(1), 1'000 - band_permille, 1'000).to_string(),
       scale(whole(1), 1'000 + band_permille, 1'000).to_string());
 }
 

@@ -49,6 +49,8 @@ venue_rules rules_for(const std::vector<symbol_row>& symbols, const settings& op
   venue_rules rules;
   for (const symbol_row& each : symbols)
     rules.instruments.push_back(instrument_of(each));
+  for (instrument& each : rules.instruments)
+    each.limit_market_orders(options.market_lots_max);
   rules.ids = options.shared_order_ids ? id_scope::instrument : id_scope::exchange;
   rules.order_id = [](const instrument&, std::uint64_t number) { return std::to_string(800'000'000'000 + number); };
   rules.trade_id = [](const instrument&, std::uint64_t number) { return std::to_string(6'000'000'000 + number); };
@@ -60,6 +62,8 @@ venue_rules rules_for(const std::vector<symbol_row>& symbols, const settings& op
 exchange_options market_for(exchange_options market, const settings& options) {
   market.self_trades = options.allows_self_trades ? self_trade_mode::allow : self_trade_mode::cancel_maker;
   market.crossing_edit_fails = false; // the gateway decides on the answer
+  if (options.maker_levels != 0)
+    market.levels = static_cast<int>(options.maker_levels);
   return market;
 }
 

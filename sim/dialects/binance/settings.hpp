@@ -27,6 +27,8 @@ struct settings final : host_settings {
   std::int64_t listen_key_life_ms = 3'600'000;
   bool refuses_unknown_listen_key = false;
   std::int64_t open_orders_max = 200;
+  std::int64_t market_lots_max = 0;
+  std::int64_t maker_levels = 0;
   std::int64_t notional_min = 5;
   std::int64_t engine_delay_ms = 2;
   bool engine_checks_socket_window = true;

@@ -77,7 +77,7 @@ std::string encode_ticker(const symbol_row& on, const ticker_fields& fields, con
   return text + '}';
 }
 
-std::string encode_instrument(const symbol_row& on) {
+std::string encode_instrument(const symbol_row& on, numeric market_qty_max) {
   if (on.group == category::spot)
     return encode_spot_instrument(on);
   const std::string tick = padded(on.tick, numeric::scaled(1, 2));
@@ -93,7 +93,8 @@ std::string encode_instrument(const symbol_row& on) {
       R"("preListingInfo":null,"riskParameters":{{"priceLimitRatioX":"0.015","priceLimitRatioY":"0.015"}},)"
       R"("symbolType":""}})",
       on.symbol, on.number + 1, on.group == category::linear ? "Linear" : "Inverse", on.base, on.quote, tick, tick,
-      most, on.qty_step.to_string(), on.qty_step.to_string(), most, most, on.value_min.to_string(), on.settle);
+      most, on.qty_step.to_string(), on.qty_step.to_string(), most, padded(market_qty_max, on.qty_step),
+      on.value_min.to_string(), on.settle);
 }
 
 } // namespace cafnode::sim::bybit

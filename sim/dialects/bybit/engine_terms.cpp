@@ -88,6 +88,8 @@ venue_rules rules_for(const std::vector<symbol_row>& symbols, const settings& op
   venue_rules rules;
   for (const symbol_row& each : symbols)
     rules.instruments.push_back(instrument_of(each));
+  for (instrument& each : rules.instruments)
+    each.limit_market_orders(options.market_lots_max);
   rules.ids = options.shared_order_ids ? id_scope::instrument : id_scope::exchange;
   rules.order_id = [seed](const instrument& on, std::uint64_t number) {
     return on.kind == instrument_kind::spot ? std::to_string(1'616'024'329'462'000'000 + number)

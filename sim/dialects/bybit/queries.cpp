@@ -98,10 +98,11 @@ std::string list_instruments(query& asked) {
     const std::uint64_t key = asked.exchange.symbols().size() - each.number;
     if (!filter.takes(each) || (!state.empty() && state != "Trading"))
       continue;
+    const auto market_qty_max = asked.exchange.listing_of(each).what.max_market_amount;
     if (!is_paged)
-      all.append(all.empty() ? "" : ",").append(encode_instrument(each));
+      all.append(all.empty() ? "" : ",").append(encode_instrument(each, market_qty_max));
     else if (rows.wants(key))
-      rows.add(key, encode_instrument(each));
+      rows.add(key, encode_instrument(each, market_qty_max));
   }
   return is_paged ? rows.finish(name_of(filter.group)) : fmt::format(R"({{"category":"spot","list":[{}]}})", all);
 }

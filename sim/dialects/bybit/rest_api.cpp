@@ -51,7 +51,8 @@ void rest_api::on_call(client& from, const http_call& call) {
   if (!route->path.starts_with("/v5/market/"))
     return serve_private(from, call, *route, std::move(*given));
   count_request(host_, from);
-  serve({from.line->id(), "", call.path, false, true}, *route, std::move(*given), "", {});
+  serve({from.line->id(), "", call.path, false, true, route->read == list_instruments}, *route, std::move(*given), "",
+        {});
 }
 
 void rest_api::serve_private(client& from, const http_call& call, const endpoint& route, params given) {

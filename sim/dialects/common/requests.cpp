@@ -58,6 +58,10 @@ std::vector<fault_type> usual_faults(std::initializer_list<fault_type> more) {
                               maintenance,
                               settlement,
                               gap,
+                              mute_channel,
+                              lag_channel,
+                              cross_book,
+                              bad_mark,
                               ignore_test,
                               execute_late,
                               clock_offset,
@@ -69,6 +73,7 @@ std::vector<fault_type> usual_faults(std::initializer_list<fault_type> more) {
                               delay_queries,
                               hedge_mode,
                               bad_pages,
+                              late_instruments,
                               forget_orders,
                               funding,
                               liquidate};

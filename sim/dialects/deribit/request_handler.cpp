@@ -31,7 +31,8 @@ bool may_trade(std::string_view scope) noexcept {
 }
 
 request_tag tag_of(const request_origin& origin) {
-  return {origin.connection, origin.account, origin.method, is_matching(origin.method), origin.over_http};
+  return {origin.connection,          origin.account,   origin.method,
+          is_matching(origin.method), origin.over_http, origin.method == "public/get_instruments"};
 }
 
 void note_request(host_services& host, const request_origin& origin, const boost::json::object& params) {

@@ -30,7 +30,7 @@ backend::backend(host_services& host, const exchange_options& market)
       options_{settings_of(host)},
       instruments_{traded_instruments()},
       audit_{host.audit, audit_words},
-      engine_{with_self_trades(market, options_), rules_for(instruments_), *this, audit_},
+      engine_{with_self_trades(market, options_), rules_for(instruments_, options_), *this, audit_},
       book_changes_(instruments_.size()) {
   for (const instrument_row& each : instruments_)
     listing_of(each).book.listen(

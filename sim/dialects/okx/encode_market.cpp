@@ -20,7 +20,7 @@ std::string encode_levels(const std::vector<book_level>& levels, const Side& res
   return text;
 }
 
-std::string encode_listed(const instrument_row& on, std::string_view tick, numeric size_max) {
+std::string encode_listed(const instrument_row& on, std::string_view tick, numeric size_max, numeric market_size_max) {
   const auto contract = [&on](std::string_view text) { return on.is_spot() ? std::string_view{} : text; };
   const auto spot = [&on](std::string_view text) { return on.is_spot() ? text : std::string_view{}; };
   return object_of({{"instType", on.type},
@@ -38,7 +38,7 @@ std::string encode_listed(const instrument_row& on, std::string_view tick, numer
                     {"lotSz", on.lot},
                     {"minSz", on.size_min},
                     {"maxLmtSz", size_max},
-                    {"maxMktSz", size_max},
+                    {"maxMktSz", market_size_max},
                     {"maxIcebergSz", "100000000.0000000000000000"},
                     {"maxTriggerSz", "100000000.0000000000000000"},
                     {"maxTwapSz", "100000000.0000000000000000"},
@@ -60,13 +60,13 @@ std::string encode_listed(const instrument_row& on, std::string_view tick, numer
 std::string encode_instrument(const instrument_row& on, const listing& at, std::int64_t code_offset) {
   instrument_row shown = on;
   shown.code += code_offset;
-  return encode_listed(shown, on.tick.to_string(), at.what.max_amount);
+  return encode_listed(shown, on.tick.to_string(), at.what.max_amount, at.what.max_market_amount);
 }
 
 std::string encode_fine_swap() {
   return encode_listed(
       {"SWAP", std::string{fine_swap}, 10999, "BABYDOGE", "USDT", whole(1'000'000'000), {}, whole(1), whole(1)},
-      "0.0000000000000000001", whole(1'000'000));
+      "0.0000000000000000001", whole(1'000'000), whole(1'000'000));
 }
 
 std::string encode_ticker(const instrument_row& on, const listing& at, std::int64_t at_ms) {

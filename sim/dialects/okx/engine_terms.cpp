@@ -66,10 +66,12 @@ std::vector<instrument_row> traded_instruments() {
   return all;
 }
 
-venue_rules rules_for(const std::vector<instrument_row>& rows) {
+venue_rules rules_for(const std::vector<instrument_row>& rows, const settings& options) {
   venue_rules rules;
   for (const instrument_row& each : rows)
     rules.instruments.push_back(instrument_of(each));
+  for (instrument& each : rules.instruments)
+    each.limit_market_orders(options.market_lots_max);
   rules.ids = id_scope::instrument;
   rules.order_id = [last = std::make_shared<std::uint64_t>(2'510'789'768'709'120'000)](
                        const instrument&, std::uint64_t) { return std::to_string(++*last); };

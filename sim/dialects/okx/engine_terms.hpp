@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sim/dialects/okx/rows.hpp"
+#include "sim/dialects/okx/settings.hpp"
 #include "sim/engine/order_entry.hpp"
 #include "sim/engine/venue_rules.hpp"
 
@@ -12,7 +13,7 @@ namespace cafnode::sim::okx {
 [[nodiscard]] std::vector<instrument_row> traded_instruments();
 
 /// Order ids rise over all instruments; trade ids count per instrument.
-[[nodiscard]] venue_rules rules_for(const std::vector<instrument_row>& rows);
+[[nodiscard]] venue_rules rules_for(const std::vector<instrument_row>& rows, const settings& options);
 
 /// A refusal of the engine in OKX's words.
 [[nodiscard]] api_status status_of(const refusal& why);

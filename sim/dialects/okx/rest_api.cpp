@@ -119,7 +119,7 @@ void rest_api::serve(client& from, const http_call& call, const endpoint& route,
   if (!fields)
     return respond(from, {50002, "JSON syntax error"});
   params given{std::move(*fields)};
-  const request_tag tag{from.line->id(), account, call.path, false, true};
+  const request_tag tag{from.line->id(), account, call.path, false, true, route.read == list_instruments};
   api_status refused = account.empty() ? api_status{} : access_.refusal_by_fault(tag);
   if (!refused.failed())
     refused = access_.admit_query(tag, scope_of(route, account.empty() ? from.address : account, given), route.limit);

@@ -15,6 +15,8 @@ std::vector<setting> settings::rows() {
        "logins and changes of subscriptions of a socket in an hour, then 60014"},
       {"channel_connections_max", &channel_connections_max, "sockets of an account on one private channel"},
       {"open_orders_max", &open_orders_max, "of an account in one instrument"},
+      {"market_lots_max", &market_lots_max,
+       "of a market order in a contract; 0: as of a limit order; read at the start", 0, 1'000'000},
       {"account_orders_max", &account_orders_max, "open orders of an account"},
       {"idle_cut_ms", &idle_cut_ms, "a socket to which nothing was sent for this long is closed with 4004"},
       {"notice_ms", &notice_ms, "from notice 64008 to the close"},

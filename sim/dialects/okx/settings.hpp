@@ -22,6 +22,7 @@ struct settings final : host_settings {
   std::int64_t socket_requests_max = 480;
   std::int64_t channel_connections_max = 30;
   std::int64_t open_orders_max = 500;
+  std::int64_t market_lots_max = 0;
   std::int64_t account_orders_max = 4'000;
   std::int64_t idle_cut_ms = 30'000;
   std::int64_t notice_ms = 60'000;

@@ -94,6 +94,18 @@ TEST_CASE("only an edit fails late") {
   CHECK(rig.steps == "TETF");
 }
 
+TEST_CASE("a late instrument list holds up no other answer") {
+  host_rig rig;
+  rig.add(R"({"type":"late_instruments","params":{"ms":500}})");
+  std::string answered;
+  deliver_reply(rig.host, {1, "", "instruments", false, true, true}, [&answered](client& /*to*/) { answered += "L"; });
+  deliver_reply(rig.host, {1, "", "time", false, true}, [&answered](client& /*to*/) { answered += "T"; });
+  rig.pass(499ms);
+  CHECK(answered == "T");
+  rig.pass(2ms);
+  CHECK(answered == "TL");
+}
+
 TEST_CASE("each query has a delay of its own, and reads as stale a view as the fault says") {
   host_rig rig;
   rig.add(R"({"type":"delay_queries","params":{"ms":500}})");

@@ -33,6 +33,14 @@ TEST_CASE("an answer comes once, whether its events come before it, after it or 
   }
 }
 
+TEST_CASE("a market order can have a lower maximum than a limit order, as the list says") {
+  bench b{{{"market_lots_max", 5}}};
+  CHECK(text_at(b.get("/v1/exchangeInfo"), "/symbols/0/filters/2/maxQty") == "0.005");
+  CHECK(code_of(b.send("order.place",
+                       {{"symbol", "BTCUSDT"}, {"side", "BUY"}, {"type", "MARKET"}, {"quantity", "0.006"}})) == -4005);
+  CHECK(code_of(b.place("a")) == 0);
+}
+
 TEST_CASE("bad orders are refused with Binance's codes") {
   bench b{{{"open_orders_max", 1}}};
   const std::vector<std::pair<object, int>> cases{{{{"quantity", "0.001"}, {"price", "100"}}, -4164},
