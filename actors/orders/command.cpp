@@ -8,7 +8,7 @@ namespace cafnode::orders::command {
 
 template<class Archive>
 void fields(Archive& all, risk_evidence& of) {
-  all(of.at_ms, of.mark, of.is_inverse, of.unit_size, of.is_reducing);
+  all(of.at_ms, of.mark, of.is_inverse, of.unit_size, of.is_reducing, of.lacks_instrument);
 }
 
 template<class Archive>
@@ -38,13 +38,13 @@ void fields(Archive& all, acknowledged& of) {
 
 template<class Archive>
 void fields(Archive& all, reported& of) {
-  all(of.report, of.asked_ms);
+  all(of.report, of.asked_ms, of.key);
 }
 
 template<class Archive>
 void fields(Archive& all, traded& of) {
   auto market = of.keeps_context ? std::optional{of.fill.market} : std::nullopt;
-  all(of.fill, market);
+  all(of.fill, market, of.key, of.fill.is_fee_in_base);
   if constexpr (Archive::is_reading) {
     of.keeps_context = market.has_value();
     of.fill.market = market.value_or(venues::trade_context{});

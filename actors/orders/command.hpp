@@ -19,6 +19,7 @@ struct risk_evidence {
   bool is_inverse = false;       // the amount is in the quote currency
   numeric unit_size{};           // as of venues::instrument_rules
   bool is_reducing = false;      // the exchange holds the order to reducing; needs features::reducing_orders
+  bool lacks_instrument = false; // `is_inverse` and `unit_size` are not known
 };
 
 /// A user wants an order. Its number is the ledger's next.
@@ -62,12 +63,14 @@ struct acknowledged {
 struct reported {
   venues::order_report report;
   std::int64_t asked_ms = 0; // when it answered a question, by its clock; 0: it said so by itself
+  std::string key{}; // whose order it is, if the ledger has none under its label; needs features::keys_in_labels
 };
 
 /// The exchange says what an order has traded.
 struct traded {
   venues::fill_report fill;
   bool keeps_context = false; // `fill.market` is written too
+  std::string key{};          // as of `reported`
 };
 
 /// The connection is gone or new: whatever lives may be anything.

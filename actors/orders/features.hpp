@@ -30,6 +30,10 @@ inline constexpr feature reducing_orders{8, "reduce-only orders that pass limits
 inline constexpr feature conditional_rules{8, "conditional changes of keys, limits and halts"};
 inline constexpr feature cancels_of_others{8, "cancels that are logged past the owner"};
 inline constexpr feature cancel_shares{8, "quotas of cancels that follow the orders"};
+inline constexpr feature keys_in_labels{8, "labels that tell their order's key"};
+inline constexpr feature pool_positions{8, "positions by pool, their corrections, or fees in the base coin"};
+inline constexpr feature complete_checks{8, "limits on hedge orders, or checks that wait for their data"};
+inline constexpr feature all_orders_streamed{8, "orders without a key in the stream of strategies"};
 } // namespace features
 
 } // namespace cafnode::orders

@@ -1,8 +1,6 @@
 #include "actors/pool/hedge_placer.hpp"
 
 #include "actors/pool/state/hedge_book.hpp"
-#include "actors/risk/risk_board.hpp"
-#include "runtime/cluster/master/master_board.hpp"
 
 #include <fmt/format.h>
 
@@ -18,9 +16,10 @@ void hedge_placer::settle() {
   for (const auto& row : rows) {
     auto& so_far = (*rules_)[row.number];
     note_times(row, so_far);
+    prepare(row, so_far);
     const auto [turn, is_new] = turns.try_emplace(row.rule.to_pool);
     if (is_new)
-      turn->second = at_.has_lease() && is_its_turn(row.rule.to_pool);
+      turn->second = has_hedge_turn(at_, row.rule.to_pool);
     if (turn->second)
       step(row, so_far);
     else
@@ -28,14 +27,18 @@ void hedge_placer::settle() {
   }
 }
 
-bool hedge_placer::is_its_turn(const std::string& target) const {
-  const auto log = at_.inputs.master->latest();
-  const auto* chosen = open_connection(at_.tables(), target);
-  for (const auto& each : log.seats)
-    if (each.role == consensus::node_role::hedge && each.is_heard)
-      if (const auto* own = open_connection(at_.tables(), target, each.sits.node))
-        chosen = own;
-  return chosen != nullptr ? chosen->second.node == at_.inputs.node : log.role == consensus::node_role::master;
+/// On every node. Any may get the turn, and should have the mark price by then. One that has the list of the rule's own
+/// exchange tells the log what the others may lack.
+void hedge_placer::prepare(const hedge_row& row, rule_progress& so_far) {
+  if (at_.now() < so_far.next_preparation)
+    return;
+  so_far.next_preparation = at_.now() + 4 * pool_tick;
+  const auto read = read_market(at_, row.pool, row.rule.to_pool, row.rule.to_instrument);
+  const auto* listed = read.from && !row.source ? read.from->find(row.rule.instrument) : nullptr;
+  if (listed != nullptr && so_far.command <= at_.out.committed() && at_.has_lease() &&
+      at_.tables().level() >= orders::features::complete_checks.level)
+    so_far.command = at_.out.push(
+        command::hedge{hedge_command::describe{row.number, {listed->kind, listed->is_inverse, listed->unit_size}}});
 }
 
 /// On every node, so that a change of turn neither skips a pause nor prolongs a wait.
@@ -55,25 +58,6 @@ void hedge_placer::note_times(const hedge_row& row, rule_progress& so_far) const
     so_far.orders.try_emplace(each.number, order_progress{now});
 }
 
-std::shared_ptr<const orders::instrument_table> hedge_placer::instruments_of(const std::string& pool) const {
-  const auto* known = row_of(at_.tables().pools, pool);
-  return known != nullptr ? sessions_.instruments(known->spec.exchange) : nullptr;
-}
-
-/// Only where an order has a least value. Without a price the exchange judges that.
-std::optional<base::numeric> hedge_placer::price_of(const hedge_row& row, const orders::instrument_table* table) const {
-  const auto& instrument = row.rule.to_instrument;
-  const auto* listed = table != nullptr ? table->find(instrument) : nullptr;
-  if (listed == nullptr || listed->value_min.is_zero())
-    return std::nullopt;
-  const auto& target = at_.tables().pools.at(row.rule.to_pool);
-  if (const auto& board = at_.inputs.depot.risk)
-    if (const auto mark = board->marks().ask({target.spec.exchange, instrument}, at_.now()).mark)
-      return mark;
-  const auto* last = row_of(target.last_prices, instrument);
-  return last != nullptr ? std::optional{*last} : std::nullopt;
-}
-
 void hedge_placer::step(const hedge_row& row, rule_progress& so_far) {
   for (const auto& each : row.open)
     place(row, each, so_far);
@@ -82,9 +66,11 @@ void hedge_placer::step(const hedge_row& row, rule_progress& so_far) {
     return;
   so_far.seen_owed = row.owed;
   so_far.next_look = at_.now() + pool_tick;
-  const auto from = instruments_of(row.pool);
-  const auto to = instruments_of(row.rule.to_pool);
-  const hedge_market market{from.get(), to.get(), price_of(row, to.get())};
+  auto read = read_market(at_, row.pool, row.rule.to_pool, row.rule.to_instrument);
+  auto& market = read.market;
+  for (const auto& each : row.open) // no ledger counts these yet
+    if (at_.tables().claim_of(row.rule.to_pool, each.id()) == nullptr)
+      (each.amount > base::numeric{} ? market.held.buying : market.held.selling) += each.amount.magnitude();
   auto plan = plan_hedge(at_.tables(), row, market);
   if (auto why_not = at_.why_not(command::hedge{hedge_command::cut{row.number, plan.amount}}); !why_not.empty()) {
     plan.amount = {};
@@ -119,14 +105,9 @@ void hedge_placer::place(const hedge_row& row, const hedge_order& order, rule_pr
           progress.failure.value_or(fmt::format("no connection of {} is live", rule.to_pool))}});
     return;
   }
-  session::place_order wanted{order.id(),
-                              rule.to_instrument,
-                              order.amount > base::numeric{} ? venues::side::buy : venues::side::sell,
-                              venues::order_kind::market,
-                              std::max(order.amount, -order.amount),
-                              {}};
-  wanted.after_loss = orders::after_loss::restore; // an exchange that remembers labels then gets the same one again
-  wanted.purpose = orders::purpose::hedge;
+  const auto read = read_market(at_, row.pool, rule.to_pool, rule.to_instrument);
+  auto wanted = hedge_request(order.id(),
+                              within_collar(at_.tables(), rule.to_pool, hedge_terms(rule, order.amount), read.market));
   progress.is_asked = true;
   router_.ask_own({rule.to_pool, std::move(wanted), at_.now() + patience}, own->first,
                   [rules = rules_, of = row.number, number = order.number](const pool_answer& answer) {

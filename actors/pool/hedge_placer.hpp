@@ -1,12 +1,10 @@
 #pragma once
 
-#include "actors/pool/order_router.hpp"
-#include "actors/pool/plan/hedge_plan.hpp"
+#include "actors/pool/hedge_context.hpp"
 
 namespace cafnode::pool {
 
-/// Turns what the log owes by hedge rules into market orders in their target pools. That is the turn of the HEDGE node
-/// if it has a connection of the target pool, else of another node that has one; without any, the master watches. Two
+/// Turns what the log owes by hedge rules into market orders in their target pools, on the node whose turn that is. Two
 /// nodes that both do it place each amount once: see hedge_book.
 class hedge_placer {
 public:
@@ -16,8 +14,7 @@ public:
   static constexpr std::chrono::milliseconds pause_first{200}; // after an order that filled nothing; doubles
   static constexpr std::chrono::seconds pause_max{30};
 
-  hedge_placer(keeper_context& context, order_router& router, const tenancy& sessions)
-      : at_{context}, router_{router}, sessions_{sessions} {}
+  hedge_placer(keeper_context& context, order_router& router) : at_{context}, router_{router} {}
 
   void settle();
 
@@ -36,15 +33,13 @@ private:
     base::time_point not_before{};
     base::numeric seen_owed{};
     base::time_point next_look{}; // while that is owed and no order is open
+    base::time_point next_preparation{};
     std::optional<base::time_point> stuck_since{};
     std::optional<base::time_point> retired_since{};
     std::map<std::uint64_t, order_progress> orders{};
   };
 
-  [[nodiscard]] bool is_its_turn(const std::string& target) const;
-  [[nodiscard]] std::shared_ptr<const orders::instrument_table> instruments_of(const std::string& pool) const;
-  [[nodiscard]] std::optional<base::numeric> price_of(const hedge_row& row,
-                                                      const orders::instrument_table* table) const;
+  void prepare(const hedge_row& row, rule_progress& so_far);
   void note_times(const hedge_row& row, rule_progress& so_far) const;
   void step(const hedge_row& row, rule_progress& so_far);
   void place(const hedge_row& row, const hedge_order& order, rule_progress& so_far);
@@ -53,7 +48,6 @@ private:
 
   keeper_context& at_;
   order_router& router_;
-  const tenancy& sessions_;
   std::shared_ptr<std::map<std::uint64_t, rule_progress>> rules_ =
       std::make_shared<std::map<std::uint64_t, rule_progress>>(); // the router may answer last
 };

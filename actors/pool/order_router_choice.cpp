@@ -33,10 +33,9 @@ bool is_over_limit(const keeper_context& at, const pool_spec& pool, const sessio
                    const venues::instrument_rules& listed) {
   const auto& rules = at.tables().rules;
   auto request = risk::placing(pool.name, {order.id, session::terms_of(order)});
-  auto& evidence = request.evidence.emplace(
-      orders::command::risk_evidence{.is_inverse = listed.is_inverse, .unit_size = listed.unit_size});
+  auto& evidence = request.evidence.emplace(risk::evidence_of(&listed));
   if (const auto& board = at.inputs.depot.risk; board && risk::needs_mark(rules, request))
-    evidence.mark = board->marks().ask({pool.exchange, order.instrument}, at.now()).mark;
+    evidence.mark = risk::valid_mark(board->marks().ask({pool.exchange, order.instrument}, at.now()).mark, &listed);
   const auto refused = risk::check_rules(rules, request);
   return (refused || risk::check_prices(rules, request)) && !CAFNODE_MUTANT(split_unchecked);
 }
@@ -50,7 +49,7 @@ std::vector<order_part> valid_parts(const keeper_context& at, const pool_spec& p
   std::optional price{order.price};
   if (const auto& board = at.inputs.depot.risk; order.kind != venues::order_kind::limit)
     price = board ? board->marks().ask({pool.exchange, order.instrument}, at.now()).mark : std::nullopt;
-  if (!price)
+  if (!risk::valid_mark(price, &listed))
     return {};
   while (!parts.empty() && orders::wrong_value(listed, parts.back().amount, *price)) { // the last is the smallest
     ranked.resize(parts.size() - 1);
@@ -77,6 +76,9 @@ void order_router::place(job& one, session::place_order& order) {
     order.after_loss = static_cast<orders::after_loss>(pool.rules.after_loss);
   if (const auto* claim = at_.tables().claim_of(pool.name, order.id))
     return place_known(one, *claim, order);
+  if (const auto other = at_.tables().other_pool_of(pool.name, order.id); !other.empty())
+    return finish(one, answer_of(request_end::answered, session::refusal_reason::id_taken,
+                                 "this id is taken in the pool " + other + ": nothing was sent"));
   const auto* named = row_of(at_.tables().connections, one.wanted.target);
   if (pool.count == 0 || (named != nullptr && named->number > pool.count))
     return finish(one, answer_of(request_end::not_found,

@@ -40,7 +40,7 @@ bool changes_pools(const command::any& one) {
 }
 
 bool stops_trading(const observe::event& one) {
-  return one.kind == risk::happened::halted ||
+  return one.kind == risk::happened::halted || one.kind == risk::happened::position_uncertain ||
          (one.kind == risk::happened::lease_ended && one.fields.front() != observe::kv("orders_cancelled", 0U));
 }
 
@@ -73,7 +73,7 @@ struct pool_keeper::parts {
   cancel_monitor overdue{at, relay};
   cover_holder cover{at, router};
   hedge_announcer hedge_rules{at};
-  hedge_placer hedges{at, router, sessions};
+  hedge_placer hedges{at, router};
   move_desk moves{at};
   key_watch keys{at.inputs.node, at.offers};
   offer_follower offers{at, sessions};

@@ -27,19 +27,27 @@ std::array<std::string, 2> scopes_of(std::string_view pool, const orders::order_
 }
 
 bool is_unchecked(const checked_request& request) {
-  return (request.kind == request_kind::edit && CAFNODE_MUTANT(edit_unchecked)) ||
+  return (request.is_hedge && (request.has_older_readers || CAFNODE_MUTANT(hedge_unlimited))) ||
+         (request.kind == request_kind::edit && CAFNODE_MUTANT(edit_unchecked)) ||
          (request.kind == request_kind::restore && CAFNODE_MUTANT(restore_unchecked));
 }
 
-/// By the evidence alone, which a gate gives only once every node judges by it.
+/// By the evidence, which a gate gives only once every node judges by it. No older node judges a hedge order at all.
 bool is_reducing(const checked_request& request) {
-  return request.evidence && request.evidence->is_reducing && !CAFNODE_MUTANT(reducing_limited);
+  return ((request.evidence && request.evidence->is_reducing) || (request.is_hedge && request.terms.reduce_only)) &&
+         !CAFNODE_MUTANT(reducing_limited);
+}
+
+/// A gate gives no evidence while it knows of no limit.
+bool lacks_instrument(const checked_request& request) {
+  return (!request.evidence || request.evidence->lacks_instrument) && !request.has_older_readers &&
+         !CAFNODE_MUTANT(contract_size_guessed);
 }
 
 /// The first refusal that `check(scope, limits)` gives.
 template<class Check>
 verdict for_limits(const rule_book& rules, const checked_request& request, Check check) {
-  if (rules.limits().empty() || request.is_hedge || is_unchecked(request))
+  if (rules.limits().empty() || is_unchecked(request))
     return std::nullopt;
   for (const auto& scope : scopes_of(request.pool, request.origin))
     if (const auto found = rules.limits().find(scope); found != rules.limits().end())
@@ -77,6 +85,18 @@ verdict check_halts(const rule_book& rules, std::string_view pool, const orders:
                                                               halt.reason.empty() ? "" : " (" + halt.reason + ")")};
   }
   return std::nullopt;
+}
+
+verdict check_certainty(const rule_book& rules, std::string_view pool, const orders::order_origin& origin,
+                        const orders::order_terms& terms) {
+  const auto* row = terms.reduce_only ? nullptr : restriction(rules, origin.key, pool, terms.instrument);
+  if (row == nullptr || CAFNODE_MUTANT(liquidation_ignored))
+    return std::nullopt;
+  return risk_refusal{refusal_reason::halted,
+                      fmt::format("{} is reduce-only for {}: after a {} its position is uncertain, until an operator "
+                                  "sets it",
+                                  position_name(row->instrument, pool), scope_words(row->scope),
+                                  to_string(row->cause))};
 }
 
 bool is_market(const checked_request& request) {
@@ -139,6 +159,16 @@ checked_request changing(request_kind kind, std::string pool, const orders::inte
 
 } // namespace
 
+orders::command::risk_evidence evidence_of(const venues::instrument_rules* listed) {
+  if (listed == nullptr || !listed->unusable.empty())
+    return {.lacks_instrument = true};
+  return {.is_inverse = listed->is_inverse, .unit_size = listed->unit_size};
+}
+
+std::optional<numeric> valid_mark(std::optional<numeric> mark, const venues::instrument_rules* listed) {
+  return mark > numeric{} || (listed != nullptr && listed->is_spread) ? mark : std::nullopt;
+}
+
 checked_request placing(std::string pool, const orders::command::place& what) {
   return {request_kind::place, std::move(pool),   what.origin,
           what.terms,          what.terms.amount, what.terms.purpose == orders::purpose::hedge,
@@ -189,6 +219,8 @@ verdict check_permission(const rule_book& rules, std::string_view pool, const or
 verdict check_rules(const rule_book& rules, const checked_request& request) {
   if (auto refused = check_permission(rules, request.pool, request.origin, request.terms.reduce_only))
     return refused;
+  if (auto refused = check_certainty(rules, request.pool, request.origin, request.terms))
+    return refused;
   return for_limits(rules, request, [&request](const std::string& scope, const scope_limits& all) -> verdict {
     const auto limit = all.of(request.terms.instrument).amount;
     if (!limit || request.terms.amount <= *limit)
@@ -212,12 +244,19 @@ verdict check_prices(const rule_book& rules, const checked_request& request) {
   const auto mark = request.evidence ? request.evidence->mark : std::nullopt;
   return for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) -> verdict {
     const auto limits = all.of(request.terms.instrument);
+    const bool can_be_valued = !limits.value || !lacks_instrument(request);
+    if (!can_be_valued && !is_reducing(request))
+      return risk_refusal{refusal_reason::no_instrument_data,
+                          fmt::format("the value limit of {} needs the contract size of {}, and the node has not read "
+                                      "it from the exchange's instrument list",
+                                      scope_words(scope), request.terms.instrument)};
     if (!mark && wants_mark(limits, request) && !is_reducing(request))
       return risk_refusal{refusal_reason::stale_mark,
                           fmt::format("the limits of {} need a fresh mark price of {}, and there is none",
                                       scope_words(scope), request.terms.instrument)};
-    if (auto refused =
-            limits.value ? check_value(scope, *limits.value, request, mark.value_or(numeric{})) : std::nullopt)
+    if (auto refused = limits.value && can_be_valued
+                           ? check_value(scope, *limits.value, request, mark.value_or(numeric{}))
+                           : std::nullopt)
       return refused;
     return limits.collar && (mark || is_market(request))
                ? check_collar(scope, *limits.collar, request, mark.value_or(numeric{}))
@@ -234,7 +273,10 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
     if (!limit)
       return std::nullopt;
     const auto key = scope.starts_with(key_prefix) ? std::string_view{request.origin.key} : std::string_view{};
-    const auto worst = exposure(key, terms.instrument).at_worst(terms.side) + request.growth;
+    auto held = exposure(key, terms.instrument);
+    if (!CAFNODE_MUTANT(position_set_unchecked))
+      held.position += rules.positions().correction(scope, request.pool, terms.instrument);
+    const auto worst = held.at_worst(terms.side) + request.growth;
     if (worst <= *limit)
       return std::nullopt;
     return risk_refusal{refusal_reason::limit_position,
@@ -276,7 +318,9 @@ verdict check_all(const rule_book& rules, const checked_request& request, const 
 verdict check_resting(const rule_book& rules, std::string_view pool, const orders::intent& one) {
   if (auto refused = check_origin(rules, pool, one.origin); refused || CAFNODE_MUTANT(halt_cancels_nothing))
     return refused;
-  return check_halts(rules, pool, one.origin, one.asked.reduce_only, true);
+  if (auto refused = check_halts(rules, pool, one.origin, one.asked.reduce_only, true))
+    return refused;
+  return check_certainty(rules, pool, one.origin, one.asked);
 }
 
 std::vector<orders::command::unwanted> forbidden_orders(const rule_book& rules, std::string_view pool,

@@ -4,6 +4,7 @@
 #include "actors/orders/exposure_book.hpp"
 #include "actors/risk/rate_meters.hpp"
 #include "actors/risk/rule_book.hpp"
+#include "actors/venues/instrument.hpp"
 #include "actors/venues/refusal_reason.hpp"
 
 #include <functional>
@@ -25,9 +26,18 @@ struct checked_request {
   orders::order_origin origin;
   orders::order_terms terms; // as they would be; the amount includes fills
   base::numeric growth;      // of its open amount, beyond what the ledger counts
-  bool is_hedge = false;     // the cluster's own order: halts apply to it, limits do not
+  bool is_hedge = false;     // the cluster's own order
   std::optional<orders::command::risk_evidence> evidence{};
+  /// It is checked in a log that a node below features::complete_checks reads too. All nodes must come to that node's
+  /// result: a hedge order has no limits, and an unknown contract counts as one coin.
+  bool has_older_readers = false;
 };
+
+/// What the instrument list adds to the evidence. `listed` is null if the node has no list, or the list lacks it.
+[[nodiscard]] orders::command::risk_evidence evidence_of(const venues::instrument_rules* listed);
+/// None: it cannot be a price of this instrument. Only a spread is worth nothing, or less.
+[[nodiscard]] std::optional<base::numeric> valid_mark(std::optional<base::numeric> mark,
+                                                      const venues::instrument_rules* listed);
 
 [[nodiscard]] checked_request placing(std::string pool, const orders::command::place& what);
 [[nodiscard]] checked_request editing(std::string pool, const orders::intent& one, base::numeric amount,
@@ -48,11 +58,12 @@ struct risk_refusal {
 
 using verdict = std::optional<risk_refusal>; // none: it passes
 
-/// The exposure of a key over all pools; of the request's pool, if `key` is empty.
+/// The exposure of a key in the request's pool, by its fills and orders; of all that pool, if `key` is empty.
 using exposure_source = std::function<orders::exposure(std::string_view key, std::string_view instrument)>;
 
 // The checks, by what each needs to know. All are pure. An order that its evidence calls reducing has no position limit
 // and no rate, and needs no mark price: without one it has no collar, and is valued at its own price.
+// Without its contract size it has no value limit.
 
 /// The key, its lease and halts: all that can stop an order which has passed the checks, and has not been sent yet.
 [[nodiscard]] verdict check_permission(const rule_book& rules, std::string_view pool,
@@ -71,7 +82,7 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
 [[nodiscard]] verdict check_all(const rule_book& rules, const checked_request& request, const exposure_source& exposure,
                                 rate_meters& rates);
 
-/// Why this order may not rest: its key or lease is gone, or a halt ends it.
+/// Why this order may not rest: its key or lease is gone, a halt ends it, or its instrument is reduce-only.
 [[nodiscard]] verdict check_resting(const rule_book& rules, std::string_view pool, const orders::intent& one);
 
 /// The cancels of the wanted orders whose key or lease is gone, or that a halt ends.

@@ -35,11 +35,14 @@ struct instrument_rules {
   base::numeric contract;       // what one contract is worth, in the same unit
   std::int64_t expires_ms = 0;  // Unix time after which it takes no order; 0: never
   instrument_state state = instrument_state::open;
-  bool is_spread = false;    // its price is a difference: it may be zero or below
-  bool is_inverse = false;   // its amounts are in the quote currency
-  base::numeric value_min{}; // of an order, in the quote currency
-  base::numeric unit_size{}; // where amounts count contracts: the base coin in one (inverse: the quote currency)
-  std::string unusable{};    // why no order can be placed, for a person; empty: one can
+  bool is_spread = false;     // its price is a difference: it may be zero or below
+  bool is_inverse = false;    // its amounts are in the quote currency
+  base::numeric value_min{};  // of an order, in the quote currency
+  base::numeric unit_size{};  // where amounts count contracts: the base coin in one (inverse: the quote currency)
+  std::string unusable{};     // why no order can be placed, for a person; empty: one can
+  base::numeric amount_max{}; // of a limit order
+  base::numeric market_amount_max{}; // of a market order
+  base::numeric price_min{};         // the lowest price of an order
 
   /// Whether the exchange holds a reduce-only order to the position. Spot pairs and combinations have none.
   [[nodiscard]] bool enforces_reduce_only() const noexcept { return kind == "future" || kind == "option"; }

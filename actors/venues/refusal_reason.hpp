@@ -44,6 +44,7 @@ enum class refusal_reason : std::uint8_t {
   limit_position,     // the position, with all open orders
   limit_rate,         // orders and edits per second
   stale_mark,         // a limit needs a mark price, and there is no fresh one
+  no_instrument_data, // a limit needs the instrument's contract size, and the node has not read it
 };
 
 /// The word that the API uses. A reason that a later version has added is "other".
@@ -83,8 +84,9 @@ enum class refusal_reason : std::uint8_t {
                                                           "limit_collar",
                                                           "limit_position",
                                                           "limit_rate",
-                                                          "stale_mark"});
-  static_assert(words.size() == static_cast<std::size_t>(refusal_reason::stale_mark) + 1);
+                                                          "stale_mark",
+                                                          "no_instrument_data"});
+  static_assert(words.size() == static_cast<std::size_t>(refusal_reason::no_instrument_data) + 1);
   const auto at = static_cast<std::size_t>(reason);
   return at < words.size() ? words[at] : words[1];
 }

@@ -23,7 +23,7 @@ std::string hedge_obstacle(const pool::pool_picture& picture, const pool::hedge_
   const auto to = listed_for(picture, row.rule.to_pool);
   if (!to)
     return row.alarm;
-  const pool::hedge_market market{from.get(), to.get()};
+  const pool::hedge_market market{.from = from.get(), .to = to.get(), .reads_marks = false};
   const auto plan = pool::plan_hedge(picture.tables(), row, market);
   if (!plan.waits_for.empty())
     return plan.waits_for;
@@ -67,6 +67,10 @@ std::vector<std::string> hedge_troubles(const pool::pool_picture& picture, const
       all.push_back(fmt::format("the hedge of {} waits{}: {}", row.rule.instrument,
                                 row.owed.is_zero() ? "" : " to " + pool::hedge_words(row.rule, row.owed),
                                 hedge_obstacle(picture, row)));
+  const auto stuck = std::ranges::find_if(
+      tables.covers, [&pool](const auto& each) { return each.second.pool == pool.name && !each.second.alarm.empty(); });
+  if (stuck != tables.covers.end())
+    all.push_back(fmt::format("the cover in {} waits: {}", stuck->second.terms.instrument, stuck->second.alarm));
   const auto rules = pool::hedge_rules_of(tables.hedges, pool.name);
   for (const auto& [name, node] : tables.nodes)
     if (node.offer(pool.name) != nullptr && pool::hedge_rules_offered(tables.hedges, name, pool.name) != rules)

@@ -48,6 +48,7 @@ named_error error_for(refusal_reason reason) {
   case config_changing:
   case order_in_doubt:
   case stale_mark:
+  case no_instrument_data:
   case lease_ended:
     return {10040, "retry"};
   case expired:

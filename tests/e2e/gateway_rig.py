@@ -164,7 +164,8 @@ class Socket:
         """The result. A new cluster has no credits yet, and a new mark price takes a moment: it asks again."""
         deadline = time.monotonic() + PATIENCE_SECONDS
         while "error" in (response := await self.ask(method, params)):
-            is_early = response["error"]["data"]["reason"] in ("over_budget", "stale_mark", "not_live")
+            reason = response["error"]["data"]["reason"]
+            is_early = reason in ("over_budget", "stale_mark", "no_instrument_data", "not_live")
             expect(is_early and time.monotonic() < deadline, f"{method} {params} failed: {response['error']}")
             await asyncio.sleep(0.1)
         return response["result"]

@@ -18,10 +18,11 @@ SETTINGS = {"okx-swap": {"address_dials_max": 0}}
 
 
 @contextlib.contextmanager
-def hedged(binaries, row="bybit-linear"):
-    """The nodes do not run yet."""
+def hedged(binaries, row="bybit-linear", **settings):
+    """The nodes do not run yet. `settings` are of the second exchange."""
+    settings.update(SETTINGS.get(row, {}))
     first, second = VENUES["deribit"], VENUES[row]
-    with (Simulator(binaries, first, {}) as market, Simulator(binaries, second, SETTINGS.get(row, {})) as other,
+    with (Simulator(binaries, first, {}) as market, Simulator(binaries, second, settings) as other,
           Rig(binaries, first, market, True) as rig):
         rig.rules = rig.exchange["connections"][0]["pool"]
         rig.rules["hedges"] = [{"instrument": first.instrument, "to_pool": "hedger", "to_instrument": second.instrument,
@@ -160,6 +161,18 @@ def a_wrong_size_is_never_placed(binaries, _):
         expect_sold(other, "0.001")
 
 
+def a_hedge_is_cut_to_the_exchange_and_waits_at_a_limit(binaries, _):
+    with hedged(binaries, market_lots_max=4) as (rig, market, other):
+        start_trading(rig)
+        rig.ctl("limit set --pool hedger --max-position 0.007 --collar 2")
+        fill(market, 500)
+        wait_for_balance(rig, hedged="-0.007", owed="-0.003", open="0")
+        says(rig, TOKYO, "status", "waits to sell 0.003 BTCUSDT in hedger", "pool hedger allows 0.007")
+        rig.ctl("limit set --pool hedger --max-position 1")
+        wait_for_balance(rig, hedged="-0.01", owed="0", stuck=False)
+        expect_sold(other, "0.004", "0.003", "0.003")
+
+
 def rules_wait_for_0_1_0(binaries, _):
     """Both pools are on Deribit, which is all that release knows."""
     if not (released := released_node("0.1.0")):
@@ -200,5 +213,6 @@ def a_limit_needs_the_name_at_its_own_exchange(binaries, _):
 
 if __name__ == "__main__":
     check("hedges", [a_killed_executor_hedges_once, also_in_contracts_at_okx, also_at_binance, nothing_owed_is_lost,
-                     a_wrong_size_is_never_placed, rules_wait_for_0_1_0,
+                     a_wrong_size_is_never_placed, a_hedge_is_cut_to_the_exchange_and_waits_at_a_limit,
+                     rules_wait_for_0_1_0,
                      a_limit_needs_the_name_at_its_own_exchange])

@@ -3,7 +3,7 @@ cafnode_module(pool_plan
   HEADERS cancel_bound.hpp cancel_times.hpp venue_terms.hpp
           coordinator.hpp distribution.hpp fitness.hpp hysteresis.hpp lookout.hpp loss_bounds.hpp node_selector.hpp
     peak_ewma.hpp proof_progress.hpp return_wait.hpp shares.hpp hedge_plan.hpp spare_plan.hpp
-  SOURCES distribution.cpp fitness.cpp hedge_plan.cpp lookout.cpp loss_bounds.cpp node_selector.cpp shares.cpp
+  SOURCES distribution.cpp fitness.cpp lookout.cpp loss_bounds.cpp node_selector.cpp shares.cpp
     cancel_bound.cpp cancel_times.cpp
-  POINTS coordinator.cpp spare_plan.cpp
+  POINTS coordinator.cpp hedge_plan.cpp spare_plan.cpp
   DEPS cafnode::pool_forecast cafnode::pool_state)

@@ -28,7 +28,8 @@ hedge_row* active_row(hedge_tables& tables, std::string_view pool, std::string_v
   return found != tables.rows.end() ? &*found : nullptr;
 }
 
-/// Also what the exchange has reported and whose trades it does not tell any more.
+} // namespace
+
 base::numeric filled_in_all(const orders::intent& order) {
   base::numeric sum;
   for (const auto& each : order.attempts)
@@ -43,8 +44,6 @@ std::string why_unfilled(const orders::intent& order) {
       return *each;
   return last.is_known() ? "it has ended unfilled" : "it has not reached the exchange";
 }
-
-} // namespace
 
 std::vector<conf::hedge_rule> hedge_rules_offered(const hedge_tables& tables, std::string_view node,
                                                   std::string_view pool) {

@@ -30,6 +30,9 @@ private:
   void step(hedge_row& row, const hedge_command::withdraw& what);
   void step(hedge_row& row, const hedge_command::alarm& what);
   void step(hedge_row& row, const hedge_command::close& what);
+
+  static void step(hedge_row& row, const hedge_command::describe& what) { row.source = what.source; }
+
   void end_settled(hedge_row& row);
   void end_order(hedge_row& row, hedge_order order, base::numeric filled, const std::string& why);
   [[nodiscard]] bool bar(const hedge_row& row, const hedge_order& order);
@@ -46,6 +49,10 @@ private:
 [[nodiscard]] std::vector<conf::hedge_rule> hedge_rules_of(const hedge_tables& tables, std::string_view pool);
 [[nodiscard]] std::vector<conf::hedge_rule> hedge_rules_offered(const hedge_tables& tables, std::string_view node,
                                                                 std::string_view pool);
+/// Also what the exchange has reported and whose trades it does not tell any more.
+[[nodiscard]] base::numeric filled_in_all(const orders::intent& order);
+/// Of a settled order.
+[[nodiscard]] std::string why_unfilled(const orders::intent& order);
 /// "sell 0.01 BTCUSDT in hedger".
 [[nodiscard]] std::string hedge_words(const conf::hedge_rule& rule, base::numeric amount);
 

@@ -4,6 +4,7 @@
 #include "conf/node_config.hpp"
 #include "runtime/base/unknown_fields.hpp"
 
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -29,6 +30,15 @@ struct hedge_order {
   [[nodiscard]] std::string id() const { return hedge_id(number, 1); }
 };
 
+/// What the exchange lists of the instrument whose fills a rule hedges, as in venues::instrument_rules. The node that
+/// places the orders may have no connection to that exchange, and so no list.
+struct hedge_source {
+  std::string kind{};
+  bool is_inverse = false;
+  base::numeric unit_size{};
+  base::unknown_fields unknown{};
+};
+
 /// The balance of one rule, in the unit of its target instrument; what is to be sold is negative. The opposite of its
 /// converted fills is always `owed` plus `dust` plus the `open` orders plus `hedged`.
 struct hedge_row {
@@ -42,9 +52,10 @@ struct hedge_row {
   base::numeric hedged{}; // by its settled orders
   std::uint64_t fills = 0;
   std::uint64_t orders = 0;
-  std::uint32_t failures = 0; // orders in a row that have ended with nothing filled
-  std::string failure{};      // why the last of them has
-  std::string alarm{};        // why it is stuck, as `cover_failed` has told; empty: it is not
+  std::uint32_t failures = 0;           // orders in a row that have ended with nothing filled
+  std::string failure{};                // why the last of them has
+  std::string alarm{};                  // why it is stuck, as `cover_failed` has told; empty: it is not
+  std::optional<hedge_source> source{}; // none: no node has told it yet
   base::unknown_fields unknown{};
 };
 
@@ -90,7 +101,13 @@ struct close {
   std::string why{}; // that was not placed; empty: it is too small for an order
 };
 
-using any = std::variant<offer, cut, withdraw, alarm, close>;
+/// Of a node that has read the list of the rule's own exchange.
+struct describe {
+  std::uint64_t row = 0;
+  hedge_source source{};
+};
+
+using any = std::variant<offer, cut, withdraw, alarm, close, describe>;
 
 } // namespace hedge_command
 

@@ -98,6 +98,11 @@ struct cover_ended {
   std::uint32_t attempt = 0;
   bool tries_again = false;
   std::string failure{}; // empty: none
+
+  // These need features::complete_checks.
+  base::numeric filled{};   // by the attempt, if another follows
+  bool only_waits = false;  // nothing ends: `failure` is why the cover is stuck
+  bool is_unplaced = false; // nothing happens if a ledger has the attempt; without a failure it is kept as a remainder
 };
 
 // -- of who has the connection under that epoch -----------------------------------------------------------------------

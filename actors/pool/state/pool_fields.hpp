@@ -102,7 +102,7 @@ void fields(Archive& all, connection_report& of) {
 
 template<class Archive>
 void fields(Archive& all, pool_row& of) {
-  all(of.unknown, of.spec, of.grade, of.last_prices);
+  all(of.unknown, of.spec, of.grade, of.last_prices, of.cover_remainders);
 }
 
 template<class Archive>
@@ -134,7 +134,8 @@ void fields(Archive& all, claim_row& of) {
 
 template<class Archive>
 void fields(Archive& all, cover_row& of) {
-  all(of.unknown, of.pool, of.terms, of.until_proven, of.attempt, of.is_wanted);
+  all(of.unknown, of.pool, of.terms, of.until_proven, of.attempt, of.is_wanted, of.fill_instrument, of.fill_price,
+      of.alarm);
 }
 
 template<class Archive>
@@ -158,9 +159,14 @@ void fields(Archive& all, offered_hedges& of) {
 }
 
 template<class Archive>
+void fields(Archive& all, hedge_source& of) {
+  all(of.unknown, of.kind, of.is_inverse, of.unit_size);
+}
+
+template<class Archive>
 void fields(Archive& all, hedge_row& of) {
   all(of.unknown, of.number, of.pool, of.rule, of.is_retired, of.owed, of.dust, of.open, of.hedged, of.fills, of.orders,
-      of.failures, of.failure, of.alarm);
+      of.failures, of.failure, of.alarm, of.source);
 }
 
 template<class Archive>

@@ -4,6 +4,7 @@
 #include "actors/pool/state/claim_editor.hpp"
 #include "actors/pool/state/hedge_book.hpp"
 #include "actors/pool/state/pool_state.hpp"
+#include "actors/risk/position_rules.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "runtime/base/points.hpp"
 
@@ -36,8 +37,27 @@ orders::order_terms against(const std::string& instrument, base::numeric size) {
   return terms;
 }
 
+std::string remainder_key(const orders::order_terms& terms) {
+  return (terms.side == venues::side::buy ? "buy " : "sell ") + terms.instrument;
+}
+
+/// What earlier cover has left on that side of the instrument. It is the caller's from now on.
+base::numeric take_remainder(pool_row& pool, const orders::order_terms& terms) {
+  const auto taken = pool.cover_remainders.extract(remainder_key(terms));
+  return taken ? taken.mapped() : base::numeric{};
+}
+
+std::string cover_words(const orders::order_terms& terms) {
+  return fmt::format("{} {} {}", terms.side == venues::side::buy ? "buy" : "sell", terms.amount.to_string(),
+                     terms.instrument);
+}
+
 bool has_conditional_rules(const pool_tables& tables) {
   return tables.agreed_level >= orders::features::conditional_rules.level;
+}
+
+bool has_complete_checks(const pool_tables& tables) {
+  return tables.agreed_level >= orders::features::complete_checks.level;
 }
 
 /// Orders that left ahead of the log may be found only after the halt, or after its resume.
@@ -83,7 +103,9 @@ void pool_state::take(const command::record& what) {
   if (const auto* mark = std::get_if<orders::command::unwanted>(&wanted); mark && mark->note == orders::rollback_note)
     take_rollback(*row, mark->intent);
   auto* id = id_in(wanted);
-  const bool is_taken = id != nullptr && !claim(row->pool, *id, {what.connection}) && !CAFNODE_MUTANT(id_unclaimed);
+  const bool is_taken = id != nullptr &&
+                        (!is_.other_pool_of(row->pool, *id).empty() || !claim(row->pool, *id, {what.connection})) &&
+                        !CAFNODE_MUTANT(id_unclaimed);
   if (is_taken && !std::holds_alternative<orders::command::place_ahead>(wanted))
     id->clear();
   const auto over_limit = is_taken ? std::nullopt : check_risk(*row, what.connection, wanted);
@@ -116,8 +138,9 @@ void pool_state::take(const command::record& what) {
   if (const auto* again = std::get_if<orders::command::place_again>(&wanted); again != nullptr && !done.changed)
     if (const auto one = book.find(again->intent)) {
       const orders::label_parts next{row->traits.birth_ms, one->number, 0, one->latest().number + 1};
-      kept.refused =
-          again->keeps_label || !book.labels().can_write(next) ? one->latest().report.label : book.labels().write(next);
+      kept.refused = again->keeps_label || !book.labels().can_write(next)
+                         ? one->latest().report.label
+                         : book.labels().write(next, orders::key_in_label(*one));
     }
   if (is_halted_stray(*row, row_of(book.live(), done.intent))) {
     change(what.connection,
@@ -130,8 +153,10 @@ void pool_state::take(const command::record& what) {
 
 risk::verdict pool_state::check_risk(const connection_row& row, const std::string& connection,
                                      const orders::command::any& what) {
-  const auto request =
+  auto request =
       is_.rules.version() == 0 ? std::nullopt : risk::request_in(row.pool, shelf_->ledgers.at(connection).book(), what);
+  if (request)
+    request->has_older_readers = !has_complete_checks(is_);
   const auto exposure = [&](std::string_view key, std::string_view instrument) {
     return exposure_of(row.pool, key, instrument);
   };
@@ -139,7 +164,7 @@ risk::verdict pool_state::check_risk(const connection_row& row, const std::strin
 }
 
 void pool_state::take(const command::rule& what) {
-  const auto wanted = risk::read_command(what.bytes);
+  auto wanted = risk::read_command(what.bytes);
   if (!wanted)
     set_aside({}, "a change of keys, limits or halts cannot be read");
   if (!wanted || is_premature(risk::missing_feature(*wanted, checked_level()), {})) {
@@ -148,7 +173,15 @@ void pool_state::take(const command::rule& what) {
   }
   if (is_.rules.version() == 0)
     stream()->use_id(is_.revision + 1);
+  if (risk::needs_holdings(*wanted)) {
+    std::vector<risk::pool_ledger> ledgers;
+    for (const auto& [name, row] : is_.connections)
+      ledgers.push_back({row.pool, &shelf_->ledgers.at(name)});
+    risk::add_holdings(*wanted, is_.rules, ledgers);
+  }
   const auto result = is_.rules.apply(*wanted, sender_, has_conditional_rules(is_));
+  if (result.refusal.empty())
+    risk::follow_position(*stream(), is_.rules, *wanted);
   if (const auto* halt = std::get_if<risk::command::halt>(&*wanted);
       halt != nullptr && result.refusal.empty() && has_conditional_rules(is_))
     halt_blocks(is_, halt->scope);
@@ -227,6 +260,8 @@ void pool_state::give_up_orders(bool is_restored) {
                  "fills may be missing",
            {observe::kv("orders", live_orders(name))});
   is_.covers.clear();
+  for (auto& [name, pool] : is_.pools)
+    pool.cover_remainders.clear();
   hedge_book{is_, *this, news_.events}.give_up();
   is_.extension.edits = {};
   if (is_.rules.version() != 0)
@@ -262,6 +297,8 @@ void pool_state::take_rollback(connection_row& row, std::uint64_t given_up) {
     each.given_up = std::max(each.given_up, each.planned);
   for (auto& [number, cover] : is_.covers) // it may have been placed since the copy
     cover.is_wanted = false;
+  for (auto& [name, pool] : is_.pools)
+    pool.cover_remainders.clear();
   hedge_book{is_, *this, news_.events}.give_up();
   if (is_.rules.version() != 0)
     stream()->use_id(is_.revision + 1);
@@ -323,13 +360,19 @@ void pool_state::count_fill(const connection_row& row, orders::told_fill fill) {
                          fill.side == venues::side::buy ? fill.what.amount : -fill.what.amount);
     terms.kind = venues::order_kind::market;
     terms.reduce_only = terms.instrument == fill.instrument;
-    owe({row.pool, std::move(terms)});
+    cover_row cover{row.pool, std::move(terms)};
+    if (!cover.terms.reduce_only && has_complete_checks(is_)) {
+      cover.fill_instrument = fill.instrument;
+      cover.fill_price = fill.what.price;
+      cover.terms.amount += take_remainder(pool, cover.terms);
+    }
+    owe(std::move(cover));
   }
   news_.fills.push_back(std::move(fill));
 }
 
 base::numeric pool_state::position_of(const std::string& pool, const std::string& instrument) const {
-  base::numeric size;
+  auto size = is_.rules.positions().correction(risk::pool_scope(pool), pool, instrument);
   for (const auto& [name, row] : is_.connections)
     if (const auto* held = row_of(shelf_->ledgers.at(name).book().positions(), instrument);
         held != nullptr && row.pool == pool)
@@ -368,9 +411,7 @@ void pool_state::cover_loss(const std::string& name, const connection_row& row) 
 }
 
 void pool_state::owe(cover_row cover) {
-  const auto& terms = cover.terms;
-  const auto text = fmt::format("{} {} {}", terms.side == venues::side::buy ? "buy" : "sell", terms.amount.to_string(),
-                                terms.instrument);
+  const auto text = cover_words(cover.terms);
   if (is_.covers.size() >= covers_max)
     return tell(happened::cover_failed, cover.pool, "too much cover waits: " + text + " by hand", {});
   tell(happened::cover_held, cover.pool,
@@ -387,13 +428,37 @@ void pool_state::take(const command::cover_ended& what) {
   auto* cover = row_of(is_.covers, what.number);
   if (cover == nullptr || cover->attempt != what.attempt)
     return;
-  if (what.tries_again) {
-    ++cover->attempt;
+  const auto id = cover_id(what.number, *cover);
+  const auto say = [&](std::string_view kind, std::string cause) {
+    tell(kind, cover->pool, std::move(cause), {observe::kv("id", id), observe::kv("node", sender_)});
+  };
+  if (what.only_waits) {
+    if (std::exchange(cover->alarm, what.failure.substr(0, hedge_book::text_max)).empty())
+      say(happened::cover_failed, fmt::format("the cover waits to {}: {}", cover_words(cover->terms), cover->alarm));
     return;
   }
-  tell(what.failure.empty() ? happened::cover_ended : happened::cover_failed, cover->pool, what.failure,
-       {observe::kv("id", cover_id(what.number, *cover)), observe::kv("node", sender_)});
-  is_.covers.erase(what.number);
+  if (what.tries_again) {
+    ++cover->attempt;
+    cover->terms.amount = cover->terms.amount - what.filled;
+    return;
+  }
+  if (what.is_unplaced && !claim(cover->pool, id, {})) // another node has placed it
+    return;
+  const bool is_kept = what.is_unplaced && what.failure.empty() && !CAFNODE_MUTANT(cover_remainder_lost);
+  say(what.failure.empty() ? happened::cover_ended : happened::cover_failed,
+      is_kept ? cover_words(cover->terms) + " is too little for an order, and is added to the next" : what.failure);
+  auto rest = std::move(is_.covers.extract(what.number).mapped());
+  if (!is_kept)
+    return;
+  auto& pool = is_.pools.at(rest.pool);
+  const auto earlier = take_remainder(pool, rest.terms);
+  rest.terms.amount += earlier;
+  rest.attempt = 1;
+  rest.alarm.clear();
+  if (earlier.is_zero())
+    pool.cover_remainders[remainder_key(rest.terms)] = rest.terms.amount;
+  else // together they may be enough
+    owe(std::move(rest));
 }
 
 } // namespace cafnode::pool

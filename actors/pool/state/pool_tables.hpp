@@ -25,7 +25,8 @@ template<class Table, class Key>
 struct pool_row {
   pool_spec spec;
   pool_grade grade = pool_grade::starting;
-  by_name<base::numeric> last_prices; // of fills, by instrument
+  by_name<base::numeric> last_prices;        // of fills, by instrument
+  by_name<base::numeric> cover_remainders{}; // too little for an order, as by "sell ETHUSDT"
   base::unknown_fields unknown{};
 };
 
@@ -109,6 +110,9 @@ struct cover_row {
   std::string until_proven{}; // a connection; empty: it is for a fill
   std::uint32_t attempt = 1;
   bool is_wanted = true;
+  std::string fill_instrument{}; // of the fill that it is for; empty: the same as its own, or not known
+  base::numeric fill_price{};
+  std::string alarm{}; // why it is stuck, as `cover_failed` has told; empty: it was not
   base::unknown_fields unknown{};
 };
 
@@ -160,6 +164,8 @@ struct pool_tables {
   /// Of a pool, or of one of its connections; null: there is neither.
   [[nodiscard]] const pool_spec* spec_named(std::string_view name) const;
   [[nodiscard]] const claim_row* claim_of(const std::string& pool, const std::string& id) const;
+  /// The other pool in which this id of a key is taken; empty: there is none, or not every node checks that.
+  [[nodiscard]] std::string other_pool_of(const std::string& pool, const std::string& id) const;
   /// Whether that is the id of cover for which the need has passed.
   [[nodiscard]] bool is_withdrawn(std::string_view id) const;
   /// Whether these identities are of one key, or of two that the exchange has shown to be of one account.

@@ -2,6 +2,7 @@
 #include "actors/old_formats/pool.hpp"
 #include "actors/pool/state/pool_fields.hpp"
 #include "actors/pool/state/pool_state.hpp"
+#include "actors/risk/position_rules.hpp"
 
 namespace cafnode::pool {
 
@@ -30,6 +31,11 @@ void fields(Archive& all, alarm& of) {
 template<class Archive>
 void fields(Archive& all, close& of) {
   all(of.row, of.owed, of.why);
+}
+
+template<class Archive>
+void fields(Archive& all, describe& of) {
+  all(of.row, of.source);
 }
 
 } // namespace hedge_command
@@ -98,7 +104,7 @@ void fields(Archive& all, unwanted& of) {
 
 template<class Archive>
 void fields(Archive& all, cover_ended& of) {
-  all(of.number, of.attempt, of.tries_again, of.failure);
+  all(of.number, of.attempt, of.tries_again, of.failure, of.filled, of.only_waits, of.is_unplaced);
 }
 
 template<class Archive>
@@ -179,8 +185,12 @@ std::optional<orders::feature> missing_feature(const command::any& what, std::ui
                                                                 {4, "rotated"},
                                                                 {6, "hedge"},
                                                                 {7, "unknown_kind"}});
-  static constexpr auto hedge_kinds = std::to_array<orders::feature>(
-      {{6, "hedge offer"}, {6, "hedge cut"}, {6, "hedge withdraw"}, {6, "hedge alarm"}, {6, "hedge close"}});
+  static constexpr auto hedge_kinds = std::to_array<orders::feature>({{6, "hedge offer"},
+                                                                      {6, "hedge cut"},
+                                                                      {6, "hedge withdraw"},
+                                                                      {6, "hedge alarm"},
+                                                                      {6, "hedge close"},
+                                                                      {8, "hedge describe"}});
   const auto* hedge = std::get_if<command::hedge>(&what);
   return hedge != nullptr ? orders::missing_feature_of(hedge->what, level, hedge_kinds)
                           : orders::missing_feature_of(what, level, kinds);
@@ -268,14 +278,16 @@ std::optional<pool_state> pool_state::recall(std::string_view checkpoint) {
     archive->fills().recall(std::move(each));
   archive->fills().recall_last(saved.last_fill);
   made.shelf_->records = std::make_shared<orders::order_records>(std::move(archive));
-  made.shelf_->records->publish_to(std::make_shared<orders::order_stream>());
+  made.shelf_->records->publish_to(std::make_shared<orders::order_stream>(true));
   for (const auto& [name, row] : made.is_.connections) {
     auto book = orders::make_ledger(row.traits, {.ended_max = row.remembered});
     for (const auto& item : saved.ledgers[name])
       if (!book.recall(item))
         return std::nullopt;
+    made.stream()->add_positions(book, name);
     made.shelve(name, std::move(book));
   }
+  risk::add_corrections(*made.stream(), made.is_.rules);
   made.stream()->restore(std::move(saved.stream));
   made.unknown_ = std::move(saved.unknown);
   return made;

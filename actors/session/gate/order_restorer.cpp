@@ -79,8 +79,8 @@ bool order_restorer::give_up_if_due(const orders::intent& one, const base::momen
   }
   if (may_be_forgotten(core_, one, at))
     return end(true, "the exchange may have had this order, and forgotten who cancelled it");
-  if (rollback_.is_from_before(one))
-    return end(true, "it is from a backup or a copy of the state, and may have been cancelled since");
+  if (const auto why = rollback_.why_outdated(one); !why.empty())
+    return end(true, why);
   return is_too_small(one) && end(false, "a loss took it, and what is left of it is less than the exchange takes");
 }
 
@@ -102,8 +102,9 @@ void order_restorer::place_lost() {
     if (request && edit != nullptr)
       request->terms = risk_.editing(*lost, edit->amount, edit->price).terms;
     const auto risk = request ? risk_.look(std::move(*request)) : risk_check::preview{};
-    // Without a mark price it waits, for as long as it may be restored at all.
-    if (risk.may_wait || (risk.refusal && risk.refusal->reason == refusal_reason::stale_mark)) {
+    // Without a mark price or its contract size it waits, for as long as it may be restored at all.
+    if (risk.may_wait || (risk.refusal && (risk.refusal->reason == refusal_reason::stale_mark ||
+                                           risk.refusal->reason == refusal_reason::no_instrument_data))) {
       core_.care.put_back(*task, at.steady + mark_retry_after);
       continue;
     }

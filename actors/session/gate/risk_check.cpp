@@ -44,17 +44,14 @@ bool risk_check::add_evidence(const risk::rule_book& rules, risk::checked_reques
   const auto now = core_.now();
   const auto table = context.outside.instruments ? context.outside.instruments->table() : nullptr;
   const auto* listed = table ? table->find(request.terms.instrument) : nullptr;
-  auto& evidence =
-      request.evidence.emplace(orders::command::risk_evidence{context.exchange.ms(now),
-                                                              {},
-                                                              listed != nullptr && listed->is_inverse,
-                                                              listed != nullptr ? listed->unit_size : base::numeric{}});
+  auto& evidence = request.evidence.emplace(risk::evidence_of(listed));
+  evidence.at_ms = context.exchange.ms(now);
   evidence.is_reducing = reduces(request.terms.reduce_only, request.terms.instrument) &&
                          context.can_write(orders::features::reducing_orders);
   if (!risk::needs_mark(rules, request))
     return false;
   const auto read = context.outside.risk->marks().ask({context.config.exchange, request.terms.instrument}, now.steady);
-  evidence.mark = read.mark;
+  evidence.mark = risk::valid_mark(read.mark, listed);
   return evidence.is_reducing ? read.is_new : read.is_coming;
 }
 
@@ -71,13 +68,15 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
     return {std::move(refused), is_behind};
   }
   const bool is_coming = add_evidence(*rules, request);
-  const bool lacks_instruments = outside.instruments && !outside.instruments->table();
   auto refused = risk::check_prices(*rules, request);
   if (!refused) // a reducing order waits a moment for its collar
     return {{}, is_coming};
-  const bool may_wait = refused->reason == refusal_reason::stale_mark
-                            ? is_coming
-                            : refused->reason == refusal_reason::limit_value && lacks_instruments;
+  bool may_wait = refused->reason == refusal_reason::stale_mark && is_coming;
+  if (refused->reason == refusal_reason::no_instrument_data && outside.instruments) {
+    may_wait = !outside.instruments->table();
+    if (!may_wait) // it may have been listed since
+      outside.instruments->doubt();
+  }
   return {std::move(refused), may_wait};
 }
 
@@ -96,11 +95,10 @@ risk_check::clearance risk_check::clear(risk::checked_request request) const {
   const auto rules = board->rules();
   add_evidence(*rules, request);
   const auto exposure = [&context](std::string_view key, std::string_view instrument) {
-    if (key.empty())
-      return context.orders->book().exposure_of(key, instrument);
-    orders::exposure sum;
+    orders::exposure sum; // a connection has a ledger for each client ID that it has had
     for (const auto& each : context.orders->records().opened())
-      sum += each->read([&](const orders::ledger& book) { return book.exposure_of(key, instrument); });
+      if (each->connection() == context.orders->connection())
+        sum += each->read([&](const orders::ledger& book) { return book.exposure_of(key, instrument); });
     return sum;
   };
   return {risk::check_all(*rules, request, exposure, board->own_rates()), {}, std::move(lock)};

@@ -16,7 +16,7 @@ public:
 
   struct preview {
     risk::verdict refusal{};
-    bool may_wait = false; // a mark price or the strategy's lease is on its way to this node
+    bool may_wait = false; // a mark price, the instrument list or the strategy's lease is on its way to this node
   };
 
   struct clearance {

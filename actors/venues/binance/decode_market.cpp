@@ -22,7 +22,8 @@ constexpr key_set<1> rest_last_price_keys{"ticker", 1, {"lastPrice"}};
 constexpr key_set<1> exchange_keys{"exchangeInfo", 1, {"symbols"}};
 constexpr key_set<6> symbol_keys{
     "symbol", 3, {"symbol", "status", "filters", "contractType", "marginAsset", "deliveryDate"}};
-constexpr key_set<5> filter_keys{"filter", 1, {"filterType", "tickSize", "minQty", "stepSize", "notional"}};
+constexpr key_set<7> filter_keys{
+    "filter", 1, {"filterType", "tickSize", "minQty", "stepSize", "notional", "maxQty", "minPrice"}};
 
 base::numeric& best_price_field(venues::ticker& of, std::size_t index) {
   return *std::array{&of.best_bid, &of.best_bid_amount, &of.best_ask, &of.best_ask_amount}[index];
@@ -86,7 +87,7 @@ bool read_data(reader& in, stream_frame& to) {
 bool read_filter(reader& in, venues::instrument_rules& to) {
   std::string_view type;
   std::string_view too_fine;
-  std::array<base::numeric, 5> values{};
+  std::array<base::numeric, 7> values{};
   const bool is_read = in.walk(filter_keys, [&](std::size_t key, std::string_view name) {
     if (key == 0 || !is_too_fine(in))
       return key == 0 ? read_word(in, name, type) : read_exact(in, name, values[key]);
@@ -95,9 +96,14 @@ bool read_filter(reader& in, venues::instrument_rules& to) {
   });
   if (type == "PRICE_FILTER") {
     to.tick = values[1];
+    to.price_min = values[6];
   } else if (type == "LOT_SIZE") {
     to.amount_min = values[2];
     to.amount_step = to.contract = values[3];
+    to.amount_max = values[5];
+  } else if (type == "MARKET_LOT_SIZE") {
+    to.market_amount_max = values[5];
+    return is_read;
   } else if (type == "MIN_NOTIONAL") {
     to.value_min = values[4];
   } else {

@@ -12,8 +12,11 @@ constexpr key_set<8> instrument_keys{
     "instrument",
     4,
     {"symbol", "status", "priceFilter", "lotSizeFilter", "contractType", "settleCoin", "quoteCoin", "deliveryTime"}};
-constexpr key_set<6> filter_keys{
-    "filter", 0, {"tickSize", "minOrderQty", "qtyStep", "basePrecision", "minNotionalValue", "minOrderAmt"}};
+constexpr key_set<10> filter_keys{"filter",
+                                  0,
+                                  {"tickSize", "minOrderQty", "qtyStep", "basePrecision", "minNotionalValue",
+                                   "minOrderAmt", "maxOrderQty", "maxLimitOrderQty", "maxMktOrderQty",
+                                   "maxMarketOrderQty"}};
 constexpr key_set<1> wallet_keys{"wallet", 1, {"coin"}};
 constexpr key_set<6> coin_keys{
     "coin", 2, {"coin", "walletBalance", "equity", "locked", "totalOrderIM", "totalPositionIM"}};
@@ -23,7 +26,8 @@ constexpr key_set<3> dcp_info_keys{"dcpInfos", 2, {"product", "dcpStatus", "time
 
 bool read_filter(reader& in, instrument_row& row) {
   auto& to = row.rules;
-  const std::array fields{&to.tick, &to.amount_min, &to.amount_step, &to.amount_step, &to.value_min, &to.value_min};
+  const std::array fields{&to.tick,      &to.amount_min, &to.amount_step, &to.amount_step,       &to.value_min,
+                          &to.value_min, &to.amount_max, &to.amount_max,  &to.market_amount_max, &to.market_amount_max};
   return in.walk(filter_keys, [&](std::size_t key, std::string_view name) {
     if (!is_too_fine(in))
       return read_exact_or_blank(in, name, *fields[key]);

@@ -9,10 +9,11 @@ namespace cafnode::okx {
 namespace {
 
 constexpr key_set<3> rest_keys{"answer", 1, {"code", "msg", "data"}};
-constexpr key_set<13> instrument_keys{"instrument",
+constexpr key_set<15> instrument_keys{"instrument",
                                       5,
                                       {"instId", "state", "tickSz", "lotSz", "minSz", "ctVal", "ctMult", "expTime",
-                                       "instIdCode", "instType", "ctType", "settleCcy", "quoteCcy"}};
+                                       "instIdCode", "instType", "ctType", "settleCcy", "quoteCcy", "maxLmtSz",
+                                       "maxMktSz"}};
 constexpr key_set<1> wallet_keys{"balance", 1, {"details"}};
 constexpr key_set<4> coin_keys{"coin", 2, {"ccy", "cashBal", "eq", "availBal"}};
 constexpr key_set<2> account_keys{"account", 1, {"posMode", "acctLv"}};
@@ -30,6 +31,8 @@ bool read_instrument_field(reader& in, std::size_t key, std::string_view name, i
   auto& to = row.rules;
   if (key == 7 || key == 8)
     return read_whole(in, name, key == 7 ? to.expires_ms : row.code);
+  if (key > 12)
+    return read_rounded(in, name, key == 13 ? to.amount_max : to.market_amount_max);
   if (key < 2 || key > 8)
     return read_word(in, name, words.texts[key]);
   const std::array numbers{&to.tick, &to.amount_step, &to.amount_min, &words.value, &words.multiplier};
@@ -90,6 +93,8 @@ bool read_row(reader& in, instrument_row& to) {
   rules.is_inverse = words.texts[10] == "inverse";
   rules.contract = is_spot ? rules.amount_step : base::numeric::whole(1);
   rules.unit_size = is_spot ? base::numeric{} : contract_size(words).value_or(base::numeric{});
+  if (is_spot) // there it counts USDT
+    rules.market_amount_max = {};
   rules.state = state == "live"      ? venues::instrument_state::open
                 : state == "expired" ? venues::instrument_state::over
                                      : venues::instrument_state::paused;

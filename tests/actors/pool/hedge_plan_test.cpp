@@ -33,7 +33,109 @@ struct planning : hedge_rig {
   bool is_too_little(std::string_view owed) { return plan(owed).amount.is_zero() && plan(owed).waits_for.empty(); }
 };
 
+/// The rule hedges BTC, which has traded at 99, in the linear ETHUSDT, whose mark price is 10.
+struct valuing : planning {
+  valuing() {
+    upgrade();
+    fill("q-1", "x", 10);
+    list_ether({});
+    owing.rule = rule_of("amount / price * 9.9");
+    owing.rule.to_instrument = "ETHUSDT";
+    market.mark = whole(10);
+  }
+
+  void list_ether(base::numeric market_amount_max) {
+    auto rules = *listing("ETHUSDT", false).find("ETHUSDT");
+    rules.tick = number("0.01");
+    rules.market_amount_max = market_amount_max;
+    to = {{rules}, true, {}};
+  }
+
+  void limit(risk::instrument_limits limits) {
+    say("a1", command::rule{1, risk::written(risk::command::any{risk::command::set_limits{"pool:h", {}, limits}})});
+  }
+};
+
 } // namespace
+
+TEST_CASE_FIXTURE(valuing, "a hedge in another coin waits for a mark price, and for a value near its fill's") {
+  CHECK(plan("-5").amount == whole(-5));
+  market.mark = whole(10'000);
+  CHECK(plan("-5").waits_for == "`size` is wrong: a fill of 1 BTC is worth 1, and its hedge in ETHUSDT would be worth "
+                                "1000: more than five times that");
+  market.mark = number("0.01");
+  CHECK(plan("-5").waits_for.ends_with("less than a twentieth"));
+  market.mark.reset();
+  CHECK(plan("-5").waits_for == "there is no fresh mark price of ETHUSDT to value it by");
+}
+
+TEST_CASE_FIXTURE(valuing, "a hedge in the same coin needs no mark price") {
+  to = listing("BTCUSDT", false);
+  owing.rule = rule_of("amount / price");
+  market.mark.reset();
+  CHECK(plan("1").amount == whole(1));
+}
+
+TEST_CASE_FIXTURE(valuing, "a node without the list of the fill's exchange takes the contract from the log") {
+  market.from = nullptr;
+  CHECK(plan("1").waits_for == "no node has read the contract size of BTC yet");
+  use({owing.rule});
+  ask(hedge_command::describe{balance().number, {"future", true, {}}});
+  owing.source = pool_state::recall(state.checkpoint()).value().tables().hedges.rows.at(0).source;
+  CHECK(plan("1").amount == whole(1));
+  owing.source->unit_size = whole(100);
+  CHECK(plan("1").waits_for.ends_with("less than a twentieth"));
+}
+
+TEST_CASE_FIXTURE(valuing, "a hedge is cut to the exchange's largest order and to each limit of its pool") {
+  list_ether(whole(2'000));
+  CHECK(plan("-3200").amount == whole(-2'000));
+  limit({.amount = number("700.0005")});
+  CHECK(plan("-3200").amount == whole(-700));
+  limit({.value = whole(1'020)});
+  CHECK(plan("-3200").amount == whole(-100));
+  limit({.position = whole(90)});
+  market.held = {whole(-50), {}, whole(10)};
+  CHECK(plan("-3200").amount == whole(-30));
+  market.held.selling = whole(40);
+  CHECK(plan("-3200").waits_for.ends_with("short, and pool h allows 90"));
+  CHECK(plan("20").amount == whole(20));
+}
+
+TEST_CASE_FIXTURE(valuing, "a hedge that cannot be valued is not cut to a limit") {
+  auto option = *from.find("BTC");
+  option.kind = "option";
+  from = {{option}, true, {}};
+  limit({.amount = whole(10)});
+  CHECK(plan("10").amount == whole(10));
+  CHECK(plan("11").waits_for == "the amount is 11, and pool h allows 10");
+}
+
+TEST_CASE_FIXTURE(valuing, "under a collar a hedge is an immediate order inside it") {
+  const auto terms = [this](std::int64_t amount) {
+    return within_collar(state.tables(), "h", hedge_terms(owing.rule, whole(amount)), market);
+  };
+  CHECK(terms(1).kind == venues::order_kind::market);
+  limit({.collar = whole(1)});
+  CHECK((terms(1).price == number("10.05") && terms(-1).price == number("9.95")));
+  CHECK((terms(1).kind == venues::order_kind::limit && terms(1).tif == venues::time_in_force::immediate_or_cancel));
+  CHECK(plan("1").amount == whole(1));
+}
+
+TEST_CASE_FIXTURE(valuing, "cover in another instrument needs the list and a right value, and what reduces neither") {
+  auto both = to.all();
+  both.push_back(*from.find("BTC"));
+  const orders::instrument_table table{both, true, {}};
+  cover_row cover{"h", hedge_terms(owing.rule, number("-5.0005")), {}, 1, true, "BTC", whole(99)};
+  market = {&table, &table, {}, whole(2)};
+  CHECK(plan_cover(state.tables(), cover, market).amount == whole(5));
+  market.mark = whole(10);
+  CHECK(plan_cover(state.tables(), cover, market).waits_for.starts_with("`cover_instrument` is wrong"));
+  CHECK(plan_cover(state.tables(), cover, {}).waits_for == "the lot of ETHUSDT is not known yet");
+  cover.terms.reduce_only = true;
+  limit({.value = whole(1), .collar = whole(1), .position = whole(1)});
+  CHECK(plan_cover(state.tables(), cover, {}).amount == number("5.0005"));
+}
 
 SCENARIO("a hedge order has whole lots that the instrument takes, and no more than is owed") {
   planning rig;

@@ -169,6 +169,38 @@ SCENARIO("cover is owed while a lost session leaves a position open") {
   CHECK(rig.state.tables().covers.size() == 1);
 }
 
+SCENARIO("cover stays owed until it has filled, and what is too little for an order joins the next") {
+  pool_rig rig;
+  rig.spec.rules.cover = conf::pool_cover::each_fill;
+  rig.spec.rules.cover_instrument = "ETH";
+  rig.join({"a1", "b1"});
+  rig.upgrade();
+  rig.pass(1s);
+  rig.write("q-1", rig.order("x"));
+  rig.fill("q-1", "x", 30);
+  const auto& covers = rig.state.tables().covers;
+  const command::cover_ended waits{.number = 1, .attempt = 1, .failure = "it is halted", .only_waits = true};
+  CHECK(rig.say("a1", waits).events.at(0).cause == "the cover waits to sell 30 ETH: it is halted");
+  CHECK(rig.say("b1", waits).events.empty());
+  for (const auto* node : {"a1", "b1"})
+    rig.say(node, command::cover_ended{1, 1, true, {}, whole(28)});
+  CHECK((covers.at(1).terms.amount == whole(2) && covers.at(1).attempt == 2));
+  const command::cover_ended too_little{.number = 1, .attempt = 2, .is_unplaced = true};
+  WHEN("another node has placed it meanwhile") {
+    rig.write("q-1", rig.order("cover::1.2"));
+    rig.say("a1", too_little);
+    CHECK(covers.contains(1));
+  }
+  WHEN("no node has") {
+    rig.say("a1", too_little);
+    CHECK(covers.empty());
+    CHECK(pool_state::recall(rig.state.checkpoint()).value().tables().pools.at("q").cover_remainders.size() == 1);
+    rig.fill("q-1", "x", 10);
+    CHECK(covers.at(2).terms.amount == whole(12));
+    CHECK(rig.state.tables().pools.at("q").cover_remainders.empty());
+  }
+}
+
 SCENARIO("after a recovery of the log nothing is placed on the word of what is left of it") {
   pool_rig rig;
   GIVEN("cover of losses") {

@@ -86,14 +86,42 @@ TEST_CASE_FIXTURE(check_fixture, "the key's and the pool's amount both hold, up 
   CHECK(check(buy("6")) == "limit_amount");
 }
 
-TEST_CASE_FIXTURE(check_fixture, "a hedge order is held to halts and not to limits") {
+TEST_CASE_FIXTURE(check_fixture, "a hedge order is held to halts and to its pool's limits") {
   auto hedge = order("10");
   hedge.terms.purpose = orders::purpose::hedge;
   hedge.origin = {};
   limit({dec("5")}, "pool:q");
-  CHECK(check(placing("q", hedge)) == "passes");
+  auto request = placing("q", hedge);
+  CHECK(check(request) == "limit_amount");
+  request.has_older_readers = true;
+  CHECK(check(request) == "passes");
   accept(rules, command::halt{"all"});
-  CHECK(check(placing("q", hedge)) == "halted");
+  CHECK(check(request) == "halted");
+}
+
+TEST_CASE_FIXTURE(check_fixture, "without its contract size an order has no value, and passes only if it reduces") {
+  auto request = buy("1");
+  request.evidence = evidence_of(nullptr);
+  limit({dec("5")});
+  CHECK(check(request) == "passes");
+  limit({.value = dec("1000")});
+  CHECK(check(request) == "no_instrument_data");
+  request.terms.price = dec("2000");
+  request.evidence->is_reducing = true;
+  CHECK(check(request) == "passes");
+  request.evidence.reset();
+  CHECK(check(request) == "no_instrument_data");
+  request.has_older_readers = true;
+  CHECK(check(request) == "limit_value");
+}
+
+TEST_CASE("only a spread has a mark price of zero or below") {
+  venues::instrument_rules listed;
+  CHECK(valid_mark(dec("0.1"), nullptr) == dec("0.1"));
+  CHECK_FALSE(valid_mark(dec("0"), &listed));
+  CHECK_FALSE(valid_mark(dec("-1"), nullptr));
+  listed.is_spread = true;
+  CHECK(valid_mark(dec("-1"), &listed) == dec("-1"));
 }
 
 TEST_CASE_FIXTURE(check_fixture,

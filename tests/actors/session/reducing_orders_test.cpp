@@ -1,4 +1,5 @@
 #include "actors/orders/instrument_book.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "actors/session/gate_policy.hpp"
 #include "tests/actors/session/session_world.hpp"
 
@@ -77,6 +78,31 @@ TEST_CASE_FIXTURE(drained_world, "a line that is full of other orders has room f
   CHECK_FALSE(ask_for(3, true, "BTC-PERPETUAL", venues::time_in_force::immediate_or_cancel)->has_value());
   world.pass(1s);
   CHECK(prices_sent().at(0) == 3);
+}
+
+TEST_CASE_FIXTURE(drained_world, "under a value limit an order waits for the instrument list, unless it reduces") {
+  world.pass(10s);
+  const auto instruments = context->outside.instruments = std::make_shared<orders::instrument_book>();
+  risk::rule_book rules;
+  rules.apply(
+      risk::command::set_limits{risk::pool_scope(context->config.name), {}, {.value = base::numeric::whole(50)}}, "n");
+  context->outside.risk = std::make_shared<risk::risk_board>();
+  context->outside.risk->publish(rules);
+  const auto in_vain = ask_for(1, false);
+  ask_for(2, true);
+  world.pass(3s);
+  CHECK(in_vain->value().reason == refusal_reason::no_instrument_data);
+  const auto small = ask_for(1, false);
+  const auto large = ask_for(3, false);
+  world.pass(100ms);
+  REQUIRE_FALSE(small->has_value());
+  std::vector<venues::instrument_rules> listed(1);
+  listed[0].name = "BTC-PERPETUAL";
+  listed[0].unit_size = base::numeric::whole(2);
+  instruments->has_read(1, std::move(listed), true, world.now().steady);
+  world.pass(100ms);
+  CHECK(large->value().reason == refusal_reason::limit_value);
+  CHECK(prices_sent() == std::vector<std::int64_t>{2, 1});
 }
 
 TEST_CASE("while a reducing order waits for a slot, no other connection of the account takes that slot") {

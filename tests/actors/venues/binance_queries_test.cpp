@@ -298,17 +298,18 @@ TEST_CASE("binance: balances, and the account's name among them") {
 TEST_CASE("binance: an instrument that is too fine is refused by name, and the rest stay") {
   rig one{watching({})};
   one.venue->list_instruments({}, one.now, one);
-  one.answer(
-      R"({"symbols":[{"symbol":"TINY","status":"TRADING","filters":[)"
-      R"({"tickSize":"1e-19","filterType":"PRICE_FILTER"}]},)"
-      R"({"symbol":"A_270326","status":"SETTLING","deliveryDate":1806048000000,"filters":[)"
-      R"({"filterType":"LOT_SIZE","stepSize":"0.1","minQty":"1"},{"stepSize":"5","filterType":"MARKET_LOT_SIZE"}]}]})");
+  one.answer(R"({"symbols":[{"symbol":"TINY","status":"TRADING","filters":[)"
+             R"({"tickSize":"1e-19","filterType":"PRICE_FILTER"}]},)"
+             R"({"symbol":"A_270326","status":"SETTLING","deliveryDate":1806048000000,"filters":[)"
+             R"({"filterType":"LOT_SIZE","stepSize":"0.1","minQty":"1","maxQty":"900"},)"
+             R"({"stepSize":"5","maxQty":"120","filterType":"MARKET_LOT_SIZE"}]}]})");
 
   const auto listed = one.take<instruments_listed>();
   CHECK(listed.instruments.at(0).unusable == "TINY cannot be traded: its tickSize has more than 18 decimal places");
   const auto& rules = listed.instruments.at(1);
   CHECK((rules.unusable.empty() && rules.amount_step == number("0.1") && rules.expires_ms == 1'806'048'000'000 &&
          rules.state == instrument_state::paused));
+  CHECK((rules.amount_max == number("900") && rules.market_amount_max == number("120")));
 }
 
 TEST_CASE("binance: a balance that does not fit fails the list") {

@@ -224,7 +224,8 @@ TEST_CASE("bybit: instruments need no login, and one that is too fine costs only
                    {"status", "Trading"},
                    {"quoteCoin", "USDT"},
                    {"priceFilter", "=" + object({{"tickSize", tick}})},
-                   {"lotSizeFilter", R"(={"basePrecision":"0.01","minOrderAmt":"5"})"}});
+                   {"lotSizeFilter", R"(={"basePrecision":"0.01","minOrderAmt":"5","maxLimitOrderQty":"900",)"
+                                     R"("maxMarketOrderQty":"120"})"}});
   };
   one.venue->list_instruments({}, one.now, one);
   CHECK(one.asked.at(0).headers.empty());
@@ -235,6 +236,7 @@ TEST_CASE("bybit: instruments need no login, and one that is too fine costs only
   CHECK(has(listed.instruments.at(0).unusable, "TINYUSDT cannot be traded: its tickSize"));
   const auto& rules = listed.instruments.at(1);
   CHECK((rules.kind == "spot" && rules.amount_step == number("0.01") && rules.value_min == number("5")));
+  CHECK((rules.amount_max == number("900") && rules.market_amount_max == number("120")));
   CHECK(one.venue->read("/v5/market/tickers", R"({"symbol":"A B","limit":5})", one.now, one) != 0);
   CHECK(one.asked.at(0).target == "/v5/market/tickers?symbol=A%20B&limit=5");
   CHECK(one.venue->read("/v5/x y", "{}", one.now, one) == 0);

@@ -151,6 +151,8 @@ TEST_CASE_FIXTURE(live_rig, "okx: instruments tell what a contract holds, and on
                              {"ctType", "inverse"},
                              {"ctVal", "10"},
                              {"ctMult", "10"},
+                             {"maxLmtSz", "900"},
+                             {"maxMktSz", "120"},
                              {"expTime", "5"},
                              {"state", "suspend"}}));
   CHECK(one.all<protocol_fault>().empty());
@@ -159,6 +161,7 @@ TEST_CASE_FIXTURE(live_rig, "okx: instruments tell what a contract holds, and on
   CHECK((all[0].unit_size == number("0.01") && !all[0].is_inverse && all[0].tick == number("0.1") &&
          all[0].unusable.empty()));
   CHECK(has(all[1].unusable, "DUST-USDT-SWAP"));
+  CHECK((all[2].amount_max == number("900") && all[2].market_amount_max == number("120")));
   CHECK((all[2].unit_size == number("100") && all[2].is_inverse && all[2].expires_ms == 5 &&
          all[2].state == instrument_state::paused));
 }
