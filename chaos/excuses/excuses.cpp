@@ -12,46 +12,14 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::array excuse_rows{
-    excuse_row{
-        excuse::second_order_in_lag, "second_order_in_lag", excuse_kind::known_fault,
-        "two_at_once overfilled cancel_overruled I1_doubled I2_too_much I3_restored_unwanted",
-        "The node takes an order for absent once its deadline and `orders.query_lag` have passed. The order can "
-        "stay hidden for longer: queries lag, or the engine holds the order and takes it past its deadline. "
-        "Where labels are freed, the node then places it again. It raises an alarm, and one order at most is left."},
-    excuse_row{excuse::second_order_unnoticed, "second_order_unnoticed", excuse_kind::known_fault,
-               "two_at_once overfilled cancel_overruled",
-               "As `second_order_in_lag`, but the first order ends before the node hears of it, so there is no alarm."},
-    excuse_row{
-        excuse::wrong_proof_in_lag, "wrong_proof_in_lag", excuse_kind::known_fault,
-        "dead_but_lives done_but_not ended_wrong filled_wrong fill_untold I3_lives_after_cancel I12_refused_and_placed",
-        "Queries lag, or the engine holds an order, for longer than `orders.query_lag`. The node then reports the "
-        "order "
-        "as never placed or as gone, although it rests or has traded."},
-    excuse_row{excuse::position_alarm_in_lag, "position_alarm_in_lag", excuse_kind::known_fault, "position_alarm",
-               "After a lag beyond `orders.query_lag`, the node compares a position with a list of trades that is too "
-               "old, and raises a false alarm."},
-    excuse_row{excuse::cancel_lost_in_rollback, "cancel_lost_in_rollback", excuse_kind::known_fault,
-               "restored_unwanted",
-               "A node trusts a state that was put back until the exchange contradicts it. The cancel of a lost order "
-               "leaves no trace at the exchange, so the order is placed again."},
-    excuse_row{excuse::refusal_lost_in_rollback, "refusal_lost_in_rollback", excuse_kind::known_fault,
-               "placed_unasked refused_but_done dead_but_lives",
-               "A refusal leaves no trace at the exchange. After a rollback the refused order is placed, or its label "
-               "is given to another order."},
-    excuse_row{excuse::memory_lost_in_rollback, "memory_lost_in_rollback", excuse_kind::known_fault,
+    excuse_row{excuse::memory_lost_in_rollback, "memory_lost_in_rollback", excuse_kind::lost_state,
                "not_restored cancel_forgotten cancel_refused edit_undone end_untold fill_told_twice",
-               "A state that was put back lacks what users asked and were told about an earlier order since the copy."},
-    excuse_row{excuse::rollback_hidden, "rollback_hidden", excuse_kind::known_fault,
-               "rollback_unnoticed placed_twice label_sent_twice placed_unasked two_at_once overfilled "
-               "restored_unwanted dead_but_lives filled_wrong ended_wrong fill_untold position_alarm in_doubt_too_long",
-               "The node finds a rollback only in the exchange's lists. It misses an order that lagging lists hide, "
-               "that has ended in an instrument which the copy never traded, or that the exchange refused. "
-               "Bybit refuses the label of such an order a second time, and the new order stays in doubt."},
-    excuse_row{excuse::hedge_passes_limits, "hedge_passes_limits", excuse_kind::known_fault, "risk_amount risk_value",
-               "Hedge orders are held to no limit."},
-    excuse_row{
-        excuse::hedge_given_up, "hedge_given_up", excuse_kind::known_fault, "cover_wrong",
-        "A hedge order of `pool.cover` that fails is given up with `cover_failed`. Each such alarm excuses one fill."},
+               "A state that was put back lacks what users asked and were told about an earlier order since the copy. "
+               "It cannot restore an order that was first sent after the copy."},
+    excuse_row{excuse::rollback_hidden, "rollback_hidden", excuse_kind::lost_state,
+               "rollback_unnoticed filled_wrong ended_wrong fill_untold position_alarm",
+               "What has traded since a copy is only in the exchange's lists. The node misses a fill that lagging "
+               "lists hide, or that is in an instrument which the copy never traded."},
     excuse_row{excuse::restore_given_up, "restore_given_up", excuse_kind::known_fault, "not_restored",
                "The node cannot tell what became of a lost order or of its replacement. It raises an alarm and does "
                "not place it again."},
@@ -82,6 +50,14 @@ constexpr std::array excuse_rows{
                "The exchange does not say that its engine checks a request's deadline again. An order or an edit that "
                "the engine holds takes effect late. An edit that undoes a later one raises an alarm.",
                "https://www.okx.com/docs-v5/en/#overview-transaction-timeouts"},
+    excuse_row{
+        excuse::taken_after_proof, "taken_after_proof", excuse_kind::exchange_limit,
+        "two_at_once overfilled cancel_overruled dead_but_lives done_but_not ended_wrong filled_wrong "
+        "fill_untold I1_doubled I2_too_much I3_restored_unwanted I3_lives_after_cancel I12_refused_and_placed",
+        "The exchange does not say that its engine checks an order's deadline again, or takes requests in turn. "
+        "It can take an order more than `orders.query_lag` after its deadline, when a later marker has proven it "
+        "absent. The node raises an alarm once it hears of that order, and leaves one order at most.",
+        "https://www.okx.com/docs-v5/en/#overview-transaction-timeouts"},
     excuse_row{excuse::post_only_ends_late, "post_only_ends_late", excuse_kind::exchange_limit,
                "ended_wrong done_but_not",
                "A crossing post-only order is accepted first and cancelled afterwards, with one reason for a placement "
@@ -90,9 +66,6 @@ constexpr std::array excuse_rows{
     excuse_row{excuse::deadline_after_clock_step, "deadline_after_clock_step", excuse_kind::known_fault, "placed_late",
                "After a clock is set, orders are signed with a wrong deadline until the node has learnt the exchange's "
                "time again."},
-    excuse_row{excuse::trade_dated_too_early, "trade_dated_too_early", excuse_kind::known_fault, "position_alarm",
-               "When the exchange's clock steps back, a trade can be dated before the last comparison of positions. "
-               "The node does not look there, and raises a false alarm."},
     excuse_row{excuse::requests_bunch, "requests_bunch", excuse_kind::known_fault,
                "too_many_requests I11_account_overdrawn",
                "The node counts a request when it is sent, and the exchange when it arrives. Where a refusal costs no "
@@ -196,8 +169,9 @@ std::string excuses_table() {
   std::string text = "| excuse | rules | reason |\n|---|---|---|\n";
   for (const auto& row : excuse_rows)
     text += fmt::format("| `{}` | `{}` | {}. {} |\n", row.name, fmt::join(row.rule_names(), "`, `"),
-                        row.kind == excuse_kind::known_fault ? std::string{"Known fault"}
-                                                             : fmt::format("[Limit of the exchange]({})", row.source),
+                        row.kind == excuse_kind::known_fault  ? std::string{"Known fault"}
+                        : row.kind == excuse_kind::lost_state ? std::string{"Lost with the state"}
+                                                              : fmt::format("[Limit of the exchange]({})", row.source),
                         row.reason);
   return text;
 }

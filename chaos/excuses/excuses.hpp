@@ -11,21 +11,9 @@ namespace cafnode::chaos {
 /// Why a violation does not fail its run. A rule is always checked in its strict form; an excuse takes single
 /// violations, and is counted. excuses.cpp has the reasons, in this order.
 enum class excuse : std::uint8_t {
-  // Queries that lag by more than `orders.query_lag`.
-  second_order_in_lag,
-  second_order_unnoticed,
-  wrong_proof_in_lag,
-  position_alarm_in_lag,
-
   // A state folder that was put back from a copy.
-  cancel_lost_in_rollback,
-  refusal_lost_in_rollback,
   memory_lost_in_rollback,
   rollback_hidden,
-
-  // Cancels, halts, leases and limits.
-  hedge_passes_limits,
-  hedge_given_up,
 
   // Orders that stay lost.
   restore_given_up,
@@ -37,9 +25,9 @@ enum class excuse : std::uint8_t {
 
   // What an engine does late.
   held_past_deadline,
+  taken_after_proof,
   post_only_ends_late,
   deadline_after_clock_step,
-  trade_dated_too_early,
 
   // Rate limits, bans and logins.
   requests_bunch,
@@ -64,6 +52,7 @@ enum class excuse : std::uint8_t {
 enum class excuse_kind : std::uint8_t {
   known_fault,    // the product could keep the promise
   exchange_limit, // the exchange makes that impossible
+  lost_state,     // it rests on records that a copy of the state lacks, and that the exchange does not have
 };
 
 struct excuse_row {

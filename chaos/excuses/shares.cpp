@@ -23,15 +23,12 @@ struct share_row {
 /// Lower a share when a fault is mended. Raise one only when the runs have changed, not the product.
 constexpr std::array share_rows{
     share_row{excuse::address_weight_spent, {0, 0, 0, 60, 0}},
-    share_row{excuse::cancel_lost_in_rollback, {56, 34, 16, 34, 0}},
     share_row{excuse::countdown_looks_like_person, {0, 0, 0, 141, 0}},
     share_row{excuse::deadline_after_clock_step, {0, 37, 12, 1, 0}},
     share_row{excuse::drain_waits_for_orders, {50, 88, 88, 88, 0}},
     share_row{excuse::dropped_after_acceptance, {0, 0, 20, 0, 0}},
     share_row{excuse::fill_event_lost_in_restart, {6, 0, 8, 8, 19}},
     share_row{excuse::first_request_of_connection, {0, 0, 826, 0, 258}},
-    share_row{excuse::hedge_given_up, {4, 20, 0, 0, 0}},
-    share_row{excuse::hedge_passes_limits, {0, 4, 4, 4, 0}},
     share_row{excuse::held_past_deadline, {0, 4, 7, 7, 0}},
     share_row{excuse::memory_lost_in_rollback, {159, 161, 79, 181, 0}},
     share_row{excuse::order_lost_before_record, {50, 4, 4, 4, 0}},
@@ -39,16 +36,12 @@ constexpr std::array share_rows{
     share_row{excuse::probe_of_other_node, {50, 0, 0, 0, 0}},
     share_row{excuse::proxy_share_spent, {47, 0, 34, 34, 0}},
     share_row{excuse::refusal_forgotten_at_restart, {12, 2, 0, 7, 0}},
-    share_row{excuse::refusal_lost_in_rollback, {2, 0, 1, 0, 0}},
     share_row{excuse::refusal_unknown_to_new_owner, {50, 48, 20, 17, 34}},
     share_row{excuse::remainder_refused, {75, 7, 0, 34, 0}},
     share_row{excuse::requests_bunch, {0, 1, 0, 8, 0}},
     share_row{excuse::restore_given_up, {11, 7, 7, 4, 0}},
     share_row{excuse::rollback_hidden, {7, 25, 57, 16, 0}},
-    share_row{excuse::second_order_in_lag, {0, 0, 1, 0, 0}},
-    share_row{excuse::second_order_unnoticed, {0, 0, 34, 1, 0}},
     share_row{excuse::warning_lost_in_crash, {0, 0, 0, 4, 0}},
-    share_row{excuse::wrong_proof_in_lag, {0, 34, 34, 7, 0}},
 };
 
 } // namespace

@@ -51,11 +51,34 @@ real gross_until(const std::vector<signed_fill>& fills, std::int64_t at_us) {
   return sum;
 }
 
-/// With room for the price's moves.
+/// Of an amount of one in the target instrument, at least: there is room for the price's moves.
+real unit_value(const hedge_evidence& told) {
+  const auto& rules = told.target;
+  return (rules.unit_size.is_zero() ? 1 : real_of(rules.unit_size)) *
+         (rules.is_inverse ? 1 : real_of(told.price) * 0.95L);
+}
+
+/// What that order passes; empty: no limit.
+std::string limit_passed(const logged_order& order, const std::vector<signed_fill>& hedges,
+                         const hedge_evidence& told) {
+  const auto& limits = told.limits;
+  real position = 0;
+  for (const auto& each : hedges)
+    position += each.at_us <= order.changed_us ? each.amount : 0;
+  const auto is_above = [](real is, base::numeric limit) {
+    return !limit.is_zero() && is > real_of(limit) + tolerance;
+  };
+  if (order.changed_us >= limits.until_us)
+    return {};
+  return is_above(real_of(order.amount), limits.amount)                     ? "amount"
+         : is_above(real_of(order.amount) * unit_value(told), limits.value) ? "value"
+         : is_above(std::abs(position), limits.position)                    ? "position"
+                                                                            : "";
+}
+
 real least_order(const hedge_evidence& told) {
   const auto& rules = told.target;
-  const auto unit =
-      (rules.unit_size.is_zero() ? 1 : real_of(rules.unit_size)) * (rules.is_inverse ? 1 : real_of(told.price) * 0.95L);
+  const auto unit = unit_value(told);
   const auto step = real_of(rules.amount_step);
   return std::max({step, real_of(rules.amount_min), std::ceil(real_of(rules.value_min) / unit / step) * step});
 }
@@ -81,12 +104,22 @@ std::vector<violation> check_hedges(const exchange_story& first, const exchange_
     if (order.instrument != told.rule.instrument)
       blame("hedge_hedged_again", order.placed_us,
             fmt::format("nobody has asked for {} in {}", order.label, order.instrument));
+  for (const auto& [id, order] : second.orders) {
+    if (const auto limit = limit_passed(order, hedges, told); !limit.empty())
+      blame("hedge_over_limit", order.placed_us,
+            fmt::format("{} of {} passes the pool's {} limit", order.label, order.amount.to_string(), limit));
+    if (told.is_size_wrong)
+      blame("hedge_overvalued", order.placed_us, fmt::format("{} is for a rule with a wrong size", order.label));
+  }
   if (told.balances.empty())
     blame("hedge_shown_wrong", told.rest_us, "no node shows the rule");
   const auto left = -net_of(fills) - net_of(hedges);
-  if (std::abs(left) >= least_order(told) - tolerance)
+  const bool is_due = std::abs(left) >= least_order(told) - tolerance;
+  if (is_due && !told.is_size_wrong)
     blame("hedge_left", told.rest_us, fmt::format("{:.8f} {} are not hedged", left, told.rule.to_instrument));
   for (const auto& [node, row] : told.balances) {
+    if (is_due && told.is_size_wrong && row.alarm.empty())
+      blame("hedge_wait_untold", told.rest_us, node + " shows no alarm for the rule");
     if (std::abs(left - real_of(row.owed)) > tolerance)
       blame("hedge_not_once", told.rest_us,
             fmt::format("fills of {:.8f} and hedges of {:.8f} leave {:.8f}, but {} owes {}", net_of(fills),

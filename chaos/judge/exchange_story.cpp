@@ -28,7 +28,8 @@ constexpr std::array order_kinds{order_kind_of_line{"order_placed", order_step::
                                  order_kind_of_line{"order_cancelled", order_step::cancelled}};
 
 // Lines that are only counted.
-constexpr auto other_kinds = std::to_array<std::string_view>({"started",
+constexpr auto other_kinds = std::to_array<std::string_view>({"instruments_held",
+                                                              "started",
                                                               "address_peak",
                                                               "stopped",
                                                               "upgrade_refused",
@@ -52,7 +53,6 @@ constexpr auto other_kinds = std::to_array<std::string_view>({"started",
                                                               "http_error_sent",
                                                               "request_while_warned",
                                                               "funding_paid",
-                                                              "liquidated",
                                                               "orders_forgotten"});
 
 std::string text_of(const json::object& line, std::string_view name) {
@@ -242,8 +242,22 @@ void take_timer(exchange_story& story, const json::object& line) {
                           text_of(line, "account"), text_of(line, "tag"), text_of(line, "instrument")});
 }
 
+void take_marker(exchange_story& story, const json::object& line, std::string_view kind) {
+  if (std::ranges::find(order_kinds, kind, &order_kind_of_line::kind) == order_kinds.end())
+    return;
+  const auto [found, is_new] = story.markers.try_emplace(text_of(line, "label"));
+  auto& marker = found->second;
+  marker.label = found->first;
+  marker.placed_us = is_new ? time_of(line) : marker.placed_us;
+  marker.filled = amount_of(line, "filled");
+  if (kind == "order_cancelled" || text_of(line, "state") == "cancelled")
+    marker.over_us = time_of(line);
+}
+
 void take_line(exchange_story& story, const json::object& line, std::string_view text, open_faults& open) {
   const auto kind = text_of(line, "kind");
+  if (is_marker_label(text_of(line, "label")))
+    return take_marker(story, line, kind);
   ++story.counts[kind];
   if (const auto order = std::ranges::find(order_kinds, kind, &order_kind_of_line::kind); order != order_kinds.end())
     return take_order(story, line, order->step);
@@ -251,6 +265,8 @@ void take_line(exchange_story& story, const json::object& line, std::string_view
     return;
   if (kind == "order_rejected")
     take_refusal(story, line);
+  else if (kind == "liquidated")
+    story.liquidations.push_back({time_of(line), text_of(line, "account"), text_of(line, "instrument")});
   else if (kind == "banned")
     take_ban(story, line);
   else if (kind == "listen_key")

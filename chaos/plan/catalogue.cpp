@@ -152,6 +152,7 @@ constexpr std::array all_kinds{
     fault_kind{"exchange_ignore_test", exchange, lasts, true, true, {}, "public/test is not answered"},
     fault_kind{"exchange_ignore_upgrade", exchange, lasts, true, true, {}, "it accepts, and never says a word"},
     fault_kind{"exchange_late_cod", exchange, lasts, true, true, ms_5000, "cancel-on-disconnect comes late"},
+    fault_kind{"exchange_late_instruments", exchange, lasts, true, true, ms_5000, "the instrument list comes late"},
     fault_kind{"exchange_liquidate", exchange, once, true, true, liquidation_param, "it closes all positions"},
     fault_kind{"exchange_lose_events", exchange, lasts, true, true, {}, "account events never come"},
     fault_kind{"exchange_maintenance", exchange, lasts, true, true, {}, "it is closed for maintenance"},

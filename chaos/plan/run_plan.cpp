@@ -190,6 +190,8 @@ std::string to_text(const run_plan& plan) {
                         conf::write_hedges(world.pool->rules.hedges), plan.hedging->target.exchange_settings);
   if (world.proxies)
     text += to_text(*world.proxies);
+  if (plan.late_list)
+    text += fmt::format("  at the start  {}\n", to_text(*plan.late_list));
   for (const auto& fault : plan.faults)
     text += fmt::format("  {:>9} us  {}\n", fault.at.count(), to_text(fault.what));
   if (plan.lasting)

@@ -56,6 +56,10 @@ struct hedge_step {
 struct hedge_plan {
   world_plan target; // describes that exchange; its nodes are those of the run
   std::vector<hedge_step> steps{};
+  limit_set limits{};                      // of the target pool, until all is healed
+  bool is_size_wrong = false;              // by a factor of 1,000, so no hedge order may be placed
+  std::chrono::milliseconds marks_after{}; // from the start of the nodes
+  std::optional<fault_order> late_list{};  // of that exchange, from the start of the nodes
 };
 
 /// One simulation run as data: what exists, what users ask for, and what breaks. It is drawn from a seed by independent
@@ -78,7 +82,8 @@ struct run_plan {
 
   // Only with a pool.
   pool_mood mood = pool_mood::storm;
-  bool users_vary = false; // in what a loss means, in how long orders rest, and in what they edit
+  bool users_vary = false;                // in what a loss means, in how long orders rest, and in what they edit
+  std::optional<fault_order> late_list{}; // begins with the nodes, so that their first orders meet it
   strategy_plan trading{};
   std::vector<planned_push> pushes{};
   std::vector<planned_fault> etcd_faults{}; // their types are in etcd_fault_names; the target is a node or "master"

@@ -110,11 +110,11 @@ private:
            });
   }
 
-  /// Where labels are freed, an order that is hidden beyond `orders.query_lag` is placed again. An alarm has to name
-  /// it, and it must not stay.
+  /// Where labels are freed, an order that the engine takes after its proof of absence is a second one. An alarm has
+  /// to name it, and it must not stay.
   [[nodiscard]] bool is_admitted_double(const logged_order& order) const {
     return told_.limits.frees_labels() && told_.alarmed.contains(order.label) && !order.lives() &&
-           was_hidden_too_long(exchange_, told_.limits, order);
+           was_taken_late(exchange_, told_.limits, order);
   }
 
   void once(const pool_order& wish) {
@@ -127,7 +127,7 @@ private:
       for (const auto* other : orders) {
         if (other == one || intent_in(other->label) != intent_in(one->label))
           continue;
-        const auto reason = excuse_if(is_double(one) || is_double(other), excuse::second_order_in_lag);
+        const auto reason = excuse_if(is_double(one) || is_double(other), excuse::taken_after_proof);
         if (other->lived_at(one->placed_us))
           blame("I1_doubled", &wish, one->placed_us, "two attempts of it live at once", reason);
         else if (!is_restored(wish))
@@ -136,8 +136,8 @@ private:
       if (const auto sum = at_stake(orders, one->placed_us); sum > most)
         blame("I2_too_much", &wish, one->placed_us,
               fmt::format("{} are open or filled, and {} were asked for", sum.to_string(), most.to_string()),
-              excuse_if(at_stake(others, one->placed_us) <= most, excuse::second_order_in_lag));
-      const auto wrong_proof = excuse_if(is_double(one), excuse::wrong_proof_in_lag);
+              excuse_if(at_stake(others, one->placed_us) <= most, excuse::taken_after_proof));
+      const auto wrong_proof = excuse_if(is_double(one), excuse::taken_after_proof);
       if (wish.place == last_word::refused)
         blame("I12_refused_and_placed", &wish, one->placed_us, "its user was told that nothing was placed",
               wrong_proof);
@@ -228,20 +228,6 @@ private:
             fmt::format("{} and {} number the fills differently from {} on", first.node, lists.node, one->number));
   }
 
-  /// The most that the failed hedge orders can have left open: each was for one fill.
-  [[nodiscard]] numeric given_up_most() const {
-    std::multiset<numeric, std::greater<>> fills;
-    for (const auto& [wish, orders] : logged_)
-      for (const auto* each : wish != nullptr ? orders : logged_orders{})
-        for (const auto& step : each->steps)
-          if (step.what == order_step::filled)
-            fills.insert(step.amount);
-    numeric sum;
-    for (auto left = told_.failed_covers.size(); left > 0 && !fills.empty(); --left)
-      sum = sum + fills.extract(fills.begin()).value();
-    return sum;
-  }
-
   /// Orders that no user has asked for are cover.
   void covered() {
     numeric traded, lately;
@@ -251,13 +237,13 @@ private:
         lately = lately + (each->changed_us > told_.rest_us ? each->filled : numeric{});
       }
     const auto& cover = logged_[nullptr];
-    const auto sum = at_stake(cover, INT64_MAX);
+    const auto kept = told_.lists.empty() ? numeric{} : told_.lists.front().cover_remainders;
+    const auto sum = at_stake(cover, INT64_MAX) + kept;
     if (told_.rules.cover == conf::pool_cover::none && !cover.empty())
       blame("I8_unasked", nullptr, cover.front()->placed_us, "nobody has asked for " + cover.front()->label);
     if (told_.rules.cover == conf::pool_cover::each_fill && (sum > traded || sum < traded - lately))
       blame("cover_wrong", nullptr, told_.rest_us,
-            fmt::format("{} were filled, and {} covered", traded.to_string(), sum.to_string()),
-            excuse_if(sum <= traded && sum + given_up_most() >= traded - lately, excuse::hedge_given_up));
+            fmt::format("{} were filled, and {} covered or kept as a remainder", traded.to_string(), sum.to_string()));
     if (lately.is_zero() &&
         (std::ranges::any_of(cover, &logged_order::lives) || std::ranges::any_of(told_.lists, &pool_lists::cover_owed)))
       blame("cover_stays", nullptr, told_.rest_us, "cover is still held at rest");

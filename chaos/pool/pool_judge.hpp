@@ -24,14 +24,14 @@ struct pool_lists {
   std::vector<shown_order> attempts{};
   std::vector<shown_fill> fills{};
   std::size_t cover_owed = 0;
+  base::numeric cover_remainders{}; // too little for an order; of both sides
 };
 
 struct pool_testimony {
   conf::pool_config rules;
   std::vector<pool_order> orders{};
   std::vector<pool_lists> lists{};
-  std::int64_t rest_us = 0;              // what the exchange logged later need not be known yet
-  std::set<std::string> failed_covers{}; // IDs of the hedge orders that `cover_failed` has named
+  std::int64_t rest_us = 0; // what the exchange logged later need not be known yet
 
   std::set<std::string> of_strategies{}; // labels of orders that are neither users' nor hedge orders
   bool rules_end_orders = false;         // a halt or a limit of the pool may refuse to restore a user's order

@@ -6,12 +6,17 @@
 
 #include <array>
 #include <functional>
+#include <memory>
 
 namespace cafnode::chaos {
 
 /// What runs with hedges have to go through to prove anything: over a few hundred each is above zero.
-inline constexpr auto hedge_hazards = std::to_array<std::string_view>(
-    {"fills", "hedge_orders", "remainders", "owed_again", "taken_over", "hedge_proven_absent", "alarms"});
+inline constexpr auto hedge_hazards =
+    std::to_array<std::string_view>({"fills", "hedge_orders", "remainders", "owed_again", "taken_over",
+                                     "hedge_proven_absent", "alarms", "hedges_at_limit", "wrong_size_held"});
+
+/// From `at` on, gives every node the mark prices that it asks for, but for that of `spared`.
+void supply_hedge_marks(world& where, base::time_point at, std::string_view spared);
 
 /// Carries out a run's hedge_plan: faults of the second exchange and of the node that hedges, halts, and new rules.
 class hedge_load {
@@ -20,9 +25,16 @@ public:
   hedge_load(world& where, const run_plan& plan, std::function<void(const fault_order&)> strike)
       : world_{where}, plan_{plan}, strike_{std::move(strike)} {}
 
+  /// Before the nodes have come up.
+  void start();
+  /// Of the target pool. False: the plan has none. They hold if `limits_within` passes before the first fill.
+  bool set_limits();
+  static constexpr std::chrono::seconds limits_within{2};
+
   void take(const hedge_step& step);
 
-  /// Of the target pool. A halt without an answer may take effect after its resume, so ask more than once.
+  /// Of the target pool, and lifts its limits. A halt without an answer may take effect after its resume, so ask more
+  /// than once.
   void resume();
 
   /// Whether all nodes know both pools and the rule, and no hedge order is open.
@@ -33,10 +45,14 @@ public:
 
 private:
   void change_order_max();
+  void lift_halt();
+  void strike_target(const fault_order& fault);
 
   world& world_;
   const run_plan& plan_;
   std::function<void(const fault_order&)> strike_;
+  std::shared_ptr<bool> has_limits_ = std::make_shared<bool>(); // a node may answer after this has gone
+  std::optional<std::int64_t> lifted_us_;
 };
 
 } // namespace cafnode::chaos

@@ -5,6 +5,7 @@
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/run/node_text.hpp"
 #include "chaos/run/pool_plan.hpp"
+#include "chaos/run/prices.hpp"
 
 #include <array>
 
@@ -70,6 +71,43 @@ void link_pools(run_plan& plan, world_plan& target, base::rng& chance) {
   exchange.url.port = target_port;
   exchange.connections.back().name = target_pool;
   plan.world.more_exchanges = {std::move(exchange)};
+}
+
+/// Another coin, a wrong size, limits, a small largest order, and data that comes late.
+void add_checks(run_plan& plan, hedge_plan& hedging) {
+  auto chance = stream(plan.seed, "hedge checks");
+  auto& target = hedging.target;
+  const auto& to = market_of(target);
+  auto& rule = plan.world.pool->rules.hedges.front();
+  const auto times = [](base::numeric value, std::int64_t factor) {
+    return base::numeric::from_units(value.units() * factor);
+  };
+  hedging.is_size_wrong = chance.chance(1, 6);
+  const bool is_in_ether =
+      to.units_per_coin != 0 && !to.hedge_instrument.empty() && chance.chance(hedging.is_size_wrong ? 2 : 1, 3);
+  // Ether costs a twentieth, and a contract of OKX holds ten times as much of it.
+  const std::int64_t factor = !is_in_ether ? 1 : target.venue == conf::venue::okx ? 2 : 20;
+  if (is_in_ether)
+    rule.to_instrument = to.hedge_instrument;
+  rule.size.times = times(rule.size.times, factor * (hedging.is_size_wrong ? 1'000 : 1));
+  rule.order_max = times(rule.order_max, factor);
+  if (chance.chance(1, 3)) {
+    const auto amount = to.amount_of(base::numeric::whole(30));
+    const auto pick = chance.between(0, 3);
+    hedging.limits = {pick == 0 ? times(amount, factor) : base::numeric{},
+                      pick == 1 ? to.value_of(amount, price_at(true, 0)) : base::numeric{},
+                      base::numeric::whole(chance.chance(1, 3) ? 2 : 0),
+                      pick >= 2 ? times(amount, factor) : base::numeric{}};
+  }
+  // With a node of an older version the log holds no hedge order to a limit, and knows no contract size.
+  plan.takes_rare_branches = !hedging.is_size_wrong && hedging.limits.position.is_zero();
+  if (target.venue != conf::venue::deribit && chance.chance(1, 4))
+    target.exchange_settings.insert(1, to.units_per_coin == 1 && !is_in_ether ? R"("market_lots_max":2,)"
+                                                                              : R"("market_lots_max":30,)");
+  if (chance.chance(1, 4))
+    hedging.marks_after = 1ms * chance.between(5'000, 20'000);
+  if (chance.chance(1, 6))
+    hedging.late_list = draw_late_list(chance, target.venue);
 }
 
 /// A step without a kind is an ordinary fault.
@@ -139,6 +177,7 @@ run_plan draw_hedge_plan(std::uint64_t seed, std::optional<conf::venue> from, st
   hedge_plan hedging{draw_target(plan.world, to ? *to : venue_but(chance, source), chance)};
   link_pools(plan, hedging.target, chance);
   add_fills(plan, hedging, chance);
+  add_checks(plan, hedging);
   plan.hedging = std::move(hedging);
   return plan;
 }

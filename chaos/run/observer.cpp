@@ -7,6 +7,7 @@
 #include "chaos/judge/standby_times.hpp"
 #include "chaos/judge/venue_rules.hpp"
 #include "chaos/plan/run_plan.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 #include "control/cluster/member_event.hpp"
 #include "control/pools/pool_summary.hpp"
 #include "control/telemetry/to_event.hpp"
@@ -87,6 +88,12 @@ pool_lists lists_of(world& where, computer& node) {
     return lists;
   const auto& connections = picture->tables().connections;
   lists.cover_owed = picture->tables().covers.size();
+  const auto enough = market_of(where.plan()).amount_of(base::numeric::whole(20)); // for an order, on every venue
+  for (const auto& [name, row] : picture->tables().pools)
+    for (const auto& [side, amount] : row.cover_remainders) {
+      lists.cover_remainders += amount;
+      lists.cover_owed += amount >= enough ? 1 : 0;
+    }
   for (const auto& each : picture->state.records()->fills_after(0, pool::pool_state::fills_kept))
     if (!each.ledger.starts_with(target_pool))
       lists.fills.push_back({each.number, each.what.trade_id, each.what.order_id});
@@ -210,9 +217,6 @@ pool_testimony observer::told_of_pool(std::span<const pool_order> orders) const 
   all.limits = world_.limits();
   all.troubles = troubles_;
   for (const auto& node : world_.computers()) {
-    for (const auto& each : node->told().of_cluster)
-      if (each.kind == pool::happened::cover_failed)
-        all.failed_covers.emplace(field_of(each, "id"));
     for (const auto& each : node->told().notices) {
       const auto* alarm = std::get_if<session::fact::order_alarm>(&each.what);
       const auto* dropped = std::get_if<session::fact::order_dropped>(&each.what);

@@ -355,6 +355,20 @@ void add_list_outage(run_plan& plan) {
   add_fault(plan, at + 10ms, {"cut_link", ""});
 }
 
+/// Queries fall far behind just as an order loses its answer and its updates. Its node may be lost too.
+void add_lag(run_plan& plan) {
+  auto chance = stream(plan.seed, "long lag");
+  if (plan.world.venue == conf::venue::deribit || !chance.chance(1, 12))
+    return;
+  const auto at = any_of(chance, plan.operations).at;
+  const auto lag = std::to_string(chance.between(8'000, 30'000));
+  add_fault(plan, at, {"exchange_query_lag", {}, {{"ms", lag}}, 1ms * chance.between(10'000, 30'000)});
+  for (const auto* type : {"exchange_drop_acks", "exchange_lose_events"})
+    add_fault(plan, at, {type, {}, {}, 1ms * chance.between(300, 1'000)});
+  if (chance.chance(1, 2))
+    add_fault(plan, at + 300ms, {"kill_node", any_of(chance, node_names(plan.world)), {}, 2s});
+}
+
 /// One more fault outlasts the stated bound of a cancel, and users cancel under it: a socket is held, a gate is stuck,
 /// or one node is left.
 void add_long_outage(run_plan& plan) {
@@ -435,6 +449,20 @@ void make_halt_run(run_plan& plan) {
   halt_pool(plan, 7s, node);
 }
 
+/// A liquidation while strategies hold positions and trade on. In some runs every node is down at that time.
+void add_position_faults(run_plan& plan) {
+  auto chance = stream(plan.seed, "positions");
+  if (!has_strategies(plan.seed) || !simulated(plan.world.venue).liquidates || !chance.chance(1, 3))
+    return;
+  const auto at = 1ms * chance.between(2'000, 6'000);
+  add_fault(plan, at, {"exchange_liquidate", {}, {{"how", chance.chance(1, 4) ? "adl" : "full"}}});
+  if (chance.chance(1, 2))
+    add_position_sets(chance, market_of(plan.world), plan.trading);
+  else if (chance.chance(1, 3))
+    for (const auto& each : node_names(plan.world))
+      add_fault(plan, at - 100ms, fault_order{"kill_node", each, {}, 500ms});
+}
+
 void add_extras(run_plan& plan) {
   const auto seed = plan.seed;
   const bool is_storm = plan.mood == pool_mood::storm;
@@ -451,8 +479,12 @@ void add_extras(run_plan& plan) {
   if (is_storm) {
     add_refusals(plan);
     add_list_outage(plan);
+    if (auto chance = stream(seed, "late list"); !has_proxies(seed) && chance.chance(1, has_strategies(seed) ? 3 : 12))
+      plan.late_list = draw_late_list(chance, plan.world.venue);
+    add_lag(plan);
     add_long_outage(plan);
     add_sanctions(plan);
+    add_position_faults(plan);
   }
   if (has_proxies(seed))
     add_pool_proxies(plan);
@@ -465,6 +497,12 @@ void add_extras(run_plan& plan) {
 }
 
 } // namespace
+
+fault_order draw_late_list(base::rng& chance, conf::venue venue) {
+  // OKX's sockets name an instrument by a code from that list, so each new connection waits for it too.
+  const auto ms = venue == conf::venue::okx ? chance.between(1'000, 3'000) : chance.between(2'000, 9'000);
+  return {"exchange_late_instruments", "", {{"ms", std::to_string(ms)}}, 15s};
+}
 
 run_plan draw_pool_plan(std::uint64_t seed, conf::venue venue) {
   auto chance = stream(seed, "pool");

@@ -15,6 +15,9 @@ inline constexpr std::uint64_t halt_seeds_from = 15'000'000;
 /// elsewhere in one in sixteen.
 inline constexpr std::uint64_t push_seeds_from = 20'000'000;
 
+/// The instrument list of that venue comes late, for longer than a pool needs to come up.
+[[nodiscard]] fault_order draw_late_list(base::rng& chance, conf::venue venue);
+
 /// Three or five nodes in two or three regions.
 [[nodiscard]] run_plan draw_pool_plan(std::uint64_t seed, conf::venue venue = conf::venue::deribit);
 

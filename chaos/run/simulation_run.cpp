@@ -28,12 +28,23 @@ constexpr auto between_polls = 50ms;
 constexpr auto start_max = 60s;     // until a pool is healthy, or strategies have logged in
 constexpr auto recovery_max = 3min; // after the last fault
 constexpr auto ban_noticed = 20s;   // a node counts a ban from when it meets it
+constexpr auto warned_within = 40s; // an order that no marker can settle is told of
 constexpr auto spares_ready_after = 7s;
 
 std::uint64_t mixed(std::uint64_t hash, std::string_view text) {
   for (const char letter : text)
     hash = (hash ^ static_cast<unsigned char>(letter)) * 0x100000001b3ULL;
   return hash;
+}
+
+/// Whether a node has said that an order stays in doubt because of a halt or a revoked key.
+bool has_withheld_marker(world& where) {
+  const auto says_so = [](const session::notice& each) {
+    return each.cause.find("no marker can be placed: it is under a halt") != std::string::npos ||
+           each.cause.find("no marker can be placed: its key is revoked") != std::string::npos;
+  };
+  return std::ranges::any_of(where.computers(),
+                             [&](const auto& each) { return std::ranges::any_of(each->told().notices, says_so); });
 }
 
 std::uint64_t fingerprint_of(world& where) {
@@ -139,6 +150,8 @@ simulation_run::simulation_run(run_plan plan, bool keeps_story)
     pool_ = std::make_unique<pool_monitor>(*world_, plan_);
   if (plan_.hedging)
     hedges_ = std::make_unique<hedge_load>(*world_, plan_, [this](const fault_order& fault) { strike(fault); });
+  if (pool_ && !plan_.world.pool->rules.cover_instrument.empty()) // strategy_load has the mark of what is traded
+    supply_hedge_marks(*world_, world_->time().now(), market_of(plan_.world).instrument);
 }
 
 simulation_run::~simulation_run() = default;
@@ -159,10 +172,16 @@ void simulation_run::go_on(const run_plan& next) {
 }
 
 void simulation_run::warm_up() {
+  if (plan_.late_list)
+    strike(*plan_.late_list);
+  if (hedges_)
+    hedges_->start();
   if (pool_ && !pass_until(start_max, [this] { return is_settled(); }))
     add_first(overdue_, {"never_healthy", {}, world_->age_us(), "the pool does not come up", {}});
   if (pool_ && plan_.world.pool->rules.spares != 0)
     pass(spares_ready_after);
+  if (hedges_ && hedges_->set_limits())
+    pass(hedge_load::limits_within);
   if (plan_.world.proxies)
     start_proxies();
   if (!plan_.trading.strategies.empty()) {
@@ -312,7 +331,14 @@ void simulation_run::rest_pool() {
   for (auto pause = 300ms; world_->time().now() < end; pause = std::min<std::chrono::milliseconds>(3 * pause, 30s)) {
     if (hedges_)
       hedges_->resume();
-    if (!pass_until(recovery_max, [this] { return is_settled(); }))
+    // A person does what that warning asks for: places and cancels an order on the exchange's own page.
+    const auto waited_from = world_->time().now();
+    if (!pass_until(warned_within, [this] { return is_settled(); }) && has_withheld_marker(*world_))
+      for (const auto act : {user_act::place, user_act::cancel}) {
+        workload_.ask(other_operation{0us, act, 0, 0, true, 1000, plan_.operations.front().amount, {}});
+        pass(1s);
+      }
+    if (!pass_until(waited_from + recovery_max - world_->time().now(), [this] { return is_settled(); }))
       return add_first(overdue_, {hedges_ ? "hedge_no_rest" : "I3_no_rest",
                                   {},
                                   world_->age_us(),

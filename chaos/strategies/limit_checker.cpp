@@ -1,5 +1,4 @@
 // Limits and halts. Where a rule was being changed, an order may have passed under either version.
-#include "chaos/excuses/excuses.hpp"
 #include "chaos/plan/world_plan.hpp"
 #include "chaos/strategies/run_evidence.hpp"
 
@@ -49,7 +48,8 @@ bool may_have_overtaken(const logged_order& attempt, const arrival& one) {
 numeric worst_position(const run_evidence& run, const std::string& scope, const arrival& one) {
   const bool buys = one.order->attempts.front()->buys;
   const auto at_us = one.step->at_us;
-  numeric sum;
+  const auto corrections = possible_corrections(run, scope, one.from_us, at_us);
+  auto sum = buys ? *corrections.begin() : -*corrections.rbegin();
   for (const auto& [name, order] : run.orders)
     for (const auto* attempt : order.attempts) {
       if (attempt->buys == buys && may_have_overtaken(*attempt, one))
@@ -79,6 +79,13 @@ void check_collar(run_evidence& run, const arrival& one, numeric percent) {
             fmt::format("{} is within {} % of no fresh mark price", price.to_string(), percent.to_string()));
 }
 
+/// Whether a node may have checked an order then without the instrument list, which a reduce-only order does not need.
+bool may_have_lacked_list(const run_evidence& run, std::int64_t from_us, std::int64_t to_us) {
+  constexpr std::int64_t look_us = 50'000; // how often the nodes are looked at
+  const auto next = std::ranges::lower_bound(run.history.without_list, from_us - look_us);
+  return next != run.history.without_list.end() && *next <= to_us + look_us;
+}
+
 void check_terms(run_evidence& run, const arrival& one, const std::string& scope) {
   const auto at_us = one.step->at_us;
   const auto limit_of = [&](numeric limit_set::*limit) { return loosest(run, scope, limit, one.from_us, at_us); };
@@ -91,7 +98,8 @@ void check_terms(run_evidence& run, const arrival& one, const std::string& scope
   const bool may_be_part = user != run.history.users.end() && one.step == &one.order->attempts.front()->steps.front();
   const auto amount = may_be_part ? std::max(one.amount, user->second.amount) : one.amount;
   hold("risk_amount", amount, limit_of(&limit_set::amount));
-  hold("risk_value", run.bounds.market.value_of(amount, one.step->price), limit_of(&limit_set::value));
+  if (!one.step->reduce_only || !may_have_lacked_list(run, one.from_us, at_us))
+    hold("risk_value", run.bounds.market.value_of(amount, one.step->price), limit_of(&limit_set::value));
   if (const auto limit = limit_of(&limit_set::position); one.grows && !limit.is_zero()) {
     const auto worst = worst_position(run, scope, one);
     if (one.step->reduce_only)
@@ -139,20 +147,44 @@ void check_hedge_order(run_evidence& run, const logged_order& hedge) {
   const auto scope = "pool:" + std::string{pool_name};
   const auto& terms = hedge.steps.front();
   const traced_order traced{hedge.label, nullptr, {&hedge}};
+  // Nobody is told when it was asked for: after the first fill, and within the time for which a request is valid.
+  auto from_us = terms.at_us;
+  for (const auto& [name, order] : run.orders)
+    for (const auto* attempt : order.attempts)
+      for (const auto& step : attempt->steps)
+        from_us = step.what == order_step::filled ? std::min(from_us, step.at_us) : from_us;
+  from_us = std::max(from_us, terms.at_us - 10 * log_second);
   const auto hold = [&](const std::string& rule, numeric is, numeric limit_set::*kind) {
-    if (const auto limit = loosest(run, scope, kind, terms.at_us, terms.at_us); !limit.is_zero() && is > limit)
+    if (const auto limit = loosest(run, scope, kind, from_us, terms.at_us); !limit.is_zero() && is > limit)
       run.blame(rule, &traced, terms.at_us,
-                fmt::format("this hedge order is {}, and {} allows {}", is.to_string(), scope, limit.to_string()),
-                excuse::hedge_passes_limits);
+                fmt::format("this hedge order is {}, and {} allows {}", is.to_string(), scope, limit.to_string()));
   };
   hold("risk_amount", terms.amount, &limit_set::amount);
-  hold("risk_value", run.bounds.market.value_of(terms.amount, terms.price), &limit_set::value);
+  if (!may_have_lacked_list(run, from_us, terms.at_us))
+    hold("risk_value", run.bounds.market.value_of(terms.amount, terms.price), &limit_set::value);
+}
+
+/// A buy is valued at its own price, so its refusal needs a value limit below that, at some time of the run.
+void check_value_refusals(run_evidence& run) {
+  for (const auto& [price, request] : run.history.requests) {
+    const auto& order = run.history.orders[request.order];
+    if (request.reason != "limit_value" || request.refused_amount.is_zero() || !order.buys)
+      continue;
+    const auto value = run.bounds.market.value_of(request.refused_amount, price + numeric::whole(1));
+    if (std::ranges::none_of(run.history.changes, [&](const asked_change& each) {
+          const bool is_its_own = !each.what.scope.starts_with("key:") || each.what.scope == "key:" + order.key;
+          return is_its_own && !each.what.limits.value.is_zero() && each.what.limits.value < value;
+        }))
+      run.blame("risk_value_unfounded", nullptr, request.asked_us,
+                fmt::format("{} is worth {}, and was refused for its value", order.id, value.to_string()));
+  }
 }
 
 /// What strategies were told of their reduce-only orders, edits and restorations.
 void check_exits(run_evidence& run) {
   const auto hold = [&run](const strategy_order& order, std::string_view reason, std::int64_t at_us) {
-    if (order.passes_limits && (reason == "stale_mark" || reason == "limit_rate" || reason == "limit_position"))
+    if (order.passes_limits && (reason == "stale_mark" || reason == "no_instrument_data" || reason == "limit_rate" ||
+                                reason == "limit_position"))
       run.blame("reducing_refused", nullptr, at_us, fmt::format("{} is reduce-only, and met {}", order.id, reason));
   };
   const auto& history = run.history;
@@ -195,6 +227,7 @@ void check_halt_obeyed(run_evidence& run, const arrival& one, const std::string&
 
 void check_limits(run_evidence& run) {
   check_exits(run);
+  check_value_refusals(run);
   for (const auto* each : run.hedge_orders)
     check_hedge_order(run, *each);
   for (const auto& one : run.arrivals) {

@@ -27,7 +27,9 @@ inline constexpr auto strategy_teeth =
                                      "socket_cut",          "socket_stalled",
                                      "order_repeated",      "change_crossed",
                                      "halted_alone",        "lease_ended_alone",
-                                     "reduced_past_limit"});
+                                     "halt_told",           "outage_told",
+                                     "copy_resumed",        "copy_of_keyless_fill",
+                                     "reduced_past_limit",  "no_instrument_data"});
 
 /// A time in which some nodes had a logged-in session that the exchange answered.
 struct cancel_window {

@@ -15,9 +15,10 @@ inline constexpr std::int64_t never_us = std::numeric_limits<std::int64_t>::max(
 struct priced_request {
   std::size_t order = 0;
   std::int64_t asked_us = 0;
-  bool is_refused = false;       // by a risk rule, and it was asked for only once
-  base::numeric edited_amount{}; // zero: it is no edit
-  std::string reason{};          // of the risk rule that refused it
+  bool is_refused = false;        // by a risk rule, and it was asked for only once
+  base::numeric edited_amount{};  // zero: it is no edit
+  std::string reason{};           // of the risk rule that refused it
+  base::numeric refused_amount{}; // of a new order that such a rule refused
 };
 
 /// A user's order under one of its two prices.
@@ -53,6 +54,12 @@ struct asked_change {
   std::size_t node = 0;            // that was asked
 };
 
+/// A node has shown this position as uncertain, for the first time since its last change.
+struct uncertain_position {
+  std::string scope;
+  std::int64_t seen_us = 0;
+};
+
 /// A node is down, or its node lease is about to end or has ended.
 struct node_absence {
   std::size_t node = 0;
@@ -85,6 +92,28 @@ struct stream_reading {
   bool is_current = true; // it still reads at rest
 };
 
+/// What a read-only key of one pool was shown since its last snapshot.
+struct copy_reading {
+  std::string reader;
+  std::string pool;
+  std::int64_t from_us = 0;
+  std::uint64_t after = 0;    // the number of the snapshot
+  std::size_t first_rows = 0; // its orders and positions
+  std::vector<read_event> events{};
+  std::string trouble{};
+};
+
+/// What a node had told on a socket when it confirmed a renewal, which shows that it runs and is current.
+struct status_sample {
+  std::string key;
+  std::string node;
+  std::int64_t at_us = 0;
+  std::string halt{}; // its mode; empty: none was told
+  std::int64_t told_healthy = -1;
+  std::int64_t healthy = 0;      // connections, by that node's copy of the log
+  std::size_t notifications = 0; // of connections, so far
+};
+
 using counters = std::map<std::string_view, std::size_t>;
 
 struct strategy_history {
@@ -94,9 +123,15 @@ struct strategy_history {
   std::map<std::uint64_t, known_lease> leases;      // by number
   std::vector<asked_change> changes;
   std::vector<std::pair<std::int64_t, base::numeric>> marks; // as market data gave them
+  std::vector<uncertain_position> uncertain;
+  bool knows_positions = false;           // at rest no node of an older version is left
+  std::vector<std::int64_t> without_list; // times at which a node with a connection had no instrument list
   std::vector<node_end> node_ends;
   std::vector<node_absence> absences;
   std::vector<stream_reading> readings;
+  std::vector<copy_reading> copies;
+  std::int64_t all_streamed_us = never_us;                  // since then the stream also has orders without a key
+  std::vector<std::vector<status_sample>> statuses;         // of each socket
   std::map<std::string, orders::stream_snapshot> snapshots; // of all keys at rest, by node
   std::int64_t rest_us = 0;                                 // what the exchange logged later need not be known yet
   counters teeth;

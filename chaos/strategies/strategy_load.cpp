@@ -1,5 +1,6 @@
 #include "chaos/strategies/strategy_load.hpp"
 
+#include "actors/orders/instrument_book.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "chaos/run/prices.hpp"
 #include "chaos/strategies/client_events.hpp"
@@ -7,12 +8,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 namespace cafnode::chaos {
 
 namespace {
 
 constexpr std::chrono::milliseconds load_tick{50};
+constexpr std::array set_delays{std::chrono::milliseconds{1'200}, std::chrono::milliseconds{3'000}};
 constexpr std::int64_t mark_jump_ticks = 2'400; // 2 %: resting buys leave a collar of 4 %
 
 risk::risk_board* board_of(computer& at) {
@@ -62,6 +65,11 @@ void strategy_load::tick() {
   operator_.tick();
   if (traders_.empty() && !operator_.is_idle())
     return;
+  for (const auto& each : plan_.setup)
+    if (traders_.empty() && !each.reads_pool.empty())
+      copies_.emplace_back(world_, history_, each);
+  for (auto& each : copies_)
+    each.tick(begun_ && age() < strategy_plan::span);
   while (traders_.size() < plan_.strategies.size())
     traders_.emplace_back(world_, history_, fmt::format("strategy{}", traders_.size()),
                           plan_.strategies[traders_.size()]);
@@ -95,11 +103,24 @@ void strategy_load::watch_absence(std::size_t node) {
       });
 }
 
+void strategy_load::watch_list(std::size_t node) {
+  auto& at = *world_.computers()[node];
+  const auto* picture = at.node() != nullptr ? &at.node()->member()->pools() : nullptr;
+  const auto is_read = [](const auto& each) { return each.second->table() != nullptr; };
+  const auto is_own = [&at](const auto& each) { return each.second.node == at.name(); };
+  const bool has_list = picture != nullptr && std::ranges::any_of(picture->instruments, is_read);
+  // It may have got a connection, and the list, since the last look.
+  const bool had_list = std::exchange(nodes_[node].has_list, has_list);
+  if (picture != nullptr && !(has_list && had_list) && std::ranges::any_of(picture->tables().connections, is_own))
+    history_.without_list.push_back(world_.age_us());
+}
+
 /// Each stream that a node publishes is read from its first event.
 void strategy_load::watch(std::size_t node) {
   auto& at = *world_.computers()[node];
   auto& known = nodes_[node];
   watch_absence(node);
+  watch_list(node);
   const auto start = at.node() != nullptr ? at.starts() : 0;
   if (const auto before = std::exchange(known.start, start); before != 0 && before != start)
     history_.node_ends.push_back({node, world_.age_us(), never_us, known.is_master});
@@ -108,9 +129,12 @@ void strategy_load::watch(std::size_t node) {
   for (auto& each : history_.node_ends)
     each.back_us = each.node == node ? std::min(each.back_us, world_.age_us()) : each.back_us;
   known.is_master = at.node()->member()->role() == consensus::node_role::master;
+  watch_positions(*board_of(at)->rules());
   const auto stream = board_of(at)->stream();
   if (!stream || stream->id() == 0)
     return;
+  if (stream->has_all_orders())
+    history_.all_streamed_us = std::min(history_.all_streamed_us, world_.age_us());
   if (known.reader && !known.reader->follows(stream.get())) {
     history_.teeth["stream_reread"] += stream->last({}) != 0 ? 1 : 0;
     known.reader->set_current(false);
@@ -119,6 +143,23 @@ void strategy_load::watch(std::size_t node) {
   if (!known.reader)
     known.reader.emplace(history_, at.name(), stream);
   known.reader->read(world_.age_us());
+}
+
+/// The operator sets each uncertain position to 0 a little later, and once more in case orders were still open.
+void strategy_load::watch_positions(const risk::rule_book& rules) {
+  for (const auto& [name, row] : rules.positions().rows()) {
+    if (row.number <= positions_seen_ || row.is_certain || row.pool != pool_name ||
+        row.instrument != market_of(world_.plan()).instrument)
+      continue;
+    history_.uncertain.push_back({row.scope, world_.age_us()});
+    history_.lines.emplace(world_.age_us(), fmt::format("{} is uncertain after a {}", row.scope, to_string(row.cause)));
+    for (const auto delay : set_delays)
+      if (risk::has_position_limit(rules, row.scope, row.instrument))
+        world_.time().agenda().at(world_.time().now() + delay, [this, scope = row.scope] {
+          operator_.ask({change_kind::set_position, scope});
+        });
+  }
+  positions_seen_ = std::max(positions_seen_, rules.positions().last());
 }
 
 void strategy_load::supply_marks() {
@@ -132,7 +173,8 @@ void strategy_load::supply_marks() {
     const auto now = at->node()->world().home().timers().now().steady;
     auto& marks = board_of(*at)->marks();
     for (const auto& each : marks.wanted(now))
-      marks.set(each, mark, now);
+      if (each.second == market_of(world_.plan()).instrument)
+        marks.set(each, mark, now);
   }
 }
 
@@ -153,6 +195,8 @@ const strategy_history& strategy_load::at_rest() {
     watch(node);
     auto& at = *world_.computers()[node];
     const auto stream = at.node() != nullptr ? board_of(at)->stream() : nullptr;
+    history_.knows_positions |= at.node() != nullptr && at.node()->member()->pools().tables().agreed_level >=
+                                                            orders::features::pool_positions.level;
     history_.snapshots[at.name()] = stream ? stream->snapshot({}) : orders::stream_snapshot{};
   }
   complete_client_events(history_);

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "actors/risk/rule_book.hpp"
+#include "chaos/strategies/copy_reader.hpp"
 #include "chaos/strategies/rule_operator.hpp"
 #include "chaos/strategies/strategy_trader.hpp"
 #include "chaos/strategies/stream_reader.hpp"
@@ -34,6 +36,7 @@ private:
   struct watched_node {
     std::uint64_t start = 0; // of its process; 0: none runs
     bool is_master = false;
+    bool has_list = false;                // of instruments
     std::uint64_t run = 0;                // of its pools
     std::optional<std::size_t> absence{}; // its place in the history, while it lasts
     std::optional<stream_reader> reader{};
@@ -43,6 +46,8 @@ private:
   void tick();
   void watch(std::size_t node);
   void watch_absence(std::size_t node);
+  void watch_positions(const risk::rule_book& rules);
+  void watch_list(std::size_t node);
   void supply_marks();
   void lift_halts();
 
@@ -53,8 +58,10 @@ private:
   strategy_history history_;
   rule_operator operator_{world_, history_};
   std::deque<strategy_trader> traders_;
+  std::deque<copy_reader> copies_;
   std::vector<watched_node> nodes_;
   std::optional<base::time_point> begun_;
+  std::uint64_t positions_seen_ = 0; // the number of the latest change of a position that a node has shown
 };
 
 } // namespace cafnode::chaos

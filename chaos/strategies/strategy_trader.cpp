@@ -170,13 +170,14 @@ void strategy_trader::on_outcome(const request& what, const call_outcome& said) 
 void strategy_trader::count_refusal(const request& what, const call_outcome& said) {
   using enum session::refusal_reason;
   constexpr std::array risk_reasons{not_permitted, halted,         lease_ended, limit_amount, limit_value,
-                                    limit_collar,  limit_position, limit_rate,  stale_mark};
+                                    limit_collar,  limit_position, limit_rate,  stale_mark,   no_instrument_data};
   const auto reason = std::ranges::find(risk_reasons, said.reason, [](auto each) { return to_string(each); });
   if (reason == risk_reasons.end() || what.act == strategy_act::cancel)
     return;
   ++history_.teeth[to_string(*reason)];
   history_.teeth["edit_refused"] += what.act == strategy_act::edit ? 1 : 0;
   history_.requests[what.price].reason = said.reason;
+  history_.requests[what.price].refused_amount = what.act == strategy_act::place ? what.amount : base::numeric{};
   history_.requests[what.price].is_refused = !said.may_be_done;
   const auto number = said.may_be_done ? first_leases_.at(what.order) : history_.orders[what.order].lease;
   if (const auto lease = history_.leases.find(number); *reason == lease_ended && lease != history_.leases.end())
