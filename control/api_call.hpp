@@ -92,6 +92,7 @@ void delete_key(api_call& call);
 void post_limits(api_call& call);
 void post_halt(api_call& call);
 void post_resume(api_call& call);
+void post_position(api_call& call);
 void get_from_gateway(api_call& call);
 void get_role(api_call& call);
 void get_livez(api_call& call);

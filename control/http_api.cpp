@@ -124,6 +124,7 @@ constexpr std::array routes{
     route{"POST", "/api/v1/limits", "", false, scope::operate, change, post_limits, with_body},
     route{"POST", "/api/v1/halt", "", false, scope::stop, change, post_halt, with_body},
     route{"POST", "/api/v1/resume", "", false, scope::operate, change, post_resume, with_body},
+    route{"POST", "/api/v1/positions", "", false, scope::operate, change, post_position, with_body},
     route{"GET", "/api/v1/gateway", "", false, scope::read, " ", get_from_gateway},
     route{"GET", "/api/v1/gateway/relay", "", false, scope::operate, " ", get_from_gateway},
     route{"GET", "/api/v1/market/ticker", "", false, scope::read, " exchange instrument ", get_from_gateway},

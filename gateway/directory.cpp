@@ -2,6 +2,7 @@
 
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/order_stream.hpp"
 #include "actors/pool/offer_board.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/session/depot.hpp"
@@ -142,17 +143,27 @@ std::optional<trading_pool> directory::login_of(std::string_view account) {
   return std::nullopt;
 }
 
-std::shared_ptr<const orders::instrument_table> directory::instruments(const std::string& exchange) const {
-  const auto table_in = [&exchange](const auto& books) {
+/// One that has been read; null: there is none.
+std::shared_ptr<const orders::instrument_book> directory::book_of(const std::string& exchange) const {
+  const auto book_in = [&exchange](const auto& books) -> std::shared_ptr<const orders::instrument_book> {
     const auto found = books.find(exchange);
-    return found == books.end() ? nullptr : found->second->table();
+    return found == books.end() || !found->second->table() ? nullptr : found->second;
   };
-  auto table =
-      inputs_.pools
-          ? inputs_.pools->read([&](const pool::pool_picture& picture) { return table_in(picture.instruments); })
-          : nullptr;
-  const auto depot = table ? nullptr : inputs_.sessions.lock();
-  return depot ? table_in(depot->instruments()) : table;
+  auto book = inputs_.pools
+                  ? inputs_.pools->read([&](const pool::pool_picture& picture) { return book_in(picture.instruments); })
+                  : nullptr;
+  const auto depot = book ? nullptr : inputs_.sessions.lock();
+  return depot ? book_in(depot->instruments()) : book;
+}
+
+std::shared_ptr<const orders::instrument_table> directory::instruments(const std::string& exchange) const {
+  const auto book = book_of(exchange);
+  return book ? book->table() : nullptr;
+}
+
+void directory::doubt_instruments(const std::string& exchange) const {
+  if (const auto book = book_of(exchange))
+    book->doubt();
 }
 
 std::shared_ptr<session::rate_budget> directory::budget_of(const trading_pool& pool) const {
@@ -192,22 +203,6 @@ bool directory::is_unlisted(const risk::strategy_key& key, const std::string& in
   });
 }
 
-std::optional<trading_pool> directory::find_namesake(const risk::strategy_key& key, const trading_pool& pool,
-                                                     const std::string& instrument) {
-  if (key.pools.size() == 1 || exchanges().size() == 1)
-    return std::nullopt;
-  const auto kind_at = [&](const trading_pool& each) {
-    const auto table = instruments(each.exchange->name);
-    const auto* rules = table ? table->find(instrument) : nullptr;
-    return rules != nullptr ? rules->kind : std::string{};
-  };
-  const auto kind = kind_at(pool);
-  for (auto& each : pools_of(key))
-    if (const auto other = kind_at(each); !kind.empty() && !other.empty() && other != kind)
-      return std::move(each);
-  return std::nullopt;
-}
-
 std::optional<orders::order_view> directory::find_by_order_id(std::string_view order_id) const {
   const auto ledger = ledger_of(std::string{order_id.substr(0, order_id.find('.'))});
   if (!ledger)
@@ -229,7 +224,7 @@ std::vector<orders::order_view> directory::ended_orders(const std::string& pool,
     if (const auto ledger = ledger_of(name)) {
       const auto labels = ledger->read([](const orders::ledger& book) { return book.labels(); });
       for (const auto& one : ledger->latest_ended(ended_read_max))
-        if (!one.origin.key.empty() && (key.empty() || one.origin.key == key))
+        if (key.empty() || one.origin.key == key)
           found.push_back(orders::view_of(one, labels, name));
     }
   std::ranges::stable_sort(found, std::greater{}, &orders::order_view::updated_ms);
@@ -237,7 +232,7 @@ std::vector<orders::order_view> directory::ended_orders(const std::string& pool,
 }
 
 std::string directory::pool_of(const std::string& connection) const {
-  return inputs_.pools ? connection.substr(0, connection.rfind('-')) : connection;
+  return std::string{inputs_.pools ? orders::pool_of_connection(connection) : connection};
 }
 
 } // namespace cafnode::gateway

@@ -13,6 +13,7 @@
 #include <vector>
 
 namespace cafnode::orders {
+class instrument_book;
 class instrument_table;
 class kept_ledger;
 } // namespace cafnode::orders
@@ -66,6 +67,8 @@ public:
 
   /// Null: it has not been read yet.
   [[nodiscard]] std::shared_ptr<const orders::instrument_table> instruments(const std::string& exchange) const;
+  /// Has the list read again soon, since somebody has asked for what it lacks.
+  void doubt_instruments(const std::string& exchange) const;
   /// This node's budget of the pool's account; null: it has none now.
   [[nodiscard]] std::shared_ptr<session::rate_budget> budget_of(const trading_pool& pool) const;
 
@@ -73,12 +76,8 @@ public:
                                                              const std::string& keyed_id) const;
   /// Whether it is certain that no exchange of the key has that instrument. False for an empty name.
   [[nodiscard]] bool is_unlisted(const risk::strategy_key& key, const std::string& instrument);
-  /// Another pool of the key where `instrument` is of another kind than at `pool`, as a future and a spot pair of one
-  /// name.
-  [[nodiscard]] std::optional<trading_pool> find_namesake(const risk::strategy_key& key, const trading_pool& pool,
-                                                          const std::string& instrument);
   [[nodiscard]] std::optional<orders::order_view> find_by_order_id(std::string_view order_id) const;
-  /// The key's orders among the latest that are over, the newest first. Of all keys, if `key` is empty.
+  /// The key's orders among the latest that are over, the newest first. All orders, if `key` is empty.
   [[nodiscard]] std::vector<orders::order_view> ended_orders(const std::string& pool, std::string_view key) const;
   /// The pool of a connection.
   [[nodiscard]] std::string pool_of(const std::string& connection) const;
@@ -86,6 +85,7 @@ public:
 private:
   void refresh();
   void read_pools();
+  [[nodiscard]] std::shared_ptr<const orders::instrument_book> book_of(const std::string& exchange) const;
   [[nodiscard]] std::shared_ptr<const orders::kept_ledger> ledger_of(const std::string& connection) const;
 
   directory_inputs inputs_;

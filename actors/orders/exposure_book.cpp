@@ -24,9 +24,9 @@ void exposure_book::count(const intent& one, bool adds) {
     add_to(rows_[one.origin.key]);
 }
 
-void exposure_book::add_fill(const intent& one, numeric amount) {
+void exposure_book::add_fill(const intent& one, const fill& what) {
   if (!one.origin.key.empty())
-    rows_[one.origin.key][one.asked.instrument].position += one.asked.side == venues::side::buy ? amount : -amount;
+    rows_[one.origin.key][one.asked.instrument].position += what.position_change(one.asked.side);
 }
 
 void exposure_book::expire(std::string_view instrument) {

@@ -39,7 +39,7 @@ class exposure_book {
 public:
   /// Adds what is open of the order, or takes it out before the order changes.
   void count(const intent& one, bool adds);
-  void add_fill(const intent& one, numeric amount);
+  void add_fill(const intent& one, const fill& what);
   void expire(std::string_view instrument);
 
   [[nodiscard]] exposure of(std::string_view key, std::string_view instrument) const;

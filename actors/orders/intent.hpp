@@ -111,14 +111,21 @@ struct fill {
   std::string fee_currency;
   std::int64_t at_ms = 0;
   bool maker = false;
+  bool is_fee_in_base = false; // needs features::pool_positions
   base::unknown_fields unknown{};
+
+  /// What it does to the position, if its order is on that side.
+  [[nodiscard]] numeric position_change(venues::side side) const noexcept {
+    return (side == venues::side::buy ? amount : -amount) - (is_fee_in_base ? fee : numeric{});
+  }
 };
 
 /// The strategy that placed an order.
 struct order_origin {
-  std::string key{};       // empty: none did
-  std::uint64_t lease = 0; // the order is cancelled when this ends; 0: it has none
-  std::string label{};     // the strategy's own text; it never reaches the exchange
+  std::string key{};        // empty: none did
+  std::uint64_t lease = 0;  // the order is cancelled when this ends; 0: it has none
+  std::string label{};      // the strategy's own text; it never reaches the exchange
+  bool is_in_label = false; // the exchange's labels have a mark of the key; needs features::keys_in_labels
   base::unknown_fields unknown{};
 };
 
@@ -149,6 +156,11 @@ inline constexpr char key_sign = '@';
 
 [[nodiscard]] inline std::string keyed_id(std::string_view id, std::string_view key) {
   return std::string{id}.append(1, key_sign).append(key);
+}
+
+/// The key whose mark the labels of this order get; empty: none.
+[[nodiscard]] inline std::string_view key_in_label(const intent& one) noexcept {
+  return one.origin.is_in_label ? std::string_view{one.origin.key} : std::string_view{};
 }
 
 [[nodiscard]] constexpr bool is_keyed_id(std::string_view id) noexcept {

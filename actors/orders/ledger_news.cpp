@@ -216,7 +216,7 @@ applied ledger::apply(const command::reported& what) {
     return true;
   });
   if (!is_there)
-    return take_stray(report.label, report);
+    return take_stray(report, what.key);
   done.changed = changed.changed;
   done.intent = at.intent;
   done.label = std::move(label);
@@ -224,7 +224,8 @@ applied ledger::apply(const command::reported& what) {
 }
 
 /// An order of this connection that this ledger never planned: its journal was lost, or it never had one.
-applied ledger::take_stray(std::string_view label, const venues::order_report& report) {
+applied ledger::take_stray(const venues::order_report& report, const std::string& key) {
+  const std::string_view label = report.label;
   const auto at = locate(label);
   const auto legacy = labels_.read_legacy(label);
   if (at.intent == 0 || (legacy && !was_left_resting(*legacy, report, birth_ms_)))
@@ -244,6 +245,9 @@ applied ledger::take_stray(std::string_view label, const venues::order_report& r
     one->note = "placed by an earlier run that left no record of it";
     if (const auto parts = labels_.read(label); parts && parts->epoch != 0)
       one->id = unnamed_id(parts->epoch);
+    else if (!key.empty()) // its strategy is told only of orders with an id
+      one->id = keyed_id("found-" + std::to_string(at.intent), key);
+    one->origin.key = key;
   }
   one->attempts.push_back(found_as(report, at.attempt, not_yet_seen(one->asked, std::string{label})));
   std::sort(one->attempts.begin(), one->attempts.end(),
@@ -265,7 +269,7 @@ applied ledger::take_stray(std::string_view label, const venues::order_report& r
 /// None: it is known already.
 std::optional<told_fill> ledger::add_fill(intent& one, attempt& which, const venues::fill_report& what) {
   fill made{what.trade_id, what.order_id,     which.number, what.price, what.amount,
-            what.fee,      what.fee_currency, what.at_ms,   what.maker};
+            what.fee,      what.fee_currency, what.at_ms,   what.maker, what.is_fee_in_base};
   const auto at = std::lower_bound(one.fills.begin(), one.fills.end(), made, stands_before);
   if (at != one.fills.end() && !stands_before(made, *at) && !CAFNODE_MUTANT(fill_counted_again))
     return std::nullopt;
@@ -284,9 +288,9 @@ std::optional<told_fill> ledger::add_fill(intent& one, attempt& which, const ven
     which.report.filled = which.traded;
     which.report.average_price = {};
   }
-  exposures_.add_fill(one, what.amount);
+  exposures_.add_fill(one, made);
   auto& position = positions_[one.asked.instrument];
-  position = position + (one.asked.side == venues::side::buy ? what.amount : -what.amount);
+  position = position + made.position_change(one.asked.side);
   return told_fill{0,
                    {},
                    one.number,
@@ -324,7 +328,7 @@ applied ledger::apply(const command::traded& what) {
     report.instrument = fill.instrument;
     report.side = fill.side;
     report.lacks = venues::field_state | venues::field_price | venues::field_amount | venues::field_filled;
-    alarm = apply(command::reported{report, 0}).alarm;
+    alarm = apply(command::reported{report, 0, what.key}).alarm;
     done = change(at.intent, add);
   }
   if (told)

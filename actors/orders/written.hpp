@@ -99,12 +99,12 @@ void fields(Archive& all, attempt& of) {
 template<class Archive>
 void fields(Archive& all, fill& of) {
   all(of.unknown, of.trade_id, of.order_id, of.attempt, of.price, of.amount, of.fee, of.fee_currency, of.at_ms,
-      of.maker);
+      of.maker, of.is_fee_in_base);
 }
 
 template<class Archive>
 void fields(Archive& all, order_origin& of) {
-  all(of.unknown, of.key, of.lease, of.label);
+  all(of.unknown, of.key, of.lease, of.label, of.is_in_label);
 }
 
 template<class Archive>
@@ -215,8 +215,13 @@ void fields(Archive& all, key_history& of) {
 }
 
 template<class Archive>
+void fields(Archive& all, pool_counts& of) {
+  all(of.unknown, of.after, of.by_pool);
+}
+
+template<class Archive>
 void fields(Archive& all, saved_stream& of) {
-  all(of.unknown, of.id, of.live, of.positions, of.histories);
+  all(of.unknown, of.id, of.live, of.positions, of.histories, of.counts);
 }
 
 } // namespace cafnode::orders

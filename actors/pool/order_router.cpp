@@ -294,6 +294,8 @@ void order_router::conclude(job& one, pool_answer answer) {
   if (claim != nullptr && claim->connection != one.connection &&
       !(is_cancel && is_barred && (!is_refused || what.code != 0)))
     return; // the log has decided otherwise meanwhile
+  if (is_place && is_refused && claim == nullptr && !at_.tables().other_pool_of(one.pool, name).empty())
+    return; // likewise, for another pool
   if (is_cancel && !is_refused && what.order.label.empty() && claim != nullptr && !is_barred)
     if (const auto known = at_.picture.state.ledger(one.connection)->find(name); known && known->is_wanted)
       return; // it took back a request that waited, and a retry of that got into the log before the ID was barred

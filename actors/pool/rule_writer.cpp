@@ -236,6 +236,7 @@ void rule_writer::tick() {
   if (!board)
     return;
   cancel_unwritten(write_local_halts());
+  write_position_reports();
   if (!at_.picture.has_caught_up || at_.tables().rules.version() == 0)
     return;
   if (at_.out.committed() >= timers_sent_)
@@ -244,6 +245,20 @@ void rule_writer::tick() {
   if (at_.now() >= marks_due_) {
     marks_due_ = at_.now() + marks_every;
     keep_marks_wanted();
+  }
+}
+
+/// A report stays on the board until the log has it, so that it outlives this keeper. The rules ignore a repeated one.
+void rule_writer::write_position_reports() {
+  auto& board = *at_.inputs.depot.risk;
+  if (at_.out.committed() < reports_sent_)
+    return;
+  board.drop_position_reports(std::exchange(reports_out_, 0));
+  if (!at_.picture.has_caught_up || at_.tables().agreed_level < orders::features::pool_positions.level)
+    return;
+  for (const auto& each : board.position_reports()) {
+    reports_sent_ = at_.out.push(command::rule{0, risk::written(each)});
+    ++reports_out_;
   }
 }
 

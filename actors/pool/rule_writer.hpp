@@ -69,6 +69,7 @@ private:
   /// True: one of them has waited for the log too long.
   [[nodiscard]] bool write_local_halts();
   void cancel_unwritten(bool has_halts);
+  void write_position_reports();
   void keep_marks_wanted() const;
 
   keeper_context& at_;
@@ -76,7 +77,9 @@ private:
   std::map<std::uint64_t, job> jobs_; // by ticket
   by_name<local_halt> local_halts_;   // by scope
   std::uint64_t last_ticket_ = 0;
-  std::uint64_t timers_sent_ = 0; // the place of the last such command in the outbox
+  std::uint64_t timers_sent_ = 0;  // the place of the last such command in the outbox
+  std::uint64_t reports_sent_ = 0; // likewise of the last report of a position
+  std::size_t reports_out_ = 0;    // how many of the board's reports are on their way
   std::optional<std::uint64_t> published_;
   base::time_point marks_due_{};
   base::time_point heard_at_{}; // when the latest entry was read

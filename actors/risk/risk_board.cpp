@@ -1,5 +1,7 @@
 #include "actors/risk/risk_board.hpp"
 
+#include <algorithm>
+
 namespace cafnode::risk {
 
 std::shared_ptr<const rule_book> risk_board::rules() const {
@@ -53,6 +55,25 @@ void risk_board::publish(std::shared_ptr<orders::order_stream> stream) {
     stream_.swap(stream);
   }
   wake_listeners();
+}
+
+void risk_board::report_position(command::position_moved what) {
+  const std::lock_guard guard{mutex_};
+  const auto is_alike = [&what](const command::position_moved& each) {
+    return each.account == what.account && each.instrument == what.instrument;
+  };
+  if (reports_.size() < reports_max || std::ranges::none_of(reports_, is_alike))
+    reports_.push_back(std::move(what));
+}
+
+std::vector<command::position_moved> risk_board::position_reports() const {
+  const std::lock_guard guard{mutex_};
+  return reports_;
+}
+
+void risk_board::drop_position_reports(std::size_t count) {
+  const std::lock_guard guard{mutex_};
+  reports_.erase(reports_.begin(), reports_.begin() + static_cast<std::ptrdiff_t>(std::min(count, reports_.size())));
 }
 
 void risk_board::on_change(const std::string& listener, std::function<void()> wake) {

@@ -20,6 +20,8 @@ namespace cafnode::risk {
 /// gates, the gateway and the control API read them here. Any thread.
 class risk_board {
 public:
+  static constexpr std::size_t reports_max = 256;
+
   /// With the local halts. Never null.
   [[nodiscard]] std::shared_ptr<const rule_book> rules() const;
   /// Null: a cluster's node has not caught up with the log yet.
@@ -35,6 +37,14 @@ public:
   /// The log has this halt, or has refused it.
   void drop_local_halt(const std::string& scope);
   [[nodiscard]] rule_book::by_name<halt_rule> local_halts() const;
+
+  /// A connection has found that its account's position has moved. It waits here until the rules have it. Beyond
+  /// `reports_max`, one that is about the same instrument of the same account as a waiting one is dropped.
+  void report_position(command::position_moved what);
+  /// Those that wait, oldest first.
+  [[nodiscard]] std::vector<command::position_moved> position_reports() const;
+  /// The rules have the oldest `count` of them.
+  void drop_position_reports(std::size_t count);
 
   /// `wake` is called after each change, and must return at once. An empty one ends that.
   void on_change(const std::string& listener, std::function<void()> wake);
@@ -65,6 +75,7 @@ private:
   rule_book::by_name<halt_rule> local_halts_;
   std::shared_ptr<const rule_book> rules_ = published_; // the two together
   std::shared_ptr<orders::order_stream> stream_;
+  std::vector<command::position_moved> reports_;
   std::map<std::string, std::function<void()>> listeners_;
 };
 

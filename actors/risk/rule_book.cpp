@@ -148,12 +148,12 @@ rule_result rule_book::apply(const command::any& what, const std::string& sender
     return result;
   ++version_;
   if (!scope.empty()) // also if it has changed nothing: who repeats a halt means it anew
-    note_change(scope);
+    note_change(scope, version_);
   return result;
 }
 
-void rule_book::note_change(const std::string& scope) {
-  changed_[scope] = version_;
+void rule_book::note_change(const std::string& scope, std::uint64_t version) {
+  changed_[scope] = version;
   if (changed_.size() <= scopes_max)
     return;
   const auto oldest = std::ranges::min_element(changed_, {}, [](const auto& each) { return each.second; });
@@ -172,6 +172,8 @@ bool rule_book::is_widened_by(const command::any& what) const {
   }
   if (const auto* created = std::get_if<command::create_key>(&what))
     return find_key(created->key.name) == nullptr;
+  if (std::holds_alternative<command::set_position>(what))
+    return true;
   const auto* resume = std::get_if<command::resume>(&what);
   return resume != nullptr && halts_.contains(resume->scope);
 }
@@ -299,6 +301,52 @@ rule_result rule_book::take(const command::release_lease& what, const std::strin
                                                           : "it has left, or has not renewed in time")}};
 }
 
+rule_result rule_book::take(const command::position_moved& what, const std::string& /*sender*/) {
+  rule_result result;
+  if (!positions_.remember(what))
+    return result;
+  for (const auto& each : what.holders) {
+    const bool is_limited = has_position_limit(*this, each.scope, what.instrument);
+    const auto text =
+        fmt::format("{}: a {} has changed the account's position by {}", position_name(what.instrument, each.pool),
+                    to_string(what.cause), what.change.to_string());
+    if (!positions_.mark(each, what)) { // without a row, a halt has to keep the limit
+      if (is_limited &&
+          halts_.try_emplace(each.scope, halt_rule{halt_mode::reduce_only, false, text, what.at_ms}).second)
+        result.news.push_back({happened::halted, each.scope, "only reduce-only orders pass: " + text});
+    } else if (what.cause != position_cause::expiry) {
+      result.news.push_back({happened::position_uncertain, each.scope,
+                             text + (is_limited ? "; only reduce-only orders pass until `cafctl position set`"
+                                                : "; `cafctl position set` corrects it here")});
+    }
+    // A position that was set without knowing of this must not make it certain again.
+    note_change(each.scope, version_ + 1);
+  }
+  return result;
+}
+
+rule_result rule_book::take(const command::set_position& what, const std::string& /*sender*/) {
+  if (auto why = why_unknown(what.scope); !why.empty())
+    return {std::move(why)};
+  const auto name = position_name(what.instrument, what.pool);
+  const auto counted = what.filled + positions_.correction(what.scope, what.pool, what.instrument);
+  if (what.has_orders && !CAFNODE_MUTANT(position_set_during_fill))
+    return {
+        fmt::format("orders of {} are open, and a fill may be on its way: nothing was changed; cancel them or halt, "
+                    "then look at the position again",
+                    name)};
+  if (counted != what.was)
+    return {fmt::format("the position of {} is {} by now, not {}: nothing was changed; look at it again", name,
+                        counted.to_string(), what.was.to_string())};
+  if (!positions_.correct(what, what.size - counted))
+    return {
+        fmt::format("{} positions are corrected or uncertain, and there is no room for more", position_book::rows_max)};
+  return {{},
+          {{happened::position_set, what.scope,
+            fmt::format("{} is set from {} to {} by {}: {}", name, counted.to_string(), what.size.to_string(), what.by,
+                        what.reason)}}};
+}
+
 rule_news rule_book::end_lease(std::uint64_t number, const std::string& why) {
   const auto lease = std::move(leases_.extract(number).mapped());
   return {happened::lease_ended, key_scope(lease.key), fmt::format("session {}: {}", lease.session, why)};
@@ -346,6 +394,22 @@ rule_book rule_book::only_halts() const {
   made.halts_ = halts_;
   made.version_ = halts_.empty() ? 0 : 1;
   return made;
+}
+
+bool has_position_limit(const rule_book& rules, std::string_view scope, std::string_view instrument) {
+  const auto found = rules.limits().find(scope);
+  return found != rules.limits().end() && found->second.of(instrument).position;
+}
+
+const position_entry* restriction(const rule_book& rules, std::string_view key, std::string_view pool,
+                                  std::string_view instrument) {
+  if (rules.positions().rows().empty())
+    return nullptr;
+  for (const auto& scope : {key_scope(key), pool_scope(pool)})
+    if (const auto* row = rules.positions().find(scope, pool, instrument);
+        row != nullptr && !row->is_certain && has_position_limit(rules, scope, instrument))
+      return row;
+  return nullptr;
 }
 
 } // namespace cafnode::risk

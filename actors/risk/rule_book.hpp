@@ -1,8 +1,10 @@
 #pragma once
 
+#include "actors/risk/position_book.hpp"
 #include "actors/risk/rule_command.hpp"
 #include "runtime/base/unknown_fields.hpp"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <map>
@@ -22,7 +24,10 @@ inline constexpr std::string_view limits_changed = "limits_changed";
 inline constexpr std::string_view halted = "halted";
 inline constexpr std::string_view resumed = "resumed";
 inline constexpr std::string_view lease_ended = "lease_ended";
-inline constexpr std::array kinds{key_created, key_revoked, limits_changed, halted, resumed, lease_ended};
+inline constexpr std::string_view position_uncertain = "position_uncertain";
+inline constexpr std::string_view position_set = "position_set";
+inline constexpr std::array kinds{key_created, key_revoked, limits_changed,     halted,
+                                  resumed,     lease_ended, position_uncertain, position_set};
 } // namespace happened
 
 struct scope_limits {
@@ -63,7 +68,7 @@ inline constexpr std::string_view crossed_note =
 /// That refusal, whole.
 [[nodiscard]] std::string crossed_text(std::string_view scope);
 
-/// Whose key, limits or halt the command changes; empty: it is about a lease.
+/// Whose key, limits, halt or position the command changes; empty: no person has given it.
 [[nodiscard]] std::string scope_of(const command::any& what);
 
 /// Makes the command conditional on this version of the rules, if it is of a kind that can allow more.
@@ -75,7 +80,7 @@ void set_read_version(command::any& what, std::uint64_t version);
 /// `newer`, made as strict as `older`.
 [[nodiscard]] halt_rule stricter_of(const halt_rule& older, halt_rule newer);
 
-/// Keys, limits, halts and leases. The same commands make the same book on every node. Pure.
+/// Keys, limits, halts, leases and corrections of positions. The same commands make the same book on every node. Pure.
 class rule_book {
 public:
   static constexpr std::size_t keys_max = 256;
@@ -116,6 +121,8 @@ public:
 
   [[nodiscard]] std::uint64_t last_lease() const noexcept { return last_lease_; }
 
+  [[nodiscard]] const position_book& positions() const noexcept { return positions_; }
+
   /// Null: there is none, or it is revoked.
   [[nodiscard]] const strategy_key* find_key(std::string_view name) const;
   /// Null: there is none.
@@ -137,9 +144,11 @@ private:
   rule_result take(const command::resume& what, const std::string& sender);
   rule_result take(const command::hold_lease& what, const std::string& sender);
   rule_result take(const command::release_lease& what, const std::string& sender);
+  rule_result take(const command::position_moved& what, const std::string& sender);
+  rule_result take(const command::set_position& what, const std::string& sender);
   [[nodiscard]] std::string why_unknown(const std::string& scope) const;
   [[nodiscard]] bool make_room_for_key();
-  void note_change(const std::string& scope);
+  void note_change(const std::string& scope, std::uint64_t version);
   rule_news end_lease(std::uint64_t number, const std::string& why);
 
   std::uint64_t version_ = 0;
@@ -150,7 +159,20 @@ private:
   std::uint64_t last_lease_ = 0;
   by_name<std::uint64_t> changed_;   // by scope: the version that its latest change made
   std::uint64_t others_changed_ = 0; // the latest version that was dropped from there
+  position_book positions_;
   base::unknown_fields unknown_;
 };
+
+[[nodiscard]] inline bool has_read_only_key(const rule_book& rules) {
+  return std::ranges::any_of(rules.keys(),
+                             [](const auto& each) { return !each.second.may_trade && !each.second.is_revoked; });
+}
+
+[[nodiscard]] bool has_position_limit(const rule_book& rules, std::string_view scope, std::string_view instrument);
+
+/// The uncertain position on which a limit of this key or of this pool rests; null: there is none. While there is one,
+/// only reduce-only orders pass. `key` may be empty.
+[[nodiscard]] const position_entry* restriction(const rule_book& rules, std::string_view key, std::string_view pool,
+                                                std::string_view instrument);
 
 } // namespace cafnode::risk

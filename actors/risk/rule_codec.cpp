@@ -6,6 +6,11 @@
 
 namespace cafnode::risk {
 
+template<class Archive>
+void fields(Archive& all, position_holder& of) {
+  all(of.scope, of.pool);
+}
+
 namespace command {
 
 template<class Archive>
@@ -43,6 +48,16 @@ void fields(Archive& all, release_lease& of) {
   all(of.number);
 }
 
+template<class Archive>
+void fields(Archive& all, position_moved& of) {
+  all(of.account, of.instrument, of.cause, of.id, of.change, of.since_ms, of.at_ms, of.pools, of.holders);
+}
+
+template<class Archive>
+void fields(Archive& all, set_position& of) {
+  all(of.scope, of.pool, of.instrument, of.size, of.was, of.by, of.reason, of.at_ms, of.read);
+}
+
 } // namespace command
 
 namespace {
@@ -63,7 +78,9 @@ std::optional<orders::feature> missing_feature(const command::any& what, std::ui
                                                                 {3, "halt"},
                                                                 {3, "resume"},
                                                                 {3, "hold_lease"},
-                                                                {3, "release_lease"}});
+                                                                {3, "release_lease"},
+                                                                {8, "position_moved"},
+                                                                {8, "set_position"}});
   return orders::missing_feature_of(what, level, kinds);
 }
 

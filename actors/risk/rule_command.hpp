@@ -27,12 +27,33 @@ inline constexpr std::string_view key_prefix = "key:";
   return std::string{key_prefix}.append(key);
 }
 
+/// "maker" of "key:maker"; empty for any other scope.
+[[nodiscard]] constexpr std::string_view key_in(std::string_view scope) noexcept {
+  return scope.starts_with(key_prefix) ? scope.substr(key_prefix.size()) : std::string_view{};
+}
+
+/// Why a position has changed without a fill. Append only.
+enum class position_cause : std::uint8_t {
+  liquidation,
+  deleveraging,
+  settlement,
+  difference, // that no trade of the account's own orders explains
+  expiry,     // nothing is held any more, so nothing is uncertain
+  set,        // by an operator
+};
+
+/// Whose position is meant: that of a key in a pool, or that of the pool itself.
+struct position_holder {
+  std::string scope;
+  std::string pool;
+};
+
 /// The login of one strategy.
 struct strategy_key {
   std::string name;
   base::secret secret{};
   std::vector<std::string> pools{};        // empty: all
-  bool may_trade = true;                   // false: it only looks, at the orders of all keys
+  bool may_trade = true;                   // false: it only looks, at all orders of its pools
   std::int64_t lease_ms = 30'000;          // the longest lease; 0: its orders need none
   std::int64_t restore_within_ms = 30'000; // after a loss; later an order stays cancelled
   bool label_is_id = false;
@@ -113,7 +134,36 @@ struct release_lease {
   std::uint64_t number = 0;
 };
 
-using any = std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease>;
+/// An account's position has changed without a fill of ours. Nobody knows whose share that was.
+struct position_moved {
+  std::string account{};
+  std::string instrument{};
+  position_cause cause = position_cause::difference;
+  std::string id{}; // the same from every connection that reports it; empty for a difference
+  base::numeric change{};
+  std::int64_t since_ms = 0; // it came about between these times of the exchange's clock
+  std::int64_t at_ms = 0;
+  std::vector<std::string> pools{};       // that trade on the account
+  std::vector<position_holder> holders{}; // `add_holdings` adds those that hold the instrument now
+};
+
+/// Refused while an order could fill, or if a fill has come since its sender looked.
+struct set_position {
+  std::string scope;
+  std::string pool{};
+  std::string instrument{};
+  base::numeric size{};
+  base::numeric was{}; // as its sender saw it counted
+  std::string by{};
+  std::string reason{};
+  std::int64_t at_ms = 0;
+  read_version read{};
+  base::numeric filled{};  // from `add_holdings`, and not stored: the sum of the scope's fills
+  bool has_orders = false; // likewise
+};
+
+using any = std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease, position_moved,
+                         set_position>;
 
 } // namespace command
 

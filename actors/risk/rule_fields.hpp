@@ -36,9 +36,25 @@ void fields(Archive& all, strategy_lease& of) {
 }
 
 template<class Archive>
+void fields(Archive& all, position_entry& of) {
+  all(of.unknown, of.scope, of.pool, of.instrument, of.correction, of.is_certain, of.cause, of.change, of.at_ms,
+      of.number);
+}
+
+template<class Archive>
+void fields(Archive& all, position_book::move& of) {
+  all(of.unknown, of.account, of.instrument, of.id, of.change, of.at_ms);
+}
+
+template<class Archive>
+void fields(Archive& all, position_book& of) {
+  all(of.unknown_, of.rows_, of.moves_, of.last_);
+}
+
+template<class Archive>
 void fields(Archive& all, rule_book& of) {
   all(of.unknown_, of.version_, of.last_lease_, of.keys_, of.limits_, of.halts_, of.leases_, of.changed_,
-      of.others_changed_);
+      of.others_changed_, of.positions_);
 }
 
 template<class Archive>

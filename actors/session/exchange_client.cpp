@@ -2,6 +2,7 @@
 
 #include "actors/orders/instrument_book.hpp"
 #include "actors/session/counting.hpp"
+#include "actors/session/position_news.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -237,6 +238,8 @@ void exchange_client::handle(const venues::protocol_fault& fault) {
 }
 
 void exchange_client::handle(const venues::upkeep_failed& failed) {
+  if (failed.forced_trade)
+    report_forced_trade(*context_, *failed.forced_trade);
   const bool again = failed.retry_in > base::duration::zero();
   context_->notify(fact::upkeep_failed{again ? std::optional{failed.retry_in} : std::nullopt}, now(),
                    failed.text + (again ? "; tried again, the connection stays up" : ""));

@@ -9,6 +9,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -175,6 +176,9 @@ struct ticker {
   std::string_view instrument;
   numeric best_bid, best_bid_amount, best_ask, best_ask_amount, last, mark, index;
   std::int64_t at_ms = 0;
+  /// Where several streams make a ticker, the times of these parts; 0: not known. None: it is `at_ms`.
+  std::optional<std::int64_t> quote_at_ms{};
+  std::optional<std::int64_t> mark_at_ms{};
 };
 
 enum class level_change : std::uint8_t { set, removed };
@@ -193,6 +197,9 @@ struct book_changed {
   std::span<const book_level> bids;
   std::span<const book_level> asks;
   std::int64_t at_ms = 0;
+  /// The snapshot ended at these prices, and a level beyond is told only when it changes. Zero: that side is whole.
+  numeric bid_edge{};
+  numeric ask_edge{};
 };
 
 /// The chain of a book broke: it is subscribed anew by the machine, and wrong until its snapshot comes.
@@ -248,6 +255,8 @@ struct protocol_fault {
 struct upkeep_failed {
   std::string text;          // what, and what the exchange said
   base::duration retry_in{}; // zero: not tried again
+  /// Set if this warns of a trade by which the exchange has closed a position.
+  std::optional<fill_report> forced_trade{};
 };
 
 using event = std::variant<stage_reached, test_requested, heartbeat_seen, heartbeat_acknowledged, subscription_missing,

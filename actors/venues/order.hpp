@@ -101,6 +101,16 @@ struct trade_context {
   base::unknown_fields unknown{};
 };
 
+/// Why the exchange has traded for the account without an order of its owner.
+enum class forced_by : std::uint8_t { none, liquidation, deleveraging, settlement };
+
+[[nodiscard]] constexpr std::string_view to_string(forced_by cause) noexcept {
+  return cause == forced_by::liquidation    ? "liquidation"
+         : cause == forced_by::deleveraging ? "auto-deleveraging"
+         : cause == forced_by::settlement   ? "settlement"
+                                            : "";
+}
+
 /// One fill of ours.
 struct fill_report {
   std::string trade_id;
@@ -119,6 +129,8 @@ struct fill_report {
   bool is_leg = false;     // of a combination's trade: it has that order's label and an order id of its own; not stored
   std::string combination_trade_id{}; // of a leg; may be empty; not stored
   trade_context market{};             // stored only for the orders of strategies
+  bool is_fee_in_base = false;        // of a spot pair: the fee is taken from the coin that the amount counts
+  forced_by forced = forced_by::none; // not stored
 };
 
 struct position_report {

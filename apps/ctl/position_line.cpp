@@ -1,6 +1,9 @@
 #include "apps/ctl/line.hpp"
+#include "apps/ctl/strategy_commands.hpp"
 
 #include <CLI/CLI.hpp>
+
+#include <memory>
 
 namespace cafnode::ctl {
 
@@ -10,6 +13,20 @@ void add_positions(CLI::App& app, line& said) {
       *positions, "ls", "List the positions of all accounts, and since when node and exchange agree",
       [](const line& with) { return list_positions(with.chosen); }, said);
   add_watch(*list, said);
+  const auto wanted = std::make_shared<position_options>();
+  CLI::App* set = add(
+      *positions, "set", "Correct the position of a key or a pool, as after a liquidation",
+      [wanted](const line& with) { return set_position(with.chosen, *wanted); }, said);
+  set->add_option("INSTRUMENT", wanted->instrument, "For example BTC-PERPETUAL")->required()->check(check_text);
+  set->add_option("SIZE", wanted->size, "What it holds now; short is negative")->required()->check(check_text);
+  auto* whose = set->add_option_group("whose position", "One or both of");
+  whose->add_option("--key", wanted->key, "The position of a strategy")->check(check_text);
+  whose->add_option("--pool", wanted->pool, "The pool of the key's position; alone, the pool's own position")
+      ->check(check_text);
+  whose->require_option(1, 2);
+  set->add_option("--reason", wanted->reason, "Why; the log keeps it")->required()->check(check_text);
+  set->add_option("--was", wanted->was, "Change nothing unless this is what the nodes count")->check(check_text);
+  set->add_option("--by", wanted->by, "Who does it; your user name unless given")->check(check_text);
 }
 
 } // namespace cafnode::ctl

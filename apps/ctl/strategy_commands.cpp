@@ -177,6 +177,27 @@ exit_code resume_trading(const options& chosen, const rule_scope& scope) {
                                  others.empty() ? "" : "still in force:\n", others));
 }
 
+exit_code set_position(const options& chosen, const position_options& wanted) {
+  const auto by = wanted.by.empty() ? user_name() : wanted.by;
+  object body{{"instrument", wanted.instrument},
+              {"size", wanted.size},
+              {"reason", on_one_line(wanted.reason)},
+              {"by", by.empty() ? fmt::format("user {}", ::getuid()) : by}};
+  for (const auto& [name, text] :
+       {std::pair{"key", wanted.key}, std::pair{"pool", wanted.pool}, std::pair{"was", wanted.was}})
+    if (!text.empty())
+      body[name] = text;
+  const auto said = post_rule(chosen, "/api/v1/positions", body);
+  if (!said)
+    return fail(chosen, said.fault());
+  const auto& done = said.value();
+  const auto others = halt_lines(done, chosen.how);
+  return tell_change(chosen, said,
+                     fmt::format("{} has {} {} in {}, and had {}\n{}{}", scope_name({wanted.key, wanted.pool}),
+                                 text_at(done, "/size"), text_at(done, "/instrument"), text_at(done, "/pool"),
+                                 text_at(done, "/was"), others.empty() ? "" : "still in force:\n", others));
+}
+
 exit_code show_ticker(const options& chosen, const market_options& wanted) {
   return show_route(chosen, "/api/v1/market/ticker?" + market_query(wanted), ticker_text);
 }

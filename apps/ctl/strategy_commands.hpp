@@ -42,6 +42,17 @@ struct halt_options {
   std::string reason;
 };
 
+/// As they were typed; empty: not given.
+struct position_options {
+  std::string key;
+  std::string pool;
+  std::string instrument;
+  std::string size;
+  std::string was;
+  std::string reason;
+  std::string by;
+};
+
 struct market_options {
   std::string instrument;
   std::string exchange;
@@ -59,6 +70,7 @@ struct market_options {
 [[nodiscard]] exit_code list_limits(const options& chosen);
 [[nodiscard]] exit_code halt_trading(const options& chosen, const halt_options& wanted);
 [[nodiscard]] exit_code resume_trading(const options& chosen, const rule_scope& scope);
+[[nodiscard]] exit_code set_position(const options& chosen, const position_options& wanted);
 [[nodiscard]] exit_code show_ticker(const options& chosen, const market_options& wanted);
 [[nodiscard]] exit_code show_book(const options& chosen, const market_options& wanted);
 [[nodiscard]] exit_code show_gateway(const options& chosen);

@@ -77,7 +77,9 @@ void add_scope_rows(table& limits, table& usage, const std::string& scope, const
     usage.add(
         {{scope, tint::bold},
          {text_at(row, "/instrument")},
-         {text_at(row, "/position")},
+         {text_at(row, "/pool")},
+         text_at(row, "/certain") == "no" ? cell{text_at(row, "/position") + " (uncertain)", tint::warn}
+                                          : cell{text_at(row, "/position")},
          {text_at(row, "/buying")},
          {text_at(row, "/selling")},
          {text_at(row, "/at_worst")},
@@ -133,6 +135,7 @@ std::string limits_text(const value& strategies, const look& how) {
       {{"FOR"}, {"INSTRUMENT"}, right("AMOUNT"), right("VALUE"), right("COLLAR"), right("POSITION"), right("RATE")}};
   table usage{{{"FOR"},
                {"INSTRUMENT"},
+               {"POOL"},
                right("POSITION"),
                right("BUYING"),
                right("SELLING"),
@@ -160,6 +163,14 @@ std::string halt_lines(const value& document, const look& how) {
     out += tinted(fmt::format("{:<13}{}{}{}", halt_word(halt), scope == "all" ? "all trading" : scope,
                               is_so(halt, "/local") ? " (at this node; the cluster's log does not have it yet)" : "",
                               reason.empty() || reason == "-" ? "" : ": " + reason),
+                  tint::bad, how) +
+           "\n";
+  }
+  for (const auto& each : list_at(document, "/restrictions")) {
+    auto scope = text_at(each, "/scope");
+    std::ranges::replace(scope, ':', ' ');
+    out += tinted(fmt::format("{:<13}{}: {} in {}, after a {}, until `cafctl position set`", "reduce-only", scope,
+                              text_at(each, "/instrument"), text_at(each, "/pool"), text_at(each, "/cause")),
                   tint::bad, how) +
            "\n";
   }

@@ -102,6 +102,13 @@ struct logged_timer {
   std::string instrument;
 };
 
+/// The exchange has closed a position.
+struct logged_liquidation {
+  std::int64_t at_us = 0;
+  std::string account;
+  std::string instrument;
+};
+
 /// What the exchange's audit log says of a whole life.
 struct exchange_story {
   std::map<std::string, logged_order, std::less<>> orders; // by id; by instrument and id if that is taken
@@ -121,6 +128,8 @@ struct exchange_story {
   std::vector<std::int64_t> keys_deleted_us{};                 // when a listen key was
   std::vector<std::string> too_many_methods{};                 // or paths, of each of `too_many_us`
   std::map<std::string, base::numeric, std::less<>> expired{}; // by label: prices of orders that the engine dropped
+  std::vector<logged_liquidation> liquidations{};
+  std::map<std::string, logged_order, std::less<>> markers{}; // by label; they are in neither `orders` nor `requests`
 
   /// How many lines of this kind there are.
   [[nodiscard]] std::size_t count(std::string_view kind) const;

@@ -162,10 +162,13 @@ strategy_findings check_strategies(const exchange_story& exchange, const strateg
                                    const strategy_bounds& bounds) {
   run_evidence run{exchange, history, bounds};
   check_limits(run);
+  check_positions(run, exchange);
   check_halts(run);
   check_leases(run);
   check_cut_off_nodes(run);
   check_streams(run);
+  check_copies(run);
+  check_status(run);
   return std::move(run.found);
 }
 

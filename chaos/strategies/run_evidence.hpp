@@ -63,10 +63,18 @@ struct run_evidence {
 /// Blames `rule` if a halt forbade these terms from their `from_us` to their arrival.
 void check_halt_obeyed(run_evidence& run, const arrival& one, const std::string& rule);
 
+/// What may have counted on top of the scope's fills at some time between the two. A position that was set is its size
+/// at a moment between the request and its answer, and the exchange's fills after that moment count on top.
+[[nodiscard]] std::set<base::numeric> possible_corrections(const run_evidence& run, const std::string& scope,
+                                                           std::int64_t from_us, std::int64_t to_us);
+
+void check_positions(run_evidence& run, const exchange_story& exchange);
 void check_limits(run_evidence& run);
 void check_halts(run_evidence& run);
 void check_leases(run_evidence& run);
 void check_cut_off_nodes(run_evidence& run);
 void check_streams(run_evidence& run);
+void check_copies(run_evidence& run);
+void check_status(run_evidence& run);
 
 } // namespace cafnode::chaos

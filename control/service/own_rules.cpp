@@ -3,6 +3,7 @@
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/risk/order_check.hpp"
+#include "actors/risk/position_rules.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "actors/session/messages.hpp"
 #include "control/service/held_orders.hpp"
@@ -23,10 +24,6 @@ constexpr auto lease_tick = 50ms;
 constexpr auto idle_tick = 400ms; // less than the shortest lease
 constexpr auto sweep_every = 1s;  // for connections that were added with old orders
 
-std::string note_name(bool is_clustered) {
-  return is_clustered ? "risk halts" : "risk rules";
-}
-
 bool is_about_leases(const risk::command::any& what) {
   return std::holds_alternative<risk::command::hold_lease>(what) ||
          std::holds_alternative<risk::command::release_lease>(what);
@@ -37,7 +34,7 @@ risk::rule_book halted_without_rules(const own_rules_inputs& inputs, const std::
   const auto level = inputs.records->note(orders::ledger_archive::level_note);
   if (!level.empty() && level != std::to_string(orders::newest_level))
     throw std::runtime_error{"the state folder has risk rules that a later version wrote: run that version here"};
-  inputs.records->write_note("set aside " + note_name(inputs.is_clustered), unreadable);
+  inputs.records->write_note("set aside " + risk::rules_note(inputs.is_clustered), unreadable);
   const std::string why = "the stored keys, limits and halts could not be read: set them again, then resume";
   own_rules_log.error("trading is halted, since " + why);
   risk::rule_book rules;
@@ -51,7 +48,7 @@ risk::rule_book halted_without_rules(const own_rules_inputs& inputs, const std::
 
 own_rules::own_rules(own_rules_inputs inputs) : inputs_{std::move(inputs)} {
   const auto& records = inputs_.records;
-  stored_ = records ? records->note(note_name(inputs_.is_clustered)) : std::string{};
+  stored_ = records ? records->note(risk::rules_note(inputs_.is_clustered)) : std::string{};
   if (!stored_.empty()) {
     auto read = risk::read_rules(stored_);
     rules_ = read ? std::move(*read) : halted_without_rules(inputs_, stored_);
@@ -59,6 +56,9 @@ own_rules::own_rules(own_rules_inputs inputs) : inputs_{std::move(inputs)} {
   if (!inputs_.is_clustered && records) {
     const auto stream = std::make_shared<orders::order_stream>();
     stream->use_id(static_cast<std::uint64_t>(base::to_unix_ms(inputs_.clock->now().wall)));
+    risk::add_corrections(*stream, rules_);
+    if (risk::has_read_only_key(rules_))
+      stream->include_all_orders({});
     records->publish_to(stream);
     inputs_.risk->publish(stream);
   }
@@ -76,17 +76,35 @@ void own_rules::store(std::string bytes) {
   if (bytes == stored_ || !inputs_.records)
     return;
   stored_ = bytes;
-  inputs_.records->write_note(note_name(inputs_.is_clustered), std::move(bytes));
+  inputs_.records->write_note(risk::rules_note(inputs_.is_clustered), std::move(bytes));
 }
 
-risk::rule_result own_rules::apply(const risk::command::any& what) {
+void own_rules::add_holdings(risk::command::any& what) const {
+  std::vector<risk::pool_ledger> ledgers;
+  if (inputs_.records)
+    for (const auto& each : inputs_.records->opened()) // they stay for as long as the records
+      ledgers.push_back({std::string{each->connection()}, each.get()});
+  risk::add_holdings(what, rules_, ledgers);
+}
+
+risk::rule_result own_rules::apply(risk::command::any what) {
+  // No order may begin between the look at the ledgers and the change of the stream.
+  auto admitting = risk::needs_holdings(what) ? inputs_.risk->admit() : std::unique_lock<std::mutex>{};
+  if (admitting.owns_lock())
+    add_holdings(what);
   auto result = rules_.apply(what, inputs_.node);
   if (!result.refusal.empty())
     return result;
+  if (const auto stream = inputs_.risk->stream())
+    risk::follow_position(*stream, rules_, what);
+  admitting = {};
   if (!is_about_leases(what)) // none outlives the process
     store(risk::written(rules_));
-  if (const auto stream = inputs_.risk->stream(); stream && std::holds_alternative<risk::command::create_key>(what))
+  if (const auto stream = inputs_.risk->stream(); stream && std::holds_alternative<risk::command::create_key>(what)) {
     stream->keep_keys([this](const std::string& key) { return rules_.keys().contains(key); });
+    if (risk::has_read_only_key(rules_))
+      stream->include_all_orders(inputs_.records->opened());
+  }
   inputs_.risk->publish(rules_);
   const auto count = result.news.empty() ? 0 : cancel_forbidden();
   for (const auto& each : result.news)
@@ -143,6 +161,15 @@ base::duration own_rules::tick() {
   if (!inputs_.is_clustered)
     for (const auto& each : inputs_.risk->leases().due(rules_, inputs_.node, now))
       static_cast<void>(apply(each));
+  if (const auto reports =
+          inputs_.is_clustered ? std::vector<risk::command::position_moved>{} : inputs_.risk->position_reports();
+      !reports.empty()) {
+    for (const auto& each : reports)
+      static_cast<void>(apply(each));
+    inputs_.risk->drop_position_reports(reports.size());
+    if (inputs_.records)
+      static_cast<void>(inputs_.records->sync_notes());
+  }
   if (now >= sweep_due_) {
     sweep_due_ = now + sweep_every;
     cancel_forbidden();
@@ -152,7 +179,7 @@ base::duration own_rules::tick() {
 
 std::size_t own_rules::cancel_forbidden() {
   const auto rules = inputs_.risk->rules();
-  if (rules->halts().empty() && (inputs_.is_clustered || rules->keys().empty()))
+  if (rules->halts().empty() && (inputs_.is_clustered || (rules->keys().empty() && rules->positions().rows().empty())))
     return 0;
   std::size_t count = 0;
   for (const auto& connection : inputs_.board->all()) {

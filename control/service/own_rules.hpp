@@ -45,7 +45,8 @@ public:
   base::duration tick();
 
 private:
-  [[nodiscard]] risk::rule_result apply(const risk::command::any& what);
+  [[nodiscard]] risk::rule_result apply(risk::command::any what);
+  void add_holdings(risk::command::any& what) const;
   std::size_t cancel_forbidden();
   void store(std::string bytes);
 

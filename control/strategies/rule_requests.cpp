@@ -11,6 +11,7 @@ namespace {
 constexpr std::size_t key_name_max = 24;
 constexpr std::size_t key_pools_max = 32;
 constexpr std::size_t halt_reason_max = 200;
+constexpr std::int64_t position_max = 1'000'000'000'000'000'000;
 constexpr std::uint64_t rate_max = 1'000'000;
 constexpr std::string_view zero_limit = "is 0: to allow nothing, halt; to lift the limit, write off";
 
@@ -124,6 +125,31 @@ reading<risk::command::halt> read_halt(std::string_view body) {
 reading<risk::command::resume> read_resume(std::string_view body) {
   body_fields fields{body};
   return with_scope(fields, risk::command::resume{read_scope(fields, true)}, "key, pool and all");
+}
+
+reading<position_request> read_position(std::string_view body) {
+  body_fields fields{body};
+  position_request wanted;
+  auto& what = wanted.what;
+  if (fields.may_have("pool"))
+    what.pool = fields.text("pool", text_kind::connection);
+  if (fields.may_have("key"))
+    what.scope = risk::key_scope(fields.text("key", text_kind::connection));
+  else if (!what.pool.empty())
+    what.scope = risk::pool_scope(what.pool);
+  what.instrument = fields.text("instrument", text_kind::instrument);
+  what.size = fields.price("size");
+  if (what.size.magnitude() > base::numeric::whole(position_max))
+    fields.forbid("size", "is larger than any position");
+  wanted.has_was = fields.may_have("was");
+  if (wanted.has_was)
+    what.was = fields.price("was");
+  what.reason = shortened(fields.text("reason", text_kind::path));
+  what.by = shortened(fields.text("by", text_kind::path));
+  auto read = checked_value(fields, std::move(wanted));
+  if (read && read.value().what.scope.empty())
+    return base::failure{bad_request("give key, pool or both")};
+  return read;
 }
 
 } // namespace cafnode::control

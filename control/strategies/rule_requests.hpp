@@ -7,7 +7,7 @@
 
 namespace cafnode::control {
 
-// The bodies of requests that change keys, limits and halts. Pure.
+// The bodies of requests that change keys, limits, halts and positions. Pure.
 
 inline constexpr std::int64_t lease_min_ms = 500;
 inline constexpr std::int64_t lease_max_ms = 86'400'000;
@@ -18,5 +18,12 @@ inline constexpr std::int64_t lease_max_ms = 86'400'000;
 /// Without its time.
 [[nodiscard]] reading<risk::command::halt> read_halt(std::string_view body);
 [[nodiscard]] reading<risk::command::resume> read_resume(std::string_view body);
+
+struct position_request {
+  risk::command::set_position what; // without its time; its pool is empty if the key's only pool is meant
+  bool has_was = false;
+};
+
+[[nodiscard]] reading<position_request> read_position(std::string_view body);
 
 } // namespace cafnode::control

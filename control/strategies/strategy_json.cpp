@@ -12,14 +12,16 @@ namespace cafnode::control {
 
 namespace {
 
-using usage_by_scope = std::map<std::string, orders::exposures, std::less<>>;
+using pool_usage = std::map<std::pair<std::string, std::string>, orders::exposure>; // by instrument and pool
+using usage_by_scope = std::map<std::string, pool_usage, std::less<>>;
 
 usage_by_scope usage_of(const node_views& views, const risk::rule_book& rules) {
   usage_by_scope usage;
   for (const auto& holder : order_holders(views)) {
     if (!holder.orders)
       continue;
-    const auto scope = risk::pool_scope(holder.pool.empty() ? holder.connection : holder.pool);
+    const auto& pool = holder.pool.empty() ? holder.connection : holder.pool;
+    const auto scope = risk::pool_scope(pool);
     const bool is_shown = !holder.pool.empty() || rules.limits().contains(scope) || rules.halts().contains(scope);
     if (is_shown)
       usage[scope];
@@ -27,14 +29,18 @@ usage_by_scope usage_of(const node_views& views, const risk::rule_book& rules) {
       for (const auto& [key, rows] : book.exposures().by_key())
         for (const auto& [instrument, row] : rows)
           if (!row.is_empty() && (is_shown || !key.empty()))
-            usage[key.empty() ? scope : risk::key_scope(key)][instrument] += row;
+            usage[key.empty() ? scope : risk::key_scope(key)][{instrument, pool}] += row;
       for (const auto& [instrument, size] : book.positions())
         if (is_shown && !size.is_zero())
-          usage[scope][instrument].position += size;
+          usage[scope][{instrument, pool}].position += size;
     });
   }
   for (const auto& [scope, limits] : rules.limits())
     usage[scope];
+  for (const auto& [name, row] : rules.positions().rows())
+    if (usage.contains(row.scope) || !risk::key_in(row.scope).empty())
+      if (!row.is_certain || !row.correction.is_zero())
+        usage[row.scope][{row.instrument, row.pool}].position += row.correction;
   return usage;
 }
 
@@ -50,8 +56,7 @@ void write_halt(json_writer& out, const std::string& scope, const risk::halt_rul
   out.field("local", halt.is_local).close_object();
 }
 
-void write_scope(json_writer& out, const std::string& scope, const risk::rule_book& rules,
-                 const orders::exposures& usage) {
+void write_scope(json_writer& out, const std::string& scope, const risk::rule_book& rules, const pool_usage& usage) {
   const auto found = rules.limits().find(scope);
   const auto limits = found == rules.limits().end() ? risk::scope_limits{} : found->second;
   out.field("max_rate", limits.rate == 0 ? std::nullopt : std::optional{limits.rate}).key("limits").open_array();
@@ -61,13 +66,17 @@ void write_scope(json_writer& out, const std::string& scope, const risk::rule_bo
     out.field("collar_percent", limit_text(row.collar)).field("max_position", limit_text(row.position)).close_object();
   }
   out.close_array().key("usage").open_array();
-  for (const auto& [instrument, row] : usage) {
+  for (const auto& [where, row] : usage) {
+    const auto& [instrument, pool] = where;
+    const auto* entry = rules.positions().find(scope, pool, instrument);
     const auto text = [](base::numeric value) { return value.to_string(); };
     const auto worst = std::max(row.at_worst(venues::side::buy), row.at_worst(venues::side::sell));
     const auto limit = limits.of(instrument).position;
     out.open_object().field("instrument", instrument).field("position", text(row.position));
     out.field("buying", text(row.buying)).field("selling", text(row.selling)).field("at_worst", text(worst));
-    out.field("max_position", limit_text(limit));
+    out.field("max_position", limit_text(limit))
+        .field("pool", pool)
+        .field("certain", entry == nullptr || entry->is_certain);
     out.field("used_percent", limit ? std::optional{multiply_divide(worst, base::numeric::whole(100), *limit,
                                                                     base::rounding::toward_zero)
                                                         .whole_part()}
@@ -105,10 +114,17 @@ void write_key(json_writer& out, const risk::strategy_key& key, const risk::rule
 } // namespace
 
 void write_halts(json_writer& out, const node_views& views) {
+  const auto rules = views.risk ? views.risk->rules() : std::make_shared<const risk::rule_book>();
   out.key("halts").open_array();
-  if (const auto rules = views.risk ? views.risk->rules() : nullptr)
-    for (const auto& [scope, halt] : rules->halts())
-      write_halt(out, scope, halt);
+  for (const auto& [scope, halt] : rules->halts())
+    write_halt(out, scope, halt);
+  out.close_array().key("restrictions").open_array();
+  for (const auto& [name, row] : rules->positions().rows())
+    if (!row.is_certain && risk::has_position_limit(*rules, row.scope, row.instrument)) {
+      out.open_object().field("scope", row.scope).field("pool", row.pool).field("instrument", row.instrument);
+      out.field("cause", to_string(row.cause)).field("change", row.change.to_string());
+      out.field("at_ms", row.at_ms).close_object();
+    }
   out.close_array();
 }
 

@@ -142,6 +142,40 @@ std::optional<api_fault> why_no_partial_halt(const api_call& call, const risk::c
   return fault;
 }
 
+/// Names the pool if the key can have only one.
+std::optional<api_fault> why_no_position(const node_views& views, risk::command::set_position& what) {
+  if (auto fault = why_no_scope(views, what.scope))
+    return fault;
+  auto pools = pools_in_scope(views, what.scope);
+  if (pools.empty())
+    for (const auto& each : order_holders(views))
+      if (const auto& name = views.pools ? each.pool : each.connection;
+          !name.empty() && std::ranges::count(pools, name) == 0)
+        pools.push_back(name);
+  if (what.pool.empty() && pools.size() != 1)
+    return bad_request("a key has a position in each of its pools: name the pool",
+                       fmt::format("it has {}", fmt::join(pools, ", ")));
+  if (what.pool.empty())
+    what.pool = pools.front();
+  if (auto fault = why_no_pool(views, what.pool, true))
+    return fault;
+  if (views.risk->rules()->positions().find(what.scope, what.pool, what.instrument) != nullptr)
+    return std::nullopt; // also if it is not listed any more
+  if (std::ranges::count(pools, what.pool) == 0)
+    return bad_request(fmt::format("the key {} does not trade in {}", risk::key_in(what.scope), what.pool));
+  return why_not_listed(views, {what.scope, what.instrument}, {what.pool});
+}
+
+base::numeric counted_position(const node_views& views, const risk::command::set_position& what) {
+  auto size = views.risk->rules()->positions().correction(what.scope, what.pool, what.instrument);
+  for (const auto& each : order_holders(views))
+    if (each.orders && (views.pools ? each.pool : each.connection) == what.pool)
+      size += each.orders->read([&what](const orders::ledger& book) {
+        return book.exposure_of(risk::key_in(what.scope), what.instrument).position;
+      });
+  return size;
+}
+
 } // namespace
 
 void get_strategies(api_call& call) {
@@ -204,6 +238,23 @@ void post_resume(api_call& call) {
   json_writer fields;
   fields.open_object().field("was_halted", call.views.risk->rules()->halts().contains(wanted->scope));
   change_rules(call, std::move(*wanted), std::move(fields));
+}
+
+void post_position(api_call& call) {
+  auto read = read_position(call.request.body);
+  if (!read || !call.actions.change_rules)
+    return call.fail(read ? no_rules_here() : read.fault());
+  auto& what = read.value().what;
+  if (const auto fault = why_no_position(call.views, what))
+    return call.fail(*fault);
+  if (!read.value().has_was)
+    what.was = counted_position(call.views, what);
+  what.by += call.request.origin == net::http_origin::tcp ? " (with a token)" : " (at the node's socket)";
+  what.at_ms = base::to_unix_ms(call.views.clock->now().wall);
+  json_writer fields;
+  fields.open_object().field("scope", what.scope).field("pool", what.pool).field("instrument", what.instrument);
+  fields.field("was", what.was.to_string()).field("size", what.size.to_string());
+  change_rules(call, std::move(what), std::move(fields));
 }
 
 void get_from_gateway(api_call& call) {

@@ -76,14 +76,15 @@ void write_order(json_writer& out, const orders::order_view& order, std::string_
   out.field("created_ms", order.created_ms).field("updated_ms", order.updated_ms).close_object();
 }
 
-void write_fill(json_writer& out, const orders::order_event& event) {
+void write_fill(json_writer& out, const orders::order_event& event, std::string_view pool) {
   const auto& fill = event.fill->what;
   const auto& order = event.order;
   out.open_object()
       .field("trade_id", fill.trade_id)
       .field("id", order.id)
       .field("order_id", order.order_id)
-      .field("key", order.key);
+      .field("key", order.key)
+      .field("pool", pool);
   out.field("instrument", order.terms.instrument)
       .field("side", side_word(order.terms.side))
       .field("price", fill.price.to_string());
@@ -101,6 +102,7 @@ void write_positions(json_writer& out, const std::vector<orders::key_position>& 
   for (const auto& each : positions)
     out.open_object()
         .field("key", each.key)
+        .field("pool", each.pool)
         .field("instrument", each.instrument)
         .field("size", each.size.to_string())
         .close_object();

@@ -155,6 +155,34 @@ async def deribits_api_serves_no_other_venue(binaries, venue):
         rig.expect_placed(0)
 
 
+@scenario(is_basic=True, needs=lambda venue: venue.has_positions and venue.simulator != "deribit")
+async def a_liquidation_is_told_and_restricts_until_the_position_is_set(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        socket = await rig.strategy("maker", f"--max-position {2 * venue.lot}")
+        await socket.call("orders.subscribe")
+        await place(socket, venue, "long", None, 2)
+        await socket.notice("fill", lambda each: Decimal(each["fill"]["position"]) == 2 * venue.lot)
+        market.fault("liquidate")
+        told = await socket.notice("position")
+        expect((told["cause"], told["certain"], told["reduce_only"]) == ("liquidation", False, True)
+               and Decimal(told["change"]) == -2 * venue.lot, f"the strategy is told {told}")
+        short = {"instrument": venue.instrument, "side": "sell", "amount": str(4 * venue.lot), "type": "market"}
+        await socket.refused("halted", "order.place", **short)
+        expect("cafctl position set" in rig.ask(TOKYO, "status")[1], "the status does not say what to do")
+        setting = f"position set {venue.instrument} 0 --key maker --reason liquidated --by ann"
+        expect(rig.ask(TOKYO, *setting.split(), "--was", "1234")[0] != 0, "it is set although it was another")
+        rig.ctl(setting)
+        told = await socket.notice("position")
+        expect((told["cause"], told["size"], told["reduce_only"]) == ("set", "0", False), f"then it is told {told}")
+        logged = json.dumps(rig.events("position_set"))
+        expect("by ann" in logged and "liquidated" in logged, f"the log says {logged}")
+        rig.processes[TOKYO].terminate()
+        rig.processes[TOKYO].wait(timeout=30)
+        rig.start_all()
+        usage = rig.get("/strategies")["keys"][0]["usage"]
+        expect([(each["position"], each["certain"]) for each in usage] == [("0", True)], f"a restart has {usage}")
+
+
 def partner_of(venue):
     return next((VENUES[first] for first, second in PAIRS if VENUES[second] == venue), None)
 
@@ -193,10 +221,10 @@ async def two_exchanges_in_one_node_stay_apart(binaries, venue):
         status, found = rig.request("GET", f"/market/ticker?instrument={other.instrument}")
         expect("name the exchange" in str(found) if venue.instrument == other.instrument else status == 200,
                f"the ticker of a symbol without its exchange is {found}")
-        if venue.has_positions != other.has_positions:  # one position and one limit would stand for spot and a future
-            await both.refused("not_permitted", "order.place", instrument=venue.instrument, side="buy",
-                               amount=str(venue.lot), price=FAR)
-        else:
-            await place(both, other, "b", pool="others")
-            second.wait_for_book((FAR, other.lot))
+        await place(both, other, "b", pool="others")
+        if venue.instrument == other.instrument and venue.lot == other.lot:
+            expect((await place(both, other, "b"))["order"]["pool"] == "others", "a repeat finds the order's pool")
+        await both.refused("id_taken", "order.place", id="b", pool="orders", instrument=venue.instrument, side="buy",
+                           amount=str(venue.lot), price=FAR)
+        second.wait_for_book((FAR, other.lot))
         rig.expect_placed(1)

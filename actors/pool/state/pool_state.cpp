@@ -33,7 +33,7 @@ void widen(session::label_block& block, const session::label_block& by) {
 
 pool_state::pool_state() : shelf_{std::make_shared<shelf>()} {
   shelf_->records = std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>());
-  shelf_->records->publish_to(std::make_shared<orders::order_stream>());
+  shelf_->records->publish_to(std::make_shared<orders::order_stream>(true));
 }
 
 pool_news pool_state::apply(const batch& what) {
@@ -52,6 +52,7 @@ pool_news pool_state::apply(const batch& what) {
       if (!is_premature(missing_feature(each, checked_level()), {}))
         std::visit([this](const auto& one) { take(one); }, each);
   hedge_book{is_, *this, news_.events}.finish(what);
+  widen_stream();
   return std::exchange(news_, {});
 }
 
@@ -59,6 +60,17 @@ pool_news pool_state::apply(const batch& what) {
 void pool_state::raise_level(const batch& what) {
   if (what.level > is_.agreed_level && what.level <= is_.level_to_agree({}))
     is_.agreed_level = what.level;
+}
+
+/// Only read-only keys see orders without a key, so a cluster that never had one does not pay for their events.
+void pool_state::widen_stream() {
+  if (is_.agreed_level < orders::features::all_orders_streamed.level || stream()->has_all_orders() ||
+      !risk::has_read_only_key(is_.rules))
+    return;
+  std::vector<std::shared_ptr<const orders::kept_ledger>> ledgers;
+  for (const auto& [name, kept] : shelf_->ledgers)
+    ledgers.emplace_back(shelf_, &kept);
+  stream()->include_all_orders(ledgers);
 }
 
 bool pool_state::admit(const batch& what) {
@@ -348,8 +360,9 @@ std::shared_ptr<orders::order_stream> pool_state::stream() const {
 orders::exposure pool_state::exposure_of(std::string_view pool, std::string_view key,
                                          std::string_view instrument) const {
   orders::exposure sum;
+  const bool is_netted = !key.empty() && is_.agreed_level < orders::features::pool_positions.level;
   for (const auto& [name, row] : is_.connections)
-    if (!key.empty() || row.pool == pool)
+    if (is_netted || row.pool == pool)
       sum += shelf_->ledgers.at(name).book().exposure_of(key, instrument);
   return sum;
 }

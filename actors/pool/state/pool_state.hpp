@@ -11,7 +11,7 @@ namespace cafnode::pool {
 /// accounts, cover. The same batches make the same state on every node. What holds in it:
 ///
 /// - only who has a connection under its latest epoch changes its ledger, and a new epoch puts all its orders in doubt;
-/// - an id stands for one order of a pool, and an order has one attempt at a time;
+/// - an id stands for one order of a pool, a key's id for one of all pools, and an order has one attempt at a time;
 /// - the shares of an account never add up to more than the whole;
 /// - a command that cannot be applied changes nothing, and is told of as `record_set_aside`.
 ///
@@ -42,7 +42,8 @@ public:
   /// The changes of the orders of strategies.
   [[nodiscard]] std::shared_ptr<orders::order_stream> stream() const;
 
-  /// Of a key, over all pools; of that pool, if `key` is empty.
+  /// Of a key in that pool; of all the pool, if `key` is empty. Without corrections. Until every node knows positions
+  /// by pool, that of a key is the sum over all pools.
   [[nodiscard]] orders::exposure exposure_of(std::string_view pool, std::string_view key,
                                              std::string_view instrument) const;
 
@@ -52,7 +53,7 @@ public:
   [[nodiscard]] std::optional<base::numeric> forgotten_part(const std::string& pool, const std::string& id) const;
   /// That are not settled; of all pools, where that is empty.
   [[nodiscard]] std::size_t live_orders(std::string_view pool = {}) const;
-  /// By the fills of all its connections; short is negative.
+  /// By the fills of all its connections, and its correction; short is negative.
   [[nodiscard]] base::numeric position_of(const std::string& pool, const std::string& instrument) const;
   /// That are open, and were placed by an earlier owner: no cancel-on-disconnect is left to end them.
   [[nodiscard]] std::size_t adopted_orders(const std::string& connection) const;
@@ -66,6 +67,7 @@ private:
   // pool_state.cpp
   [[nodiscard]] bool admit(const batch& what);
   void raise_level(const batch& what);
+  void widen_stream();
   void take(const base::unknown_kind& what);
   void take(const command::enrol& what);
   void take(const command::node_report& what);

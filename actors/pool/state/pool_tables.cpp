@@ -52,6 +52,14 @@ const pool_spec* pool_tables::spec_named(std::string_view name) const {
   return pool != nullptr ? &pool->spec : nullptr;
 }
 
+std::string pool_tables::other_pool_of(const std::string& pool, const std::string& id) const {
+  if (pools.size() > 1 && orders::is_keyed_id(id) && agreed_level >= orders::features::pool_positions.level)
+    for (const auto& [name, row] : pools)
+      if (name != pool && claim_of(name, id) != nullptr)
+        return name;
+  return {};
+}
+
 const claim_row* pool_tables::claim_of(const std::string& pool, const std::string& id) const {
   return row_of(claims, pool + "/" + id);
 }

@@ -4,7 +4,9 @@
 #include "actors/orders/legs.hpp"
 #include "actors/orders/rollback.hpp"
 #include "actors/orders/rollback_mark.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "actors/session/order_owner.hpp"
+#include "actors/session/position_news.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -96,6 +98,11 @@ bool rejects_restore(const gate_core& core, const orders::attempt* known, const 
          report.state == venues::order_state::rejected && core.context.config.traits.only_acknowledges;
 }
 
+venues::refusal_reason reason_of_rejection(const venues::order_report& report) {
+  return report.cause() == venues::cancel_cause::post_only ? venues::refusal_reason::would_cross
+                                                           : venues::refusal_reason::exchange_refused;
+}
+
 /// A change that is dated before the order's creation came after the exchange's clock was set back. It is newer than
 /// the terms with which the order was placed.
 void redate_change(const orders::attempt* known, venues::order_report& report) {
@@ -105,6 +112,21 @@ void redate_change(const orders::attempt* known, venues::order_report& report) {
   if (first.updated_ms == first.created_ms && report.updated_ms != 0 && report.updated_ms < first.created_ms &&
       report.created_ms == first.created_ms && (report.amount != first.amount || report.price != first.price))
     report.updated_ms = first.updated_ms + 1;
+}
+
+/// The key whose mark this label has, if the ledger lacks its order. Empty: it has none, or that of several keys. An
+/// order that left ahead of its record gets one only after a rollback: at a takeover its lease, which no label tells,
+/// may go on, and with a key alone it would be cancelled.
+std::string key_of_stray(const gate_core& core, const std::string& label, bool follows_rollback) {
+  const auto& book = core.book();
+  const auto rules = core.context.outside.risk ? core.context.outside.risk->rules() : nullptr;
+  const auto parts = rules && !rules->keys().empty() ? book.labels().read(label) : std::nullopt;
+  if (!parts || (parts->epoch != 0 && !follows_rollback) || book.number_of(label) != 0 ||
+      !core.context.can_write(orders::features::keys_in_labels))
+    return {};
+  const auto has_marked = [&](const auto& each) { return book.labels().is_of_key(label, each.first); };
+  const auto& keys = rules->keys();
+  return std::ranges::count_if(keys, has_marked) == 1 ? std::ranges::find_if(keys, has_marked)->first : std::string{};
 }
 
 void raise_repriced(const gate_core& core, const venues::order_report& report) {
@@ -128,8 +150,8 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
                          bool answers_edit) {
   if (is_foreign_legacy(core_, report.label) || orders::is_leg(core_.book(), report) || precedes_fill(core_, report))
     return false;
-  if (!adopts_after_rollback(report.label, report.instrument, report.created_ms) && orders::is_over(report.state) &&
-      is_bygone(report.label))
+  const bool is_adopted = adopts_after_rollback(report.label, report.instrument, report.created_ms);
+  if (!is_adopted && orders::is_over(report.state) && is_bygone(report.label))
     return false;
   const auto* before = core_.book().find_attempt(report.label);
   if (report.cause() == venues::cancel_cause::duplicate_label) {
@@ -152,9 +174,7 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
     report.cancel_reason = venues::to_string(venues::cancel_cause::edit);
   }
   if (rejects_restore(core_, before, report))
-    tell_refused_restore({report.label, report.order_id},
-                         report.cause() == venues::cancel_cause::post_only ? venues::refusal_reason::would_cross
-                                                                           : venues::refusal_reason::exchange_refused,
+    tell_refused_restore({report.label, report.order_id}, reason_of_rejection(report),
                          "a loss took this order, and the exchange has rejected its replacement");
   redate_change(before, report);
   echoes_.note_edit(before);
@@ -172,7 +192,8 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
   const bool is_quiet = only_confirms_edit(before, report); // a quoting bot would flood the event log
   const bool is_repriced = is_repriced_unasked(core_, before, report) && !echoes_.shows_last_edit(report);
   const bool is_dropped = is_unnamed_loss(core_, report);
-  const auto taken = core_.apply(orders::command::reported{report, asked_ms});
+  auto key = before == nullptr ? key_of_stray(core_, report.label, is_adopted) : std::string{};
+  const auto taken = core_.apply(orders::command::reported{report, asked_ms, std::move(key)});
   if (!taken.changed)
     return false;
   if (is_repriced)
@@ -187,17 +208,22 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
 }
 
 void ledger_writer::learn(const venues::fill_report& fill) {
+  report_forced_trade(core_.context, fill);
   if (orders::is_leg(core_.book(), fill)) {
     if (core_.context.can_write(orders::features::amendments)) // else the position check finds it later
       core_.apply(orders::command::leg_traded{fill, fill.combination_trade_id});
     return;
   }
-  if (!adopts_after_rollback(fill.label, fill.instrument, fill.at_ms) && is_bygone(fill.label))
+  const bool is_adopted = adopts_after_rollback(fill.label, fill.instrument, fill.at_ms);
+  if (!is_adopted && is_bygone(fill.label))
     return;
   const auto& book = core_.book();
   const auto order = book.exposures().by_key().size() > 1 ? book.find(book.number_of(fill.label)) : std::nullopt;
   orders::command::traded traded{fill, order && !order->origin.key.empty()};
+  if (!order)
+    traded.key = key_of_stray(core_, fill.label, is_adopted);
   core_.book().legs().add_fees(traded.fill);
+  traded.fill.is_fee_in_base = fill.is_fee_in_base && core_.context.can_write(orders::features::pool_positions);
   const auto taken = core_.apply(std::move(traded));
   // Without that fill its remainder is not known, so it must neither trade on nor be placed again.
   if (const auto* one = taken.refusal.empty() ? nullptr : core_.find_live(book.number_of(fill.label));

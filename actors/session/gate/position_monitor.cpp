@@ -4,15 +4,20 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/restore_rules.hpp"
 #include "actors/session/connection_key.hpp"
+#include "actors/session/position_news.hpp"
+#include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace cafnode::session::gate {
 
 namespace {
+
+constexpr int search_questions_max = 30;
 
 orders::account_positions::comparer key_of(const gate_core& core) {
   return connection_key(core.context.config.path);
@@ -41,10 +46,22 @@ std::function<bool(std::string_view)> ended(const session_outside& outside, std:
 
 } // namespace
 
+position_monitor::position_monitor(gate_core& core, ledger_writer& writer) : core_{core}, writer_{writer} {
+  core_.awaits_positions = core_.context.positions != nullptr && core_.context.config.care.proof.needs_marker;
+}
+
+void position_monitor::read_baseline() {
+  core_.awaits_positions = core_.awaits_positions && core_.context.positions->lacks_baseline();
+  if (core_.awaits_positions)
+    compare();
+}
+
 void position_monitor::drop_expired() {
   if (core_.context.positions != nullptr && core_.context.can_write(orders::features::amendments))
-    for (const auto& instrument : core_.context.positions->expired())
+    for (const auto& instrument : core_.context.positions->expired()) {
+      report_expiry(core_.context, instrument, core_.context.exchange.ms(core_.now()));
       core_.apply(orders::command::expired{instrument});
+    }
 }
 
 void position_monitor::learn_found_trades() {
@@ -63,12 +80,13 @@ void position_monitor::hurry() {
 void position_monitor::compare() {
   const auto at = core_.now().steady;
   const auto credits = core_.context.config.query_credits;
-  const bool may_ask = core_.is_live && token_ == 0 && core_.context.spending.can_spare(credits, at);
-  if (core_.context.positions == nullptr || !may_ask)
+  const bool may_ask =
+      core_.is_live && token_ == 0 && (core_.awaits_positions || core_.context.spending.can_spare(credits, at));
+  if (core_.context.positions == nullptr || !may_ask || ask_search())
     return;
   const auto pause =
       core_.context.positions->use_lag(std::chrono::milliseconds{core_.context.config.care.proof.lag_max_ms});
-  const auto question = core_.context.positions->next(key_of(core_), at);
+  const auto question = core_.context.positions->next(key_of(core_), at, core_.awaits_positions);
   if (!question) {
     // A long pause outlasts several calls, which must not put off its end.
     const bool is_timed = pause > orders::account_positions::pause && at < timer_due_;
@@ -97,6 +115,10 @@ bool position_monitor::take(const order_news& news) {
   else if (failed != nullptr && orders::is_final_refusal(failed->disposition) &&
            refusals_.add(asked_, core_.now().steady))
     writer_.tell_refused_query({}, *failed);
+  if (std::exchange(is_searching_, false)) {
+    take_search(trades);
+    return true;
+  }
   if (sizes != nullptr && sizes->unreadable == 0) {
     orders::listed_positions all;
     for (const auto& each : sizes->positions)
@@ -104,8 +126,10 @@ bool position_monitor::take(const order_news& news) {
     all.at_ms = sizes->exchange_ms != 0 ? sizes->exchange_ms : core_.context.exchange.ms(core_.now());
     all.has_positions = holdable(core_.context.outside, all.sizes, all.at_ms);
     all.has_ended = ended(core_.context.outside, all.at_ms, core_.now());
-    shared.listed(key_of(core_), all, core_.now().steady);
+    take_listing(all);
   } else if (trades != nullptr) {
+    for (const auto& each : trades->fills)
+      report_forced_trade(core_.context, each);
     if (const auto found = shared.traded(key_of(core_), *trades, core_.now().steady))
       publish(*found);
     learn_found_trades();
@@ -117,9 +141,56 @@ bool position_monitor::take(const order_news& news) {
   return true;
 }
 
+/// A node of a cluster begins without a baseline, and takes for it what the account holds beside our fills. That can be
+/// a liquidation which no node has heard of.
+void position_monitor::take_listing(const orders::listed_positions& all) {
+  auto& shared = *core_.context.positions;
+  const auto before = shared.rows();
+  shared.listed(key_of(core_), all, core_.now().steady);
+  for (const auto& row : shared.rows()) {
+    const auto earlier = std::ranges::find(before, row.instrument, &orders::position_row::instrument);
+    if (row.compared_ms == 0 || row.beside.is_zero() || earlier == before.end() || earlier->compared_ms != 0 ||
+        CAFNODE_MUTANT(liquidation_in_baseline))
+      continue;
+    orders::question asked;
+    asked.kind = orders::question_kind::fills_since;
+    asked.instrument = row.instrument;
+    asked.since_ms = unwatched_since_ms(core_.context, row.instrument, all.at_ms);
+    searches_.push_back({std::move(asked), search_questions_max});
+  }
+}
+
+bool position_monitor::ask_search() {
+  is_searching_ = !searches_.empty() && !core_.context.positions->is_at_it(key_of(core_));
+  if (!is_searching_)
+    return false;
+  if (core_.policy.admit_query(core_.context.config.query_credits, core_.now().steady) == gate_verdict::pass) {
+    asked_ = searches_.back().next;
+    token_ = core_.ask(asked_);
+  }
+  return true;
+}
+
+/// `page` is null if the question has failed.
+void position_monitor::take_search(const venues::fills_listed* page) {
+  auto& one = searches_.back();
+  bool is_over = --one.questions_left == 0;
+  if (page != nullptr) {
+    for (const auto& each : page->fills)
+      report_forced_trade(core_.context, each);
+    is_over = is_over || !page->has_more || page->next_ms() <= one.next.since_ms;
+    one.next.since_ms = page->next_ms();
+  }
+  if (is_over)
+    searches_.pop_back();
+}
+
 void position_monitor::publish(const orders::position_finding& found) const {
   using verdict = orders::position_finding::verdict;
   const auto trades = fmt::format("{}", fmt::join(found.trades, " "));
+  // On an exclusive account there are no others.
+  if (found.what == verdict::differs || (found.what == verdict::others && core_.context.config.gate.exclusive_account))
+    report_difference(core_.context, found);
   if (found.what == verdict::others)
     core_.context.notify(fact::others_traded{found.instrument, found.exchange, trades}, core_.now(),
                          "the account's position has changed by trades of others");

@@ -3,6 +3,7 @@
 #include "actors/session/gate/ledger_writer.hpp"
 
 namespace cafnode::orders {
+struct listed_positions;
 struct position_finding;
 } // namespace cafnode::orders
 
@@ -11,7 +12,10 @@ namespace cafnode::session::gate {
 /// Compares the positions of the account with the exchange's. One gate of the account does it at a time.
 class position_monitor {
 public:
-  position_monitor(gate_core& core, ledger_writer& writer) : core_{core}, writer_{writer} {}
+  position_monitor(gate_core& core, ledger_writer& writer);
+
+  /// Reads the positions before the account's first order, and lets orders go once that is done.
+  void read_baseline();
 
   /// Asks the next question, if one is due and the account has credits to spare.
   void compare();
@@ -31,12 +35,24 @@ public:
   void forget_refusals() { refusals_ = {}; }
 
 private:
+  /// A reading of an instrument's trades, for those that the exchange has forced.
+  struct search {
+    orders::question next;
+    int questions_left = 0;
+  };
+
   void publish(const orders::position_finding& found) const;
+  void take_listing(const orders::listed_positions& all);
+  /// False: no search waits.
+  bool ask_search();
+  void take_search(const venues::fills_listed* page);
 
   gate_core& core_;
   ledger_writer& writer_;
   std::uint64_t token_ = 0; // of the question under way; 0: none
   orders::question asked_;
+  std::vector<search> searches_; // at most one for each instrument
+  bool is_searching_ = false;    // the question under way is that of the last search
   orders::refused_questions refusals_;
   process::timer timer_;
   base::time_point timer_due_{};

@@ -54,10 +54,11 @@ bool read_event(reader& in, event_head& head, order_update& update) {
   return head.type != order_event || in.record(head.is_usable, [&] { return read_row(in, update); });
 }
 
-[[gnu::cold, gnu::noinline]] std::string forced_trade_text(std::string_view what, const venues::fill_report& fill) {
-  return std::string{what} + ": Binance has " + (fill.side == venues::side::buy ? "bought " : "sold ") +
-         fill.amount.to_string() + " " + fill.instrument.substr(0, 64) + " at " + fill.price.to_string() +
-         " to close the account's position (trade " + fill.trade_id + ")";
+[[gnu::cold, gnu::noinline]] std::string forced_trade_text(const venues::fill_report& fill) {
+  return std::string{to_string(fill.forced)} + ": Binance has " +
+         (fill.side == venues::side::buy ? "bought " : "sold ") + fill.amount.to_string() + " " +
+         fill.instrument.substr(0, 64) + " at " + fill.price.to_string() + " to close the account's position (trade " +
+         fill.trade_id + ")";
 }
 
 } // namespace
@@ -89,13 +90,14 @@ void account_news::tell_order(order_update& update, reader& in) {
     in.go_to(update.begin);
     in.record(is_usable, [&] { return read_update_fill(in, fill); });
     fill.label = order.label;
+    fill.forced = forced;
     // No order of ours made a forced trade, so nothing else tells of it before positions are compared.
-    if (is_usable && !forced.empty())
-      link_.out().emit(venues::upkeep_failed{forced_trade_text(forced, fill)});
+    if (is_usable && forced != venues::forced_by::none)
+      link_.out().emit(venues::upkeep_failed{forced_trade_text(fill), {}, fill});
     else if (is_usable && !fill.amount.is_zero())
       link_.out().emit(venues::filled{std::move(fill)});
   }
-  if (!forced.empty())
+  if (forced != venues::forced_by::none)
     return;
 
   link_.heard(update);

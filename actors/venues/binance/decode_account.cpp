@@ -247,11 +247,11 @@ bool read_row(reader& in, venues::balance_report& to) {
   return is_read;
 }
 
-std::string_view forced_close_of(std::string_view label) noexcept {
-  return label.starts_with("autoclose-")              ? "liquidation"
-         : label.starts_with("adl_autoclose")         ? "auto-deleveraging"
-         : label.starts_with("settlement_autoclose-") ? "settlement"
-                                                      : "";
+venues::forced_by forced_close_of(std::string_view label) noexcept {
+  return label.starts_with("autoclose-")              ? venues::forced_by::liquidation
+         : label.starts_with("adl_autoclose")         ? venues::forced_by::deleveraging
+         : label.starts_with("settlement_autoclose-") ? venues::forced_by::settlement
+                                                      : venues::forced_by::none;
 }
 
 } // namespace cafnode::binance

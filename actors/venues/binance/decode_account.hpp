@@ -47,7 +47,7 @@ bool read_row(reader& in, venues::fill_report& to);
 bool read_row(reader& in, position_row& to);
 bool read_row(reader& in, venues::balance_report& to);
 
-/// What Binance does with an order of this label; empty: it is none of Binance's own.
-[[nodiscard]] std::string_view forced_close_of(std::string_view label) noexcept;
+/// What Binance does with an order of this label; `none` unless it is one of Binance's own.
+[[nodiscard]] venues::forced_by forced_close_of(std::string_view label) noexcept;
 
 } // namespace cafnode::binance

@@ -134,6 +134,7 @@ private:
     for (auto& fill : fills) {
       const auto& label = labels_.at(fill.order_id).label;
       fill.label = label.value_or("");
+      fill.forced = forced_close_of(fill.label);
       listed_.unreadable += label ? 0U : 1U;
     }
     if (listed_.has_more && listed_.unreadable != 0)

@@ -17,14 +17,15 @@ namespace {
 
 /// No order of ours made this trade, so nothing else tells of it before positions are compared.
 [[gnu::cold, gnu::noinline]] void warn_of_forced_trade(connection& link, const execution_row& row) {
-  if (row.type != "BustTrade" && row.type != "AdlTrade")
-    return;
   const auto& fill = row.fill;
-  link.out().emit(venues::upkeep_failed{std::string{row.type == "BustTrade" ? "liquidation" : "auto-deleveraging"} +
-                                        ": Bybit has " + (fill.side == venues::side::buy ? "bought " : "sold ") +
-                                        fill.amount.to_string() + " " + fill.instrument.substr(0, 64) + " at " +
-                                        fill.price.to_string() + " to close the account's position (" +
-                                        std::string{row.type} + " " + fill.trade_id.substr(0, 64) + ")"});
+  if (fill.forced == venues::forced_by::none)
+    return;
+  link.out().emit(venues::upkeep_failed{
+      std::string{to_string(fill.forced)} + ": Bybit has " + (fill.side == venues::side::buy ? "bought " : "sold ") +
+          fill.amount.to_string() + " " + fill.instrument.substr(0, 64) + " at " + fill.price.to_string() +
+          " to close the account's position (" + std::string{row.type} + " " + fill.trade_id.substr(0, 64) + ")",
+      {},
+      fill});
 }
 
 void tell_row(connection& link, order_row& row) {

@@ -239,8 +239,13 @@ bool read_row(reader& in, execution_row& to) {
         if (key >= 5 && key <= 7)
           to.fill.lacks |= fields[key - 5];
       });
-  if (read && to.kind == execution_kind::position_change)
+  if (read && to.kind == execution_kind::position_change) {
     to.fill.label.clear();
+    to.fill.forced = to.type == "BustTrade"                         ? venues::forced_by::liquidation
+                     : to.type == "AdlTrade"                        ? venues::forced_by::deleveraging
+                     : to.type == "Delivery" || to.type == "Settle" ? venues::forced_by::settlement
+                                                                    : venues::forced_by::none;
+  }
   return read && ((is_usable && !to.fill.trade_id.empty()) ||
                   in.fail(fault_kind::wrong_shape, "cannot be identified", "execution"));
 }
@@ -275,7 +280,15 @@ bool read_row(reader& in, position_row& to) {
 }
 
 void complete_fee_currency(venues::fill_report& fill, venues::bybit_category category) {
-  if (!fill.fee_currency.empty() || category == venues::bybit_category::spot)
+  if (category == venues::bybit_category::spot) {
+    // Where Bybit names no coin, its rule holds: a fee is taken from what is received, a rebate is paid in what is
+    // given.
+    fill.is_fee_in_base = fill.fee_currency.empty() ? (fill.side == venues::side::buy) == (fill.fee > base::numeric{})
+                                                    : fill.instrument.starts_with(fill.fee_currency) &&
+                                                          !fill.instrument.ends_with(fill.fee_currency);
+    return;
+  }
+  if (!fill.fee_currency.empty())
     return;
   if (category == venues::bybit_category::inverse)
     fill.fee_currency = fill.instrument.substr(0, fill.instrument.rfind("USD"));

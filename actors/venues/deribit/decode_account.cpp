@@ -38,11 +38,12 @@ enum order_key : std::size_t {
   combo_order_id,
 };
 
-constexpr json::key_set<17> fill_keys{"trade",
+constexpr json::key_set<18> fill_keys{"trade",
                                       8,
                                       {"trade_id", "order_id", "instrument_name", "direction", "price", "amount",
                                        "trade_seq", "timestamp", "label", "fee", "fee_currency", "liquidity",
-                                       "combo_id", "combo_trade_id", "index_price", "mark_price", "tick_direction"}};
+                                       "combo_id", "combo_trade_id", "index_price", "mark_price", "tick_direction",
+                                       "liquidation"}};
 constexpr json::key_set<2> placed_keys{"result", 1, {"order", "trades"}};
 constexpr json::key_set<2> page_keys{"result", 1, {"trades", "has_more"}};
 constexpr json::key_set<3> change_keys{"data", 0, {"orders", "trades", "positions"}};
@@ -264,12 +265,24 @@ bool read_fill_field(reader& in, std::size_t key, std::string_view name, venues:
 
 /// A fill without its id cannot be told from one that was counted before.
 bool read_fill(reader& in, venues::fill_report& to) {
-  constexpr std::array<std::uint16_t, 17> bits{
+  constexpr std::array<std::uint16_t, 18> bits{
       0, venues::field_id, venues::field_instrument, venues::field_side, venues::field_price, venues::field_amount};
-  return in.walk_bearing(
-             fill_keys, [&](std::size_t key, std::string_view name) { return read_fill_field(in, key, name, to); },
-             [&](std::size_t key) { to.lacks |= bits[key]; }) &&
-         (!to.trade_id.empty() || in.fail(fault_kind::wrong_shape, "has no id", "trade"));
+  constexpr std::size_t liquidation_key = 17;
+  std::string_view liquidated; // the sides of the trade that were: "M", "T" or "MT"
+  const auto read = [&](std::size_t key, std::string_view name) {
+    if (key != liquidation_key)
+      return read_fill_field(in, key, name, to);
+    liquidated = in.token();
+    return in.skip();
+  };
+  if (!in.walk_bearing(fill_keys, read, [&](std::size_t key) { to.lacks |= bits[key]; }))
+    return false;
+  if (liquidated.find(to.maker ? 'M' : 'T') != std::string_view::npos)
+    to.forced = venues::forced_by::liquidation;
+  // Only a spot pair has a name without a dash, as BTC_USDC.
+  const std::string_view pair = to.instrument;
+  to.is_fee_in_base = pair.find('-') == std::string_view::npos && pair.substr(0, pair.find('_')) == to.fee_currency;
+  return !to.trade_id.empty() || in.fail(fault_kind::wrong_shape, "has no id", "trade");
 }
 
 bool read_fill_array(reader& in, std::vector<venues::fill_report>& to) {

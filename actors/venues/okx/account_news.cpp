@@ -35,16 +35,17 @@ void account_news::tell_order(order_row& row) {
 }
 
 void account_news::tell_trade(const order_row& row) {
-  const bool is_forced = row.category == "adl" || row.category.ends_with("liquidation");
-  if (!is_forced && row.category != "delivery" && row.trade.id != "0")
-    return link_.out().emit(venues::filled{row.fill()});
+  auto fill = row.fill();
+  if (fill.forced == venues::forced_by::none && row.trade.id != "0")
+    return link_.out().emit(venues::filled{std::move(fill)});
   // No order of ours made this trade, so nothing else tells of it before positions are compared.
-  if (is_forced)
-    link_.out().emit(venues::upkeep_failed{std::string{row.category == "adl" ? "auto-deleveraging" : "liquidation"} +
-                                           ": OKX has " + (row.order.side == venues::side::buy ? "bought " : "sold ") +
-                                           row.trade.amount.to_string() + " " + row.order.instrument.substr(0, 64) +
-                                           " at " + row.trade.price.to_string() + " to close the account's position (" +
-                                           std::string{row.category.substr(0, 40)} + ")"});
+  if (fill.forced != venues::forced_by::none)
+    link_.out().emit(venues::upkeep_failed{
+        std::string{to_string(fill.forced)} + ": OKX has " + (fill.side == venues::side::buy ? "bought " : "sold ") +
+            fill.amount.to_string() + " " + fill.instrument.substr(0, 64) + " at " + fill.price.to_string() +
+            " to close the account's position (" + std::string{row.category.substr(0, 40)} + ")",
+        {},
+        fill});
 }
 
 void account_news::tell_position(position_row& row) {

@@ -25,10 +25,10 @@ constexpr std::array<std::uint16_t, 9> order_fields{
     venues::field_price, venues::field_amount, venues::field_filled,     venues::field_updated};
 constexpr std::size_t first_trade_key = 22;
 
-constexpr key_set<14> fill_keys{"fill",
+constexpr key_set<15> fill_keys{"fill",
                                 9,
                                 {"billId", "tradeId", "ordId", "instId", "fillTime", "clOrdId", "side", "fillPx",
-                                 "fillSz", "fee", "feeCcy", "execType", "fillMarkPx", "fillIdxPx"}};
+                                 "fillSz", "fee", "feeCcy", "execType", "fillMarkPx", "fillIdxPx", "subType"}};
 constexpr key_set<5> position_keys{"position", 3, {"instId", "pos", "posSide", "avgPx", "mgnMode"}};
 constexpr key_set<3> result_keys{"result", 1, {"sCode", "sMsg", "ordId"}};
 
@@ -181,6 +181,22 @@ void complete_order(order_row& row, const order_words& words) {
     order.cancel_reason = to_string(cause);
 }
 
+/// The numbers are those of OKX's bills.
+venues::forced_by forced_by_sub_type(std::uint64_t number) noexcept {
+  if (number >= 100 && number <= 107)
+    return venues::forced_by::liquidation;
+  if (number >= 125 && number <= 128)
+    return venues::forced_by::deleveraging;
+  return number == 112 || number == 113 ? venues::forced_by::settlement : venues::forced_by::none;
+}
+
+/// Only a spot pair has a name of two parts, as BTC-USDT.
+bool is_fee_in_base(const venues::fill_report& fill) noexcept {
+  const std::string_view name = fill.instrument;
+  const auto dash = name.find('-');
+  return dash != std::string_view::npos && dash == name.rfind('-') && name.substr(0, dash) == fill.fee_currency;
+}
+
 bool read_fill_field(reader& in, std::size_t key, std::string_view name, fill_row& row) {
   auto& to = row.fill;
   switch (key) {
@@ -208,6 +224,9 @@ bool read_fill_field(reader& in, std::size_t key, std::string_view name, fill_ro
     return in.is_null() || in.text(name, to.fee_currency);
   case 11:
     to.maker = quoted(in) == "M";
+    return true;
+  case 14:
+    to.forced = forced_by_sub_type(number_in(quoted(in)));
     return true;
   default:
     return read_rounded(in, name, key == 12 ? to.market.mark_price : to.market.index_price);
@@ -239,6 +258,11 @@ venues::fill_report order_row::fill() const {
                                           (trade.price.is_zero() ? venues::field_price : 0) |
                                           (trade.amount <= base::numeric{} ? venues::field_amount : 0));
   made.market = {trade.index_price, trade.mark_price};
+  made.is_fee_in_base = is_fee_in_base(made);
+  made.forced = category.ends_with("liquidation") ? venues::forced_by::liquidation
+                : category == "adl"               ? venues::forced_by::deleveraging
+                : category == "delivery"          ? venues::forced_by::settlement
+                                                  : venues::forced_by::none;
   return made;
 }
 
@@ -272,6 +296,7 @@ bool read_row(reader& in, fill_row& to) {
           to.fill.lacks |= lacked[key - 6];
       });
   to.fill.fee = fee_paid(to.fill.fee);
+  to.fill.is_fee_in_base = is_fee_in_base(to.fill);
   to.fill.trade_seq = number_in(to.fill.trade_id);
   if (to.fill.trade_id.empty() && to.fill.label.empty()) // a delivery or a transfer has its bill alone
     to.fill.trade_id.assign("bill").append(to.bill_id);

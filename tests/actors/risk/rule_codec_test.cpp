@@ -7,13 +7,16 @@ namespace {
 
 std::vector<command::any> every_command() {
   const command::set_limits limits{"key:maker", "BTC", {dec("1"), dec("2"), dec("3"), dec("4")}, 5, true};
-  return {command::create_key{{"maker", base::secret{"hush"}, {"q"}, false, 1, 2, true, 3}, limits},
-          limits,
-          command::halt{"all", {halt_mode::reduce_only, true, "why", 6}},
-          command::resume{"pool:q"},
-          command::hold_lease{"maker", "s", 7'000},
-          command::release_lease{8},
-          command::revoke_key{"other"}};
+  return {
+      command::create_key{{"maker", base::secret{"hush"}, {"q"}, false, 1, 2, true, 3}, limits},
+      limits,
+      command::halt{"all", {halt_mode::reduce_only, true, "why", 6}},
+      command::resume{"pool:q"},
+      command::hold_lease{"maker", "s", 7'000},
+      command::release_lease{8},
+      command::revoke_key{"other"},
+      command::position_moved{"a", "BTC", position_cause::deleveraging, "t", dec("-1"), 1, 2, {"q"}, {{"pool:q", "q"}}},
+      command::set_position{"key:maker", "q", "BTC", dec("9"), {}, "ann", "why", 3}};
 }
 
 template<class Read>
@@ -48,6 +51,8 @@ TEST_CASE("a rule book is read as it was written, whole or not at all") {
   CHECK(read.limits().at("key:maker").rate == 5);
   CHECK((read.halts().at("all").mode == halt_mode::reduce_only && read.halts().at("all").keeps_orders));
   CHECK((read.leases().at(1).is_orphan && read.leases().at(1).timeout_ms == 7'000));
+  CHECK(read.positions().correction("key:maker", "q", "BTC") == dec("9"));
+  CHECK_FALSE(read.positions().find("pool:q", "q", "BTC")->is_certain);
   CHECK((read.version() == rules.version() && read.last_lease() == 1));
 }
 

@@ -1,5 +1,6 @@
 // The gate compares the positions of its account with the exchange's.
 #include "actors/orders/account_positions.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "tests/actors/session/order_steps.hpp"
 
 #include <doctest/doctest.h>
@@ -76,6 +77,36 @@ SCENARIO("a position that no trade explains is told, once") {
   one.list(130);
   one.list(130);
   CHECK(one.notices->count(position_differs::kind) == 1);
+}
+
+SCENARIO("the rules hear of a difference and of a forced trade, but not of what others trade") {
+  desk one;
+  const auto board = one.context->outside.risk = std::make_shared<risk::risk_board>();
+  for (const auto size : {0, 0, 30, 30})
+    one.list(size);
+  auto theirs = trade({}, 30, one.at_ms - 9'000);
+  std::vector<risk::position_cause> causes;
+  WHEN("no trade explains it") {
+    one.list_trades({});
+    causes = {risk::position_cause::difference};
+  }
+  WHEN("the exchange has forced the trade") {
+    theirs.forced = venues::forced_by::deleveraging;
+    one.list_trades({theirs});
+    causes = {risk::position_cause::deleveraging};
+  }
+  WHEN("others have traded") {
+    one.list_trades({theirs});
+  }
+  WHEN("others have traded on an exclusive account") {
+    one.context->config.gate.exclusive_account = true;
+    one.list_trades({theirs});
+    causes = {risk::position_cause::difference};
+  }
+  const auto reports = board->position_reports();
+  REQUIRE(reports.size() == causes.size());
+  for (const auto& each : reports)
+    CHECK((each.cause == causes.front() && each.change == whole(30) && each.instrument == perpetual));
 }
 
 SCENARIO("what others trade on the account is told as that") {

@@ -197,7 +197,9 @@ TEST_CASE("binance: a liquidation is a warning, and no fill") {
   one.feed(1,
            update({{"c", "autoclose-17"}, {"X", "FILLED"}, {"x", "CALCULATED"}, {"l", "2"}, {"L", "90"}, {"t", "=6"}}));
   CHECK(one.events.size() == 1);
-  CHECK(has(one.take<upkeep_failed>().text, "liquidation: Binance has bought 2 BTCUSDT at 90"));
+  const auto warning = one.take<upkeep_failed>();
+  CHECK(has(warning.text, "liquidation: Binance has bought 2 BTCUSDT at 90"));
+  CHECK(warning.forced_trade.value().forced == forced_by::liquidation);
 }
 
 TEST_CASE("binance: words and events that are not known are faults, and cost nothing else") {

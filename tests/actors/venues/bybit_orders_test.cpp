@@ -145,13 +145,30 @@ TEST_CASE("bybit: a market order has no price") {
 TEST_CASE("bybit: a liquidation or a deleveraging is a warning, and no fill") {
   rig one;
   one.go_live();
-  for (const auto& [type, name] :
-       {std::pair{"BustTrade", "liquidation: "}, std::pair{"AdlTrade", "auto-deleveraging: "}}) {
+  for (const auto& [type, name] : {std::pair{"BustTrade", "liquidation: "},
+                                   std::pair{"AdlTrade", "auto-deleveraging: "}, std::pair{"Settle", "settlement: "}}) {
     one.push("execution.linear",
              fill_row({{"execType", type}, {"side", "Sell"}, {"execQty", "3"}, {"execPrice", "7"}}));
     CHECK(one.all<filled>().empty());
-    CHECK(one.take<upkeep_failed>().text.starts_with(std::string{name} + "Bybit has sold 3 BTCUSDT at 7"));
+    const auto warning = one.take<upkeep_failed>();
+    CHECK(warning.text.starts_with(std::string{name} + "Bybit has sold 3 BTCUSDT at 7"));
+    CHECK(warning.text.starts_with(to_string(warning.forced_trade.value().forced)));
   }
+}
+
+TEST_CASE("bybit: only a spot pair pays fees in its base coin") {
+  const auto is_in_base = [](bybit_category category, const char* name, const char* coin, const char* side) {
+    rig one{trading(category)};
+    one.go_live();
+    one.push(std::string{"execution."} + name,
+             fill_row({{"category", name}, {"feeCurrency", coin}, {"execFee", "0.001"}, {"side", side}}));
+    return one.take<filled>().fill.is_fee_in_base;
+  };
+  CHECK(is_in_base(bybit_category::spot, "spot", "BTC", "Buy"));
+  CHECK(is_in_base(bybit_category::spot, "spot", "", "Buy"));
+  CHECK_FALSE(is_in_base(bybit_category::spot, "spot", "", "Sell"));
+  CHECK_FALSE(is_in_base(bybit_category::spot, "spot", "USDT", "Buy"));
+  CHECK_FALSE(is_in_base(bybit_category::inverse, "inverse", "BTC", "Buy"));
 }
 
 TEST_CASE("bybit: a coin that is left out takes no orders, but its positions are read") {
@@ -176,7 +193,7 @@ TEST_CASE("bybit: a coin that is left out takes no orders, but its positions are
 TEST_CASE("bybit: only a trade is a fill") {
   rig one;
   one.go_live();
-  for (const auto* type : {"Funding", "Settle", "CorporateAction"})
+  for (const auto* type : {"Funding", "CorporateAction"})
     one.push("execution.linear", fill_row({{"execType", type}}));
   CHECK(one.events.empty());
   one.push("execution.linear", fill_row({{"execType", "Tomorrow"}}) + "," + fill_row({{"execId", "e2"}}));

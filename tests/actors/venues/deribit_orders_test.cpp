@@ -51,6 +51,22 @@ SCENARIO("an order says everything explicitly, its numbers exactly") {
         R"("reduce_only":true}})");
 }
 
+SCENARIO("a trade is forced if our side of it was liquidated, and only a spot pair pays fees in its base coin") {
+  const auto fill_with = [](const std::string& fields) {
+    deribit_rig rig;
+    rig.go_live();
+    rig.answer(rig.machine->place(limit_buy(), rig.now, rig.out),
+               R"({"trades":[{"trade_id":"1","trade_seq":7,"timestamp":1,"order_id":"o","direction":"buy","price":2,)"
+               R"("amount":1,"fee":0.1,"fee_currency":"BTC",)" +
+                   fields + R"(}],"order":)" + order_json("o", "n1.c4.000123", "filled", "10.0") + "}");
+    return rig.out.all<venues::order_accepted>().at(0).fills.at(0);
+  };
+  const auto forced = fill_with(R"("instrument_name":"BTC-PERPETUAL","liquidation":"T","liquidity":"T")");
+  CHECK((forced.forced == venues::forced_by::liquidation && !forced.is_fee_in_base));
+  const auto usual = fill_with(R"("instrument_name":"BTC_USDC","liquidation":"T","liquidity":"M")");
+  CHECK((usual.forced == venues::forced_by::none && usual.is_fee_in_base));
+}
+
 SCENARIO("an order that trades at once is accepted with its fills") {
   deribit_rig rig;
   rig.go_live();

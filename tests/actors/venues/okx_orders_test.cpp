@@ -205,7 +205,21 @@ TEST_CASE("okx: a liquidation is a warning, and no fill") {
   one.go_live();
   one.push("orders", order_row({{"clOrdId", ""}, {"category", "full_liquidation"}, {"tradeId", "0"}, {"fillSz", "2"}}));
   CHECK(one.all<filled>().empty());
-  CHECK(has(one.take<upkeep_failed>().text, "liquidation: OKX has bought 2"));
+  const auto warning = one.take<upkeep_failed>();
+  CHECK(has(warning.text, "liquidation: OKX has bought 2"));
+  CHECK(warning.forced_trade.value().forced == forced_by::liquidation);
+}
+
+TEST_CASE("okx: only a spot pair pays fees in its base coin") {
+  const auto is_in_base = [](const char* instrument, const char* coin) {
+    rig one;
+    one.go_live();
+    one.push("orders", order_row({{"instId", instrument}, {"tradeId", "7"}, {"fillSz", "2"}, {"fillFeeCcy", coin}}));
+    return one.take<filled>().fill.is_fee_in_base;
+  };
+  CHECK(is_in_base("BTC-USDT", "BTC"));
+  CHECK_FALSE(is_in_base("BTC-USDT", "USDT"));
+  CHECK_FALSE(is_in_base("BTC-USD-SWAP", "BTC"));
 }
 
 TEST_CASE("okx: each cancel of a batch has its own code, whatever that of the whole is") {

@@ -330,6 +330,9 @@ export interface Usage {
   at_worst: string;
   max_position: string | null;
   used_percent: number | null;
+  /** Nodes of an older version send neither. */
+  pool?: string;
+  certain?: boolean;
 }
 
 /** A key or a pool. */

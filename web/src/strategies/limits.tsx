@@ -54,11 +54,16 @@ export function LimitsAndUse({scope, of: {limits, usage, max_rate: rate}}: {scop
         <DataTable
           label={`Use of ${scopeName(scope)}`}
           rows={usage}
-          rowKey={({instrument}) => instrument}
+          rowKey={({instrument, pool}) => `${instrument} ${pool ?? ""}`}
           empty="No position, and no open order."
           columns={[
             {name: "Instrument", cell: (row) => row.instrument},
-            {name: "Position", kind: "number", cell: (row) => row.position},
+            {name: "Pool", cell: (row) => row.pool ?? ""},
+            {
+              name: "Position",
+              kind: "number",
+              cell: (row) => (row.certain === false ? `${row.position} (uncertain)` : row.position),
+            },
             {name: "Buying", kind: "number", cell: (row) => row.buying},
             {name: "Selling", kind: "number", cell: (row) => row.selling},
             {name: "At worst", kind: "number", cell: (row) => row.at_worst},

@@ -1,0 +1,112 @@
+#include "actors/risk/position_book.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+namespace cafnode::risk {
+
+namespace {
+
+/// A list of positions can be dated so much later than a trade that it lacks.
+constexpr std::int64_t listing_slack_ms = 3'000;
+
+std::string row_name(std::string_view scope, std::string_view pool, std::string_view instrument) {
+  return fmt::format("{} {} {}", scope, pool, instrument);
+}
+
+bool is_plain(const position_entry& row) noexcept {
+  return row.is_certain && row.correction.is_zero();
+}
+
+/// A difference has no ID. It is a known move if it is as large, and began before that move was found.
+bool is_same_move(const position_book::move& known, const command::position_moved& what) {
+  if (known.account != what.account || known.instrument != what.instrument)
+    return false;
+  if (!what.id.empty())
+    return known.id == what.id;
+  return known.change == what.change && what.since_ms < known.at_ms + (known.id.empty() ? 0 : listing_slack_ms);
+}
+
+} // namespace
+
+std::string_view to_string(position_cause cause) noexcept {
+  constexpr std::array<std::string_view, 6> words{"liquidation", "deleveraging", "settlement",
+                                                  "difference",  "settlement",   "set"};
+  const auto place = static_cast<std::size_t>(cause);
+  return place < words.size() ? words.at(place) : "difference";
+}
+
+std::string position_name(std::string_view instrument, std::string_view pool) {
+  return fmt::format("{} in {}", instrument, pool);
+}
+
+bool position_book::remember(const command::position_moved& what) {
+  if (std::ranges::any_of(moves_, [&what](const move& each) { return is_same_move(each, what); }))
+    return false;
+  moves_.push_back({what.account, what.instrument, what.id, what.change, what.at_ms});
+  if (moves_.size() > moves_kept)
+    moves_.pop_front();
+  return true;
+}
+
+position_entry* position_book::touch(const position_holder& holder, const std::string& instrument) {
+  auto name = row_name(holder.scope, holder.pool, instrument);
+  if (rows_.size() >= rows_max && !rows_.contains(name))
+    return nullptr;
+  auto& row = rows_.try_emplace(std::move(name), position_entry{holder.scope, holder.pool, instrument}).first->second;
+  row.number = ++last_;
+  return &row;
+}
+
+void position_book::drop_plain_rows() {
+  const auto count = std::ranges::count_if(rows_, [](const auto& each) { return is_plain(each.second); });
+  if (static_cast<std::size_t>(count) > plain_rows_max)
+    rows_.erase(std::ranges::min_element(rows_, {}, [](const auto& each) {
+      return std::pair{!is_plain(each.second), each.second.number};
+    }));
+}
+
+bool position_book::mark(const position_holder& holder, const command::position_moved& what) {
+  const bool has_expired = what.cause == position_cause::expiry;
+  auto* row = touch(holder, what.instrument);
+  if (row == nullptr)
+    return has_expired;
+  row->is_certain = has_expired;
+  row->cause = what.cause;
+  row->change = what.change;
+  row->at_ms = what.at_ms;
+  if (has_expired) {
+    row->correction = {};
+    drop_plain_rows();
+  }
+  return true;
+}
+
+bool position_book::correct(const command::set_position& what, base::numeric by) {
+  auto* row = touch({what.scope, what.pool}, what.instrument);
+  if (row == nullptr)
+    return false;
+  row->correction += by;
+  row->is_certain = true;
+  row->cause = position_cause::set;
+  row->change = by;
+  row->at_ms = what.at_ms;
+  drop_plain_rows();
+  return true;
+}
+
+const position_entry* position_book::find(std::string_view scope, std::string_view pool,
+                                          std::string_view instrument) const {
+  const auto found = rows_.empty() ? rows_.end() : rows_.find(row_name(scope, pool, instrument));
+  return found == rows_.end() ? nullptr : &found->second;
+}
+
+base::numeric position_book::correction(std::string_view scope, std::string_view pool,
+                                        std::string_view instrument) const {
+  const auto* row = find(scope, pool, instrument);
+  return row != nullptr ? row->correction : base::numeric{};
+}
+
+} // namespace cafnode::risk

@@ -1,0 +1,83 @@
+#include "actors/risk/position_rules.hpp"
+
+#include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/order_stream.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace cafnode::risk {
+
+namespace {
+
+void add_holdings_to(command::set_position& what, const std::vector<pool_ledger>& ledgers) {
+  orders::exposure sum;
+  for (const auto& each : ledgers)
+    if (each.pool == what.pool)
+      sum += each.ledger->read(
+          [&what](const orders::ledger& book) { return book.exposure_of(key_in(what.scope), what.instrument); });
+  what.filled = sum.position;
+  what.has_orders = !sum.buying.is_zero() || !sum.selling.is_zero();
+}
+
+/// An open order counts, since its fill may be on its way.
+void add_holders_to(command::position_moved& what, const rule_book& rules, const std::vector<pool_ledger>& ledgers) {
+  const auto is_meant = [&what](const std::string& pool) { return std::ranges::count(what.pools, pool) != 0; };
+  std::map<std::pair<std::string, std::string>, orders::exposure> held; // by scope and pool
+  std::set<std::pair<std::string, std::string>> holders;
+  for (const auto& each : ledgers) {
+    if (!is_meant(each.pool))
+      continue;
+    for (const auto& named : what.holders)
+      if (named.pool == each.pool)
+        holders.emplace(named.scope, named.pool);
+    each.ledger->read([&](const orders::ledger& book) {
+      held[{pool_scope(each.pool), each.pool}] += book.exposure_of({}, what.instrument);
+      for (const auto& [key, rows] : book.exposures().by_key())
+        if (!key.empty())
+          held[{key_scope(key), each.pool}] += book.exposure_of(key, what.instrument);
+    });
+  }
+  const bool has_expired = what.cause == position_cause::expiry;
+  for (const auto& [name, row] : rules.positions().rows()) {
+    if (row.instrument != what.instrument || !is_meant(row.pool))
+      continue;
+    held[{row.scope, row.pool}].position += row.correction;
+    if (!row.is_certain || (has_expired && !row.correction.is_zero()))
+      holders.emplace(row.scope, row.pool);
+  }
+  for (const auto& [holder, exposure] : held)
+    if (!exposure.is_empty() && !has_expired)
+      holders.insert(holder);
+  what.holders.clear();
+  for (const auto& [scope, pool] : holders)
+    what.holders.push_back({scope, pool});
+}
+
+} // namespace
+
+bool needs_holdings(const command::any& what) noexcept {
+  return std::holds_alternative<command::set_position>(what) || std::holds_alternative<command::position_moved>(what);
+}
+
+void add_holdings(command::any& what, const rule_book& rules, const std::vector<pool_ledger>& ledgers) {
+  if (auto* set = std::get_if<command::set_position>(&what))
+    add_holdings_to(*set, ledgers);
+  else if (auto* moved = std::get_if<command::position_moved>(&what))
+    add_holders_to(*moved, rules, ledgers);
+}
+
+void follow_position(orders::order_stream& stream, const rule_book& rules, const command::any& what) {
+  const auto* set = std::get_if<command::set_position>(&what);
+  const auto* row = set != nullptr ? rules.positions().find(set->scope, set->pool, set->instrument) : nullptr;
+  if (row != nullptr && !key_in(row->scope).empty())
+    stream.move_position({std::string{key_in(row->scope)}, row->instrument, row->change, row->pool});
+}
+
+void add_corrections(orders::order_stream& stream, const rule_book& rules) {
+  for (const auto& [name, row] : rules.positions().rows())
+    if (!key_in(row.scope).empty())
+      stream.move_position({std::string{key_in(row.scope)}, row.instrument, row.correction, row.pool});
+}
+
+} // namespace cafnode::risk

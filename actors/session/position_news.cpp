@@ -1,0 +1,109 @@
+#include "actors/session/position_news.hpp"
+
+#include "actors/orders/account_positions.hpp"
+#include "actors/orders/order_stream.hpp"
+#include "actors/risk/risk_board.hpp"
+#include "runtime/base/points.hpp"
+
+#include <algorithm>
+
+namespace cafnode::session {
+
+namespace {
+
+using risk::position_cause;
+using risk::command::position_moved;
+
+std::string pool_of(const session_context& context, std::string_view connection) {
+  return std::string{context.outside.tenure ? orders::pool_of_connection(connection) : connection};
+}
+
+void add_holder(position_moved& what, std::string scope, const std::string& pool) {
+  if (std::ranges::none_of(what.holders, [&](const auto& each) { return each.scope == scope && each.pool == pool; }))
+    what.holders.push_back({std::move(scope), pool});
+}
+
+/// The rules add whoever holds the instrument when they take this. A change can be found late, though: who has traded
+/// since may have closed what the exchange had closed already, and looks flat.
+void report(const session_context& context, position_moved what) {
+  const auto& board = context.outside.risk;
+  if (!board || CAFNODE_MUTANT(liquidation_unreported))
+    return;
+  what.account = context.config.account;
+  what.pools = {pool_of(context, context.orders->connection())};
+  if (context.positions != nullptr)
+    for (const auto* each : context.positions->ledgers()) {
+      const auto pool = pool_of(context, each->connection());
+      if (std::ranges::count(what.pools, pool) == 0)
+        what.pools.push_back(pool);
+      if (each->read([&what](const orders::ledger& book) { return book.positions().contains(what.instrument); }))
+        add_holder(what, risk::pool_scope(pool), pool);
+    }
+  if (const auto stream = board->stream())
+    for (const auto& each : stream->fills(std::string_view{}))
+      if (!each->order.key.empty() && each->order.terms.instrument == what.instrument &&
+          each->fill->what.at_ms >= what.since_ms)
+        add_holder(what, risk::key_scope(each->order.key), pool_of(context, each->order.connection));
+  board->report_position(std::move(what));
+}
+
+/// OKX pushes a forced trade under the ID 0, and lists it under a negative ID.
+std::string identity_of(const venues::fill_report& trade) {
+  const bool has_id = !trade.trade_id.empty() && trade.trade_id != "0" && !trade.trade_id.starts_with('-') &&
+                      !trade.trade_id.starts_with("bill");
+  return has_id ? "trade " + trade.trade_id : "order " + trade.order_id + " of " + trade.amount.to_string();
+}
+
+} // namespace
+
+void report_forced_trade(const session_context& context, const venues::fill_report& trade) {
+  if (trade.forced == venues::forced_by::none)
+    return;
+  report(context, {.instrument = trade.instrument,
+                   .cause = trade.forced == venues::forced_by::liquidation    ? position_cause::liquidation
+                            : trade.forced == venues::forced_by::deleveraging ? position_cause::deleveraging
+                                                                              : position_cause::settlement,
+                   .id = identity_of(trade),
+                   .change = trade.side == venues::side::buy ? trade.amount : -trade.amount,
+                   .since_ms = trade.at_ms,
+                   .at_ms = trade.at_ms});
+}
+
+void report_difference(const session_context& context, const orders::position_finding& found) {
+  report(context, {.instrument = found.instrument,
+                   .cause = position_cause::difference,
+                   .change = found.change,
+                   .since_ms = found.since_ms,
+                   .at_ms = found.at_ms});
+}
+
+std::int64_t unwatched_since_ms(const session_context& context, std::string_view instrument, std::int64_t now_ms) {
+  constexpr std::int64_t hour_ms = 3'600'000;
+  constexpr std::int64_t week_ms = hour_ms * 24 * 7;
+  std::int64_t fill_ms = 0;
+  if (const auto stream = context.outside.risk ? context.outside.risk->stream() : nullptr)
+    for (const auto& each : stream->fills(std::string_view{}))
+      if (each->order.terms.instrument == instrument && each->fill->what.at_ms < now_ms - hour_ms)
+        fill_ms = std::max(fill_ms, each->fill->what.at_ms);
+  return fill_ms == 0 ? now_ms - hour_ms : std::max(fill_ms, now_ms - week_ms + hour_ms);
+}
+
+void report_expiry(const session_context& context, const std::string& instrument, std::int64_t at_ms) {
+  const auto& book = context.orders->book();
+  const auto pool = pool_of(context, context.orders->connection());
+  if (!context.outside.risk || !book.positions().contains(instrument))
+    return;
+  position_moved what{.account = context.config.account,
+                      .instrument = instrument,
+                      .cause = position_cause::expiry,
+                      .id = "expiry at " + context.config.name,
+                      .since_ms = at_ms,
+                      .at_ms = at_ms,
+                      .pools = {pool}};
+  for (const auto& [key, rows] : book.exposures().by_key())
+    if (!key.empty() && !book.exposure_of(key, instrument).position.is_zero())
+      add_holder(what, risk::key_scope(key), pool);
+  context.outside.risk->report_position(std::move(what));
+}
+
+} // namespace cafnode::session

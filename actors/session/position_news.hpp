@@ -1,0 +1,27 @@
+#pragma once
+
+#include "actors/session/session_context.hpp"
+
+namespace cafnode::orders {
+struct position_finding;
+} // namespace cafnode::orders
+
+namespace cafnode::session {
+
+// Tells the node's rules that the account's position has changed without a fill of ours. The caller holds no ledger.
+
+/// Does nothing unless the exchange has forced this trade.
+void report_forced_trade(const session_context& context, const venues::fill_report& trade);
+
+/// A comparison has found a change that the account's own orders do not explain.
+void report_difference(const session_context& context, const orders::position_finding& found);
+
+/// From when on no node may have watched the instrument: an hour ago, or since our last fill before that, within a
+/// week.
+[[nodiscard]] std::int64_t unwatched_since_ms(const session_context& context, std::string_view instrument,
+                                              std::int64_t now_ms);
+
+/// The connection's ledger is about to drop this instrument.
+void report_expiry(const session_context& context, const std::string& instrument, std::int64_t at_ms);
+
+} // namespace cafnode::session

@@ -1,0 +1,233 @@
+// The position of a key in each pool: its limit, fees, liquidations and corrections.
+#include "actors/risk/risk_board.hpp"
+#include "tests/actors/pool/strategy_rig.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::pool {
+
+namespace {
+
+using risk::position_cause;
+
+/// The key "maker" may hold 150 in the pool "q", and as much in the pool "h" of another account.
+struct two_pool_rig : strategy_rig {
+  explicit two_pool_rig(bool is_upgraded = true) {
+    auto other = spec;
+    other.name = "h";
+    other.account = "deribit/other";
+    other.count = 1;
+    other.identity = 2;
+    for (auto& [node, report] : up)
+      report.level = is_upgraded ? orders::newest_level : orders::features::format_7.level;
+    for (const auto& [node, report] : up)
+      say(node, command::offer{{spec, other}});
+    pass(3s);
+    apply({.node = "master", .run = 1, .level = up.at("a1").level});
+    rule(risk::command::set_limits{"key:maker", {}, {.position = whole(150)}});
+  }
+
+  std::string_view place(const std::string& connection, std::string_view id, std::int64_t amount,
+                         bool is_reduce_only = false) {
+    auto wanted = keyed(id, std::abs(amount));
+    wanted.terms.side = amount > 0 ? venues::side::buy : venues::side::sell;
+    wanted.terms.reduce_only = wanted.evidence->is_reducing = is_reduce_only;
+    const auto kept = write(connection, wanted).kept.at(0);
+    return kept.over_limit ? to_string(kept.over_limit->reason) : kept.refused.empty() ? "passes" : "taken";
+  }
+
+  /// A whole order, with a fee of so many coins.
+  void trade(const std::string& connection, std::string_view id, std::int64_t amount, std::int64_t base_fee = 0) {
+    REQUIRE(place(connection, id, amount) == "passes");
+    const auto one = state.order(row(connection).pool, orders::keyed_id(id, "maker")).value();
+    auto traded = trade_of(one, std::abs(amount));
+    traded.fill.fee = whole(base_fee != 0 ? base_fee : 7);
+    traded.fill.is_fee_in_base = base_fee != 0;
+    write(connection, traded);
+    auto report = one.latest().report;
+    report.order_id = report.label;
+    report.state = venues::order_state::filled;
+    report.filled = report.amount;
+    report.lacks = 0;
+    write(connection, orders::command::reported{report});
+  }
+
+  static risk::command::position_moved moved(std::string id, position_cause cause = position_cause::liquidation) {
+    return {"deribit/main", "BTC", cause, std::move(id), whole(-100), 5'000, 9'000, {"q"}};
+  }
+
+  std::string set(std::int64_t size, std::int64_t was, risk::read_version read = {}) {
+    return rule(risk::command::set_position{"key:maker", "q", "BTC", whole(size), whole(was), "ann", "why", 1, read})
+        .ruled.at(0)
+        .second;
+  }
+
+  [[nodiscard]] base::numeric shown(std::string_view pool) const {
+    return state.stream()->position_of("maker", pool, "BTC");
+  }
+
+  [[nodiscard]] bool is_restricted() const {
+    return risk::restriction(state.tables().rules, "maker", "q", "BTC") != nullptr;
+  }
+};
+
+} // namespace
+
+TEST_CASE_FIXTURE(two_pool_rig, "a key has a position and a limit in each pool") {
+  trade("q-1", "long", 100);
+  trade("h-1", "short", -100);
+  CHECK(last_event().order.connection == "h-1");
+  SUBCASE("at once") {}
+  SUBCASE("after a checkpoint") {
+    restart_from_checkpoint();
+  }
+  CHECK(shown("q") == whole(100));
+  CHECK(shown("h") == whole(-100));
+  CHECK(place("q-2", "longer", 100) == "limit_position");
+  CHECK(place("h-1", "shorter", -100) == "limit_position");
+  CHECK(place("h-1", "turn", 250) == "passes");
+}
+
+TEST_CASE("while an older node is a member, the log nets a key's pools and knows its ids by pool, as that node does") {
+  two_pool_rig rig{false};
+  rig.trade("q-1", "long", 100);
+  CHECK(rig.place("h-1", "more", 100) == "limit_position");
+  CHECK(rig.place("h-1", "long", 10) == "passes");
+  rig.rule(two_pool_rig::moved("t1"));
+  CHECK_FALSE(rig.is_restricted());
+}
+
+TEST_CASE_FIXTURE(two_pool_rig, "the id of a key is one order over all pools") {
+  CHECK(place("q-1", "leg", 10) == "passes");
+  CHECK(place("h-1", "leg", 10) == "taken");
+  CHECK_FALSE(state.order("h", orders::keyed_id("leg", "maker")));
+  write("q-1", order("of-a-user"));
+  CHECK(write("h-1", order("of-a-user")).kept.at(0).refused.empty());
+}
+
+TEST_CASE_FIXTURE(two_pool_rig, "a fee in the base coin lowers the position, and no other fee does") {
+  trade("q-1", "in", 100, 1);
+  CHECK(state.stream()->fills("maker").back()->fill->position == whole(99));
+  trade("q-1", "out", -49);
+  restart_from_checkpoint();
+  CHECK(shown("q") == whole(50));
+  CHECK(state.position_of("q", "BTC") == whole(50));
+  CHECK(place("q-1", "again", 100) == "passes");
+}
+
+TEST_CASE_FIXTURE(two_pool_rig, "a liquidation leaves a limited position reduce-only until it is set") {
+  trade("q-1", "long", 100);
+  rest("q-2", "bid", 10);
+  CHECK(rule(moved("t1")).cancelled.size() == 1);
+  CHECK(told(risk::happened::position_uncertain) == 2); // the key's and the pool's
+  restart_from_checkpoint();
+  CHECK(place("q-1", "short", -200) == "halted");
+  CHECK(place("h-1", "elsewhere", 10) == "passes");
+  CHECK(write("q-1", order("the pool has no limit")).kept.at(0).refused.empty());
+  CHECK(set(0, 100).find("a fill may be on its way") != std::string::npos);
+  write("q-2", report_of("bid", venues::order_state::cancelled));
+  CHECK(set(0, 100).empty());
+  CHECK(events.back().cause == "BTC in q is set from 100 to 0 by ann: why");
+  rule(moved("t1")); // as another connection reports it
+  restart_from_checkpoint();
+  CHECK(shown("q").is_zero());
+  CHECK(place("q-1", "too short", -200) == "limit_position");
+  trade("q-1", "long again", 150);
+  CHECK(shown("q") == whole(150));
+}
+
+TEST_CASE_FIXTURE(two_pool_rig, "an uncertain position restricts only while a limit rests on it") {
+  trade("q-1", "long", 100);
+  rule(moved("t1"));
+  CHECK(place("q-1", "exit", -100, true) == "passes");
+  rule(risk::command::set_limits{.scope = "key:maker", .clears = true});
+  CHECK(place("q-1", "free", 10) == "passes");
+  CHECK(rule(risk::command::set_limits{"pool:q", {}, {.position = whole(500)}}).cancelled.size() == 1);
+  CHECK(write("q-1", order("of-a-user")).kept.at(0).over_limit.value().reason == venues::refusal_reason::halted);
+}
+
+TEST_CASE_FIXTURE(two_pool_rig, "a flat key is uncertain only if it has traded since the liquidation") {
+  trade("q-1", "long", 100);
+  trade("q-1", "flat", -100);
+  rule(moved("t1"));
+  CHECK_FALSE(is_restricted());
+  auto late = moved("t2");
+  late.holders = {{"key:maker", "q"}};
+  rule(late);
+  CHECK(is_restricted());
+}
+
+TEST_CASE_FIXTURE(two_pool_rig, "a position is not set across a fill or a liquidation that its sender has not seen") {
+  trade("q-1", "long", 100);
+  const auto read = state.tables().rules.version();
+  CHECK(set(0, 90, read).find("is 100 by now, not 90") != std::string::npos);
+  rule(moved("t1"));
+  CHECK(set(50, 100, read) == risk::crossed_text("key:maker"));
+  CHECK(is_restricted());
+  CHECK(shown("q") == whole(100));
+}
+
+TEST_CASE_FIXTURE(two_pool_rig, "a difference that each node finds counts once, and a later one of that size again") {
+  trade("q-1", "long", 100);
+  auto found = moved({}, position_cause::difference);
+  rule(found);
+  REQUIRE(set(20, 100).empty());
+  found.at_ms += 30'000;
+  rule(found);
+  CHECK_FALSE(is_restricted());
+  found.since_ms = 9'000;
+  rule(found);
+  CHECK(is_restricted());
+}
+
+TEST_CASE_FIXTURE(two_pool_rig, "an expiry ends the position, its correction and its doubt, in its own pool") {
+  trade("q-1", "long", 100);
+  trade("h-1", "short", -100);
+  REQUIRE(set(20, 100).empty());
+  rule(moved("t1", position_cause::settlement));
+  write("q-1", orders::command::expired{"BTC"});
+  rule(moved("expiry", position_cause::expiry));
+  CHECK_FALSE(is_restricted());
+  CHECK(shown("h") == whole(-100));
+  restart_from_checkpoint();
+  CHECK(shown("q").is_zero());
+}
+
+TEST_CASE("without room for an uncertain position, its scope is made reduce-only") {
+  risk::rule_book rules;
+  rules.apply(risk::command::set_limits{"pool:q", {}, {.position = whole(1)}}, "n");
+  auto what = two_pool_rig::moved({});
+  what.holders = {{"pool:q", "q"}};
+  for (std::size_t count = 0; count <= risk::position_book::rows_max; ++count) {
+    REQUIRE(rules.halts().empty());
+    what.id = what.instrument = std::to_string(count);
+    rules.apply(what, "n");
+  }
+  CHECK(rules.positions().rows().size() == risk::position_book::rows_max);
+  CHECK(rules.halts().at("pool:q").mode == risk::halt_mode::reduce_only);
+}
+
+TEST_CASE("positions that need neither a correction nor an operator are kept only up to a bound") {
+  risk::position_book book;
+  auto what = two_pool_rig::moved({}, position_cause::expiry);
+  for (std::size_t count = 0; count < 2 * risk::position_book::plain_rows_max; ++count) {
+    what.instrument = std::to_string(count);
+    book.mark({"key:maker", "q"}, what);
+  }
+  CHECK(book.rows().size() == risk::position_book::plain_rows_max);
+  CHECK(book.find("key:maker", "q", what.instrument) != nullptr);
+}
+
+TEST_CASE("reports that wait for the log are bounded, and no instrument is left out") {
+  risk::risk_board board;
+  auto what = two_pool_rig::moved("t");
+  for (std::size_t count = 0; count < 2 * risk::risk_board::reports_max; ++count)
+    board.report_position(what);
+  what.instrument = "ETH";
+  board.report_position(what);
+  board.drop_position_reports(risk::risk_board::reports_max);
+  REQUIRE(board.position_reports().size() == 1);
+  CHECK(board.position_reports().front().instrument == "ETH");
+}
+
+} // namespace cafnode::pool
