@@ -1,6 +1,7 @@
 #include "runtime/store/log_journal.hpp"
 
 #include "runtime/base/rng.hpp"
+#include "runtime/store/sync_counter.hpp"
 
 #include <algorithm>
 
@@ -177,10 +178,13 @@ void log_journal::note(std::string& trouble, std::string now) {
 }
 
 void log_journal::tell_synced() {
+  const auto durable = log_.synced();
+  if (const auto wrong = options_.counter ? options_.counter->raise(durable) : std::nullopt)
+    calls_.tell(sentence(*wrong));
   std::vector<waiter> reached;
   {
     const std::lock_guard held{mutex_};
-    const auto now = std::max(synced(), log_.synced());
+    const auto now = std::max(synced(), durable);
     synced_.store(now, std::memory_order_release);
     while (!waiters_.empty() && waiters_.front().number <= now) {
       reached.push_back(std::move(waiters_.front()));
@@ -197,6 +201,8 @@ void log_journal::tidy_up() {
   if (const auto kept = log_.sync(); !kept && options_.ends_at_fault) // else it is written anew
     return settle(kept);
   tell_synced();
+  if (const auto wrong = options_.counter ? options_.counter->sync() : std::nullopt)
+    calls_.tell(sentence(*wrong));
   hold_place();
   make_room(); // the next file says how far the log was synced before it
   if (!log_.is_written())
@@ -209,6 +215,8 @@ void log_journal::finish() {
   write_out();
   static_cast<void>(log_.sync());
   tell_synced();
+  if (options_.counter)
+    static_cast<void>(options_.counter->sync());
   log_.mark();
 }
 

@@ -20,12 +20,15 @@
 
 namespace cafnode::store {
 
+class sync_counter;
+
 struct journal_options {
   log_options log;
   std::uint64_t snapshot_bytes = std::uint64_t{64}
                                  << 20U; // of log before the next one; never less than the last one had
   std::size_t waiting_bytes_max = std::size_t{64} << 20U; // held in memory while the disk takes nothing
-  bool ends_at_fault = false; // after a write or sync has failed nothing is written, and `trouble` stays
+  bool ends_at_fault = false;              // after a write or sync has failed nothing is written, and `trouble` stays
+  std::shared_ptr<sync_counter> counter{}; // is raised with each sync; null: there is none
 };
 
 /// What a journal wants from whoever drives it. Called on any thread, also while it is opened; nothing throws.
