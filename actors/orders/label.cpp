@@ -28,6 +28,11 @@ constexpr std::size_t code_digits = 8;
 constexpr unsigned packed_intent_bits = 30;
 constexpr unsigned birth_bits = 42;
 
+// Where an epoch is written, an attempt from the first of these on says that the epoch is the mark of a key. One from
+// the second on is itself that mark, beside the mark of an id.
+constexpr std::uint32_t key_in_epoch = 256;
+constexpr std::uint32_t key_in_attempt = 512;
+
 std::string base32(std::uint64_t number, std::size_t digits_min) {
   std::string text;
   do {
@@ -133,10 +138,19 @@ bool label_shape::can_write(const label_parts& parts) const noexcept {
          fits(parts.attempt, widths[3] * bits_of_digit);
 }
 
-std::string label_shape::write(const label_parts& parts) const {
+std::string label_shape::write(const label_parts& parts, std::string_view key) const {
+  std::uint64_t epoch = parts.epoch;
+  std::uint64_t attempt = parts.attempt;
+  if (!key.empty() && epoch != 0) {
+    const auto attempts = std::uint64_t{1} << (bits_of_digit * (sign_.empty() ? packed : spoken).parts[3]);
+    attempt = key_in_attempt + mark_of(key) % (attempts - key_in_attempt);
+  } else if (!key.empty() && attempt < key_in_attempt - key_in_epoch) {
+    epoch = mark_of(key);
+    attempt += key_in_epoch;
+  }
   const auto high = sign_.empty() ? parts.intent >> packed_intent_bits : 0;
   const std::array<std::uint64_t, 4> numbers{static_cast<std::uint64_t>(parts.birth_ms) | high << birth_bits,
-                                             parts.intent - (high << packed_intent_bits), parts.epoch, parts.attempt};
+                                             parts.intent - (high << packed_intent_bits), epoch, attempt};
   auto label = head_;
   for (std::size_t i = 0; i < numbers.size(); ++i) {
     const auto text = base32(numbers[i], sign_.empty() || i == 0 ? packed.parts[i] : 1);
@@ -144,6 +158,11 @@ std::string label_shape::write(const label_parts& parts) const {
     label.append(text).append(sign_);
   }
   return label + check_of(label);
+}
+
+bool label_shape::is_of_key(std::string_view label, std::string_view key) const {
+  const auto parts = read(label);
+  return parts && can_write(*parts) && write(*parts, key) == label && write(*parts) != label;
 }
 
 std::optional<label_parts> label_shape::read(std::string_view label) const {
@@ -163,6 +182,12 @@ std::optional<label_parts> label_shape::read(std::string_view label) const {
   }
   if (!left.empty())
     return std::nullopt;
+  if (numbers[2] != 0 && numbers[3] >= key_in_attempt) {
+    numbers[3] = 1;
+  } else if (numbers[2] != 0 && numbers[3] >= key_in_epoch) {
+    numbers[2] = 0;
+    numbers[3] -= key_in_epoch;
+  }
   const auto high = sign_.empty() ? numbers[0] >> birth_bits : 0;
   return label_parts{static_cast<std::int64_t>(numbers[0] - (high << birth_bits)),
                      numbers[1] | high << packed_intent_bits, static_cast<std::uint32_t>(numbers[2]),

@@ -25,6 +25,9 @@ struct label_parts {
 ///
 /// A label is ours only if its whole shape says so, and its check, which is made with the name of the system: neither
 /// `alpha.mm` nor the labels of somebody else's `alpha` are.
+///
+/// The label of a strategy's order also has a mark of its key, so that a state which lacks the order can tell whose it
+/// is. That takes pairs of epoch and attempt which no other label has, since only a first attempt has an epoch.
 class label_shape {
 public:
   static constexpr std::uint32_t attempts_max = 1000; // of one intent: what fits into the shortest label
@@ -36,8 +39,11 @@ public:
   /// Whether each part fits its place in a label.
   [[nodiscard]] bool can_write(const label_parts& parts) const noexcept;
 
-  /// Only what `can_write` allows.
-  [[nodiscard]] std::string write(const label_parts& parts) const;
+  /// Only what `can_write` allows. With a `key`, it has that key's mark, in the first 255 attempts.
+  [[nodiscard]] std::string write(const label_parts& parts, std::string_view key = {}) const;
+
+  /// Whether the label has the mark of this key. Two keys can have one mark.
+  [[nodiscard]] bool is_of_key(std::string_view label, std::string_view key) const;
 
   /// None: it is no label of this connection.
   [[nodiscard]] std::optional<label_parts> read(std::string_view label) const;

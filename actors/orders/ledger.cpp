@@ -80,7 +80,7 @@ void ledger::plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms, 
   auto terms = one.asked;
   terms.amount = CAFNODE_MUTANT(whole_again) ? one.amount : one.remainder();
   terms.price = one.price;
-  next.report = not_yet_seen(terms, labels_.write({birth_ms_, one.number, next.epoch, next.number}));
+  next.report = not_yet_seen(terms, labels_.write({birth_ms_, one.number, next.epoch, next.number}, key_in_label(one)));
   one.attempts.push_back(std::move(next));
 }
 

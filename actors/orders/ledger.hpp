@@ -185,7 +185,7 @@ private:
   void count(const intent& one, bool adds);
   void remember_ids(const intent& one);
   void shelve(std::uint64_t number);
-  applied take_stray(std::string_view label, const venues::order_report& report);
+  applied take_stray(const venues::order_report& report, const std::string& key);
   [[nodiscard]] bool hear(intent& one, attempt& which, const command::reported& what, applied& done) const;
   [[nodiscard]] bool hear_living(attempt& which, venues::order_report news, std::int64_t asked_ms) const;
   [[nodiscard]] std::optional<told_fill> add_fill(intent& one, attempt& which, const venues::fill_report& what);

@@ -338,6 +338,11 @@ void admission_queue::wake_by(base::time_point at) {
 }
 
 risk_check::preview admission_queue::look_at_risk(const turn& next) const {
+  // A fill that came first, and that nobody heard of, would count as what the account held before.
+  if (const auto* order = std::get_if<new_order>(&next);
+      order != nullptr && core_.awaits_positions && !order->wanted.reduce_only)
+    return {risk::risk_refusal{refusal_reason::not_live, "the exchange has not told the account's positions yet"},
+            true};
   if (const auto* order = std::get_if<new_order>(&next))
     return risk_.look(risk_.placing(order->wanted));
   const auto* one = core_.find_live(std::get<std::uint64_t>(next));
@@ -368,6 +373,7 @@ void admission_queue::send(const new_order& order) {
   auto promise = order.promise;
   orders::command::place what{wanted.id, terms_of(wanted), base::to_unix_ms(order.asked.wall),
                               core_.valid_until_ms(order.asked), wanted.origin};
+  what.origin.is_in_label = !what.origin.key.empty() && context.can_write(orders::features::keys_in_labels);
   const bool leaves_ahead = wanted.ahead_until_ms != 0 &&
                             wanted.ahead_until_ms >= context.exchange.ms(core_.now() + context.outside.master.way);
   if (leaves_ahead)

@@ -35,3 +35,23 @@ SCENARIO("a label of somebody else is not ours, however much it looks like one")
     CHECK_FALSE(alpha.read(ours.substr(0, i)));
   }
 }
+
+SCENARIO("a label with the mark of a key is read as any other, and tells that key from another") {
+  for (const auto& rules : {venues::label_rules{}, venues::label_rules{32, ""}})
+    for (const auto& [epoch, attempt] : {std::pair{0U, 1U}, {0U, 255U}, {32'767U, 1U}}) {
+      const label_shape alpha{"alpha", "desk", rules};
+      const label_parts parts{1'800'000'000'000, 77, epoch, attempt};
+      const auto label = alpha.write(parts, "maker");
+      CAPTURE(label);
+      CHECK(label.size() <= rules.bytes_max);
+      CHECK(alpha.read(label) == parts);
+      CHECK(alpha.order_name(label) == alpha.order_name(alpha.write(parts)));
+      CHECK(alpha.is_of_key(label, "maker"));
+      CHECK_FALSE(alpha.is_of_key(label, "taker"));
+      CHECK_FALSE(alpha.is_of_key(alpha.write(parts), "maker"));
+    }
+  const label_shape alpha{"alpha", "desk"};
+  const label_parts late{1'800'000'000'000, 77, 0, 256};
+  CHECK(alpha.read(alpha.write(late, "maker")) == late);
+  CHECK_FALSE(alpha.is_of_key(alpha.write(late, "maker"), "maker"));
+}
