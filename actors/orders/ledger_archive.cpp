@@ -71,6 +71,10 @@ std::string ledger_archive::note(std::string_view name, std::string_view text) {
   return written(entry::note, std::string{name}).append(text);
 }
 
+std::string ledger_archive::last_fill(std::uint64_t number) {
+  return written(entry::last_fill, number);
+}
+
 std::string_view ledger_archive::command_in(std::string_view record) {
   record_reader from{record};
   auto kind = entry::opening;
@@ -104,7 +108,14 @@ std::string ledger_archive::take_record(std::string_view record) {
   record_reader from{record};
   auto kind = entry::opening;
   std::string name;
-  from(kind, name);
+  from(kind);
+  if (kind == entry::last_fill) {
+    std::uint64_t last = 0;
+    from(last);
+    fills_.recall_last(std::max(last, fills_.last()));
+    return {};
+  }
+  from(name);
   if (!from.is_good())
     return "it names no ledger";
   if (kind == entry::opening) {
@@ -181,10 +192,6 @@ std::string ledger_archive::take_item(std::string_view item) {
     if (!read_any_format(from.rest(), one))
       return "a fill in the snapshot cannot be read";
     fills_.recall(std::move(one));
-  } else if (kind == entry::last_fill) {
-    std::uint64_t last = 0;
-    from(last);
-    fills_.recall_last(last);
   } else {
     return take_record(item);
   }
@@ -209,7 +216,7 @@ void ledger_archive::write(const std::function<void(std::string_view)>& item) co
   }
   for (const auto& one : fills_.all())
     item(written(entry::fill) + record_of(one));
-  item(written(entry::last_fill, fills_.last()));
+  item(last_fill(fills_.last()));
 }
 
 } // namespace cafnode::orders

@@ -40,6 +40,9 @@ public:
   /// Something else that has to be known of an account, in the place of what stood under this name before.
   [[nodiscard]] static std::string note(std::string_view name, std::string_view text);
 
+  /// The next fill gets a higher number than this.
+  [[nodiscard]] static std::string last_fill(std::uint64_t number);
+
   /// What `record` was given, as command::append_to writes it; empty for records of other kinds.
   [[nodiscard]] static std::string_view command_in(std::string_view record);
 

@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -15,16 +16,24 @@ namespace cafnode::orders {
 using journal_opener =
     std::function<store::result<std::unique_ptr<store::journal>>(store::digest& start, store::digest_maker maker)>;
 
+/// Asks for the journal to be checked against its counter: see rollback_mark.hpp.
+struct counter_check {
+  store::sync_counter* counter = nullptr; // that of the journal's options; null: it could not be opened
+  std::int64_t now_ms = 0;
+};
+
 /// The orders of a node as its journal has them. Refused: what the journal says; or records of a later version that
-/// this one cannot read, since an order among them might live. `tell` hears of other records that are set aside.
+/// this one cannot read, since an order among them might live. `tell` hears of other records that are set aside, and of
+/// a journal that `check` does not confirm. Without a check it is taken for the latest.
 [[nodiscard]] store::result<std::shared_ptr<order_records>>
 open_records(const journal_opener& open, const ledger_limits& limits = {},
-             const std::function<void(std::string_view)>& tell = {});
+             const std::function<void(std::string_view)>& tell = {}, std::optional<counter_check> check = {});
 
 /// Likewise, from `folder`, which is made if it is not there. `tell` gets sentences for the operator, on any thread.
 [[nodiscard]] store::result<std::shared_ptr<order_records>> open_records(const std::string& folder,
                                                                          const store::journal_options& options,
                                                                          std::function<void(std::string_view)> tell,
-                                                                         const ledger_limits& limits = {});
+                                                                         const ledger_limits& limits = {},
+                                                                         std::optional<counter_check> check = {});
 
 } // namespace cafnode::orders

@@ -3,6 +3,11 @@
 #include "actors/orders/order_records.hpp"
 
 #include <cstdint>
+#include <string>
+
+namespace cafnode::store {
+class sync_counter;
+} // namespace cafnode::store
 
 namespace cafnode::orders {
 
@@ -11,10 +16,22 @@ namespace cafnode::orders {
 /// Orders that were placed until this time, by the node's clock, are from before a rollback; 0: there was none.
 [[nodiscard]] std::int64_t rolled_back_ms(const order_records& records);
 
+/// Likewise for the last start at which no counter confirmed the journal: it may have been rolled back then.
+[[nodiscard]] std::int64_t unconfirmed_ms(const order_records& records);
+
 /// Notes that all orders which are not settled are from before a rollback.
 void mark_rollback(order_records& records);
 
 /// Likewise for the journal of a backup of that time, which also leaves out the numbers that may have been used since.
 void mark_restored(ledger_archive& archive, std::int64_t taken_ms);
+
+/// Compares a journal that was just read into `found` with the counter that is kept outside its folder, and writes down
+/// what follows. The counter follows the journal from then on; null: there is none. Gives a sentence for the operator;
+/// empty: the journal is the latest, or nothing rests on that.
+[[nodiscard]] std::string check_against_counter(ledger_archive& found, store::journal& journal,
+                                                store::sync_counter* counter, std::int64_t now_ms);
+
+/// Whether the counter has shown a rollback for which the connection of this ledger has raised no alarm. True once.
+[[nodiscard]] bool take_rollback_news(order_records& records, const std::string& ledger);
 
 } // namespace cafnode::orders

@@ -132,9 +132,9 @@ void running_node::allow_chaos() {
 }
 
 std::optional<exit_code> running_node::open_records() {
-  auto opened = open_orders(options_.state_folder, seed_of(config_, clock_), [this](std::string_view text) {
-    tell_beside_log(control::telemetry::journal_alarm, std::string{text});
-  });
+  auto opened = open_orders(
+      options_, seed_of(config_, clock_), base::to_unix_ms(clock_.now().wall),
+      [this](std::string_view text) { tell_beside_log(control::telemetry::journal_alarm, std::string{text}); });
   if (!opened) {
     const auto& why = opened.fault();
     std::fprintf(stderr, "caf-node: %s%s%s\n", why.message.c_str(), why.hint.empty() ? "" : ": ", why.hint.c_str());

@@ -111,6 +111,10 @@ int parse_and_run(int argc, char** argv) {
                  "$STATE_DIRECTORY, or in memory only")
       ->check(check_text)
       ->envname(is_set(conf::state_variable) ? conf::state_variable : "STATE_DIRECTORY");
+  app.add_option("--counter", options.counter_folder,
+                 "Folder outside the state folder, whose counter tells the latest state from a copy; by default "
+                 "STATE-counter")
+      ->check(check_text);
   bool check = false;
   bool print = false;
   bool schema = false;
@@ -147,6 +151,8 @@ int parse_and_run(int argc, char** argv) {
   for (std::size_t i = 0; i < std::size(flags); ++i)
     if (!values[i].empty())
       options.overrides.push_back({flags[i].path, values[i], conf::origin::flag, flags[i].name});
+  if (const char* listed = std::getenv("STATE_DIRECTORY"); listed != nullptr && options.state_folder == listed)
+    options.state_folder = options.state_folder.substr(0, options.state_folder.find(':')); // systemd lists all of them
   using what = enum node_options::what;
   options.what = check ? what::check_config : print ? what::print_config : schema ? what::print_schema : what::run;
   return run(options);

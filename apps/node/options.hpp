@@ -19,8 +19,9 @@ enum class exit_code : int {
 /// What the command line asks for.
 struct node_options {
   enum class what { run, check_config, print_config, print_schema } what = what::run;
-  std::string config_file;  // empty: the built-in default
-  std::string state_folder; // where versions of the configuration are kept; empty: in memory only
+  std::string config_file;    // empty: the built-in default
+  std::string state_folder;   // where versions of the configuration are kept; empty: in memory only
+  std::string counter_folder; // empty: beside the state folder
   bool show_origin = false;
   bool json = false; // faults of the configuration as JSON
   bool allow_chaos = false;

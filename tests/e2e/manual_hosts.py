@@ -43,9 +43,11 @@ class Host:
         self.name, self.address, self.root = name, ADDRESSES[name], folder / name
         self.home = self.root / "home/trader"
         self.node = None
-        for path in ("etc/caf-node", "home/trader", "run/caf-node", "var/lib/caf-node", "tmp"):
+        for path in ("etc/caf-node", "home/trader", "run/caf-node", "var/lib/caf-node", "var/lib/caf-node-counter",
+                     "tmp"):
             (self.root / path).mkdir(parents=True)
-        for path, user in (("home/trader", "trader"), ("run/caf-node", "caf-node"), ("var/lib/caf-node", "caf-node")):
+        for path, user in (("home/trader", "trader"), ("run/caf-node", "caf-node"), ("var/lib/caf-node", "caf-node"),
+                           ("var/lib/caf-node-counter", "caf-node")):
             os.chown(self.root / path, USERS[user], USERS[user])
         (self.root / "tmp").chmod(0o1777)
         (self.root / "etc/passwd").write_text("".join(f"{user}:x:{id}:{id}::/:/bin/sh\n" for user, id in USERS.items()))
@@ -78,7 +80,8 @@ class Host:
         if line == "sudo systemctl enable --now caf-node":
             unit = re.search(r"^ExecStart=(.*)", (ROOT / "packaging/caf-node.service.in").read_text(), re.M)[1]
             unit = unit.replace("@bin_dir@", "/usr/local/bin").replace("@config_dir@", "/etc/caf-node")
-            self.start(f"env STATE_DIRECTORY=/var/lib/caf-node RUNTIME_DIRECTORY=/run/caf-node {unit}", "caf-node")
+            state = "/var/lib/caf-node:/var/lib/caf-node-counter"
+            self.start(f"env STATE_DIRECTORY={state} RUNTIME_DIRECTORY=/run/caf-node {unit}", "caf-node")
         elif line.startswith("caf-node "):
             self.start(line)
         else:

@@ -41,11 +41,23 @@ bool rollback_checker::is_from_before(const orders::intent& one) const {
                 : one.placed_ms <= orders::rolled_back_ms(core_.context.orders->records());
 }
 
+std::string_view rollback_checker::why_outdated(const orders::intent& one) const {
+  if (is_from_before(one) && !CAFNODE_MUTANT(old_order_restored))
+    return "it is from a backup or a copy of the state, and may have been cancelled since";
+  if (!core_.context.outside.tenure && one.placed_ms <= orders::unconfirmed_ms(core_.context.orders->records()))
+    return "no counter confirmed the state at a start, so this order may have been cancelled since";
+  return {};
+}
+
 void rollback_checker::begin() {
   begun_ = core_.now().steady;
   const auto& tenure = core_.context.outside.tenure;
   for (auto& [token, each] : std::exchange(asked_, {}))
     failed(std::move(each), nullptr);
+  if (!tenure && orders::take_rollback_news(core_.context.orders->records(), core_.context.orders->name()))
+    core_.context.notify(fact::order_alarm{{}, {}}, core_.now(),
+                         "the state was put back from a copy: it is behind its counter. Orders that rest are adopted "
+                         "and fills are counted; no order from before is placed again");
   const bool is_needed = !core_.context.was_live && !(tenure && tenure->is_state_checked);
   if (!core_.rollback && is_needed && !CAFNODE_MUTANT(rollback_unchecked))
     core_.rollback.emplace(core_.book(), facts());

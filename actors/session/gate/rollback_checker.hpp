@@ -20,13 +20,14 @@ public:
   /// Ends the check if nothing is left to ask. True: none runs.
   [[nodiscard]] bool finish();
 
-  /// Whether this order is from before a rollback: what became of it since, nobody can prove.
-  [[nodiscard]] bool is_from_before(const orders::intent& one) const;
+  /// Why the state may lack a cancel or a refusal of this order; empty: it has all that became of it.
+  [[nodiscard]] std::string_view why_outdated(const orders::intent& one) const;
 
 private:
   using query = orders::rollback_check::query;
 
   [[nodiscard]] orders::rollback_facts facts() const;
+  [[nodiscard]] bool is_from_before(const orders::intent& one) const;
   void learn(const venues::order_report& closed, std::int64_t asked_ms);
   void failed(query asked, const venues::request_failed* why);
 
