@@ -109,6 +109,7 @@ base::result<restore_target, ctl_fault> target_of(const backup_request& request,
                                               : header.node,
                         own.region, header.log && !request.is_orders_only};
   target.has_orders = header.has_orders && target.node == header.node;
+  target.is_halted = request.is_halted;
   if (!target.has_log && !target.has_orders)
     return base::failure{wrong_backup(request.file + " holds no orders of " + target.node,
                                       "a node's own orders are only in the backups that were saved on it")};
@@ -168,8 +169,11 @@ exit_code restore_backup(const options& chosen, const backup_request& request) {
   if (const auto wrong = restore_state(std::move(saved).value(), target, now_ms))
     return fail(chosen, {exit_code::failed, "failed", wrong->message, wrong->hint});
   const auto steps = next_steps(target);
-  summary["restored"] = {
-      {"node", target.node}, {"state", target.folder}, {"log", target.has_log}, {"orders", target.has_orders}};
+  summary["restored"] = {{"node", target.node},
+                         {"state", target.folder},
+                         {"log", target.has_log},
+                         {"orders", target.has_orders},
+                         {"halted", target.is_halted}};
   summary["next_steps"] = steps;
   auto text = fmt::format("\nRestored {}{}{} for {}. Next:\n", target.has_log ? "the cluster's log" : "",
                           target.has_log && target.has_orders ? " and " : "",

@@ -32,6 +32,8 @@ void add_backup(CLI::App& app, line& said) {
       ->check(check_text);
   restore->add_flag("--orders-only", request->is_orders_only,
                     "Only the node's own orders, beside what else the folder has");
+  restore->add_flag("--halted", request->is_halted,
+                    "Send no order until `cafctl resume --all`; orders that rest are kept");
 }
 
 } // namespace cafnode::ctl

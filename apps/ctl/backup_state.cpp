@@ -1,7 +1,10 @@
 #include "apps/ctl/backup_state.hpp"
 
 #include "actors/orders/rollback_mark.hpp"
+#include "actors/pool/state/queue_reader.hpp"
+#include "actors/risk/rule_codec.hpp"
 #include "runtime/consensus/log/bytes.hpp"
+#include "runtime/consensus/log/queue_key.hpp"
 #include "runtime/consensus/log/restored_log.hpp"
 #include "runtime/store/disk_folder.hpp"
 #include "runtime/store/open_journal.hpp"
@@ -32,6 +35,32 @@ consensus::kept_state log_of(backup_state& saved, const restore_target& target, 
   return consensus::restored_log(
       {log.cluster, {log.founded_ms, log.id, log.recoveries}, {log.epoch, log.revision}, std::move(saved.log_values)},
       voter, std::chrono::seconds{(now_ms - saved.header.taken_ms) / 1000});
+}
+
+/// Having read no version of the rules, it leaves a stricter halt of the backup in force.
+risk::command::any halt_of_restore(std::int64_t now_ms) {
+  return risk::command::halt{
+      std::string{risk::all_scope}, {risk::halt_mode::halted, true, "restored from a backup", now_ms}, 0};
+}
+
+/// Rules that cannot be read stay as they are: the node halts for that by itself.
+void halt_in_journal(backup_state& saved, std::int64_t now_ms) {
+  auto& note = saved.orders->notes()[risk::rules_note(saved.header.log.has_value())];
+  if (auto rules = note.empty() ? std::optional{risk::rule_book{}} : risk::read_rules(note)) {
+    rules->apply(halt_of_restore(now_ms), saved.header.node);
+    note = risk::written(*rules);
+  }
+}
+
+/// The halt is the last entry of the pools' queue, so every node reads it before it gets a connection.
+void halt_in_log(backup_state& saved, std::int64_t now_ms) {
+  std::uint64_t last = 0;
+  for (const auto& each : saved.log_values)
+    last = std::max(last, consensus::number_in(pool::pool_queue, each->key));
+  pool::batch entry;
+  entry.commands.emplace_back(pool::command::rule{0, risk::written(halt_of_restore(now_ms))});
+  saved.log_values.push_back(std::make_shared<const consensus::value>(consensus::value{
+      consensus::key_in(pool::pool_queue, last + 1), pool::written(entry), ++saved.header.log->revision}));
 }
 
 /// Root restores for the node's user.
@@ -114,6 +143,10 @@ maybe_fault restore_state(backup_state saved, const restore_target& target, std:
     return store::system_fault(synced.fault(), "cannot keep the new folder " + folder);
   std::vector<std::string> paths;
   maybe_fault wrong;
+  if (target.is_halted && target.has_orders)
+    halt_in_journal(saved, now_ms);
+  if (target.is_halted && target.has_log)
+    halt_in_log(saved, now_ms);
   if (target.has_orders) {
     orders::mark_restored(*saved.orders, saved.header.taken_ms);
     wrong = write_journal(folder, paths.emplace_back(folder + "/orders"), *saved.orders);

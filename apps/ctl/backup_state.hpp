@@ -23,6 +23,7 @@ struct restore_target {
   std::string region;
   bool has_log = false;
   bool has_orders = false;
+  bool is_halted = false; // all trading is, from the node's first moment on
 };
 
 /// Why nothing may be restored there; none: it may. Only with `beside_others` may the folder hold anything, and then no

@@ -83,6 +83,8 @@ boost::json::array next_steps(const restore_target& target) {
   steps.emplace_back("Repeat what was changed after the backup: revoked keys, limits, halts and cancels.");
   steps.emplace_back(
       "Check `cafctl order ls` and `cafctl position ls`. Lost orders are not placed again: use new IDs.");
+  if (target.is_halted)
+    steps.emplace_back("Trading is halted until you run `cafctl resume --all`.");
   return steps;
 }
 

@@ -1,0 +1,105 @@
+#!/usr/bin/env python3
+"""What strategies and operators meet after a state was restored from a backup, or put back from a copy."""
+import http.client
+import shutil
+import subprocess
+
+from gateway_rig import BTC, Socket, check_async, eventually, trading_nodes
+from master import ends_with, says
+from real_cluster import TOKYO
+from real_processes import expect, node, wait_for
+
+BUY = {"instrument": BTC, "side": "buy", "price": 50_000}
+
+
+async def refusal(socket, name, amount):
+    """Why the order is refused, once the connection would take one."""
+    while True:
+        answer = await socket.ask("order.place", BUY | {"id": name, "amount": amount})
+        expect("error" in answer, f"the order was taken: {answer}")
+        if (reason := answer["error"]["data"]["reason"]) not in ("over_budget", "not_live"):
+            return reason
+
+
+async def restore_halted(binaries, is_alone):
+    with trading_nodes(binaries, is_alone) as nodes:
+        folder = nodes.plan.folder
+        secrets = {name: nodes.key(name, "--max-position 40") for name in ("long", "short")}
+
+        async def login(name):
+            return await Socket.open(nodes.url(), name, secrets[name], session="one", lease_ms=30_000)
+        nodes.ctl(f"backup save {folder}/saved")
+        for name, side, amount in ("long", "buy", 30), ("short", "sell", 10):
+            await (await login(name)).place("a", None, amount, side, type="market")
+        await eventually("both have traded", lambda: nodes.ask(TOKYO, "fills")[1].count(BTC) >= 2)
+        for name in nodes.names:
+            nodes.kill(name)
+            shutil.rmtree(folder / name)
+        ends_with(nodes, TOKYO, f"backup restore {folder}/saved --state {folder / TOKYO} --halted", 0, "resume --all")
+        for name in nodes.names:
+            nodes.start(name)
+        nodes.wait_until_ready()
+        for name in nodes.names:
+            says(nodes, name, "status", "restored from a backup")
+        long = await login("long")
+        expect(await refusal(long, "b", 10) == "halted", "nothing trades before the resume")
+        nodes.ctl("resume --all")
+        expect(await refusal(long, "c", 20) == "limit_position", "the key's fill since the backup counts")
+        await long.place("d")  # the other key's does not
+        await (await login("short")).place("e", amount=50)
+
+
+async def one_node_is_restored_halted(binaries):
+    await restore_halted(binaries, True)
+
+
+async def a_cluster_is_restored_halted(binaries):
+    await restore_halted(binaries, False)
+
+
+async def only_the_latest_state_restores(binaries):
+    with trading_nodes(binaries, True) as nodes:
+        state, copy, counter = (nodes.plan.folder / (TOKYO + end) for end in ("", ".copy", "-counter"))
+
+        def place(name):
+            line = f"order place --id {name} quotes buy 10 {BTC} --price 50000"
+            wait_for("it is placed", lambda: nodes.ask(TOKYO, *line.split())[0] == 0)
+
+        def crash():
+            nodes.kill(TOKYO)
+            wait_for("cancel-on-disconnect", lambda: not nodes.book())
+
+        def stays_lost(name, why):
+            nodes.start(TOKYO)
+            says(nodes, TOKYO, f"order show {name}", why)
+            expect(not nodes.book(), "it was placed again")
+        place("a")
+        crash()
+        nodes.start(TOKYO)
+        wait_for("an ordinary crash restores it", nodes.book)
+        crash()
+        shutil.copytree(state, copy)
+        nodes.tell_exchange("/faults", type="refuse_upgrade")  # so it has no trace of the cancel
+        nodes.start(TOKYO)
+        says(nodes, TOKYO, "order show a", BTC)
+        status, said = nodes.call(TOKYO, "DELETE", "/api/v1/orders?id=a&timeout_ms=1000")
+        expect(status in (200, 202), f"the cancel is not acknowledged: {said}")
+        crash()
+        node.answer_of(http.client.HTTPConnection(nodes.market.control, timeout=5), "DELETE", "/faults", None)
+        shutil.rmtree(state)
+        copy.rename(state)
+        stays_lost("a", "a copy of the state")
+        alarms = nodes.call(TOKYO, "GET", "/api/v1/events?kind=order_alarm")[1]
+        expect("behind its counter" in alarms, f"no alarm tells of the copy: {alarms}")
+        place("b")
+        crash()
+        shutil.rmtree(counter)
+        stays_lost("b", "no counter confirmed")
+        crash()
+        done = subprocess.run([binaries / "caf-node", "--config", nodes.plan.folder / f"{TOKYO}.yaml", "--state", state,
+                               "--counter", state / "in"], capture_output=True, text=True, timeout=30)
+        expect(done.returncode == 78 and "inside the state folder" in done.stderr, done.stderr)
+
+
+if __name__ == "__main__":
+    check_async("restore", [one_node_is_restored_halted, a_cluster_is_restored_halted, only_the_latest_state_restores])
