@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -26,6 +27,12 @@ struct beat_counts {
   }
 };
 
+/// The frames of one channel that a fault holds back. Later ones wait behind them.
+struct channel_backlog {
+  base::time_point due{}; // of the last
+  std::size_t frames = 0;
+};
+
 /// What the host knows of one WebSocket. A dialect derives from it to keep its own state.
 struct socket_session {
   virtual ~socket_session() = default;
@@ -45,6 +52,7 @@ struct socket_session {
   std::uint64_t requests = 0; // counted by the host
   beat_counts beats;
   base::time_point last_due{}; // nothing may leave before what was delayed until then
+  std::map<std::string, channel_backlog, std::less<>> channel_backlogs;
 };
 
 /// Whoever is at the other end of a line and, after the upgrade, its session.

@@ -51,7 +51,7 @@ void market_streams::subscribe(const client& to, const std::string& name) {
       return;
     stream& of = streams_.try_emplace(name, stream{.type = type, .on = &on, .sent_id = exchange_.market_of(on).book_id})
                      .first->second;
-    (state.is_combined ? of.combined : of.raw).add(to);
+    (state.is_combined ? of.combined : of.raw).add(host_, to, name);
   }
 }
 

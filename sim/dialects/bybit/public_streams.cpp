@@ -44,9 +44,10 @@ void public_streams::subscribe(client& to, const std::string& name) {
     if (of.kind == feed::ticker)
       of.ticker = fields_of(exchange_.ticker_of(*of.on), group != category::spot);
   }
-  of.subscribers.add(to);
+  of.subscribers.add(host_, to, name);
   if (of.kind != feed::trades)
-    deliver(host_, to, of.kind == feed::book ? book_frame(of, "snapshot", of.book) : ticker_frame(of, {}));
+    deliver_market_data(host_, to, name,
+                        of.kind == feed::book ? book_frame(of, "snapshot", of.book) : ticker_frame(of, {}));
 }
 
 void public_streams::unsubscribe(const client& from, const std::string& name) {

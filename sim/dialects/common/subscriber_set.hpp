@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sim/host/delivery.hpp"
-#include "sim/host/host_services.hpp"
+#include "sim/host/market_delivery.hpp"
 
 #include <set>
 
@@ -10,7 +10,11 @@ namespace cafnode::sim {
 /// The connections that hear one public stream.
 class subscriber_set {
 public:
-  void add(const client& one) { ids_.insert(one.line->id()); }
+  void add(host_services& host, const client& one, std::string_view channel) {
+    channel_ = channel;
+    ids_.insert(one.line->id());
+    note_market_subscription(host, one, channel);
+  }
 
   void remove(const client& one) { ids_.erase(one.line->id()); }
 
@@ -18,7 +22,7 @@ public:
 
   void send(host_services& host, const frame_text& frame) const {
     for (client* each : clients(host))
-      deliver(host, *each, frame);
+      deliver_market_data(host, *each, channel_, frame);
   }
 
   /// The same for an update of a book, which the fault `gap` keeps from those whom it hits. True if such a fault asks
@@ -29,7 +33,7 @@ public:
       if (const auto gap = host.faults.strike(fault_type::gap, each->line->id(), ""))
         restarts = restarts || gap->text("how", "") == "restart";
       else
-        deliver(host, *each, frame);
+        deliver_market_data(host, *each, channel_, frame);
     }
     return restarts;
   }
@@ -44,6 +48,7 @@ private:
     return all;
   }
 
+  std::string channel_;
   std::set<std::uint64_t> ids_;
 };
 

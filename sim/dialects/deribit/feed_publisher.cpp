@@ -1,6 +1,7 @@
 #include "sim/dialects/deribit/feed_publisher.hpp"
 
 #include "sim/dialects/deribit/rpc_text.hpp"
+#include "sim/host/market_delivery.hpp"
 
 #include <boost/json/array.hpp>
 
@@ -119,9 +120,10 @@ void feed_publisher::hear_no_more(std::uint64_t connection, std::string_view cha
 
 void feed_publisher::send_snapshots(client& to, const std::vector<std::string>& fresh, std::string_view label) {
   for (const auto& channel : fresh) {
+    note_market_subscription(core_.host, to, channel);
     const std::string data = core_.market.snapshot(channel, core_.host.now());
     if (!data.empty())
-      deliver(core_.host, to, frame_of({channel, "", data}, label), false);
+      deliver_market_data(core_.host, to, channel, frame_of({channel, "", data}, label), false);
   }
   to.line->flush();
 }
@@ -162,7 +164,7 @@ void feed_publisher::send_to(client& to, const notification& news, const frame_t
     return;
   if (!news.account.empty())
     return deliver_event(core_.host, to, news.account, frame);
-  deliver(core_.host, to, frame, false);
+  deliver_market_data(core_.host, to, news.channel, frame, false);
   touched_.push_back(id);
 }
 

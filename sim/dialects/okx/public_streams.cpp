@@ -42,9 +42,9 @@ void public_streams::subscribe(client& to, const subscription& wanted) {
     of.sequence = 1'000'000 + static_cast<std::int64_t>(of.changes);
     of.sent = host_.now().steady;
   }
-  of.subscribers.add(to);
+  of.subscribers.add(host_, to, wanted.channel);
   if (wanted.channel != "trades")
-    deliver(host_, to, snapshot_of(of));
+    deliver_market_data(host_, to, wanted.channel, snapshot_of(of));
 }
 
 void public_streams::unsubscribe(const client& from, const std::string& name) {
@@ -107,7 +107,9 @@ std::string public_streams::price_row(const stream& of) {
 
 void public_streams::publish_changes(stream& of) {
   const base::time_point now = host_.clock.now().steady;
-  const bool is_idle = now - of.sent >= std::chrono::milliseconds{settings_of(host_).book_idle_ms};
+  constexpr std::int64_t mark_idle_ms = 10'000; // OKX repeats an unchanged mark price so often
+  const auto idle_ms = of.wanted.channel == "mark-price" ? mark_idle_ms : settings_of(host_).book_idle_ms;
+  const bool is_idle = now - of.sent >= std::chrono::milliseconds{idle_ms};
   const std::uint64_t before = std::exchange(of.changes, changes_of(of));
   if (before == of.changes && !is_idle)
     return;
