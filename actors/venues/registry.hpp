@@ -4,6 +4,7 @@
 #include "actors/venues/machine.hpp"
 #include "actors/venues/proof_rules.hpp"
 
+#include <array>
 #include <chrono>
 #include <cstdint>
 #include <memory>
@@ -20,6 +21,20 @@ enum class keep_alive : std::uint8_t {
 };
 
 enum class market_feed : std::uint8_t { ticker, book, trades };
+
+/// How market data behaves at an exchange. The defaults are Deribit's.
+struct market_rules {
+  std::chrono::seconds mark_every{0}; // its own stream repeats an unchanged mark price so often; 0: there is none
+  bool checks_quiet_tickers = true;   // a new subscription is cheap, and begins with a ticker of that moment
+  bool leaves_out_unknown = true;     // a wrong name fails nothing else of its request
+  /// What a channel takes of each of two sockets, and how much a socket holds. Null: only their number is limited.
+  std::array<std::size_t, 2> (*load_of)(market_feed feed, std::string_view instrument,
+                                        const venue_settings& own) = nullptr;
+  std::size_t socket_room = 0;
+  /// Where requests to subscribe are scarce: one reader may cause so many, and then one in that time. 0: they are not.
+  std::int64_t reader_requests = 0;
+  std::chrono::seconds reader_request_every{0};
+};
 
 /// How a session with a login asks which account it is, by `machine::read`.
 struct account_query {
@@ -70,6 +85,7 @@ struct venue {
   address_rules address{};
   takeover_costs takeover{};
   bool has_public_socket = false; // market data comes on a socket of its own, and never needs a login
+  market_rules market{};
 };
 
 /// All that this program speaks, each name once.

@@ -11,6 +11,10 @@ std::size_t levels_in(const depth_data& change) noexcept {
   return change.bids.size() + change.asks.size() + 1;
 }
 
+base::numeric edge_of(const std::vector<venues::book_level>& side) {
+  return side.size() < book_sync::snapshot_levels ? base::numeric{} : side.back().price;
+}
+
 } // namespace
 
 /// Ids count over all symbols, so a snapshot may lie within a change or between two.
@@ -24,7 +28,8 @@ void book_sync::on_change(std::string_view instrument, const depth_data& change,
     return keep(change);
   is_chained_ = true;
   const auto previous_id = std::exchange(last_id_, change.last_id);
-  out.emit(venues::book_changed{instrument, false, last_id_, previous_id, change.bids, change.asks, change.at_ms});
+  out.emit(venues::book_changed{instrument, false, last_id_, previous_id, change.bids, change.asks, change.at_ms,
+                                bid_edge_, ask_edge_});
 }
 
 void book_sync::on_snapshot(std::string_view instrument, const depth_data& snapshot, venues::outbox& out) {
@@ -36,7 +41,10 @@ void book_sync::on_snapshot(std::string_view instrument, const depth_data& snaps
   is_chained_ = false;
   last_id_ = snapshot.last_id;
   levels_ = 0;
-  out.emit(venues::book_changed{instrument, true, last_id_, 0, snapshot.bids, snapshot.asks, snapshot.at_ms});
+  bid_edge_ = edge_of(snapshot.bids);
+  ask_edge_ = edge_of(snapshot.asks);
+  out.emit(venues::book_changed{instrument, true, last_id_, 0, snapshot.bids, snapshot.asks, snapshot.at_ms, bid_edge_,
+                                ask_edge_});
   for (const auto& change : std::exchange(waiting_, {}))
     on_change(instrument, change, out);
 }

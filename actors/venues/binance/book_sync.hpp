@@ -15,6 +15,9 @@ public:
   /// Of the changes that wait for a snapshot. The oldest are dropped beyond that.
   static constexpr std::size_t levels_max = 100'000;
 
+  /// Of each side, in the snapshots that are asked for.
+  static constexpr std::size_t snapshot_levels = 500;
+
   /// Whether it has no snapshot that its changes go on from.
   [[nodiscard]] bool needs_snapshot() const noexcept { return !is_synced_; }
 
@@ -32,6 +35,8 @@ private:
   bool is_synced_ = false;
   bool is_chained_ = false; // a change has followed the snapshot
   std::uint64_t last_id_ = 0;
+  base::numeric bid_edge_; // see venues::book_changed
+  base::numeric ask_edge_;
   std::deque<depth_data> waiting_;
   std::size_t levels_ = 0; // in `waiting_`, and one for each change
 };

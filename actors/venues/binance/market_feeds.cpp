@@ -22,11 +22,13 @@ void copy_part(stream_kind kind, const venues::ticker& from, venues::ticker& to)
   } else if (kind == stream_kind::mark_price) {
     to.mark = from.mark;
     to.index = from.index;
+    to.mark_at_ms = from.at_ms;
   } else {
     to.best_bid = from.best_bid;
     to.best_bid_amount = from.best_bid_amount;
     to.best_ask = from.best_ask;
     to.best_ask_amount = from.best_ask_amount;
+    to.quote_at_ms = from.at_ms;
   }
   to.at_ms = std::max(to.at_ms, from.at_ms);
 }
@@ -98,7 +100,8 @@ void market_feeds::ask_start(const std::string& name, feed& of) {
       now > of.not_before + calm_after ? retry_min : std::clamp<base::duration>(2 * of.pause, retry_min, retry_max);
   of.not_before = now + of.pause;
   of.is_asked = true;
-  auto what = of.kind == stream_kind::depth         ? symbol_call("/fapi/v1/depth", of.instrument, 10, "limit=500")
+  auto what = of.kind == stream_kind::depth         ? symbol_call("/fapi/v1/depth", of.instrument, 10,
+                                                                  "limit=" + std::to_string(book_sync::snapshot_levels))
               : of.kind == stream_kind::best_prices ? symbol_call("/fapi/v1/ticker/bookTicker", of.instrument, 2)
                                                     : symbol_call("/fapi/v1/ticker/24hr", of.instrument, 1);
   what.is_signed = false;
@@ -193,6 +196,7 @@ void market_feeds::tell_ticker(feed& of, const venues::ticker& prices) {
   copy_part(of.kind, prices, *of.ticker);
   auto whole = *of.ticker;
   whole.instrument = of.instrument;
+  whole.quote_at_ms = whole.quote_at_ms.value_or(0);
   if (!whole.mark.is_zero())
     link_.out().emit(whole);
 }

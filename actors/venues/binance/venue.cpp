@@ -16,6 +16,12 @@ std::string channel_of(venues::market_feed feed, std::string_view instrument, bo
                                                  : "@aggTrade");
 }
 
+std::array<std::size_t, 2> load_of(venues::market_feed feed, std::string_view, const venues::venue_settings&) {
+  if (feed == venues::market_feed::ticker)
+    return {1, 2};
+  return feed == venues::market_feed::book ? std::array<std::size_t, 2>{1, 0} : std::array<std::size_t, 2>{0, 1};
+}
+
 std::string account_id_in(std::string_view result) {
   simdjson::dom::parser parser;
   std::string_view alias;

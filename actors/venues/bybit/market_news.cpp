@@ -13,6 +13,7 @@ void tell_whole_ticker(connection& link, subscriptions& topics, const topic& of,
   whole.at_ms = at_ms;
   if (link.category() == venues::bybit_category::spot) {
     whole.mark = whole.last;
+    whole.mark_at_ms = of.feed.ticker.at_ms;
     if (const auto* book = topics.find("orderbook.1." + of.instrument); book != nullptr && book->feed.has_snapshot) {
       const auto& top = book->feed.ticker;
       whole.best_bid = top.best_bid;
@@ -62,7 +63,8 @@ void tell_ticker(connection& link, subscriptions& topics, topic& of, const decod
     of.feed = {.has_snapshot = true};
   if (!of.feed.has_snapshot)
     return topics.renew(of);
-  frame.ticker.apply_to(of.feed.ticker);
+  frame.ticker.apply_to(of.feed.ticker); // Bybit: a field that a delta leaves out has not changed
+  of.feed.ticker.at_ms = frame.head.at_ms;
   tell_whole_ticker(link, topics, of, frame.head.at_ms);
 }
 

@@ -14,6 +14,13 @@ std::string channel_of(venues::market_feed feed, std::string_view instrument, bo
   return name.append(instrument);
 }
 
+std::array<std::size_t, 2> load_of(venues::market_feed feed, std::string_view instrument,
+                                   const venues::venue_settings& own) {
+  const bool has_helper = feed == venues::market_feed::ticker && own.bybit.category == venues::bybit_category::spot;
+  const auto helper = has_helper ? std::string_view{"orderbook.1."}.size() + instrument.size() : 0;
+  return {channel_of(feed, instrument, false).size() + helper, 0};
+}
+
 std::string account_id_in(std::string_view result) {
   simdjson::dom::parser parser;
   std::int64_t id = 0;

@@ -97,6 +97,9 @@ void market_news::tell_ticker(topic& of, const decoded_frame& frame) {
   const auto* mark = find(name_of("mark-price", of.instrument));
   auto whole = prices->feed.ticker;
   whole.instrument = of.instrument;
+  whole.quote_at_ms = whole.at_ms;
+  if (!link_.is_spot())
+    whole.mark_at_ms = mark != nullptr ? mark->feed.ticker.at_ms : 0;
   whole.at_ms = std::max(whole.at_ms, of.feed.ticker.at_ms);
   whole.mark = link_.is_spot() ? whole.last : mark != nullptr ? mark->feed.ticker.mark : base::numeric{};
   link_.out().emit(whole);

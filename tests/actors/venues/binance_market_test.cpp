@@ -132,6 +132,7 @@ TEST_CASE("binance: a ticker is put together from three streams, and begins with
   const auto next = one.take<ticker>();
   CHECK((next.best_bid == number("99.5") && next.best_ask_amount == number("4") && next.mark == first.mark &&
          next.at_ms == 7));
+  CHECK((next.mark_at_ms == 6 && next.quote_at_ms == 7 && first.quote_at_ms == 0));
 }
 
 TEST_CASE("binance: channels change at a pace that Binance takes, and other streams are passed on as they are") {

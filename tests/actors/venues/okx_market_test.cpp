@@ -111,6 +111,7 @@ TEST_CASE("okx: a ticker has the mark price of its own channel, and on spot the 
   push_market(one, "mark-price", R"({"instId":"X","ts":"9","markPx":"2.6"})");
   const auto next = one.take<ticker>();
   CHECK((next.mark == number("2.6") && next.last == number("3") && next.at_ms == 9));
+  CHECK((first.mark_at_ms == 6 && next.mark_at_ms == 9 && next.quote_at_ms == 7));
   rig spot{watching({"tickers.X"}, okx_market::spot)};
   push_market(spot, "tickers", prices);
   CHECK(spot.take<ticker>().mark == number("3"));
