@@ -89,7 +89,8 @@ public:
   /// From the exchange's write of one frame until the last reader has it.
   double tick_us(passer at) {
     const bool is_book = channel_ == "book";
-    const auto frame = is_book ? fixture_.next_change(at) : gateway_fixture::ticker(++last_ms_);
+    const auto at_ms = gateway_fixture::now_ms();
+    const auto frame = is_book ? fixture_.next_change(at) : gateway_fixture::ticker(at_ms);
     auto& exchange = fixture_.exchange(at, channel_);
     std::vector<std::string_view> arrived;
     arrived.reserve(wires_[at].size());
@@ -98,7 +99,7 @@ public:
       for (auto& each : wires_[at])
         arrived.push_back(each.read());
     });
-    const auto mark = is_book ? change_mark(at, fixture_.last_change(at)) : fmt::format(":{},", last_ms_);
+    const auto mark = is_book ? change_mark(at, fixture_.last_change(at)) : fmt::format(":{},", at_ms);
     for (const auto each : arrived)
       require(asks_for(mark, each), fmt::format("another message arrived than the one with {} {}", mark, each));
     return took;
@@ -135,7 +136,6 @@ private:
   gateway_fixture& fixture_;
   std::string channel_;
   std::map<passer, std::vector<strategy_wire>> wires_;
-  std::uint64_t last_ms_ = 1'790'133'840'887;
 };
 
 /// Each is logged in, has got a snapshot of the book, and waits for changes.

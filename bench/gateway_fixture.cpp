@@ -33,9 +33,10 @@ std::string relay_path(passer at, std::string_view channel) {
 
 std::string book_frame(std::string_view type, std::uint64_t id, std::string_view bids, std::string_view asks) {
   return fmt::format(R"({{"jsonrpc":"2.0","method":"subscription","params":{{"channel":"book.BTC-PERPETUAL.100ms",)"
-                     R"("data":{{"timestamp":1796000001700,"type":"{}","change_id":{},)"
+                     R"("data":{{"timestamp":{},"type":"{}","change_id":{},)"
                      R"("instrument_name":"BTC-PERPETUAL","bids":[{}],"asks":[{}]{}}}}}}})",
-                     type, id, bids, asks, type == "change" ? fmt::format(R"(,"prev_change_id":{})", id - 1) : "");
+                     gateway_fixture::now_ms(), type, id, bids, asks,
+                     type == "change" ? fmt::format(R"(,"prev_change_id":{})", id - 1) : "");
 }
 
 std::string book_side(std::int64_t step) {
@@ -146,7 +147,7 @@ void gateway_fixture::answer(order_wire& wire, std::string_view request) {
     channels_[{passer::ours, "orders"}] = &wire;
   if (asks_for("/subscribe\"", request) && asks_for("\"ticker.", request)) {
     channels_[{passer::ours, "ticker"}] = &wire;
-    wire.write(ticker(0));
+    wire.write(ticker(now_ms()));
   }
   if (asks_for("/subscribe\"", request) && asks_for("\"book.", request)) {
     channels_[{passer::ours, "book"}] = &wire;
@@ -173,9 +174,9 @@ strategy_wire gateway_fixture::connect(passer at, const std::string& channel, in
     const auto response = call(strategy, method, params);
     require(asks_for("\"result\":", response), fmt::format("{} fails: {}", method, response));
   };
-  const auto now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
-  succeed("login", fmt::format(R"({{"key":"bench","lease_ms":600000,"timestamp_ms":{},"signature":"{}"}})", now_ms,
-                               net::hmac_hex(secret_, fmt::format("{}\n\n", now_ms))));
+  const auto at_ms = now_ms();
+  succeed("login", fmt::format(R"({{"key":"bench","lease_ms":600000,"timestamp_ms":{},"signature":"{}"}})", at_ms,
+                               net::hmac_hex(secret_, fmt::format("{}\n\n", at_ms))));
   if (channel == "orders") {
     succeed("orders.subscribe", "{}");
     return strategy;
@@ -192,6 +193,10 @@ strategy_wire gateway_fixture::connect(passer at, const std::string& channel, in
 
 order_wire& gateway_fixture::exchange(passer at, const std::string& channel) {
   return *channels_.at({at, channel});
+}
+
+std::uint64_t gateway_fixture::now_ms() {
+  return static_cast<std::uint64_t>(std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds{1});
 }
 
 std::string gateway_fixture::ticker(std::uint64_t at_ms) {

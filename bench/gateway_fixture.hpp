@@ -35,6 +35,8 @@ public:
   /// The exchange's end of the connection that carries a channel.
   [[nodiscard]] order_wire& exchange(passer at, const std::string& channel);
 
+  /// For the timestamps of frames: the node does not pass on what is late.
+  [[nodiscard]] static std::uint64_t now_ms();
   /// A ticker that is recognized by its timestamp.
   [[nodiscard]] static std::string ticker(std::uint64_t at_ms);
   /// The next change of a book: two levels change, one comes and one goes. Its ID is `last_change` afterwards.

@@ -77,7 +77,7 @@ base::duration instrument_book::failed(reader who, base::time_point now, base::d
   const auto wait = std::max(own, std::min<base::duration>(asked, good_for));
   retry_pause_ = std::min<base::duration>(2 * retry_pause_, retry_after_max);
   reading_ = reading_ == who ? 0 : reading_;
-  doubted_ = true;
+  doubted_ = doubted_ || table_ != nullptr; // without a list, a reading is due anyway
   failed_until_ = now + wait;
   return wait;
 }

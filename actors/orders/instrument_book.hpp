@@ -18,8 +18,8 @@ namespace cafnode::orders {
 /// read them anew. Pure but for its lock, which is held only to copy a pointer or a few numbers; any thread.
 ///
 /// It is read at the first chance, then every hour, and sooner when something shows that it is out of date: an unknown
-/// instrument is ordered, the rules refuse an order, or the exchange refuses what they allow. One connection reads at a
-/// time.
+/// instrument is ordered or asked for, the rules refuse an order, or the exchange refuses what they allow. One
+/// connection reads at a time.
 class instrument_book {
 public:
   static constexpr std::chrono::minutes good_for{60};
@@ -69,8 +69,8 @@ public:
   /// The parts that are not to be asked for again with this limit.
   [[nodiscard]] std::vector<std::string> too_large_for(std::uint64_t limit) const;
 
-  /// The exchange has said what does not fit to what is known here.
-  void doubt();
+  /// The exchange has said, or a reader has asked for, what does not fit to what is known here.
+  void doubt() const;
 
 private:
   [[nodiscard]] base::time_point due() const;
@@ -84,7 +84,7 @@ private:
   base::duration doubt_pause_ = doubted_first;
   base::duration retry_pause_ = retry_after;
   std::map<std::string, std::uint64_t> too_large_; // the limit that a part exceeded; at most parts_max of a reading
-  bool doubted_ = false;                           // since the latest reading began
+  mutable bool doubted_ = false;                   // since the latest reading began
 };
 
 } // namespace cafnode::orders

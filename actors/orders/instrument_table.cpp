@@ -105,9 +105,12 @@ bool instrument_table::has_family_of(std::string_view instrument) const {
   return !family.empty() && at != all_.end() && at->name.starts_with(family);
 }
 
+bool instrument_table::may_be_new(std::string_view instrument, base::time_point now) const {
+  return now - read_at_ > trusted_for && std::ranges::any_of(instrument, is_digit) && has_family_of(instrument);
+}
+
 std::optional<std::string> instrument_table::unknown(std::string_view instrument, base::time_point now) const {
-  const bool may_be_new = now - read_at_ > trusted_for && std::ranges::any_of(instrument, is_digit);
-  if (!complete_ || (may_be_new && has_family_of(instrument)))
+  if (!complete_ || may_be_new(instrument, now))
     return std::nullopt;
   const auto names = near(instrument);
   return fmt::format("the exchange lists no instrument {}{}", instrument,

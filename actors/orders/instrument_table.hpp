@@ -53,6 +53,9 @@ public:
   /// Null: not listed. Stands as long as the table.
   [[nodiscard]] const venues::instrument_rules* find(std::string_view instrument) const noexcept;
 
+  /// Whether a name that is not listed may have been listed since, as one of a series.
+  [[nodiscard]] bool may_be_new(std::string_view instrument, base::time_point now) const;
+
   /// Names that resemble this one, the nearest first, at most `names_near_max`.
   [[nodiscard]] std::vector<std::string_view> near(std::string_view instrument) const;
 

@@ -141,8 +141,16 @@ void exchange_connection::on_lane_frame(const lane_socket& from) {
   frame_ = from.link->frame();
   machine_->receive(from.lane, frame_, loop_.clock->now(), *this);
   frame_ = {};
+  note_exchange_time();
   on_input_();
   from.link->read_next();
+}
+
+void exchange_connection::note_exchange_time() {
+  if (const auto at_ms = has_exchange_time_ ? 0 : machine_->take_exchange_ms(); at_ms != 0) {
+    has_exchange_time_ = true;
+    items_.insert(items_.begin(), {feed_item::kind::clock, {}, {.at_ms = at_ms, .received = loop_.now()}});
+  }
 }
 
 void exchange_connection::on_lane_closed(const net::close_info& info) {
@@ -161,6 +169,7 @@ bool exchange_connection::ask(const venues::http_request& request) {
     if (failure_)
       return;
     machine_->answered(answer, loop_.clock->now(), *this);
+    note_exchange_time();
     on_input_();
   });
 }
@@ -197,7 +206,7 @@ void exchange_connection::emit(const venues::event& happened) {
     if (way())
       way()->measured(answered->round_trip);
   } else {
-    add_feed_items(items_, happened, frame_, loop_.now());
+    add_feed_items(items_, happened, frame_, loop_.clock->now());
     take_answer(happened);
   }
 }

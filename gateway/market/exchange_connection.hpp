@@ -88,6 +88,7 @@ private:
 
   void on_lane_open();
   void on_lane_frame(const lane_socket& from);
+  void note_exchange_time();
   void on_lane_closed(const net::close_info& info);
   void send(venues::lane to, std::string_view frame) override;
   void emit(const venues::event& happened) override;
@@ -118,6 +119,7 @@ private:
   bool owes_heartbeat_ = false;
   bool was_held_ = false;
   bool is_ending_ = false;
+  bool has_exchange_time_ = false; // only the first counts: later answers may wait behind a backlog
 };
 
 /// After a refusal that another dial would not mend.

@@ -1,5 +1,7 @@
 #include "gateway/market/exchange_market.hpp"
 
+#include "actors/session/from_config.hpp"
+
 #include <utility>
 
 namespace cafnode::gateway {
@@ -25,7 +27,17 @@ exchange_market::exchange_market(const event_loop& loop, const source_spec& spec
                .proxies = spec.proxies,
                .name = spec.name + "/reads"},
               no_topics_,
-              [](const topic*) {}} {}
+              [](const topic*) {}} {
+  follow(spec.exchange, nullptr);
+}
+
+void exchange_market::follow(const std::shared_ptr<const conf::exchange_config>& exchange,
+                             const conf::connection_config* entry) {
+  if (std::exchange(followed_, exchange) != exchange)
+    topics_.follow(session::venue_of(*exchange).market, session::venue_settings_of(*exchange));
+  direct_.follow(exchange, entry);
+  reader_.follow(exchange, entry);
+}
 
 bool exchange_market::is_cut_off() const {
   return direct_.is_failing(direct_patience) || (!direct_.is_live() && reader_.is_failing(direct_patience));
@@ -52,8 +64,9 @@ void exchange_market::ask(exchange_read wanted, on_read done) {
   reader_.read(std::move(wanted), via_relay);
 }
 
-void exchange_market::tick() {
+void exchange_market::tick(const std::function<listing_verdict(const std::string&)>& verdict_on) {
   topics_.tend(loop_.clock->now());
+  topics_.admit(verdict_on, direct_.is_live(), loop_.now());
   direct_.tick();
   reader_.tick();
   tend_relay();

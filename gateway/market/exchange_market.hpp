@@ -24,12 +24,10 @@ public:
   void ask(exchange_read wanted, on_read done);
 
   /// See exchange_source::follow.
-  void follow(const std::shared_ptr<const conf::exchange_config>& exchange, const conf::connection_config* entry) {
-    direct_.follow(exchange, entry);
-    reader_.follow(exchange, entry);
-  }
+  void follow(const std::shared_ptr<const conf::exchange_config>& exchange, const conf::connection_config* entry);
 
-  void tick();
+  /// `verdict_on` is as for topic_table::admit.
+  void tick(const std::function<listing_verdict(const std::string&)>& verdict_on);
 
   [[nodiscard]] bool is_idle() const noexcept { return direct_.is_idle() && reader_.is_idle() && !relay_; }
 
@@ -48,6 +46,7 @@ private:
   const event_loop& loop_;
   relay_finder find_relay_;
   std::function<void(const topic*)> on_news_;
+  std::shared_ptr<const conf::exchange_config> followed_;
   topic_table topics_;
   topic_table no_topics_;
   exchange_source direct_;

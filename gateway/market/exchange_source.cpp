@@ -69,7 +69,7 @@ void exchange_source::tick() {
     hang_up(successor_);
     handover_.reset();
     publisher_.reset();
-    is_live_ = is_broken_ = false;
+    is_live_ = is_broken_ = needs_successor_ = false;
   }
   if (retiring_ && (retiring_->failure() || retiring_->open_reads() == 0))
     hang_up(retiring_);
@@ -88,6 +88,8 @@ void exchange_source::tick() {
   else if (current_ && !current_->failure() && now >= successor_from_)
     look_for_successor();
   take_feeds();
+  if (is_live_ && publisher_.repair(now, !handover_))
+    needs_successor_ = true;
   settle();
 }
 
@@ -133,7 +135,7 @@ void exchange_source::look_for_successor() {
     return;
   }
   auto way = is_in_group && current_->way() ? current_->way()->successor() : nullptr;
-  if (is_in_group && !way && !current_->is_ending())
+  if (is_in_group && !way && !current_->is_ending() && !std::exchange(needs_successor_, false))
     return;
   auto channels = publisher_.channels();
   const bool has_channels = !channels.empty();
@@ -171,7 +173,7 @@ void exchange_source::switch_over() {
   handover_.reset();
   publisher_.switch_feed();
   for (auto& each : held)
-    if (each.what == feed_item::kind::update) // the old connection has told which channels are missing
+    if (each.what != feed_item::kind::missing) // the old connection has told which channels are missing
       if (const auto* changed = publisher_.publish(std::move(each), loop_.now()))
         on_news_(changed);
 }

@@ -12,7 +12,8 @@
 namespace cafnode::gateway {
 
 /// Keeps a connection to an exchange that carries no orders, while its topics or reads need one. It dials again when
-/// that breaks. It sets up a successor first when its proxy changes, or the exchange is about to end it.
+/// that breaks. It sets up a successor first when its proxy changes, the exchange is about to end it, or a
+/// channel cannot be repaired on it.
 class exchange_source final {
 public:
   static constexpr std::size_t reads_max = 128;
@@ -72,7 +73,8 @@ private:
   std::string trouble_;
   std::string credit_trouble_;
   bool is_live_ = false;
-  bool is_broken_ = false; // the failure of `current_` has been taken
+  bool needs_successor_ = false; // new subscriptions have not repaired a topic
+  bool is_broken_ = false;       // the failure of `current_` has been taken
   base::time_point needed_at_{};
   base::time_point down_since_{};
   base::time_point dial_from_{};

@@ -12,6 +12,7 @@ struct feed_item {
   enum class kind : std::uint8_t {
     update,
     gap,    // a book is wrong until its next snapshot
+    clock,  // the first answer that tells the exchange's time, in `update.at_ms`
     missing // the exchange has no such channel; `name.name` is the channel
   };
 
@@ -23,6 +24,6 @@ struct feed_item {
 
 /// Adds what `happened` says of topics, if anything. `items` has those of one frame only: its trades become one item.
 void add_feed_items(std::vector<feed_item>& items, const venues::event& happened, std::string_view frame,
-                    base::time_point now);
+                    base::moment now);
 
 } // namespace cafnode::gateway

@@ -17,11 +17,13 @@ std::optional<std::vector<std::string>> feed_publisher::take_changes(const sourc
   const auto& venue = session::venue_of(*spec.exchange);
   std::vector<std::string> wanted;
   channels_.clear();
-  const auto left_out = std::exchange(without_snapshot_, {});
-  topics_.for_each([&](topic& each) {
+  const auto left_out = std::exchange(renewed_, {});
+  topics_.for_each_admitted([&](topic& each) {
     const auto& [kind, name] = each.name();
-    if (left_out.contains(each.name()))
+    if (left_out.contains(each.name())) {
+      feed_watch::on_unsubscribed(each);
       return subscribed_.reset();
+    }
     each.resume_trades(base::to_unix_ms(now.wall));
     auto channel =
         kind == topic_kind::other ? name : venue.channel_of(static_cast<venues::market_feed>(kind), name, spec.is_raw);
@@ -42,6 +44,10 @@ std::vector<std::string> feed_publisher::channels() const {
 }
 
 const topic* feed_publisher::publish(feed_item item, base::time_point now) {
+  if (item.what == feed_item::kind::clock) {
+    watch_.clock().set(item.update.at_ms, item.update.received);
+    return nullptr;
+  }
   if (item.what == feed_item::kind::missing) {
     const auto known = channels_.find(item.name.name);
     if (auto* found = known != channels_.end() ? topics_.find(known->second) : nullptr)
@@ -56,16 +62,30 @@ const topic* feed_publisher::publish(feed_item item, base::time_point now) {
     found->set_stale("the exchange's updates have a gap", now);
     return nullptr;
   }
-  if (!overlap_.admit(item.name, item.update))
+  if (!overlap_.admit(item.name, item.update) || !watch_.admit(*found, item.update))
     return nullptr;
   if (!found->publish(std::move(item.update))) {
-    without_snapshot_.insert(item.name);
+    renewed_.insert(item.name);
     subscribed_.reset();
   }
   return found;
 }
 
+bool feed_publisher::repair(base::time_point now, bool may_check) {
+  const auto due = watch_.look(now, may_check);
+  renewed_.insert(due.topics.begin(), due.topics.end());
+  if (!due.topics.empty())
+    subscribed_.reset();
+  return due.needs_connection;
+}
+
+void feed_publisher::switch_feed() {
+  overlap_.switch_feed();
+  watch_.on_new_connection();
+}
+
 void feed_publisher::reset() {
+  watch_.on_new_connection();
   subscribed_.reset();
   overlap_ = {};
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "gateway/market/feed_item.hpp"
+#include "gateway/market/feed_watch.hpp"
 #include "gateway/market/overlap_filter.hpp"
 #include "gateway/market/source_spec.hpp"
 #include "gateway/market/topic_table.hpp"
@@ -15,7 +16,7 @@ namespace cafnode::gateway {
 class feed_publisher {
 public:
   /// `topics` outlives it.
-  explicit feed_publisher(topic_table& topics) : topics_{topics} {}
+  explicit feed_publisher(topic_table& topics) : topics_{topics}, watch_{topics} {}
 
   /// Whether the connection's channels differ from what the topics need.
   [[nodiscard]] bool has_changes() const noexcept { return subscribed_ != topics_.version(); }
@@ -30,7 +31,10 @@ public:
   const topic* publish(feed_item item, base::time_point now);
 
   /// From now on items come from a successor with the same channels.
-  void switch_feed() { overlap_.switch_feed(); }
+  void switch_feed();
+
+  /// Has the topics that no longer hold subscribed anew; see feed_watch::look. True: another connection is needed.
+  [[nodiscard]] bool repair(base::time_point now, bool may_check);
 
   /// The connection is gone; the next one begins with nothing.
   void reset();
@@ -38,9 +42,10 @@ public:
 private:
   topic_table& topics_;
   overlap_filter overlap_;
+  feed_watch watch_;
   std::map<std::string, topic_name> channels_;
   std::optional<std::uint64_t> subscribed_; // the version of the topics
-  std::set<topic_name> without_snapshot_;   // books that are left out once, so that they are subscribed anew
+  std::set<topic_name> renewed_;            // are left out once, so that they are subscribed anew
   base::time_point subscribe_from_{};
 };
 

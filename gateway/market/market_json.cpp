@@ -1,8 +1,10 @@
 #include "gateway/market/market_json.hpp"
 
+#include "actors/risk/mark_board.hpp"
 #include "gateway/rpc/request.hpp"
 #include "runtime/base/json_text.hpp"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 
@@ -55,12 +57,16 @@ private:
 };
 
 void write_members(tick_text& out, const topic& of, const market_update& update) {
-  out << of.json_members() << R"(,"at_ms":)" << update.at_ms;
+  out << of.json_members() << R"(,"at_ms":)" << update.at_ms << R"(,"received_ms":)" << update.received_ms;
   if (of.name().kind == topic_kind::ticker) {
     for (const auto& [name, field] : ticker_fields) {
       out << ",\"" << name << "\":";
       (update.ticker.*field).is_zero() ? out << "null" : out << update.ticker.*field;
     }
+    out << R"(,"quote_at_ms":)";
+    update.quote_at_ms == 0 ? out << "null" : out << update.quote_at_ms;
+    out << R"(,"mark_at_ms":)";
+    update.mark_at_ms == 0 || update.ticker.mark.is_zero() ? out << "null" : out << update.mark_at_ms;
   } else if (of.name().kind == topic_kind::book) {
     out << (update.is_snapshot ? R"(,"snapshot":true,"change":)" : R"(,"snapshot":false,"change":)") << update.change_id
         << R"(,"bids":)" << update.levels.bids << R"(,"asks":)" << update.levels.asks;
@@ -89,7 +95,7 @@ std::vector<price_level> levels_in(const json& list) {
   return levels;
 }
 
-std::string update_notification(const topic& of, const market_news& news, bool with_frame) {
+std::string update_notification(const topic& of, const market_news& news, bool with_frame, base::time_point now) {
   constexpr std::size_t usual_bytes = 512;
   std::string text;
   text.reserve(usual_bytes);
@@ -98,6 +104,8 @@ std::string update_notification(const topic& of, const market_news& news, bool w
   write_members(out, of, *news.update);
   if (of.name().kind == topic_kind::trades)
     out << R"(,"missed":)" << news.missed;
+  if (with_frame && of.name().kind == topic_kind::ticker)
+    out << R"(,"mark_holds_ms":)" << (news.update->mark_expires - now) / std::chrono::milliseconds{1};
   if (with_frame)
     out << R"(,"frame":)" << base::json_string(news.update->frame);
   out << "}}";
@@ -120,20 +128,29 @@ void write_update(json_writer& out, const topic& of, const market_update& update
   out.raw(members);
 }
 
-std::string market_notification(const topic& of, const market_news& news, bool with_frame) {
+std::string market_notification(const topic& of, const market_news& news, bool with_frame, base::time_point now) {
   static const std::string plain_style = "native";
   if (news.update && news.missed == 0 && !with_frame)
-    return news.update->text(plain_style, [&] { return update_notification(of, news, false); });
+    return news.update->text(plain_style, [&] { return update_notification(of, news, false, now); });
   if (news.update)
-    return update_notification(of, news, with_frame);
+    return update_notification(of, news, with_frame, now);
   auto out = begin_notification("stale");
   out.open_object().field("channel", to_string(of.name().kind)).field("exchange", of.exchange());
   out.field("instrument", of.name().name).field("reason", of.is_unknown() ? "unknown_instrument" : "not_live");
   return std::move(out.field("text", of.why_stale()).close_object().close_object()).take();
 }
 
-market_update read_update(const json& fields, base::time_point received) {
-  market_update update{.received = received};
+market_update read_update(const json& fields, base::moment received) {
+  constexpr std::int64_t holds_max_ms = 60'000;
+  market_update update{.received = received.steady, .received_ms = base::to_unix_ms(received.wall)};
+  const auto& holds = fields["mark_holds_ms"]; // an older node does not say
+  update.mark_expires =
+      received.steady +
+      (holds.is(json::kind::null)
+           ? std::chrono::milliseconds{risk::mark_board::fresh_for}
+           : std::chrono::milliseconds{std::clamp<std::int64_t>(whole_in<std::int64_t>(holds), -1, holds_max_ms)});
+  update.quote_at_ms = whole_in<std::int64_t>(fields["quote_at_ms"]);
+  update.mark_at_ms = whole_in<std::int64_t>(fields["mark_at_ms"]);
   update.at_ms = whole_in<std::int64_t>(fields["at_ms"]);
   update.missed = whole_in<std::uint64_t>(fields["missed"]);
   update.frame = fields["frame"].text;

@@ -15,10 +15,12 @@ namespace cafnode::gateway {
 /// The members of a ticker, a book or a list of trades.
 void write_update(json_writer& out, const topic& of, const market_update& update);
 
-/// The notification for these news. `with_frame`: for another node, which needs the exchange's own frame too.
-[[nodiscard]] std::string market_notification(const topic& of, const market_news& news, bool with_frame);
+/// The notification for these news. `with_frame`: for another node, which needs the exchange's own frame too,
+/// and how long from `now` a mark price holds.
+[[nodiscard]] std::string market_notification(const topic& of, const market_news& news, bool with_frame,
+                                              base::time_point now = {});
 
 /// What `write_update` has written.
-[[nodiscard]] market_update read_update(const json& fields, base::time_point received);
+[[nodiscard]] market_update read_update(const json& fields, base::moment received);
 
 } // namespace cafnode::gateway

@@ -4,6 +4,7 @@
 #include "actors/session/from_config.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -15,20 +16,12 @@ using venues::refusal_reason;
 
 constexpr std::chrono::seconds account_probe_after{10}; // a probe costs the account's credits
 
-std::optional<market_fault> why_unlisted(const orders::instrument_table* table, const topic_name& name,
-                                         base::time_point now) {
-  if (name.kind == topic_kind::other || table == nullptr)
-    return std::nullopt;
-  const auto* rules = table->find(name.name);
-  if (rules != nullptr && !rules->unusable.empty())
-    return market_fault{refusal_reason::unknown_instrument, rules->unusable};
-  if (rules != nullptr || !table->complete())
-    return std::nullopt;
-  // A name of a series may have been listed since the table was read; then the exchange decides.
-  const auto wrong = table->why_not({name.name, numeric::whole(1)}, {now, {}});
-  return wrong ? std::optional{market_fault{refusal_reason::unknown_instrument,
-                                            wrong->substr(0, wrong->find(": nothing was sent"))}}
-               : std::nullopt;
+constexpr base::token_bucket_config hint_rate{20, 10};
+
+listing_verdict verdict_in(const orders::instrument_table* table, const std::string& instrument) {
+  if (table != nullptr && table->find(instrument) != nullptr)
+    return listing_verdict::listed;
+  return table != nullptr && table->complete() ? listing_verdict::unlisted : listing_verdict::not_known;
 }
 
 topic_result topic_or_fault(std::shared_ptr<topic> wanted) {
@@ -36,7 +29,8 @@ topic_result topic_or_fault(std::shared_ptr<topic> wanted) {
     return wanted;
   return base::failure{
       market_fault{refusal_reason::too_many_requests,
-                   fmt::format("this node reads {} channels of the exchange already", topic_table::topics_max)}};
+                   "this key has its share of the channels that a node can read of the exchange: unsubscribe from "
+                   "some, or use another node"}};
 }
 
 } // namespace
@@ -54,7 +48,8 @@ market_service::market_service(const event_loop& loop, directory& names, risk::m
       is_raw_{is_raw},
       proxies_{std::move(proxies)},
       find_relay_{std::move(find_relay)},
-      on_news_{std::move(on_news)} {}
+      on_news_{std::move(on_news)},
+      hints_{hint_rate, loop.now()} {}
 
 base::result<exchange_market*, market_fault> market_service::market_of(std::string_view exchange) {
   const auto config = names_.find_exchange(exchange);
@@ -93,25 +88,41 @@ market_service::account_session* market_service::session_of(const trading_pool& 
   return session.get();
 }
 
-topic_result market_service::subscribe(std::string_view exchange, const topic_name& name) {
+std::optional<market_fault> market_service::why_unlisted(const topic_table& topics, const topic_name& name) {
+  const auto table = name.kind == topic_kind::other ? nullptr : names_.instruments(topics.exchange());
+  if (!table)
+    return std::nullopt;
+  if (const auto* rules = table->find(name.name))
+    return rules->unusable.empty() ? std::nullopt
+                                   : std::optional{market_fault{refusal_reason::unknown_instrument, rules->unusable}};
+  names_.doubt_instruments(topics.exchange());
+  // A name of a series may have been listed since the table was read. The exchange decides, where that costs nothing.
+  if (!table->complete() || (topics.rules().leaves_out_unknown && table->may_be_new(name.name, loop_.now())))
+    return std::nullopt;
+  const auto names = hints_.take(1, loop_.now()) ? table->near(name.name) : std::vector<std::string_view>{};
+  return market_fault{refusal_reason::unknown_instrument,
+                      fmt::format("the exchange lists no instrument {}{}{}", name.name,
+                                  names.empty() ? "" : "; near it: ", fmt::join(names, ", "))};
+}
+
+topic_result market_service::subscribe(std::string_view reader, std::string_view exchange, const topic_name& name) {
   const auto market = market_of(exchange);
   if (!market)
     return base::failure{market.fault()};
   auto& topics = market.value()->topics();
-  if (auto fault = topics.find(name) == nullptr
-                       ? why_unlisted(names_.instruments(topics.exchange()).get(), name, loop_.now())
-                       : std::nullopt)
+  const auto* known = topics.find(name);
+  if (auto fault = known == nullptr || known->is_unknown() ? why_unlisted(topics, name) : std::nullopt)
     return base::failure{std::move(*fault)};
   tick_soon();
-  return topic_or_fault(topics.want(name, loop_.now()));
+  return topic_or_fault(topics.want_for(reader, name, loop_.now()));
 }
 
-topic_result market_service::subscribe(const trading_pool& pool, const std::string& channel) {
+topic_result market_service::subscribe(std::string_view reader, const trading_pool& pool, const std::string& channel) {
   auto* session = session_of(pool);
   if (session == nullptr)
     return base::failure{market_fault{refusal_reason::not_live, "this node's pools do not run now"}};
   tick_soon();
-  return topic_or_fault(session->topics.want({topic_kind::other, channel}, loop_.now()));
+  return topic_or_fault(session->topics.want_for(reader, {topic_kind::other, channel}, loop_.now()));
 }
 
 void market_service::read_public(const std::string& exchange, exchange_read wanted, read_cache::question asked,
@@ -141,13 +152,14 @@ void market_service::read_private(const trading_pool& pool, exchange_read wanted
 
 void market_service::take_news(const topic* changed) {
   on_news_();
-  if (changed != nullptr && changed->name().kind == topic_kind::ticker)
-    take_mark(*changed);
+  if (changed != nullptr && changed->name().kind == topic_kind::ticker && changed->is_live())
+    take_mark(*changed, changed->latest()->received);
 }
 
-void market_service::take_mark(const topic& ticker) {
+void market_service::take_mark(const topic& ticker, base::time_point now) {
   if (ticker.is_live() && !ticker.latest()->ticker.mark.is_zero())
-    marks_.set({ticker.exchange(), ticker.name().name}, ticker.latest()->ticker.mark, ticker.latest()->received);
+    marks_.set({ticker.exchange(), ticker.name().name}, ticker.latest()->ticker.mark,
+               std::min<base::time_point>(now, ticker.latest()->mark_expires - risk::mark_board::fresh_for));
 }
 
 void market_service::tick_soon() {
@@ -173,12 +185,16 @@ void market_service::tick() {
   const auto now = loop_.now();
   for (const auto& [exchange, instrument] : marks_.wanted(now))
     if (const auto market = market_of(exchange)) // its ticker may have come for a reader, before the mark was wanted
-      take_mark(*market.value()->topics().want({topic_kind::ticker, instrument}, now, true));
+      if (const auto ticker = market.value()->topics().want({topic_kind::ticker, instrument}, now, true))
+        take_mark(*ticker, now);
   follow_configuration();
   for (const auto& [exchange, market] : markets_)
-    market->tick();
+    market->tick([this, &name = exchange](const std::string& instrument) {
+      return verdict_in(names_.instruments(name).get(), instrument);
+    });
   for (const auto& [account, session] : accounts_) {
     session->topics.tend(loop_.clock->now());
+    session->topics.admit(std::bind_front(verdict_in, nullptr), session->source.is_live(), now);
     session->source.tick();
   }
   // What is made anew has the configuration and the budget of then.

@@ -4,6 +4,7 @@
 #include "gateway/directory.hpp"
 #include "gateway/market/exchange_market.hpp"
 #include "gateway/market/read_cache.hpp"
+#include "runtime/base/token_bucket.hpp"
 
 #include <map>
 #include <memory>
@@ -21,14 +22,18 @@ using topic_result = base::result<std::shared_ptr<topic>, market_fault>;
 /// somebody wants it.
 class market_service {
 public:
+  /// What a refused subscription costs of its socket's rate.
+  static constexpr std::int64_t refusal_cost = 10;
+
   /// `on_news` is called after topics have changed.
   market_service(const event_loop& loop, directory& names, risk::mark_board& marks, bool is_raw,
                  std::shared_ptr<egress::board> proxies, relay_finder find_relay, std::function<void()> on_news);
 
-  /// `exchange` may be empty if the node has only one.
-  [[nodiscard]] topic_result subscribe(std::string_view exchange, const topic_name& name);
+  /// `reader` is charged for it: a key's name, or one with `#` for those without a key. `exchange` may be empty if the
+  /// node has only one.
+  [[nodiscard]] topic_result subscribe(std::string_view reader, std::string_view exchange, const topic_name& name);
   /// A channel of the pool's account, by the exchange's own name.
-  [[nodiscard]] topic_result subscribe(const trading_pool& pool, const std::string& channel);
+  [[nodiscard]] topic_result subscribe(std::string_view reader, const trading_pool& pool, const std::string& channel);
 
   /// `done` is called once, perhaps at once. The question's name is filled in.
   void read_public(const std::string& exchange, exchange_read wanted, read_cache::question asked, on_read done);
@@ -54,7 +59,8 @@ private:
   [[nodiscard]] base::result<exchange_market*, market_fault> market_of(std::string_view exchange);
   [[nodiscard]] account_session* session_of(const trading_pool& pool);
   void take_news(const topic* changed);
-  void take_mark(const topic& ticker);
+  void take_mark(const topic& ticker, base::time_point now);
+  [[nodiscard]] std::optional<market_fault> why_unlisted(const topic_table& topics, const topic_name& name);
   void tick_soon();
   void follow_configuration();
 
@@ -68,6 +74,7 @@ private:
   std::map<std::string, std::shared_ptr<exchange_market>, std::less<>> markets_; // by exchange
   std::map<std::string, std::unique_ptr<account_session>> accounts_;             // by exchange and account
   read_cache reads_;
+  base::token_bucket hints_; // for the search of similar names, which takes long
   bool is_tick_posted_ = false;
 };
 

@@ -1,6 +1,7 @@
 #include "gateway/market/order_book.hpp"
 
 #include <set>
+#include <tuple>
 #include <utility>
 
 namespace cafnode::gateway {
@@ -48,6 +49,14 @@ std::vector<price_level> best_of(const Side& side, std::size_t depth) {
 }
 
 template<class Side>
+bool is_known_to(const Side& side, numeric edge, std::size_t depth) {
+  if (edge.is_zero())
+    return true;
+  return side.size() >= depth &&
+         !side.key_comp()(edge, std::next(side.begin(), static_cast<std::ptrdiff_t>(depth) - 1)->first);
+}
+
+template<class Side>
 void merge_into(Side& side, const std::vector<price_level>& change) {
   for (const auto& each : change) {
     const auto at = side.try_emplace(each.price, each).first;
@@ -78,6 +87,24 @@ book_levels order_book::replace(const book_levels& whole) {
 
 book_levels order_book::top(std::size_t depth) const {
   return {best_of(bids_, depth), best_of(asks_, depth)};
+}
+
+best_prices order_book::best() const {
+  best_prices found;
+  if (!bids_.empty())
+    std::tie(found.bid, found.bid_amount) = *bids_.begin();
+  if (!asks_.empty())
+    std::tie(found.ask, found.ask_amount) = *asks_.begin();
+  return found;
+}
+
+void order_book::set_edges(numeric bid_edge, numeric ask_edge) noexcept {
+  bid_edge_ = bid_edge;
+  ask_edge_ = ask_edge;
+}
+
+bool order_book::knows_best(std::size_t depth) const {
+  return is_known_to(bids_, bid_edge_, depth) && is_known_to(asks_, ask_edge_, depth);
 }
 
 void merged_changes::add(const book_levels& change) {

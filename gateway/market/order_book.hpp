@@ -28,6 +28,20 @@ struct book_levels {
   friend bool operator==(const book_levels&, const book_levels&) = default;
 };
 
+/// An amount of zero: that side is empty.
+struct best_prices {
+  numeric bid;
+  numeric bid_amount;
+  numeric ask;
+  numeric ask_amount;
+
+  [[nodiscard]] bool is_crossed() const noexcept {
+    return !bid_amount.is_zero() && !ask_amount.is_zero() && bid >= ask;
+  }
+
+  friend bool operator==(const best_prices&, const best_prices&) = default;
+};
+
 /// The levels of one instrument. Pure.
 class order_book {
 public:
@@ -40,10 +54,18 @@ public:
   [[nodiscard]] book_levels replace(const book_levels& whole);
   /// The best first; all, if `depth` is 0.
   [[nodiscard]] book_levels top(std::size_t depth) const;
+  [[nodiscard]] best_prices best() const;
+
+  /// Its snapshot ended at these prices, and a level beyond is known only once it changes. Zero: that side was whole.
+  void set_edges(numeric bid_edge, numeric ask_edge) noexcept;
+  /// Whether no level can be missing among the best `depth` of each side.
+  [[nodiscard]] bool knows_best(std::size_t depth) const;
 
 private:
   std::map<numeric, numeric, std::greater<>> bids_;
   std::map<numeric, numeric, std::less<>> asks_;
+  numeric bid_edge_;
+  numeric ask_edge_;
 };
 
 /// Several changes of a book as one. It never holds more than the levels before them and after them. Pure.

@@ -133,7 +133,7 @@ const topic* relay_source::take_notification(const json& message) {
     found->set_unknown(loop_.now(), fields["text"].text);
   } else if (is_stale) {
     found->set_stale(fmt::format("at {}: {}", peer_.node, fields["text"].text), loop_.now());
-  } else if (!found->publish(read_update(fields, heard_at_))) { // subscribing again brings a snapshot
+  } else if (!found->publish(read_update(fields, loop_.clock->now()))) { // subscribing again brings a snapshot
     subscribed_.erase(found->name());
     version_.reset();
   }

@@ -1,6 +1,7 @@
 #include "gateway/market/topic.hpp"
 
 #include "runtime/base/json_text.hpp"
+#include "runtime/base/points.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -17,8 +18,15 @@ bool topic::publish(market_update update) {
   if (name_.kind == topic_kind::book) {
     if (!update.is_snapshot && !is_live())
       return latest_ != nullptr;
+    if (update.is_snapshot && !CAFNODE_MUTANT(snapshot_lasts_for_ever))
+      book_.set_edges(update.bid_edge, update.ask_edge);
     update.levels =
         std::exchange(update.is_snapshot, false) ? book_.replace(update.levels) : book_.apply(update.levels);
+    if (!book_.knows_best(1)) { // one change has swept all that was known
+      set_stale("the market has left the levels of the book's snapshot", update.received);
+      health_.repair_due = update.received;
+      return true;
+    }
   }
   stale_since_.reset();
   is_unknown_ = false;
@@ -29,7 +37,7 @@ bool topic::publish(market_update update) {
 
 void topic::resume_trades(std::int64_t at_ms) {
   if (name_.kind == topic_kind::trades && stale_since_ && !is_unknown_)
-    publish({.at_ms = at_ms});
+    publish({.at_ms = at_ms, .received_ms = at_ms});
 }
 
 void topic::hand_out(market_update update) {
@@ -57,11 +65,15 @@ void topic::set_unknown(base::time_point now, std::string_view why) {
 
 void topic::clear_book(std::int64_t at_ms) {
   if (latest_ && !std::exchange(is_cleared_, true))
-    hand_out({.levels = book_.replace({}), .at_ms = at_ms});
+    hand_out({.levels = book_.replace({}), .at_ms = at_ms, .received_ms = at_ms});
 }
 
 market_update topic::snapshot(std::size_t depth) const {
-  return {.levels = book_.top(depth), .is_snapshot = true, .change_id = latest_->change_id, .at_ms = latest_->at_ms};
+  return {.levels = book_.top(depth),
+          .is_snapshot = true,
+          .change_id = latest_->change_id,
+          .at_ms = latest_->at_ms,
+          .received_ms = latest_->received_ms};
 }
 
 topic_reader::topic_reader(std::shared_ptr<topic> of, reading_rules rules)
@@ -125,7 +137,8 @@ shared_update topic_reader::next_of_book() {
     return std::make_shared<const market_update>(market_update{.levels = merged_.take(),
                                                                .change_id = topic_->latest()->change_id,
                                                                .previous_id = last_id_,
-                                                               .at_ms = topic_->latest()->at_ms});
+                                                               .at_ms = topic_->latest()->at_ms,
+                                                               .received_ms = topic_->latest()->received_ms});
   auto whole = topic_->snapshot(rules_.depth);
   if (rules_.depth != 0 && std::exchange(last_top_, whole.levels) == whole.levels)
     return nullptr;

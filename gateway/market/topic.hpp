@@ -2,6 +2,7 @@
 
 #include "actors/venues/order.hpp"
 #include "gateway/market/order_book.hpp"
+#include "gateway/market/topic_health.hpp"
 #include "runtime/base/time.hpp"
 
 #include <deque>
@@ -60,8 +61,15 @@ struct market_update {
   std::vector<market_trade> trades{};
   std::uint64_t missed = 0; // trades before these that a relaying node has left out
   std::int64_t at_ms = 0;
-  base::time_point received{}; // of a ticker
-  std::string frame{};         // as the exchange sent it; empty for books
+  std::int64_t quote_at_ms = 0;    // of a ticker's best prices; 0: not known
+  std::int64_t mark_at_ms = 0;     // of its mark price; likewise
+  bool has_mark_stream = false;    // the mark price comes apart from the other fields
+  base::time_point mark_expires{}; // price limits may use it until then
+  numeric bid_edge{};              // see order_book::set_edges
+  numeric ask_edge{};
+  base::time_point received{};
+  std::int64_t received_ms = 0; // the same by the node's wall clock
+  std::string frame{};          // as the exchange sent it; empty for books
 
   /// The text that `render` gives, made once for all readers of one `style`.
   template<class Render>
@@ -115,6 +123,12 @@ public:
 
   [[nodiscard]] bool has_readers() const noexcept { return !readers_.empty(); }
 
+  [[nodiscard]] const order_book& book() const noexcept { return book_; }
+
+  [[nodiscard]] topic_health& health() noexcept { return health_; }
+
+  [[nodiscard]] const topic_health& health() const noexcept { return health_; }
+
   /// Null: nothing has come yet.
   [[nodiscard]] const shared_update& latest() const noexcept { return latest_; }
 
@@ -130,6 +144,7 @@ private:
   topic_name name_;
   std::string json_members_;
   order_book book_;
+  topic_health health_;
   shared_update latest_;
   std::optional<base::time_point> stale_since_;
   std::string why_stale_;

@@ -42,8 +42,11 @@ bool read_topic_into(client_socket& socket, const std::shared_ptr<topic>& source
   return socket.subscribe(
       subscription_name(source->exchange(), source->name()),
       [reader, &loop = socket.context().loop, with_frames]() -> std::optional<std::string> {
-        const auto news = reader->has_news() ? reader->next(loop.now()) : std::nullopt;
-        return news ? std::optional{market_notification(reader->of(), *news, with_frames)} : std::nullopt;
+        if (!reader->has_news())
+          return std::nullopt;
+        const auto now = loop.now();
+        const auto news = reader->next(now);
+        return news ? std::optional{market_notification(reader->of(), *news, with_frames, now)} : std::nullopt;
       },
       reader);
 }
@@ -64,9 +67,13 @@ void subscribe(native_call& call) {
   if (known.size() >= client_socket::subscriptions_max && !known.contains(subscription_name(exchange, name)))
     return call.refuse(refusal_reason::too_many_requests,
                        fmt::format("a socket has at most {} subscriptions", client_socket::subscriptions_max));
-  const auto source = call.context().market.subscribe(exchange, name);
-  if (!source)
-    return call.refuse(source.fault().reason, source.fault().text);
+  const auto source = call.context().market.subscribe(call.key().name, exchange, name);
+  if (!source) {
+    call.refuse(source.fault().reason, source.fault().text);
+    if (source.fault().reason == refusal_reason::too_many_requests) // that took a look at every topic
+      call.socket->spend(market_service::refusal_cost);
+    return;
+  }
   json_writer out;
   call.respond(finished(out.open_object().field("exchange", exchange).field("instrument", name.name)));
   read_topic_into(*call.socket, source.value(),
@@ -95,6 +102,10 @@ void list_instruments(native_call& call) {
   if (!exchange)
     return call.refuse(refusal_reason::not_found, exchange.fault());
   const auto table = [&context, exchange = exchange.value()->name] { return context.names.instruments(exchange); };
+  constexpr std::chrono::minutes whole_list_good_for{5}; // for a strategy that looks through it for new listings
+  if (const auto known = table();
+      known && (name ? known->find(*name) == nullptr : context.loop.now() - known->read_at() > whole_list_good_for))
+    context.names.doubt_instruments(exchange.value()->name);
   constexpr std::chrono::seconds list_patience{4}; // the node may just have started
   context.orders.wait_until(
       [table] { return table() != nullptr; }, context.loop.now() + list_patience,
@@ -175,7 +186,7 @@ void relay_subscribe(native_call& call) {
   const auto name = relayed_topic(call.in);
   const auto& exchange = call.state->relayed_exchange;
   call.respond(std::string{"{}"});
-  const auto source = call.context().market.subscribe(exchange, name);
+  const auto source = call.context().market.subscribe("#relay", exchange, name);
   if (source && read_topic_into(*call.socket, source.value(), {}, true))
     return;
   topic refused{exchange, name};

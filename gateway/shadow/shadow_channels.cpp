@@ -139,8 +139,9 @@ bool read_own(const shadow_call& call, const std::string& channel, const channel
     return false;
   if (parts[1] == "portfolio" && parts.size() == 3) {
     const auto pool = call.find_pool();
-    return pool && read_market(call, channel, call.context.market.subscribe(pool.value(), channel),
-                               {.hears_stale = false, .starts_with_latest = true});
+    return pool &&
+           read_market(call, channel, call.context.market.subscribe(call.socket->key()->name, pool.value(), channel),
+                       {.hears_stale = false, .starts_with_latest = true});
   }
   const auto stream = call.context.stream();
   if ((parts[1] != "orders" && parts[1] != "trades") || parts.size() < 4 || parts.size() > 5 ||
@@ -153,7 +154,7 @@ bool read_own(const shadow_call& call, const std::string& channel, const channel
           : order_selection{{}, control::normalized(text_kind::instrument, unless_any(parts[3])), unless_any(parts[2])};
   if (!call.socket->spend(snapshot_cost))
     return false;
-  const auto before = stream->snapshot(stream_key(*call.key));
+  const auto before = stream->snapshot(scope_of(*call.key));
   order_teller teller{channel, chosen, parts[1] == "trades", parts.back() == "raw"};
   for (const auto& each : before.orders)
     teller.note(each);
@@ -174,8 +175,13 @@ bool subscribe_to(const shadow_call& call, const std::string& channel) {
   if (parts.front() == "user")
     return read_own(call, channel, parts);
   const auto wanted = public_topic(channel, parts, call.context.inputs.config.raw_market_data);
-  return wanted &&
-         read_market(call, channel, call.context.market.subscribe(call.exchange(), wanted->first), wanted->second);
+  if (!wanted)
+    return false;
+  const auto& key = call.socket->key();
+  const auto source = call.context.market.subscribe(key ? key->name : "#anonymous", call.exchange(), wanted->first);
+  if (!source && source.fault().reason == venues::refusal_reason::too_many_requests) // that looked at every topic
+    call.socket->spend(market_service::refusal_cost);
+  return read_market(call, channel, source, wanted->second);
 }
 
 void change_channels(shadow_call& call) {

@@ -172,6 +172,27 @@ async def a_book_is_true_after_a_gap(binaries):
         expect(audited(nodes, "subscribed", BOOK)[-1]["connection"] == source, "it is repaired on the same connection")
 
 
+async def a_dead_book_is_stale_and_wrong_names_cost_their_sender(binaries):
+    with trading_nodes(binaries, is_alone=True) as nodes:
+        trader = await Trader.open(nodes)
+        reader = await reader_of(nodes, nodes.key("reader", "--read-only"), "book")
+        await has_the_true_book(reader, trader)
+        source = audited(nodes, "subscribed", BOOK)[-1]["connection"]
+        careless = await Socket.open(nodes.url(), "careless", nodes.key("careless", "--read-only"))
+        await careless.call("instruments", name=BTC)
+        for number in range(1000):
+            await careless.refused("unknown_instrument", "market.subscribe", channel="book", instrument=f"NO{number}")
+        for word, fault in (("stands still", {"type": "mute_channel",
+                                              "params": {"channel": "book", "until": "subscribe"}}),
+                            ("crossed", {"type": "cross_book", "count": 1})):
+            nodes.tell_exchange("/faults", target=source, **fault)
+            expect(word in await until_stale(reader, "book"), f"the reader hears that the book {word}")
+            await has_the_true_book(reader, trader)
+        expect("NO1" not in nodes.market.audit.read_text(), "the exchange is asked for no wrong name")
+        message = await reader.notice("book")
+        expect(message["at_ms"] <= message["received_ms"] <= time.time() * 1000, f"its time of receipt: {message}")
+
+
 async def stale_data_is_marked_and_then_fresh(binaries):
     with trading_nodes(binaries, is_alone=True) as nodes:
         trader, secret = await Trader.open(nodes), nodes.key("reader", "--read-only")
@@ -376,4 +397,5 @@ if __name__ == "__main__":
         readers_share_one_subscription_that_lingers, a_node_that_is_cut_off_gets_data_relayed,
         stale_data_is_marked_and_then_fresh, a_book_is_true_after_a_gap, depth_and_interval_thin_a_book,
         a_slow_reader_gets_merged_changes_and_a_count, a_full_socket_keeps_messages_whole,
-        operators_see_markets_and_unknown_names_are_told], at_once=3)
+        operators_see_markets_and_unknown_names_are_told, a_dead_book_is_stale_and_wrong_names_cost_their_sender],
+        at_once=3)

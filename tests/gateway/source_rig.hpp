@@ -114,7 +114,9 @@ struct source_rig final : base::clock_source {
                    [this](const topic*) { take_news(); });
   }
 
-  [[nodiscard]] base::moment now() const override { return {at, {}}; }
+  [[nodiscard]] base::moment now() const override { return {at, base::wall_time{} + unix_ms() * 1ms}; }
+
+  [[nodiscard]] std::int64_t unix_ms() const { return at.time_since_epoch() / 1ms; }
 
   void pass_checks() {
     proxies->with([this](egress::egress_state& state, base::moment) {
@@ -138,8 +140,8 @@ struct source_rig final : base::clock_source {
       const auto trade = fmt::format(
           R"({{"jsonrpc":"2.0","method":"subscription","params":{{"channel":"trades.X.100ms",)"
           R"("data":[{{"trade_seq":{0},)"
-          R"("trade_id":"{0}","instrument_name":"X","direction":"buy","price":1,"amount":1,"timestamp":1}}]}}}})",
-          ++traded);
+          R"("trade_id":"{0}","instrument_name":"X","direction":"buy","price":1,"amount":1,"timestamp":{1}}}]}}}})",
+          ++traded, unix_ms());
       for (auto* each : links)
         if (each->is_subscribed)
           each->deliver(trade);

@@ -70,3 +70,90 @@ TEST_CASE("an unknown topic keeps its reason when the source is lost") {
   table.set_stale("lost", start);
   CHECK(unknown->why_stale() == "the exchange has no such channel");
 }
+
+namespace {
+
+/// A table of one venue, and the readers of its topics.
+struct shared_table {
+  explicit shared_table(std::string_view venue) { table.follow(cafnode::venues::find_venue(venue)->market, {}); }
+
+  bool read(std::string_view reader, const topic_name& name) {
+    const auto wanted = table.want_for(reader, name, now);
+    if (wanted)
+      readers.emplace_back(wanted, reading_rules{});
+    return wanted != nullptr;
+  }
+
+  /// How many topics the exchange is asked for after so long.
+  std::size_t admitted(listing_verdict verdict, cafnode::base::duration after = 1s) {
+    now += after;
+    table.admit([verdict](const std::string&) { return verdict; }, true, now);
+    std::size_t count = 0;
+    table.for_each_admitted([&count](const topic&) { ++count; });
+    return count;
+  }
+
+  topic_table table{"exchange"};
+  std::list<topic_reader> readers;
+  cafnode::base::time_point now = start;
+};
+
+topic_name trades_named(std::size_t number) {
+  return {topic_kind::trades, std::to_string(number)};
+}
+
+} // namespace
+
+TEST_CASE("a reader leaves a tenth of the room to the others, and together they stay within the exchange's limit") {
+  shared_table binance{"binance"};
+  std::size_t next = 0;
+  const auto take_all = [&](const std::string& reader) {
+    const auto first = next;
+    while (binance.read(reader, {topic_kind::ticker, std::to_string(next)}))
+      ++next;
+    return next - first;
+  };
+  CHECK(take_all("greedy") == 460);
+  CHECK(take_all("second") == 46);
+  CHECK(binance.read("greedy", {topic_kind::ticker, "470"})); // another pays for it
+  for (int reader = 0; reader < 20; ++reader)
+    take_all(std::to_string(reader));
+  for (int mark = 0; mark < 20; ++mark)
+    static_cast<void>(binance.table.want({topic_kind::ticker, "mark" + std::to_string(mark)}, start, true));
+  CHECK(binance.table.size() == 512);
+}
+
+TEST_CASE("a book brings its ticker along") {
+  shared_table bybit{"bybit"};
+  REQUIRE(bybit.read("one", book_named(1)));
+  CHECK(bybit.admitted(listing_verdict::listed) == 2);
+  CHECK(bybit.table.find({topic_kind::ticker, "1"}) != nullptr);
+}
+
+TEST_CASE("without a list the exchange is asked for few of a reader's names, and the list ends the wrong ones") {
+  shared_table bybit{"bybit"};
+  for (std::size_t number = 0; number < 500; ++number)
+    REQUIRE(bybit.read("careless", trades_named(number)));
+  CHECK(bybit.admitted(listing_verdict::not_known) == topic_table::trials_max);
+  bybit.table.for_each_admitted([](topic& each) { each.set_unknown(start); });
+  REQUIRE(bybit.read("other", trades_named(999)));
+  CHECK(bybit.admitted(listing_verdict::not_known, 10s) == topic_table::trials_max + 1);
+  CHECK(bybit.admitted(listing_verdict::unlisted) == 0);
+  CHECK(bybit.readers.back().of().is_unknown());
+  CHECK(bybit.admitted(listing_verdict::listed) == 501);
+}
+
+TEST_CASE("where requests are scarce, a reader that has used its share waits alone") {
+  shared_table okx{"okx"};
+  std::size_t count = 0;
+  for (std::size_t number = 0; number < 200; ++number) {
+    REQUIRE(okx.read("restless", trades_named(number)));
+    count = okx.admitted(listing_verdict::listed, 200ms);
+  }
+  CHECK((count > 70 && count < 100)); // its 80 requests, the last with all that had waited for it
+  CHECK(okx.readers.back().of().why_stale().starts_with("it waits"));
+  REQUIRE(okx.read("other", trades_named(199)));
+  REQUIRE(okx.read("other", trades_named(999)));
+  CHECK(okx.admitted(listing_verdict::listed) == count + 2);
+  CHECK(okx.admitted(listing_verdict::listed, 5min) == 201);
+}

@@ -130,7 +130,7 @@ TEST_CASE("trades beyond the bound are counted, also through a relay") {
 
   const auto relayed = topic_of(topic_kind::trades);
   topic_reader far{relayed, {}};
-  relayed->publish(read_update(parse_json(market_notification(*trades, news, true)).value()["params"], start));
+  relayed->publish(read_update(parse_json(market_notification(*trades, news, true)).value()["params"], {start, {}}));
   CHECK(far.next(start).value().missed == 3);
 }
 

@@ -1,0 +1,215 @@
+#include "gateway/market/feed_watch.hpp"
+#include "gateway/market/market_json.hpp"
+#include "tests/gateway/market_samples.hpp"
+
+#include <doctest/doctest.h>
+
+#include <limits>
+
+namespace cafnode::gateway::samples {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// The book and the ticker of one instrument, and the watch over them.
+struct watch_rig {
+  static constexpr std::int64_t first_ms = 1'790'000'000'000;
+
+  explicit watch_rig(std::string_view venue = "deribit") { topics.follow(venues::find_venue(venue)->market, {}); }
+
+  [[nodiscard]] std::int64_t exchange_ms() const { return first_ms + (now - start) / 1ms; }
+
+  void hear(topic& of, market_update update, std::chrono::milliseconds delay = {}) {
+    update.at_ms = update.quote_at_ms = exchange_ms() - delay.count();
+    update.mark_at_ms = update.has_mark_stream ? update.mark_at_ms : update.at_ms;
+    update.received = now;
+    update.received_ms = exchange_ms() + wall_error.count();
+    if (watch.admit(of, update))
+      of.publish(std::move(update));
+  }
+
+  void hear_book(std::int64_t bid) { hear(*book, snapshot_of({{level(bid, 1)}, {level(200, 1)}})); }
+
+  [[nodiscard]] static market_update quote(std::int64_t bid) {
+    return {.ticker = {whole(bid), whole(1), whole(200), whole(1), whole(150), whole(150), {}}};
+  }
+
+  void hear_with_mark_of(std::int64_t mark_ms) {
+    auto update = quote(100);
+    update.has_mark_stream = true;
+    update.mark_at_ms = mark_ms;
+    hear(*ticker, std::move(update));
+  }
+
+  void pass(base::duration span) {
+    for (const auto end = now + span; now < end;) {
+      now += 100ms;
+      const auto due = watch.look(now, true);
+      connections += due.needs_connection ? 1 : 0;
+      for (const auto& each : due.topics) {
+        (each.kind == topic_kind::book ? book_renewals : ticker_renewals).push_back(now);
+        feed_watch::on_unsubscribed(*topics.find(each));
+      }
+    }
+  }
+
+  base::time_point now = start;
+  std::chrono::milliseconds wall_error{};
+  topic_table topics{"exchange"};
+  feed_watch watch{topics};
+  std::shared_ptr<topic> book = topics.want({topic_kind::book, "X"}, start);
+  std::shared_ptr<topic> ticker = topics.want({topic_kind::ticker, "X"}, start);
+  topic_reader reader{book, {}};
+  std::vector<base::time_point> book_renewals, ticker_renewals;
+  int connections = 0;
+};
+
+} // namespace
+
+TEST_CASE("a silent book is stale only once its ticker moves") {
+  watch_rig rig;
+  rig.hear_book(100);
+  rig.pass(100ms);
+  rig.hear(*rig.ticker, watch_rig::quote(99)); // they differ, but neither has moved
+  rig.pass(10min);
+  REQUIRE((rig.book->is_live() && rig.ticker->is_live() && rig.book_renewals.empty()));
+  rig.hear(*rig.ticker, watch_rig::quote(101));
+  rig.pass(feed_watch::contradicted_max - 100ms);
+  CHECK(rig.book->is_live());
+  rig.pass(400ms);
+  CHECK((!rig.book->is_live() && rig.ticker->is_live() && rig.book_renewals.size() == 1));
+  rig.hear(*rig.book, snapshot_of(bids({level(100, 1)})), 5s); // from before the ticker's move
+  CHECK_FALSE(rig.book->is_live());
+  rig.hear_book(101);
+  CHECK(rig.book->is_live());
+}
+
+TEST_CASE("best prices that trades pass by are stale") {
+  watch_rig rig{"binance"};
+  auto update = watch_rig::quote(100);
+  for (const auto last : {150, 151, 152, 99, 98, 97}) {
+    REQUIRE_FALSE(rig.ticker->stale_since());
+    update.ticker.last = whole(last);
+    rig.hear(*rig.ticker, update);
+    rig.pass(100ms);
+  }
+  CHECK((!rig.ticker->is_live() && rig.ticker_renewals.size() == 1));
+  rig.hear(*rig.ticker, watch_rig::quote(96));
+  CHECK(rig.ticker->is_live());
+}
+
+TEST_CASE("a book that stays crossed is repaired ever more slowly, once on another connection") {
+  watch_rig rig;
+  rig.hear_book(201);
+  rig.pass(1s);
+  rig.hear_book(100);
+  rig.pass(5s);
+  REQUIRE(rig.book->is_live());
+  rig.hear_book(201);
+  rig.pass(3s);
+  for (int second = 0; second < 600; ++second, rig.pass(1s)) {
+    rig.hear_book(201);
+    REQUIRE_FALSE(rig.book->is_live());
+  }
+  const auto& times = rig.book_renewals;
+  CHECK((times.size() > 10 && times.size() < 18 && rig.connections == 1));
+  CHECK(times.back() - times[times.size() - 2] == feed_watch::repair_pause_max);
+}
+
+TEST_CASE("a late or a future update makes its topic stale, also on a host whose clock is wrong") {
+  for (const auto wall_error : {0ms, 20'000ms, -20'000ms})
+    for (const auto delay : {3'100ms, -2'100ms}) {
+      watch_rig rig;
+      rig.wall_error = wall_error;
+      rig.hear(*rig.book, snapshot_of(bids({level(100, 1)})), 30s); // a quiet book's snapshot is old
+      rig.hear(*rig.book, {.levels = bids({level(99, 1)})});
+      rig.hear(*rig.book, {.levels = bids({level(98, 1)})}, 2'900ms);
+      REQUIRE(rig.book->is_live());
+      rig.hear(*rig.book, {.levels = bids({level(101, 1)})}, delay);
+      CHECK((!rig.book->is_live() && rig.book->book().best().bid == whole(100)));
+      rig.hear(*rig.book, snapshot_of(bids({level(101, 1)})), delay);
+      CHECK_FALSE(rig.book->is_live());
+      rig.hear_book(101);
+      CHECK(rig.book->is_live());
+    }
+}
+
+TEST_CASE("a mark price with its own stream holds for the exchange's pace, whatever the quotes do") {
+  for (const auto& [venue, holds] : {std::pair{"binance", 5s}, std::pair{"okx", 11s}}) {
+    watch_rig rig{venue};
+    for (auto left = holds; left > 0s; left -= 1s) {
+      rig.hear_with_mark_of(watch_rig::first_ms);
+      REQUIRE((rig.ticker->is_live() && rig.ticker->latest()->mark_expires == start + holds));
+      rig.pass(1s);
+    }
+    rig.hear_with_mark_of(watch_rig::first_ms);
+    CHECK((!rig.ticker->is_live() && !rig.ticker_renewals.empty()));
+    rig.hear_with_mark_of(rig.exchange_ms() + 10'000);
+    rig.hear_with_mark_of(std::numeric_limits<std::int64_t>::max());
+    CHECK_FALSE(rig.ticker->is_live());
+    rig.hear_with_mark_of(rig.exchange_ms());
+    CHECK(rig.ticker->is_live());
+  }
+}
+
+TEST_CASE("a quiet ticker is subscribed anew, and is stale only if that brings nothing") {
+  watch_rig rig;
+  const topic_reader reader{rig.ticker, {}};
+  rig.hear(*rig.ticker, watch_rig::quote(100));
+  rig.pass(feed_watch::quiet_max);
+  REQUIRE(rig.ticker_renewals.size() == 1);
+  rig.hear(*rig.ticker, watch_rig::quote(100));
+  rig.pass(feed_watch::quiet_max);
+  CHECK((rig.ticker->is_live() && rig.ticker_renewals.size() == 2));
+  rig.pass(4s);
+  CHECK_FALSE(rig.ticker->is_live());
+}
+
+TEST_CASE("a book is fetched anew before the levels of its snapshot run out, and is never served beyond them") {
+  watch_rig rig{"binance"};
+  auto first = snapshot_of({});
+  for (std::int64_t price = 1'000; price > 900; --price)
+    first.levels.bids.push_back(level(price, 1));
+  first.bid_edge = whole(901);
+  rig.hear(*rig.book, first);
+  const auto sweep_above = [&rig](std::int64_t lowest) {
+    market_update change{.levels = bids({level(500, 1)})};
+    for (std::int64_t price = 1'000; price > lowest; --price)
+      change.levels.bids.push_back(level(price, 0));
+    rig.hear(*rig.book, change);
+  };
+  sweep_above(920);
+  rig.pass(1s);
+  REQUIRE(rig.book->is_live());
+  SUBCASE("step by step") {
+    sweep_above(919);
+  }
+  SUBCASE("at one blow") {
+    sweep_above(900);
+    CHECK_FALSE(rig.book->is_live());
+  }
+  rig.pass(100ms);
+  CHECK((!rig.book->is_live() && rig.book_renewals.size() == 1));
+}
+
+TEST_CASE("a channel that Deribit lacked is subscribed again when a reader asks again, and not before") {
+  watch_rig rig;
+  rig.book->set_unknown(rig.now);
+  rig.pass(1min);
+  REQUIRE(rig.book_renewals.empty());
+  for (int turn = 0; turn < 8; ++turn, rig.pass(1s))
+    REQUIRE(rig.topics.want_for("maker", rig.book->name(), rig.now));
+  CHECK(rig.book_renewals.size() == 2);
+}
+
+TEST_CASE("a relayed mark price holds no longer than at the node that relays it") {
+  watch_rig rig;
+  rig.hear(*rig.ticker, watch_rig::quote(100));
+  const auto text = market_notification(*rig.ticker, {rig.ticker->latest()}, true, start + 4s);
+  const auto update = read_update(parse_json(text).value()["params"], {start + 1h, base::wall_time{7ms}});
+  CHECK(update.mark_expires == start + 1h + 1s);
+  CHECK((update.mark_at_ms == watch_rig::first_ms && update.received_ms == 7));
+}
+
+} // namespace cafnode::gateway::samples
