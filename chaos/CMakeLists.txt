@@ -19,6 +19,7 @@ add_subdirectory(script)
 add_subdirectory(pool)
 add_subdirectory(strategies)
 add_subdirectory(hedges)
+add_subdirectory(market)
 add_subdirectory(remote)
 
 cafnode_program(caf-chaos POINTS PRECOMPILED caf
@@ -27,5 +28,5 @@ cafnode_program(caf-chaos POINTS PRECOMPILED caf
           sim_command.cpp sim_line.cpp simulation_commands.cpp
           remote_setup.cpp shipped_scripts.cpp stop_signals.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_run cafnode::chaos_members cafnode::chaos_processes cafnode::chaos_report
-       cafnode::chaos_excuses cafnode::chaos_group cafnode::chaos_script
+       cafnode::chaos_excuses cafnode::chaos_group cafnode::chaos_market cafnode::chaos_script
        cafnode::chaos_search cafnode::chaos_simulation cafnode::chaos_remote cafnode::ctl fmt::fmt)

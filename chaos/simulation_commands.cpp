@@ -1,6 +1,7 @@
 #include "chaos/simulation_commands.hpp"
 
 #include "chaos/group/consensus_simulation.hpp"
+#include "chaos/market/market_simulation.hpp"
 #include "chaos/members/members_simulation.hpp"
 #include "chaos/members_command.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
@@ -23,7 +24,7 @@ using simulation_list = std::vector<std::shared_ptr<driver::simulation>>;
 
 /// Those without flags of their own. A new simulation needs one entry here.
 simulation_list plain_simulations() {
-  return {std::make_shared<consensus_simulation>()};
+  return {std::make_shared<consensus_simulation>(), std::make_shared<market_simulation>()};
 }
 
 simulation_list all_simulations() {

@@ -32,6 +32,12 @@ add_test(NAME chaos_proxy_checks
   COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/proxy_checks.py" $<TARGET_FILE:caf-chaos>)
 set_tests_properties(chaos_proxy_checks PROPERTIES LABELS "e2e;full" TIMEOUT 240)
 
+add_test(NAME market_runs COMMAND caf-chaos market --seeds 80 --processes 1)
+set_tests_properties(market_runs PROPERTIES LABELS unit TIMEOUT 120)
+add_test(NAME market_sweep COMMAND caf-chaos market --first 1000 --seeds 4000)
+add_test(NAME market_mutants COMMAND caf-chaos market --mutants)
+set_tests_properties(market_sweep market_mutants PROPERTIES LABELS "chaos;full" TIMEOUT 900)
+
 add_test(NAME mutants COMMAND caf-chaos mutants)
 set_tests_properties(mutants PROPERTIES LABELS "chaos;full" TIMEOUT 900)
 
