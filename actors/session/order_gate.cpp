@@ -172,6 +172,7 @@ void order_gate::attend() {
   }
   is.cancels.serve();
   is.reconciler.serve();
+  is.positions.read_baseline();
   is.admission.serve();
   attends_ = false;
   is.reconciler.announce();

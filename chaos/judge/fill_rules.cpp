@@ -1,4 +1,3 @@
-#include "chaos/excuses/excuses.hpp"
 #include "chaos/judge/labels.hpp"
 #include "chaos/judge/rules.hpp"
 
@@ -117,28 +116,6 @@ void find_invented_fills(const case_file& all, findings& out) {
   }
 }
 
-namespace {
-
-/// Whether the alarm names no trade, and the instrument was traded just after the exchange's clock was set.
-bool follows_clock_step(const case_file& all, const told_event& alarm) {
-  constexpr std::int64_t step_max_us = 5 * log_second;
-  const auto is_after_step = [&](const logged_step& step) {
-    const auto follows = [&step](std::int64_t set_us) {
-      return set_us >= 0 && step.at_us >= set_us && step.at_us <= set_us + step_max_us;
-    };
-    return !step.trade_id.empty() && step.at_us < alarm.at_us &&
-           std::ranges::any_of(all.exchange().troubles, [&](const trouble& one) {
-             return one.type == "exchange_clock_offset" && (follows(one.from_us) || follows(one.to_us));
-           });
-  };
-  return field_of(alarm.what, "trades").empty() && std::ranges::any_of(all.exchange().orders, [&](const auto& each) {
-           return each.second.instrument == field_of(alarm.what, "instrument") &&
-                  std::ranges::any_of(each.second.steps, is_after_step);
-         });
-}
-
-} // namespace
-
 /// Here every change of a position is a trade, and every trade can be asked for.
 void find_false_alarms(const case_file& all, findings& out) {
   for (const auto& event : all.told().events)
@@ -147,8 +124,7 @@ void find_false_alarms(const case_file& all, findings& out) {
                      event.at_us,
                      fmt::format("{} said that {} is held on {} and not {}", connection_of(event.what),
                                  field_of(event.what, "exchange"), field_of(event.what, "instrument"),
-                                 field_of(event.what, "expected")),
-                     excuse_if(follows_clock_step(all, event), excuse::trade_dated_too_early)});
+                                 field_of(event.what, "expected"))});
 }
 
 } // namespace cafnode::chaos

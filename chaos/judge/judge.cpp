@@ -22,6 +22,7 @@ constexpr condition alone{"a single node", subjects::is_alone};
 constexpr condition in_cluster{"a cluster", subjects::is_cluster};
 constexpr condition led_by_master{"a cluster without a pool", subjects::is_cluster_without_pool};
 constexpr condition only_users{"no strategies, no hedge orders", subjects::has_only_users};
+constexpr condition with_markers{"Bybit, OKX, Binance", subjects::has_markers};
 constexpr condition with_bans{"Bybit, Binance", subjects::has_bans};
 
 // A pool's lists are the log's, and its owner reconciles a copy that is ahead of the log.
@@ -39,8 +40,8 @@ constexpr std::array rules{
          plant::unrestored, subjects::losses},
     rule{"restored_unwanted", "an order was placed again that its user had cancelled", find_unwanted, plant::unwanted,
          subjects::cancels},
-    rule{"rollback_unnoticed", "a state that was put back placed an order without an alarm", find_unnoticed_rollbacks,
-         plant::unnoticed_rollback, subjects::rollbacks, alone},
+    rule{"rollback_unnoticed", "a state that was put back went on without an alarm, or without its fills",
+         find_unnoticed_rollbacks, plant::unnoticed_rollback, subjects::rollbacks, alone},
     rule{"cancel_forgotten", "an order lives, and its user had heard that it is cancelled, or will be",
          find_forgotten_cancels, plant::forgotten_cancel, subjects::cancels},
     rule{"cancel_refused", "an order lives whose cancel was refused", find_refused_cancels, plant::refused_cancel,
@@ -100,6 +101,8 @@ constexpr std::array rules{
          2000},
     rule{"ban_knocked", "a request came from an address whose ban the nodes had to know", find_knocks, plant::knock,
          subjects::bans, with_bans},
+    rule{"marker_at_risk", "a marker traded or rested", find_risky_markers, plant::risky_marker, subjects::markers,
+         with_markers, 1000},
     rule{"others_touched", "an order of somebody else was changed, or shown as one of ours", find_touched_others,
          plant::touched_other, subjects::foreign_orders},
     rule{"views_differ", "a node shows another otherwise than that shows itself, and nothing was wrong for 20 s",

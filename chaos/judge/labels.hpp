@@ -12,6 +12,11 @@ namespace cafnode::chaos {
 /// and no dots, and a code stands for the connection.
 [[nodiscard]] bool is_node_label(std::string_view label) noexcept;
 
+/// Whether it is the label of a marker: an order that a node sends only to see how far the exchange's lists reach.
+[[nodiscard]] inline bool is_marker_label(std::string_view label) noexcept {
+  return label.starts_with("cafmark");
+}
+
 /// The code that stands for a connection in packed labels.
 [[nodiscard]] std::string label_code_of(std::string_view connection);
 

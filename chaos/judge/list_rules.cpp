@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <set>
 
 namespace cafnode::chaos {
 
@@ -86,6 +87,23 @@ bool waits_for_weight(const case_file& all, const order_file& file, std::string_
          });
 }
 
+/// Until when, up to `at_us`, a halt or a revoked key forbade the marker that ends a doubt; -1: never.
+std::int64_t markers_forbidden_until(const case_file& all, std::string_view connection, std::int64_t at_us) {
+  std::set<std::string_view> halted;
+  std::int64_t until_us = -1;
+  for (const auto& each : all.told().events) {
+    if (all.limits().ends_with_connection || each.at_us > at_us)
+      continue;
+    if (each.what.kind == "halted")
+      halted.insert(each.what.subject);
+    if (each.what.kind == "resumed" && halted.erase(each.what.subject) != 0)
+      until_us = each.at_us;
+    if (connection_of(each.what) == connection && each.what.cause.find("its key is revoked") != std::string::npos)
+      return at_us;
+  }
+  return halted.empty() ? until_us : at_us;
+}
+
 double seconds(std::int64_t us) {
   return static_cast<double>(us) / 1e6;
 }
@@ -142,7 +160,8 @@ void find_lasting_doubt(const case_file& all, findings& out) {
         continue;
       }
       since = since < 0 ? at : since;
-      if (std::min(at - since, all.settled_for(how->connection, at)) <= bound)
+      if (std::min(at - since, all.settled_for(how->connection, at)) <= bound ||
+          at - markers_forbidden_until(all, how->connection, at) <= bound)
         continue;
       out.push_back({std::string{label}, at,
                      fmt::format("in doubt for {:.3f} s of {:.3f} s at most", seconds(at - since), seconds(bound)),

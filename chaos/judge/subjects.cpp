@@ -56,6 +56,10 @@ std::size_t foreign_orders(const case_file& all) {
   return all.exchange().orders.size() - orders(all);
 }
 
+std::size_t markers(const case_file& all) {
+  return all.exchange().markers.size();
+}
+
 std::size_t cancels(const case_file& all) {
   return count_if(all.told().answers, [](const told_answer& each) { return each.act == user_act::cancel; });
 }
@@ -148,6 +152,10 @@ bool is_cluster_without_pool(const case_file& all) {
 
 bool has_only_users(const case_file& all) {
   return !all.told().pool || all.told().pool->has_only_users;
+}
+
+bool has_markers(const case_file& all) {
+  return !all.limits().ends_with_connection;
 }
 
 bool has_bans(const case_file& all) {

@@ -15,6 +15,7 @@ namespace cafnode::chaos::subjects {
 [[nodiscard]] std::size_t fills(const case_file& all);
 [[nodiscard]] std::size_t flagged_edits(const case_file& all); // edited orders that were post-only or reduce-only
 [[nodiscard]] std::size_t foreign_orders(const case_file& all);
+[[nodiscard]] std::size_t markers(const case_file& all);
 [[nodiscard]] std::size_t cancels(const case_file& all);
 [[nodiscard]] std::size_t edits(const case_file& all); // acknowledged ones
 [[nodiscard]] std::size_t refusals(const case_file& all);
@@ -40,6 +41,7 @@ namespace cafnode::chaos::subjects {
 [[nodiscard]] bool is_alone(const case_file& all);
 [[nodiscard]] bool is_cluster_without_pool(const case_file& all);
 [[nodiscard]] bool has_only_users(const case_file& all);
+[[nodiscard]] bool has_markers(const case_file& all);
 [[nodiscard]] bool has_bans(const case_file& all);
 
 } // namespace cafnode::chaos::subjects

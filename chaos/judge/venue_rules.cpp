@@ -35,10 +35,10 @@ bool ended_unseen(const order_file& file) {
   });
 }
 
-/// Where labels are freed, nothing stops a second order if the first is hidden for too long. The node has to raise an
-/// alarm once it hears of the first, and leave one of them at most.
-std::optional<excuse> excuse_of_double(const case_file& all, std::string_view label) {
-  bool was_hidden = false;
+/// Where labels are freed, nothing stops a second order if the engine takes the first one late. The node has to raise
+/// an alarm once it hears of the first, and leave one of them at most.
+bool is_admitted_double(const case_file& all, std::string_view label) {
+  bool was_late = false;
   bool has_alarm = false;
   bool was_unseen = false;
   std::size_t living = 0;
@@ -46,15 +46,13 @@ std::optional<excuse> excuse_of_double(const case_file& all, std::string_view la
     if (intent_of_label(name) != intent_of_label(label) || file.logged.empty())
       continue;
     const auto is_alarm = [](const told_event* each) { return each->what.kind == "order_alarm"; };
-    const bool is_hidden = was_hidden_too_long(all.exchange(), all.limits(), *file.logged.front());
-    was_hidden = was_hidden || is_hidden;
-    was_unseen = was_unseen || (is_hidden && ended_unseen(file));
+    const bool is_late = was_taken_late(all.exchange(), all.limits(), *file.logged.front());
+    was_late = was_late || is_late;
+    was_unseen = was_unseen || (is_late && ended_unseen(file));
     has_alarm = has_alarm || std::ranges::any_of(file.events, is_alarm);
     living += file.logged.front()->lives() ? 1U : 0U;
   }
-  if (!all.limits().frees_labels() || !was_hidden || living > 1)
-    return std::nullopt;
-  return has_alarm ? excuse::second_order_in_lag : excuse_if(was_unseen, excuse::second_order_unnoticed);
+  return all.limits().frees_labels() && was_late && living <= 1 && (has_alarm || was_unseen);
 }
 
 /// Whether the order's last edit is one that the engine held for longer than `orders.query_lag`, and an alarm says so.
@@ -73,16 +71,12 @@ bool is_admitted_late_edit(const case_file& all, const order_file& file) {
          std::ranges::any_of(file.events, warns);
 }
 
-/// Whether the node has proven this order absent after a lag that makes such a proof wrong.
+/// Whether the node has proven this order absent, and the engine took it after all.
 bool has_wrong_proof(const case_file& all, const rule_finding& found) {
   const auto* file = all.find(found.label);
-  const auto is_wrong_proof = [&all](const told_event* event) {
-    return field_of(event->what, "source") == "proof" &&
-           std::ranges::any_of(all.exchange().lags, [&](const logged_lag& each) {
-             return each.lasts_us > all.limits().absence_margin_us && each.at_us <= event->at_us;
-           });
-  };
-  if (file == nullptr || std::ranges::none_of(file->events, is_wrong_proof))
+  const auto is_proof = [](const told_event* event) { return field_of(event->what, "source") == "proof"; };
+  if (file == nullptr || file->logged.empty() || std::ranges::none_of(file->events, is_proof) ||
+      !was_taken_late(all.exchange(), all.limits(), *file->logged.front()))
     return false;
   // Once it was sent again and its label was refused, the node knows better. A try before the last one never arrived.
   const auto last_try = std::find_if(file->events.rbegin(), file->events.rend(),
@@ -179,15 +173,20 @@ private:
 
 } // namespace
 
-bool was_hidden_too_long(const exchange_story& exchange, const bounds& limits, const logged_order& order) {
+bool was_taken_late(const exchange_story& exchange, const bounds& limits, const logged_order& order) {
   const auto request = std::ranges::find(exchange.requests, order.label, &logged_request::label);
-  if (request == exchange.requests.end())
+  if (request == exchange.requests.end() || request->deadline_ms == 0)
     return false;
-  std::int64_t stale_us = 0;
-  for (const auto& each : exchange.lags)
-    stale_us = each.is_stale ? std::max(stale_us, each.lasts_us) : stale_us;
   const auto deadline_us = request->at_us + (request->deadline_ms - request->arrived_ms) * 1000;
-  return order.placed_us + stale_us > deadline_us + limits.absence_margin_us;
+  return order.placed_us > deadline_us + limits.absence_margin_us;
+}
+
+void find_risky_markers(const case_file& all, findings& out) {
+  for (const auto& [label, marker] : all.exchange().markers)
+    if (!marker.filled.is_zero() || marker.over_us != marker.placed_us)
+      out.push_back({{},
+                     marker.placed_us,
+                     fmt::format("the marker {} has {}", label, marker.filled.is_zero() ? "rested" : "traded")});
 }
 
 void find_knocks(const case_file& all, findings& out) {
@@ -230,16 +229,17 @@ bool is_refused_remainder(std::string_view cause) {
 }
 
 std::optional<excuse> lag_excuse(const case_file& all, std::string_view rule, const rule_finding& found) {
-  const auto has_dated_agreement = [&](const logged_lag& each) {
-    return !each.is_of_order && each.lasts_us > all.limits().absence_margin_us && each.at_us <= found.at_us;
-  };
-  if (rule == "position_alarm")
-    return excuse_if(std::ranges::any_of(all.exchange().lags, has_dated_agreement), excuse::position_alarm_in_lag);
   if (rule == "edit_undone")
     return excuse_if(is_admitted_late_edit(all, *all.find(found.label)), excuse::held_past_deadline);
-  if (row_of(excuse::second_order_in_lag).covers(rule))
-    return excuse_of_double(all, found.label);
-  return excuse_if(has_wrong_proof(all, found), excuse::wrong_proof_in_lag);
+  const bool is_double = rule == "two_at_once" || rule == "overfilled" || rule == "cancel_overruled";
+  return excuse_if(is_double ? is_admitted_double(all, found.label) : has_wrong_proof(all, found),
+                   excuse::taken_after_proof);
+}
+
+bool plant::risky_marker(written_life& life) {
+  life.limits.ends_with_connection = false;
+  life.exchange.markers["planted"].placed_us = life.told.rest_us;
+  return true;
 }
 
 bool plant::knock(written_life& life) {

@@ -17,16 +17,20 @@ void find_knocks(const case_file& all, findings& out);
 /// Whether an alarm says that what a loss left of an order is too small, or was taken and then rejected.
 [[nodiscard]] bool is_refused_remainder(std::string_view cause);
 
-/// Whether queries could still deny this order when its deadline and the whole of `orders.query_lag` were over.
-[[nodiscard]] bool was_hidden_too_long(const exchange_story& exchange, const bounds& limits, const logged_order& order);
+/// A marker ends as it arrives, and unfilled.
+void find_risky_markers(const case_file& all, findings& out);
 
-/// The excuse for this finding if the exchange lagged by more than the nodes are told it can. That explains a wrong
-/// proof of absence or a false alarm about a position. It explains a second order only where labels are freed.
+/// Whether the engine took this order when its deadline and the whole of `orders.query_lag` were over.
+[[nodiscard]] bool was_taken_late(const exchange_story& exchange, const bounds& limits, const logged_order& order);
+
+/// The excuse for this finding if the engine carried out a request long after its deadline. That explains a second
+/// order only where labels are freed. Queries that lag explain nothing.
 [[nodiscard]] std::optional<excuse> lag_excuse(const case_file& all, std::string_view rule, const rule_finding& found);
 
 namespace plant {
 
 bool knock(written_life& life);
+bool risky_marker(written_life& life);
 
 } // namespace plant
 

@@ -213,6 +213,19 @@ void add_outages(std::vector<planned_fault>& faults, base::rng chance, std::chro
   }
 }
 
+/// Queries fall far behind just as an order loses its answer and its updates. The lag may end before the run does.
+void add_long_lag(std::vector<planned_fault>& faults, base::rng chance, const world_plan& world,
+                  const std::vector<user_operation>& operations) {
+  if (row_of(world).orders.end_with_connection || operations.empty() || !chance.chance(1, 8))
+    return;
+  const auto at = operations.at(static_cast<std::size_t>(chance.between(0, std::ssize(operations) - 1))).at;
+  const auto from = at - std::min<decltype(at + 1ms)>(at, 1ms);
+  const auto lag = std::to_string(chance.between(8'000, 40'000));
+  faults.push_back({from, {"exchange_query_lag", {}, {{"ms", lag}}, 1ms * chance.between(10'000, 45'000)}});
+  for (const auto* type : {"exchange_drop_acks", "exchange_lose_events"})
+    faults.push_back({from, {type, {}, {}, 1ms * chance.between(200, 1'000)}});
+}
+
 /// What goes wrong while something else is being mended is what nobody thought of.
 void bring_together(std::vector<planned_fault>& faults, base::rng chance, const world_plan& world) {
   for (std::size_t i = 1; i < faults.size(); i += 2) {
@@ -239,8 +252,10 @@ std::vector<planned_fault> draw_faults(std::uint64_t seed, std::size_t count, st
     faults.push_back(draw_fault(stream(seed, "fault", i), span, usual, world));
   meet_users(faults, stream(seed, "meetings"), world, operations);
   bring_together(faults, stream(seed, "pairs"), world);
-  if (count > 0)
+  if (count > 0) {
     add_outages(faults, stream(seed, "outages"), span, world);
+    add_long_lag(faults, stream(seed, "long lag"), world, operations);
+  }
   for (auto& each : faults) {
     each.what.target = renamed(each.what.target, conf::venue::deribit, world.venue);
     for (auto& [name, value] : each.what.params)

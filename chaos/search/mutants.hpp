@@ -43,7 +43,16 @@ inline constexpr std::array mutants{
     mutant{"again_in_spite", "actors/orders/intent.cpp", "places again what its user has cancelled",
            "restored_unwanted"},
     mutant{"rollback_unchecked", "actors/session/gate/rollback_checker.cpp",
-           "does not ask whether its state was put back from a copy", "placed_twice"},
+           "does not ask whether its state was put back from a copy", "rollback_unnoticed"},
+    mutant{"counter_ignored", "actors/orders/rollback_mark.cpp",
+           "takes a state that is behind its counter for the latest", "rollback_unnoticed"},
+    mutant{"every_start_is_rollback", "actors/orders/rollback_mark.cpp",
+           "takes the state of an ordinary restart for a copy", "alarm_unfounded"},
+    mutant{"numbers_reused_after_rollback", "actors/orders/rollback_mark.cpp",
+           "goes on with the order numbers of a state that was put back", "label_sent_twice"}
+        .on("bybit"),
+    mutant{"old_order_restored", "actors/session/gate/rollback_checker.cpp",
+           "places a lost order again that it knows to be from a copy", "restored_unwanted"},
     mutant{"cancelled_left_alone", "actors/orders/intent.cpp",
            "leaves an order alone that was in doubt when its user cancelled it", "cancel_forgotten"},
     mutant{"waiting_cancel_dropped", "actors/session/gate/cancel_queue.cpp",
@@ -112,15 +121,8 @@ inline constexpr std::array mutants{
     mutant{"endpoint_limit_ignored", "actors/session/endpoint_budget.cpp",
            "does not count requests against the limit of their endpoint", "too_many_requests"}
         .on("bybit"),
-    mutant{"duplicate_is_refused", "actors/session/gate/in_flight_table.cpp",
-           "takes a label that the exchange has for a refusal"}
-        .on("bybit"),
-    mutant{"absent_gets_new_label", "actors/session/gate/order_restorer.cpp",
-           "sends what was proven absent under a new label", "two_at_once"}
-        .on("bybit"),
     mutant{"bybit_dcp_is_user", "actors/venues/bybit/decode_account.cpp", "takes a cancel by DCP for a user's"}.on(
         "bybit"),
-    mutant{"bybit_duplicate_is_refusal", "actors/venues/bybit/errors.cpp", "reads 110072 as a refusal"}.on("bybit"),
     mutant{"bybit_unknown_is_refusal", "actors/venues/bybit/errors.cpp", "reads an unknown outcome as a refusal"}.on(
         "bybit"),
     mutant{"bybit_fresh_window", "actors/venues/bybit/order_requests.cpp",
@@ -139,6 +141,11 @@ inline constexpr std::array mutants{
     mutant{"label_sent_again", "actors/session/gate/order_restorer.cpp",
            "sends what was proven absent under its old label", "label_sent_twice"}
         .on("okx"),
+    mutant{"absent_by_time", "actors/orders/errand.cpp", "takes an order for absent without a marker"}.on("okx"),
+    mutant{"marker_not_awaited", "actors/orders/errand.cpp", "does not wait until the lists show its marker"}.on("okx"),
+    mutant{"marker_unsent", "actors/session/gate/marker_sender.cpp", "never sends a marker", "in_doubt_too_long"}.on(
+        "okx"),
+    mutant{"marker_rests", "actors/orders/marker.cpp", "sends a marker that rests", "marker_at_risk"}.on("okx"),
     mutant{"okx_unknown_is_refusal", "actors/venues/okx/errors.cpp", "reads 50004 and 51149 as refusals"}.on("okx"),
     mutant{"okx_scode_ignored", "actors/venues/okx/order_requests.cpp", "reads no `sCode`"}.on("okx"),
     mutant{"okx_no_exp_time", "actors/venues/okx/order_requests.cpp",

@@ -33,6 +33,16 @@ inline run_plan one_timed_order(conf::venue venue, std::vector<planned_fault> fa
   return plan;
 }
 
+/// The engine takes the order 12 s late, and its answer is lost. `settings` are members of a JSON object.
+inline run_plan held_order(conf::venue venue, std::int64_t ticks_away, const std::string& settings) {
+  using namespace std::chrono_literals;
+  auto plan = one_order(
+      venue, ticks_away,
+      {{2900ms, {"exchange_hold_orders", "", {{"ms", "12000"}}, 1s}}, {2900ms, {"exchange_drop_acks", "", {}, 1s}}});
+  plan.world.exchange_settings = R"({"step_ms":50,)" + settings + "}";
+  return plan;
+}
+
 inline written_life clean_run(const run_plan& plan) {
   auto run = simulate(plan);
   for (const auto& each : check_run(run).violations)

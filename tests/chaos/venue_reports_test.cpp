@@ -18,15 +18,21 @@ namespace {
 constexpr std::array rest_venues{conf::venue::bybit, conf::venue::okx, conf::venue::binance};
 constexpr std::array timer_venues{conf::venue::okx, conf::venue::binance};
 
-// The checker excuses a double beyond the lag, so fixed plans catch what makes it last longer.
+// The checker excuses a double that the engine takes late, so fixed plans catch what makes it last longer.
 constexpr auto no_label_cancel = driver::mutant{"absent_label_not_cancelled", "actors/orders/errand.cpp",
                                                 "does not cancel the label of an order that seems absent"};
 constexpr auto double_rests = driver::mutant{"double_left_resting", "actors/session/gate/ledger_writer.cpp",
                                              "keeps the replacement of an absent order that has traded"};
 
+constexpr auto no_baseline = driver::mutant{"order_before_baseline", "actors/orders/account_positions.cpp",
+                                            "sends the first order before it has read the positions"};
+
+constexpr auto stale_positions = driver::mutant{"stale_positions_trusted", "actors/orders/position_check.cpp",
+                                                "compares positions although the exchange's trades lack a known fill"};
+
 /// The first order is denied by every query, and its updates meet this fault.
-run_plan hidden_order(conf::venue venue, const fault_order& for_updates) {
-  return one_order(venue, 1000,
+run_plan hidden_order(conf::venue venue, const fault_order& for_updates, std::int64_t ticks_away = 1000) {
+  return one_order(venue, ticks_away,
                    {{2900ms, {"exchange_query_lag", "", {{"ms", "20000"}}, 20s}},
                     {2900ms, for_updates},
                     {2900ms, {"exchange_drop_acks", "", {}, 1s}}});
@@ -99,33 +105,82 @@ SCENARIO("a connection subscribes only after its login, and hears of fills after
   }
 }
 
-SCENARIO("where labels are freed, a lag beyond the setting raises an alarm, and the second order is cancelled") {
+SCENARIO("where labels are freed, an order that rests unseen is cancelled by its label before it is placed again") {
   for (const auto venue : timer_venues) {
     CAPTURE(conf::word_of(venue));
-    auto plan = hidden_order(venue, {"exchange_lose_events", "", {}, 1s});
-    const auto run = simulate(plan).written;
+    const auto run = clean_run(hidden_order(venue, {"exchange_lose_events", "", {}, 1s}));
     CHECK(run.exchange.orders.size() == 2);
     CHECK(run.exchange.ids_by_label.size() == 2);
     CHECK(times_told(run, "order_alarm") > 0);
     CHECK(live_orders(run) == 1);
     CHECK_FALSE(had_two_at_once(run));
-    plan.mutant = no_label_cancel.name;
-    CHECK(had_two_at_once(simulate(plan).written));
   }
 }
 
-SCENARIO("where labels are freed, the replacement of an order that turns out to have traded is cancelled") {
-  for (const auto venue : timer_venues) {
+SCENARIO("an order that has traded unseen stays in doubt for as long as the queries lag") {
+  for (const auto venue : rest_venues) {
     CAPTURE(conf::word_of(venue));
-    auto plan = hidden_order(venue, {"exchange_delay_events", "", {{"ms", "14000"}}, 1s});
-    plan.faults.push_back({3500ms, {"others_fill", ""}});
-    const auto run = simulate(plan).written;
-    CHECK(run.exchange.orders.size() == 2);
-    CHECK(times_told(run, "order_alarm", "has traded after it was taken for gone") == 1);
-    CHECK(live_orders(run) == 0);
-    plan.mutant = double_rests.name;
-    CHECK(times_told(simulate(plan).written, "order_alarm", "has traded after it was taken for gone") == 0);
+    auto plan = hidden_order(venue, {"exchange_lose_events", "", {}, 1s}, -200);
+    const auto run = clean_run(plan);
+    CHECK(run.exchange.requests.size() == 1);
+    CHECK_FALSE(run.exchange.markers.empty());
+    CHECK(times_told(run, "fill_seen") == run.exchange.count("order_filled"));
+    CHECK(times_told(run, "order_alarm") == 0);
+    plan.mutant = "absent_by_time";
+    CHECK(simulate(plan).written.exchange.requests.size() > 1);
   }
+}
+
+SCENARIO("a marker delays the restoration of an order that never arrived by less than a second") {
+  for (const auto venue : rest_venues) {
+    CAPTURE(conf::word_of(venue));
+    auto plan = one_order(venue, 1000,
+                          {{2900ms, {"exchange_unknown_outcome", "", {{"execute", "false"}}, 1s}},
+                           {2900ms, {"exchange_drop_acks", "", {}, 1s}}});
+    const auto run = clean_run(plan);
+    plan.mutant = "absent_by_time";
+    const auto unmarked = simulate(plan).written;
+    REQUIRE(run.exchange.orders.size() == 1);
+    REQUIRE(unmarked.exchange.orders.size() == 1);
+    CHECK(run.exchange.markers.size() == 1);
+    CHECK(run.exchange.orders.begin()->second.placed_us <
+          unmarked.exchange.orders.begin()->second.placed_us + log_second);
+  }
+}
+
+SCENARIO("positions that lag behind a fill raise no alarm") {
+  for (const auto venue : rest_venues) {
+    CAPTURE(conf::word_of(venue));
+    auto plan =
+        one_order(venue, -200, {{2900ms, {"exchange_query_lag", "", {{"ms", "30000"}}, 25s}}, {5s, {"cut_link", ""}}});
+    CHECK(times_told(clean_run(plan), "position_differs") == 0);
+    plan.mutant = stale_positions.name;
+    CHECK(times_told(simulate(plan).written, "position_differs") > 0);
+  }
+}
+
+SCENARIO("no order is sent before the account's positions were read") {
+  auto plan = one_order(conf::venue::okx, 1000,
+                        {{0ms, {"exchange_http_error", "", {{"path", "/api/v5/account/positions"}}, 10s}}});
+  CHECK(simulate(plan).written.exchange.requests.empty());
+  plan.mutant = no_baseline.name;
+  CHECK(simulate(plan).written.exchange.requests.size() == 1);
+}
+
+SCENARIO("the cancel of its label finds an order that the engine holds beyond its deadline") {
+  auto plan = held_order(conf::venue::okx, 1000, R"("engine_checks_deadline":false,"cancel_follows_orders":true)");
+  CHECK_FALSE(had_two_at_once(simulate(plan).written));
+  plan.mutant = no_label_cancel.name;
+  CHECK(had_two_at_once(simulate(plan).written));
+}
+
+SCENARIO("an order that the engine takes after its proof of absence raises an alarm when it trades") {
+  auto plan = held_order(conf::venue::okx, -200, R"("engine_checks_deadline":false,"cancel_follows_orders":false)");
+  const auto run = simulate(plan).written;
+  CHECK(run.exchange.orders.size() == 2);
+  CHECK(times_told(run, "order_alarm", "has traded after it was taken for gone") > 0);
+  plan.mutant = double_rests.name;
+  CHECK(times_told(simulate(plan).written, "order_alarm", "has traded after it was taken for gone") == 0);
 }
 
 SCENARIO("where labels are freed, a user's cancel reaches an order that all queries deny") {
@@ -150,10 +205,10 @@ SCENARIO("an order that no query shows is cancelled by its label") {
 }
 
 SCENARIO("an order that was wrongly proven absent is still looked for after a restart") {
-  auto plan = hidden_order(conf::venue::bybit, {"exchange_lose_events", "", {}, 1s});
-  plan.faults.push_back({6900ms, {"exchange_reject_next", "", {}, 6s}}); // so that no cancel finds it
+  auto plan = held_order(conf::venue::bybit, 1000, R"("cancel_follows_orders":false)");
+  plan.faults.push_back({14s, {"exchange_lose_events", "", {}, 2s}});
   plan.operations.push_back({.at = 7s, .act = user_act::cancel, .amount = {}});
-  plan.faults.push_back({13s, {"kill_node", "", {}, 1s}});
+  plan.faults.push_back({13s, {"kill_node", "", {}, 500ms}});
   const auto run = clean_run(plan);
   CHECK(run.exchange.orders.size() == 1);
   CHECK(times_told(run, "order_alarm", "was over lives") == 1);

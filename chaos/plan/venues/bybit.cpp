@@ -46,6 +46,7 @@ void draw_bybit(world_plan& world, std::size_t accounts, base::rng& chance) {
   settings.set("page_rows_max", chance.chance(1, 3) ? 8 : 0);
   settings.set("recent_closed_max", chance.chance(1, 4) ? 3 : 500);
   settings.set("funding_every_ms", chance.chance(1, 3) ? 7'000 : 28'800'000);
+  settings.set("bid_floor_percent", 10);
   if (world.keeps_lag)
     settings.set("label_memory_ms", 0);
   if (world.has_switch) {

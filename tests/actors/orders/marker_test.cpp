@@ -136,7 +136,7 @@ SCENARIO("an order stays in doubt while no list shows a marker, and the node ask
   exchange.run(10min);
   CHECK(exchange.book.doubt_count() == 1);
   CHECK(exchange.markers.size() < 20);
-  CHECK(exchange.lists < 60);
+  CHECK(exchange.lists < 75); // half of one every 4 s
   WHEN("the lists catch up") {
     exchange.lag = 0s;
   }

@@ -46,19 +46,18 @@ excuse_tally sweep_with(excuse id, std::string_view venue, std::uint64_t excused
   return tally;
 }
 
-/// A pool's order of 10 that was hidden for 16 s on OKX, placed again, and then ended with an alarm.
+/// A pool's order of 10 that OKX took long after its deadline, beside its replacement, and that ended with an alarm.
 struct doubled_order {
   doubled_order() {
     life.log.clear();
-    life.log_line(log_second, "fault_began", R"("type":"query_lag","params":{"ms":16000})");
     life.log_line(2 * log_second, "order_requested",
                   fmt::format(R"("op":"place","deadline_ms":5000,"label":"{}")", told_life::label));
-    life.log_order(2 * log_second, "order_placed", "open", R"(,"price":"100")");
     life.order_id = "o2";
     life.order_label = "c0.01hq2x3ya.1.1.2.7k2m";
     life.log_order(18 * log_second, "order_placed", "open", R"(,"price":"100")");
     life.order_id = "o1";
     life.order_label = told_life::label;
+    life.log_order(18 * log_second + 1, "order_placed", "open", R"(,"price":"100")");
     life.log_order(19 * log_second, "order_cancelled", "cancelled", R"(,"price":"100")");
     const auto price = base::numeric::parse("100").value();
     told.orders.push_back({"a", "pool", true, base::numeric::parse("10").value(), price, price});
@@ -101,8 +100,8 @@ SCENARIO("an excuse without a rule, a reason, or the source of its limit is refu
 SCENARIO("an excuse takes only the rules that it names, and what it takes is counted") {
   std::vector<violation> all;
   for (const auto* rule : {"two_at_once", "placed_twice", "overfilled", "two_at"})
-    all.emplace_back(violation{rule, {}, 0, {}, {}}).excuse_with(excuse::second_order_in_lag);
-  CHECK(take_excused(all) == excuse_counts{{"second_order_in_lag", 2}});
+    all.emplace_back(violation{rule, {}, 0, {}, {}}).excuse_with(excuse::taken_after_proof);
+  CHECK(take_excused(all) == excuse_counts{{"taken_after_proof", 2}});
   CHECK(outcome_of(all) == "placed_twice two_at");
 }
 
@@ -173,9 +172,9 @@ SCENARIO("a proxy's spent weight excuses an absence for one window, and only tha
   CHECK(outcome("c0", 80, false) == "connection_away");
 }
 
-SCENARIO("a pool's second order in a lag is excused with an alarm, and its other faults are not") {
+SCENARIO("a pool's order that the engine took late is excused with an alarm, and its other faults are not") {
   doubled_order one;
-  CHECK(one.outcome() == "I1_doubled:second_order_in_lag I2_too_much:second_order_in_lag");
+  CHECK(one.outcome() == "I1_doubled:taken_after_proof I2_too_much:taken_after_proof");
   WHEN("there is no alarm") {
     one.told.alarmed.clear();
     CHECK(one.outcome() == "I1_doubled I2_too_much");

@@ -66,23 +66,37 @@ SCENARIO("a label may be sent twice only to an exchange that remembers it") {
   CHECK(broken_on("okx", one) == rules_broken{"label_sent_twice"});
 }
 
-SCENARIO("where labels are freed, two orders at once are excused only beyond the lag, and with an alarm") {
-  const auto is_blamed = [](std::int64_t lag_ms, bool has_alarm) {
+SCENARIO("two orders at once are excused by no lag of queries, only by an engine that is late, and with an alarm") {
+  const auto is_blamed = [](std::int64_t placed_s, bool has_alarm) {
     told_life one;
-    one.log_line(log_second, "fault_began", fmt::format(R"("type":"query_lag","params":{{"ms":{}}})", lag_ms));
-    one.log_line(2 * log_second, "order_requested",
-                 fmt::format(R"("op":"place","deadline_ms":5000,"label":"{}")", told_life::label));
+    one.log_line(log_second, "fault_began", R"("type":"query_lag","params":{"ms":60000})");
     one.order_id = "o2";
     one.order_label = "c0.01hq2x3ya.1.1.2.7k2m";
-    one.log_order(18 * log_second, "order_placed", "open");
+    one.log_line(2 * log_second, "order_requested",
+                 fmt::format(R"("op":"place","deadline_ms":5000,"label":"{}")", one.order_label));
+    one.log_order(placed_s * log_second, "order_placed", "open");
     one.log_order(19 * log_second, "order_cancelled", "cancelled");
+    one.tell(placed_s * log_second, "order_changed", {observe::kv("label", one.order_label)});
     if (has_alarm)
       one.tell(19 * log_second, "order_alarm", {observe::kv("label", one.order_label)});
     return std::ranges::count(broken_on("okx", one), "two_at_once") != 0;
   };
-  CHECK(is_blamed(14'000, true));
-  CHECK_FALSE(is_blamed(16'000, true));
-  CHECK(is_blamed(16'000, false));
+  CHECK(is_blamed(16, true));
+  CHECK_FALSE(is_blamed(18, true));
+  CHECK(is_blamed(18, false));
+}
+
+SCENARIO("a marker is no order of a node, and must end unfilled as it arrives") {
+  const auto broken_with = [](std::int64_t rests_us) {
+    told_life one;
+    one.order_id = "o2";
+    one.order_label = "cafmark0123456789abc1";
+    one.log_order(8 * log_second, "order_placed", "open");
+    one.log_order(8 * log_second + rests_us, "order_cancelled", "cancelled");
+    return broken_on("okx", one);
+  };
+  CHECK(broken_with(0).empty());
+  CHECK(broken_with(1) == rules_broken{"marker_at_risk"});
 }
 
 SCENARIO("an order needs a timer of its own tag") {
