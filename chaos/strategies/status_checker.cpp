@@ -34,7 +34,13 @@ void check_told_halt(run_evidence& run, const status_sample& told) {
     for (const auto* each : in_force_since(halt_told_within_us))
       mildest = std::min(mildest, strictness_of(each));
     least = std::max(least, mildest);
-    may_be_halted = may_be_halted || std::ranges::any_of(in_force_since(resume_told_within_us), strictness_of);
+    // A node keeps a halt that found no master, and writes it later. It then stands, also against a resume between.
+    const auto is_written_late = [&](const asked_change& each) {
+      return each.what.kind == change_kind::halt && each.what.scope == scope && each.done_us == never_us &&
+             each.asked_us <= told.at_us;
+    };
+    may_be_halted = may_be_halted || std::ranges::any_of(in_force_since(resume_told_within_us), strictness_of) ||
+                    std::ranges::any_of(run.history.changes, is_written_late);
   }
   const int strictness = told.halt == "halted" ? 2 : told.halt == "reduce_only" ? 1 : 0;
   run.found.teeth["halt_told"] += least != 0 ? 1 : 0;
