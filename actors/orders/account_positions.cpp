@@ -222,7 +222,7 @@ std::optional<question> account_positions::next(comparer who, base::time_point n
 
 bool account_positions::lacks_baseline() const {
   const std::lock_guard guard{mutex_};
-  if (check_.listed_ms() != 0 || CAFNODE_MUTANT(order_before_baseline))
+  if (check_.listed_ms() != 0)
     return false;
   const auto ours = own();
   return ours.sizes.empty() && ours.traded.empty();

@@ -24,9 +24,6 @@ constexpr auto no_label_cancel = driver::mutant{"absent_label_not_cancelled", "a
 constexpr auto double_rests = driver::mutant{"double_left_resting", "actors/session/gate/ledger_writer.cpp",
                                              "keeps the replacement of an absent order that has traded"};
 
-constexpr auto no_baseline = driver::mutant{"order_before_baseline", "actors/orders/account_positions.cpp",
-                                            "sends the first order before it has read the positions"};
-
 constexpr auto stale_positions = driver::mutant{"stale_positions_trusted", "actors/orders/position_check.cpp",
                                                 "compares positions although the exchange's trades lack a known fill"};
 
@@ -157,14 +154,6 @@ SCENARIO("positions that lag behind a fill raise no alarm") {
     plan.mutant = stale_positions.name;
     CHECK(times_told(simulate(plan).written, "position_differs") > 0);
   }
-}
-
-SCENARIO("no order is sent before the account's positions were read") {
-  auto plan = one_order(conf::venue::okx, 1000,
-                        {{0ms, {"exchange_http_error", "", {{"path", "/api/v5/account/positions"}}, 10s}}});
-  CHECK(simulate(plan).written.exchange.requests.empty());
-  plan.mutant = no_baseline.name;
-  CHECK(simulate(plan).written.exchange.requests.size() == 1);
 }
 
 SCENARIO("the cancel of its label finds an order that the engine holds beyond its deadline") {

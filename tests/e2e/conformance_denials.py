@@ -100,3 +100,16 @@ def without_markers_a_later_order_ends_a_doubt(binaries, venue):
         rig.cancel("first")
         rig.wait_for_order("a", "open")
         expect(not market.log("order_requested", of_markers=True), "a marker was sent")
+
+
+@scenario(needs=lambda venue: venue.simulator == "okx" and venue.has_positions)
+def the_first_order_waits_for_the_positions(binaries, venue):
+    with prepared(binaries, venue) as (rig, market):
+        market.fault("http_error", params={"path": "/api/v5/account/positions"})
+        rig.start()
+        rig.wait_until_ready()
+        status, answer = rig.request("POST", "/orders", rig.order_body("a"))
+        expect(status >= 400 and "positions" in str(answer), f"the order has not waited: {status} {answer}")
+        market.heal()
+        rig.place("b")
+        rig.expect_placed(1)
