@@ -89,7 +89,7 @@ struct archive_writer {
 void mark_put_back(const archive_writer& to, std::uint64_t leaps, std::int64_t now_ms) {
   auto& archive = to.archive;
   const auto until_ms = last_placed_ms(archive, std::max(now_ms, time_in(note_in(archive, rollback_note))));
-  const auto skipped = CAFNODE_MUTANT(numbers_reused_after_rollback) ? 0 : leaps * numbers_after_rollback;
+  const auto skipped = leaps * numbers_after_rollback;
   to.write(ledger_archive::note(rollback_note, std::to_string(until_ms)));
   to.write(ledger_archive::last_fill(archive.fills().last() + skipped));
   for (const auto& [name, each] : archive.ledgers()) {

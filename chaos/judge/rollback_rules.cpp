@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 namespace cafnode::chaos {
 
@@ -54,28 +55,10 @@ bool is_searched(const case_file& all, const rollback& by, const logged_order& o
   });
 }
 
-/// Whether it closed just before its connection looked, and may have been in neither list.
-bool was_between_lists(const case_file& all, const logged_order& order) {
-  return !all.limits().ends_with_connection && !order.lives() &&
-         std::ranges::any_of(all.phases_of(all.placer_of(order.label)), [&](const auto& each) {
-           return each.second && order.over_us <= each.first &&
-                  each.first <= order.over_us + all.limits().absence_margin_us;
-         });
-}
-
-/// One connection's alarm speaks for its node, unless `connection` names one.
-bool is_noticed(const case_file& all, const rollback& by, std::int64_t until_us, std::string_view connection = {}) {
+bool is_noticed(const case_file& all, const rollback& by, std::int64_t until_us, std::string_view connection) {
   return std::ranges::any_of(all.told().events, [&](const told_event& each) {
     return each.what.kind == "order_alarm" && each.at_us >= by.put_back_us && each.at_us <= until_us &&
-           each.what.cause.find("put back") != std::string::npos &&
-           (connection.empty() || connection_of(each.what) == connection);
-  });
-}
-
-/// Whether the node had noticed when it decided to place this order again.
-bool is_restored_knowingly(const case_file& all, const rollback& by, std::string_view label) {
-  return std::ranges::any_of(all.find(label)->events, [&](const told_event* each) {
-    return each->what.kind == "order_again" && is_noticed(all, by, each->at_us - 1);
+           each.what.cause.find("put back") != std::string::npos && connection_of(each.what) == connection;
   });
 }
 
@@ -84,14 +67,6 @@ bool lacks_cancel(const case_file& all, const rollback& by, std::string_view lab
   return std::ranges::any_of(all.told().answers, [&](const told_answer& each) {
     return each.act == user_act::cancel && intent_of_label(each.label) == intent_of_label(label) &&
            each.at_us > by.copied_us && each.asked_us < by.put_back_us;
-  });
-}
-
-/// Whether the copy may have the plan of an order of this connection that was then refused, and never sent.
-bool lacks_refusal(const case_file& all, const rollback& by, std::string_view label) {
-  return std::ranges::any_of(all.told().answers, [&](const told_answer& each) {
-    return each.act == user_act::place && each.outcome == "refused" && each.connection == all.placer_of(label) &&
-           each.asked_us <= by.copied_us && each.at_us > by.copied_us && each.at_us < by.put_back_us;
   });
 }
 
@@ -107,40 +82,10 @@ bool traded_unrecorded(const case_file& all, const rollback& by, const logged_or
   return all.limits().frees_labels() && is_lost(all, by, order);
 }
 
-/// Whether it was refused, or planned as a restore, before the state was put back.
-bool was_never_sent(const order_file& file, const rollback& by) {
-  const auto refuses = [](const told_answer* each) {
-    return each->act == user_act::place && each->outcome == "refused";
-  };
-  const auto restores = [&by](const told_event* each) {
-    return each->what.kind == "order_again" && each->at_us < by.put_back_us;
-  };
-  return std::ranges::any_of(file.answers, refuses) || std::ranges::any_of(file.events, restores);
-}
-
 /// When the exchange first saw its label. The engine may have placed it much later.
 std::int64_t arrived_us(const case_file& all, const logged_order& order) {
   const auto request = std::ranges::find(all.exchange().requests, order.label, &logged_request::label);
   return request != all.exchange().requests.end() ? request->at_us : order.placed_us;
-}
-
-/// Whether the exchange made no order of a request that the copy lacks, so that nothing shows its label.
-bool left_no_order(const case_file& all, const rollback& by, const std::string& label) {
-  const auto first = std::ranges::find(all.exchange().requests, label, &logged_request::label);
-  return first != all.exchange().requests.end() && first->at_us > by.copied_us && first->at_us < by.put_back_us &&
-         !any_order(all, [&](const auto& order) { return order.label == label && order.placed_us < by.put_back_us; });
-}
-
-/// What docs/concepts/orders.md lists as not shown by the exchange.
-bool is_not_shown(const case_file& all, const rollback& by, std::string_view rule, const rule_finding& found) {
-  if (rule == "label_sent_twice")
-    return found.at_us > by.put_back_us && left_no_order(all, by, found.label);
-  return rule == "fill_untold" && any_order(all, [&](const logged_order& order) {
-           // Not `is_lost`: a request whose node was killed has no answer with its label.
-           const bool is_after_copy = arrived_us(all, order) > by.copied_us && order.placed_us < by.put_back_us;
-           return order.label == found.label && is_after_copy && was_between_lists(all, order) &&
-                  !is_noticed(all, by, order.over_us + all.limits().absence_margin_us, all.placer_of(order.label));
-         });
 }
 
 std::optional<excuse> excuse_of(const case_file& all, const rollback& by, std::string_view rule,
@@ -154,49 +99,78 @@ std::optional<excuse> excuse_of(const case_file& all, const rollback& by, std::s
   const auto is_hidden = [&](const logged_order& order) {
     return is_before(order) && ((!order.lives() && !is_searched(all, by, order)) || lags_beyond_setting(all, by));
   };
-  if ((rule == "rollback_unnoticed" && lags_beyond_setting(all, by)) || is_not_shown(all, by, rule, found))
-    return excuse::rollback_hidden;
-  // A label that was refused before it was sent leaves no trace at the exchange, and is given again.
-  if (const auto* file = all.find(found.label);
-      (rule == "dead_but_lives" || rule == "refused_but_done") && file != nullptr && !file->logged.empty() &&
-      file->logged.front()->placed_us > by.put_back_us && found.at_us > by.copied_us && found.at_us < by.put_back_us)
-    return excuse_if(arrived_us(all, *file->logged.front()) > by.put_back_us || was_never_sent(*file, by),
-                     excuse::refusal_lost_in_rollback);
   const auto has_traded_unseen = [&](const logged_order& order) {
     return (is_hidden(order) || traded_unrecorded(all, by, order)) && !order.filled.is_zero();
   };
   if (rule == "position_alarm")
     return excuse_if(found.at_us > by.put_back_us && any_order(all, has_traded_unseen), excuse::rollback_hidden);
-  if (rule == "placed_unasked" && found.at_us > by.put_back_us && lacks_refusal(all, by, found.label))
-    return excuse_if(!is_restored_knowingly(all, by, found.label), excuse::refusal_lost_in_rollback);
   if (row_of(excuse::rollback_hidden).covers(rule) &&
       any_order(all, [&](const logged_order& order) { return is_its(order) && is_hidden(order); }))
     return excuse::rollback_hidden;
   if (!any_order(all, [&](const logged_order& order) { return is_its(order) && is_before(order); }) &&
       !lacks_cancel(all, by, found.label))
     return std::nullopt;
-  if (rule == "restored_unwanted")
-    return excuse_if(!is_restored_knowingly(all, by, found.label), excuse::cancel_lost_in_rollback);
+  const auto is_in_copy = [&](const logged_order& order) { return is_its(order) && order.placed_us <= by.copied_us; };
+  if (rule == "not_restored" && any_order(all, is_in_copy)) // that one is given up with an alarm
+    return std::nullopt;
   return excuse_if(row_of(excuse::memory_lost_in_rollback).covers(rule), excuse::memory_lost_in_rollback);
+}
+
+/// When the connection was first live again, or placed an order; none: it did neither.
+std::optional<std::int64_t> went_on_us(const case_file& all, const rollback& by, std::string_view connection) {
+  // The engine may hold a request of the process before for longer than a start takes.
+  const auto is_held = [&](const logged_order& order) {
+    return arrived_us(all, order) <= by.put_back_us + all.limits().valid_for_us;
+  };
+  std::set<std::int64_t> times;
+  for (const auto& [at_us, is_live] : all.phases_of(connection))
+    if (is_live && at_us > by.put_back_us)
+      times.insert(at_us);
+  for (const auto& [id, order] : all.exchange().orders)
+    if (is_node_label(order.label) && all.placer_of(order.label) == connection && !is_held(order))
+      times.insert(order.placed_us);
+  return times.empty() ? std::nullopt : std::optional{*times.begin()};
+}
+
+/// A connection whose queries fail goes live all the same, and says so.
+bool has_searched_in_vain(const case_file& all, const rollback& by, std::string_view connection) {
+  return std::ranges::any_of(all.told().events, [&](const told_event& each) {
+    return each.what.kind == "order_alarm" && each.at_us >= by.put_back_us && connection_of(each.what) == connection &&
+           each.what.cause.find("does not list the past") != std::string::npos;
+  });
+}
+
+void check_start(const case_file& all, const rollback& by, std::string_view connection, findings& out) {
+  const auto until_us = went_on_us(all, by, connection);
+  if (!until_us)
+    return;
+  if (!is_noticed(all, by, *until_us, connection))
+    out.push_back(
+        {{}, *until_us, fmt::format("{} went on without an alarm, and its node's state lacked orders", connection)});
+  const auto is_in_time = [&](const told_event* each) {
+    return each->at_us > by.put_back_us && each->at_us <= *until_us;
+  };
+  for (const auto& [id, order] : all.exchange().orders)
+    if (is_node_label(order.label) && all.placer_of(order.label) == connection && is_lost(all, by, order) &&
+        !order.filled.is_zero() && !order.lives() && order.over_us < by.put_back_us &&
+        std::ranges::none_of(all.find(order.label)->events, is_in_time) && !has_searched_in_vain(all, by, connection))
+      out.push_back(
+          {order.label, *until_us, fmt::format("{} went on before it knew that this had traded", connection)});
 }
 
 } // namespace
 
 void find_unnoticed_rollbacks(const case_file& all, findings& out) {
-  for (const auto& by : rollbacks_of(all))
-    for (const auto& entry : all.exchange().orders) {
-      const auto& order = entry.second;
-      const auto connection = all.placer_of(order.label);
-      const auto proves = [&](const logged_order& each) {
-        return all.placer_of(each.label) == connection && is_lost(all, by, each) && is_searched(all, by, each) &&
-               !(all.limits().frees_labels() && was_between_lists(all, each));
-      };
-      if (is_node_label(order.label) && order.placed_us > by.put_back_us + all.limits().valid_for_us &&
-          !is_noticed(all, by, order.placed_us) && any_order(all, proves))
-        out.push_back({order.label, order.placed_us,
-                       fmt::format("{} placed it without an alarm, and the exchange had orders that its state lacked",
-                                   connection)});
-    }
+  for (const auto& by : rollbacks_of(all)) {
+    if (!any_order(all, [&](const logged_order& each) { return is_lost(all, by, each); }))
+      continue;
+    std::set<std::string> known_to_copy;
+    for (const auto& [id, order] : all.exchange().orders)
+      if (is_node_label(order.label) && order.placed_us <= by.copied_us)
+        known_to_copy.emplace(all.placer_of(order.label));
+    for (const auto& connection : known_to_copy)
+      check_start(all, by, connection, out);
+  }
 }
 
 std::optional<excuse> rollback_excuse(const case_file& all, std::string_view rule, const rule_finding& found) {

@@ -48,9 +48,6 @@ inline constexpr std::array mutants{
            "takes a state that is behind its counter for the latest", "rollback_unnoticed"},
     mutant{"every_start_is_rollback", "actors/orders/rollback_mark.cpp",
            "takes the state of an ordinary restart for a copy", "alarm_unfounded"},
-    mutant{"numbers_reused_after_rollback", "actors/orders/rollback_mark.cpp",
-           "goes on with the order numbers of a state that was put back", "label_sent_twice"}
-        .on("bybit"),
     mutant{"old_order_restored", "actors/session/gate/rollback_checker.cpp",
            "places a lost order again that it knows to be from a copy", "restored_unwanted"},
     mutant{"cancelled_left_alone", "actors/orders/intent.cpp",

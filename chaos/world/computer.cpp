@@ -2,7 +2,9 @@
 
 #include "actors/orders/open_records.hpp"
 #include "chaos/world/memory_socket.hpp"
+#include "chaos/world/virtual_folder.hpp"
 #include "chaos/world/virtual_journal.hpp"
+#include "runtime/store/sync_counter.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -28,6 +30,7 @@ computer::computer(const conf::node_config& config, computer_traits traits, sim:
       clock_{world.now(), traits.clock},
       io_{world.now()},
       damage_{~traits.seed},
+      counter_damage_{~traits.seed + 1},
       told_{world} {
   traits_.cluster.clock = &clock_;
 }
@@ -90,13 +93,14 @@ std::shared_ptr<orders::order_records> computer::open_orders(std::uint64_t seed)
   options.log.seed = seed;
   options.log.segment_bytes = std::uint64_t{1} << 20U; // small, so that snapshots are made in every longer life
   options.snapshot_bytes = std::uint64_t{2} << 20U;
+  options.counter = store::sync_counter::open(std::make_unique<virtual_folder>(counter_disk_), seed).value();
   orders::ledger_limits limits;
   limits.ended_max = traits_.orders_remembered;
   auto opened = orders::open_records(
       [&](store::digest& start, store::digest_maker maker) {
         return virtual_journal::open(disk_, io_, options, start, std::move(maker), [](std::string_view) {});
       },
-      limits);
+      limits, {}, orders::counter_check{options.counter.get(), base::to_unix_ms(clock_.at(world_.now().steady).wall)});
   return opened ? std::move(opened).value() : nullptr;
 }
 
@@ -105,6 +109,8 @@ void computer::kill(bool loses_power) {
   if (way_to_disk_)
     way_to_disk_->seal();
   loses_power ? disk_.lose_power(damage_) : disk_.let_go();
+  // A copy from the last second before a loss of power can pass for the latest state: docs/concepts/guarantees.md.
+  loses_power && !copy_ ? counter_disk_.lose_power(counter_damage_) : counter_disk_.let_go();
   if (auto& of_log = traits_.cluster.log_disk; traits_.cluster.network != nullptr)
     loses_power ? of_log.lose_power(damage_) : of_log.let_go();
   node_.reset();

@@ -107,8 +107,10 @@ private:
   link_weather weather_;
   virtual_disk disk_;
   std::optional<std::map<std::string, std::string>> copy_; // of that: the contents, by name
+  virtual_disk counter_disk_;                              // no copy has it, and it never fails
   base::time_point put_back_until_{};
-  base::rng damage_; // of what a loss of power leaves
+  base::rng damage_;         // of what a loss of power leaves
+  base::rng counter_damage_; // likewise
   told_log told_;
   base::time_point frozen_until_{};
   std::uint64_t starts_ = 0;
