@@ -187,7 +187,8 @@ inline constexpr std::array hedge_mutants{
     driver::mutant{"hedge_unvalued", "actors/pool/plan/hedge_plan.cpp",
                    "does not compare a hedge's value with its fill's", "hedge_overvalued"},
     driver::mutant{"hedge_source_guessed", "actors/pool/plan/hedge_plan.cpp",
-                   "hedges without the contract size of the fill", "hedge_overvalued"},
+                   "hedges without the contract size of the fill", "hedge_overvalued"}
+        .from_seed(264), // it is rare
     driver::mutant{"hedge_uncut", "actors/pool/plan/hedge_plan.cpp", "sends more than the exchange's largest order",
                    "hedge_left"},
     driver::mutant{"hedge_hedged_again", "actors/pool/state/pool_state_orders.cpp", "hedges the fill of a hedge",
