@@ -20,7 +20,6 @@
 #include <memory>
 #include <set>
 #include <string>
-#include <vector>
 
 namespace cafnode::orders {
 
