@@ -21,6 +21,14 @@ void drop_free(std::deque<base::time_point>& free_at, base::time_point now) {
     free_at.pop_front();
 }
 
+/// Slots of lost requests are free later than those of answered ones.
+void add_in_order(std::deque<base::time_point>& free_at, base::time_point at) {
+  if (free_at.empty() || free_at.back() <= at)
+    free_at.push_back(at);
+  else
+    free_at.insert(std::ranges::upper_bound(free_at, at), at);
+}
+
 } // namespace
 
 template<class Act>
@@ -121,10 +129,13 @@ void endpoint_budget::unsent(const charge& what) {
   for_each(what, [](const rule_state&, window& held) { held.unanswered -= held.unanswered > 0 ? 1 : 0; });
 }
 
-void endpoint_budget::answered(const charge& what, base::time_point now) {
+void endpoint_budget::answered(const charge& what, base::time_point now, base::time_point arrives_by) {
   unsent(what);
-  for_each(what, [now](const rule_state& rule, window& held) {
-    held.free_at.push_back(now + rule.rule.window + window_margin);
+  for_each(what, [&](const rule_state& rule, window& held) {
+    const auto counts_for = rule.rule.window + window_margin;
+    const auto lost = [&] { return held.free_at.end() - std::ranges::upper_bound(held.free_at, now + counts_for); };
+    const bool is_held = arrives_by > now && lost() + 1 < slots(rule, now) && !CAFNODE_MUTANT(lost_order_frees_slot);
+    add_in_order(held.free_at, (is_held ? arrives_by : now) + counts_for);
   });
   for (auto& each : rules_)
     std::erase_if(each.windows, [now](const auto& one) {
@@ -143,7 +154,7 @@ void endpoint_budget::correct(const venues::rate_reported& told, base::time_poin
     drop_free(held.free_at, now);
     const auto free = slots(rule, now) - held.unanswered - std::ssize(held.free_at);
     for (auto used = free - std::max<std::int64_t>(told.remaining, 0); used > 0; --used)
-      held.free_at.push_back(now + rule.rule.window + window_margin);
+      add_in_order(held.free_at, now + rule.rule.window + window_margin);
   });
 }
 

@@ -22,7 +22,8 @@ struct charge {
 
 /// Keeps an account within limits of the kind "so many in any window", per endpoint and per instrument. The exchange
 /// counts a request when it arrives, which is some time before its answer: so a request holds its slot until one window
-/// after the answer. Pure; time is an argument and must not run backwards.
+/// after the answer. An order that gets no answer may arrive until its deadline, and holds its slot until one window
+/// after that. Pure; time is an argument and must not run backwards.
 class endpoint_budget {
 public:
   /// Other rules from now on. Slots that are held stay so if the rules count the same things.
@@ -46,7 +47,10 @@ public:
   [[nodiscard]] std::int64_t free_slots(venues::endpoint what, base::time_point now) const;
 
   void take(const charge& what);
-  void answered(const charge& what, base::time_point now);
+
+  /// `arrives_by`: it got no answer, and may arrive until then. Such requests never hold the last slot of a window,
+  /// which a marker or a reducing order may need.
+  void answered(const charge& what, base::time_point now, base::time_point arrives_by = {});
   void unsent(const charge& what);
 
   /// Lowers a limit that the exchange says is lower, and gives up the slots that others of the account have used.

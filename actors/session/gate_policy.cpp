@@ -67,6 +67,7 @@ gate_verdict gate_policy::admit_order(bool live, base::time_point now, const cha
       account->exits().waits_until(now + order_wait(now));
     return gate_verdict::over_rate;
   }
+  slot_.set_deadline(now + limits_.valid_for);
   ++in_flight_;
   return gate_verdict::pass;
 }

@@ -158,10 +158,10 @@ rate_budget::slot_answer rate_budget::take_slot(const charge& what, base::time_p
   return {wait == base::duration{}, wait, wait > base::duration{} && slots.waits_for_instrument(what, latest_)};
 }
 
-void rate_budget::free_slot(const charge& what, bool was_sent, base::time_point now) {
+void rate_budget::free_slot(const charge& what, bool was_sent, base::time_point now, base::time_point arrives_by) {
   const std::lock_guard guard{mutex_};
   auto& slots = slots_of(what.endpoint);
-  was_sent ? slots.answered(what, latest(now)) : slots.unsent(what);
+  was_sent ? slots.answered(what, latest(now), arrives_by) : slots.unsent(what);
 }
 
 void rate_budget::correct(const venues::rate_reported& told, base::time_point now) {

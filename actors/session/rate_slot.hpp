@@ -8,7 +8,7 @@
 
 namespace cafnode::session {
 
-/// The slot that one request holds in its account's endpoint_budget. If it ends unsettled, the request counts as sent.
+/// The slot that one request holds in its account's endpoint_budget. If it ends unsettled, the request counts as lost.
 class rate_slot {
 public:
   rate_slot() = default;
@@ -25,10 +25,14 @@ public:
     std::swap(budget_, other.budget_);
     std::swap(endpoint_, other.endpoint_);
     std::swap(instrument_, other.instrument_);
+    std::swap(deadline_, other.deadline_);
     return *this;
   }
 
-  ~rate_slot() { answered({}); }
+  ~rate_slot() { lost({}); }
+
+  /// The exchange refuses the request after that time. Cancels set none: a lost one must not hold back the next.
+  void set_deadline(base::time_point at) noexcept { deadline_ = at; }
 
   [[nodiscard]] bool is_of_batch() const noexcept { return budget_ && endpoint_ == venues::endpoint_cancel_batch; }
 
@@ -36,6 +40,20 @@ public:
   void answered(base::time_point now) {
     if (const auto budget = std::exchange(budget_, nullptr))
       budget->free_slot({endpoint_, instrument_}, true, now);
+  }
+
+  /// It got no answer, and may still be on its way.
+  void lost(base::time_point now) {
+    if (const auto budget = std::exchange(budget_, nullptr))
+      budget->free_slot({endpoint_, instrument_}, true, now, deadline_);
+  }
+
+  /// It is lost if `failure` is one that the exchange has not told, and answered otherwise. Null: it did not fail.
+  void settle(const venues::request_failed* failure, base::time_point now) {
+    if (failure != nullptr && failure->disposition == venues::disposition::unknown && failure->code == 0)
+      lost(now);
+    else
+      answered(now);
   }
 
   void unsent(base::time_point now) {
@@ -47,6 +65,7 @@ private:
   std::shared_ptr<rate_budget> budget_; // null: it holds none
   std::uint8_t endpoint_ = 0;
   std::string instrument_;
+  base::time_point deadline_{};
 };
 
 } // namespace cafnode::session

@@ -187,7 +187,7 @@ bool in_flight_table::take(const order_news& news) {
     return false;
   const auto& what = at->second.what;
   if (!std::holds_alternative<not_sent>(news.what))
-    at->second.slot.answered(core_.now().steady);
+    at->second.slot.settle(std::get_if<venues::request_failed>(&news.what), core_.now().steady);
   if (what.kind == kind::cancel && what.intent == 0 && !std::holds_alternative<not_sent>(news.what)) {
     settle_relayed(remove(at), news);
   } else if (const auto* taken = std::get_if<venues::order_acknowledged>(&news.what)) {

@@ -64,6 +64,23 @@ SCENARIO("a slot is held until the request is answered, and is free at once if i
   CHECK(rig.burst(placing) == 1);
 }
 
+SCENARIO("orders without an answer hold all slots but one until a window after their deadline") {
+  endpoint_rig rig;
+  REQUIRE(rig.burst(placing, false) == 8);
+  for (int lost = 0; lost < 8; ++lost)
+    rig.budget.answered(placing, rig.now, rig.now + 3s);
+  CHECK(rig.burst(placing) == 0);
+  for (int second = 1; second <= 3; ++second) {
+    rig.now += 1100ms;
+    CHECK(rig.burst(placing) == 1);
+    CHECK(rig.burst(cancelling) == 8);
+  }
+  rig.now += 700ms;
+  CHECK(rig.burst(placing) == 0);
+  rig.now += 400ms;
+  CHECK(rig.burst(placing) == 8);
+}
+
 SCENARIO("however long requests take on their way, no second at the exchange has more than the limit") {
   endpoint_rig rig;
   base::rng chance{7};
