@@ -109,6 +109,10 @@ public:
     if (const bool fails = status >= 500; fails || (status == 200 && !what_.is_dial))
       at_->owner->with(
           [&](egress_state& state, base::moment now) { state.addresses.note_service(at_->from, !fails, now.steady); });
+    if (std::exchange(is_dialing_, false))
+      at_->owner->with([this](egress_state& state, base::moment now) {
+        state.addresses.end_dial(at_->from, left_at_.steady, now.steady);
+      });
     if (std::exchange(is_first_try_, false))
       at_->owner->with([&](egress_state& state, base::moment now) {
         state.addresses.end_first_try(at_->from, status != 0 && !is_ban, now.steady);
@@ -116,9 +120,10 @@ public:
     return is_ban;
   }
 
-  void return_dial() const {
-    at_->owner->with(
-        [this](egress_state& state, base::moment) { state.addresses.return_dial(at_->from, left_at_.steady); });
+  void return_dial() {
+    if (std::exchange(is_dialing_, false))
+      at_->owner->with(
+          [this](egress_state& state, base::moment) { state.addresses.return_dial(at_->from, left_at_.steady); });
   }
 
   /// Takes what the exchange has counted of the address, if the answer says.
@@ -158,6 +163,7 @@ private:
         return hold_up{"the budget of requests of the proxy " + at_->from.proxy + " is spent", wait};
     is_first_try_ = state.addresses.take(at_->from, use, now);
     left_at_ = at;
+    is_dialing_ = what_.is_dial;
     return std::nullopt;
   }
 
@@ -177,6 +183,7 @@ private:
   address_use what_;
   base::moment left_at_{};
   bool is_first_try_ = false;
+  bool is_dialing_ = false; // it is counted, and has no answer yet
   base::duration waited_{};
   std::function<void()> leave_;
   std::function<void(const std::string&)> refuse_;

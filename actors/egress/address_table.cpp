@@ -17,6 +17,8 @@ constexpr std::chrono::milliseconds urgent_wait_max{250};
 constexpr std::chrono::minutes first_request_kept{5}; // longer than a start lasts
 constexpr std::chrono::seconds first_try_awaited{30};
 constexpr std::chrono::seconds start_wait_max{1};
+constexpr std::chrono::seconds short_window{1};
+constexpr auto until_answered = base::time_point::max();
 constexpr std::chrono::seconds failure_remembered{30};
 constexpr std::chrono::seconds window_end_margin{1}; // the exchange's clock may be behind ours
 // Of the exchange's own count. The rest is for requests of others that it has not told of yet.
@@ -39,6 +41,16 @@ window_rule window_of(const venues::address_rules& rules, address_use use) {
 /// The exchange counts arrivals, which may bunch.
 base::time_point end_of_use(const window_rule& rule, base::time_point taken) {
   return taken + rule.length + rule.length / 10;
+}
+
+/// A tenth of a short window is less than a proxy may hold a dial back.
+bool counts_until_answer(const outgoing_address& from, address_use use) {
+  return use.is_dial && !from.proxy.empty() && from.rules.dial_window <= short_window &&
+         !CAFNODE_MUTANT(dial_counted_when_sent);
+}
+
+base::time_point first_end_of_use(const outgoing_address& from, address_use use, base::time_point taken) {
+  return counts_until_answer(from, use) ? until_answered : end_of_use(window_of(from.rules, use), taken);
 }
 
 std::string address_text(const outgoing_address& from) {
@@ -182,12 +194,13 @@ std::optional<hold_up> address_table::over_budget(const outgoing_address& from, 
   const auto beside = allowed - std::min(allowed, static_cast<std::size_t>(use.weight));
   if (ends.size() <= beside || ends[ends.size() - beside - 1] <= now)
     return std::nullopt;
+  const auto free_at = ends[ends.size() - beside - 1];
   return hold_up{fmt::format("{} has used its budget at {}: {} {} in {} s", address_text(from), from.exchange, allowed,
                              use.is_dial                      ? "dials"
                              : from.rules.used_header.empty() ? "requests"
                                                               : "of request weight",
                              rule.length / std::chrono::seconds{1}),
-                 ends[ends.size() - beside - 1] - now};
+                 free_at == until_answered ? base::duration{rule.length} : free_at - now};
 }
 
 void address_table::note_service(const outgoing_address& from, bool is_served, base::time_point now) {
@@ -230,7 +243,8 @@ bool address_table::take(const outgoing_address& from, address_use use, base::ti
   if (const auto rule = window_of(from.rules, use); rule.limit != 0) {
     auto& ends = windows_[{use.is_dial ? from.dials : from.requests, use.is_dial}];
     ends.erase(ends.begin(), std::ranges::upper_bound(ends, now));
-    ends.insert(ends.end(), static_cast<std::size_t>(use.weight), end_of_use(rule, now));
+    const auto end = first_end_of_use(from, use, now);
+    ends.insert(std::ranges::upper_bound(ends, end), static_cast<std::size_t>(use.weight), end);
   }
   note_first_request(from, use, now);
   if (const auto found = counts_.find(from.requests); !use.is_dial && found != counts_.end())
@@ -249,11 +263,22 @@ void address_table::return_dial(const outgoing_address& from, base::time_point t
   if (found == windows_.end())
     return;
   auto& ends = found->second;
-  if (const auto own = std::ranges::find(ends, end_of_use(window_of(from.rules, {.is_dial = true}), taken));
-      own != ends.end())
+  if (const auto own = std::ranges::find(ends, first_end_of_use(from, {.is_dial = true}, taken)); own != ends.end())
     ends.erase(own);
   if (ends.empty())
     windows_.erase(found);
+}
+
+void address_table::end_dial(const outgoing_address& from, base::time_point taken, base::time_point now) {
+  const auto found = windows_.find({from.dials, true});
+  if (found == windows_.end() || found->second.back() != until_answered ||
+      !counts_until_answer(from, {.is_dial = true}))
+    return;
+  auto& ends = found->second;
+  const auto rule = window_of(from.rules, {.is_dial = true});
+  const auto end = std::max(end_of_use(rule, taken), now + rule.length);
+  ends.pop_back();
+  ends.insert(std::ranges::upper_bound(ends, end), end);
 }
 
 void address_table::end_first_try(const outgoing_address& from, bool has_passed, base::time_point now) {

@@ -54,6 +54,10 @@ public:
   /// The dial that was taken at that time never left this machine or its proxy, so the exchange has not counted it.
   void return_dial(const outgoing_address& from, base::time_point taken);
 
+  /// That dial has its answer, or was given up. Where windows are short, a dial through a proxy counts until one
+  /// window after this: the proxy may have held it back. Once for each dial that is not returned.
+  void end_dial(const outgoing_address& from, base::time_point taken, base::time_point now);
+
   /// The exchange has served a request of this address, or has answered with an error of its own. While it fails, dials
   /// are spaced once a third of a long window's budget is used, so that some are left when it is back.
   void note_service(const outgoing_address& from, bool is_served, base::time_point now);

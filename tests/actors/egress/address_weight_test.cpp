@@ -210,6 +210,20 @@ TEST_CASE("a dial counts only if it may have reached the exchange") {
   CHECK(dials_until_refused(net::close_cause::proxy_refused) == 1'000);
 }
 
+TEST_CASE("a dial to OKX through a proxy counts until a second after its answer") {
+  guard_rig rig{1, "tokyo-1", {}, conf::venue::okx};
+  const auto way = rig.take("alpha");
+  const auto slow = rig.open(rig.guard(way), way.get());
+  REQUIRE(slow->peer->is_dialed);
+  rig.pass(3s);
+  CHECK(rig.guard(way).hindrance());
+  slow->peer->handler.on_link_open();
+  rig.pass(900ms);
+  CHECK(rig.guard(way).hindrance());
+  rig.pass(100ms);
+  CHECK(!rig.guard(way).hindrance());
+}
+
 TEST_CASE("a request that is heavier than the whole budget leaves alone") {
   weight_rig rig;
   CHECK(rig.leaving(2000) == 1);
