@@ -1,5 +1,7 @@
 #include "actors/orders/exchange_clock.hpp"
 
+#include "runtime/base/points.hpp"
+
 #include <chrono>
 
 namespace cafnode::orders {
@@ -13,15 +15,22 @@ constexpr std::chrono::minutes good_for{1};
 /// the next one puts it right, and until then orders are refused rather than valid for too long.
 constexpr std::int64_t late_max_ms = 10'000;
 
+/// More than clocks run apart while an answer is good, and than they are rounded.
+constexpr std::int64_t step_min_ms = 100;
+
 std::int64_t steady_ms(base::time_point at) noexcept {
   return std::chrono::floor<std::chrono::milliseconds>(at.time_since_epoch()).count();
 }
 
 } // namespace
 
-void exchange_clock::heard(std::int64_t exchange_ms, base::time_point at) {
+void exchange_clock::heard(std::int64_t exchange_ms, base::time_point at, std::optional<base::time_point> asked) {
   const auto lead_ms = exchange_ms - steady_ms(at);
-  if (lead_ms_ && lead_ms < *lead_ms_ && *lead_ms_ - lead_ms <= late_max_ms && at - learned_ < good_for)
+  // The exchange has read its clock after it was asked.
+  const bool was_set_back = lead_ms_ && asked && exchange_ms + step_min_ms < steady_ms(*asked) + *lead_ms_ &&
+                            !CAFNODE_MUTANT(clock_step_taken_for_delay);
+  if (!was_set_back && lead_ms_ && lead_ms < *lead_ms_ && *lead_ms_ - lead_ms <= late_max_ms &&
+      at - learned_ < good_for)
     return; // this answer was longer on its way, or lay unread
   lead_ms_ = lead_ms;
   learned_ = at;

@@ -74,7 +74,7 @@ void exchange_client::on_http_answered(const venues::http_answer& answer) {
 
 void exchange_client::after_input(base::moment at) {
   if (const auto exchange_ms = machine_->take_exchange_ms(); exchange_ms != 0)
-    context_->exchange.heard(exchange_ms, at.steady);
+    context_->exchange.heard(exchange_ms, at.steady, machine_->exchange_ms_asked_at());
   settle_spending();
 }
 
@@ -131,7 +131,7 @@ void exchange_client::watch_path() {
     watch_path();
     if (auto* way = path_.way(); way != nullptr && !stopping_ && way->must_yield())
       return give_up(process::reason_code::peer_unavailable, "yielded", 0,
-                     "a session with orders needs its place at the proxy");
+                     "its proxy is to be left, or a session with orders needs its place there");
     if (!stopping_ && !standby_ && (context_->config.has_orders || !reader_) && path_.find_next())
       change_path();
   });

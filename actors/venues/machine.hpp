@@ -3,6 +3,7 @@
 #include "actors/venues/event.hpp"
 #include "actors/venues/http.hpp"
 #include "actors/venues/lane.hpp"
+#include "actors/venues/market_price.hpp"
 #include "actors/venues/settings.hpp"
 #include "runtime/base/secret.hpp"
 
@@ -238,6 +239,9 @@ public:
   /// `read_answered`. The caller vouches for the method. Also without a login.
   virtual request_id read(std::string_view /*method*/, std::string_view /*params*/, base::moment, outbox&) { return 0; }
 
+  /// What to `read` for the price of a marker. Empty where no marker follows the market.
+  [[nodiscard]] virtual ticker_query ticker_of(std::string_view /*instrument*/) const { return {}; }
+
   /// Whether a close frame with this code says that the exchange misses the answer to a test request.
   [[nodiscard]] virtual bool ends_for_heartbeat(std::uint16_t) const noexcept { return false; }
 
@@ -255,6 +259,9 @@ public:
 
   /// What the exchange's clock showed in the latest answer since the last call, in Unix ms; 0: none told.
   [[nodiscard]] virtual std::int64_t take_exchange_ms() noexcept { return 0; }
+
+  /// When the request of that answer was sent; none: it is not known.
+  [[nodiscard]] virtual std::optional<base::time_point> exchange_ms_asked_at() const noexcept { return std::nullopt; }
 
   /// Why it would hold back or refuse a new order now, although it is resumed; for a person. Empty: it would not.
   [[nodiscard]] virtual std::string why_no_orders(base::time_point) const { return {}; }

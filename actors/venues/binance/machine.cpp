@@ -154,8 +154,6 @@ public:
 
   [[nodiscard]] venues::credits setup_cost() const override { return {.other = handshake_.requests() * query_credits}; }
 
-  [[nodiscard]] std::int64_t take_exchange_ms() noexcept override { return link_.take_heard_ms(); }
-
   [[nodiscard]] venues::traffic traffic() const noexcept override { return queries_.traffic_with(orders_.traffic()); }
 
   [[nodiscard]] std::size_t pending() const noexcept override { return orders_.pending() + queries_.pending(); }

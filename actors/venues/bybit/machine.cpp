@@ -145,11 +145,15 @@ public:
 
   [[nodiscard]] venues::credits setup_cost() const override { return {.other = handshake_.requests() * query_credits}; }
 
-  [[nodiscard]] std::int64_t take_exchange_ms() noexcept override { return link_.take_heard_ms(); }
-
   [[nodiscard]] venues::traffic traffic() const noexcept override { return queries_.traffic_with(orders_.traffic()); }
 
   [[nodiscard]] std::size_t pending() const noexcept override { return orders_.pending() + queries_.pending(); }
+
+  [[nodiscard]] venues::ticker_query ticker_of(std::string_view instrument) const override {
+    auto params = R"({"category":")" + std::string{word_of(link_.category())};
+    params.append(R"(","symbol":")").append(instrument).append("\"}");
+    return {"/v5/market/tickers", std::move(params), {"/list/0/markPrice", "/list/0/ask1Price", "/list/0/lastPrice"}};
+  }
 
 private:
   [[nodiscard]] bool is_resumed() const noexcept override { return handshake_.is_done() || topics_.is_resumed(); }

@@ -87,6 +87,10 @@ void protocol_machine::receive_one(std::string_view frame, base::moment now, ven
   auto& memory = memory_of_thread();
   if (const auto fault = memory.decoder.open(frame, memory.head))
     return complain(*fault, now, out);
+  if (memory.head.exchange_us != 0) {
+    const auto request = memory.head.id ? pending_.find(*memory.head.id) : std::nullopt;
+    asked_at_ = request ? std::optional{request->sent_at} : std::nullopt;
+  }
   switch (memory.head.kind) {
   case frame_kind::test_request:
     out.emit(venues::test_requested{});

@@ -84,6 +84,7 @@ public:
   venues::request_id list_balances(base::moment now, venues::outbox& out) override;
   venues::request_id read(std::string_view method, std::string_view params, base::moment now,
                           venues::outbox& out) override;
+  [[nodiscard]] venues::ticker_query ticker_of(std::string_view instrument) const override;
 
   [[nodiscard]] bool ends_for_heartbeat(std::uint16_t code) const noexcept override {
     return code == heartbeat_close_code;
@@ -95,6 +96,8 @@ public:
   [[nodiscard]] venues::credits setup_cost() const override;
 
   [[nodiscard]] std::int64_t take_exchange_ms() noexcept override { return std::exchange(exchange_us_, 0) / 1000; }
+
+  [[nodiscard]] std::optional<base::time_point> exchange_ms_asked_at() const noexcept override { return asked_at_; }
 
   [[nodiscard]] venues::traffic traffic() const noexcept override { return pending_.traffic(); }
 
@@ -200,8 +203,9 @@ private:
   bool is_paid_ = false;                 // the next subscription; it follows an unsubscription of books
   bool unsubscribed_last_ = false;       // the latest call for channels
   progress progress_ = progress::fresh;
-  std::int64_t exchange_us_ = 0;      // its clock in the latest answer that told it
-  std::int64_t exchange_lead_ms_ = 0; // of its clock over our wall clock, by the same answer
+  std::optional<base::time_point> asked_at_; // of the answer that told `exchange_us_`
+  std::int64_t exchange_us_ = 0;             // its clock in the latest answer that told it
+  std::int64_t exchange_lead_ms_ = 0;        // of its clock over our wall clock, by the same answer
   bool heartbeat_set_ = false;
   std::optional<base::time_point> answer_due_; // of a heartbeat that was asked for while too many answers were unheard
   bool logged_in_ = false;

@@ -159,13 +159,15 @@ public:
     return timer_.covers_orders_at(now) ? std::string{} : timer_.why_not_set();
   }
 
-  [[nodiscard]] std::int64_t take_exchange_ms() noexcept override { return link_.take_heard_ms(); }
-
   [[nodiscard]] venues::traffic traffic() const noexcept override {
     return queries_.traffic_with(orders_.calls().traffic());
   }
 
   [[nodiscard]] std::size_t pending() const noexcept override { return orders_.calls().pending() + queries_.pending(); }
+
+  [[nodiscard]] venues::ticker_query ticker_of(std::string_view instrument) const override {
+    return {"/api/v5/market/ticker", R"({"instId":")" + std::string{instrument} + "\"}", {"/0/askPx", "/0/last"}};
+  }
 
 private:
   [[nodiscard]] bool is_resumed() const noexcept override { return handshake_.is_done() || market_.is_resumed(); }

@@ -30,6 +30,7 @@ void connection::heard_time(std::int64_t exchange_ms, base::time_point asked) {
   const auto took_ms = std::chrono::ceil<std::chrono::milliseconds>(now_.steady - asked).count();
   // An answer that waited out a pause of ours would set the clock back, and every order would be born too late.
   heard_ms_ = took_ms > off_max_ms ? clock_.at(now_) : exchange_ms;
+  heard_asked_at_ = asked;
   if (!has_login() || (ahead_ms > -off_max_ms && ahead_ms < off_max_ms + took_ms) ||
       std::exchange(has_told_clock_, true))
     return;

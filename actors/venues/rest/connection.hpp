@@ -72,6 +72,9 @@ public:
 
   [[nodiscard]] std::int64_t take_heard_ms() noexcept { return std::exchange(heard_ms_, 0); }
 
+  /// When the latest dated answer was asked for; none: there was none.
+  [[nodiscard]] std::optional<base::time_point> heard_asked_at() const noexcept { return heard_asked_at_; }
+
   /// The answer to what was asked at `asked` bears this time.
   void heard_time(std::int64_t exchange_ms, base::time_point asked);
 
@@ -103,6 +106,7 @@ private:
   clock_offset clock_;
   fault_meter faults_;
   std::int64_t heard_ms_ = 0;
+  std::optional<base::time_point> heard_asked_at_;
   bool has_told_clock_ = false;
   bool is_over_ = false;
 };

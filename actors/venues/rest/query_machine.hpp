@@ -4,7 +4,7 @@
 
 namespace cafnode::venues::rest {
 
-/// The calls of a machine that go by REST alone, handed to a venue's `Queries`.
+/// The calls of a machine that go by REST alone, handed to a venue's `Queries`, and the time that answers tell.
 template<class Connection, class Client, class Queries>
 class query_machine : public machine {
 public:
@@ -58,6 +58,12 @@ public:
 
   request_id read(std::string_view method, std::string_view params, base::moment now, outbox& out) override {
     return may_read(now, out) ? queries_.read(method, params) : 0;
+  }
+
+  [[nodiscard]] std::int64_t take_exchange_ms() noexcept override { return link_.take_heard_ms(); }
+
+  [[nodiscard]] std::optional<base::time_point> exchange_ms_asked_at() const noexcept override {
+    return link_.heard_asked_at();
   }
 
 protected:

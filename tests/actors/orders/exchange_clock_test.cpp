@@ -40,3 +40,12 @@ SCENARIO("an exchange whose clock was ahead for a while is believed as soon as i
   clock.heard(502'000, begin.steady + 2s);
   CHECK(clock.ms(begin + 2s) == 502'000);
 }
+
+SCENARIO("a time from before its request was sent shows that the exchange's clock was set back") {
+  orders::exchange_clock clock;
+  clock.heard(500'000, begin.steady);
+  clock.heard(501'000, begin.steady + 4s, begin.steady + 1s); // only slow
+  CHECK(clock.ms(begin + 4s) == 504'000);
+  clock.heard(502'000, begin.steady + 5s, begin.steady + 4980ms);
+  CHECK(clock.ms(begin + 5s) == 502'000);
+}
