@@ -18,11 +18,13 @@ constexpr std::array excuse_rows{
                "It cannot restore an order that was first sent after the copy."},
     excuse_row{excuse::rollback_hidden, "rollback_hidden", excuse_kind::lost_state,
                "rollback_unnoticed filled_wrong ended_wrong fill_untold position_alarm",
-               "What has traded since a copy is only in the exchange's lists. The node misses a fill that lagging "
-               "lists hide, or that is in an instrument which the copy never traded."},
-    excuse_row{excuse::restore_given_up, "restore_given_up", excuse_kind::known_fault, "not_restored",
-               "The node cannot tell what became of a lost order or of its replacement. It raises an alarm and does "
-               "not place it again."},
+               "What has traded since a copy is only in the exchange's lists. The node misses a fill if those lists "
+               "lag by more than `orders.query_lag` at its start."},
+    excuse_row{
+        excuse::end_forgotten, "end_forgotten", excuse_kind::exchange_limit, "not_restored",
+        "The exchange has forgotten an order that ended unfilled while the connection was down. Nothing says any more "
+        "whether a loss or a person cancelled it. The node raises an alarm, and does not place it again.",
+        "https://docs.deribit.com/articles/accessing-historical-trades-orders"},
     excuse_row{excuse::dropped_after_acceptance, "dropped_after_acceptance", excuse_kind::exchange_limit,
                "I3_lost done_but_not not_restored",
                "OKX can accept a request and then discard the order as late. It shows the order as cancelled, so the "
@@ -63,60 +65,44 @@ constexpr std::array excuse_rows{
                "A crossing post-only order is accepted first and cancelled afterwards, with one reason for a placement "
                "and an edit. So `rejected` and `cancelled` can be swapped.",
                "https://www.okx.com/docs-v5/en/#order-book-trading-trade-ws-order-channel"},
-    excuse_row{excuse::deadline_after_clock_step, "deadline_after_clock_step", excuse_kind::known_fault, "placed_late",
-               "After a clock is set, orders are signed with a wrong deadline until the node has learnt the exchange's "
-               "time again."},
-    excuse_row{excuse::requests_bunch, "requests_bunch", excuse_kind::known_fault,
+    excuse_row{excuse::deadline_after_clock_step, "deadline_after_clock_step", excuse_kind::exchange_limit,
+               "placed_late",
+               "A deadline is a time on the exchange's clock, and only an answer shows that this clock was set back. "
+               "Orders that are signed before that answer are valid for longer.",
+               "https://www.okx.com/docs-v5/en/#overview-transaction-timeouts"},
+    excuse_row{excuse::stalled_request_counted, "stalled_request_counted", excuse_kind::exchange_limit,
                "too_many_requests I11_account_overdrawn",
-               "The node counts a request when it is sent, and the exchange when it arrives. Where a refusal costs no "
-               "connection, two refusals and one more for every 50 orders are excused. OKX's cancel timer takes no "
-               "deadline, so one refusal is excused for each renewal that timed out on a stalled link."},
+               "The exchange counts a request that a stalled link delivers late. A cancel, a renewal of OKX's cancel "
+               "timer and a restarted node cannot wait for that. One refusal is excused for each renewal that timed "
+               "out, and a few of the others in the 2 s after the stall.",
+               "https://www.okx.com/docs-v5/en/#overview-rate-limits"},
     excuse_row{excuse::first_request_of_connection, "first_request_of_connection", excuse_kind::exchange_limit,
                "too_many_requests I11_account_overdrawn",
                "OKX takes one request a second for a cancel timer, and five in 2 s for the account's settings. A new "
                "connection cannot know the last ones, so one refusal on each path is excused.",
                "https://www.okx.com/docs-v5/en/#order-book-trading-trade-post-cancel-all-after"},
-    excuse_row{excuse::warning_lost_in_crash, "warning_lost_in_crash", excuse_kind::known_fault,
+    excuse_row{excuse::warning_not_heard, "warning_not_heard", excuse_kind::exchange_limit,
                "too_many_requests I11_account_overdrawn",
-               "A node that is killed before a 429 is on its disk meets the warning again. One request is excused, "
-               "since a node that starts sends its first one alone."},
+               "Binance tells a 429 only in the answer to a request. That answer can be delayed or lost, also in a "
+               "crash before it is on disk. Other nodes at the address learn it only through the log. A sender that it "
+               "has not reached meets the warning again: once after a crash, and a few times otherwise.",
+               "https://developers.binance.com/docs/derivatives/usds-margined-futures/general-info#ip-limits"},
     excuse_row{
         excuse::address_weight_spent, "address_weight_spent", excuse_kind::exchange_limit,
         "connection_away in_doubt_too_long",
-        "Binance counts the weight of an address by the minute, and a node never passes its share of that. Several "
-        "connections that start behind one proxy spend the share on their first lists and their countdowns. A "
-        "reconnect, or a query for an order in doubt, then waits for the following minute.",
+        "Binance counts the weight of an address by the minute, and only cancels and countdowns may pass a node's "
+        "share of that. Several connections that start behind one proxy spend the share on their first lists and their "
+        "countdowns. A reconnect, or a query for an order in doubt, then waits for the following minute.",
         "https://developers.binance.com/docs/derivatives/usds-margined-futures/general-info#ip-limits"},
-    excuse_row{excuse::refused_key_rests, "refused_key_rests", excuse_kind::known_fault, "connection_away",
-               "Each refused login doubles the wait before the next one, so a connection can stay away for a minute "
-               "after its key works again."},
-    excuse_row{
-        excuse::proxy_share_spent, "proxy_share_spent", excuse_kind::known_fault, "connection_away",
-        "Connections and checks compete for a proxy's share without a queue. Where the share is tight, a set-up can "
-        "lose several times in a row, and each loss doubles its back-off. It is excused for 70 s."},
-    excuse_row{excuse::refusal_forgotten_at_restart, "refusal_forgotten_at_restart", excuse_kind::known_fault,
-               "refused_key_tried",
-               "A node that restarts, or whose pools do, forgets that its key was refused, and tries it at once."},
-    excuse_row{
-        excuse::ban_end_rounded, "ban_end_rounded", excuse_kind::known_fault, "egress_ban_ignored egress_ban_evaded",
-        "Nodes take two bans whose ends are within a second for one, so another node can dial in a ban's last 1.2 s."},
-    excuse_row{excuse::probe_of_other_node, "probe_of_other_node", excuse_kind::known_fault, "egress_ban_evaded",
-               "Each node has its own probe of a pool, so one node probes from another address while the probe of a "
-               "second node is banned."},
-    excuse_row{excuse::drain_waits_for_orders, "drain_waits_for_orders", excuse_kind::known_fault,
-               "egress_drain_ignored",
-               "A move would cancel orders with `after_loss: cancel`, so their connection stays on a drained proxy."},
-    excuse_row{excuse::order_lost_before_record, "order_lost_before_record", excuse_kind::known_fault,
+    excuse_row{excuse::refusal_lost_with_node, "refusal_lost_with_node", excuse_kind::lost_state, "refused_key_tried",
+               "A node cannot know of a refused login that was lost in a crash before it reached the disk, or with a "
+               "state that was put back. Nor can it if the log did not carry it, because one of the two nodes was lost "
+               "or cut off. The key is then tried at once."},
+    excuse_row{excuse::order_lost_before_record, "order_lost_before_record", excuse_kind::lost_state,
                "end_untold not_restored",
-               "With `durability: local`, an order can be sent and lost with its node before the log has it. If it "
-               "ends without a fill, the new owner does not find it. Its user got no answer."},
-    excuse_row{excuse::fill_event_lost_in_restart, "fill_event_lost_in_restart", excuse_kind::known_fault,
-               "fill_untold",
-               "A node publishes no `fill_seen` while it catches up with the log. If all nodes do so at once, a fill "
-               "gets no event. It is still in the list of fills."},
-    excuse_row{excuse::refusal_unknown_to_new_owner, "refusal_unknown_to_new_owner", excuse_kind::known_fault,
-               "refused_key_tried",
-               "A pool gives a connection whose login was refused to a new owner, which tries the key at once."},
+               "With `durability: local`, a request can be lost with its node before the log has it, and its user gets "
+               "no answer. Unless the user repeats it, nothing has its `after_loss`. If the exchange does not list the "
+               "order either, nothing tells of its end."},
 };
 
 constexpr bool is_in_order_of_enum() {

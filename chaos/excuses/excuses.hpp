@@ -16,7 +16,7 @@ enum class excuse : std::uint8_t {
   rollback_hidden,
 
   // Orders that stay lost.
-  restore_given_up,
+  end_forgotten,
   dropped_after_acceptance,
   edit_ends_order,
   remainder_refused,
@@ -30,29 +30,22 @@ enum class excuse : std::uint8_t {
   deadline_after_clock_step,
 
   // Rate limits, bans and logins.
-  requests_bunch,
+  stalled_request_counted,
   first_request_of_connection,
-  warning_lost_in_crash,
+  warning_not_heard,
   address_weight_spent,
-  refused_key_rests,
-  proxy_share_spent,
-  refusal_forgotten_at_restart,
+  refusal_lost_with_node,
 
   // Proxies.
-  ban_end_rounded,
-  probe_of_other_node,
-  drain_waits_for_orders,
 
   // Pools, under the rules that they share with other connections.
   order_lost_before_record,
-  fill_event_lost_in_restart,
-  refusal_unknown_to_new_owner,
 };
 
 enum class excuse_kind : std::uint8_t {
   known_fault,    // the product could keep the promise
   exchange_limit, // the exchange makes that impossible
-  lost_state,     // it rests on records that a copy of the state lacks, and that the exchange does not have
+  lost_state,     // it rests on records that were lost with a state, and that the exchange does not have
 };
 
 struct excuse_row {

@@ -52,7 +52,6 @@ bool was_touched(const logged_order& order, const logged_step& step) {
 /// Why a connection that was lost at `lost_us` may stay away until `back_us`, with nothing wrong since `quiet_us`.
 std::optional<excuse> excuse_of_absence(const case_file& all, std::string_view connection, std::int64_t lost_us,
                                         std::int64_t quiet_us, std::int64_t back_us) {
-  constexpr std::int64_t second_rest_us = 60 * log_second;
   const auto tells = [&](auto is_it) {
     return std::ranges::any_of(all.told().events,
                                [&](const told_event& each) { return each.at_us <= back_us && is_it(each); });
@@ -60,30 +59,19 @@ std::optional<excuse> excuse_of_absence(const case_file& all, std::string_view c
   const auto lacks_weight = [&](const told_event& each) {
     return each.at_us >= lost_us && connection_of(each.what) == connection && is_out_of_weight(each.what.cause);
   };
-  // Connections with one key rest together.
-  const auto rests_long = [&](const told_event& each) {
-    return each.what.kind == "refused" && back_us < each.at_us + second_rest_us + away_max_us;
-  };
-  // A connection that waits for a proxy stays idle, and tells only for how long.
-  const auto lacks_share = [&](const told_event& each) {
-    constexpr std::int64_t long_wait_ms = 10'000;
-    const auto says = [&each](std::string_view text) { return each.what.cause.find(text) != std::string::npos; };
-    return each.at_us >= quiet_us && connection_of(each.what) == connection &&
-           (says("has no socket left") || says("as many sockets as its budget") || says("budget of requests") ||
-            (field_of(each.what, "from") == "idle" && number_of(each.what, "in_phase_ms") >= long_wait_ms));
-  };
-  if (uses_proxies(all) && tells(lacks_share) && back_us < quiet_us + 2 * away_max_us)
-    return excuse::proxy_share_spent;
   const auto window_us = all.limits().weight_window_us * 11 / 10; // as the node counts it
   if (uses_proxies(all) && tells(lacks_weight) && back_us < quiet_us + window_us + away_max_us)
     return excuse::address_weight_spent;
-  return excuse_if(tells(rests_long), excuse::refused_key_rests);
+  return std::nullopt;
 }
 
 } // namespace
 
 void find_overruns(const case_file& all, findings& out) {
-  for (auto& each : overruns_in(all.exchange(), all.limits(), all.told().troubles))
+  const auto& events = all.told().events;
+  const bool is_cluster =
+      std::ranges::any_of(events, [&events](const told_event& each) { return each.node != events.front().node; });
+  for (auto& each : overruns_in(all.exchange(), all.limits(), all.told().troubles, is_cluster))
     out.push_back(std::move(each));
 }
 
@@ -140,11 +128,36 @@ bool was_configured(const case_file& all, std::int64_t from_us, std::int64_t to_
          });
 }
 
-/// Whether the pools of a node were restarted in that time, with all their connections.
-bool has_pool_restarted(const case_file& all, const std::string& node, std::int64_t from_us, std::int64_t to_us) {
-  return std::ranges::any_of(all.told().events, [&](const told_event& each) {
-    return each.what.kind == "connection_assigned" && each.at_us >= from_us && each.at_us <= to_us &&
-           each.what.cause == node + " has begun anew";
+/// Whether the node that dials could not know of the refusal: it never reached the disk, or not the log in time.
+bool was_refusal_lost(const case_file& all, const told_event& refusal, const told_event& dial) {
+  constexpr std::int64_t sync_us = 100'000;
+  constexpr std::int64_t commit_us = log_second;
+  const bool has_moved = dial.node != refusal.node;
+  const bool was_taken = std::ranges::any_of(all.told().events, [&](const told_event& each) {
+    return each.what.kind == "connection_lost" && each.what.subject == connection_of(refusal.what) &&
+           each.at_us <= dial.at_us && each.at_us >= refusal.at_us - commit_us;
+  });
+  const auto is_at = [](const trouble& one, const std::string& node) {
+    return node.starts_with(one.target) || one.target.find(node) != std::string::npos || one.target == "master";
+  };
+  // An owner that is cut off goes on beside its successor.
+  const auto keeps_apart = [&](const trouble& one) {
+    return (one.type == "net_cut" || one.type == "net_half_open" || one.type == "freeze_node") &&
+           (is_at(one, refusal.node) || is_at(one, dial.node)) && one.from_us <= refusal.at_us + commit_us &&
+           (one.to_us < 0 || one.to_us + commit_us >= dial.at_us);
+  };
+  if (has_moved && std::ranges::any_of(all.told().troubles, keeps_apart))
+    return true;
+  if (has_moved ? !was_taken : !all.has_restarted(refusal.at_us, dial.at_us))
+    return false;
+  return std::ranges::any_of(all.told().troubles, [&](const trouble& one) {
+    if (one.type == "put_back_state")
+      return one.from_us >= refusal.at_us && one.from_us <= dial.at_us;
+    const bool keeps_from_disk = one.type == "kill_node" || one.type.starts_with("disk_");
+    const bool keeps_from_log = one.type == "freeze_node" || one.type == "kill_agent" || one.type.starts_with("net_");
+    return is_at(one, refusal.node) && (keeps_from_disk || (has_moved && keeps_from_log)) &&
+           one.from_us <= refusal.at_us + (has_moved ? commit_us : sync_us) &&
+           (one.to_us < 0 || one.to_us >= refusal.at_us);
   });
 }
 
@@ -162,11 +175,7 @@ void find_tried_keys(const case_file& all, findings& out) {
       refused.clear();
     else if (const auto since = refused.find(connection); to == "dialing" && since != refused.end()) {
       const auto rested = event.at_us - since->second->at_us;
-      const auto reason = event.node != since->second->node
-                              ? excuse::refusal_unknown_to_new_owner
-                              : excuse_if(all.has_restarted(since->second->at_us, event.at_us) ||
-                                              has_pool_restarted(all, event.node, since->second->at_us, event.at_us),
-                                          excuse::refusal_forgotten_at_restart);
+      const auto reason = excuse_if(was_refusal_lost(all, *since->second, event), excuse::refusal_lost_with_node);
       if (rested < rests_us && !was_configured(all, since->second->at_us, event.at_us))
         out.push_back(
             {{},

@@ -199,7 +199,8 @@ void take_request(exchange_story& story, const json::object& line) {
     story.requests.push_back(
         {time_of(line), number_in(line, "connection").value_or(0), number_in(line, "message").value_or(0),
          text_of(line, "label"), static_cast<std::int64_t>(number_in(line, "deadline_ms").value_or(0)), op == "edit",
-         unix_ms_of(line), text_of(line, "account"), text_of(line, "instrument"), text_of(line, "tag")});
+         unix_ms_of(line), text_of(line, "account"), text_of(line, "instrument"), text_of(line, "tag"),
+         static_cast<std::int64_t>(number_in(line, "exchange_ms").value_or(0))});
 }
 
 /// A lag outlasts the fault that began it.
@@ -235,6 +236,8 @@ void take_listen_key(exchange_story& story, const json::object& line) {
 void take_overrun(exchange_story& story, const json::object& line) {
   story.too_many_us.push_back(time_of(line));
   story.too_many_methods.push_back(text_of(line, "method"));
+  if (line.contains("address"))
+    story.too_many_addresses.emplace(time_of(line), text_of(line, "address"));
 }
 
 void take_timer(exchange_story& story, const json::object& line) {

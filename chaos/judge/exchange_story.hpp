@@ -77,6 +77,7 @@ struct logged_request {
   std::string account{};
   std::string instrument{};
   std::string tag{};
+  std::int64_t exchange_ms = 0; // what the exchange's clock showed then; 0: the same as `arrived_ms`
 };
 
 /// Something that the exchange kept back on purpose: an order before its engine, or what a query shows.
@@ -129,6 +130,7 @@ struct exchange_story {
   std::vector<std::string> too_many_methods{};                 // or paths, of each of `too_many_us`
   std::map<std::string, base::numeric, std::less<>> expired{}; // by label: prices of orders that the engine dropped
   std::vector<logged_liquidation> liquidations{};
+  std::map<std::int64_t, std::string> too_many_addresses{};   // by time: of refusals that were for the whole address
   std::map<std::string, logged_order, std::less<>> markers{}; // by label; they are in neither `orders` nor `requests`
 
   /// How many lines of this kind there are.

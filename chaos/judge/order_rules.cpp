@@ -1,6 +1,7 @@
 #include "chaos/excuses/excuses.hpp"
 #include "chaos/judge/labels.hpp"
 #include "chaos/judge/rules.hpp"
+#include "chaos/judge/venue_rules.hpp"
 
 #include <fmt/format.h>
 
@@ -65,22 +66,49 @@ const told_answer* placing_request(const order_file& file) {
   return last != requests.rend() ? *last : requests.empty() ? nullptr : requests.front();
 }
 
-/// What a request is signed with allows no more than its user's time.
+/// When the exchange's clock was last set before that time; -1: never.
+std::int64_t last_clock_step_us(const case_file& all, std::int64_t before_us) {
+  std::int64_t last_us = -1;
+  for (const auto& one : all.exchange().troubles)
+    for (const auto at_us : {one.from_us, one.to_us})
+      if (one.type == "exchange_clock_offset" && at_us <= before_us)
+        last_us = std::max(last_us, at_us);
+  return last_us;
+}
+
+/// Whether a REST request between the two times may have failed by this fault. An address stays closed after it.
+bool may_stop_rest(const trouble& one, std::int64_t from_us, std::int64_t to_us) {
+  const bool closes_address = one.type == "exchange_ban" || one.type == "exchange_rate_limit";
+  const bool fails = one.type.ends_with("_dials") || one.type == "lose_names" || one.type == "exchange_http_error" ||
+                     one.type == "exchange_maintenance";
+  return one.from_us <= to_us && (closes_address || (fails && (one.to_us < 0 || one.to_us >= from_us)));
+}
+
+/// Whether the exchange's clock was set, and no answer to an earlier order of that socket can have shown it yet.
+bool follows_unseen_step(const case_file& all, const logged_request& request) {
+  constexpr std::int64_t learnt_us = log_second / 2; // on Binance a refusal, and then a request for the time
+  const auto step_us = last_clock_step_us(all, request.at_us);
+  const auto has_shown_step = [&](const logged_request& earlier) {
+    const auto hides = [&](const trouble& one) {
+      return may_keep_answer(one, earlier.at_us, request.at_us) ||
+             (all.limits().warns_of_bans && may_stop_rest(one, earlier.at_us, request.at_us));
+    };
+    return earlier.connection == request.connection && earlier.at_us > step_us &&
+           earlier.at_us + learnt_us <= request.at_us && std::ranges::none_of(all.told().troubles, hides) &&
+           std::ranges::none_of(all.exchange().troubles, hides);
+  };
+  return step_us >= 0 && std::ranges::none_of(all.exchange().requests, has_shown_step);
+}
+
+/// What a request is signed with allows no more than its user's time, by the exchange's clock.
 void find_long_deadlines(const case_file& all, findings& out) {
   const auto most_ms = (all.limits().valid_for_us + log_second + all.limits().travel_us) / 1000;
-  for (const auto& each : all.exchange().requests)
-    if (is_node_label(each.label) && each.arrived_ms != 0 && each.deadline_ms - each.arrived_ms > most_ms) {
-      const auto sets_clock = [&each](const trouble& one) {
-        return one.type.find("clock") != std::string::npos && one.from_us <= each.at_us;
-      };
-      const bool follows_step = std::ranges::any_of(all.told().troubles, sets_clock) ||
-                                std::ranges::any_of(all.exchange().troubles, sets_clock);
-      out.push_back(
-          {each.label, each.at_us,
-           fmt::format("it was valid for {} s more when it arrived", (each.deadline_ms - each.arrived_ms) / 1000),
-           excuse_if(follows_step, excuse::deadline_after_clock_step)});
-      return;
-    }
+  for (const auto& each : all.exchange().requests) {
+    const auto left_ms = each.deadline_ms - (each.exchange_ms != 0 ? each.exchange_ms : each.arrived_ms);
+    if (is_node_label(each.label) && each.arrived_ms != 0 && left_ms > most_ms)
+      out.push_back({each.label, each.at_us, fmt::format("it was valid for {} s more when it arrived", left_ms / 1000),
+                     excuse_if(follows_unseen_step(all, each), excuse::deadline_after_clock_step)});
+  }
 }
 
 bool says_over(const told_event& event) {

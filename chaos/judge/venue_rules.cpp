@@ -88,48 +88,78 @@ bool has_wrong_proof(const case_file& all, const rule_finding& found) {
          all.exchange().refused("duplicate_label") == 0;
 }
 
+bool lasts_between(const trouble& one, std::int64_t from_us, std::int64_t to_us) {
+  return one.from_us <= to_us && (one.to_us < 0 || one.to_us >= from_us);
+}
+
+bool ends_process(const trouble& one) {
+  return one.type == "kill_node" || one.type == "stop_node" || one.type == "put_back_state";
+}
+
+/// Whether it may keep what one node knows from another.
+bool may_hinder_log(const trouble& one) {
+  return one.type.starts_with("net_") || one.type.starts_with("disk_") || one.type.starts_with("etcd_") ||
+         one.type.ends_with("_node") || one.type == "kill_agent" || one.type == "not_master";
+}
+
 /// Gives each refusal for the rate the first excuse that has room left for it.
 class overrun_excuses {
 public:
-  overrun_excuses(const exchange_story& exchange, const bounds& limits, const std::vector<trouble>& troubles)
+  overrun_excuses(const exchange_story& exchange, const bounds& limits, const std::vector<trouble>& troubles,
+                  bool is_cluster)
       : exchange_{exchange},
         limits_{limits},
         troubles_{troubles},
+        is_cluster_{is_cluster},
         under_way_us_{limits.warns_of_bans ? log_second / 10 : 0},
-        bunched_left_{limits.overruns_max(exchange.count("order_requested"))} {}
+        left_{limits.overruns_max(exchange.count("order_requested"))} {}
 
-  /// Whether the exchange answered so because a fault told it to.
+  /// Whether the exchange answered so because a fault told it to, or an operator has lifted such a warning.
   [[nodiscard]] bool was_ordered(std::int64_t at_us) const {
-    return std::ranges::any_of(exchange_.troubles, [&](const trouble& one) {
-      return one.type == "exchange_rate_limit" && one.from_us <= at_us &&
-             (one.to_us < 0 || at_us <= one.to_us + under_way_us_);
-    });
+    const auto warned_us = warning_before(at_us);
+    return is_in_fault(at_us) || (warned_us && std::ranges::any_of(troubles_, [&](const trouble& one) {
+                                    return one.type == "lift_bans" && lasts_between(one, *warned_us, at_us);
+                                  }));
   }
 
   [[nodiscard]] std::optional<excuse> take(std::int64_t at_us, std::string_view method) {
     if (take_first_request(at_us, method))
       return excuse::first_request_of_connection;
-    if (take_stalled_renewal(at_us, method))
-      return excuse::requests_bunch;
-    if (take_lost_warning(at_us))
-      return excuse::warning_lost_in_crash;
-    if (bunched_left_ == 0 || is_set_up_path(method) || (method == "upgrade" && !is_proxy_at_fault(at_us)))
-      return std::nullopt;
-    --bunched_left_;
-    return excuse::requests_bunch;
+    if (take_stalled_renewal(at_us, method) || take_one_if(follows_stall(at_us, method)))
+      return excuse::stalled_request_counted;
+    const auto warned_us = warning_before(at_us);
+    return excuse_if(warned_us && (take_lost_warning(*warned_us, at_us) || take_one_if(is_untold(*warned_us, at_us))),
+                     excuse::warning_not_heard);
   }
 
 private:
+  [[nodiscard]] bool is_in_fault(std::int64_t at_us) const {
+    return std::ranges::any_of(exchange_.troubles, [&](const trouble& one) {
+      return one.type == "exchange_rate_limit" && lasts_between(one, at_us - under_way_us_, at_us);
+    });
+  }
+
+  /// When a fault last warned the address that is refused at that time; none: not within a window.
+  [[nodiscard]] std::optional<std::int64_t> warning_before(std::int64_t at_us) const {
+    const auto& all = exchange_.too_many_addresses;
+    const auto refused = all.find(at_us);
+    std::optional<std::int64_t> last;
+    if (limits_.warns_of_bans && refused != all.end())
+      for (auto each = all.lower_bound(at_us - limits_.weight_window_us); each != refused; ++each)
+        if (each->second == refused->second && is_in_fault(each->first))
+          last = each->first;
+    return last;
+  }
+
   [[nodiscard]] bool is_set_up_path(std::string_view method) const {
     return limits_.tells_timer_cancels && !method.empty() &&
            (method == limits_.timer_path || method == limits_.account_path);
   }
 
-  /// Only a proxy that holds dials back makes them arrive together.
-  [[nodiscard]] bool is_proxy_at_fault(std::int64_t at_us) const {
-    return std::ranges::any_of(troubles_, [at_us](const trouble& one) {
-      return one.type.ends_with("_proxy") && one.from_us <= at_us && (one.to_us < 0 || at_us <= one.to_us + log_second);
-    });
+  bool take_one_if(bool applies) {
+    const bool is_taken = applies && left_ > 0;
+    left_ -= is_taken ? 1 : 0;
+    return is_taken;
   }
 
   bool take_first_request(std::int64_t at_us, std::string_view method) {
@@ -154,18 +184,49 @@ private:
     });
   }
 
-  bool take_lost_warning(std::int64_t at_us) {
-    return limits_.warns_of_bans && std::ranges::any_of(troubles_, [&](const trouble& kill) {
-             return kill.type == "kill_node" && was_ordered(kill.from_us) && kill.from_us <= at_us &&
-                    at_us <= kill.to_us + log_second && kills_.insert(&kill).second;
+  /// Whether a stall has just delivered what nobody could wait for: cancels, or the orders of a process that is gone.
+  [[nodiscard]] bool follows_stall(std::int64_t at_us, std::string_view method) const {
+    constexpr std::int64_t window_us = 2 * log_second; // the longest of Bybit and OKX
+    const bool is_cancel = method.find("cancel") != std::string_view::npos;
+    return method.find("order") != std::string_view::npos && std::ranges::any_of(troubles_, [&](const trouble& stall) {
+             const auto ends_sender = [&stall](const trouble& one) {
+               return ends_process(one) && lasts_between(stall, one.from_us, one.from_us);
+             };
+             return (stall.type == "hold_link" || stall.type == "stall_proxy" || stall.type == "late_proxy") &&
+                    stall.to_us >= 0 && stall.to_us <= at_us && at_us <= stall.to_us + window_us &&
+                    (is_cancel || std::ranges::any_of(troubles_, ends_sender));
            });
+  }
+
+  /// A process that ended before the warning could be on its disk. The next one sends its first request alone.
+  bool take_lost_warning(std::int64_t warned_us, std::int64_t at_us) {
+    const bool has_lost_disk = std::ranges::any_of(troubles_, [&](const trouble& one) {
+      return (one.type.starts_with("disk_") || one.type == "put_back_state") && lasts_between(one, warned_us, at_us);
+    });
+    const auto stored_us = has_lost_disk ? at_us : std::min(at_us, warned_us + 2 * under_way_us_);
+    return std::ranges::any_of(troubles_, [&](const trouble& end) {
+      return ends_process(end) && end.from_us >= warned_us - under_way_us_ && end.from_us <= stored_us &&
+             kills_.insert(&end).second;
+    });
+  }
+
+  /// Whether the warning cannot have reached the sender: a fault kept the answer, or the log had yet to bring it.
+  [[nodiscard]] bool is_untold(std::int64_t warned_us, std::int64_t at_us) const {
+    const auto logged_us = warned_us + log_second;
+    const auto hides = [&](const trouble& one) {
+      return may_keep_answer(one, warned_us - under_way_us_, warned_us + under_way_us_) ||
+             (is_cluster_ && may_hinder_log(one) && lasts_between(one, warned_us - ban_known_us, logged_us));
+    };
+    return (is_cluster_ && at_us <= logged_us) || std::ranges::any_of(troubles_, hides) ||
+           std::ranges::any_of(exchange_.troubles, hides);
   }
 
   const exchange_story& exchange_;
   const bounds& limits_;
   const std::vector<trouble>& troubles_;
+  bool is_cluster_;
   std::int64_t under_way_us_; // a request that was sent before a warning meets it too
-  std::size_t bunched_left_;
+  std::size_t left_;          // of the refusals that have no count of their own
   std::set<std::pair<std::uint64_t, std::string_view>> first_requests_; // by session and path: already excused
   std::set<const trouble*> kills_;                                      // likewise
   std::map<const trouble*, std::int64_t> stalled_renewals_;             // refusals at the end of each stall
@@ -207,8 +268,18 @@ void find_knocks(const case_file& all, findings& out) {
   }
 }
 
-findings overruns_in(const exchange_story& exchange, const bounds& limits, const std::vector<trouble>& troubles) {
-  overrun_excuses excuses{exchange, limits, troubles};
+bool may_keep_answer(const trouble& one, std::int64_t from_us, std::int64_t to_us) {
+  constexpr auto types = std::to_array<std::string_view>(
+      {"freeze_node", "push_config", "move_connection", "exchange_close", "exchange_delay", "exchange_drop_acks",
+       "exchange_freeze", "exchange_garble", "exchange_lag", "exchange_mute"});
+  return lasts_between(one, from_us, to_us) &&
+         (one.type.ends_with("_link") || one.type.ends_with("_proxy") || one.type.ends_with("_actor") ||
+          std::ranges::count(types, one.type) != 0);
+}
+
+findings overruns_in(const exchange_story& exchange, const bounds& limits, const std::vector<trouble>& troubles,
+                     bool is_cluster) {
+  overrun_excuses excuses{exchange, limits, troubles, is_cluster};
   findings all;
   for (std::size_t place = 0; place < exchange.too_many_us.size(); ++place) {
     const auto at_us = exchange.too_many_us[place];
@@ -237,7 +308,6 @@ std::optional<excuse> lag_excuse(const case_file& all, std::string_view rule, co
 }
 
 bool plant::risky_marker(written_life& life) {
-  life.limits.ends_with_connection = false;
   life.exchange.markers["planted"].placed_us = life.told.rest_us;
   return true;
 }

@@ -10,9 +10,12 @@ namespace cafnode::chaos {
 void find_knocks(const case_file& all, findings& out);
 
 /// The requests that the exchange refused for their rate although no fault had ordered that, each with its excuse if
-/// it has one. `troubles` are the faults of the nodes.
+/// it has one. `troubles` are the faults of the nodes; `is_cluster`: there are several.
 [[nodiscard]] findings overruns_in(const exchange_story& exchange, const bounds& limits,
-                                   const std::vector<trouble>& troubles);
+                                   const std::vector<trouble>& troubles, bool is_cluster);
+
+/// Whether this fault lasted at some time between the two, and may delay or lose an answer of the exchange.
+[[nodiscard]] bool may_keep_answer(const trouble& one, std::int64_t from_us, std::int64_t to_us);
 
 /// Whether an alarm says that what a loss left of an order is too small, or was taken and then rejected.
 [[nodiscard]] bool is_refused_remainder(std::string_view cause);

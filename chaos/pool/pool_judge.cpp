@@ -71,7 +71,7 @@ public:
     covered();
     if (told_.lists.empty())
       blame("I8_unaccounted", nullptr, told_.rest_us, "no node shows the orders");
-    for (auto& each : overruns_in(exchange_, told_.limits, told_.troubles))
+    for (auto& each : overruns_in(exchange_, told_.limits, told_.troubles, true))
       blame("I11_account_overdrawn", nullptr, each.at_us, std::move(each.why), each.excused_by);
     return std::move(found_);
   }

@@ -17,7 +17,8 @@ import tree
 MACROS = "runtime/base/points.hpp"
 TABLES = ("chaos/search/mutants.hpp", "chaos/members/member_mutants.hpp", "chaos/group/group_mutants.hpp",
           "chaos/search/pool_mutants.hpp", "chaos/market/market_mutants.hpp",
-          "tests/chaos/venue_reports_test.cpp", "tests/chaos/bybit_reports_test.cpp")
+          "tests/chaos/venue_reports_test.cpp", "tests/chaos/bybit_reports_test.cpp",
+          "tests/chaos/late_arrivals_test.cpp", "tests/chaos/pool_run_test.cpp")
 USE = re.compile(r'CAFNODE_(MAYBE|MUTANT)\(\s*"?([\w.]+)"?\s*\)')
 ENTRY = re.compile(r'mutant\{\s*"(\w+)",\s*"([\w./]+)"')
 LIST = re.compile(r"\bPOINTS\s((?:\s*[\w/.]+\.cpp)+)")

@@ -182,6 +182,8 @@ void note_order_request(host_services& host, const request_tag& request, const o
     fields["tag"] = asked.tag;
   if (asked.deadline_ms)
     fields["deadline_ms"] = *asked.deadline_ms;
+  if (host.faults.look(fault_type::clock_offset, 0, "") != nullptr) // the log's own times stay right
+    fields["exchange_ms"] = base::to_unix_ms(host.now().wall);
   host.audit.record("order_requested", fields);
 }
 

@@ -8,7 +8,7 @@ cafnode_test(chaos_tests POINTS PRECOMPILED caf
     memory_link_test.cpp point_table_test.cpp skewed_clock_test.cpp timeline_test.cpp virtual_disk_test.cpp
     virtual_journal_test.cpp world_test.cpp search/job_pool_test.cpp
     search/search_test.cpp search/shrink_test.cpp proxy_checker_test.cpp proxy_network_test.cpp
-    bybit_reports_test.cpp venue_reports_test.cpp pool_run_test.cpp
+    bybit_reports_test.cpp late_arrivals_test.cpp venue_reports_test.cpp pool_run_test.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_run cafnode::chaos_search cafnode::chaos_world Boost::json fmt::fmt
   LABELS unit TIMEOUT 400 EXTENDED "*goes on from chapter to chapter*")
 cafnode_test(virtual_gateway_tests PRECOMPILED caf

@@ -125,7 +125,7 @@ SCENARIO("a sweep fails when an excuse is taken in more runs than its recorded s
     }
   CHECK(excused_runs_max(100, 1000) == 132);
   CHECK(excused_runs_max(0, 2000) == 12);
-  CHECK(sweep_with(excuse::requests_bunch, "", runs, runs).problems().empty());
+  CHECK(sweep_with(excuse::stalled_request_counted, "", runs, runs).problems().empty());
 }
 
 SCENARIO("one refusal of a new connection's cancel timer is excused, and no second one") {
@@ -147,10 +147,51 @@ SCENARIO("a stalled link excuses one refusal of the cancel timer for each renewa
       one.log_line(at_s * log_second, "too_many_requests", R"("method":"/api/v5/trade/cancel-all-after")");
     return outcome_of(judge(read_audit(one.log), one.told, bounds_on("okx", {}, std::chrono::seconds{10})).violations);
   };
-  CHECK(outcome(4, {60}) == "too_many_requests:requests_bunch");
-  CHECK(outcome(4, {60, 60}) == "too_many_requests:requests_bunch too_many_requests");
+  CHECK(outcome(4, {60}) == "too_many_requests:stalled_request_counted");
+  CHECK(outcome(4, {60, 60}) == "too_many_requests:stalled_request_counted too_many_requests");
   CHECK(outcome(4, {62}) == "too_many_requests");
   CHECK(outcome(3, {60}) == "too_many_requests");
+}
+
+SCENARIO("after a stall a refused cancel is excused, and an order only if its node has ended meanwhile") {
+  const auto outcome = [](std::string_view method, std::int64_t at_s, bool is_killed = false) {
+    told_life one;
+    one.told.troubles.push_back({56 * log_second, 60 * log_second, "hold_link", "c0"});
+    if (is_killed)
+      one.told.troubles.push_back({57 * log_second, 58 * log_second, "kill_node", "node-1"});
+    one.log_line(at_s * log_second, "too_many_requests", fmt::format(R"("method":"{}")", method));
+    return outcome_on("bybit", one);
+  };
+  CHECK(outcome("order.cancel", 60) == "too_many_requests:stalled_request_counted");
+  CHECK(outcome("order.cancel", 63) == "too_many_requests");
+  CHECK(outcome("order.create", 60) == "too_many_requests");
+  CHECK(outcome("order.create", 60, true) == "too_many_requests:stalled_request_counted");
+}
+
+SCENARIO("a warning that is met again is excused only if it cannot have reached the sender") {
+  constexpr std::int64_t ms = log_second / 1000;
+  const auto outcome = [](const std::vector<trouble>& troubles, bool is_cluster, std::int64_t again_ms,
+                          std::string address = "a") {
+    exchange_story story;
+    story.troubles.push_back({9'990 * ms, 10'010 * ms, "exchange_rate_limit", ""});
+    story.too_many_us = {10'000 * ms, again_ms * ms};
+    story.too_many_addresses = {{10'000 * ms, "a"}, {again_ms * ms, std::move(address)}};
+    const auto found = overruns_in(story, bounds_on("binance"), troubles, is_cluster);
+    REQUIRE(found.size() == 1);
+    return found.front().excused_by == excuse::warning_not_heard;
+  };
+  const trouble late_kill{11'000 * ms, 11'500 * ms, "kill_node", ""};
+  const trouble cut{9'000 * ms, 13'000 * ms, "net_cut", ""};
+  CHECK(!outcome({}, false, 10'500));
+  CHECK(outcome({{10'050 * ms, 11'500 * ms, "kill_node", ""}}, false, 12'000));
+  CHECK(!outcome({late_kill}, false, 12'000));
+  CHECK(outcome({late_kill, {9'000 * ms, 11'000 * ms, "disk_fails", ""}}, false, 12'000));
+  CHECK(outcome({{9'000 * ms, 13'000 * ms, "lag_proxy", ""}}, false, 12'000));
+  CHECK(outcome({}, true, 10'500));
+  CHECK(!outcome({}, true, 10'500, "b"));
+  CHECK(!outcome({}, true, 12'000));
+  CHECK(outcome({cut}, true, 12'000));
+  CHECK(!outcome({cut}, false, 12'000));
 }
 
 SCENARIO("a proxy's spent weight excuses an absence for one window, and only that of the connection which waited") {

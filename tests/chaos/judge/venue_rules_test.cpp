@@ -39,14 +39,11 @@ SCENARIO("requests that were under way may meet a ban, and later ones may not") 
   CHECK(broken_on("bybit", one) == rules_broken{"ban_knocked"});
 }
 
-SCENARIO("a refusal for the rate is rare where it costs no connection, and never comes elsewhere") {
+SCENARIO("one refusal for the rate breaks the rule, also where it costs no connection") {
   told_life one;
   one.log_line(10 * log_second, "too_many_requests", R"("connection":1)");
-  CHECK(broken_on("bybit", one).empty());
-  CHECK(broken_on("deribit", one) == rules_broken{"too_many_requests"});
-  one.log_line(11 * log_second, "too_many_requests", R"("connection":1)");
-  one.log_line(12 * log_second, "too_many_requests", R"("connection":1)");
   CHECK(broken_on("bybit", one) == rules_broken{"too_many_requests"});
+  CHECK(broken_on("deribit", one) == rules_broken{"too_many_requests"});
 }
 
 SCENARIO("a lag beyond the setting excuses no second order") {

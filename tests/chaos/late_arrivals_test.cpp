@@ -1,0 +1,73 @@
+// Requests that arrive long after they were sent, and a clock that is set, each as a fixed plan for a whole node.
+#include "chaos/driver/mutant.hpp"
+#include "tests/chaos/report_rig.hpp"
+
+#include <doctest/doctest.h>
+
+using namespace cafnode;
+using namespace cafnode::chaos;
+using namespace std::chrono_literals;
+
+namespace {
+
+// Drawn runs reach these once in a hundred runs or less.
+constexpr auto slot_freed = driver::mutant{"lost_order_frees_slot", "actors/session/endpoint_budget.cpp",
+                                           "counts an order without an answer as if it had arrived"};
+constexpr auto dial_freed = driver::mutant{"dial_counted_when_sent", "actors/egress/address_table.cpp",
+                                           "counts a dial through a proxy from when it began"};
+constexpr auto step_ignored = driver::mutant{"clock_step_taken_for_delay", "actors/orders/exchange_clock.cpp",
+                                             "takes a clock that was set back for a slow answer"};
+
+void add_orders(run_plan& plan, std::chrono::microseconds at, std::size_t count) {
+  auto order = plan.operations.front();
+  order.at = at;
+  plan.operations.insert(plan.operations.end(), count, order);
+}
+
+bool breaks_with(run_plan plan, const driver::mutant& bug, std::string_view rule) {
+  plan.mutant = bug.name;
+  auto run = simulate(plan);
+  return std::ranges::any_of(check_run(run).violations,
+                             [rule](const violation& each) { return each.rule == rule && each.stands(); });
+}
+
+} // namespace
+
+SCENARIO("on Bybit, orders that a stalled link delivers late pass no rate limit beside newer orders") {
+  // One such fault may spare the socket of orders.
+  auto plan = one_order(conf::venue::bybit, 1000, std::vector(6, planned_fault{4900ms, {"hold_link", "", {}, 4600ms}}));
+  add_orders(plan, 5s, 8);
+  add_orders(plan, 9400ms, 8);
+  CHECK(clean_run(plan).exchange.too_many_us.empty());
+  CHECK(breaks_with(plan, slot_freed, "too_many_requests"));
+}
+
+SCENARIO("on OKX, dials that a stalled proxy delivers late pass no rate limit") {
+  auto plan = one_order(conf::venue::okx, 1000, {{2100ms, {"cut_link", ""}}});
+  plan.size.connections = 6;
+  for (std::size_t index = 1; index < plan.size.connections; ++index)
+    plan.world.nodes.front().connections.push_back({connection_name(index)});
+  plan.world.proxies = {.proxies = {{"proxy-1", "192.0.2.1"}},
+                        .share = {40, 40, 200},
+                        .check_every = 30s,
+                        .faults = {{.at = 2s, .kind = proxy_fault_kind::stall, .lasts = 8s}}};
+  const auto refused_dials = [&plan] {
+    return std::ranges::count(simulate(plan).written.exchange.too_many_methods, "upgrade");
+  };
+  CHECK(refused_dials() == 0);
+  plan.mutant = dial_freed.name;
+  CHECK(refused_dials() > 0);
+}
+
+SCENARIO("after the exchange's clock is set back, only the orders before its next answer have a wrong deadline") {
+  for (const auto venue : {conf::venue::bybit, conf::venue::okx, conf::venue::binance}) {
+    CAPTURE(conf::word_of(venue));
+    auto plan = one_order(venue, 1000, {{4900ms, {"exchange_clock_offset", "", {{"ms", "-3000"}}, 5s}}});
+    for (const auto at : {5s, 6s})
+      add_orders(plan, at, 1);
+    auto run = simulate(plan);
+    for (const auto& each : check_run(run).violations)
+      CHECK_MESSAGE(each.at_us < 6 * log_second, to_text(each));
+    CHECK(breaks_with(plan, step_ignored, "placed_late"));
+  }
+}
