@@ -18,6 +18,7 @@ enum class question_kind : std::uint8_t {
   fills_of_order,
   fills_since, // of an instrument
   positions,
+  ticker, // of an instrument, for the price of a marker
 };
 
 /// One question to the exchange.

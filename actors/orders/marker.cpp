@@ -11,36 +11,61 @@ namespace cafnode::orders {
 
 namespace {
 
+using base::numeric;
+
 constexpr auto market_distance = numeric::whole(4); // a factor of the price; Bybit refuses a tenth
 constexpr auto upward = base::rounding::away_from_zero;
 constexpr auto downward = base::rounding::toward_zero;
 
+bool follows_market(const venues::instrument_rules& rules, const venues::proof_rules& proof) noexcept {
+  return rules.is_inverse || proof.has_bid_floor;
+}
+
+std::optional<numeric> price_below_band(const venues::instrument_rules& rules, const venues::market_price& market) {
+  if (market.band_high <= market.band_low)
+    return std::nullopt;
+  const auto price = market.band_low - (market.band_high - market.band_low);
+  return price < numeric{} ? price.rounded_to(tick_at(rules, -price), upward)
+                           : price.rounded_to(tick_at(rules, price), downward);
+}
+
+std::optional<numeric> price_below_market(const venues::instrument_rules& rules, const venues::proof_rules& proof,
+                                          const venues::market_price& market, numeric unit) {
+  const auto largest = product(rules.amount_max, unit, downward);
+  // Below that, even the largest order is worth too little.
+  const auto worthy = largest.is_zero() || rules.is_inverse ? numeric{} : quotient(rules.value_min, largest, upward);
+  auto lowest = std::max({worthy, rules.tick, rules.price_min});
+  lowest = lowest.rounded_to(tick_at(rules, lowest), upward);
+  if (!marker_needs_ticker(rules, proof))
+    return lowest;
+  auto highest = quotient(market.lowest, market_distance, downward);
+  highest = highest.rounded_to(tick_at(rules, highest), downward);
+  if (highest < lowest)
+    return std::nullopt;
+  return follows_market(rules, proof) ? highest : lowest;
+}
+
 } // namespace
 
+bool marker_needs_ticker(const venues::instrument_rules& rules, const venues::proof_rules& proof) {
+  return follows_market(rules, proof) || rules.is_spread || rules.kind == "option";
+}
+
 std::optional<venues::order_request> marker_for(const venues::instrument_rules& rules, const venues::proof_rules& proof,
-                                                const venues::order_report& lost, std::optional<numeric> mark) {
-  if (rules.tick <= numeric{} || rules.amount_step <= numeric{} || rules.is_spread)
+                                                const venues::market_price& market) {
+  if (rules.tick <= numeric{} || rules.amount_step <= numeric{})
+    return std::nullopt;
+  const auto unit = rules.unit_size.is_zero() ? numeric::whole(1) : rules.unit_size;
+  const auto price = rules.is_spread ? price_below_band(rules, market) : price_below_market(rules, proof, market, unit);
+  if (!price)
     return std::nullopt;
   venues::order_request marker;
   marker.instrument = rules.name;
   marker.tif = CAFNODE_MUTANT(marker_rests) ? venues::time_in_force::good_til_cancelled
                                             : venues::time_in_force::immediate_or_cancel;
-  const auto unit = rules.unit_size.is_zero() ? numeric::whole(1) : rules.unit_size;
-  numeric price;
-  if (marker_follows_market(rules, proof)) {
-    const auto near = mark.value_or(lost.kind == venues::order_kind::limit ? lost.price : numeric{});
-    if (near <= numeric{})
-      return std::nullopt;
-    marker.side = mark ? venues::side::buy : lost.side;
-    price = marker.side == venues::side::buy ? quotient(near, market_distance, upward)
-                                             : product(near, market_distance, upward);
-  } else if (const auto largest = product(rules.amount_max, unit, downward); !largest.is_zero()) {
-    price = quotient(rules.value_min, largest, upward); // below it, even the largest order is worth too little
-  }
-  price = std::max({price, rules.tick, rules.price_min});
-  marker.price = price.rounded_to(tick_at(rules, price), upward);
+  marker.price = *price;
   const auto unit_value = rules.is_inverse ? unit : product(unit, marker.price, downward);
-  const auto for_value = unit_value.is_zero() ? numeric{} : quotient(rules.value_min, unit_value, upward);
+  const auto for_value = unit_value <= numeric{} ? numeric{} : quotient(rules.value_min, unit_value, upward);
   marker.amount = std::max({rules.amount_min, rules.amount_step, for_value}).rounded_to(rules.amount_step, upward);
   return marker;
 }

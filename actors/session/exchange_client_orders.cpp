@@ -168,6 +168,10 @@ venues::request_id exchange_client::submit(const orders::question& question) {
     return machine_->list_fills_since(question.instrument, question.since_ms, now(), *this);
   case question_kind::positions:
     return machine_->list_positions(now(), *this);
+  case question_kind::ticker: {
+    const auto query = machine_->ticker_of(question.instrument);
+    return query.method.empty() ? 0 : machine_->read(query.method, query.params, now(), *this);
+  }
   }
   return 0;
 }
@@ -183,6 +187,8 @@ void exchange_client::on_account_request(const account_request& request) {
 }
 
 void exchange_client::handle(const venues::read_answered& answer) {
+  if (const auto ticker = tokens_.extract(answer.request))
+    return tell_gate({ticker.mapped().token, venues::market_price_in(machine_->ticker_of({}), answer.result)});
   const auto& [asked, request] = account_request_;
   if (auto id = answer.request == asked ? request.query.id_in(answer.result) : std::string{}; !id.empty())
     request.done(std::move(id));

@@ -6,6 +6,7 @@
 #include "actors/venues/event.hpp"
 #include "actors/venues/http.hpp"
 #include "actors/venues/lane.hpp"
+#include "actors/venues/market_price.hpp"
 #include "runtime/base/time.hpp"
 #include "runtime/net/ws_link.hpp"
 #include "runtime/process/messages.hpp"
@@ -143,7 +144,7 @@ struct order_news {
   std::uint64_t token = 0;
   std::variant<not_sent, venues::order_accepted, venues::order_acknowledged, venues::request_failed,
                venues::orders_listed, venues::fills_listed, venues::positions_listed, venues::order_updated,
-               venues::filled, venues::all_cancelled, venues::edit_failed>
+               venues::filled, venues::all_cancelled, venues::edit_failed, venues::market_price>
       what;
 };
 

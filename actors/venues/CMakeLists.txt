@@ -1,7 +1,7 @@
 cafnode_module(venues
   HEADERS
     deaf_meter.hpp disposition.hpp event.hpp fault_meter.hpp http.hpp instrument.hpp label_rules.hpp lane.hpp
-    machine.hpp cancel_cause.hpp combination_name.hpp proof_rules.hpp rate_rule.hpp
+    machine.hpp cancel_cause.hpp combination_name.hpp market_price.hpp proof_rules.hpp rate_rule.hpp
     order.hpp pending_requests.hpp refusal_reason.hpp
     deribit/refusal_reasons.hpp registry.hpp request_ledger.hpp settings.hpp
     deribit/auth.hpp deribit/decode.hpp deribit/encode.hpp deribit/errors.hpp deribit/make_machine.hpp
@@ -10,7 +10,7 @@ cafnode_module(venues
     rest/request_queue.hpp rest/signature.hpp
     binance/venue.hpp wire/exact_number.hpp wire/json_text.hpp
   SOURCES
-    fault_meter.cpp listing_state.cpp names.cpp registry.cpp request_ledger.cpp
+    fault_meter.cpp listing_state.cpp market_price.cpp names.cpp registry.cpp request_ledger.cpp
     deribit/auth.cpp deribit/decode_account.cpp deribit/decode_envelope.cpp deribit/decode_instruments.cpp
     deribit/decode_market.cpp deribit/decode_positions.cpp deribit/decode_balances.cpp
     deribit/decode_session.cpp deribit/encode.cpp deribit/errors.cpp deribit/machine.cpp
@@ -20,7 +20,7 @@ cafnode_module(venues
     bybit/encode.cpp bybit/handshake.cpp bybit/machine.cpp bybit/market_news.cpp bybit/mass_cancel.cpp
     bybit/rest_client.cpp bybit/subscriptions.cpp bybit/venue.cpp rest/pager.cpp rest/ping_watch.cpp
     rest/request_queue.cpp rest/signature.cpp rest/client.cpp rest/connection.cpp rest/fields.cpp rest/json_params.cpp
-    rest/cancel_batches.cpp rest/history.cpp rest/order_calls.cpp rest/query_calls.cpp rest/subscriptions.cpp
+    rest/cancel_batches.cpp rest/history.cpp rest/order_calls.cpp rest/query_calls.cpp
     wire/exact_number.cpp wire/json_index.cpp wire/json_reader.cpp wire/json_text.cpp
     bybit/queries.cpp
     okx/account_news.cpp okx/decode_frame.cpp okx/decode_market.cpp okx/decode_rest.cpp okx/encode.cpp okx/handshake.cpp
@@ -34,6 +34,7 @@ cafnode_module(venues
     binance/countdown.cpp binance/errors.cpp binance/listen_key.cpp binance/order_requests.cpp binance/queries.cpp
     bybit/decode_account.cpp bybit/errors.cpp bybit/order_requests.cpp bybit/paged_list.cpp
     okx/cancel_timer.cpp okx/decode_account.cpp okx/errors.cpp okx/order_requests.cpp okx/repeat_finder.cpp
+    rest/subscriptions.cpp
   DEPS cafnode::base
   PRIVATE_DEPS simdjson::simdjson OpenSSL::Crypto)
 # In one batch with these, a flattened decoder would take in their slow paths too, and compile for minutes.

@@ -2,7 +2,6 @@
 
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/marker.hpp"
-#include "actors/orders/reading.hpp"
 #include "actors/orders/restore_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "runtime/base/points.hpp"
@@ -19,7 +18,9 @@ namespace {
 constexpr std::size_t markers_per_minute = 20;        // Binance restricts an account of which too many orders expire
 constexpr std::chrono::seconds marker_awaited_for{5}; // before anybody is told
 constexpr std::chrono::milliseconds budget_retry_min{25};
-constexpr std::chrono::minutes price_holds_for{10};
+constexpr std::chrono::seconds price_holds_for{5};
+constexpr std::chrono::seconds ticker_pause_min{1};
+constexpr std::chrono::seconds ticker_pause_max{60};
 constexpr std::chrono::seconds marker_warning_every{60};
 
 /// An instrument that the table lacks may have been listed since it was read.
@@ -27,56 +28,6 @@ bool takes_no_more_orders(const gate_core& core, const orders::instrument_table&
   return orders::has_ended(table, instrument, core.context.exchange.ms(core.now())) &&
          (table.find(instrument) != nullptr ||
           table.why_not({instrument, base::numeric::whole(1), std::nullopt}, core.now()));
-}
-
-/// A market order has no price to go by. Any recent limit order in the instrument has.
-venues::order_report priced_order(const gate_core& core, const venues::order_report& lost) {
-  constexpr std::size_t ended_searched_max = 256;
-  auto found = lost;
-  auto found_ms = base::to_unix_ms(core.now().wall - price_holds_for);
-  const auto look = [&](const orders::intent& one) {
-    const auto& latest = one.latest();
-    if (one.asked.instrument == lost.instrument && one.asked.kind == venues::order_kind::limit &&
-        latest.planned_ms > found_ms) {
-      found = orders::not_yet_seen(one.asked, {});
-      found_ms = latest.planned_ms;
-    }
-  };
-  if (lost.kind == venues::order_kind::limit)
-    return lost;
-  for (const auto& [number, one] : core.book().live())
-    look(one);
-  std::size_t searched = 0;
-  core.book().ended().for_latest([&](const orders::intent& one) {
-    look(one);
-    return ++searched < ended_searched_max;
-  });
-  return found;
-}
-
-/// Only a node with a gateway has mark prices. The price of a recent fill serves as well.
-std::optional<base::numeric> market_price(const gate_core& core, const std::string& instrument) {
-  constexpr std::size_t fills_searched_max = 100;
-  const auto& context = core.context;
-  if (const auto& board = context.outside.risk)
-    if (const auto mark = board->marks().ask({context.config.exchange, instrument}, core.now().steady).mark)
-      return mark;
-  const auto since_ms = context.exchange.ms(core.now()) - std::chrono::milliseconds{price_holds_for}.count();
-  std::optional<base::numeric> price;
-  for (const auto& each : context.orders->records().latest_fills(fills_searched_max))
-    if (each.ledger == context.orders->name() && each.instrument == instrument && each.what.at_ms > since_ms)
-      price = each.what.price;
-  return price;
-}
-
-std::optional<venues::order_request> make_marker(const gate_core& core, const venues::instrument_rules* rules,
-                                                 const orders::attempt* lost) {
-  if (rules == nullptr || lost == nullptr)
-    return std::nullopt;
-  const auto& proof = core.context.config.care.proof;
-  if (!orders::marker_follows_market(*rules, proof))
-    return orders::marker_for(*rules, proof, lost->report, std::nullopt);
-  return orders::marker_for(*rules, proof, priced_order(core, lost->report), market_price(core, rules->name));
 }
 
 std::string text_of_doubt(std::string_view instrument, std::string_view why) {
@@ -89,10 +40,10 @@ std::string text_of_doubt(std::string_view instrument, std::string_view why) {
 permission_check marker_permission(const gate_core& core, std::uint64_t intent) {
   const auto& outside = core.context.outside;
   const auto* one = core.find_live(intent);
-  if (!outside.risk || one == nullptr)
+  if (!outside.risk)
     return {};
   return [board = outside.risk, pool = outside.tenure ? outside.tenure->pool : core.context.config.name,
-          origin = one->origin]() -> std::optional<not_sent> {
+          origin = one != nullptr ? one->origin : orders::order_origin{}]() -> std::optional<not_sent> {
     const auto rules = board->rules();
     if (!origin.key.empty() && rules->find_key(origin.key) == nullptr)
       return not_sent{"its key is revoked", false, refusal_reason::not_permitted};
@@ -111,11 +62,11 @@ void marker_sender::serve() {
     if (const auto how = try_to_send(*task))
       core_.care.marked(*task, *how, core_.book(), core_.now());
     else
-      core_.care.put_back(*task, at + std::max<base::duration>(core_.policy.order_wait(at), budget_retry_min));
+      core_.care.put_back(*task, at + std::max<base::duration>(core_.policy.cancel_wait(at), budget_retry_min));
   }
 }
 
-/// None: it waits for the rate budget.
+/// None: it waits for the rate budget, or for the ticker.
 std::optional<orders::marking> marker_sender::try_to_send(const orders::errand& task) {
   const auto at = core_.now().steady;
   const auto& instrument = task.what.ask.instrument;
@@ -132,35 +83,77 @@ std::optional<orders::marking> marker_sender::try_to_send(const orders::errand& 
   auto stopped = marker_permission(core_, task.intent);
   if (const auto why = stopped ? stopped() : std::nullopt)
     return withhold(why->why);
-  auto marker =
-      make_marker(core_, table ? table->find(instrument) : nullptr, core_.book().find_attempt(task.what.label));
-  if (instruments && (!table || table->find(instrument) == nullptr))
+  const auto* rules = table ? table->find(instrument) : nullptr;
+  if (rules == nullptr && instruments)
     instruments->doubt();
-  if (!marker)
-    return withhold("the instrument's rules or its price are not known");
+  if (rules == nullptr)
+    return withhold("the instrument's rules are not known");
   std::erase_if(sent_at_, [at](base::time_point each) { return at - each >= std::chrono::minutes{1}; });
   if (sent_at_.size() >= markers_per_minute || !core_.may_decide() || CAFNODE_MUTANT(marker_unsent))
     return orders::marking::withheld;
-  if (core_.policy.admit_order(true, at, {venues::endpoint_place, instrument}) != gate_verdict::pass)
+  const auto& proof = core_.context.config.care.proof;
+  auto marker = orders::marker_for(*rules, proof, fresh_price(instrument));
+  if (!marker && orders::marker_needs_ticker(*rules, proof) && awaits_ticker(instrument))
+    return std::nullopt;
+  if (!marker)
+    return withhold("no price is known at which it cannot trade");
+  if (const auto used = tickers_.find(instrument); used != tickers_.end())
+    used->second.pause = {};
+  // It takes the credits that cancels leave: lost orders may hold all others, and a cancel may wait for its proof.
+  if (core_.policy.admit_cancel(true, at, {venues::endpoint_place, instrument}) != gate_verdict::pass)
     return std::nullopt;
   send(std::move(*marker), std::move(stopped));
   return orders::marking::sent;
+}
+
+venues::market_price marker_sender::fresh_price(const std::string& instrument) const {
+  const auto found = tickers_.find(instrument);
+  const bool is_fresh = found != tickers_.end() && core_.now().steady - found->second.asked_at <= price_holds_for;
+  return is_fresh ? found->second.price : venues::market_price{};
+}
+
+/// Asks for it if that is due. False: the last answer was of no use, and it is too early to ask again.
+bool marker_sender::awaits_ticker(const std::string& instrument) {
+  const auto at = core_.now().steady;
+  auto& last = tickers_[instrument];
+  if (last.token != 0)
+    return true;
+  if (at - last.asked_at < last.pause)
+    return false;
+  if (core_.policy.admit_query(core_.context.config.query_credits, at) != gate_verdict::pass)
+    return true;
+  const auto doubled = at - last.asked_at > 2 * ticker_pause_max ? base::duration{} : 2 * last.pause;
+  orders::question ticker;
+  ticker.kind = orders::question_kind::ticker;
+  ticker.instrument = instrument;
+  last = {core_.ask(std::move(ticker)), at, std::clamp<base::duration>(doubled, ticker_pause_min, ticker_pause_max)};
+  return true;
 }
 
 void marker_sender::send(venues::order_request marker, permission_check stopped) {
   const auto now = core_.now();
   sent_at_.push_back(now.steady);
   withheld_since_.erase(marker.instrument);
+  tickers_.erase(marker.instrument);
   labelled_ms_ = std::max(labelled_ms_ + 1, core_.context.exchange.ms(now));
   marker.label = orders::marker_label(core_.book().labels(), labelled_ms_);
   marker.valid_until_ms = core_.valid_until_ms(now);
   const auto token = core_.next_token();
-  sent_.emplace(token, sent_marker{marker.instrument, core_.policy.take_slot()});
+  auto slot = core_.policy.take_slot();
+  slot.set_deadline(now.steady + core_.context.config.gate.valid_for);
+  sent_.emplace(token, sent_marker{marker.instrument, std::move(slot)});
   core_.send({token, std::move(marker), core_.epoch(), std::move(stopped)});
 }
 
 /// The answer proves nothing: only the list does. A marker that does not show there is followed by another.
 bool marker_sender::take(const order_news& news) {
+  for (auto& [instrument, ticker] : tickers_)
+    if (ticker.token == news.token) {
+      ticker.token = 0;
+      if (const auto* price = std::get_if<venues::market_price>(&news.what))
+        ticker.price = *price;
+      return true;
+    }
   auto one = sent_.extract(news.token);
   if (!one)
     return false;
@@ -168,7 +161,7 @@ bool marker_sender::take(const order_news& news) {
   if (std::holds_alternative<not_sent>(news.what))
     one.mapped().slot.unsent(at);
   else
-    one.mapped().slot.answered(at);
+    one.mapped().slot.settle(std::get_if<venues::request_failed>(&news.what), at);
   core_.policy.answered();
   const auto* failed = std::get_if<venues::request_failed>(&news.what);
   if (failed != nullptr && failed->disposition == venues::disposition::back_off)
@@ -179,8 +172,9 @@ bool marker_sender::take(const order_news& news) {
 }
 
 void marker_sender::forget() {
+  tickers_.clear();
   for (auto& [token, each] : std::exchange(sent_, {})) {
-    each.slot.answered(core_.now().steady);
+    each.slot.lost(core_.now().steady);
     core_.policy.answered();
   }
 }

@@ -15,7 +15,9 @@ public:
 
   /// Sends those that are due.
   void serve();
-  /// False: this is no answer to a marker.
+  /// Sends one now, in the instrument of `task`. None: it waits for the rate budget, or for the ticker.
+  [[nodiscard]] std::optional<orders::marking> try_to_send(const orders::errand& task);
+  /// False: this is no answer to a marker, or to the question for its price.
   bool take(const order_news& news);
   /// The connection that would have answered is gone.
   void forget();
@@ -26,13 +28,22 @@ private:
     rate_slot slot;
   };
 
-  [[nodiscard]] std::optional<orders::marking> try_to_send(const orders::errand& task);
+  struct ticker_reading {
+    std::uint64_t token = 0; // 0: no question is under way
+    base::time_point asked_at{};
+    base::duration pause{}; // until the next question; it grows while no marker comes of them
+    venues::market_price price{};
+  };
+
+  [[nodiscard]] venues::market_price fresh_price(const std::string& instrument) const;
+  [[nodiscard]] bool awaits_ticker(const std::string& instrument);
   void send(venues::order_request marker, permission_check stopped);
   void warn(const std::string& instrument, std::string_view why);
   void warn_if_lasting(const orders::errand& task, std::string_view why);
 
   gate_core& core_;
   std::map<std::uint64_t, sent_marker> sent_;              // by token; bounded by gate_limits::in_flight_max
+  std::map<std::string, ticker_reading> tickers_;          // by instrument, until a marker is sent
   std::int64_t labelled_ms_ = 0;                           // in the latest label
   std::deque<base::time_point> sent_at_;                   // of those of the last minute
   std::map<std::string, base::time_point> withheld_since_; // by instrument, until one is sent or none is due

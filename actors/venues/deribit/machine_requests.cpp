@@ -170,6 +170,14 @@ request_id protocol_machine::read(std::string_view method, std::string_view para
   return id;
 }
 
+venues::ticker_query protocol_machine::ticker_of(std::string_view instrument) const {
+  return {.method = "public/ticker",
+          .params = R"({"instrument_name":")" + std::string{instrument} + "\"}",
+          .prices = {"/mark_price", "/best_ask_price"},
+          .band_low = "/min_price",
+          .band_high = "/max_price"};
+}
+
 decode_fault protocol_machine::read_answer(const pending_request& request, venues::event& to) {
   auto& decoder = memory_of_thread().decoder;
   switch (request.kind) {

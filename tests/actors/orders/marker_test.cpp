@@ -23,7 +23,7 @@ venues::instrument_rules marked_future() {
 struct lagging_exchange : care_desk {
   explicit lagging_exchange(std::size_t orders = 1) {
     care_limits limits;
-    limits.proof.cancels_absent = limits.proof.needs_marker = true;
+    limits.proof.cancels_absent = true;
     care = caretaker{limits, exchange, 1};
     for (std::size_t i = 0; i < orders; ++i)
       place();
@@ -80,7 +80,7 @@ SCENARIO("a marker buys the least value at the lowest price that the exchange ta
     rules.amount_max = whole(120);
     price = numeric::scaled(9, 1);
   }
-  const auto marker = marker_for(rules, {}, {}, std::nullopt).value();
+  const auto marker = marker_for(rules, {}, {}).value();
   CHECK(marker.side == venues::side::buy);
   CHECK(marker.tif == venues::time_in_force::immediate_or_cancel);
   CHECK(marker.price == price);
@@ -89,7 +89,7 @@ SCENARIO("a marker buys the least value at the lowest price that the exchange ta
   CHECK(wrong_value(rules, marker.amount - rules.amount_step, marker.price));
 }
 
-SCENARIO("where the lowest price will not do, a marker is far below the mark price, or behind the order in doubt") {
+SCENARIO("where the lowest price will not do, a marker bids a quarter of the market, or is not sent") {
   auto rules = marked_future();
   venues::proof_rules proof;
   WHEN("the contract is inverse") {
@@ -98,18 +98,40 @@ SCENARIO("where the lowest price will not do, a marker is far below the mark pri
   WHEN("the exchange refuses low bids") {
     proof.has_bid_floor = true;
   }
-  venues::order_report lost;
-  lost.side = venues::side::sell;
-  lost.price = whole(70'000);
-  const auto by_mark = marker_for(rules, proof, lost, whole(60'000)).value();
-  CHECK(by_mark.side == venues::side::buy);
-  CHECK(by_mark.price == whole(15'000));
-  CHECK_FALSE(wrong_value(rules, by_mark.amount, by_mark.price));
-  const auto by_order = marker_for(rules, proof, lost, std::nullopt).value();
-  CHECK(by_order.side == venues::side::sell);
-  CHECK(by_order.price == whole(280'000));
-  lost.kind = venues::order_kind::market;
-  CHECK_FALSE(marker_for(rules, proof, lost, std::nullopt));
+  const auto marker = marker_for(rules, proof, {whole(60'000)}).value();
+  CHECK(marker.side == venues::side::buy);
+  CHECK(marker.price == whole(15'000));
+  CHECK_FALSE(wrong_value(rules, marker.amount, marker.price));
+  CHECK_FALSE(marker_for(rules, proof, {}));
+  rules.price_min = whole(20'000);
+  CHECK_FALSE(marker_for(rules, proof, {whole(60'000)}));
+}
+
+SCENARIO("an option that may trade at one tick gets no marker") {
+  auto rules = marked_future();
+  rules.kind = "option";
+  rules.tick = numeric::scaled(1, 4);
+  CHECK(marker_for(rules, {}, {numeric::scaled(4, 4)}).value().price == rules.tick);
+  CHECK_FALSE(marker_for(rules, {}, {numeric::scaled(3, 4)}));
+  CHECK_FALSE(marker_for(rules, {}, {}));
+}
+
+SCENARIO("the marker of a combination is far below its price band, wherever that lies") {
+  auto rules = marked_future();
+  rules.is_spread = rules.is_inverse = true;
+  CHECK(marker_for(rules, {}, {{}, whole(1000), whole(1100)}).value().price == whole(900));
+  CHECK(marker_for(rules, {}, {{}, whole(-300), numeric::scaled(-9995, 2)}).value().price == numeric::scaled(-5001, 1));
+  CHECK_FALSE(marker_for(rules, {}, {whole(500)}));
+}
+
+SCENARIO("a ticker gives the lowest of its positive prices, and its band") {
+  const venues::ticker_query query{"ticker", "", {"/0/mark", "/0/ask", "/0/last"}, "/0/low", "/0/high"};
+  const auto found = venues::market_price_in(query, R"([{"mark":6.5e4 ,"ask":"","last":"64000.5","low":-3,"high":7}])");
+  CHECK(found.lowest == numeric::scaled(640'005, 1));
+  CHECK(found.band_low == whole(-3));
+  CHECK(found.band_high == whole(7));
+  for (const auto* useless : {"", "[]", "7", R"([{"mark":null,"ask":0,"last":{}}])", R"([{"mark":)"})
+    CHECK(venues::market_price_in(query, useless).lowest.is_zero());
 }
 
 SCENARIO("a marker's label fits every exchange, and is no label of an order") {

@@ -144,6 +144,12 @@ public:
   venues::request_id list_positions(base::moment, venues::outbox& out) override;
   venues::request_id list_instruments(std::string_view part, base::moment, venues::outbox& out) override;
 
+  venues::request_id read(std::string_view method, std::string_view, base::moment, venues::outbox& out) override {
+    return send(std::string{method}, out);
+  }
+
+  [[nodiscard]] venues::ticker_query ticker_of(std::string_view) const override { return {"ticker", "", {"/mark"}}; }
+
   [[nodiscard]] bool ends_for_heartbeat(std::uint16_t code) const noexcept override { return code == 4000; }
 
   void log_out(base::moment, venues::outbox& out) override { out.send("logout"); }
