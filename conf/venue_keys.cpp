@@ -39,12 +39,12 @@ constexpr std::array venue_keys{
   key{scope::exchange, "orders.query_lag", value_form::duration, 100, 30'000, apply_effect::restart_child,
       pushed_by::operate, false, [](const scopes& o) -> field { return &o.exchange->orders.query_lag; },
       "How far the exchange's queries may be behind its book. An order in doubt counts as absent only after this "
-      "time, and except on Deribit after a marker. On Deribit too short a time can double an order.",
+      "time, and after a marker.",
       "`10s`; Deribit: `2s`"},
   key{scope::exchange, "orders.markers", value_form::boolean, 0, 0, apply_effect::restart_child, pushed_by::operate,
       false, [](const scopes& o) -> field { return &o.exchange->orders.markers; },
       "Whether the node may send a marker, an order of its own far from the market, to prove another order absent. "
-      "With `false`, an order in doubt waits until some later order ends in its instrument. Deribit gets no markers."},
+      "With `false`, an order in doubt waits until some later order ends in its instrument."},
   key{scope::exchange, "bybit.category", value_form::choice, 0, 0, apply_effect::restart_child, pushed_by::operate,
       false, [](const scopes& o) -> field { return &o.exchange->bybit.category; },
       "The market of this entry; another one needs its own entry. Entries with one key share its limits, so their "

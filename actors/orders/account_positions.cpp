@@ -4,6 +4,7 @@
 #include "actors/orders/legs.hpp"
 #include "actors/orders/order_names.hpp"
 #include "actors/orders/own_label.hpp"
+#include "actors/orders/rollback_check.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/base/record_codec.hpp"
 
@@ -71,7 +72,7 @@ owner owner_of(const venues::fill_report& trade, const ledger& book) {
   }
   const auto one = book.find(trade.label.empty() ? book.number_of_order(trade.instrument, trade.order_id)
                                                  : number_at_exchange(book, trade.label));
-  if (!one && book.has_forgotten(trade.label))
+  if (!one && book.has_forgotten(trade.label) && !is_yet_to_find(book, trade.label))
     return owner::ledger;
   if (!one)
     return book.labels().read(trade.label) ? owner::will_be_ledger : owner::others;
@@ -192,9 +193,9 @@ std::optional<question> account_positions::next(comparer who, base::time_point n
   is_asked_ = false;
   who_ = who;
   if (stage_ == stage::rests) {
-    // With a long pause ahead, the first fill in an instrument does not wait for its turn too.
+    // The first fill in an instrument does not wait for its turn.
     const auto due = orders_wait ? std::min(due_, touched_ + baseline_retry_after) : due_;
-    if (now < due && !(pause_ > pause && has_new_instrument(before_.sizes, own().sizes)))
+    if (now < due && !has_new_instrument(before_.sizes, own().sizes))
       return std::nullopt;
     before_ = own();
     stage_ = stage::has_begun;

@@ -10,6 +10,9 @@ namespace cafnode::pool {
 
 namespace {
 
+/// What the tries by a label take with credits to spare. Later ones would only take the credits of a marker.
+constexpr std::chrono::seconds label_tries_span{8};
+
 /// The gate of a session that is logged in and stays; else null.
 caf::actor gate_that_cancels(const berth& one) {
   const auto phase = one.is_stopping ? session::phase::draining : one.record->view().phase;
@@ -198,7 +201,7 @@ void cancel_relay::collect_result(unwanted_order& one) const {
   if (!one.handed || (result == session::cancel_result::pending && at_.now() - one.handed_at < answer_patience))
     return;
   if (result != session::cancel_result::pending)
-    one.retry.note(result, !one.handed->order_id.empty(), at_.now());
+    one.retry.note(result, !one.handed->order_id.empty() || at_.now() - one.since > label_tries_span, at_.now());
   ++one.turn;
   one.handed = nullptr;
 }

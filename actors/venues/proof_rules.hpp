@@ -25,8 +25,8 @@ struct proof_rules {
   /// is cancelled before the order is placed again.
   bool cancels_absent = false;
   /// Queries may be behind by any time. They prove nothing of an order until the closed orders of its instrument show
-  /// one from after its deadline: see orders/marker.hpp.
-  bool needs_marker = false;
+  /// one from after its deadline: see orders/marker.hpp. False only where an exchange guarantees `lag_max_ms`.
+  bool needs_marker = true;
   /// The exchange refuses a bid that is far below the market, so a marker cannot have the lowest price.
   bool has_bid_floor = false;
   /// False: only orders that are placed anyway serve as markers.

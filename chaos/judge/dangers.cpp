@@ -173,10 +173,6 @@ bool remembers_labels(const bounds& limits) {
   return limits.remembers_labels;
 }
 
-bool outlives_connection(const bounds& limits) {
-  return !limits.ends_with_connection;
-}
-
 bool has_timers(const bounds& limits) {
   return !limits.timer_path.empty();
 }
@@ -292,8 +288,7 @@ constexpr std::array dangers{
            only_acknowledges},
     danger{"post_only_ended", "a post-only order is acknowledged, then rejected", 300, late_post_only_ends,
            only_acknowledges},
-    danger{"lag_beyond_setting", "the exchange lags by more than `orders.query_lag`", 300, long_lags,
-           outlives_connection},
+    danger{"lag_beyond_setting", "the exchange lags by more than `orders.query_lag`", 300, long_lags},
     danger{"label_refused", "an order is sent again, and its label stops it", 1000, repeated_labels, remembers_labels},
     danger{"timer_fired_live", "a cancel timer fires while the connection is live", 100, cancels_after_return,
            has_timers},

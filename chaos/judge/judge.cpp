@@ -22,7 +22,6 @@ constexpr condition alone{"a single node", subjects::is_alone};
 constexpr condition in_cluster{"a cluster", subjects::is_cluster};
 constexpr condition led_by_master{"a cluster without a pool", subjects::is_cluster_without_pool};
 constexpr condition only_users{"no strategies, no hedge orders", subjects::has_only_users};
-constexpr condition with_markers{"Bybit, OKX, Binance", subjects::has_markers};
 constexpr condition with_bans{"Bybit, Binance", subjects::has_bans};
 
 // A pool's lists are the log's, and its owner reconciles a copy that is ahead of the log.
@@ -101,8 +100,13 @@ constexpr std::array rules{
          2000},
     rule{"ban_knocked", "a request came from an address whose ban the nodes had to know", find_knocks, plant::knock,
          subjects::bans, with_bans},
-    rule{"marker_at_risk", "a marker traded or rested", find_risky_markers, plant::risky_marker, subjects::markers,
-         with_markers, 1000},
+    rule{"marker_at_risk",
+         "a marker traded or rested",
+         find_risky_markers,
+         plant::risky_marker,
+         subjects::markers,
+         {},
+         1000},
     rule{"others_touched", "an order of somebody else was changed, or shown as one of ours", find_touched_others,
          plant::touched_other, subjects::foreign_orders},
     rule{"views_differ", "a node shows another otherwise than that shows itself, and nothing was wrong for 20 s",

@@ -92,7 +92,7 @@ std::int64_t markers_forbidden_until(const case_file& all, std::string_view conn
   std::set<std::string_view> halted;
   std::int64_t until_us = -1;
   for (const auto& each : all.told().events) {
-    if (all.limits().ends_with_connection || each.at_us > at_us)
+    if (each.at_us > at_us)
       continue;
     if (each.what.kind == "halted")
       halted.insert(each.what.subject);

@@ -154,10 +154,6 @@ bool has_only_users(const case_file& all) {
   return !all.told().pool || all.told().pool->has_only_users;
 }
 
-bool has_markers(const case_file& all) {
-  return !all.limits().ends_with_connection;
-}
-
 bool has_bans(const case_file& all) {
   return all.limits().ban_us > 0;
 }

@@ -41,7 +41,6 @@ namespace cafnode::chaos::subjects {
 [[nodiscard]] bool is_alone(const case_file& all);
 [[nodiscard]] bool is_cluster_without_pool(const case_file& all);
 [[nodiscard]] bool has_only_users(const case_file& all);
-[[nodiscard]] bool has_markers(const case_file& all);
 [[nodiscard]] bool has_bans(const case_file& all);
 
 } // namespace cafnode::chaos::subjects

@@ -214,9 +214,8 @@ void add_outages(std::vector<planned_fault>& faults, base::rng chance, std::chro
 }
 
 /// Queries fall far behind just as an order loses its answer and its updates. The lag may end before the run does.
-void add_long_lag(std::vector<planned_fault>& faults, base::rng chance, const world_plan& world,
-                  const std::vector<user_operation>& operations) {
-  if (row_of(world).orders.end_with_connection || operations.empty() || !chance.chance(1, 8))
+void add_long_lag(std::vector<planned_fault>& faults, base::rng chance, const std::vector<user_operation>& operations) {
+  if (operations.empty() || !chance.chance(1, 8))
     return;
   const auto at = operations.at(static_cast<std::size_t>(chance.between(0, std::ssize(operations) - 1))).at;
   const auto from = at - std::min<decltype(at + 1ms)>(at, 1ms);
@@ -224,6 +223,17 @@ void add_long_lag(std::vector<planned_fault>& faults, base::rng chance, const wo
   faults.push_back({from, {"exchange_query_lag", {}, {{"ms", lag}}, 1ms * chance.between(10'000, 45'000)}});
   for (const auto* type : {"exchange_drop_acks", "exchange_lose_events"})
     faults.push_back({from, {type, {}, {}, 1ms * chance.between(200, 1'000)}});
+}
+
+/// The key is refused for longer than it rests. A node may restart meanwhile.
+void add_long_refusal(std::vector<planned_fault>& faults, base::rng chance, std::chrono::milliseconds span) {
+  if (!chance.chance(1, 40))
+    return;
+  const auto at = span * 3 / 8; // all faults end with the span
+  faults.push_back({at, {"exchange_refuse_auth", {}, {}, 1ms * chance.between(31'000, 37'000)}});
+  faults.push_back({at + 10ms, {"cut_link", {}}});
+  if (chance.chance(1, 2))
+    faults.push_back({at + some_time(chance, span / 60, span / 3), {"kill_node", {}, {}, 100ms}});
 }
 
 /// What goes wrong while something else is being mended is what nobody thought of.
@@ -254,7 +264,8 @@ std::vector<planned_fault> draw_faults(std::uint64_t seed, std::size_t count, st
   bring_together(faults, stream(seed, "pairs"), world);
   if (count > 0) {
     add_outages(faults, stream(seed, "outages"), span, world);
-    add_long_lag(faults, stream(seed, "long lag"), world, operations);
+    add_long_refusal(faults, stream(seed, "long refusal"), span);
+    add_long_lag(faults, stream(seed, "long lag"), operations);
   }
   for (auto& each : faults) {
     each.what.target = renamed(each.what.target, conf::venue::deribit, world.venue);

@@ -358,7 +358,7 @@ void add_list_outage(run_plan& plan) {
 /// Queries fall far behind just as an order loses its answer and its updates. Its node may be lost too.
 void add_lag(run_plan& plan) {
   auto chance = stream(plan.seed, "long lag");
-  if (plan.world.venue == conf::venue::deribit || !chance.chance(1, 12))
+  if (!chance.chance(1, 12))
     return;
   const auto at = any_of(chance, plan.operations).at;
   const auto lag = std::to_string(chance.between(8'000, 30'000));
@@ -455,7 +455,8 @@ void add_position_faults(run_plan& plan) {
   if (!has_strategies(plan.seed) || !simulated(plan.world.venue).liquidates || !chance.chance(1, 3))
     return;
   const auto at = 1ms * chance.between(2'000, 6'000);
-  add_fault(plan, at, {"exchange_liquidate", {}, {{"how", chance.chance(1, 4) ? "adl" : "full"}}});
+  const auto* how = chance.chance(1, 4) ? "adl" : stream(plan.seed, "settlement").chance(1, 3) ? "settlement" : "full";
+  add_fault(plan, at, {"exchange_liquidate", {}, {{"how", how}}});
   if (chance.chance(1, 2))
     add_position_sets(chance, market_of(plan.world), plan.trading);
   else if (chance.chance(1, 3))

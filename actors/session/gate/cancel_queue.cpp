@@ -28,9 +28,6 @@ constexpr std::int64_t label_cancel_late_ms = 30'000;
 /// A query is cheaper than a cancel, and usually tells within this time whether an order in doubt needs one.
 constexpr std::chrono::milliseconds query_head_start{1000};
 
-/// A cancel that found no room on its way has cost the exchange nothing, so its pause does not grow.
-constexpr std::chrono::milliseconds unsent_pause{50};
-
 bool can_cancel(const gate_core& core) {
   return core.can_cancel && (core.is_live || !CAFNODE_MUTANT(cancel_waits_for_list));
 }
@@ -44,6 +41,8 @@ bool ends_with_loss(const gate_core& core, std::uint64_t intent) {
 cancel_result result_of(const order_outcome& said) {
   if (said.outcome == outcome::done)
     return orders::is_over(said.order.state) ? cancel_result::gone : cancel_result::taken;
+  if (said.sent == was_sent::no && said.reason == refusal_reason::too_many_requests)
+    return cancel_result::no_room;
   const bool met_none = said.outcome == outcome::refused && said.reason == refusal_reason::order_in_doubt;
   return met_none ? cancel_result::gone : cancel_result::failed;
 }
@@ -324,8 +323,8 @@ void cancel_queue::send(orders::errand task, bool by_user) {
     const bool is_gone = said.outcome == outcome::refused && said.reason == refusal_reason::order_in_doubt;
     if (by_label && (said.sent == was_sent::no || said.reason == refusal_reason::over_budget))
       core_.care.failed(task, core_.book(), core_.now());
-    else if (said.sent == was_sent::no && said.reason == refusal_reason::too_many_requests)
-      core_.care.put_back(task, core_.now().steady + unsent_pause);
+    else if (result_of(said) == cancel_result::no_room)
+      core_.care.put_back(task, core_.now().steady + cancel_retry::pause_after_no_room);
     else
       core_.care.answered(task, {0, !by_label || is_gone}, core_.book(), core_.now());
     finish_try(task.intent, said);
@@ -335,7 +334,11 @@ void cancel_queue::send(orders::errand task, bool by_user) {
 
 void cancel_queue::finish_try(std::uint64_t intent, const order_outcome& said) {
   if (is_unconfirmed(intent)) {
-    unconfirmed_[intent].note(result_of(said), core_.find_live(intent)->latest().is_known(), core_.now().steady);
+    const auto& which = core_.find_live(intent)->latest();
+    // What can arrive no more needs no further try, and those would take the credits of its marker.
+    const auto late_ms = core_.context.exchange.ms(core_.now()) - which.valid_until_ms;
+    const bool is_past = which.valid_until_ms != 0 && late_ms > core_.context.config.care.proof.lag_max_ms;
+    unconfirmed_[intent].note(result_of(said), which.is_known() || is_past, core_.now().steady);
     if (!repeat_timer_.armed())
       repeat_unconfirmed();
   }

@@ -49,7 +49,6 @@ inline constexpr venues::venue registry_row{
               .trades_kept_ms = std::int64_t{700} * 24 * 3'600'000,
               .answers_are_dated = false,
               .remembers_labels = true,
-              .needs_marker = true,
               .has_bid_floor = true},
     .orders = {.end_with_connection = false,
                .has_day_orders = false,

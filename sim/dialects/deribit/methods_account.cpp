@@ -73,11 +73,28 @@ rpc_answer account_summaries(trading_rooms& rooms, request& asked) {
   return answered(std::move(made));
 }
 
+/// A query that lags sees the sizes of the positions as they were before the latest trades.
+account account_as_seen(trading_rooms& rooms, const request& asked) {
+  auto seen = *rooms.money.of(asked.who.account);
+  if (rooms.orders.query_lag().count() == 0)
+    return seen;
+  const auto shown_ms = base::to_unix_ms(asked.now.wall - rooms.orders.query_lag());
+  for (const auto& each : rooms.engine.user_trades(asked.who.account)) {
+    const auto& what = rooms.floor.at(each.what.on).what;
+    if (each.what.at_ms <= shown_ms || what.is_spread() || what.kind == instrument_kind::spot)
+      continue;
+    auto& held = seen.positions[each.what.on];
+    held.size = each.direction == side::buy ? held.size - each.what.amount : held.size + each.what.amount;
+    held.cost = cost_of(what, absolute(held.size), each.what.price);
+  }
+  return seen;
+}
+
 rpc_answer get_position(trading_rooms& rooms, request& asked) {
   const auto* at = instrument_of(rooms, asked.in);
   if (asked.in.failed())
     return failed(asked.in.why());
-  return answered(rooms.writer.position_object(rooms.money, *rooms.money.of(asked.who.account), at->number));
+  return answered(rooms.writer.position_object(rooms.money, account_as_seen(rooms, asked), at->number));
 }
 
 rpc_answer get_positions(trading_rooms& rooms, request& asked) {
@@ -85,7 +102,7 @@ rpc_answer get_positions(trading_rooms& rooms, request& asked) {
   const auto kind = kind_of(asked.in);
   if (asked.in.failed())
     return failed(asked.in.why());
-  const auto& who = *rooms.money.of(asked.who.account);
+  const auto who = account_as_seen(rooms, asked);
   json::array all;
   for (const auto& [on, held] : who.positions) {
     const auto& what = rooms.floor.at(on).what;

@@ -131,7 +131,8 @@ rpc_answer history_where(trading_rooms& rooms, request& asked, const wanted& is_
     const bool is_kept = historical ? is_in_history(rooms, one, asked.now) &&
                                           (include_old || asked.now.steady - one.closed_at < std::chrono::days{2})
                                     : rooms.orders.is_remembered(one, asked.now) && (unfilled || !one.filled.is_zero());
-    const bool counts = is_kept && is_wanted(one, rooms.floor.at(one.on));
+    const bool is_listed = one.closed_at <= asked.now.steady - rooms.orders.query_lag();
+    const bool counts = is_kept && is_listed && is_wanted(one, rooms.floor.at(one.on));
     if (counts && skip-- <= 0)
       all.push_back(rooms.writer.order_object(one, user_of(rooms, asked)));
   }

@@ -104,10 +104,13 @@ std::vector<const user_trade*> mine(trading_rooms& rooms, request& asked, const 
   const bool historical = asked.in.flag("historical", false);
   const auto oldest = base::to_unix_ms(asked.now.wall - rooms.options.trade_retention);
   const auto newest = base::to_unix_ms(asked.now.wall - rooms.options.history_lag);
+  const auto lag = rooms.orders.query_lag();
+  const auto shown =
+      lag.count() == 0 ? std::numeric_limits<std::int64_t>::max() : base::to_unix_ms(asked.now.wall - lag);
   std::vector<const user_trade*> found;
   for (const auto& each : rooms.engine.user_trades(asked.who.account))
-    if ((historical ? each.what.at_ms <= newest : each.what.at_ms >= oldest) && is_inside(each.what, window) &&
-        wanted(each))
+    if (each.what.at_ms <= shown && (historical ? each.what.at_ms <= newest : each.what.at_ms >= oldest) &&
+        is_inside(each.what, window) && wanted(each))
       found.push_back(&each);
   return found;
 }

@@ -30,9 +30,12 @@ struct care_desk : ledger_desk {
     care.review(book, book.take_touched(), now);
   }
 
+  /// Other orders of the account end all the time, so no marker is needed.
   void answer(const errand& asked, bool is_whole = true) {
     care.review(book, book.take_touched(), now);
-    care.answered(asked, {base::to_unix_ms(now.wall), is_whole, 0}, book, now);
+    answer_worth worth{base::to_unix_ms(now.wall), is_whole, 0};
+    worth.shown_ms = asked.what.ask.kind == question_kind::closed_orders ? worth.exchange_ms : 0;
+    care.answered(asked, worth, book, now);
     settle();
   }
 

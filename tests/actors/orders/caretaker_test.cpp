@@ -25,13 +25,13 @@ SCENARIO("a connection is through when the open orders are known and each order 
   CHECK(desk.book.doubt_count() == 0);
 }
 
-SCENARIO("absence takes three answers, each given when the order could not be on its way any more") {
+SCENARIO("absence takes five answers, each given when the order could not be on its way any more") {
   care_desk desk;
   const auto label = desk.place();
   desk.begin();
   const auto asked = desk.know_nothing();
   CHECK(asked == std::vector{question_kind::by_label, question_kind::by_label, question_kind::open_orders,
-                             question_kind::fills_since});
+                             question_kind::fills_since, question_kind::closed_orders, question_kind::by_label});
   CHECK(base::to_unix_ms(desk.now.wall) >= fence_ms + 2000);
   CHECK(desk.at(label).latest().ending == ending::absent);
   AND_THEN("the order is placed again, since its user wants it") {

@@ -14,6 +14,7 @@ struct timer_world : session_world {
   explicit timer_world(bool tells_cause = false, bool has_timer = true)
       : session_world{config(tells_cause, has_timer)} {
     go_live();
+    answer_positions();
   }
 
   static session::session_config config(bool tells_cause, bool has_timer) {
@@ -212,6 +213,7 @@ SCENARIO("the label of an order that seems absent is cancelled before the order 
   const auto label = at.deny_one();
   WHEN("no order has it") {
     at.refuse_cancel(venues::disposition::gone);
+    at.show_later_order();
     CHECK(at.notices->count("order_alarm") == 0);
   }
   WHEN("the cancel finds the order, and answers with it") {
@@ -236,6 +238,7 @@ SCENARIO("the label of an order that seems absent is cancelled before the order 
       REQUIRE(at.machine().placed.size() == 1);
     }
     at.refuse_cancel(venues::disposition::reject);
+    at.show_later_order();
   }
   REQUIRE(at.machine().placed.size() == 2);
   CHECK(at.machine().placed.back().label != label);
@@ -245,6 +248,7 @@ SCENARIO("an order that shows up as cancelled after it was replaced raises one a
   timer_world at{true};
   const auto label = at.deny_one();
   at.refuse_cancel(venues::disposition::gone);
+  at.show_later_order();
   const auto late = timer_world::cancelled(label, at.now_ms());
   at.stream(late);
   at.stream(late);
@@ -257,6 +261,7 @@ SCENARIO("when an order that was proven absent turns out to have traded, its rep
   timer_world at{true};
   const auto label = at.deny_one();
   at.refuse_cancel(venues::disposition::gone);
+  at.show_later_order();
   at.peer_says(venues::order_accepted{
       at.request("place"), report(at.machine().placed.back().label, order_state::open, "o2"), {}});
   auto first = report(label, order_state::filled);
@@ -280,6 +285,7 @@ SCENARIO("an order that the exchange may have forgotten is not placed again") {
   at.deny_one();
   at.context->config.care.proof.closed_kept_ms = 1000;
   at.refuse_cancel(venues::disposition::gone);
+  at.show_later_order();
   CHECK(at.machine().placed.size() == 1);
   CHECK(at.notices->count("order_alarm") == 1);
 }

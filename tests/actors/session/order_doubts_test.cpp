@@ -96,7 +96,7 @@ SCENARIO("questions that the exchange refuses prove no order absent") {
   }
   GIVEN("that it has no such instrument, and lists the open orders") {
     world.context->outside.instruments->has_read(1, {}, true, world.world.now().steady);
-    refuse(world, {"label", "trades"}, venues::disposition::reject);
+    refuse(world, {"label", "trades", "closed"}, venues::disposition::reject);
     THEN("the order never came to be, and is tried once more") {
       CHECK(world.machine().placed.size() == 2);
     }

@@ -65,6 +65,7 @@ SCENARIO("an order that was sent under another client id is not placed again bec
   world.world.pass(1s);
   REQUIRE(world.request("trades") != 0);
   world.peer_says(venues::fills_listed{world.request("trades"), {}});
+  world.show_later_order();
   CHECK(world.book().doubt_count() == 0);
   CHECK(world.machine().placed.size() == 1);
   CHECK(world.notices->count(session::fact::order_alarm::kind) == 1);

@@ -86,7 +86,7 @@ SCENARIO("no answer is not a rejection: the order is in doubt until the exchange
   }
   GIVEN("that nobody knows it yet") {
     world.peer_says(venues::orders_listed{world.request("label"), {}});
-    THEN("it stays in doubt until its fence and the margin have passed, and three answers know nothing of it") {
+    THEN("it stays in doubt until its fence and the margin have passed, and the lists have passed it") {
       CHECK(world.record->counters.orders_in_doubt == 1);
       world.world.pass(7s);
       world.peer_says(venues::orders_listed{world.request("label"), {}});
@@ -97,6 +97,8 @@ SCENARIO("no answer is not a rejection: the order is in doubt until the exchange
       world.world.pass(1s);
       REQUIRE(world.request("trades") != 0);
       world.peer_says(venues::fills_listed{world.request("trades"), {}});
+      CHECK(world.record->counters.orders_in_doubt == 1);
+      world.show_later_order();
       CHECK(world.record->counters.orders_in_doubt == 0);
       AND_THEN("it is placed again, since its user wants it") {
         REQUIRE(world.machine().placed.size() == 2);

@@ -42,12 +42,12 @@ struct desk : session_world {
   /// Lets the gate ask, and answers.
   void list(std::int64_t size) {
     context->positions->hurry(world.now().steady);
-    const auto before = request("positions");
-    for (int i = 0; i < 3 && request("positions") == before; ++i) {
+    for (int i = 0; i < 3 && request("positions") == answered; ++i) {
       world.pass(5s);
       peer_says(venues::order_updated{}); // a sign of life
     }
-    REQUIRE(request("positions") != before);
+    REQUIRE(request("positions") != answered);
+    answered = request("positions");
     at_ms += 10'000;
     peer_says(venues::positions_listed{request("positions"), {{perpetual, whole(size), {}}}, at_ms, 0});
   }
@@ -58,6 +58,7 @@ struct desk : session_world {
   }
 
   std::int64_t at_ms = 1'000'000;
+  venues::request_id answered = 0;
 };
 
 } // namespace
@@ -132,6 +133,15 @@ SCENARIO("a fill of ours that nobody has told is found by the position, and is n
   one.list(4);
   CHECK(one.notices->count(position_differs::kind) == 0);
   CHECK(one.context->positions->rows().front().agree_since_ms != 0);
+}
+
+SCENARIO("the first order of an account waits until its positions are known") {
+  desk one;
+  one.ask_gate(wanted());
+  one.world.pass(1s);
+  CHECK(one.machine().placed.empty());
+  one.answer_positions();
+  CHECK(one.machine().placed.size() == 1);
 }
 
 SCENARIO("a node that is started again goes on from what the account held before") {

@@ -93,6 +93,7 @@ SCENARIO("a query that is refused as malformed is one alarm and four requests") 
   };
   one.go_live();
   GIVEN("one about an order") {
+    one.answer_positions();
     rest_one(one);
     one.reconnect();
     one.serve(900s, "order o1", refuse);
@@ -114,12 +115,13 @@ SCENARIO("an order that got an unknown error and is not found is refused with th
   one.peer_says(venues::request_failed{one.request("place"), 19999, disposition::unknown, "19999 new_lock"});
   CHECK((*first)->outcome == outcome::in_doubt);
   one.world.pass(8s);
-  for (int round = 0; round < 3 && one.book().doubt_count() > 0; ++round) {
+  for (int round = 0; round < 3 && one.request("trades") == 0; ++round) {
     one.peer_says(venues::orders_listed{one.request("label"), {}});
     one.world.pass(1s);
     one.peer_says(venues::orders_listed{one.request("open_orders"), {}});
-    one.peer_says(venues::fills_listed{one.request("trades"), {}});
   }
+  one.peer_says(venues::fills_listed{one.request("trades"), {}});
+  one.show_later_order();
   const auto again = one.ask_gate(order);
   CHECK((*again)->outcome == outcome::refused);
   CHECK((*again)->text.starts_with("19999 new_lock; that was the answer to the first request"));
@@ -161,6 +163,7 @@ SCENARIO("a closed book does not cost a lost order, unless its instrument has ex
 SCENARIO("an instrument that has expired leaves the positions") {
   reconciling_world one{with_account()};
   one.go_live();
+  one.answer_positions();
   auto filled = report(rest_one(one), order_state::filled);
   filled.filled = filled.amount;
   venues::fill_report fill;

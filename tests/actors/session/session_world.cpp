@@ -108,6 +108,23 @@ void session_world::answer_reconciliation(const std::vector<venues::order_report
   peer_says(venues::orders_listed{request("open_orders"), open});
 }
 
+void session_world::answer_positions() {
+  REQUIRE(request("positions") != 0);
+  peer_says(venues::positions_listed{request("positions"), {}, base::to_unix_ms(world.now().wall), 0});
+}
+
+void session_world::show_later_order() {
+  world.pass(200ms);
+  REQUIRE(request("closed") != 0);
+  venues::order_report later;
+  later.order_id = later.label = "later";
+  later.state = venues::order_state::cancelled;
+  later.updated_ms = base::to_unix_ms(world.now().wall);
+  peer_says(venues::orders_listed{request("closed"), {later}});
+  REQUIRE(request("label") > request("closed"));
+  peer_says(venues::orders_listed{request("label"), {}});
+}
+
 void session_world::peer_says(const venues::event& what) {
   machine_->script.push_back(what);
   link_->peer_sends("event");

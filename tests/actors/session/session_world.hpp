@@ -69,6 +69,12 @@ public:
   /// Plays the answer with which every reconciliation begins.
   void answer_reconciliation(const std::vector<venues::order_report>& open);
 
+  /// Plays the list of positions that the first order of an account waits for: it holds nothing.
+  void answer_positions();
+
+  /// Plays the end of a proof of absence: the closed orders show a later order, and the last look-up finds nothing.
+  void show_later_order();
+
   /// Lets the machine emit `what` out of a frame.
   void peer_says(const venues::event& what);
 
