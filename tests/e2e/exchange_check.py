@@ -65,6 +65,7 @@ def expect_all_held(binaries, row):
         placed = trial.log("order_placed")
         count = 4 if VENUES[row].simulator == "okx" else 2  # its timer takes two
         expect(len(placed) == count and all(each["post_only"] for each in placed), f"{row}: {placed}")
+        expect(len(trial.log("order_placed", of_markers=True)) == 1, f"{row}: not one marker")
         expect(len(trial.log("order_edited")) == 1 and not trial.log("order_filled"), f"{row}: no amend, or a fill")
 
 

@@ -128,15 +128,19 @@ void check_session::pace() {
 }
 
 reply check_session::place(const far_order& order, const std::string& label, bool is_late) {
-  pace();
-  if (std::ranges::count(orders(), label, &tracked_order::label) == 0 && !is_interrupted())
-    settings_.placing(label);
   venues::order_request request;
   request.instrument = settings_.instrument;
   request.amount = order.amount;
   request.price = order.price;
   request.label = label;
   request.post_only = true;
+  return send(std::move(request), is_late);
+}
+
+reply check_session::send(venues::order_request request, bool is_late) {
+  pace();
+  if (std::ranges::count(orders(), request.label, &tracked_order::label) == 0 && !is_interrupted())
+    settings_.placing(request.label);
   request.valid_until_ms = exchange_ms() + (is_late ? late_window : settings_.exchange.orders.valid_for).count();
   frame_holder holder;
   const auto id = is_interrupted() ? 0 : connection_.send([&](auto& machine, auto now, venues::outbox& out) {

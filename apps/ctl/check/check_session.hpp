@@ -35,6 +35,8 @@ public:
 
   /// A post-only buy, the last of `orders()`. With `is_late` it is held back until its deadline has passed.
   reply place(const far_order& order, const std::string& label, bool is_late = false);
+  /// The same for any order, which gets its deadline here.
+  reply send(venues::order_request request, bool is_late = false);
   [[nodiscard]] reply amend(std::size_t index, const far_order& order);
   reply cancel(std::size_t index);
 

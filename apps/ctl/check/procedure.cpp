@@ -1,5 +1,6 @@
 #include "apps/ctl/check/procedure.hpp"
 
+#include "actors/orders/marker.hpp"
 #include "actors/session/machine_settings.hpp"
 #include "apps/ctl/check/book_check.hpp"
 #include "apps/ctl/check/timer_check.hpp"
@@ -35,6 +36,8 @@ constexpr std::array assumptions{"login",
                                  "cancel",
                                  "label_after_end",
                                  "duplicate_after_end",
+                                 "marker",
+                                 "closed_in_order",
                                  "query_lag",
                                  "expired_order",
                                  "rate_limit",
@@ -72,8 +75,8 @@ public:
   check_report run() {
     for (const auto step :
          {&procedure::log_in, &procedure::read_account, &procedure::read_instruments, &procedure::read_price,
-          &procedure::follow_book, &procedure::place, &procedure::amend, &procedure::cancel, &procedure::send_late,
-          &procedure::lose_connection, &procedure::try_timer})
+          &procedure::follow_book, &procedure::place, &procedure::amend, &procedure::cancel, &procedure::try_marker,
+          &procedure::send_late, &procedure::lose_connection, &procedure::try_timer})
       if (session_.is_interrupted() || !(this->*step)())
         break;
     if (!lags_.empty())
@@ -306,6 +309,67 @@ private:
       return false;
     send_duplicate("duplicate_after_end");
     return session_.connection().is_ready();
+  }
+
+  venues::market_price read_ticker() {
+    venues::ticker_query query;
+    const auto answer = session_.ask([&](auto& machine, auto at, auto& out) {
+      query = machine.ticker_of(instrument());
+      return machine.read(query.method, query.params, at, out);
+    });
+    return answer.failure ? venues::market_price{} : venues::market_price_in(query, answer.result);
+  }
+
+  /// The marker is the one that a node would send.
+  bool try_marker() {
+    const auto proof = session::proof_rules_of(exchange());
+    note("closed_in_order", {verdict::not_checked, "it takes a marker that is listed"});
+    auto marker = orders::marker_for(
+        rules_, proof, orders::marker_needs_ticker(rules_, proof) ? read_ticker() : venues::market_price{});
+    if (!proof.sends_markers) {
+      note("marker", {verdict::not_checked, "orders.markers is false"});
+    } else if (!marker) {
+      fail("marker", "the ticker gave no price at which it cannot trade");
+    } else {
+      marker->label = orders::marker_label({"check", "check"}, base::to_unix_ms(session_.settings().clock.now().wall));
+      const auto answer = session_.send(*marker);
+      note("marker", answer.failure ? assessment{verdict::failed, answer.failure->text} : seek_marker(*marker));
+    }
+    return session_.connection().is_ready();
+  }
+
+  assessment seek_marker(const venues::order_request& marker) {
+    for (const auto end = now() + session_.lag() + session_.settings().timeout; now() < end;) {
+      const auto answer = session_.ask([this](auto& machine, auto at, auto& out) {
+        return machine.list_closed_orders(instrument(), false, at, out);
+      });
+      const auto* listed = answer.as<venues::orders_listed>();
+      if (listed == nullptr)
+        return assess_list(answer, &venues::orders_listed::orders);
+      const auto found = std::ranges::find(listed->orders, marker.label, &venues::order_report::label);
+      if (found != listed->orders.end()) {
+        note("closed_in_order", assess_order_of(*listed, marker.label));
+        return held_if(found->filled.is_zero(),
+                       fmt::format("a buy of {} at {} ended unfilled, and the closed orders list it",
+                                   marker.amount.to_string(), marker.price.to_string()),
+                       "it has traded: set orders.markers to false");
+      }
+      session_.connection().pause(500ms);
+    }
+    return {verdict::failed, "the closed orders do not list it, so it would settle no order in doubt"};
+  }
+
+  /// The check's first order had ended before the marker was sent.
+  assessment assess_order_of(const venues::orders_listed& closed, const std::string& marker) {
+    if (std::ranges::count(closed.orders, session_.orders()[0].order_id, &venues::order_report::order_id) == 0)
+      return {verdict::failed, "the closed orders list the marker, and lack an order that ended before it"};
+    const auto answer = session_.ask_by_label(marker);
+    const auto* found = answer.as<venues::orders_listed>();
+    if (found == nullptr)
+      return {verdict::not_checked, answer.failure ? answer.failure->text : "the look-up gave no list"};
+    return held_if(!found->orders.empty(),
+                   "they had the order that ended before the marker, and a look-up was no older",
+                   "a look-up did not find the marker after the closed orders had listed it");
   }
 
   bool send_late() {
