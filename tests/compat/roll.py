@@ -33,7 +33,9 @@ def number_of(order):
 
 
 def audit_log(cluster):
-    return [json.loads(line) for line in cluster.market.audit.read_text().splitlines() if line.endswith("}")]
+    """Without the lines of markers."""
+    lines = cluster.market.audit.read_text().splitlines()
+    return [json.loads(line) for line in lines if line.endswith("}") and '"cafmark' not in line]
 
 
 def resting_orders(cluster):

@@ -53,7 +53,7 @@ def an_order_that_queries_deny_for_too_long_rests_once(binaries, venue):
         market.wait_for_book((FAR, venue.lot))
 
 
-@scenario(needs=lambda venue: not venue.ends_with_connection)
+@scenario()
 def an_order_that_traded_unseen_stays_in_doubt_while_queries_lag(binaries, venue):
     with trading(binaries, venue) as (rig, market):
         price = rig.crossing_price()

@@ -54,7 +54,9 @@ class Exchange:
         """How often each order was placed. No two placements of one may ever have been open together."""
         placed, resting = collections.Counter(), {}
         for line in map(json.loads, self.audit.read_text().rpartition("\n")[0].splitlines()):
-            if line["kind"] == "order_placed" and not line["label"].startswith("check"):  # of `exchange check`
+            if line.get("label", "").startswith(("check", "cafmark")):  # of `exchange check`, and markers
+                continue
+            if line["kind"] == "order_placed":
                 amount = int(float(line["amount"]))
                 expect(amount not in resting.values(), f"an order was doubled: {line}")
                 placed[amount] += 1

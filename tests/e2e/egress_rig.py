@@ -69,7 +69,8 @@ class Exchange(real_processes.exchange):
         return answer
 
     def log(self, kind):
-        lines = self.audit.read_text().split("\n")[:-1]
+        """Without the lines of markers."""
+        lines = [line for line in self.audit.read_text().split("\n")[:-1] if '"cafmark' not in line]
         return [entry for entry in map(json.loads, lines) if entry["kind"] == kind]
 
     def addresses(self):

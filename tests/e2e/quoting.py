@@ -26,7 +26,7 @@ def call(one, by, method, target, body=None):
 
 def logged(one, kind):
     lines = (json.loads(line) for line in one.market.audit.read_text().splitlines() if line.endswith("}"))
-    return [line for line in lines if line["kind"] == kind]
+    return [line for line in lines if line["kind"] == kind and not line.get("label", "").startswith("cafmark")]
 
 
 def place_on_each(one):

@@ -20,8 +20,9 @@ BUY = {"instrument_name": BTC, "amount": 10, "price": 50_000}
 
 
 def audit(market, *kinds):
-    """Those lines of the simulator's audit log."""
+    """Those lines of the simulator's audit log, without those of markers."""
     lines = market.audit.read_text().split("\n")[:-1]  # the last may be half written
+    lines = [line for line in lines if '"cafmark' not in line]
     return [each for each in map(json.loads, lines) if each["kind"] in kinds]
 
 
