@@ -30,6 +30,8 @@ inline constexpr std::array market_mutants{
                   "mark_lost"},
     market_mutant{"repairs_without_pause", "gateway/market/feed_watch.cpp",
                   "subscribes anew as often as a channel fails", "repair_storm"},
+    market_mutant{"gaps_repaired_without_pause", "actors/venues/rest/subscriptions.cpp",
+                  "subscribes anew each second while changes of the old subscription come", "repair_storm"},
     market_mutant{"repaired_only_once", "gateway/market/feed_watch.cpp",
                   "does not try again after a repair that brought nothing", "not_repaired"},
 };

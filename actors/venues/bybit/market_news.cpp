@@ -38,7 +38,7 @@ void tell_book(connection& link, subscriptions& topics, topic& of, const decoded
   const auto& book = frame.book;
   auto& feed = of.feed;
   const bool is_snapshot = frame.head.type == "snapshot" || book.update == 1; // 1: Bybit's service has restarted
-  if (!is_snapshot && feed.has_snapshot && book.update == feed.update)
+  if (!is_snapshot && (feed.has_snapshot ? book.update == feed.update : topics.awaits_snapshot(of)))
     return;
   if (!is_snapshot && (!feed.has_snapshot || book.update != feed.update + 1))
     return lose_market_news(link, topics, frame.head.topic);
@@ -61,6 +61,8 @@ void tell_book(connection& link, subscriptions& topics, topic& of, const decoded
 void tell_ticker(connection& link, subscriptions& topics, topic& of, const decoded_frame& frame) {
   if (frame.head.type == "snapshot")
     of.feed = {.has_snapshot = true};
+  if (topics.awaits_snapshot(of))
+    return;
   if (!of.feed.has_snapshot)
     return topics.renew(of);
   frame.ticker.apply_to(of.feed.ticker); // Bybit: a field that a delta leaves out has not changed

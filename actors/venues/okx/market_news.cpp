@@ -74,6 +74,8 @@ void market_news::tell_book(topic& of, const decoded_frame& frame) {
     const bool follows = feed.has_snapshot && static_cast<std::uint64_t>(book.previous) == feed.update;
     if (feed.has_snapshot && sequence == feed.update && (!follows || (book.bids.empty() && book.asks.empty())))
       return; // a repeat, or a sign of life
+    if (awaits_snapshot(of))
+      return;
     if (!follows)
       return lose(frame.head);
   }

@@ -1,8 +1,18 @@
 #include "actors/venues/rest/subscriptions.hpp"
 
+#include "runtime/base/points.hpp"
+
 #include <algorithm>
 
 namespace cafnode::venues::rest {
+
+namespace {
+
+bool is_patient() {
+  return !CAFNODE_MUTANT(gaps_repaired_without_pause);
+}
+
+} // namespace
 
 topic& subscriptions::add(const std::string& name) {
   auto& entry = topics_[name];
@@ -44,8 +54,18 @@ topic* subscriptions::find(std::string_view name) {
 }
 
 void subscriptions::renew(topic& stale) {
+  if (link_.now().steady - stale.asked_at >= renewal_calm)
+    stale.renewals = 0;
+  if (const auto before = stale.renewals++; before != 0 && is_patient()) {
+    const auto pause = std::min(renewal_gap * (1U << std::min(before - 1, 10U)), renewal_gap_max);
+    stale.not_before = std::max<base::time_point>(stale.not_before, stale.asked_at + pause);
+  }
   stale.is_stale = true;
   send_requests();
+}
+
+bool subscriptions::awaits_snapshot(const topic& of) const {
+  return !of.feed.has_snapshot && link_.now().steady - of.asked_at < snapshot_patience && is_patient();
 }
 
 bool subscriptions::gives_up(std::string_view name, const protocol_fault& fault) {
@@ -74,6 +94,7 @@ void subscriptions::send(bool subscribes, std::vector<std::string>& names) {
     one.state = subscribes ? topic::status::subscribing : topic::status::unsubscribing;
     one.is_stale = false;
     one.feed = {};
+    one.asked_at = subscribes ? link_.now().steady : one.asked_at;
   }
   send_request(subscribes, ++last_id_, names);
   requests_.emplace(last_id_,
@@ -143,7 +164,7 @@ void subscriptions::on_confirmed(bool subscribes, topic& one) {
   one.is_missing = false;
   // A book that breaks again and again is not asked for in a tight loop.
   if (subscribes && std::exchange(one.was_on, true))
-    one.not_before = link_.now().steady + renewal_gap;
+    one.not_before = std::max<base::time_point>(one.not_before, link_.now().steady + renewal_gap);
 }
 
 /// One bad topic fails a whole request, so each is then asked for by itself.

@@ -32,6 +32,8 @@ struct topic {
   bool is_missing = false;  // the exchange has refused it
   bool is_given_up = false; // its data cannot be read
   int unanswered = 0;
+  unsigned renewals = 0;         // in a row
+  base::time_point asked_at{};   // when it was last subscribed
   base::time_point not_before{}; // of the next subscription
   feed_state feed{};
   std::optional<base::time_point> unreadable_at{}; // when it last had a number that cannot be held
@@ -48,7 +50,11 @@ class subscriptions {
 public:
   static constexpr std::size_t requests_max = 16;
   static constexpr int unanswered_max = 3;
+  /// The first renewal is made at once. The pause then doubles, until a subscription has lasted `renewal_calm`.
   static constexpr std::chrono::seconds renewal_gap{1};
+  static constexpr std::chrono::seconds renewal_gap_max{32};
+  static constexpr std::chrono::seconds renewal_calm{30};
+  static constexpr std::chrono::seconds snapshot_patience{5};
   static constexpr std::chrono::seconds missing_retry{30};
   static constexpr std::chrono::minutes unreadable_window{1};
 
@@ -68,6 +74,9 @@ public:
 
   /// Subscribes a topic anew, for a fresh snapshot.
   void renew(topic& stale);
+
+  /// Whether its snapshot may still come. A change before that is of an earlier subscription, and shows no gap.
+  [[nodiscard]] bool awaits_snapshot(const topic& of) const;
 
   /// A frame of this topic had that fault. The second number within `unreadable_window` that cannot be held ends the
   /// topic until somebody wants it anew, since each new subscription would bring the same number. False: it goes on.

@@ -55,6 +55,36 @@ TEST_CASE("bybit: a book is a chain, and a gap is repaired by subscribing anew")
   CHECK(one.sent[0].size() == 5);
 }
 
+TEST_CASE("bybit: a book that breaks again and again is asked for ever more slowly") {
+  rig one{watching({"orderbook.50.X"})};
+  int request = 1;
+  const auto expect_pause = [&one, &request](std::chrono::seconds pause) {
+    one.confirm(request);
+    one.feed(0, book_frame("snapshot", 5));
+    one.feed(0, book_frame("delta", 9));
+    one.confirm(request + 1, "unsubscribe");
+    request += 2;
+    for (; pause > 0s; pause -= 1s) {
+      REQUIRE(std::ssize(one.sent[0]) == request - 1);
+      one.pass(1s);
+    }
+    REQUIRE(std::ssize(one.sent[0]) == request);
+  };
+  for (const auto pause : {0s, 1s, 2s, 4s, 8s})
+    expect_pause(pause);
+}
+
+TEST_CASE("bybit: changes before a book's snapshot show no gap, until the snapshot is overdue") {
+  rig one{watching({"orderbook.50.X"})};
+  one.confirm(1);
+  one.pass(4s);
+  one.feed(0, book_frame("delta", 7));
+  CHECK((one.sent[0].size() == 1 && one.all<book_gap>().empty() && one.all<book_changed>().empty()));
+  one.pass(1s);
+  one.feed(0, book_frame("delta", 8));
+  CHECK((one.sent[0].size() == 2 && one.all<book_gap>().size() == 1));
+}
+
 TEST_CASE("bybit: a book whose numbers cannot be held is given up by name") {
   rig one{watching({"orderbook.50.X"})};
   for (const int request : {1, 3}) {

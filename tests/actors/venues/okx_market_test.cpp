@@ -68,6 +68,15 @@ TEST_CASE("okx: a gap or a frame that cannot be read gets the book a new snapsho
   CHECK(one.take<book_changed>().change_id == 20);
 }
 
+TEST_CASE("okx: changes before a book's snapshot show no gap") {
+  rig one{watching({"books.X"})};
+  confirm(one, 1, "books");
+  push_book(one, 6, 7);
+  push_book(one, -1, 10);
+  CHECK((one.sent[0].size() == 1 && one.all<book_gap>().empty()));
+  CHECK(one.all<book_changed>().size() == 1);
+}
+
 TEST_CASE("okx: a book whose numbers cannot be held is given up by name") {
   rig one{watching({"books.X"})};
   for (const int request : {1, 3}) {
@@ -81,14 +90,31 @@ TEST_CASE("okx: a book whose numbers cannot be held is given up by name") {
   CHECK(std::ranges::count_if(one.sent[0], [](const auto& frame) { return has(frame, "subscribe"); }) == 4);
 }
 
-TEST_CASE("okx: a book that always breaks stays within the 480 requests of an hour") {
+TEST_CASE("okx: a book that always breaks is asked for twice a minute") {
   rig one{watching({"books.X"})};
   std::size_t answered = 0;
   for (int second = 0; second < 3600; ++second) {
     while (answered < one.sent[0].size()) {
       const bool leaves = has(one.sent[0][answered], "unsubscribe");
       confirm(one, static_cast<int>(++answered), "books", leaves ? "unsubscribe" : "subscribe");
+      push_book(one, -1, 10);
       push_book(one, 12, 13);
+    }
+    one.pass(1s);
+  }
+  CHECK((answered > 220 && answered < 250 && !one.ended));
+}
+
+TEST_CASE("okx: a book that is wanted anew each second stays within the 480 requests of an hour") {
+  rig one{watching({"books.X"})};
+  std::size_t answered = 0;
+  for (int second = 0; second < 3600; ++second) {
+    one.venue->change(live_settings{{}, 5s, 5s}, one.now, one);
+    one.venue->change(live_settings{{"books.X"}, 5s, 5s}, one.now, one);
+    while (answered < one.sent[0].size()) {
+      const bool leaves = has(one.sent[0][answered], "unsubscribe");
+      confirm(one, static_cast<int>(++answered), "books", leaves ? "unsubscribe" : "subscribe");
+      push_book(one, -1, 10);
     }
     one.pass(1s);
   }
