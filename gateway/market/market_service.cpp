@@ -125,6 +125,13 @@ topic_result market_service::subscribe(std::string_view reader, const trading_po
   return topic_or_fault(session->topics.want_for(reader, {topic_kind::other, channel}, loop_.now()));
 }
 
+void market_service::want_mark(std::string_view exchange, const std::string& instrument) {
+  const topic_name name{topic_kind::ticker, instrument};
+  if (const auto found = markets_.find(exchange);
+      found != markets_.end() && found->second->topics().find(name) != nullptr)
+    static_cast<void>(found->second->topics().want(name, loop_.now(), true));
+}
+
 void market_service::read_public(const std::string& exchange, exchange_read wanted, read_cache::question asked,
                                  on_read done) {
   const auto market = market_of(exchange);

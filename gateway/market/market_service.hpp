@@ -22,7 +22,7 @@ using topic_result = base::result<std::shared_ptr<topic>, market_fault>;
 /// somebody wants it.
 class market_service {
 public:
-  /// What a refused subscription costs of its socket's rate.
+  /// What a subscription costs of its socket's rate if it is refused for the key's share.
   static constexpr std::int64_t refusal_cost = 10;
 
   /// `on_news` is called after topics have changed.
@@ -34,6 +34,9 @@ public:
   [[nodiscard]] topic_result subscribe(std::string_view reader, std::string_view exchange, const topic_name& name);
   /// A channel of the pool's account, by the exchange's own name.
   [[nodiscard]] topic_result subscribe(std::string_view reader, const trading_pool& pool, const std::string& channel);
+
+  /// For a node that is relayed to: its price limits read the mark price of a ticker that it has subscribed.
+  void want_mark(std::string_view exchange, const std::string& instrument);
 
   /// `done` is called once, perhaps at once. The question's name is filled in.
   void read_public(const std::string& exchange, exchange_read wanted, read_cache::question asked, on_read done);

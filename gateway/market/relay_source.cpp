@@ -10,6 +10,8 @@ namespace {
 
 constexpr std::chrono::seconds relay_probe_after{1};
 constexpr std::chrono::seconds relay_silence_max{3};
+constexpr std::chrono::milliseconds marks_asked_every{500}; // the other node forgets them after a second
+constexpr std::size_t marks_per_ping = 256;                 // within the size of a request
 constexpr std::size_t relay_reads_max = 128;
 constexpr net::link_limits relay_limits{std::size_t{64} << 20U, std::size_t{4} << 20U};
 
@@ -64,6 +66,25 @@ void relay_source::tick() {
     call("relay.ping", [](json_writer&) {});
   if (is_live() && std::exchange(version_, topics_.version()) != topics_.version())
     subscribe();
+  if (is_live() && loop_.now() - marks_asked_at_ >= marks_asked_every)
+    ask_for_marks();
+}
+
+/// Only the other node can confirm a quiet ticker before its mark price expires. An older node ignores the names.
+void relay_source::ask_for_marks() {
+  marks_asked_at_ = loop_.now();
+  std::vector<std::string_view> names;
+  topics_.for_each([&](topic& each) {
+    if (marks_asked_at_ < each.health().marks_wanted_until)
+      names.push_back(each.name().name);
+  });
+  for (std::size_t first = 0; first < names.size(); first += marks_per_ping)
+    call("relay.ping", [&](json_writer& out) {
+      out.key("marks").open_array();
+      for (auto at = first; at < std::min(first + marks_per_ping, names.size()); ++at)
+        out.value(names[at]);
+      out.close_array();
+    });
 }
 
 void relay_source::subscribe() {

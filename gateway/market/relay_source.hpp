@@ -48,6 +48,7 @@ private:
 
   std::uint64_t call(std::string_view method, const std::function<void(json_writer&)>& write_params);
   void subscribe();
+  void ask_for_marks();
   void take_response(const json& message);
   [[nodiscard]] const topic* take_notification(const json& message);
   void fail(std::string why);
@@ -62,6 +63,7 @@ private:
   std::map<std::string, on_read> reads_; // by the request's id
   std::uint64_t last_id_ = 0;
   base::time_point heard_at_;
+  base::time_point marks_asked_at_{};
   bool has_probed_ = false;
   bool is_live_ = false;
   std::string trouble_;

@@ -202,6 +202,12 @@ void relay_unsubscribe(native_call& call) {
   call.respond(std::string{"{}"});
 }
 
+void relay_ping(native_call& call) {
+  for (const auto& instrument : call.in.texts("marks"))
+    call.context().market.want_mark(call.state->relayed_exchange, instrument);
+  call.respond(std::string{"{}"});
+}
+
 void relay_read(native_call& call) {
   const exchange_read wanted{exchange_read::kind::any, relayed_text(call.in, "method"),
                              relayed_text(call.in, "params")};
@@ -227,7 +233,7 @@ constexpr std::array methods_of_data{
     native_method{"relay.subscribe", native_access::node, relay_subscribe},
     native_method{"relay.unsubscribe", native_access::node, relay_unsubscribe},
     native_method{"relay.read", native_access::node, relay_read},
-    native_method{"relay.ping", native_access::node, [](native_call& call) { call.respond(std::string{"{}"}); }},
+    native_method{"relay.ping", native_access::node, relay_ping},
 };
 
 } // namespace

@@ -392,10 +392,40 @@ async def a_node_that_is_cut_off_gets_data_relayed(binaries):
             expect(await served_by() is None, "and needs no relay")
 
 
+async def a_silent_mark_is_confirmed_in_time_for_a_relayed_node(binaries):
+    """The test is the node that is relayed to."""
+    with trading_nodes(binaries, is_alone=True) as nodes:
+        token = json.loads(nodes.call(TOKYO, "GET", "/api/v1/gateway/relay")[1])["token"]
+        relayed = await websockets.connect(nodes.url(), max_queue=None, close_timeout=0.1)
+
+        async def ask(method, **params):
+            """Gives the times of the tickers that come before the response."""
+            await relayed.send(json.dumps({"jsonrpc": "2.0", "id": 1, "method": method,
+                                           "params": {"exchange": "deribit", **params}}))
+            times = []
+            while "id" not in (message := json.loads(await asyncio.wait_for(relayed.recv(), PATIENCE_SECONDS))):
+                times += [message["params"]["at_ms"]] if message["method"] == "ticker" else []
+            expect("result" in message, f"{method} is answered with {message}")
+            return times
+
+        async def ticker_after(at_ms):
+            while not (later := [each for each in await ask("relay.ping", marks=[BTC]) if each > at_ms]):
+                expect(time.time() * 1000 < at_ms + PATIENCE_SECONDS * 1000, "no ticker comes")
+                await asyncio.sleep(0.2)
+            return later[0]
+        await ask("relay.login", token=token)
+        await ask("relay.subscribe", channel="ticker", instrument=BTC)
+        await ticker_after(time.time() * 1000)
+        nodes.tell_exchange("/faults", type="mute_channel", params={"channel": "ticker", "until": "subscribe"})
+        muted_ms = time.time() * 1000
+        silent_ms = await ticker_after(muted_ms + 100) - muted_ms
+        expect(1000 < silent_ms < 5000, f"the mark price, which holds for 5 s, was silent for {silent_ms} ms")
+
+
 if __name__ == "__main__":
     check_async("market_data", [
         readers_share_one_subscription_that_lingers, a_node_that_is_cut_off_gets_data_relayed,
         stale_data_is_marked_and_then_fresh, a_book_is_true_after_a_gap, depth_and_interval_thin_a_book,
         a_slow_reader_gets_merged_changes_and_a_count, a_full_socket_keeps_messages_whole,
-        operators_see_markets_and_unknown_names_are_told, a_dead_book_is_stale_and_wrong_names_cost_their_sender],
-        at_once=3)
+        operators_see_markets_and_unknown_names_are_told, a_dead_book_is_stale_and_wrong_names_cost_their_sender,
+        a_silent_mark_is_confirmed_in_time_for_a_relayed_node], at_once=3)

@@ -1,3 +1,4 @@
+#include "gateway/market/relay_source.hpp"
 #include "tests/gateway/source_rig.hpp"
 
 #include <doctest/doctest.h>
@@ -115,6 +116,21 @@ SCENARIO("reads beyond the address's budget are refused in time, and cost no mar
   CHECK(rig.reads_sent < 40);
   CHECK(rig.answers[refusal_reason::over_budget] + rig.reads_sent == exchange_source::reads_max);
   check_no_gap(rig);
+}
+
+TEST_CASE("a relayed node keeps asking for the mark prices that its limits read, and for no others") {
+  source_rig rig;
+  topic_table relayed{"deribit"};
+  relay_source relay{rig.loop, {"other", {}, "token"}, relayed, [](const topic*) {}};
+  const topic_reader reader{relayed.want({topic_kind::ticker, "only-read"}, rig.at), {}};
+  for (int tick = 0; tick < 20; ++tick) {
+    static_cast<void>(relayed.want({topic_kind::ticker, "limited"}, rig.at, true));
+    rig.pass(100ms);
+    relay.tick();
+  }
+  CHECK(rig.marks_asked.size() >= 4); // more often than the other node forgets them
+  for (const auto& each : rig.marks_asked)
+    CHECK(each == R"(["limited"])");
 }
 
 } // namespace cafnode::gateway::samples

@@ -46,6 +46,8 @@ struct source_rig final : base::clock_source {
         result = boost::json::serialize(request.at("params").at("channels"));
         is_subscribed = true;
       }
+      if (const auto* marks = method == "relay.ping" ? request.at("params").as_object().if_contains("marks") : nullptr)
+        rig.marks_asked.push_back(boost::json::serialize(*marks));
       rig.reads_sent += method == "public/ticker" ? 1 : 0;
       const auto answer =
           fmt::format(R"({{"jsonrpc":"2.0","id":{},"result":{}}})", request.at("id").as_int64(), result);
@@ -180,8 +182,9 @@ struct source_rig final : base::clock_source {
   std::map<venues::refusal_reason, int> answers;
   int reads_sent = 0;
   int stale_marks = 0;
-  int jumps = 0;            // between the numbers of trades
-  std::uint64_t traded = 1; // so the first is a jump
+  std::vector<std::string> marks_asked; // of a relay
+  int jumps = 0;                        // between the numbers of trades
+  std::uint64_t traded = 1;             // so the first is a jump
   std::uint64_t last_trade = 0;
   event_loop loop;
   conf::exchange_config exchange;
