@@ -80,9 +80,9 @@ constexpr std::array retry_param{
     fault_param{"retry_after_s", count, "1", "where an address is told to wait", 1, 3'600}};
 
 constexpr std::array ban_param{fault_param{"status", count, "0", "of HTTP, such as 451; 0: the venue's own", 0, 599}};
-constexpr std::array<std::string_view, 2> liquidation_words{"full", "adl"};
+constexpr std::array<std::string_view, 3> liquidation_words{"full", "adl", "settlement"};
 constexpr std::array liquidation_param{
-    fault_param{"how", word, "full", "full, or adl for auto-deleveraging", 0, 0, liquidation_words}};
+    fault_param{"how", word, "full", "full, adl for auto-deleveraging, or settlement", 0, 0, liquidation_words}};
 
 constexpr std::array all_kinds{
     // -- actors -------------------------------------------------------------------------------------------------------

@@ -55,6 +55,7 @@ struct instrument {
   numeric max_market_amount; // zero: the venue has no limit of its own for market orders
   numeric maker_fee;
   numeric taker_fee;
+  bool buyer_pays_in_base = false; // on spot: the fee of a buy is taken from the coins that it brings
   int leverage = 1;
   std::int64_t created_ms = 0;
   std::int64_t expires_ms = 0;

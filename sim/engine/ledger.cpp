@@ -35,11 +35,13 @@ ledger::booked ledger::book(account& who, std::size_t on, side direction, numeri
   const auto& what = instruments_[on];
   auto& settled = who.wallets[what.settlement];
   const numeric signed_amount = direction == side::buy ? amount : -amount;
-  booked result{fee_of(what, amount, price, maker), {}};
+  const bool pays_in_base = what.buyer_pays_in_base && direction == side::buy;
+  booked result{fee_of(what, amount, pays_in_base ? whole(1) : price, maker), {}};
   if (what.is_spread())
     return result; // its legs have the positions and the fees
-  add_to(settled.balance, -result.fee);
-  add_to(settled.fees, result.fee);
+  auto& charged = pays_in_base ? who.wallets[what.base] : settled;
+  add_to(charged.balance, -result.fee);
+  add_to(charged.fees, result.fee);
   if (what.style == pay_style::spot) {
     add_to(settled.balance, -multiply(signed_amount, price));
     add_to(who.wallets[what.base].balance, signed_amount);

@@ -91,13 +91,14 @@ void backend::pay_funding(std::string_view account) {
   }
 }
 
-void backend::liquidate(std::string_view account, bool is_adl) {
+void backend::liquidate(std::string_view account, std::string_view how) {
   for (const auto& [name, held] : open_positions(account)) {
     listing& at = listing_of(*held.on);
     const std::int64_t now = now_ms(host_);
     order_row row{.on = held.on,
                   .id = engine_.reserve_order_id(at),
-                  .label = is_adl ? "adl_autoclose" : fmt::format("autoclose-{}", now),
+                  .label = how == "adl" ? "adl_autoclose"
+                                        : fmt::format("{}autoclose-{}", how == "settlement" ? "settlement_" : "", now),
                   .is_buy = held.size < numeric{},
                   .position_idx = held.position_idx,
                   .time_in_force = "IOC",

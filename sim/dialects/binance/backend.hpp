@@ -52,7 +52,7 @@ public:
 
   /// Each is for one account, or for all if it is empty. A liquidation closes every position at the mark price.
   void pay_funding(std::string_view account);
-  void liquidate(std::string_view account, bool is_adl);
+  void liquidate(std::string_view account, std::string_view how);
   void forget_closed(std::string_view account);
 
   /// `to` hears of each change of a level of a book, while the engine works.

@@ -83,7 +83,7 @@ public:
     if (fault.type == fault_type::funding)
       exchange_.pay_funding(*account);
     if (fault.type == fault_type::liquidate)
-      exchange_.liquidate(*account, fault.text("how", "") == "adl");
+      exchange_.liquidate(*account, fault.text("how", ""));
     users_.publish();
   }
 

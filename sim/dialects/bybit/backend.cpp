@@ -24,7 +24,7 @@ refusal_words audit_words(const refusal& why) {
 backend::backend(host_services& host, const exchange_options& market)
     : host_{host},
       options_{settings_of(host)},
-      symbols_{listed_symbols()},
+      symbols_{listed_symbols(options_)},
       audit_{host.audit, audit_words},
       engine_{with_self_trades(market), rules_for(symbols_, options_, market.seed), *this, audit_},
       book_seqs_(symbols_.size(), seq_) {

@@ -54,7 +54,8 @@ std::string encode_order(const order_row& row, medium over) {
                 name_of(on.group), row.profit.to_string());
   // Clients tell spot from contracts by `tpslMode`. A quantity in the quote coin was converted at the gateway.
   const std::string_view by_category = on.group == category::spot ? R"("marketUnit":"baseCoin")" : R"("tpslMode":"")";
-  const std::string fees = row.filled.is_zero() ? "" : fmt::format(R"("{}":"{}")", on.settle, row.fee.to_string());
+  const std::string fees =
+      row.filled.is_zero() ? "" : fmt::format(R"("{}":"{}")", on.fee_coin(row.is_buy), row.fee.to_string());
   return fmt::format(
       R"({{{},"symbol":"{}","orderId":"{}","orderLinkId":"{}","blockTradeId":"","side":"{}","positionIdx":{},)"
       R"("orderStatus":"{}","cancelType":"{}","rejectReason":"{}","timeInForce":"{}","price":"{}","qty":"{}",)"
@@ -89,7 +90,8 @@ std::string encode_execution(const execution_row& row, medium over) {
       own, of.on->symbol, row.closed.to_string(), row.fee.to_string(), row.id, row.price.to_string(),
       row.qty.to_string(), row.type, value_of(*of.on, row.qty, row.price).to_string(), row.fee_rate.to_string(),
       row.mark.to_string(), of.leaves().to_string(), of.id, of.label, of.price.to_string(), of.qty.to_string(),
-      row.type == "Trade" ? type_of(of) : "UNKNOWN", side_of(of), row.at_ms, row.is_maker, row.seq, of.on->settle);
+      row.type == "Trade" ? type_of(of) : "UNKNOWN", side_of(of), row.at_ms, row.is_maker, row.seq,
+      of.on->fee_coin(of.is_buy));
 }
 
 std::string encode_position(const position_row& row, medium over) {

@@ -30,6 +30,7 @@ instrument instrument_of(const symbol_row& row) {
   made.max_amount = row.qty_max;
   made.maker_fee = figure(is_spot ? "0.001" : "0.0002");
   made.taker_fee = figure(is_spot ? "0.001" : "0.00055");
+  made.buyer_pays_in_base = row.buyer_pays_in_base;
   made.leverage = is_spot ? 1 : 10;
   return made;
 }
@@ -68,7 +69,7 @@ void explain_cancel(order_row& row, const order& from, const settings& options) 
 
 } // namespace
 
-std::vector<symbol_row> listed_symbols() {
+std::vector<symbol_row> listed_symbols(const settings& options) {
   const numeric five = whole(5);
   std::vector<symbol_row> all{
       {category::linear, "BTCUSDT", "BTC", "USDT", "USDT", figure("0.1"), figure("0.001"), whole(1'190), five},
@@ -79,8 +80,10 @@ std::vector<symbol_row> listed_symbols() {
       {category::spot, "BTCUSDT", "BTC", "USDT", "USDT", figure("0.1"), figure("0.000001"), whole(83), five},
       {category::spot, "ETHUSDT", "ETH", "USDT", "USDT", figure("0.01"), figure("0.00001"), whole(2'000), five},
       {category::spot, "PEPEUSDT", "PEPE", "USDT", "USDT", figure("0.000000001"), whole(1), figure("1e15"), five}};
-  for (std::size_t i = 0; i < all.size(); ++i)
+  for (std::size_t i = 0; i < all.size(); ++i) {
     all[i].number = i;
+    all[i].buyer_pays_in_base = options.spot_fee_in_base && all[i].group == category::spot;
+  }
   return all;
 }
 

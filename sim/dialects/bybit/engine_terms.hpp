@@ -11,7 +11,7 @@
 namespace cafnode::sim::bybit {
 
 /// What is listed, in the order of the engine's indexes.
-[[nodiscard]] std::vector<symbol_row> listed_symbols();
+[[nodiscard]] std::vector<symbol_row> listed_symbols(const settings& options);
 
 [[nodiscard]] venue_rules rules_for(const std::vector<symbol_row>& symbols, const settings& options,
                                     std::uint64_t seed);

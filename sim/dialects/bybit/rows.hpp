@@ -36,6 +36,9 @@ struct symbol_row {
   numeric qty_max{};
   numeric value_min{};    // of an order, in the quote coin
   std::size_t number = 0; // the engine's index
+  bool buyer_pays_in_base = false;
+
+  [[nodiscard]] const std::string& fee_coin(bool is_buy) const { return is_buy && buyer_pays_in_base ? base : settle; }
 };
 
 /// An order in Bybit's words. The views point to literals; the label holds only letters, digits, '-' and '_'.

@@ -24,6 +24,7 @@ std::vector<setting> settings::rows() {
       {"gateway_checks_label", &gateway_checks_label,
        "a used orderLinkId gets 110072; else it is taken, then rejected on the stream"},
       {"label_memory_ms", &label_memory_ms, "how long the orderLinkId of a closed order stays used"},
+      {"spot_fee_in_base", &spot_fee_in_base, "a spot buy pays its fee in the base coin; read at the start"},
       {"cancel_follows_orders", &cancel_follows_orders,
        "a cancel or amend waits for an order that was taken; else it gets 110001"},
       {"amend_qty_includes_fills", &amend_qty_includes_fills,

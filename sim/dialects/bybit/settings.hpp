@@ -26,6 +26,7 @@ struct settings final : host_settings {
   std::int64_t bid_floor_percent = 0;
   bool gateway_checks_label = true;
   std::int64_t label_memory_ms = 604'800'000;
+  bool spot_fee_in_base = false;
   bool cancel_follows_orders = true;
   bool amend_qty_includes_fills = true;
   bool crossing_amend_cancels = true;

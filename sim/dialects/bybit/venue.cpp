@@ -92,8 +92,8 @@ public:
       exchange_.forget_closed(*account, labels != nullptr && *labels == true);
     if (fault.type == fault_type::funding)
       exchange_.settle_positions(*account, "Funding");
-    if (fault.type == fault_type::liquidate)
-      exchange_.settle_positions(*account, fault.text("how", "") == "adl" ? "AdlTrade" : "BustTrade");
+    if (const auto how = fault.text("how", ""); fault.type == fault_type::liquidate)
+      exchange_.settle_positions(*account, how == "adl" ? "AdlTrade" : how == "settlement" ? "Delivery" : "BustTrade");
     publish_private(host_, exchange_);
   }
 

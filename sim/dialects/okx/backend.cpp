@@ -28,7 +28,7 @@ int sub_type_of(const order_row& row) {
 backend::backend(host_services& host, const exchange_options& market)
     : host_{host},
       options_{settings_of(host)},
-      instruments_{traded_instruments()},
+      instruments_{traded_instruments(options_)},
       audit_{host.audit, audit_words},
       engine_{with_self_trades(market, options_), rules_for(instruments_, options_), *this, audit_},
       book_changes_(instruments_.size()) {
@@ -111,13 +111,13 @@ void backend::pay_funding(std::string_view account) {
   }
 }
 
-void backend::liquidate(std::string_view account, bool is_deleveraging) {
+void backend::liquidate(std::string_view account, std::string_view how) {
   for (const auto& [name, held] : open_positions(account))
-    close_position(name, held, is_deleveraging);
+    close_position(name, held, how);
 }
 
 /// By an order of the system's, whose trade has a negative id.
-void backend::close_position(const std::string& account, const position_row& held, bool is_deleveraging) {
+void backend::close_position(const std::string& account, const position_row& held, std::string_view how) {
   listing& at = listing_of(*held.on);
   order_row row{.on = held.on,
                 .id = engine_.reserve_order_id(at),
@@ -126,7 +126,9 @@ void backend::close_position(const std::string& account, const position_row& hel
                 .type = "market",
                 .mode = held.mode,
                 .state = "filled",
-                .category = is_deleveraging ? "adl" : "full_liquidation"};
+                .category = how == "adl"          ? "adl"
+                            : how == "settlement" ? "delivery"
+                                                  : "full_liquidation"};
   row.size = row.filled = absolute(held.size);
   row.price = row.average = floor_to(at.mark, held.on->tick);
   row.created_ms = row.updated_ms = now_ms(host_);
@@ -144,7 +146,7 @@ void backend::close_position(const std::string& account, const position_row& hel
               false,
               row.updated_ms};
   note_settled("liquidated", account, held, row.last);
-  const int sub_type = (is_deleveraging ? 125 : 104) + (row.is_buy ? 1 : 0);
+  const int sub_type = (how == "adl" ? 125 : how == "settlement" ? 112 : 104) + (row.is_buy ? 1 : 0);
   keep_fill(account, std::move(row), sub_type);
   if (!options_.liquidation_is_pushed)
     updates_of(account).pop_back();

@@ -29,6 +29,7 @@ instrument instrument_of(const instrument_row& row) {
   made.max_amount = whole(row.is_spot() ? 10'000 : 1'000'000);
   made.maker_fee = figure(row.is_spot() ? "0.0008" : "0.0002");
   made.taker_fee = figure(row.is_spot() ? "0.001" : "0.0005");
+  made.buyer_pays_in_base = row.buyer_pays_in_base;
   made.leverage = row.is_spot() ? 1 : leverage;
   return made;
 }
@@ -50,7 +51,7 @@ std::string cancel_source_of(const order& from) {
 
 } // namespace
 
-std::vector<instrument_row> traded_instruments() {
+std::vector<instrument_row> traded_instruments(const settings& options) {
   const numeric tenth = figure("0.1");
   const numeric cent = figure("0.01");
   std::vector<instrument_row> all{
@@ -61,8 +62,10 @@ std::vector<instrument_row> traded_instruments() {
       {"SPOT", "BTC-USDT", 3, "BTC", "USDT", whole(1), tenth, figure("0.00000001"), figure("0.00001")},
       {"SPOT", "ETH-USDT", 4, "ETH", "USDT", whole(1), cent, figure("0.000001"), figure("0.0001")},
       {"SWAP", "PEPE-USDT-SWAP", 10700, "PEPE", "USDT", whole(10'000'000), figure("0.000000000001"), tenth, tenth}};
-  for (std::size_t i = 0; i < all.size(); ++i)
+  for (std::size_t i = 0; i < all.size(); ++i) {
     all[i].number = i;
+    all[i].buyer_pays_in_base = options.spot_fee_in_base && all[i].is_spot();
+  }
   return all;
 }
 

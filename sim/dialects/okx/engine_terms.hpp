@@ -10,7 +10,7 @@
 namespace cafnode::sim::okx {
 
 /// What is traded, in the order of the engine's indexes.
-[[nodiscard]] std::vector<instrument_row> traded_instruments();
+[[nodiscard]] std::vector<instrument_row> traded_instruments(const settings& options);
 
 /// Order ids rise over all instruments; trade ids count per instrument.
 [[nodiscard]] venue_rules rules_for(const std::vector<instrument_row>& rows, const settings& options);

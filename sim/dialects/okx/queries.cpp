@@ -204,7 +204,7 @@ std::string read_balance(query& asked) {
   return encode_balance(coins, now_ms(asked.host));
 }
 
-/// `feeType` 1: fees on spot are taken in the quote currency.
+/// `feeType` 1: fees on spot are taken in the quote currency. 0: in the currency that is received.
 std::string read_config(query& asked) {
   const std::int64_t uid = asked.exchange.uid_of(asked.tag.account);
   return object_of({{"uid", uid},
@@ -212,7 +212,7 @@ std::string read_config(query& asked) {
                     {"acctLv", settings_of(asked.host).account_level},
                     {"posMode", asked.exchange.is_hedged(asked.tag.account) ? "long_short_mode" : "net_mode"},
                     {"acctStpMode", "cancel_maker"},
-                    {"feeType", "1"},
+                    {"feeType", settings_of(asked.host).spot_fee_in_base ? "0" : "1"},
                     {"level", "Lv1"},
                     {"label", "exchange-sim"},
                     {"perm", "read_only,trade"},

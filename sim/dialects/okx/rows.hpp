@@ -21,6 +21,11 @@ struct instrument_row {
   numeric size_min{};
   std::int64_t expires_ms = 0;
   std::size_t number = 0; // the engine's index
+  bool buyer_pays_in_base = false;
+
+  [[nodiscard]] const std::string& fee_coin(bool is_buy) const {
+    return is_buy && buyer_pays_in_base ? base : settle();
+  }
 
   [[nodiscard]] bool is_spot() const { return type == "SPOT"; }
 

@@ -29,6 +29,7 @@ std::vector<setting> settings::rows() {
       {"engine_delay_ms", &engine_delay_ms, "the engine acts up to this long after an order request was answered"},
       {"engine_checks_deadline", &engine_checks_deadline,
        "the engine checks expTime again; else only the gateway does"},
+      {"spot_fee_in_base", &spot_fee_in_base, "a spot buy pays its fee in the base coin; read at the start"},
       {"cancel_follows_orders", &cancel_follows_orders,
        "a cancel or amend waits for an order that was taken; else it is refused"},
       {"amends_under_way_max", &amends_under_way_max, "of one order, then 51513"},

@@ -34,6 +34,7 @@ struct settings final : host_settings {
   std::int64_t listed_code_offset = 0;
   std::int64_t engine_delay_ms = 2;
   bool engine_checks_deadline = false;
+  bool spot_fee_in_base = false;
   bool cancel_follows_orders = true;
   std::int64_t amends_under_way_max = 3;
   bool crossing_amend_cancels = true;

@@ -90,7 +90,7 @@ public:
     if (fault.type == fault_type::funding)
       exchange_.pay_funding(*account);
     if (fault.type == fault_type::liquidate)
-      exchange_.liquidate(*account, fault.text("how", "") == "adl");
+      exchange_.liquidate(*account, fault.text("how", ""));
     publish_private(host_, exchange_);
   }
 

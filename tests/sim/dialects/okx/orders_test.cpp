@@ -204,6 +204,27 @@ TEST_CASE("in long/short mode an order names its side") {
   CHECK(code_of(b.post("account/set-position-mode", object{{"posMode", "net_mode"}})) == 59000);
 }
 
+TEST_CASE("a settlement has the category and the bill of a delivery") {
+  bench b;
+  b.fill(b.place("a"));
+  b.fault("liquidate", {{"how", "settlement"}});
+  CHECK(column(b.list("trade/fills"), "/subType") == texts{"112", "1"});
+  CHECK(b.updates("category").back() == "delivery");
+}
+
+TEST_CASE("a spot buy can pay its fee in the base coin, and a sell still pays in the quote") {
+  bench b{{{"spot_fee_in_base", true}}};
+  b.fill(b.place("a", {{"instId", "BTC-USDT"}, {"instIdCode", 3}, {"tdMode", "cash"}, {"sz", "0.1"}}));
+  b.fill(b.place("b", {{"instId", "BTC-USDT"},
+                       {"instIdCode", 3},
+                       {"tdMode", "cash"},
+                       {"sz", "0.1"},
+                       {"side", "sell"},
+                       {"px", "70000"}}));
+  CHECK(column(b.list("trade/fills"), "/feeCcy") == texts{"USDT", "BTC"});
+  CHECK(column(b.list("trade/fills"), "/fee") == texts{"-5.6", "-0.00008"});
+}
+
 TEST_CASE("funding is no fill, and a liquidation is one without a label") {
   bench b;
   b.fill(b.place("a"));

@@ -1,6 +1,7 @@
 #include "sim/host/signature.hpp"
 #include "tests/sim/dialects/okx/okx_bench.hpp"
 
+#include <algorithm>
 #include <map>
 
 namespace cafnode::sim::okx::test {
@@ -125,6 +126,65 @@ TEST_CASE("the updates of a book are a chain, and add up to what a later subscri
   b.fault("gap", {}, 1);
   b.exchange.pass(1s);
   CHECK(gaps_in(socket) == 1);
+}
+
+TEST_CASE("a muted channel sends nothing until it is subscribed anew, while the others go on") {
+  bench b{{}, 100};
+  peer& socket = b.open("/ws/v5/public");
+  b.subscribe(socket, btc_book);
+  b.subscribe(socket, {{"channel", "tickers"}, {"instId", "BTC-USDT-SWAP"}});
+  b.fault("mute_channel", {{"channel", "book"}, {"until", "subscribe"}});
+  b.exchange.pass(10ms);
+  const auto count = [&socket](std::string_view channel) { return socket.rows(channel).as_array().size(); };
+  const auto books = count("books"), tickers = count("tickers");
+  b.exchange.pass(3s);
+  CHECK((count("books") == books && count("tickers") > tickers));
+  b.ask(socket, object{{"op", "unsubscribe"}, {"args", boost::json::array{btc_book}}});
+  b.subscribe(socket, btc_book);
+  b.exchange.pass(3s);
+  CHECK(count("books") > books + 1);
+}
+
+TEST_CASE("a lagging channel is late, and loses nothing") {
+  bench b{{}, 100};
+  peer& socket = b.open("/ws/v5/public");
+  b.subscribe(socket, btc_book);
+  b.fault("lag_channel", {{"channel", "book"}, {"ms", 2'000}});
+  b.exchange.pass(6s);
+  const auto age_ms = b.now_ms() - std::stoll(column(socket.rows("books"), "/ts").back());
+  CHECK((age_ms >= 2'000 && age_ms < 3'000));
+  CHECK(gaps_in(socket) == 0);
+}
+
+TEST_CASE("a crossed book has one bid above every ask, within its chain") {
+  bench b{{}, 100};
+  peer& socket = b.open("/ws/v5/public");
+  b.subscribe(socket, btc_book);
+  b.fault("cross_book", {}, 1);
+  b.exchange.pass(2s);
+  CHECK(std::ranges::count(column(socket.rows("books"), "/bids/0/0"), "10000000") == 1);
+  CHECK(gaps_in(socket) == 0);
+}
+
+TEST_CASE("a bad mark price is frozen, dated ahead, or zero") {
+  bench b{{}, 100};
+  peer& socket = b.open("/ws/v5/public");
+  b.subscribe(socket, {{"channel", "mark-price"}, {"instId", "BTC-USDT-SWAP"}});
+  const auto last_under = [&b, &socket](std::string_view how, std::string_view pointer) {
+    b.fault("bad_mark", {{"how", how}});
+    b.exchange.pass(5s);
+    return column(socket.rows("mark-price"), pointer).back();
+  };
+  const auto began_ms = b.now_ms();
+  SUBCASE("frozen") {
+    CHECK(std::abs(std::stoll(last_under("frozen", "/ts")) - began_ms) <= 2);
+  }
+  SUBCASE("future") {
+    CHECK(std::stoll(last_under("future", "/ts")) > began_ms + 30'000);
+  }
+  SUBCASE("zero") {
+    CHECK(last_under("zero", "/markPx") == "0");
+  }
 }
 
 TEST_CASE("a still book is sent an empty update whose seqId stays") {
