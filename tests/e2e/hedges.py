@@ -18,11 +18,11 @@ SETTINGS = {"okx-swap": {"address_dials_max": 0}}
 
 
 @contextlib.contextmanager
-def hedged(binaries, row="bybit-linear", **settings):
+def hedged(binaries, row="bybit-linear", source="deribit", source_settings=None, **settings):
     """The nodes do not run yet. `settings` are of the second exchange."""
     settings.update(SETTINGS.get(row, {}))
-    first, second = VENUES["deribit"], VENUES[row]
-    with (Simulator(binaries, first, {}) as market, Simulator(binaries, second, settings) as other,
+    first, second = VENUES[source], VENUES[row]
+    with (Simulator(binaries, first, source_settings or {}) as market, Simulator(binaries, second, settings) as other,
           Rig(binaries, first, market, True) as rig):
         rig.rules = rig.exchange["connections"][0]["pool"]
         rig.rules["hedges"] = [{"instrument": first.instrument, "to_pool": "hedger", "to_instrument": second.instrument,
@@ -173,6 +173,15 @@ def a_hedge_is_cut_to_the_exchange_and_waits_at_a_limit(binaries, _):
         expect_sold(other, "0.004", "0.003", "0.003")
 
 
+def a_spot_fill_is_hedged_after_its_fee(binaries, _):
+    with hedged(binaries, "binance", "bybit-spot", {"spot_fee_in_base": True}) as (rig, market, other):
+        rig.rules["hedges"][0]["size"] = "amount"
+        start_trading(rig)
+        fill(market, 1)
+        wait_for_balance(rig, hedged="-0.999", owed="0", open="0", fills=1)
+        expect_sold(other, "0.999")
+
+
 def rules_wait_for_0_1_0(binaries, _):
     """Both pools are on Deribit, which is all that release knows."""
     if not (released := released_node("0.1.0")):
@@ -214,5 +223,5 @@ def a_limit_needs_the_name_at_its_own_exchange(binaries, _):
 if __name__ == "__main__":
     check("hedges", [a_killed_executor_hedges_once, also_in_contracts_at_okx, also_at_binance, nothing_owed_is_lost,
                      a_wrong_size_is_never_placed, a_hedge_is_cut_to_the_exchange_and_waits_at_a_limit,
-                     rules_wait_for_0_1_0,
+                     a_spot_fill_is_hedged_after_its_fee, rules_wait_for_0_1_0,
                      a_limit_needs_the_name_at_its_own_exchange])

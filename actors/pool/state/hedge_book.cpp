@@ -90,7 +90,7 @@ bool hedge_book::count_fill(const std::string& pool, const orders::told_fill& fi
   auto* row = active_row(tables_.hedges, pool, fill.instrument);
   if (row == nullptr)
     return false;
-  const auto opposite = fill.side == venues::side::buy ? -fill.what.amount : fill.what.amount;
+  const auto opposite = -fill.what.position_change(fill.side);
   const auto most =
       tables_.level() >= orders::features::wide_numbers.level ? orders::order_amount_max : hedge_balance_max;
   const auto sum = add_converted({row->owed, row->dust}, row->rule.size, opposite, fill.what.price, most);
@@ -104,6 +104,16 @@ bool hedge_book::count_fill(const std::string& pool, const orders::told_fill& fi
   row->dust = sum->dust;
   ++row->fills;
   return true;
+}
+
+void hedge_book::count_hedge_fee(const std::string& pool, const orders::told_fill& fill) {
+  if (!fill.what.is_fee_in_base)
+    return;
+  for (auto& row : tables_.hedges.rows)
+    if (row.rule.to_pool == pool && std::ranges::count(row.open, fill.id, &hedge_order::id) != 0) {
+      row.hedged = row.hedged - fill.what.fee;
+      row.owed += fill.what.fee;
+    }
 }
 
 void hedge_book::step(hedge_row& row, const hedge_command::cut& what) {

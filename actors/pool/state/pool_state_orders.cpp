@@ -354,10 +354,12 @@ void pool_state::count_fill(const connection_row& row, orders::told_fill fill) {
   const bool is_due = fill.intent > row.given_up &&
                       (fill.purpose != orders::purpose::hedge || CAFNODE_MUTANT(hedge_hedged_again)) &&
                       !CAFNODE_MUTANT(fill_uncovered);
+  if (fill.purpose == orders::purpose::hedge)
+    hedge_book{is_, *this, news_.events}.count_hedge_fee(row.pool, fill);
   if (is_due && !hedge_book{is_, *this, news_.events}.count_fill(row.pool, fill) &&
       rules.cover == conf::pool_cover::each_fill) {
     auto terms = against(rules.cover_instrument.empty() ? fill.instrument : rules.cover_instrument,
-                         fill.side == venues::side::buy ? fill.what.amount : -fill.what.amount);
+                         fill.what.position_change(fill.side));
     terms.kind = venues::order_kind::market;
     terms.reduce_only = terms.instrument == fill.instrument;
     cover_row cover{row.pool, std::move(terms)};

@@ -46,6 +46,25 @@ SCENARIO("a size that has no value, or none that a balance holds, is told and no
   CHECK(rig.told(happened::cover_failed) == 1);
 }
 
+SCENARIO("what a fee takes of the base coin is not hedged, and is hedged again if a hedge order pays it") {
+  hedge_rig rig;
+  rig.apply({.node = "master", .run = 1, .level = orders::newest_level});
+  rig.use({rule_of("amount")});
+  const auto fill = [&rig](const std::string& connection, const orders::intent& order, std::int64_t amount,
+                           std::string_view fee, bool is_in_base) {
+    auto trade = rig.trade_of(order, amount);
+    trade.fill.fee = number(fee);
+    trade.fill.is_fee_in_base = is_in_base;
+    rig.write(connection, trade);
+  };
+  fill("q-1", rig.state.order("q", "x").value(), 4, "0.5", false);
+  CHECK(rig.balance().owed == whole(-4));
+  fill("q-1", rig.state.order("q", "x").value(), 4, "0.5", true);
+  CHECK(rig.balance().owed == number("-7.5"));
+  fill("h-1", rig.sell(7), 7, "0.25", true);
+  CHECK(rig.balance().owed == number("-0.25"));
+}
+
 SCENARIO("the hedge rules of most nodes count") {
   hedge_rig rig;
   rig.ask(hedge_command::offer{{{"a1", "q", {rule_of("amount")}}}});
