@@ -412,4 +412,12 @@ const position_entry* restriction(const rule_book& rules, std::string_view key, 
   return nullptr;
 }
 
+std::vector<const position_entry*> restrictions(const rule_book& rules) {
+  std::vector<const position_entry*> all;
+  for (const auto& [name, row] : rules.positions().rows())
+    if (!row.is_certain && has_position_limit(rules, row.scope, row.instrument))
+      all.push_back(&row);
+  return all;
+}
+
 } // namespace cafnode::risk

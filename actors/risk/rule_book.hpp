@@ -175,4 +175,7 @@ private:
 [[nodiscard]] const position_entry* restriction(const rule_book& rules, std::string_view key, std::string_view pool,
                                                 std::string_view instrument);
 
+/// All uncertain positions on which a limit rests.
+[[nodiscard]] std::vector<const position_entry*> restrictions(const rule_book& rules);
+
 } // namespace cafnode::risk

@@ -32,7 +32,9 @@ constexpr std::chrono::milliseconds end_grace{1900};
 
 void tell_rule_news(control::telemetry& told, observe::event happened) {
   log.info(happened.kind, {observe::kv("subject", happened.subject), observe::kv("cause", happened.cause)});
-  told.publish_beside_log(std::move(happened));
+  told.publish_beside_log(happened);
+  if (happened.kind == risk::happened::position_uncertain)
+    told.alert(std::move(happened));
 }
 
 /// What a node is made of. The order of its end is end()'s; docs/internals/architecture.md says why.

@@ -66,6 +66,9 @@ node_sight::node_sight(const conf::node_config& config, const base::clock_source
                       [events = views.events] { return static_cast<double>(events->lost_by_subscribers()); });
   metrics.add_reading(observe::metric::halts, {},
                       [from = risk] { return static_cast<double>(from->rules()->halts().size()); });
+  metrics.add_reading(observe::metric::positions_restricted, {}, [from = risk] {
+    return static_cast<double>(cafnode::risk::restrictions(*from->rules()).size());
+  });
   metrics.add_reading(observe::metric::strategy_leases, {},
                       [from = risk] { return static_cast<double>(from->rules()->leases().size()); });
 }

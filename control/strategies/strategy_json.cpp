@@ -119,12 +119,11 @@ void write_halts(json_writer& out, const node_views& views) {
   for (const auto& [scope, halt] : rules->halts())
     write_halt(out, scope, halt);
   out.close_array().key("restrictions").open_array();
-  for (const auto& [name, row] : rules->positions().rows())
-    if (!row.is_certain && risk::has_position_limit(*rules, row.scope, row.instrument)) {
-      out.open_object().field("scope", row.scope).field("pool", row.pool).field("instrument", row.instrument);
-      out.field("cause", to_string(row.cause)).field("change", row.change.to_string());
-      out.field("at_ms", row.at_ms).close_object();
-    }
+  for (const auto* row : risk::restrictions(*rules)) {
+    out.open_object().field("scope", row->scope).field("pool", row->pool).field("instrument", row->instrument);
+    out.field("cause", to_string(row->cause)).field("change", row->change.to_string());
+    out.field("at_ms", row->at_ms).close_object();
+  }
   out.close_array();
 }
 

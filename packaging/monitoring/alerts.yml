@@ -66,6 +66,10 @@ groups:
         expr: max by (job, pool) (caf_node_pool_cancels_overdue) > 0
         labels: {severity: critical}
         annotations: {summary: "Unwanted orders of {{ $labels.pool }} may still trade."}
+      - alert: CafNodePositionUncertain
+        expr: max by (job) (caf_node_positions_restricted) > 0
+        labels: {severity: critical}
+        annotations: {summary: "A position in {{ $labels.job }} is uncertain, and reduce-only until it is set."}
       - alert: CafNodeTradingHalted
         expr: max by (job) (caf_node_halts) > 0
         labels: {severity: warning}

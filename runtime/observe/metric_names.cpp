@@ -104,13 +104,10 @@ std::vector<const metric_spec*> all() {
                     &chaos_allowed,
                     &chaos_active_faults,
                     &halts,
-                    &strategy_leases,
-                    &process_cpu,
-                    &process_resident,
-                    &process_threads,
-                    &process_files,
-                    &process_files_max,
-                    &process_start};
+                    &positions_restricted,
+                    &strategy_leases};
+  specs.insert(specs.end(),
+               {&process_cpu, &process_resident, &process_threads, &process_files, &process_files_max, &process_start});
   specs.insert(specs.end(), of_cluster.begin(), of_cluster.end());
   const auto egress = of_egress();
   specs.insert(specs.end(), egress.begin(), egress.end());

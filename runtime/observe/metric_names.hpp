@@ -349,6 +349,11 @@ inline const metric_spec chaos_active_faults{
     metric_kind::gauge, "caf_node_chaos_active_faults", "Faults that are under way.", {}, {}};
 inline const metric_spec halts{
     metric_kind::gauge, "caf_node_halts", "Halts that are in force, reduce-only ones too.", {}, {}};
+inline const metric_spec positions_restricted{metric_kind::gauge,
+                                              "caf_node_positions_restricted",
+                                              "Uncertain positions with a limit, which are reduce-only until set.",
+                                              {},
+                                              {}};
 inline const metric_spec strategy_leases{metric_kind::gauge,
                                          "caf_node_strategy_leases",
                                          "Sessions of strategies that hold a lease, in the whole cluster.",

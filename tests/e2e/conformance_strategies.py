@@ -1,15 +1,18 @@
 """Conformance: the strategy API, its market data and its limits."""
+import asyncio
 import json
 import os
+import re
 import subprocess
 import sys
+import time
 from decimal import Decimal
 
 from conformance_rig import FAR, Simulator, exchange_entry, prepared, scenario, trading
 from conformance_venues import PAIRS, VENUES
 from gateway_rig import Socket, eventually
 from real_cluster import ROOT, TOKYO
-from real_processes import expect, wait_for
+from real_processes import PATIENCE_SECONDS, expect, wait_for
 
 
 async def place(socket, venue, name, price=FAR, lots=1, **more):
@@ -155,7 +158,11 @@ async def deribits_api_serves_no_other_venue(binaries, venue):
         rig.expect_placed(0)
 
 
-@scenario(is_basic=True, needs=lambda venue: venue.has_positions and venue.simulator != "deribit")
+def is_liquidated(venue):
+    return venue.has_positions and venue.simulator != "deribit"
+
+
+@scenario(is_basic=True, needs=is_liquidated)
 async def a_liquidation_is_told_and_restricts_until_the_position_is_set(binaries, venue):
     with trading(binaries, venue) as (rig, market):
         socket = await rig.strategy("maker", f"--max-position {2 * venue.lot}")
@@ -181,6 +188,85 @@ async def a_liquidation_is_told_and_restricts_until_the_position_is_set(binaries
         rig.start_all()
         usage = rig.get("/strategies")["keys"][0]["usage"]
         expect([(each["position"], each["certain"]) for each in usage] == [("0", True)], f"a restart has {usage}")
+
+
+@scenario(needs=is_liquidated)
+async def a_settlement_reaches_the_strategy_and_the_operator(binaries, venue):
+    with prepared(binaries, venue) as (rig, market):
+        heard = market.folder / "alerts"
+        rig.config["alerts"] = {"command": f'echo "$CAF_NODE_ALERT" >> {heard}'}
+        rig.start_all()
+
+        def shown():
+            metric = re.search(r"^caf_node_positions_restricted (\S+)", rig.call(TOKYO, "GET", "/metrics")[1], re.M)
+            return rig.get("/status")["state"], rig.ask(TOKYO, "status")[0], float(metric[1])
+        socket = await rig.strategy("maker", f"--max-position {2 * venue.lot}")
+        await socket.call("orders.subscribe")
+        await place(socket, venue, "long", None, 2)
+        await socket.notice("fill", lambda each: Decimal(each["fill"]["position"]) == 2 * venue.lot)
+        market.fault("liquidate", params={"how": "settlement"})
+        told = await socket.notice("position")
+        expect((told["cause"], Decimal(told["change"])) == ("settlement", -2 * venue.lot), f"it is told {told}")
+        expect(shown() == ("degraded", 1, 1), f"state, exit code and metric are {shown()}")
+        await eventually("the hook has run", lambda: heard.exists() and '"position_uncertain"' in heard.read_text())
+        rig.ctl(f"position set {venue.instrument} 0 --key maker --reason settled")
+        expect(shown() == ("ok", 0, 0), f"once it is set, they are {shown()}")
+
+
+@scenario(is_basic=True, needs=lambda venue: not venue.has_positions)
+async def a_fee_in_the_base_coin_lowers_the_position(binaries, venue):
+    with trading(binaries, venue, spot_fee_in_base=True) as (rig, market):
+        socket = await rig.strategy("maker")
+        await socket.call("orders.subscribe")
+
+        async def coins():
+            balances = (await socket.call("account.balances"))["balances"]
+            return next(Decimal(each["balance"]) for each in balances if each["currency"] == "BTC")
+        before = await coins()
+        await place(socket, venue, "bid", lots=10)
+        await eventually("the bid rests", market.resting)
+        market.fill(FAR, 10 * venue.lot)
+        fill = (await socket.notice("fill"))["fill"]
+        left = 10 * venue.lot - Decimal(fill["fee"])
+        expect(fill["fee_currency"] == "BTC" and Decimal(fill["position"]) == left < 10 * venue.lot, f"a fill: {fill}")
+        deadline = time.monotonic() + PATIENCE_SECONDS  # the node keeps an answer for a moment
+        while (gained := await coins() - before) != left:
+            expect(time.monotonic() < deadline, f"the account has gained {gained}, and the position is {left}")
+            await asyncio.sleep(0.1)
+
+
+async def refused_as(socket, venue, reason):
+    """Places small orders until one is refused for that reason."""
+    deadline = time.monotonic() + PATIENCE_SECONDS
+    while True:
+        order = {"id": f"o{next(socket.ids)}", "instrument": venue.instrument, "side": "buy", "amount": str(venue.lot),
+                 "price": str(FAR)}
+        answer = await socket.ask("order.place", order)
+        if answer.get("error", {}).get("data", {}).get("reason") == reason:
+            return
+        expect(time.monotonic() < deadline, f"no order is refused as {reason}; the last answer is {answer}")
+        await asyncio.sleep(0.5)
+
+
+@scenario(needs=lambda venue: venue.has_positions)  # spot has no mark price
+async def a_bad_mark_price_passes_no_order(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        socket = await rig.strategy("maker", "--collar 50")
+        for how in ("zero", "future", "frozen"):
+            await place(socket, venue, f"before-{how}")
+            market.fault("bad_mark", params={"how": how})
+            await refused_as(socket, venue, "stale_mark")
+            market.heal()
+
+
+@scenario(needs=lambda venue: venue.simulator != "okx")  # there a connection needs the list to become live
+async def a_list_that_never_comes_passes_no_order_under_a_value_limit(binaries, venue):
+    with prepared(binaries, venue) as (rig, market):
+        market.fault("late_instruments", params={"ms": 3_600_000})
+        rig.start_all()
+        await refused_as(await rig.strategy("maker", "--max-value 1000000"), venue, "no_instrument_data")
+        rig.expect_placed(0)
+        rig.place("without-a-limit")
 
 
 def partner_of(venue):

@@ -176,6 +176,17 @@ tests:
             exp_annotations: {summary: "Trading is halted in caf-node."}
   - interval: 1m
     input_series:
+      - series: caf_node_positions_restricted{job="caf-node",instance="a"}
+        values: 0 0 1
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodePositionUncertain}
+      - eval_time: 2m
+        alertname: CafNodePositionUncertain
+        exp_alerts:
+          - exp_labels: {job: caf-node, severity: critical}
+            exp_annotations: {summary: "A position in caf-node is uncertain, and reduce-only until it is set."}
+  - interval: 1m
+    input_series:
       - series: caf_node_frame_faults_total{job="caf-node",instance="a"}
         values: 0+5x20
     alert_rule_test:
