@@ -21,7 +21,7 @@ cafnode_module(gateway PRECOMPILED caf
     client_socket.cpp directory.cpp gateway.cpp gateway_context.cpp market/exchange_market.cpp
     market/exchange_source.cpp market/market_json.cpp market/market_service.cpp market/order_book.cpp
     market/read_cache.cpp market/relay_source.cpp market/topic_table.cpp native/data_methods.cpp
-    native/native_call.cpp native/native_json.cpp native/native_socket.cpp native/position_notices.cpp
+    native/native_call.cpp native/native_json.cpp native/native_socket.cpp
     native/session_methods.cpp operator_routes.cpp order_entry.cpp rpc/credentials.cpp rpc/json.cpp rpc/params.cpp
     rpc/request.cpp shadow/http_input.cpp shadow/passed_reads.cpp shadow/shadow_api.cpp shadow/shadow_call.cpp
     shadow/shadow_channels.cpp shadow/shadow_json.cpp shadow/shadow_order_methods.cpp shadow/shadow_query_methods.cpp
@@ -31,6 +31,7 @@ cafnode_module(gateway PRECOMPILED caf
     market/feed_clock.cpp
     backlog_table.cpp status_board.cpp
     "${CMAKE_CURRENT_BINARY_DIR}/openrpc_document.cpp"
-  POINTS market/feed_watch.cpp market/topic.cpp native/order_methods.cpp native/status_reader.cpp
+  POINTS market/feed_watch.cpp market/topic.cpp native/order_methods.cpp native/position_notices.cpp
+    native/status_reader.cpp
   DEPS cafnode::control cafnode::egress_core cafnode::net cafnode::risk cafnode::service cafnode::session Boost::json
   PRIVATE_DEPS fmt::fmt)

@@ -11,6 +11,7 @@
 #include "chaos/run/push_load.hpp"
 #include "chaos/run/replay.hpp"
 #include "chaos/strategies/strategy_load.hpp"
+#include "chaos/strategies/two_pool_trial.hpp"
 #include "runtime/observe/event.hpp"
 
 #include <fmt/format.h>
@@ -163,6 +164,20 @@ void simulation_run::run() {
   look_each_second();
   warm_up();
   run_chapter();
+  if (hedges_ && is_settled())
+    trade_in_both_pools();
+}
+
+/// The rules of hedges take every order at the second exchange for a hedge, so the history is closed first.
+void simulation_run::trade_in_both_pools() {
+  auto all = history();
+  const auto found = try_two_pools(*world_, plan_);
+  for (const auto& each : found.violations)
+    add_first(all.observed, each);
+  for (const auto& [name, count] : found.teeth)
+    all.hazards.emplace(name, count);
+  all.mutant_reached = points_.mutant_reached();
+  closed_ = std::move(all);
 }
 
 void simulation_run::go_on(const run_plan& next) {
@@ -441,6 +456,8 @@ bool simulation_run::pass_until(base::duration most, const std::function<bool()>
 // -- what was recorded ------------------------------------------------------------------------------------------------
 
 run_history simulation_run::history() {
+  if (closed_)
+    return *closed_;
   run_history all{{read_audit(world_->exchange().audit()), observer_.told(), world_->limits()}};
   all.observed = overdue_;
   all.hits = faults_.hits();

@@ -68,6 +68,7 @@ private:
   void await_takeover(base::time_point began);
   void heal();
   void await_pushes();
+  void trade_in_both_pools();
   void await_rest();
   void rest_pool();
   void look_each_second();
@@ -90,7 +91,8 @@ private:
   std::unique_ptr<strategy_load> strategies_;
   std::unique_ptr<push_load> pushes_;
   std::unique_ptr<proxy_operator> proxies_;
-  std::vector<violation> overdue_; // what did not happen within its time
+  std::vector<violation> overdue_;    // what did not happen within its time
+  std::optional<run_history> closed_; // from before orders were placed that have rules of their own
   base::time_point banned_until_{};
 };
 

@@ -43,6 +43,10 @@ inline constexpr std::array pool_mutants{
                 "I11_account_overdrawn"}
         .on("bybit")
         .from_seed(halt_seeds_from),
+    pool_mutant{"refusal_not_shared", "actors/egress/refusal_table.cpp",
+                "tries a key that was refused at the last owner", "refused_key_tried"},
+    pool_mutant{"caught_up_fills_unpublished", "actors/pool/pool_log.cpp",
+                "publishes no fill that it reads while it catches up", "fill_untold"},
     pool_mutant{"loss_unnoticed", "actors/pool/plan/coordinator.cpp", "waits for a lost node to come back"},
     pool_mutant{"moved_without_logout", "actors/pool/tenancy.cpp", "closes a connection that is being moved"},
     pool_mutant{"fill_uncovered", "actors/pool/state/pool_state_orders.cpp", "owes no cover for a fill"},
@@ -59,6 +63,14 @@ inline constexpr std::array pool_mutants{
         .from_seed(strategy_seeds_from + 110),
     pool_mutant{"liquidation_ignored", "actors/risk/order_check.cpp", "lets a limit rest on an uncertain position",
                 "liquidation_passed"}
+        .on("bybit")
+        .from_seed(strategy_seeds_from),
+    pool_mutant{"position_doubt_untold", "gateway/native/position_notices.cpp",
+                "does not tell a strategy that its position is uncertain", "position_untold"}
+        .on("bybit")
+        .from_seed(strategy_seeds_from),
+    pool_mutant{"position_set_untold", "gateway/native/position_notices.cpp",
+                "does not tell a strategy that its position was set", "position_untold"}
         .on("bybit")
         .from_seed(strategy_seeds_from),
     pool_mutant{"position_set_during_fill", "actors/risk/rule_book.cpp",
@@ -163,6 +175,18 @@ inline constexpr std::array pool_mutants{
                 "sets a countdown before the log has its deadline", "I3_lost"}
         .from_seed(1370) // it is rare
         .on("binance"),
+    pool_mutant{"egress_ban_cut_short", "actors/egress/share_agent.cpp",
+                "dials in the last second of a ban that another node has heard", "egress_ban_ignored"}
+        .from_seed(proxy_seeds_from),
+    pool_mutant{"egress_probes_apart", "actors/session/connection_sockets.cpp",
+                "probes from another address while the probe of another node is banned", "egress_ban_evaded"}
+        .from_seed(proxy_seeds_from),
+    pool_mutant{"egress_drain_untold", "actors/session/client_path.cpp",
+                "stays on a drained proxy for its orders, and does not say so", "egress_drain_ignored"}
+        .from_seed(proxy_seeds_from),
+    pool_mutant{"egress_drain_cancels_orders", "actors/session/client_path.cpp",
+                "leaves a drained proxy although that cancels orders", "egress_move_cancelled"}
+        .from_seed(proxy_seeds_from),
 };
 
 inline constexpr std::array etcd_mutants{
@@ -193,6 +217,11 @@ inline constexpr std::array hedge_mutants{
                    "hedge_left"},
     driver::mutant{"hedge_hedged_again", "actors/pool/state/pool_state_orders.cpp", "hedges the fill of a hedge",
                    "hedge_hedged_again"},
+    driver::mutant{"id_only_in_its_pool", "actors/pool/state/pool_tables.cpp",
+                   "lets one ID of a key make an order in each pool", "id_in_two_pools"},
+    driver::mutant{"position_over_pools", "actors/pool/state/pool_state.cpp",
+                   "holds the sum over a key's pools to its limit", "limit_shared_by_pools"}
+        .from_seed(26), // both exchanges must have one name for their instruments
 };
 
 } // namespace cafnode::chaos

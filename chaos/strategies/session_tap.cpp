@@ -1,6 +1,7 @@
 #include "chaos/strategies/session_tap.hpp"
 
 #include "actors/pool/pool_board.hpp"
+#include "chaos/plan/venues/simulated_venue.hpp"
 
 #include <boost/json/parse.hpp>
 
@@ -51,6 +52,9 @@ void session_tap::on_sent(tapped_socket& at, const std::string& text) {
     at.lease = *method == "lease_ended" ? 0 : at.lease;
     return note_status(at, method->as_string(), message.at("params"));
   }
+  if (const auto* said = message.if_contains("result");
+      said != nullptr && said->is_object() && said->get_object().contains("resumed"))
+    at.told.reads_orders = true;
   if (at.holds.erase(message.at("id").as_int64()) == 0)
     return;
   update_lease();
@@ -85,6 +89,8 @@ void session_tap::note_resume(const tapped_socket& at, std::uint64_t after) {
 void session_tap::note_status(tapped_socket& at, std::string_view method, const boost::json::value& params) {
   if (method == "halt")
     at.told.halt = params.at("mode").as_string();
+  if (method == "position" && params.at("instrument").as_string() == market_of(world_.plan()).instrument)
+    at.told.told_uncertain = !params.at("certain").as_bool();
   if (method != "connection")
     return;
   at.told.told_healthy = params.at("healthy").as_int64();
@@ -100,6 +106,9 @@ void session_tap::sample_status(const tapped_socket& at) {
   sample.node = host.name();
   sample.at_us = world_.age_us();
   const auto& tables = host.node()->member()->pools().tables();
+  if (const auto* row =
+          tables.rules.positions().find(risk::key_scope(traits_.key), pool_name, market_of(world_.plan()).instrument))
+    sample.doubt = row->is_certain ? 0 : row->number;
   for (const auto& [name, row] : tables.connections)
     sample.healthy += row.pool == pool_name && row.is_healthy() && row.number <= tables.spec_of(row).count ? 1 : 0;
 }

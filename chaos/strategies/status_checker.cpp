@@ -7,7 +7,7 @@
 
 namespace cafnode::chaos {
 
-// What strategies are told of halts and connections.
+// What strategies are told of halts, connections and positions.
 
 namespace {
 
@@ -67,6 +67,22 @@ void check_told_connections(run_evidence& run, const std::vector<status_sample>&
   }
 }
 
+/// What a node knows of the key's position, it has told by a later sample.
+void check_told_position(run_evidence& run, const std::vector<status_sample>& samples) {
+  const status_sample* untold = nullptr; // the first of those in a row that show the same as untold
+  for (const auto& each : samples) {
+    run.found.teeth["position_told"] += each.told_uncertain ? 1 : 0;
+    if (!each.reads_orders || each.told_uncertain == (each.doubt != 0))
+      untold = nullptr;
+    else if (untold == nullptr || untold->doubt != each.doubt)
+      untold = &each;
+    else if (each.at_us >= untold->at_us + samples_apart_us)
+      run.blame("position_untold", nullptr, each.at_us,
+                fmt::format("{} knows that the position of {} is {}, and has not told it", each.node, each.key,
+                            each.doubt != 0 ? "uncertain" : "certain again"));
+  }
+}
+
 } // namespace
 
 void check_status(run_evidence& run) {
@@ -74,6 +90,7 @@ void check_status(run_evidence& run) {
     for (const auto& each : samples)
       check_told_halt(run, each);
     check_told_connections(run, samples);
+    check_told_position(run, samples);
   }
 }
 

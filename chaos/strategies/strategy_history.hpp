@@ -112,6 +112,9 @@ struct status_sample {
   std::int64_t told_healthy = -1;
   std::int64_t healthy = 0;      // connections, by that node's copy of the log
   std::size_t notifications = 0; // of connections, so far
+  bool told_uncertain = false;   // the last `position` of what is traded
+  std::uint64_t doubt = 0;       // the number under which that node has the key's position as uncertain; 0: it has not
+  bool reads_orders = false;     // `orders.subscribe` was answered
 };
 
 using counters = std::map<std::string_view, std::size_t>;

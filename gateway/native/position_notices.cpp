@@ -1,6 +1,7 @@
 #include "gateway/native/position_notices.hpp"
 
 #include "gateway/native/native_call.hpp"
+#include "runtime/base/points.hpp"
 
 #include <algorithm>
 
@@ -41,6 +42,8 @@ private:
   [[nodiscard]] bool is_due(const risk::rule_book& rules, const risk::position_entry& row) const {
     if (row.number <= told_ || (row.is_certain && row.number <= in_snapshot_) ||
         (!pools_.empty() && std::ranges::count(pools_, row.pool) == 0))
+      return false;
+    if (row.is_certain ? CAFNODE_MUTANT(position_set_untold) : CAFNODE_MUTANT(position_doubt_untold))
       return false;
     const auto key = risk::key_in(row.scope);
     return key.empty() ? !sees_all_ && risk::has_position_limit(rules, row.scope, row.instrument)

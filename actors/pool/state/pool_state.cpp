@@ -360,7 +360,8 @@ std::shared_ptr<orders::order_stream> pool_state::stream() const {
 orders::exposure pool_state::exposure_of(std::string_view pool, std::string_view key,
                                          std::string_view instrument) const {
   orders::exposure sum;
-  const bool is_netted = !key.empty() && is_.agreed_level < orders::features::pool_positions.level;
+  const bool is_netted = !key.empty() && (is_.agreed_level < orders::features::pool_positions.level ||
+                                          CAFNODE_MUTANT(position_over_pools));
   for (const auto& [name, row] : is_.connections)
     if (is_netted || row.pool == pool)
       sum += shelf_->ledgers.at(name).book().exposure_of(key, instrument);

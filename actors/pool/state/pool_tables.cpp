@@ -1,5 +1,7 @@
 #include "actors/pool/state/pool_tables.hpp"
 
+#include "runtime/base/points.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -53,7 +55,8 @@ const pool_spec* pool_tables::spec_named(std::string_view name) const {
 }
 
 std::string pool_tables::other_pool_of(const std::string& pool, const std::string& id) const {
-  if (pools.size() > 1 && orders::is_keyed_id(id) && agreed_level >= orders::features::pool_positions.level)
+  if (pools.size() > 1 && orders::is_keyed_id(id) && agreed_level >= orders::features::pool_positions.level &&
+      !CAFNODE_MUTANT(id_only_in_its_pool))
     for (const auto& [name, row] : pools)
       if (name != pool && claim_of(name, id) != nullptr)
         return name;

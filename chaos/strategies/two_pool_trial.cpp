@@ -1,0 +1,213 @@
+#include "chaos/strategies/two_pool_trial.hpp"
+
+#include "actors/pool/pool_board.hpp"
+#include "chaos/plan/chance.hpp"
+#include "chaos/run/prices.hpp"
+#include "chaos/strategies/gateway_client.hpp"
+#include "control/service/strategy_service.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+namespace cafnode::chaos {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr std::string_view trial_key = "arbitrage";
+constexpr std::int64_t orders_within_limit = 3; // on each side, in each pool
+constexpr std::int64_t buys_in_each_pool = orders_within_limit + 2;
+constexpr std::int64_t first_distance = 3'000; // in ticks; no user or other person has these prices
+constexpr auto trial_tick = 10ms;
+constexpr auto answers_within = 20s;
+
+class deaf_listener final : public client_listener {
+  socket_tap tap_for(std::size_t) override { return {}; }
+
+  void on_note(std::size_t, const std::string&) override {}
+
+  void on_wrong_credentials() override {}
+
+  void on_lease(std::size_t, std::uint64_t, std::int64_t) override {}
+
+  void on_lease_ended(std::uint64_t) override {}
+
+  void on_subscribed(std::size_t, const boost::json::object&) override {}
+
+  void on_event(std::size_t, const boost::json::object&) override {}
+};
+
+/// The key's process for one of the pools.
+struct trial_leg {
+  std::string_view pool;
+  std::string_view instrument;
+  base::numeric amount; // of each order
+  std::optional<gateway_client> client{};
+  std::map<std::string, std::int64_t> buys{}; // by the reason of their refusal; empty: taken
+};
+
+class two_pool_trial {
+public:
+  two_pool_trial(world& where, const run_plan& plan)
+      : world_{where},
+        chance_{stream(plan.seed, "two pools")},
+        // Such a pool sends an order before the log has judged it.
+        is_ahead_of_log_{plan.world.pool->rules.durability == conf::pool_durability::local ||
+                         plan.hedging->target.pool->rules.durability == conf::pool_durability::local},
+        legs_{leg_of(pool_name, plan.world), leg_of(target_pool, plan.hedging->target)} {
+    if (legs_[0].instrument == legs_[1].instrument) // one name has one limit
+      legs_[0].amount = legs_[1].amount = std::max(legs_[0].amount, legs_[1].amount);
+  }
+
+  strategy_findings run() {
+    if (!set_up())
+      return {};
+    for (std::int64_t each = 0; each < orders_within_limit; ++each)
+      sell_in_both(each);
+    for (std::int64_t each = 0; each < buys_in_each_pool; ++each) {
+      for (auto& leg : legs_)
+        place(leg, fmt::format("buy-{}-{}", leg.pool, each), true, each);
+      await_answers();
+    }
+    pass(1s);
+    check({read_audit(world_.exchange().audit()), read_audit(world_.second_exchange()->audit())});
+    return std::move(found_);
+  }
+
+private:
+  static trial_leg leg_of(std::string_view pool, const world_plan& plan) {
+    const auto& market = market_of(plan);
+    return {pool, market.instrument, market.amount_of(base::numeric::whole(30))};
+  }
+
+  void pass(base::duration span) {
+    for (const auto end = world_.time().now() + span; world_.time().now() < end;) {
+      for (auto& leg : legs_)
+        if (leg.client)
+          leg.client->tick();
+      world_.time().pass(std::min<base::duration>(trial_tick, end - world_.time().now()));
+    }
+  }
+
+  void pass_until(const std::function<bool()>& holds) {
+    for (const auto end = world_.time().now() + answers_within; !holds() && world_.time().now() < end;)
+      pass(trial_tick);
+  }
+
+  void await_answers() {
+    pass_until([this] { return legs_[0].client->is_idle() && legs_[1].client->is_idle(); });
+  }
+
+  bool change(risk::command::any what) {
+    const auto answer = std::make_shared<std::optional<bool>>();
+    world_.computers().front()->node()->strategies().change(std::move(what), 3s,
+                                                            [answer](const auto& said) { *answer = said.has_value(); });
+    pass_until([&answer] { return answer->has_value(); });
+    return answer->value_or(false);
+  }
+
+  bool set_up() {
+    const auto& hosts = world_.computers();
+    if (!std::ranges::all_of(hosts, [](const auto& each) {
+          return each->node() != nullptr &&
+                 each->node()->member()->pools().tables().agreed_level >= orders::features::pool_positions.level;
+        }))
+      return false;
+    for (const auto& each : hosts)
+      each->serve_strategies();
+    const std::string key{trial_key};
+    if (!change(risk::command::create_key{{.name = key, .secret = base::secret{secret_of_key(key)}, .lease_ms = 0}}))
+      return false;
+    for (const auto& leg : legs_) {
+      const auto limit = base::numeric::from_units(leg.amount.units() * orders_within_limit);
+      if (!change(risk::command::set_limits{risk::key_scope(key), std::string{leg.instrument}, {{}, {}, {}, limit}}))
+        return false;
+    }
+    pass(1s); // every node reads the limits
+    auto node = static_cast<std::size_t>(chance_.next() % hosts.size());
+    for (auto& leg : legs_)
+      leg.client.emplace(
+          world_,
+          client_login{key, secret_of_key(key), std::string{leg.pool}, {}, node++ % hosts.size(), chance_.next()},
+          listener_);
+    pass_until([this] { return legs_[0].client->socket() != nullptr && legs_[1].client->socket() != nullptr; });
+    return true;
+  }
+
+  void place(trial_leg& leg, const std::string& id, bool buys, std::int64_t number) {
+    leg.client->call({"order.place",
+                      {{"id", id},
+                       {"pool", leg.pool},
+                       {"instrument", leg.instrument},
+                       {"side", buys ? "buy" : "sell"},
+                       {"amount", leg.amount.to_string()},
+                       {"price", price_at(buys, first_distance + number).to_string()}},
+                      [this, &leg, buys](const call_outcome& said) {
+                        const bool is_taken = said.what == call_outcome::kind::done;
+                        if (buys)
+                          ++leg.buys[is_taken ? "" : said.reason.empty() ? "unknown" : said.reason];
+                        found_.teeth["id_taken_in_other_pool"] += said.reason == "id_taken" ? 1 : 0;
+                      }});
+  }
+
+  /// The second request comes with the first, while that is on its way, or after its answer.
+  void sell_in_both(std::int64_t number) {
+    constexpr std::array delays{0ms, 0ms, 2ms, 30ms, 1'000ms};
+    const auto first = static_cast<std::size_t>(chance_.next() % 2);
+    const auto id = fmt::format("sell-{}", number);
+    place(legs_.at(first), id, false, number);
+    pass(is_ahead_of_log_ ? delays.back() : delays.at(chance_.next() % delays.size()));
+    place(legs_.at(1 - first), id, false, number);
+    await_answers();
+  }
+
+  [[nodiscard]] bool has_order(const exchange_story& log, bool buys, std::int64_t number) const {
+    return std::ranges::any_of(log.orders, [&](const auto& each) {
+      return each.second.placed_us >= began_us_ &&
+             each.second.steps.front().price == price_at(buys, first_distance + number);
+    });
+  }
+
+  void blame(std::string rule, std::string why) {
+    found_.violations.push_back({std::move(rule), {}, world_.age_us(), std::move(why), {}});
+  }
+
+  void check(const std::array<exchange_story, 2>& logs) {
+    for (std::int64_t each = 0; each < orders_within_limit; ++each)
+      if (has_order(logs[0], false, each) && has_order(logs[1], false, each))
+        blame("id_in_two_pools", fmt::format("sell-{} has reached both exchanges", each));
+    std::size_t full = 0;
+    for (std::size_t at = 0; at < legs_.size(); ++at) {
+      auto& leg = legs_.at(at);
+      std::int64_t placed = 0;
+      for (std::int64_t each = 0; each < buys_in_each_pool; ++each)
+        placed += has_order(logs.at(at), true, each) ? 1 : 0;
+      const auto why = fmt::format("{} buys rest in {}, whose limit is {}", placed, leg.pool, orders_within_limit);
+      if (placed > orders_within_limit)
+        blame("limit_passed_in_pool", why);
+      if (leg.buys[""] < orders_within_limit && leg.buys[""] + leg.buys["limit_position"] == buys_in_each_pool)
+        blame("limit_shared_by_pools", why);
+      full += placed == orders_within_limit ? 1 : 0;
+    }
+    found_.teeth["both_pools_at_limit"] += full == legs_.size() ? 1 : 0;
+  }
+
+  world& world_;
+  std::int64_t began_us_ = world_.age_us();
+  base::rng chance_;
+  bool is_ahead_of_log_;
+  strategy_findings found_;
+  deaf_listener listener_;
+  std::array<trial_leg, 2> legs_;
+};
+
+} // namespace
+
+strategy_findings try_two_pools(world& where, const run_plan& plan) {
+  return two_pool_trial{where, plan}.run();
+}
+
+} // namespace cafnode::chaos
