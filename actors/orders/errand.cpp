@@ -87,8 +87,6 @@ step never_placed(const attempt& which) {
 /// How to find out what became of an order in doubt.
 step find_out(const attempt& which, const evidence& known, const proof_rules& rules, std::int64_t extra_lag) {
   const auto look_up = which.is_known() ? kind::by_id : kind::by_label;
-  if (!which.is_known() && known.listed_ms > 0 && CAFNODE_MUTANT(absent_by_one_answer))
-    return conclude(which, command::absent{which.report.label});
   if (known.looked_up_ms == 0)
     return ask(which, look_up);
   // An exchange lists trades for longer than the order, and its user should not wait for them until it is proven gone.
@@ -235,6 +233,8 @@ std::optional<step> next_step(const intent& one, const evidence& known, const pr
     }
   for (const auto& each : one.attempts) {
     if (each.standing == standing::in_doubt) {
+      if (!each.is_known() && known.listed_ms > 0 && CAFNODE_MUTANT(absent_by_one_answer))
+        return conclude(each, command::absent{each.report.label});
       const auto patient = more_patient(one, each, rules);
       const auto found = find_out(each, known, patient, extra_lag_ms(rules));
       return with_marker_shown(with_label_cancelled(found, one, known, rules), each, known, patient);
