@@ -56,6 +56,8 @@ struct order_traits {
   std::chrono::seconds poll_every{5}; // between two routine lists of the open orders, where `polled_per_account`
   std::chrono::milliseconds list_gap{0}; // at least, between two lists that a connection needs for orders in doubt
   std::uint8_t cancel_batch_min = 0;     // so many cancels count against a limit of batches; 0: there is no such limit
+  /// The trades of a whole account are listed under these names, in place of an instrument. None: under the empty name.
+  std::span<const std::string_view> account_lists{};
 };
 
 /// Round trips and pages that the bounds of a takeover count with. The defaults are Deribit's.

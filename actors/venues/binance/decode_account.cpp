@@ -31,6 +31,7 @@ constexpr key_set<10> update_trade_keys{"trade", 7, {"t", "i", "s", "T", "S", "L
 
 constexpr key_set<8> position_keys{
     "position", 0, {"symbol", "s", "positionAmt", "pa", "entryPrice", "ep", "positionSide", "ps"}};
+constexpr key_set<2> income_keys{"income", 2, {"symbol", "time"}};
 constexpr key_set<4> balance_keys{"balance", 2, {"asset", "balance", "availableBalance", "crossUnPnl"}};
 
 /// What is needed of an order beside its report, to tell why it ended.
@@ -218,6 +219,12 @@ bool read_update_fill(reader& in, venues::fill_report& to) {
 
 bool read_row(reader& in, venues::fill_report& to) {
   return read_trade(in, trade_keys, to);
+}
+
+bool read_row(reader& in, income_row& to) {
+  return in.walk(income_keys, [&](std::size_t key, std::string_view name) {
+    return key == 0 ? in.text(name, to.symbol) : in.whole(name, to.at_ms);
+  });
 }
 
 bool read_row(reader& in, position_row& to) {

@@ -34,6 +34,13 @@ struct position_row {
   bool is_hedged = false;
 };
 
+/// Of /fapi/v1/income: a fee, a profit or a transfer.
+struct income_row {
+  std::string symbol; // empty: it is of none
+  std::int64_t at_ms = 0;
+};
+
+bool read_row(reader& in, income_row& to);
 bool read_row(reader& in, order_row& to);
 bool read_row(reader& in, order_update& to);
 

@@ -15,6 +15,8 @@ using fill_list = row_list<venues::fill_report>;
 
 constexpr const char* trades_path = "/fapi/v1/userTrades";
 constexpr const char* labels_path = "/fapi/v1/allOrders";
+constexpr const char* income_path = "/fapi/v1/income";
+constexpr std::int64_t income_weight = 30;
 constexpr std::size_t trades_per_page = 1000;
 constexpr std::int64_t hour_ms = 3'600'000;
 constexpr std::int64_t span_max_ms = hour_ms * 24 * 7 - 1;
@@ -45,15 +47,57 @@ struct by_number {
   }
 };
 
+/// The times that one request may cover.
+struct time_span {
+  std::int64_t from_ms = 0;
+  std::int64_t until_ms = 0; // 0: until now
+};
+
+time_span first_span(std::int64_t since_ms, std::int64_t now_ms) {
+  const auto from_ms = std::max({since_ms, now_ms - history_ms, std::int64_t{1}});
+  return {from_ms, from_ms < now_ms - span_max_ms + hour_ms ? std::min(from_ms + span_max_ms, now_ms) : 0};
+}
+
+venues::fills_listed income_page(const row_list<income_row>& list, time_span span) {
+  venues::fills_listed listed{
+      0, {}, span.until_ms != 0, 0, list.unreadable, span.until_ms != 0 ? span.until_ms + 1 : 0};
+  auto last_ms = span.from_ms + 1; // so that the next page gets further
+  for (const auto& row : list.rows) {
+    last_ms = std::max(last_ms, row.at_ms);
+    if (row.symbol.empty())
+      continue;
+    auto& trade = listed.fills.emplace_back();
+    trade.instrument = row.symbol;
+    trade.at_ms = row.at_ms;
+    trade.lacks =
+        venues::field_id | venues::field_label | venues::field_side | venues::field_price | venues::field_amount;
+  }
+  if (list.rows.size() + list.unreadable >= trades_per_page) {
+    listed.has_more = true;
+    listed.continues_ms = last_ms;
+  }
+  return listed;
+}
+
+void read_income(rest_client& rest, time_span span, fills_handler done) {
+  auto what = symbol_call(income_path, {}, income_weight, "limit=1000&startTime=" + std::to_string(span.from_ms));
+  if (span.until_ms != 0)
+    venues::rest::add_parameter(what.query, "endTime", std::to_string(span.until_ms));
+  rest.ask(std::move(what), [&rest, span, done = std::move(done)](const rest_outcome& answer) {
+    const auto list = rows_of<income_row>(rest, income_path, answer);
+    done(income_page(list, span), list.failure);
+  });
+}
+
 /// Lives as long as one of its requests does.
 class span_reader : public std::enable_shared_from_this<span_reader> {
 public:
-  span_reader(rest_client& rest, std::string symbol, std::int64_t since_ms, fills_handler done)
-      : rest_{rest}, symbol_{std::move(symbol)}, done_{std::move(done)} {
-    const auto now_ms = rest.link().exchange_ms();
-    from_ms_ = std::max({since_ms, now_ms - history_ms, std::int64_t{1}});
-    until_ms_ = from_ms_ < now_ms - span_max_ms + hour_ms ? std::min(from_ms_ + span_max_ms, now_ms) : 0;
-  }
+  span_reader(rest_client& rest, std::string symbol, time_span span, fills_handler done)
+      : rest_{rest},
+        symbol_{std::move(symbol)},
+        done_{std::move(done)},
+        from_ms_{span.from_ms},
+        until_ms_{span.until_ms} {}
 
   void ask_trades() {
     rest_.ask(trades_call(symbol_, {}, from_ms_, until_ms_), [self = shared_from_this()](const rest_outcome& answer) {
@@ -188,7 +232,10 @@ void read_order_span(rest_client& rest, order_trades wanted, fills_handler done)
 } // namespace
 
 void read_trades_since(rest_client& rest, std::string symbol, std::int64_t since_ms, fills_handler done) {
-  std::make_shared<span_reader>(rest, std::move(symbol), since_ms, std::move(done))->ask_trades();
+  const auto span = first_span(since_ms, rest.link().exchange_ms());
+  if (symbol.empty())
+    return read_income(rest, span, std::move(done));
+  std::make_shared<span_reader>(rest, std::move(symbol), span, std::move(done))->ask_trades();
 }
 
 void read_trades_of(rest_client& rest, const venues::order_ref& order, bool is_old, fills_handler done) {

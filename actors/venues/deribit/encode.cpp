@@ -2,6 +2,7 @@
 
 #include <openssl/crypto.h>
 
+#include <algorithm>
 #include <array>
 
 namespace cafnode::deribit {
@@ -203,8 +204,9 @@ std::string_view write_trades_of_order(frame_writer& to, venues::request_id id, 
 
 std::string_view write_trades_between(frame_writer& to, venues::request_id id, std::string_view instrument,
                                       std::int64_t from_ms, std::int64_t to_ms, bool is_old) {
-  to.begin(id, request_kind::trades_of_instrument);
-  to.text("instrument_name", instrument);
+  const bool is_currency = std::ranges::count(trade_currencies, instrument) != 0;
+  to.begin(id, is_currency ? request_kind::trades_of_currency : request_kind::trades_of_instrument);
+  to.text(is_currency ? "currency" : "instrument_name", instrument);
   to.whole("start_timestamp", from_ms);
   to.whole("end_timestamp", to_ms);
   to.whole("count", rows_per_page_max);

@@ -42,6 +42,7 @@ constexpr std::array<rule, request_kind_count> rules{{
      false},
     {request_kind::old_trades_of_instrument, "private/get_user_trades_by_instrument_and_time", cost_class::other, 500,
      false},
+    {request_kind::trades_of_currency, "private/get_user_trades_by_currency_and_time", cost_class::other, 500, false},
     {request_kind::closed_orders, "private/get_order_history_by_instrument", cost_class::other, 500, false},
     {request_kind::positions, "private/get_positions", cost_class::other, 500, false},
     {request_kind::instruments, "public/get_instruments", cost_class::other, 0, false},

@@ -2,6 +2,7 @@
 
 #include "actors/venues/machine.hpp"
 
+#include <array>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -48,6 +49,9 @@ inline constexpr std::int64_t rows_per_page_max = 1000;
 /// what a frame may have: all futures first, then all spot pairs, then all of each currency that a future settles in.
 inline constexpr std::string_view part_spot = "spot";
 
+/// An account's trades are listed by these. Unlike its positions, they cannot be asked for under "any".
+inline constexpr std::array<std::string_view, 5> trade_currencies{"BTC", "ETH", "USDC", "USDT", "EURR"};
+
 /// Every request that the machine makes.
 enum class request_kind : std::uint8_t {
   authenticate,
@@ -73,6 +77,7 @@ enum class request_kind : std::uint8_t {
   trades_of_order,
   trades_of_instrument,
   old_trades_of_instrument,
+  trades_of_currency,
   closed_orders,
   positions,
   instruments,

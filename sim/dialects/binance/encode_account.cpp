@@ -58,6 +58,13 @@ std::string encode_trade(const trade_row& row) {
       position_side(of.position_idx), of.is_buy, row.is_maker);
 }
 
+std::string encode_commission(const trade_row& row) {
+  const order_row& of = row.order;
+  return fmt::format(R"({{"symbol":"{}","incomeType":"COMMISSION","income":"{}","asset":"{}","info":"{}","time":{},)"
+                     R"("tranId":{},"tradeId":"{}"}})",
+                     of.on->symbol, money(-row.fee), of.on->quote, row.id, of.updated_ms, row.id, row.id);
+}
+
 std::string encode_position(const position_row& row, numeric mark) {
   const numeric value = multiply(row.size, mark);
   const std::string margin = money(scale(absolute(value), 1, 20));

@@ -11,6 +11,7 @@ namespace cafnode::sim::binance {
 /// An order as queries show it.
 [[nodiscard]] std::string encode_order(const order_row& row);
 [[nodiscard]] std::string encode_trade(const trade_row& row);
+[[nodiscard]] std::string encode_commission(const trade_row& row);
 [[nodiscard]] std::string encode_position(const position_row& row, numeric mark);
 [[nodiscard]] std::string encode_balance(const coin_row& row, const std::string& account);
 

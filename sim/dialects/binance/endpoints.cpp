@@ -73,6 +73,7 @@ constexpr auto endpoints = std::to_array<endpoint>({
     {"GET", "/fapi/v1/openAlgoOrders", "", with_signature, 1, list_nothing, 40},
     {"GET", "/fapi/v1/allOrders", "", with_signature, 5, list_all_orders},
     {"GET", "/fapi/v1/userTrades", "", with_signature, 5, list_trades},
+    {"GET", "/fapi/v1/income", "", with_signature, 30, list_income},
     {"GET", "/fapi/v2/positionRisk", "account.position", with_signature, 5, list_all_positions},
     {"GET", "/fapi/v3/positionRisk", "v2/account.position", with_signature, 5, list_positions},
     {"GET", "/fapi/v2/balance", "account.balance", with_signature, 5, list_balances},

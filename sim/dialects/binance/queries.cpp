@@ -150,6 +150,18 @@ std::string list_trades(query& asked) {
   return encode_history(rows, range, encode_trade);
 }
 
+std::string list_income(query& asked) {
+  const auto symbols = asked.symbols();
+  const history_range range = read_range(asked, "fromId");
+  const base::time_point then = history_view(asked);
+  std::vector<const trade_row*> rows;
+  for (const auto& each : asked.records().executions())
+    if (each.at <= then && std::ranges::count(symbols, each.row.order.on) > 0 &&
+        range.takes(each.row.id, each.row.order.updated_ms))
+      rows.push_back(&each.row);
+  return encode_history(rows, range, encode_commission);
+}
+
 std::string list_positions(query& asked) {
   return encode_positions(asked, false);
 }

@@ -28,6 +28,8 @@ struct query {
 [[nodiscard]] std::string list_open_orders(query& asked);
 [[nodiscard]] std::string list_all_orders(query& asked);
 [[nodiscard]] std::string list_trades(query& asked);
+/// Only the fees of trades.
+[[nodiscard]] std::string list_income(query& asked);
 [[nodiscard]] std::string list_positions(query& asked); // where there is a position or an open order
 [[nodiscard]] std::string list_all_positions(query& asked);
 

@@ -221,6 +221,24 @@ TEST_CASE("binance: the search for labels is bounded, and the next page gets fur
   CHECK((listed.fills.size() == 24 && listed.has_more && listed.next_ms() == start_ms - 976));
 }
 
+TEST_CASE("binance: the trades of the whole account are told by its income, page by page") {
+  rig one;
+  one.go_live();
+  one.venue->list_fills_since({}, start_ms - 2000, one.now, one);
+  const auto income = [](int at) {
+    return std::string{R"({"symbol":")"} + (at == 0 ? "" : "ETHUSDT") + R"(","income":"-1","time":)" +
+           std::to_string(start_ms - 2000 + at) + "}";
+  };
+  CHECK(one.answer(rows(1000, income)).starts_with("/fapi/v1/income?limit=1000&startTime="));
+  const auto listed = one.take<fills_listed>();
+  REQUIRE(listed.fills.size() == 999);
+  CHECK((listed.fills.front().instrument == "ETHUSDT" && (listed.fills.front().lacks & venues::field_label) != 0));
+  CHECK((listed.has_more && listed.next_ms() == start_ms - 1001));
+  one.venue->list_fills_since({}, listed.next_ms(), one.now, one);
+  one.answer(rows(2, income));
+  CHECK_FALSE(one.take<fills_listed>().has_more);
+}
+
 TEST_CASE("binance: old trades are read in spans of seven days") {
   rig one;
   one.go_live();
