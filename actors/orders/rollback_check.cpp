@@ -1,5 +1,7 @@
 #include "actors/orders/rollback_check.hpp"
 
+#include "actors/orders/rollback.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -16,7 +18,41 @@ question question_of(question_kind kind, std::string instrument = {}) {
   return made;
 }
 
+/// Above this number the ledger has planned nothing. Only its latest orders are looked at, since this is asked for each
+/// trade of a page. Where all of those were found, the lowest of them serves.
+std::uint64_t planned_at_most(const ledger& book) {
+  constexpr std::size_t ended_read_max = 64;
+  std::uint64_t planned = 0;
+  auto found = std::numeric_limits<std::uint64_t>::max();
+  const auto note = [&](const intent& one) {
+    if (const auto& first = one.attempts.front(); first.planned_ms != 0 || first.valid_until_ms != 0)
+      planned = std::max(planned, one.number);
+    else
+      found = std::min(found, one.number);
+  };
+  std::size_t ended = 0;
+  book.ended().for_latest([&](const intent& one) {
+    note(one);
+    return ++ended < ended_read_max;
+  });
+  if (planned == 0 && ended == ended_read_max)
+    planned = found;
+  const auto highest_ended = planned;
+  for (auto at = book.live().rbegin(); at != book.live().rend() && planned == highest_ended && at->first > planned;
+       ++at)
+    note(at->second);
+  return planned;
+}
+
 } // namespace
+
+bool is_yet_to_find(const ledger& book, std::string_view label) {
+  const auto parts = book.labels().read(label);
+  if (!parts || !book.has_forgotten(label))
+    return false;
+  const auto planned = planned_at_most(book);
+  return parts->intent > planned && book.last_number() - planned > numbers_after_rollback / 2;
+}
 
 rollback_check::rollback_check(const ledger& book, const rollback_facts& facts)
     : facts_{facts}, highest_{facts.planned} {
@@ -87,12 +123,25 @@ void rollback_check::add_trades(const std::string& instrument) {
   waiting_.back().ask.since_ms = std::max<std::int64_t>(since_ms_, 0);
 }
 
+void rollback_check::add_account_trades(std::int64_t since_ms) {
+  const auto add = [&](std::string_view list) {
+    waiting_.push_back({.ask = question_of(question_kind::fills_since, std::string{list}), .is_of_account = true});
+    waiting_.back().ask.since_ms = std::max<std::int64_t>(since_ms, 0);
+  };
+  if (facts_.account_lists.empty())
+    add({});
+  for (const auto list : facts_.account_lists)
+    add(list);
+}
+
+/// The positions are read too: a list that has only fees and profits lacks a free trade that has opened one.
 void rollback_check::read_all_trades() {
   if (std::exchange(is_rolled_back_, true))
     return;
   reads_trades_ = true;
   for (const auto& each : instruments_)
     add_trades(each.first);
+  add_account_trades(since_ms_);
   waiting_.push_back({question_of(question_kind::positions)});
 }
 
@@ -103,6 +152,7 @@ bool rollback_check::read_trades_again() {
     is_read = false;
     add_trades(instrument);
   }
+  add_account_trades(facts_.now_ms - slack_ms);
   return has_next();
 }
 
@@ -126,11 +176,14 @@ void rollback_check::answered(query asked, const venues::orders_listed& page) {
 }
 
 void rollback_check::answered(query asked, const venues::fills_listed& page) {
+  for (const auto& each : page.fills)
+    if (asked.is_of_account && (each.lacks & venues::field_label) != 0) // only its instrument's list says whose it is
+      add_instrument(each.instrument);
   if (!page.has_more || page.next_ms() <= asked.ask.since_ms ||
       asked.page >= (is_rolled_back_ ? rollback_pages_max : pages_max))
     return;
   asked.ask.since_ms = page.next_ms();
-  waiting_.push_back({std::move(asked.ask), asked.page + 1});
+  waiting_.push_back({std::move(asked.ask), asked.page + 1, 0, asked.is_of_account});
 }
 
 void rollback_check::answered(const venues::positions_listed& held) {

@@ -8,6 +8,7 @@
 #include <limits>
 #include <map>
 #include <set>
+#include <span>
 
 namespace cafnode::orders {
 
@@ -19,11 +20,16 @@ struct rollback_facts {
   std::int64_t ahead_until_ms = std::numeric_limits<std::int64_t>::max();
   bool is_known = false; // it was rolled back, and has placed nothing since
   std::int64_t closed_kept_ms = proof_rules{}.closed_kept_ms;
+  std::span<const std::string_view> account_lists{}; // see venues::order_traits
 };
+
+/// Whether this is a label of an order that the ledger has yet to find: it has left that number out, as after a
+/// rollback, and has planned nothing since.
+[[nodiscard]] bool is_yet_to_find(const ledger& book, std::string_view label);
 
 /// Finds out whether a ledger is an old copy, by looking at the exchange for labels that it never gave out. It asks for
 /// the closed orders of the instruments that the ledger trades, and for their trades if the exchange may have forgotten
-/// such orders. After a rollback it reads all trades since, also of the instruments that the account holds. Pure; it
+/// such orders. After a rollback it reads all trades of the account since, whatever their instruments. Pure; it
 /// lasts until its connection is live for the first time.
 class rollback_check {
 public:
@@ -38,6 +44,7 @@ public:
     question ask;
     std::size_t page = 1;
     std::size_t tries = 0;
+    bool is_of_account = false; // `ask.instrument` names one of the account's lists
   };
 
   rollback_check(const ledger& book, const rollback_facts& facts);
@@ -76,6 +83,7 @@ private:
   void read(const intent& one);
   void add_instrument(const std::string& name);
   void add_trades(const std::string& instrument);
+  void add_account_trades(std::int64_t since_ms);
   void read_all_trades();
 
   rollback_facts facts_;
@@ -86,7 +94,7 @@ private:
   bool has_found_ = false;
   bool has_read_again_ = false;
   std::map<std::string, bool> instruments_; // whether their trades are read; bounded by what an exchange lists
-  std::deque<query> waiting_;               // two for each of them at most, and one
+  std::deque<query> waiting_;               // two for each of them at most, and a few of the account
   std::set<std::uint64_t> learned_;         // bounded by the pages
 };
 

@@ -54,7 +54,60 @@ std::string identity_of(const venues::fill_report& trade) {
   return has_id ? "trade " + trade.trade_id : "order " + trade.order_id + " of " + trade.amount.to_string();
 }
 
+position_moved difference_by(const venues::fill_report& fill) {
+  return {.instrument = fill.instrument,
+          .cause = position_cause::difference,
+          .id = identity_of(fill) + " of order " + fill.order_id,
+          .change = fill.side == venues::side::buy ? fill.amount : -fill.amount,
+          .since_ms = fill.at_ms,
+          .at_ms = fill.at_ms};
+}
+
+/// Whether an earlier order shows that labels had the marks of their keys by then.
+bool had_marks_before(const orders::ledger& book, std::uint64_t number) {
+  constexpr std::size_t ended_read_max = 256;
+  const auto shows_it = [number](const orders::intent& one) { return one.number < number && one.origin.is_in_label; };
+  bool found = std::ranges::any_of(book.live(), [&](const auto& each) { return shows_it(each.second); });
+  std::size_t read = 0;
+  book.ended().for_latest([&](const orders::intent& one) {
+    found = found || shows_it(one);
+    return !found && ++read < ended_read_max;
+  });
+  return found;
+}
+
 } // namespace
+
+/// A label without a mark is an operator's or a hedge's, unless an older release has written it.
+void report_keyless_fill(const session_context& context, const venues::fill_report& fill) {
+  const auto& book = context.orders->book();
+  const auto rules = context.outside.risk ? context.outside.risk->rules() : nullptr;
+  const auto parts = book.labels().read(fill.label);
+  if (!rules || !parts || !book.labels().can_write(*parts))
+    return;
+  const bool has_mark = book.labels().write(*parts) != fill.label;
+  const auto pool = pool_of(context, context.orders->connection());
+  auto what = difference_by(fill);
+  for (const auto& [name, key] : rules->keys()) {
+    const bool trades_here = key.may_trade && (key.pools.empty() || std::ranges::count(key.pools, pool) != 0);
+    if (has_mark ? book.labels().is_of_key(fill.label, name)
+                 : trades_here && risk::has_position_limit(*rules, risk::key_scope(name), fill.instrument))
+      add_holder(what, risk::key_scope(name), pool);
+  }
+  if (has_mark || (!what.holders.empty() && !had_marks_before(book, parts->intent)))
+    report(context, std::move(what));
+}
+
+void report_uncounted_fill(const session_context& context, const venues::fill_report& fill) {
+  auto what = difference_by(fill);
+  const auto pool = pool_of(context, context.orders->connection());
+  add_holder(what, risk::pool_scope(pool), pool);
+  if (const auto rules = context.outside.risk ? context.outside.risk->rules() : nullptr)
+    for (const auto& [name, key] : rules->keys())
+      if (context.orders->book().labels().is_of_key(fill.label, name))
+        add_holder(what, risk::key_scope(name), pool);
+  report(context, std::move(what));
+}
 
 void report_forced_trade(const session_context& context, const venues::fill_report& trade) {
   if (trade.forced == venues::forced_by::none)

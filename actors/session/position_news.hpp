@@ -16,6 +16,12 @@ void report_forced_trade(const session_context& context, const venues::fill_repo
 /// A comparison has found a change that the account's own orders do not explain.
 void report_difference(const session_context& context, const orders::position_finding& found);
 
+/// A fill from before a rollback has been counted, but for no key. Does nothing if no key can have made it.
+void report_keyless_fill(const session_context& context, const venues::fill_report& fill);
+
+/// A fill of the connection's own cannot be counted at all.
+void report_uncounted_fill(const session_context& context, const venues::fill_report& fill);
+
 /// From when on no node may have watched the instrument: an hour ago, or since our last fill before that, within a
 /// week.
 [[nodiscard]] std::int64_t unwatched_since_ms(const session_context& context, std::string_view instrument,

@@ -47,14 +47,6 @@ bool is_lost(const case_file& all, const rollback& by, const logged_order& order
          (std::ranges::any_of(file.answers, asks) || std::ranges::any_of(file.events, restores));
 }
 
-/// A connection looks for closed orders only on the instruments that its state has traded.
-bool is_searched(const case_file& all, const rollback& by, const logged_order& order) {
-  return any_order(all, [&](const logged_order& each) {
-    return each.placed_us <= by.copied_us && each.instrument == order.instrument &&
-           all.placer_of(each.label) == all.placer_of(order.label);
-  });
-}
-
 bool is_noticed(const case_file& all, const rollback& by, std::int64_t until_us, std::string_view connection) {
   return std::ranges::any_of(all.told().events, [&](const told_event& each) {
     return each.what.kind == "order_alarm" && each.at_us >= by.put_back_us && each.at_us <= until_us &&
@@ -72,14 +64,9 @@ bool lacks_cancel(const case_file& all, const rollback& by, std::string_view lab
 
 /// Whether the lists that could show the rollback were older than the node is told they can be.
 bool lags_beyond_setting(const case_file& all, const rollback& by) {
-  return !all.limits().ends_with_connection && std::ranges::any_of(all.exchange().lags, [&](const logged_lag& each) {
+  return std::ranges::any_of(all.exchange().lags, [&](const logged_lag& each) {
     return each.is_stale && each.lasts_us > all.limits().absence_margin_us && each.at_us <= by.put_back_us;
   });
-}
-
-/// Another connection of its account may compare the position before this order's fills are found.
-bool traded_unrecorded(const case_file& all, const rollback& by, const logged_order& order) {
-  return all.limits().frees_labels() && is_lost(all, by, order);
 }
 
 /// When the exchange first saw its label. The engine may have placed it much later.
@@ -96,12 +83,8 @@ std::optional<excuse> excuse_of(const case_file& all, const rollback& by, std::s
   const auto is_before = [&](const logged_order& order) {
     return arrived_us(all, order) < by.put_back_us + all.limits().valid_for_us;
   };
-  const auto is_hidden = [&](const logged_order& order) {
-    return is_before(order) && ((!order.lives() && !is_searched(all, by, order)) || lags_beyond_setting(all, by));
-  };
-  const auto has_traded_unseen = [&](const logged_order& order) {
-    return (is_hidden(order) || traded_unrecorded(all, by, order)) && !order.filled.is_zero();
-  };
+  const auto is_hidden = [&](const logged_order& order) { return is_before(order) && lags_beyond_setting(all, by); };
+  const auto has_traded_unseen = [&](const logged_order& order) { return is_hidden(order) && !order.filled.is_zero(); };
   if (rule == "position_alarm")
     return excuse_if(found.at_us > by.put_back_us && any_order(all, has_traded_unseen), excuse::rollback_hidden);
   if (row_of(excuse::rollback_hidden).covers(rule) &&

@@ -95,6 +95,11 @@ inline constexpr std::array mutants{
            "begins each process with all credits, whatever the one before has spent", "too_many_requests"},
     mutant{"refused_key_tried_on", "actors/session/login_hold.cpp", "goes on trying a key that the exchange refuses",
            "refused_key_tried"},
+    mutant{"refused_key_rests_longer", "actors/session/login_hold.cpp", "waits longer after each refused login",
+           "connection_away"}
+        .from_seed(2'026), // it takes a long run
+    mutant{"refusal_forgotten_at_restart", "actors/egress/refusal_table.cpp",
+           "tries a refused key as soon as it has restarted", "refused_key_tried"},
     mutant{"heartbeats_unanswered", "actors/session/exchange_client.cpp", "does not answer heartbeats",
            "heartbeat_missed"},
     // The ways back.
@@ -204,6 +209,9 @@ inline constexpr std::array mutants{
         .from_seed(proxy_seeds_from),
     mutant{"egress_move_without_logout", "actors/session/exchange_client.cpp",
            "closes a session that changes its proxy", "egress_move_cancelled"}
+        .from_seed(proxy_seeds_from),
+    mutant{"egress_dials_unqueued", "actors/egress/address_budget.cpp",
+           "lets set-ups and checks compete for the requests of an address", "connection_away"}
         .from_seed(proxy_seeds_from),
 };
 

@@ -27,6 +27,10 @@ constexpr auto double_rests = driver::mutant{"double_left_resting", "actors/sess
 constexpr auto stale_positions = driver::mutant{"stale_positions_trusted", "actors/orders/position_check.cpp",
                                                 "compares positions although the exchange's trades lack a known fill"};
 
+constexpr auto other_instruments =
+    driver::mutant{"other_instruments_unread", "actors/session/gate/rollback_checker.cpp",
+                   "reads after a rollback only the instruments that the copy knows"};
+
 /// The first order is denied by every query, and its updates meet this fault.
 run_plan hidden_order(conf::venue venue, const fault_order& for_updates, std::int64_t ticks_away = 1000) {
   return one_order(venue, ticks_away,
@@ -115,7 +119,7 @@ SCENARIO("where labels are freed, an order that rests unseen is cancelled by its
 }
 
 SCENARIO("an order that has traded unseen stays in doubt for as long as the queries lag") {
-  for (const auto venue : rest_venues) {
+  for (const auto venue : {conf::venue::deribit, conf::venue::bybit, conf::venue::okx, conf::venue::binance}) {
     CAPTURE(conf::word_of(venue));
     auto plan = hidden_order(venue, {"exchange_lose_events", "", {}, 1s}, -200);
     const auto run = clean_run(plan);
@@ -320,4 +324,24 @@ SCENARIO("on Binance, a connection is renewed before the exchange ends its socke
     CHECK(session.closed_us - session.opened_us < 19 * log_second);
   CHECK(times_told(run, "order_in_doubt") == 0);
   CHECK(run.exchange.orders.size() == 1);
+}
+
+SCENARIO("a state that was put back finds the fills of an instrument that it never traded, and that nobody holds") {
+  for (const auto venue : {conf::venue::deribit, conf::venue::bybit, conf::venue::okx, conf::venue::binance}) {
+    CAPTURE(conf::word_of(venue));
+    auto plan = one_order(venue, -200, {{2s, {"copy_state", "node-1"}}, {6s, {"put_back_state", "node-1", {}, 8s}}});
+    plan.operations.push_back(plan.operations.front());
+    plan.operations.back().at = 4s;
+    plan.operations.back().buys = false;
+    const auto fills_told = [](const written_life& run, bool is_after) {
+      return std::ranges::count_if(run.told.events, [is_after](const told_event& each) {
+        return each.what.kind == "fill_seen" && (each.at_us > 6 * log_second) == is_after;
+      });
+    };
+    const auto run = clean_run(plan);
+    REQUIRE(fills_told(run, false) >= 2);
+    CHECK(fills_told(run, true) == fills_told(run, false));
+    plan.mutant = other_instruments.name;
+    CHECK(fills_told(simulate(plan).written, true) == 0);
+  }
 }

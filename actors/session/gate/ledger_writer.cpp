@@ -70,13 +70,30 @@ bool precedes_fill(const gate_core& core, const venues::order_report& report) {
   return ended && std::ranges::any_of(ended->attempts, is_filled_since);
 }
 
-/// Whether a loss has taken an order that a sweep found. Until its client repeats it, nobody knows its `after_loss`.
+bool is_unplanned(const orders::intent& one) {
+  return one.attempts.front().planned_ms == 0 && one.attempts.front().valid_until_ms == 0;
+}
+
+/// Whether a loss has taken an order that was found at the exchange. Unless its client repeats it, nobody knows its
+/// `after_loss`.
 bool is_unnamed_loss(const gate_core& core, const venues::order_report& report) {
-  if (report.state != venues::order_state::cancelled || report.cause() != venues::cancel_cause::connection_lost)
+  if (report.state != venues::order_state::cancelled || report.cause() != venues::cancel_cause::connection_lost ||
+      !core.book().labels().read(report.label))
     return false;
-  const auto parts = core.book().labels().read(report.label);
-  const auto* one = core.find_live(core.book().number_of(report.label));
-  return parts && one != nullptr && one->is_wanted && one->id == orders::unnamed_id(parts->epoch);
+  const auto number = core.book().number_of(report.label);
+  const auto* one = core.find_live(number);
+  return number == 0 || (one != nullptr && one->is_wanted && is_unplanned(*one) && !one->note.empty());
+}
+
+/// Whether this order was found after a rollback, and counts for no key.
+bool is_keyless_after_rollback(const gate_core& core, std::uint64_t number, bool is_adopted) {
+  if (const auto* live = core.find_live(number); live != nullptr && !is_unplanned(*live))
+    return false;
+  const auto& tenure = core.context.outside.tenure;
+  if (!is_adopted && (tenure ? number > tenure->given_up : orders::rolled_back_ms(core.context.orders->records()) == 0))
+    return false;
+  const auto one = core.book().find(number);
+  return one && is_unplanned(*one) && one->origin.key.empty();
 }
 
 void tell_change(const gate_core& core, const std::string& label, const venues::order_report& report,
@@ -215,9 +232,12 @@ void ledger_writer::learn(const venues::fill_report& fill) {
     return;
   }
   const bool is_adopted = adopts_after_rollback(fill.label, fill.instrument, fill.at_ms);
-  if (!is_adopted && is_bygone(fill.label))
-    return;
   const auto& book = core_.book();
+  if (!is_adopted && is_bygone(fill.label)) {
+    if (!core_.rollback && orders::is_yet_to_find(book, fill.label)) // the search has missed it
+      report_uncounted_fill(core_.context, fill);
+    return;
+  }
   const auto order = book.exposures().by_key().size() > 1 ? book.find(book.number_of(fill.label)) : std::nullopt;
   orders::command::traded traded{fill, order && !order->origin.key.empty()};
   if (!order)
@@ -232,6 +252,8 @@ void ledger_writer::learn(const venues::fill_report& fill) {
   if (!taken.fill)
     return;
   raise_alarm(taken, fill.order_id);
+  if (is_keyless_after_rollback(core_, taken.fill->intent, is_adopted))
+    report_keyless_fill(core_.context, fill);
   auto seen = fact::seen(*taken.fill);
   if ((fill.lacks & venues::field_price) == 0) // a combination may trade at zero
     seen.price = fill.price;

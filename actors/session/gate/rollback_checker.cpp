@@ -22,6 +22,7 @@ constexpr std::int64_t block_slack_ms = 10'000; // the exchange's clock may step
 orders::rollback_facts rollback_checker::facts() const {
   orders::rollback_facts known{core_.context.exchange.ms(core_.now())};
   known.closed_kept_ms = core_.context.config.care.proof.closed_kept_ms;
+  known.account_lists = core_.context.config.traits.account_lists;
   if (const auto& tenure = core_.context.outside.tenure) {
     known.planned = tenure->planned;
     known.is_known = tenure->given_up != 0 && tenure->given_up >= tenure->planned;
@@ -75,6 +76,9 @@ void rollback_checker::serve() {
       return;
     }
     auto next = core_.rollback->take_next();
+    if ((next.is_of_account || next.ask.kind == orders::question_kind::positions) &&
+        CAFNODE_MUTANT(other_instruments_unread))
+      continue;
     const auto token = core_.ask(next.ask);
     asked_.emplace(token, std::move(next));
   }
@@ -127,17 +131,24 @@ bool rollback_checker::take(const order_news& news) {
 /// A connection that never went live could not cancel either. An instrument without orders may just have expired.
 void rollback_checker::failed(query asked, const venues::request_failed* why) {
   const auto instrument = asked.ask.instrument;
+  const bool is_of_account = asked.is_of_account;
   if ((why == nullptr || !orders::is_final_refusal(why->disposition)) && core_.rollback->retry(std::move(asked))) {
     paused_until_ = core_.now().steady + retry_after;
     return;
   }
-  if (std::ranges::any_of(core_.book().live(),
-                          [&](const auto& each) { return each.second.asked.instrument == instrument; }))
+  const std::string_view cause = why != nullptr ? std::string_view{why->text} : "the query could not be sent";
+  if (is_of_account)
+    core_.context.notify(fact::order_alarm{{}, {}}, core_.now(),
+                         fmt::format("the exchange does not list the past of the whole account, so fills since the "
+                                     "copy of the state may be missing: {}; compare the positions",
+                                     cause));
+  else if (std::ranges::any_of(core_.book().live(),
+                               [&](const auto& each) { return each.second.asked.instrument == instrument; }))
     core_.context.notify(
         fact::order_alarm{{}, {}}, core_.now(),
         fmt::format("the exchange does not list the past of {}, so a state that was put back from a copy "
                     "would go unnoticed: {}",
-                    instrument, why != nullptr ? why->text : "the query could not be sent"));
+                    instrument, cause));
 }
 
 } // namespace cafnode::session::gate

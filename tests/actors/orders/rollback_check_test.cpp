@@ -4,6 +4,8 @@
 
 #include <doctest/doctest.h>
 
+#include <array>
+
 using namespace cafnode;
 using namespace cafnode::test;
 
@@ -66,11 +68,61 @@ SCENARIO("after a rollback the trades are read, also of what the account holds")
   rollback_check check{copied{}.book, {birth_ms}};
   CHECK(check.found("BTC-PERPETUAL"));
   CHECK_FALSE(check.found("BTC-PERPETUAL"));
-  CHECK(asked_by(check) == kinds{kind::closed_orders, kind::fills_since, kind::positions});
+  CHECK(asked_by(check) == kinds{kind::closed_orders, kind::fills_since, kind::fills_since, kind::positions});
   venues::positions_listed held;
   held.positions.emplace_back().instrument = "ETH-PERPETUAL";
   check.answered(held);
   CHECK(asked_by(check) == kinds{kind::closed_orders, kind::fills_since});
+}
+
+SCENARIO("after a rollback each list of the account is read, and its last part once more") {
+  constexpr std::array<std::string_view, 2> lists{"BTC", "ETH"};
+  const auto now_ms = birth_ms + hour_ms;
+  rollback_check check{ledger_desk{}.book, {.now_ms = now_ms, .is_known = true, .account_lists = lists}};
+  for (const bool is_again : {false, true}) {
+    for (const auto list : lists) {
+      const auto next = check.take_next();
+      CHECK((next.is_of_account && next.ask.instrument == list));
+      CHECK((next.ask.since_ms > birth_ms) == is_again);
+    }
+    CHECK(asked_by(check).size() == (is_again ? 0 : 1));
+    CHECK(check.read_trades_again() == !is_again);
+  }
+}
+
+SCENARIO("where the account's list has no labels, each of its pages names instruments to read") {
+  rollback_check check{ledger_desk{}.book, {.now_ms = birth_ms, .is_known = true}};
+  auto next = check.take_next();
+  CHECK(asked_by(check) == kinds{kind::positions});
+  venues::fills_listed page{0, {}, true, 0, 0, birth_ms};
+  page.fills.emplace_back().instrument = "of others";
+  check.answered(next, page);
+  next = check.take_next();
+  CHECK_FALSE(check.has_next());
+  page.fills.front().lacks = venues::field_label;
+  page.has_more = false;
+  check.answered(next, page);
+  CHECK(asked_by(check) == kinds{kind::closed_orders, kind::fills_since});
+}
+
+SCENARIO("an order is yet to be found only while a ledger that has left its number out has planned nothing since") {
+  ledger_desk one{{.ended_max = 1}};
+  const auto forgotten = one.place();
+  one.book.apply(command::unsent{forgotten});
+  for (int more = 0; more < 100; ++more)
+    one.book.apply(command::unsent{one.place()});
+  const auto label = [&one](std::uint64_t intent) { return one.book.labels().write({birth_ms, intent, 0, 1}); };
+  const auto lacking = label(one.book.last_number() + 1);
+  const auto found = label(one.book.last_number() + 2);
+  one.book.apply(skip_past(one.book, numbers_after_rollback));
+  REQUIRE(one.book.has_forgotten(forgotten));
+  CHECK_FALSE(is_yet_to_find(one.book, forgotten));
+  CHECK(is_yet_to_find(one.book, lacking));
+  one.say(found, venues::order_state::open);
+  CHECK_FALSE(is_yet_to_find(one.book, found));
+  CHECK(is_yet_to_find(one.book, lacking));
+  one.place();
+  CHECK_FALSE(is_yet_to_find(one.book, lacking));
 }
 
 SCENARIO("closed orders are read back to the ledger's last news, and trades where they are too many") {
