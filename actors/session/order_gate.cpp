@@ -43,9 +43,9 @@ struct order_gate::parts {
   gate::in_flight_table in_flight{core, barrier, writer};
   gate::edit_table edits{core};
   gate::cancel_queue cancels{core, barrier, in_flight};
-  gate::block_sweeper sweeper{core, writer};
   gate::position_monitor positions{core, writer};
   gate::reconciler reconciler{core, writer, in_flight, edits, cancels};
+  gate::block_sweeper sweeper{core, writer, reconciler.markers()};
   gate::admission_queue admission{core, barrier, in_flight, edits, cancels, sweeper};
 };
 

@@ -27,40 +27,47 @@ void add(verdict& to, const std::map<std::string_view, std::size_t>& counts) {
     to.hazards[std::string{name}] += count;
 }
 
-/// Whether each node was down, or apart from the log, at that time or later.
-bool were_all_nodes_away(const pool_testimony& pool, const testimony& told, std::int64_t since_us) {
-  constexpr std::int64_t catching_up_us = 3 * log_second; // which may take an election
-  return std::ranges::all_of(pool.lists, [&](const pool_lists& node) {
-    return std::ranges::any_of(told.troubles, [&](const trouble& one) {
-      const bool stops_reading = one.type == "kill_node" || one.type == "stop_node" || one.type == "freeze_node" ||
-                                 one.type == "kill_agent" || one.type == "disk_full" || one.type == "net_cut";
-      return one.to_us + catching_up_us >= since_us &&
-             ((stops_reading && one.target == node.node) || one.target.ends_with("/keeper"));
-    });
+/// Whether no list that the new owner reads had this order: it was rejected on arrival, the exchange forgot it, or the
+/// lists lagged beyond the setting and no marker could be sent.
+bool was_unlisted(const written_life& written, const logged_order& order) {
+  const auto forgets = [&order](const trouble& one) {
+    return one.type == "exchange_forget_orders" && one.from_us >= order.over_us;
+  };
+  const auto lags = [&written](const logged_lag& each) {
+    return each.is_stale && each.lasts_us > written.limits.absence_margin_us;
+  };
+  const auto follows = [&order](const auto& marker) { return marker.second.placed_us > order.placed_us; };
+  const auto shows_it = [&order](const auto& orders) {
+    return std::ranges::count(orders, order.label, &shown_order::label) != 0;
+  };
+  return order.filled.is_zero() && std::ranges::none_of(written.told.looks, shows_it, &shown_lists::orders) &&
+         (order.end == "rejected" || std::ranges::any_of(written.exchange.troubles, forgets) ||
+          (std::ranges::any_of(written.exchange.lags, lags) &&
+           std::ranges::none_of(written.exchange.markers, follows)));
+}
+
+/// Whether the node has found the order, and has said that it lacks the terms to place it again.
+bool lacks_terms(const testimony& told, const std::string& label) {
+  return std::ranges::any_of(told.events, [&label](const told_event& each) {
+    return each.what.kind == "order_dropped" && field_of(each.what, "label") == label &&
+           each.what.cause.find("no record has its terms") != std::string::npos;
   });
 }
 
-/// Whether the order left ahead of its record, traded nothing, was acknowledged to nobody, and never got into the log.
-bool was_never_recorded(const run_history& history, const std::string& label) {
-  const auto& told = history.written.told;
-  const auto* order = history.written.exchange.find(label);
-  const auto shows_it = [&label](const auto& orders) {
-    return std::ranges::count(orders, label, &shown_order::label) != 0;
+/// For a violation of the rules that pools share with other connections.
+std::optional<excuse> excuse_in_pool(const run_history& history, const violation& found) {
+  const auto& written = history.written;
+  const auto* order = written.exchange.find(found.label);
+  const auto answers_it = [&found](const told_answer& each) {
+    return each.label == found.label && each.act == user_act::place && !each.outcome.empty();
   };
-  return history.pool->rules.durability == conf::pool_durability::local && order != nullptr &&
-         order->filled.is_zero() && std::ranges::none_of(told.looks, shows_it, &shown_lists::orders) &&
-         std::ranges::none_of(told.answers, [&label](const told_answer& each) {
-           return each.label == label && each.act == user_act::place && !each.outcome.empty();
-         });
-}
-
-/// For a violation of the rules that pools share with other connections. `told` is of the pool that it is about.
-std::optional<excuse> excuse_in_pool(const run_history& history, const testimony& told, const violation& found) {
-  if (found.rule == "fill_untold")
-    return excuse_if(were_all_nodes_away(*history.pool, told, found.at_us), excuse::fill_event_lost_in_restart);
-  if (found.rule == "end_untold" || found.rule == "not_restored")
-    return excuse_if(was_never_recorded(history, found.label), excuse::order_lost_before_record);
-  return std::nullopt;
+  if (!row_of(excuse::order_lost_before_record).covers(found.rule) || order == nullptr ||
+      history.pool->rules.durability != conf::pool_durability::local ||
+      std::ranges::any_of(written.told.answers, answers_it))
+    return std::nullopt;
+  return excuse_if(was_unlisted(written, *order) ||
+                       (found.rule == "not_restored" && lacks_terms(written.told, found.label)),
+                   excuse::order_lost_before_record);
 }
 
 /// By the rules of chaos/judge.
@@ -68,7 +75,7 @@ danger_counts check_orders(const run_history& history, const written_life& writt
   auto found = judge(written.exchange, written.told, written.limits);
   for (auto& each : found.violations)
     if (history.pool && each.stands())
-      each.excuse_with(excuse_in_pool(history, written.told, each));
+      each.excuse_with(excuse_in_pool(history, each));
   add(out, found.violations);
   return std::move(found.dangers);
 }

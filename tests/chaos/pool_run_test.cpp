@@ -1,9 +1,11 @@
+#include "chaos/driver/mutant.hpp"
 #include "chaos/judge/rules.hpp"
 #include "chaos/run/hedge_plan.hpp"
 #include "chaos/run/pool_plan.hpp"
 #include "chaos/run/simulation_run.hpp"
 
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <set>
@@ -32,6 +34,23 @@ run_plan calm_pool() {
   return plan;
 }
 
+// Storms seldom lose a node between an order and its record, so a fixed plan catches these.
+constexpr auto closed_unswept = driver::mutant{"closed_orders_unswept", "actors/session/gate/block_sweeper.cpp",
+                                               "misses an unrecorded order that has ended without a trade"};
+constexpr auto swept_by_time = driver::mutant{"swept_by_time", "actors/session/gate/block_sweeper.cpp",
+                                              "takes lists for complete because the lag has passed"};
+
+/// A node is cut off, sends orders ahead of the log, and is killed.
+run_plan lost_before_records(conf::venue venue) {
+  auto plan = draw_pool_plan(halt_seeds_from + 2, venue);
+  plan.trading = {};
+  plan.others.clear();
+  plan.world.pool->rules.cover = conf::pool_cover::none;
+  const auto cut = plan.faults.at(0);
+  plan.faults.push_back({cut.at + 450ms, {"kill_node", cut.what.target, {}, 3s}});
+  return plan;
+}
+
 std::set<std::string> broken_by(const run_history& history) {
   std::set<std::string> rules;
   for (const auto& each : check_run(history).violations)
@@ -53,6 +72,7 @@ SCENARIO("a pool faces every rule but those for a node's own connections, and th
   const auto found = check_run(simulate(calm_pool()));
   for (const auto& each : found.violations)
     FAIL_CHECK(to_text(each));
+  CAPTURE(fmt::format("{}", fmt::join(left_out(found), " ")));
   CHECK(left_out(found) == std::set<std::string>{"rollback_unnoticed", "outside_lease", "doubt_denied", "ban_knocked",
                                                  "label_sent_twice", "cancel_overruled", "timer_missing",
                                                  "timer_unpermitted", "ban_earned", "listen_key_deleted",
@@ -88,6 +108,8 @@ SCENARIO("an answer about an order in parts counts for each part") {
 
 SCENARIO("the pool that hedges is held to the rules by the log of its own exchange") {
   auto plan = draw_hedge_plan(1, conf::venue::deribit, conf::venue::bybit);
+  while (plan.hedging->is_size_wrong) // such a rule places nothing
+    plan = draw_hedge_plan(plan.seed + 1, conf::venue::deribit, conf::venue::bybit);
   std::erase_if(plan.faults, [](const planned_fault& each) { return each.what.type != "others_fill"; });
   plan.hedging->steps.clear();
   plan.quiet = 5s;
@@ -95,22 +117,36 @@ SCENARIO("the pool that hedges is held to the rules by the log of its own exchan
   CHECK(broken_by(history).empty());
   std::erase_if(history.hedges->target.told.events,
                 [](const told_event& each) { return each.what.kind == "fill_seen"; });
-  CHECK(broken_by(history) == std::set<std::string>{"fill_untold"});
+  CHECK(fmt::format("{}", fmt::join(broken_by(history), " ")) == "fill_untold");
 }
 
-SCENARIO("a fill without an event is excused only if every node was away") {
+SCENARIO("a fill that is committed just as all nodes crash gets its event when they have caught up") {
   auto plan = calm_pool();
+  plan.mood = pool_mood::storm;
   plan.operations = {{.at = 1s, .ticks_away = -20, .amount = base::numeric::whole(10)}};
-  plan.quiet = 2s;
-  auto history = simulate(plan);
-  auto& told = history.written.told;
-  REQUIRE(std::erase_if(told.events, [](const told_event& each) { return each.what.kind == "fill_seen"; }) > 0);
-  for (const auto& node : plan.world.nodes) {
-    CHECK(broken_by(history).contains("fill_untold"));
-    told.troubles.push_back({told.rest_us, told.rest_us, "kill_node", node.name});
-  }
-  CHECK_FALSE(broken_by(history).contains("fill_untold"));
-  CHECK(check_run(history).excused.contains("fill_event_lost_in_restart"));
+  plan.others.clear();
+  const auto calm = simulate(plan).written.told;
+  const auto seen =
+      std::ranges::find_if(calm.events, [](const told_event& each) { return each.what.kind == "fill_seen"; });
+  REQUIRE(seen != calm.events.end());
+  const auto just_before = 1s + 1ms * ((seen->at_us - calm.answers.at(0).asked_us - 1) / 1000);
+  for (const auto& node : plan.world.nodes)
+    plan.faults.push_back({just_before, {"kill_node", node.name, {}, 500ms}});
+  CHECK(broken_by(simulate(plan)).empty());
+  plan.mutant = "caught_up_fills_unpublished";
+  CHECK(broken_by(simulate(plan)).contains("fill_untold"));
+}
+
+SCENARIO("a refused connection rests at its next owner, and is back soon after its key works again") {
+  auto plan = calm_pool();
+  plan.mood = pool_mood::storm;
+  plan.faults = {{4s, {"exchange_refuse_auth", {}, {}, 40s}}, {4010ms, {"cut_link", "quotes-1"}}};
+  const auto found = check_run(simulate(plan));
+  for (const auto& each : found.violations)
+    FAIL_CHECK(to_text(each));
+  CHECK_FALSE(found.excused.contains("refusal_lost_with_node"));
+  plan.mutant = "refusal_not_shared";
+  CHECK(broken_by(simulate(plan)).contains("refused_key_tried"));
 }
 
 namespace {
@@ -151,4 +187,21 @@ TEST_CASE("cancels that other sessions send for a held socket keep the stated bo
   CHECK(history.hazards.at("cancel_took_a_second") > 0);
   CHECK_FALSE(broken_by(history).contains("cancel_late"));
   CHECK(overdue_alarms(run) == 0);
+}
+
+SCENARIO("a new owner finds the unrecorded orders that ended with their node") {
+  auto plan = lost_before_records(conf::venue::deribit);
+  for (const auto& each : check_run(simulate(plan)).violations)
+    FAIL_CHECK(to_text(each));
+  plan.mutant = closed_unswept.name;
+  CHECK(broken_by(simulate(plan)).contains("end_untold"));
+}
+
+SCENARIO("a new owner finds unrecorded orders however late the exchange lists them") {
+  auto plan = lost_before_records(conf::venue::bybit);
+  plan.faults.push_back({plan.faults.front().at, {"exchange_query_lag", "", {{"ms", "40000"}}, 45s}});
+  for (const auto& each : check_run(simulate(plan)).violations)
+    FAIL_CHECK(to_text(each));
+  plan.mutant = swept_by_time.name;
+  CHECK_FALSE(broken_by(simulate(plan)).empty());
 }

@@ -1,6 +1,9 @@
 #include "actors/session/gate/block_sweeper.hpp"
 
+#include "actors/orders/answer_worth.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
+#include "actors/session/gate/marker_sender.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
@@ -10,6 +13,14 @@ namespace cafnode::session::gate {
 namespace {
 
 constexpr std::int64_t set_back_max_ms = 60'000; // the exchange's clock, while the block was reckoned by the old one
+constexpr std::size_t closed_pages_max = 20;     // of one instrument, with those that have failed
+
+constexpr std::int64_t marker_margin_ms = 100; // the exchange's clock is known no better
+constexpr std::int64_t marker_again_ms = 10'000;
+constexpr std::int64_t look_pause_min_ms = 100;
+constexpr std::int64_t look_pause_max_ms = 4'000;
+/// The connection takes no orders meanwhile, not even those that reduce, and an exchange may refuse every marker.
+constexpr std::int64_t witness_patience_ms = 120'000;
 
 constexpr std::chrono::milliseconds terms_wait{25};
 constexpr std::size_t terms_waits_max = 80;
@@ -30,54 +41,168 @@ bool has_terms(const venues::order_report& found, const place_order& wanted) {
          (found.price == wanted.price || found.kind != venues::order_kind::limit);
 }
 
+/// Whether the label is of an order that left ahead of its record, and that the ledger lacks.
+bool is_unrecorded(const orders::ledger& book, const std::string& label) {
+  const auto parts = book.labels().read(label);
+  return parts && parts->birth_ms == book.birth_ms() && parts->epoch != 0 && book.number_of(label) == 0;
+}
+
+/// A halt waits for the sweep, to cancel what it finds. So the sweep must not wait for the halt's end.
+bool may_send_markers(const session_context& context) {
+  const auto rules = context.outside.risk ? context.outside.risk->rules() : nullptr;
+  const bool is_halted = rules && (rules->halts().contains(std::string{risk::all_scope}) ||
+                                   rules->halts().contains(risk::pool_scope(context.outside.tenure->pool)));
+  return context.config.care.proof.sends_markers && context.outside.instruments && !is_halted;
+}
+
 } // namespace
 
-/// The open orders once none can come any more; then, when what was not among them shows there, the trades.
+/// The open orders once none can come any more; then, when what was not among them shows there, the trades and the
+/// closed orders.
 void block_sweeper::sweep() {
   const auto& tenure = core_.context.outside.tenure;
-  if (!tenure || tenure->is_swept || !core_.is_live || token_ != 0)
+  if (!tenure || tenure->is_swept || !core_.is_live)
     return;
   const auto& block = tenure->unswept;
-  if (instruments_ == block.instruments.size() && waits_ < terms_waits_max && lacks_terms(core_.book())) {
+  const bool lacks_trades = trades_.instruments < block.instruments.size();
+  const bool lacks_closed = closed_.instruments < block.instruments.size() && !CAFNODE_MUTANT(closed_orders_unswept);
+  if (!lacks_trades && !lacks_closed && waits_ < terms_waits_max && lacks_terms(core_.book())) {
     ++waits_;
     timer_ = core_.self.after(terms_wait, [this] { sweep(); });
     return;
   }
-  tenure->is_swept = instruments_ == block.instruments.size() || CAFNODE_MUTANT(block_unswept);
-  if (tenure->is_swept)
+  tenure->is_swept = (!lacks_trades && !lacks_closed) || CAFNODE_MUTANT(block_unswept);
+  if (tenure->is_swept || !have_lists_passed(block))
     return;
-  const auto at = core_.now();
-  const auto credits = core_.context.config.query_credits;
   const auto due_ms = std::max(block.until_ms, listed_ms_) + core_.context.config.care.proof.lag_max_ms;
-  asked_ = {};
-  if (listed_ms_ != 0) {
-    asked_.kind = orders::question_kind::fills_since;
-    asked_.instrument = block.instruments[instruments_];
-    asked_.since_ms = std::max(block.from_ms - set_back_max_ms, trades_from_ms_);
+  if (listed_ms_ == 0)
+    return ask(trades_, {}, due_ms);
+  if (lacks_trades) {
+    orders::question next;
+    next.kind = orders::question_kind::fills_since;
+    next.instrument = block.instruments[trades_.instruments];
+    next.since_ms = std::max(block.from_ms - set_back_max_ms, trades_.from_ms);
+    ask(trades_, std::move(next), due_ms);
   }
-  const auto refused_for = refusals_.wait(asked_, at.steady);
-  if (!refused_for)
+  if (lacks_closed) {
+    orders::question next;
+    next.kind = orders::question_kind::closed_orders;
+    next.instrument = block.instruments[closed_.instruments];
+    next.offset = closed_.offset;
+    ask(closed_, std::move(next), due_ms);
+  }
+}
+
+/// Time proves nothing: the closed orders of each instrument have to show a change from after the block. The markers
+/// for that leave while the sweep waits anyway. Only where none may be sent does the sweep rest on the lag alone.
+bool block_sweeper::have_lists_passed(const label_block& block) {
+  const auto& proof = core_.context.config.care.proof;
+  if (witness_.instruments == block.instruments.size() || !proof.needs_marker || CAFNODE_MUTANT(swept_by_time))
+    return true;
+  const auto now_ms = core_.context.exchange.ms(core_.now());
+  if (const auto early_ms = block.until_ms + marker_margin_ms - now_ms; early_ms > 0 || !core_.may_decide()) {
+    timer_ = core_.self.after(std::chrono::milliseconds{std::max(early_ms, look_pause_min_ms)}, [this] { sweep(); });
+    return false;
+  }
+  witness_began_ms_ = witness_began_ms_ != 0 ? witness_began_ms_ : now_ms;
+  if (now_ms - witness_began_ms_ > witness_patience_ms) {
+    core_.context.notify(fact::upkeep_failed{{}}, core_.now(),
+                         "the exchange lists no marker, so orders that the last owner left no record of may be missed");
+    witness_.instruments = block.instruments.size();
+    return true;
+  }
+  send_markers(block, now_ms);
+  for (; witness_.instruments < block.instruments.size(); ++witness_.instruments) {
+    const auto marked = marked_ms_.find(block.instruments[witness_.instruments]);
+    if (marked == marked_ms_.end())
+      return false;
+    if (marked->second == 0)
+      continue;
+    orders::question look;
+    look.kind = orders::question_kind::closed_orders;
+    look.instrument = marked->first;
+    ask(witness_, std::move(look),
+        std::max({block.until_ms + proof.lag_max_ms / 2, marked->second + look_pause_min_ms, witness_.from_ms}));
+    return false;
+  }
+  return true;
+}
+
+void block_sweeper::send_markers(const label_block& block, std::int64_t now_ms) {
+  for (auto place = witness_.instruments; place < block.instruments.size(); ++place) {
+    const auto& instrument = block.instruments[place];
+    const auto marked = marked_ms_.find(instrument);
+    if (marked != marked_ms_.end() && (marked->second == 0 || now_ms - marked->second < marker_again_ms))
+      continue;
+    if (!may_send_markers(core_.context)) {
+      marked_ms_.try_emplace(instrument, 0); // one that has left is still waited for
+      continue;
+    }
+    orders::errand task;
+    task.what.ask.instrument = instrument;
+    const auto how = markers_.try_to_send(task);
+    if (how && *how != orders::marking::withheld)
+      marked_ms_[instrument] = *how == orders::marking::sent ? now_ms : 0;
+    else // the instrument's rules or its price may come yet
+      timer_ = core_.self.after(std::chrono::milliseconds{look_pause_min_ms * (how ? 5 : 1)}, [this] { sweep(); });
+  }
+}
+
+void block_sweeper::ask(reading& by, orders::question question, std::int64_t due_ms) {
+  const auto at = core_.now();
+  const auto refused_for = refusals_.wait(question, at.steady);
+  if (by.token != 0 || !refused_for)
     return;
+  const auto credits = core_.context.config.query_credits;
   const auto early =
       std::max<base::duration>(std::chrono::milliseconds{due_ms - core_.context.exchange.ms(at)}, *refused_for);
   if (early.count() > 0 || core_.policy.admit_query(credits, at.steady) != gate_verdict::pass) {
-    timer_ =
+    by.timer =
         core_.self.after(early.count() > 0 ? early : core_.policy.query_wait(credits, at.steady), [this] { sweep(); });
     return;
   }
-  token_ = core_.ask(asked_);
+  by.asked = std::move(question);
+  by.token = core_.ask(by.asked);
 }
 
 bool block_sweeper::take(const order_news& news) {
-  if (news.token != token_)
+  if (news.token == witness_.token) {
+    take_witness(news, core_.context.outside.tenure->unswept);
+    return true;
+  }
+  if (news.token != trades_.token && news.token != closed_.token)
     return false;
-  token_ = 0;
-  const auto before = std::tuple{listed_ms_, instruments_, trades_from_ms_};
+  auto& by = news.token == trades_.token ? trades_ : closed_;
+  by.token = 0;
+  const auto progress = [&] { return std::tuple{listed_ms_, by.instruments, by.from_ms, by.offset}; };
+  const auto before = progress();
+  if (&by == &trades_)
+    take_open_or_trades(news);
+  else
+    take_closed(news, core_.context.outside.tenure->unswept);
+  by.timer = core_.self.after(std::chrono::seconds{before != progress() ? 0 : 1}, [this] { sweep(); });
+  return true;
+}
+
+void block_sweeper::take_witness(const order_news& news, const label_block& block) {
+  witness_.token = 0;
+  const auto* failed = std::get_if<venues::request_failed>(&news.what);
+  const auto* page = std::get_if<venues::orders_listed>(&news.what);
+  const bool is_through = page != nullptr ? orders::worth_of(witness_.asked, *page).shown_ms >= block.until_ms
+                                          : failed != nullptr && orders::is_final_refusal(failed->disposition);
+  const auto now_ms = core_.context.exchange.ms(core_.now());
+  witness_.from_ms =
+      is_through ? 0 : now_ms + std::clamp((now_ms - witness_began_ms_) / 8, look_pause_min_ms, look_pause_max_ms);
+  witness_.instruments = std::min(witness_.instruments + (is_through ? 1 : 0), block.instruments.size());
+  witness_.timer = core_.self.after({}, [this] { sweep(); });
+}
+
+void block_sweeper::take_open_or_trades(const order_news& news) {
   const auto* failed = std::get_if<venues::request_failed>(&news.what);
   // An instrument that the exchange does not have any more.
   bool is_through = failed != nullptr && listed_ms_ != 0 && failed->disposition == venues::disposition::reject;
   if (failed != nullptr && !is_through && orders::is_final_refusal(failed->disposition) &&
-      refusals_.add(asked_, core_.now().steady))
+      refusals_.add(trades_.asked, core_.now().steady))
     writer_.tell_refused_query({}, *failed);
   if (const auto* open = std::get_if<venues::orders_listed>(&news.what)) {
     for (const auto& each : open->orders)
@@ -88,12 +213,29 @@ bool block_sweeper::take(const order_news& news) {
     for (const auto& each : page->fills)
       writer_.learn(each);
     is_through = !page->has_more || page->next_ms() == 0;
-    trades_from_ms_ = is_through ? 0 : page->next_ms();
+    trades_.from_ms = is_through ? 0 : page->next_ms();
   }
-  instruments_ += is_through ? 1 : 0;
-  const bool got_on = before != std::tuple{listed_ms_, instruments_, trades_from_ms_};
-  timer_ = core_.self.after(std::chrono::seconds{got_on ? 0 : 1}, [this] { sweep(); });
-  return true;
+  trades_.instruments += is_through ? 1 : 0;
+}
+
+/// What only this list has, has not traded. So a refusal for good does not hold the connection up.
+void block_sweeper::take_closed(const order_news& news, const label_block& block) {
+  const auto* failed = std::get_if<venues::request_failed>(&news.what);
+  bool is_through = failed != nullptr && orders::is_final_refusal(failed->disposition);
+  if (const auto* page = std::get_if<venues::orders_listed>(&news.what)) {
+    const auto since_ms = block.from_ms - core_.context.config.care.proof.lag_max_ms;
+    is_through = !page->has_more;
+    for (const auto& each : page->orders) {
+      is_through = is_through || (each.updated_ms != 0 && each.updated_ms < since_ms);
+      if (is_unrecorded(core_.book(), each.label))
+        writer_.learn(each, "query", page->exchange_ms);
+    }
+    closed_.offset += page->orders.size() + page->unreadable;
+  }
+  if (is_through || ++closed_.pages >= closed_pages_max) {
+    ++closed_.instruments;
+    closed_.offset = closed_.pages = 0;
+  }
 }
 
 bool block_sweeper::name_stray(const place_order& wanted) {

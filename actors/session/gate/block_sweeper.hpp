@@ -2,13 +2,18 @@
 
 #include "actors/session/gate/ledger_writer.hpp"
 
+#include <map>
+
 namespace cafnode::session::gate {
 
+class marker_sender;
+
 /// Finds the orders that an earlier owner in a pool sent ahead of their records (durability `local`) and never
-/// committed. Only two kinds matter: those that rest, and those that have traded.
+/// committed: those that rest, those that have traded, and those that have ended without a trade.
 class block_sweeper {
 public:
-  block_sweeper(gate_core& core, ledger_writer& writer) : core_{core}, writer_{writer} {}
+  block_sweeper(gate_core& core, ledger_writer& writer, marker_sender& markers)
+      : core_{core}, writer_{writer}, markers_{markers} {}
 
   /// Asks the next question when it is due. Does nothing outside a pool.
   void sweep();
@@ -16,7 +21,7 @@ public:
   bool take(const order_news& news);
 
   /// The connection that would have answered is gone.
-  void forget_question() noexcept { token_ = 0; }
+  void forget_question() noexcept { trades_.token = closed_.token = witness_.token = 0; }
 
   void forget_refusals() { refusals_ = {}; }
 
@@ -25,13 +30,35 @@ public:
   bool name_stray(const place_order& wanted);
 
 private:
+  /// How far one kind of list has been read. Trades and closed orders are read side by side, so that a takeover waits
+  /// for one.
+  struct reading {
+    orders::question asked;
+    std::uint64_t token = 0;     // of the question under way; 0: none
+    std::size_t instruments = 0; // whose lists were read
+    std::int64_t from_ms = 0;    // of the next page of trades
+    std::size_t offset = 0;      // of the next page of closed orders
+    std::size_t pages = 0;       // of closed orders, in this instrument
+    process::timer timer;
+  };
+
+  /// False: the lists may still show a time before the block's end.
+  bool have_lists_passed(const label_block& block);
+  void send_markers(const label_block& block, std::int64_t now_ms);
+  void ask(reading& by, orders::question question, std::int64_t due_ms);
+  void take_witness(const order_news& news, const label_block& block);
+  void take_open_or_trades(const order_news& news);
+  void take_closed(const order_news& news, const label_block& block);
+
   gate_core& core_;
   ledger_writer& writer_;
-  std::uint64_t token_ = 0;         // of the question under way; 0: none
-  std::int64_t listed_ms_ = 0;      // when the open orders were listed
-  std::size_t instruments_ = 0;     // whose trades are all known
-  std::int64_t trades_from_ms_ = 0; // of the next one
-  orders::question asked_;
+  marker_sender& markers_;
+  std::int64_t listed_ms_ = 0; // when the open orders were listed
+  reading trades_;             // it lists the open orders first
+  reading closed_;
+  reading witness_; // looks for a closed order from after the block, before all else; `from_ms` is of its next look
+  std::int64_t witness_began_ms_ = 0;
+  std::map<std::string, std::int64_t> marked_ms_; // by instrument of the block; 0: no marker can be sent there
   orders::refused_questions refusals_;
   std::size_t waits_ = 0; // for the terms of the orders that were found
   process::timer timer_;

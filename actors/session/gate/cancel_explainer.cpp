@@ -19,6 +19,13 @@ bool edit_may_cancel(const orders::intent& one, const venues::order_report& repo
          ((one.asked.post_only && known.edit->price != known.report.price) || known.edit->amount <= report.filled);
 }
 
+/// Whether this order left ahead of its record, and is first heard of with a cancel that may be a timer's.
+bool is_found_ended(const orders::ledger& book, const venues::order_report& report) {
+  const auto parts = book.labels().read(report.label);
+  return parts && parts->epoch != 0 && book.number_of(report.label) == 0 &&
+         (report.cause() == venues::cancel_cause::user || report.cause() == venues::cancel_cause::none);
+}
+
 } // namespace
 
 /// A timer may be the account's, and held off or set last by any of its connections.
@@ -54,8 +61,14 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
   const auto& config = core_.context.config;
   const bool needs_look =
       config.traits.has_cancel_timer || !config.traits.tells_cancel_cause || config.care.proof.cancels_absent;
-  if (!needs_look || report.state != venues::order_state::cancelled || known == nullptr)
+  if (!needs_look || report.state != venues::order_state::cancelled)
     return finding::none;
+  if (known == nullptr) {
+    if (!config.traits.tells_cancel_cause && is_found_ended(core_.book(), report) &&
+        is_at_deadline(report.instrument, report.created_ms, report.updated_ms))
+      report.cancel_reason = venues::to_string(cancel_cause::connection_lost);
+    return finding::none;
+  }
   const auto* one = core_.find_live(core_.book().number_of(report.label));
   if (config.care.proof.cancels_absent && known->ending == orders::ending::absent && one != nullptr &&
       known != &one->latest())

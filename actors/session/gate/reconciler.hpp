@@ -34,6 +34,8 @@ public:
 
   [[nodiscard]] bool is_announced() const noexcept { return announced_; }
 
+  [[nodiscard]] marker_sender& markers() noexcept { return markers_; }
+
 private:
   bool conclude_proven();
   void ask_questions();

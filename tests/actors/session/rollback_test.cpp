@@ -1,6 +1,9 @@
-// A connection whose state may be an old copy.
+// A connection whose state lacks orders: it is an old copy, or they left ahead of their records.
+#include "actors/orders/account_positions.hpp"
 #include "actors/orders/rollback.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
+#include "actors/session/messages.hpp"
 #include "tests/actors/session/order_steps.hpp"
 
 #include <doctest/doctest.h>
@@ -32,14 +35,46 @@ struct restarted : session_world {
     return gone;
   }
 
+  [[nodiscard]] venues::fill_report fill_of(std::uint64_t intent, std::string_view key = {}) {
+    venues::fill_report made;
+    made.label = book().labels().write({book().birth_ms(), intent, 0, 1}, key);
+    made.order_id = "o-" + made.label;
+    made.trade_id = "t-" + made.label;
+    made.instrument = "ETH-PERPETUAL";
+    made.amount = base::numeric::whole(3);
+    made.at_ms = now_ms();
+    return made;
+  }
+
   void list_closed(const std::vector<order_report>& closed) {
     peer_says(venues::orders_listed{request("closed"), closed});
   }
 
   void list_no_trades() {
-    peer_says(venues::fills_listed{request("trades"), {}});
+    peer_says(venues::fills_listed{request("trades " + wanted().instrument), {}});
+    peer_says(venues::fills_listed{request("trades  "), {}}); // of the account
     peer_says(venues::positions_listed{request("positions"), {}});
   }
+};
+
+/// A new owner in a pool, which has listed the open orders of the block that it inherited.
+struct sweeping : session_world {
+  sweeping() {
+    go_live();
+    auto& tenure = context->outside.tenure = std::make_shared<session::tenure>();
+    const auto now_ms = base::to_unix_ms(world.now().wall);
+    tenure->unswept = {now_ms - 9'000, now_ms - 5'000, {wanted().instrument}};
+    tenure->records = context->orders->records().shared_from_this();
+    caf::anon_send(process("order_gate"), session::orders_allowed{true});
+    world.run();
+    peer_says(venues::orders_listed{request("open"), {}});
+    world.pass(3s);
+    REQUIRE(request("closed") != 0); // beside the trades, not behind them
+    peer_says(venues::fills_listed{request("trades"), {}});
+    world.pass(1ms);
+  }
+
+  [[nodiscard]] bool is_swept() const { return context->outside.tenure->is_swept; }
 };
 
 } // namespace
@@ -97,4 +132,122 @@ SCENARIO("a rollback check whose connection breaks is asked again on the next on
   one.go_live();
   CHECK(one.phase() == session::phase::reconciling);
   CHECK(one.request("closed") != 0);
+}
+
+SCENARIO("after a rollback a fill is found in an instrument that the copy never traded and nobody holds") {
+  restarted one;
+  one.list_closed({one.lost(1, 2)});
+  one.peer_says(venues::fills_listed{one.request("trades  "), {one.fill_of(5)}});
+  CHECK(one.book().positions().at("ETH-PERPETUAL") == base::numeric::whole(3));
+  CHECK(one.request("closed ETH-PERPETUAL") != 0);
+}
+
+SCENARIO("a fill after a rollback that counts for no key is told to the rules, unless no key can have made it") {
+  restarted one;
+  risk::rule_book rules;
+  const risk::command::set_limits limit{risk::key_scope("maker"), {}, {.position = base::numeric::whole(5)}};
+  REQUIRE(
+      rules.apply(risk::command::create_key{{"maker", base::secret{"0123456789abcdef"}}, limit}, "n").refusal.empty());
+  const auto board = one.context->outside.risk = std::make_shared<risk::risk_board>();
+  board->publish(rules);
+  std::string key;
+  std::size_t expected = 0;
+  GIVEN("the mark of a known key") {
+    key = "maker";
+  }
+  GIVEN("the mark of a key that is newer than the copy") {
+    key = "newer";
+    expected = 1;
+  }
+  GIVEN("no mark, as of an older release") {
+    expected = 1;
+  }
+  GIVEN("no mark, although an earlier order has one") {
+    orders::command::place marked{"b@maker", session::terms_of(wanted()), one.now_ms(), 0};
+    marked.origin = {.key = "maker", .is_in_label = true};
+    one.context->orders->apply(marked);
+  }
+  one.list_closed({one.lost(1, 2)});
+  one.peer_says(venues::fills_listed{one.request("trades  "), {one.fill_of(5, key)}});
+  const auto reports = board->position_reports();
+  REQUIRE(reports.size() == expected);
+  for (const auto& each : reports) {
+    CHECK((each.instrument == "ETH-PERPETUAL" && each.change == base::numeric::whole(3)));
+    CHECK((std::ranges::count(each.holders, "key:maker", &risk::position_holder::scope) == 1) == key.empty());
+  }
+}
+
+SCENARIO("a fill that a connection has yet to find after a rollback is no difference for another connection") {
+  restarted one;
+  one.context->orders->apply(orders::skip_past(one.book(), orders::numbers_after_rollback));
+  orders::order_records records{std::make_unique<orders::ledger_archive>()};
+  orders::account_positions shared{"toy/main", records};
+  shared.join(*one.context->orders);
+  const int other = 0;
+  base::time_point now{1h};
+  auto at_ms = one.now_ms() - 10'000;
+  for (const std::int64_t size : {0, 3, 3}) {
+    for (int tries = 0; !shared.next(&other, now += 1min); ++tries)
+      REQUIRE(tries < 3);
+    shared.listed(&other,
+                  {{{"ETH-PERPETUAL", base::numeric::whole(size)}}, at_ms, [](std::string_view) { return true; }}, now);
+    at_ms += 20'000;
+  }
+  for (int round = 0; round < 3; ++round) {
+    REQUIRE(shared.next(&other, now).value().kind == orders::question_kind::fills_since);
+    const auto found = shared.traded(&other, {0, {one.fill_of(5)}}, now);
+    CHECK(found.value().what == orders::position_finding::verdict::open);
+    for (int tries = 0; !shared.next(&other, now += 1min); ++tries)
+      REQUIRE(tries < 3);
+    shared.listed(
+        &other, {{{"ETH-PERPETUAL", base::numeric::whole(3)}}, at_ms += 20'000, [](std::string_view) { return true; }},
+        now);
+  }
+  std::uint64_t place = 0;
+  CHECK_FALSE(shared.to_learn(place).empty());
+}
+
+SCENARIO("a sweep finds an order that a loss took before it had a record, and a repeat of its request restores it") {
+  sweeping one;
+  auto again = wanted();
+  again.id = "a";
+  const auto& labels = one.book().labels();
+  auto gone = report(labels.write({one.book().birth_ms(), 1, labels.mark_of("a"), 1}), order_state::cancelled);
+  gone.instrument = again.instrument;
+  gone.amount = again.amount;
+  gone.price = again.price;
+  gone.post_only = again.post_only;
+  gone.cancel_reason = "cancel_on_disconnect";
+  gone.updated_ms = base::to_unix_ms(one.world.now().wall);
+  CHECK_FALSE(one.is_swept());
+  one.peer_says(venues::orders_listed{one.request("closed"), {gone}});
+  one.world.pass(1ms);
+  CHECK(one.is_swept());
+  CHECK(one.notices->latest("order_dropped", "label") == gone.label);
+  CHECK(one.notices->count("order_alarm") == 0);
+  CHECK(one.machine().placed.empty());
+  one.ask_gate(again);
+  one.world.pass(100ms);
+  REQUIRE(one.machine().placed.size() == 1);
+  CHECK(one.book().find(1).value().attempts.size() == 2);
+}
+
+SCENARIO("closed orders that are refused, or never end, do not hold a sweep up") {
+  sweeping one;
+  GIVEN("a refusal for good") {
+    one.peer_says(venues::request_failed{one.request("closed"), 1, venues::disposition::our_bug, "no"});
+    one.world.pass(1ms);
+  }
+  GIVEN("pages without end") {
+    for (int page = 0; page < 20; ++page) {
+      REQUIRE_FALSE(one.is_swept());
+      venues::orders_listed listed{one.request(page == 0 ? "closed" : "more_closed"),
+                                   {report("of others", order_state::cancelled)}};
+      listed.orders.front().updated_ms = base::to_unix_ms(one.world.now().wall);
+      listed.has_more = true;
+      one.peer_says(listed);
+      one.world.pass(200ms);
+    }
+  }
+  CHECK(one.is_swept());
 }
