@@ -15,6 +15,7 @@ constexpr std::chrono::minutes first_refusal{10};
 constexpr std::chrono::hours own_ban_max{1};
 constexpr std::chrono::hours asked_ban_max{72};
 constexpr std::chrono::hours bans_remembered{1};
+constexpr std::chrono::seconds same_ban_end{1};
 constexpr std::size_t ban_waiting_max = 256;
 constexpr std::size_t stored_ban_bytes = 32;
 constexpr std::size_t stored_drain_bytes = 12;
@@ -34,12 +35,13 @@ struct stored_drain {
   bool is_drained = false;
 };
 
-/// Later formats append. Format 2 is written only where it has something to add.
+/// Later formats append. Each is written only where it has something to add.
 struct stored_bans {
   std::uint32_t format = 1;
   std::vector<stored_ban> bans{};
   std::vector<stored_drain> drains{};
-  std::string by_rule{}; // format 2
+  std::string by_rule{};  // format 2
+  std::string refusals{}; // format 3
 };
 
 template<class Archive>
@@ -57,6 +59,8 @@ void fields(Archive& all, stored_bans& of) {
   all(of.format, of.bans, of.drains);
   if (of.format >= 2)
     all(of.by_rule);
+  if (of.format >= 3)
+    all(of.refusals);
 }
 
 std::int64_t later_than(std::int64_t since_ms, base::moment now) {
@@ -96,7 +100,7 @@ const ban* ban_table::find(budget_id budget, base::time_point now) const {
   if (const auto* ruled = by_rule_.latest(budget); ruled != nullptr && ruled->runs_at(now))
     return ruled;
   const auto found = bans_.find(budget);
-  return found != bans_.end() && found->second.until > now ? &found->second : nullptr;
+  return found != bans_.end() && found->second.holds_at(now) ? &found->second : nullptr;
 }
 
 void ban_table::add_waiting(budget_id budget, const std::string& connection, base::time_point now) {
@@ -108,7 +112,7 @@ void ban_table::add_waiting(budget_id budget, const std::string& connection, bas
 
 budget_id ban_table::awaited_by(std::string_view connection, base::time_point now) const {
   const auto found = std::ranges::find_if(
-      bans_, [&](const auto& each) { return each.second.until > now && each.second.waiting.contains(connection); });
+      bans_, [&](const auto& each) { return each.second.holds_at(now) && each.second.waiting.contains(connection); });
   return found == bans_.end() ? by_rule_.awaited_by(connection, now) : found->first;
 }
 
@@ -138,13 +142,15 @@ bool ban_table::is_drained(std::string_view proxy) const {
 
 void ban_table::forget_old(base::time_point now) {
   by_rule_.forget_old(now);
+  refusals_.forget_old(now);
   std::erase_if(bans_, [now](const auto& each) { return now - each.second.until > bans_remembered; });
 }
 
 std::string ban_table::written(base::moment now) const {
   stored_bans made;
   made.by_rule = by_rule_.written(now);
-  made.format = made.by_rule.empty() ? 1 : 2;
+  made.refusals = refusals_.written(now);
+  made.format = !made.refusals.empty() ? 3 : made.by_rule.empty() ? 1 : 2;
   for (const auto& [proxy, each] : drains_)
     made.drains.push_back({proxy, each.since_ms, each.is_drained});
   for (const auto& [budget, each] : bans_) {
@@ -158,7 +164,7 @@ std::string ban_table::written(base::moment now) const {
   std::ranges::stable_sort(made.bans, {}, [](const auto& each) {
     return std::pair{each.waiting.empty(), -each.until_ms};
   });
-  std::size_t bytes = made.by_rule.size();
+  std::size_t bytes = made.by_rule.size() + made.refusals.size();
   for (const auto& each : made.drains)
     bytes += each.proxy.size() + stored_drain_bytes;
   std::erase_if(made.bans, [&bytes](const stored_ban& each) {
@@ -170,7 +176,7 @@ std::string ban_table::written(base::moment now) const {
   return consensus::bytes_of(made);
 }
 
-bool ban_table::merge(std::string_view bytes, base::moment now) {
+bool ban_table::merge(std::string_view bytes, base::moment now, base::duration clock_error) {
   const auto read = consensus::read_as<stored_bans>(bytes);
   if (!read)
     return false;
@@ -180,9 +186,9 @@ bool ban_table::merge(std::string_view bytes, base::moment now) {
     const auto from_ms = std::clamp<std::int64_t>(each.since_ms, now_ms, now_ms + milliseconds{asked_ban_max}.count());
     const auto until_ms = std::clamp<std::int64_t>(each.until_ms, 0, from_ms + milliseconds{asked_ban_max}.count());
     if (const milliseconds left{until_ms - from_ms}; left > -bans_remembered)
-      merge_ban(
-          each.budget,
-          {each.since_ms, now.steady + left, each.count, each.status, {each.waiting.begin(), each.waiting.end()}});
+      merge_ban(each.budget,
+                {each.since_ms, now.steady + left, each.count, each.status, {each.waiting.begin(), each.waiting.end()}},
+                clock_error);
   }
   for (const auto& each : read->drains)
     if (auto& known = drains_[each.proxy];
@@ -191,14 +197,16 @@ bool ban_table::merge(std::string_view bytes, base::moment now) {
       ++version_;
     }
   trim_drains();
-  return read->by_rule.empty() || by_rule_.merge(read->by_rule, now);
+  const bool are_refusals_whole = read->refusals.empty() || refusals_.merge(read->refusals, now);
+  return (read->by_rule.empty() || by_rule_.merge(read->by_rule, now)) && are_refusals_whole;
 }
 
 /// Two nodes may hear a ban at once. A later ban never shortens an earlier one; only a refusal can be lifted.
-void ban_table::merge_ban(budget_id budget, ban other) {
+/// An end that is only a little later is waited for but not passed on: each copy would add the error of a clock to it.
+void ban_table::merge_ban(budget_id budget, ban other, base::duration clock_error) {
   auto& known = bans_[budget];
   const bool is_longer =
-      !other.is_refusal() && other.until > known.until + std::chrono::seconds{1} && other.since_ms != known.since_ms;
+      !other.is_refusal() && other.until > known.until + same_ban_end && other.since_ms != known.since_ms;
   if (other.since_ms > known.since_ms || is_longer) {
     const bool keeps_end = known.count != 0 && !known.is_refusal() && known.until > other.until;
     known.until = keeps_end ? known.until : other.until;
@@ -207,8 +215,10 @@ void ban_table::merge_ban(budget_id budget, ban other) {
     known.count = std::max(known.count, other.count);
     ++version_;
   }
+  if (!other.is_refusal() && other.until <= known.until + same_ban_end)
+    known.held_until = std::max(known.held_until, other.until + clock_error);
   for (const auto& name : other.waiting)
-    if (known.waiting.size() < ban_waiting_max && other.until + std::chrono::seconds{1} >= known.until)
+    if (known.waiting.size() < ban_waiting_max && other.until + same_ban_end >= known.until)
       known.waiting.insert(name);
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/egress/address_budget.hpp"
+#include "actors/egress/refusal_table.hpp"
 #include "actors/egress/venue_bans.hpp"
 
 #include <map>
@@ -16,8 +17,8 @@ namespace cafnode::egress {
   return status == 429 || status == 418 || status == 403 || status == 451;
 }
 
-/// What must outlast a process and hold on every node: bans of addresses, and proxies that an operator has drained.
-/// Copies merge in any order. Pure.
+/// What must outlast a process and hold on every node: bans of addresses, refused logins, and proxies that an operator
+/// has drained. Copies merge in any order. Pure.
 class ban_table {
 public:
   static constexpr std::size_t written_bytes_max = 30'000;
@@ -49,16 +50,20 @@ public:
   /// At most written_bytes_max: bans with waiting connections come first.
   [[nodiscard]] std::string written(base::moment now) const;
 
-  /// False: these are not the bytes of a table.
-  bool merge(std::string_view bytes, base::moment now);
+  /// `clock_error`: how much later than it seems a ban may end by its writer's clock. False: these are not the bytes of
+  /// a table.
+  bool merge(std::string_view bytes, base::moment now, base::duration clock_error = {});
 
   /// Grows with each change.
-  [[nodiscard]] std::uint64_t version() const noexcept { return version_ + by_rule_.version(); }
+  [[nodiscard]] std::uint64_t version() const noexcept { return version_ + by_rule_.version() + refusals_.version(); }
 
   /// These are part of what `find`, `awaited_by` and `written` give.
   [[nodiscard]] venue_bans& by_rule() noexcept { return by_rule_; }
 
   [[nodiscard]] const venue_bans& by_rule() const noexcept { return by_rule_; }
+
+  /// These are part of what `written` gives.
+  [[nodiscard]] refusal_table& refusals() noexcept { return refusals_; }
 
 private:
   struct drain {
@@ -66,12 +71,13 @@ private:
     bool is_drained = false;
   };
 
-  void merge_ban(budget_id budget, ban other);
+  void merge_ban(budget_id budget, ban other, base::duration clock_error);
   void trim_drains();
 
   std::map<budget_id, ban> bans_;
   std::map<std::string, drain, std::less<>> drains_;
   venue_bans by_rule_;
+  refusal_table refusals_;
   std::uint64_t version_ = 1;
 };
 

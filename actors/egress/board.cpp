@@ -42,6 +42,48 @@ base::result<std::shared_ptr<way>, no_way> board::acquire(const way_request& req
   });
 }
 
+void board::add_refusal(const login_id& login, bool is_of_key, base::duration wait) {
+  const auto share = with([&](egress_state& state, base::moment now) {
+    state.bans.refusals().add(login, is_of_key, wait, now);
+    state.save_bans(now);
+    return state.share_refusal;
+  });
+  if (share)
+    share(true);
+}
+
+void board::lift_refusals_of_key(std::uint64_t key) {
+  with([key](egress_state& state, base::moment now) {
+    state.bans.refusals().lift_key(key, now);
+    state.save_bans(now);
+  });
+}
+
+void board::lift_refusal(std::string_view connection) {
+  with([connection](egress_state& state, base::moment now) {
+    state.bans.refusals().lift_connection(connection, now);
+    state.save_bans(now);
+  });
+}
+
+bool board::has_refusals() const {
+  return with([](egress_state& state, base::moment now) {
+    state.bans.refusals().forget_old(now.steady);
+    return state.bans.refusals().has_unlifted();
+  });
+}
+
+base::duration board::refusal_left(const login_id& login) const {
+  return with(
+      [&login](egress_state& state, base::moment now) { return state.bans.refusals().left(login, now.steady); });
+}
+
+bool board::is_refusal_unshared(std::string_view connection) const {
+  return with([connection](egress_state& state, base::moment) {
+    return state.shares && state.bans_in_log != state.bans.version() && state.bans.refusals().knows(connection);
+  });
+}
+
 egress_view board::view() const {
   return with([](const egress_state& state, base::moment now) { return state.view(now.steady); });
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/egress/refusal_table.hpp"
 #include "actors/egress/views.hpp"
 #include "actors/egress/way_request.hpp"
 #include "runtime/base/result.hpp"
@@ -39,6 +40,20 @@ public:
 
   /// Without a way, nothing may be dialed.
   [[nodiscard]] base::result<std::shared_ptr<way>, no_way> acquire(const way_request& request);
+
+  // -- refused logins: see refusal_table. Changes go to the disk and the log ------------------------------------------
+
+  void add_refusal(const login_id& login, bool is_of_key, base::duration wait);
+  void lift_refusals_of_key(std::uint64_t key);
+  void lift_refusal(std::string_view connection);
+
+  /// False: no login waits, and there is nothing to lift.
+  [[nodiscard]] bool has_refusals() const;
+
+  [[nodiscard]] base::duration refusal_left(const login_id& login) const;
+
+  /// Whether the cluster's log may still lack the refusal of this connection, or its lift.
+  [[nodiscard]] bool is_refusal_unshared(std::string_view connection) const;
 
   // -- operators. A target is a proxy's id or a group's name; empty: all ----------------------------------------------
 

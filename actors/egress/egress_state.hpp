@@ -15,7 +15,9 @@ namespace cafnode::egress {
 class egress_state {
 public:
   egress_state(std::string name, base::time_point begun)
-      : node{std::move(name)}, routes{bans, events, begun}, holds{routes, bans, events, node} {}
+      : node{std::move(name)}, routes{bans, events, begun}, holds{routes, bans, events, node} {
+    bans.refusals().set_node(node);
+  }
 
   egress_state(const egress_state&) = delete;
   egress_state& operator=(const egress_state&) = delete;
@@ -55,6 +57,8 @@ public:
   address_table addresses{bans.by_rule(), events};
   std::optional<share_ledger> shares;          // none: the node is in no cluster
   std::function<void(std::string bytes)> save; // does not wait; may be empty
+  std::function<void(bool)> share_refusal;     // has the bans written to the log now; does not wait; may be empty
+  std::uint64_t bans_in_log = 0;               // the version of the bans that the log has shown
 
 private:
   std::uint64_t bans_saved_ = 0;

@@ -12,6 +12,7 @@ namespace {
 constexpr std::chrono::milliseconds agent_tick{100};
 constexpr std::chrono::seconds watch_patience{1};
 constexpr std::chrono::milliseconds write_again_after{500};
+constexpr std::chrono::seconds clock_awaited{2}; // a node that is down is never measured
 constexpr std::string_view key_prefix = "egress/";
 constexpr std::string_view claims_prefix = "egress/claims/";
 constexpr std::string_view bans_prefix = "egress/bans/";
@@ -24,6 +25,8 @@ std::string key_of(std::string_view prefix, const std::string& node) {
 base::moment by_clock_of(std::string_view node, const log_access::members& members, base::moment now) {
   if (const auto found = members.ahead.find(node); found != members.ahead.end())
     now.wall += std::chrono::duration_cast<base::wall_time::duration>(found->second);
+  if (CAFNODE_MUTANT(egress_ban_cut_short))
+    now.wall += std::chrono::seconds{1};
   return now;
 }
 
@@ -33,7 +36,10 @@ share_agent::share_agent(caf::actor_config& config, std::shared_ptr<const egress
     : process_base{config, std::string{root_name} + "/shares"}, inputs_{std::move(inputs)}, run_{run} {}
 
 caf::behavior share_agent::behave() {
-  inputs_->board->with([this](egress_state& state, base::moment) { state.shares.emplace(inputs_->node, run_); });
+  inputs_->board->with([this](egress_state& state, base::moment) {
+    state.shares.emplace(inputs_->node, run_);
+    state.share_refusal = posted_to<bool>(*this, [this](bool) { tick(); });
+  });
   read_on();
   tick();
   return {[](const posted_call& call) { call.what(); }};
@@ -73,15 +79,28 @@ void share_agent::on_changes(const std::optional<consensus::changes>& page) {
         state.shares->saw(each.key.substr(claims_prefix.size()), each.bytes ? read_claims(*each.bytes) : std::nullopt,
                           each.revision);
       else if (each.key.starts_with(bans_prefix) && each.bytes && !CAFNODE_MUTANT(ban_not_shared))
-        state.merge_bans(*each.bytes, by_clock_of(each.key.substr(bans_prefix.size()), members, at));
+        merge_bans(state, each.key.substr(bans_prefix.size()), *each.bytes, members, at);
       if (each.key == key_of(bans_prefix, inputs_->node))
         bans_logged_ = each.bytes == bans_written_.second ? bans_written_.first : 0;
     }
     state.shares->set_complete(!is_scanning_);
+    state.bans_in_log = bans_logged_;
 
     state.save_bans(at);
   });
   read_on();
+}
+
+/// The end of a refusal is taken over once, so it waits until the writer's clock is known. Bans count at once.
+void share_agent::merge_bans(egress_state& into, const std::string& node, const std::string& bytes,
+                             const log_access::members& members, base::moment at) {
+  const auto before = into.bans.refusals();
+  into.merge_bans(bytes, by_clock_of(node, members, at));
+  unmeasured_.erase(node);
+  if (node != inputs_->node && !members.ahead.contains(node) && into.bans.refusals().version() != before.version()) {
+    into.bans.refusals() = before;
+    unmeasured_[node] = {bytes, at.steady + clock_awaited};
+  }
 }
 
 bool share_agent::may_write(const std::string& key) const {
@@ -107,6 +126,14 @@ void share_agent::tick() {
   std::optional<std::string> claims;
   bool writes_bans = false;
   inputs_->board->with([&](egress_state& state, base::moment at) {
+    std::erase_if(unmeasured_, [&](const auto& each) {
+      const bool is_due = members.ahead.contains(each.first) || at.steady >= each.second.second;
+      if (is_due) {
+        state.merge_bans(each.second.first, by_clock_of(each.first, members, at));
+        state.save_bans(at);
+      }
+      return is_due;
+    });
     auto wanted = state.routes.share_out(*state.shares, members.heard, at.steady);
     state.add_banned_pools(wanted, at.steady);
     if (state.shares->is_logged(wanted)) // so it has read all that was committed before it began

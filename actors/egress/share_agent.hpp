@@ -23,6 +23,8 @@ protected:
 private:
   void read_on();
   void on_changes(const std::optional<consensus::changes>& page);
+  void merge_bans(egress_state& into, const std::string& node, const std::string& bytes,
+                  const log_access::members& members, base::moment at);
   void tick();
   void write(const std::string& key, std::optional<std::string> bytes);
   [[nodiscard]] bool may_write(const std::string& key) const;
@@ -37,6 +39,8 @@ private:
   std::map<std::string, base::time_point> written_at_;    // of writes that the log has not shown yet
   std::uint64_t bans_logged_ = 0;                         // their version
   std::pair<std::uint64_t, std::string> bans_written_;
+  /// By node: its bans, whose refusals wait for a measure of its clock, and until when.
+  std::map<std::string, std::pair<std::string, base::time_point>> unmeasured_;
 };
 
 } // namespace cafnode::egress

@@ -1,6 +1,8 @@
 #include "actors/pool/tenancy.hpp"
 
+#include "actors/egress/board.hpp"
 #include "actors/pool/plan/node_selector.hpp"
+#include "actors/session/kept_refusal.hpp"
 #include "actors/session/rate_budget.hpp"
 #include "runtime/base/points.hpp"
 
@@ -16,6 +18,13 @@ bool has_heir(const keeper_context& at, const connection_row& row) {
   node_selector nodes{at.tables(), at.picture.seen, at.tables().spec_of(row)};
   nodes.add(row.heir.empty() ? row.node : row.heir, -1);
   return at.has_lease() && nodes.best(at.inputs.node) != nullptr;
+}
+
+/// The next owner would try a refused login at once if it got the connection before the news.
+bool has_unshared_refusal(const keeper_context& at, const std::string& name, const berth& one) {
+  const auto& bans = at.inputs.depot.egress;
+  return bans && bans->is_refusal_unshared(session::refusal_name_of(one.offer().each.node, name)) &&
+         one.record->view().phase != session::phase::live;
 }
 
 } // namespace
@@ -48,7 +57,8 @@ void tenancy::follow() {
     }
   for (auto& [name, one] : berths_) {
     one.exchange_records();
-    if (!one.is_stopping && (!one.is_current() || (may_hand_over && !at_.tables().connections.at(name).heir.empty())))
+    if (!one.is_stopping && (!one.is_current() || (may_hand_over && !at_.tables().connections.at(name).heir.empty() &&
+                                                   !has_unshared_refusal(at_, name, one))))
       give_up(name, one);
   }
   if (needs_review_)
@@ -131,6 +141,8 @@ void tenancy::review() {
     if (!one.is_stale(*offer))
       continue;
     stale = name;
+    if (const auto& bans = at_.inputs.depot.egress) // what the exchange refused may be what was changed
+      bans->lift_refusal(session::refusal_name_of(one.offer().each.node, name));
     if (auto move = at_.has_lease() && !is_leaving() ? renewals_.begin(name, row) : std::nullopt)
       at_.out.push(std::move(*move));
   }

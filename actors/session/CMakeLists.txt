@@ -20,13 +20,13 @@ cafnode_module(session PRECOMPILED caf
     endpoint_budget.hpp open_order_poll.hpp rate_slot.hpp gate/order_restorer.hpp
     account_request.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
     path_calls.hpp renewal_turn.hpp exit_priority.hpp connection_key.hpp gate/cancel_explainer.hpp
-    obstacle_watch.hpp position_news.hpp gate/marker_sender.hpp
+    kept_refusal.hpp obstacle_watch.hpp position_news.hpp gate/marker_sender.hpp
   SOURCES
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp
     exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp http_calls.cpp
     instrument_check.cpp io_seats.cpp lane_links.cpp link_pulse.cpp notice.cpp order_owner.cpp
-    phase.cpp round_trips.cpp login_check.cpp connection_sockets.cpp standby_connection.cpp
-    path_calls.cpp renewal_turn.cpp
+    phase.cpp round_trips.cpp login_check.cpp standby_connection.cpp
+    kept_refusal.cpp path_calls.cpp renewal_turn.cpp
     instrument_reader.cpp session_context.cpp spender.cpp spent_note.cpp wanted.cpp
     gate/commit_barrier.cpp gate/edit_echoes.cpp gate/outcomes.cpp
     gate/request_check.cpp gate/risk_check.cpp cancel_while_down.cpp order_gate.cpp
@@ -35,7 +35,7 @@ cafnode_module(session PRECOMPILED caf
     credit_pool.cpp depot.cpp dial_pace.cpp exchange_client.cpp exchange_client_orders.cpp exchange_client_setup.cpp
     gate_policy.cpp heartbeat_manager.cpp login_hold.cpp rate_budget.cpp setup_queue.cpp client_path.cpp
     gate/admission_queue.cpp gate/block_sweeper.cpp gate/cancel_queue.cpp gate/edit_table.cpp gate/gate_core.cpp
-    gate/in_flight_table.cpp gate/reconciler.cpp gate/rollback_checker.cpp
+    gate/in_flight_table.cpp gate/reconciler.cpp gate/rollback_checker.cpp connection_sockets.cpp
     position_news.cpp gate/position_monitor.cpp gate/marker_sender.cpp
   DEPS cafnode::base cafnode::conf cafnode::venues cafnode::orders cafnode::process cafnode::supervision cafnode::net
        cafnode::host cafnode::observe cafnode::risk cafnode::egress cafnode::machine_runner

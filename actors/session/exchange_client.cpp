@@ -2,6 +2,7 @@
 
 #include "actors/orders/instrument_book.hpp"
 #include "actors/session/counting.hpp"
+#include "actors/session/kept_refusal.hpp"
 #include "actors/session/position_news.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
@@ -148,8 +149,10 @@ void exchange_client::emit(const venues::event& happened) {
 void exchange_client::handle(const venues::stage_reached& reached) {
   if (stopping_)
     return;
-  if (reached.stage == venues::stage::subscribing && context_->outside.logins)
+  if (reached.stage == venues::stage::subscribing && context_->outside.logins) {
     context_->outside.logins->accepted();
+    lift_kept_refusals(*context_);
+  }
   if (reached.stage == venues::stage::subscribing)
     advance(phase::subscribing, "logged in");
   if (reached.stage != venues::stage::resumed)

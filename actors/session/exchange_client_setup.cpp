@@ -1,6 +1,7 @@
 #include "actors/orders/order_records.hpp"
 #include "actors/session/counting.hpp"
 #include "actors/session/exchange_client.hpp"
+#include "actors/session/kept_refusal.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -24,6 +25,9 @@ constexpr std::chrono::seconds wish_forgotten{2};
 
 // A machine that has waited longer is made anew: its credentials may have been replaced meanwhile.
 constexpr std::chrono::seconds credentials_fresh{1};
+
+// Another connection may show meanwhile that the key is accepted.
+constexpr std::chrono::seconds inherited_wait_step{1};
 
 // A spare may have died unnoticed. One that does not answer within this time is given up, and the next client dials.
 constexpr std::chrono::seconds spare_answers_within{1};
@@ -77,6 +81,7 @@ std::string exchange_client::refused(std::string_view text) {
   auto& hold = logins && phase_.current() == phase::authenticating ? *logins : context_->refusals;
   const auto at = now();
   const auto wait = hold.refused(login_name(), at.steady);
+  keep_refusal(*context_, &hold == logins.get(), wait);
   auto said = fmt::format("{}; tried again in {} s, or now with `{}`", text,
                           std::chrono::ceil<std::chrono::seconds>(wait).count(), retry_now());
   context_->notify(fact::refused{wait, retry_now()}, at, said);
@@ -87,8 +92,13 @@ std::string exchange_client::refused(std::string_view text) {
 bool exchange_client::is_held() {
   const auto at = now();
   const bool insists = std::exchange(context_->retries_at_once, false);
-  auto wait = context_->refusals.ask(login_name(), at.steady, insists);
-  if (const auto& logins = context_->outside.logins; logins && wait == base::duration::zero())
+  context_->inherits_refusal = context_->inherits_refusal && !insists;
+  auto wait = std::min<base::duration>(inherited_wait(*context_), inherited_wait_step);
+  const auto& logins = context_->outside.logins;
+  const bool is_inherited = wait != base::duration::zero() && !logins->is_holding(at.steady);
+  if (wait == base::duration::zero())
+    wait = context_->refusals.ask(login_name(), at.steady, insists);
+  if (logins && wait == base::duration::zero())
     wait = logins->ask(login_name(), at.steady, insists);
   if (wait == base::duration::zero()) {
     held_ = false;
@@ -96,8 +106,10 @@ bool exchange_client::is_held() {
   }
   context_->spending.forget_ask(at.steady); // its turn would keep out the one connection that may try the key
   if (!std::exchange(held_, true))
-    context_->outside.record->set_phase(phase::idle, at,
-                                        "waits, since the exchange refused it; now: `" + retry_now() + "`");
+    context_->outside.record->set_phase(
+        phase::idle, at,
+        fmt::format("{}; now: `{}`", is_inherited ? inherited_wait_cause : "waits, since the exchange refused it",
+                    retry_now()));
   turn_timer_ = after(wait, [this] { wait_for_turn(); });
   return true;
 }

@@ -9,7 +9,6 @@ namespace cafnode::session {
 namespace {
 
 constexpr std::chrono::seconds look_again{1};
-constexpr std::uint32_t doublings_max = 16;
 
 } // namespace
 
@@ -29,8 +28,7 @@ std::chrono::milliseconds login_hold::refused(who one, base::time_point now) {
   const std::lock_guard guard{mutex_};
   const bool counts = refusals_ == 0 || trying_ == one || now >= until_;
   if (counts) {
-    const auto wait = first * (std::int64_t{1} << std::min(refusals_, doublings_max));
-    until_ = now + std::min(wait, cap);
+    until_ = now + (refusals_ != 0 && CAFNODE_MUTANT(refused_key_rests_longer) ? 4 * rest : rest);
     ++refusals_;
     trying_ = 0;
   }

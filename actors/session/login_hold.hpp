@@ -10,12 +10,11 @@ namespace cafnode::session {
 
 /// Keeps a key that the exchange refuses from being tried too often: some exchanges lock a key, for everybody, after a
 /// few wrong logins. Shared by all connections of this node that log in with one key. After a refusal nobody tries for
-/// 30 s, then one alone; each refusal doubles the wait, up to ten minutes, and a login that is accepted ends it.
+/// 30 s, then one alone; a login that is accepted ends the wait. It never grows, so a mended key is back within it.
 /// Thread-safe; never blocks for long; time is an argument.
 class login_hold {
 public:
-  static constexpr std::chrono::milliseconds first{30'000};
-  static constexpr std::chrono::milliseconds cap{600'000};
+  static constexpr std::chrono::milliseconds rest{30'000};
 
   /// Names one that tries: a connection. Never 0.
   using who = std::uint64_t;

@@ -19,8 +19,10 @@ venues::live_settings session_context::take_settings() {
   auto now = outside.settings();
   config = std::move(now.config);
   const auto before = outside.record->counters.settings.exchange(now.version, std::memory_order_relaxed);
-  if (std::exchange(has_taken_settings, true) && before != now.version)
+  if (std::exchange(has_taken_settings, true) && before != now.version) {
     refusals.accepted(); // what the exchange refused may be what was changed
+    inherits_refusal = false;
+  }
   pulse.use({config.heartbeat.interval, config.heartbeat.silence_limit});
   answers.use(config.heartbeat);
   return std::move(now.machine);

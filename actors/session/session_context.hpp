@@ -127,8 +127,9 @@ struct session_context {
   spender spending;
   login_hold& refusals = *outside.refusals;
   bool has_taken_settings = false;
-  bool retries_at_once = false;            // a person asked for it while it waited after a refusal
-  bool was_live = false;                   // in this process
+  bool retries_at_once = false; // a person asked for it while it waited after a refusal
+  bool inherits_refusal = true; // its own holds know nothing yet, so it waits out what an earlier process or owner met
+  bool was_live = false;        // in this process
   std::optional<base::time_point> lost_at; // the first close since it was live; none: there was none
   /// The labels of orders whose edit was refused as crossing, which may have cancelled them; kept while they live.
   std::set<std::string, std::less<>> crossing_edits;
@@ -144,6 +145,7 @@ struct session_context {
 
   const lane_links* links = nullptr;     // of the client that runs
   std::shared_ptr<egress::way> next_way; // reserved for the next client, by one that changes its proxy
+  bool leaves_drained_proxy = false;     // so it takes no new order that the move would cancel
 
   /// Whether ledger commands may use this feature. In a pool every node has to know it.
   [[nodiscard]] bool can_write(const orders::feature& feature) const noexcept {

@@ -48,6 +48,15 @@ egress::log_access access_to(cluster::cluster_log& log, std::shared_ptr<const cl
   return made;
 }
 
+/// The nodes of a pool tell each other of refused logins, also where the exchange bans no addresses.
+bool needs_tree(const conf::node_config& config, bool runs_pools) {
+  const auto has_pool = [](const conf::exchange_config& exchange) {
+    return std::ranges::any_of(exchange.connections, &conf::connection_config::is_pool);
+  };
+  return egress::has_egress(config) || egress::has_address_rules(config) ||
+         (runs_pools && std::ranges::any_of(config.exchanges, has_pool));
+}
+
 /// Null: the node does not run that entry, or not yet.
 std::shared_ptr<session::rate_budget> account_of(const egress_part_inputs& in, const egress::due_check& check) {
   const auto& entry = *check.user.entry;
@@ -127,7 +136,7 @@ egress_part::egress_part(caf::actor_system& system, egress_part_inputs inputs, c
     : system_{system}, in_{std::move(inputs)} {
   const auto& records = in_.sessions.records;
   const auto kept = records ? records->note(bans_note) : "";
-  is_needed_ = egress::has_egress(config) || egress::has_address_rules(config) || (!kept.empty() && in_.pools);
+  is_needed_ = needs_tree(config, in_.pools != nullptr) || (!kept.empty() && in_.pools);
   board()->with([&](egress::egress_state& state, base::moment now) {
     state.want(config);
     state.addresses.start_slowly(now.steady);
@@ -169,7 +178,7 @@ void egress_part::want(const conf::node_config& config) {
       if (const auto client = record->client())
         process::tell_anonymous(client, session::settings_changed{});
   const std::lock_guard guard{mutex_};
-  is_needed_ = is_needed_ || egress::has_egress(config) || egress::has_address_rules(config);
+  is_needed_ = is_needed_ || needs_tree(config, in_.pools != nullptr);
   start_if_needed();
 }
 

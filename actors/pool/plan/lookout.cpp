@@ -1,12 +1,14 @@
 #include "actors/pool/plan/lookout.hpp"
 
 #include "actors/pool/state/pool_state.hpp"
+#include "actors/session/kept_refusal.hpp"
 
 namespace cafnode::pool {
 
 namespace {
 
 constexpr std::chrono::minutes calm_after_failure{10};
+constexpr std::chrono::seconds inherited_wait_max{30};
 constexpr double failures_kept_each_second = 1 - 1.0 / (6 * 3600);
 
 } // namespace
@@ -29,8 +31,13 @@ bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& li
     const auto* row = row_of(tables.nodes, each.node);
     return each.is_heard && (row == nullptr || (!row->is.offers.empty() && row->said.reaches.empty()));
   }));
-  for (const auto& [name, row] : tables.connections)
+  for (const auto& [name, row] : tables.connections) {
     look_at_connection(name, row);
+    // A move at the end of that wait could take it back to the node whose address was refused.
+    if (auto& seen = connections.at(name);
+        row.said.trouble.starts_with(session::inherited_wait_cause) && now - seen.since <= inherited_wait_max)
+      seen.rested_at = now;
+  }
   if (now < second_due_)
     return false;
   second_due_ = now + std::chrono::seconds{1};

@@ -60,10 +60,11 @@ struct lookout {
     base::time_point since{}; // any of these three changed
     unsigned vain_moves = 0;  // since it was last live
     bool has_owner = false;
-    proof_progress proof{}; // since `since`
+    proof_progress proof{};       // since `since`
+    base::time_point rested_at{}; // when it was last seen to wait out a refusal that an earlier owner met
 
     /// When it last changed, or got further on its way to being live.
-    [[nodiscard]] base::time_point active_at() const noexcept { return std::max(since, proof.last()); }
+    [[nodiscard]] base::time_point active_at() const noexcept { return std::max({since, proof.last(), rested_at}); }
   };
 
   /// Gives whether another second is full: the looks of the hysteresis. `lease_at` is the same moment by the lease

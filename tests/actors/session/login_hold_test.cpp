@@ -10,11 +10,11 @@ using namespace std::chrono_literals;
 using base::time_point;
 using session::login_hold;
 
-SCENARIO("a refused key rests for 30 s from the first, twice as long each time, and ten minutes at most") {
+SCENARIO("a refused key rests for 30 s, however often it was refused") {
   login_hold key;
   time_point now{1h};
   CHECK(key.ask(1, now) == 0ms);
-  for (const auto wait : {30s, 60s, 120s, 240s, 480s, 600s, 600s}) {
+  for (const auto wait : {30s, 30s, 30s, 30s}) {
     CHECK(key.refused(1, now) == wait);
     CHECK(key.ask(1, now + wait - 1ms) > 0ms);
     CHECK(key.is_holding(now + wait - 1ms));
@@ -42,8 +42,8 @@ SCENARIO("after a refusal one tries alone, and the others learn what came of it"
     CHECK(key.ask(1, time_point{31s}) == 0ms);
   }
   GIVEN("that it is refused again") {
-    CHECK(key.refused(2, time_point{31s}) == 60s);
-    CHECK(key.ask(1, time_point{90s}) > 0ms);
+    CHECK(key.refused(2, time_point{31s}) == 30s);
+    CHECK(key.ask(1, time_point{60s}) > 0ms);
   }
 }
 
@@ -51,11 +51,10 @@ SCENARIO("a person who has mended the key need not wait") {
   login_hold key;
   key.refused(1, time_point{});
   CHECK(key.ask(1, time_point{1s}, true) == 0ms);
-  CHECK(key.refused(1, time_point{1s}) == 60s);
+  CHECK(key.refused(1, time_point{1s}) == 30s);
 }
 
-SCENARIO(
-    "however many connections share a refused key, and in whatever order they ask, it is tried a few times an hour") {
+SCENARIO("however many connections share a refused key, and in whatever order they ask, it is tried twice a minute") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     CAPTURE(seed);
     base::rng chance{seed};
@@ -67,7 +66,7 @@ SCENARIO(
         ++tries;
         key.refused(one, now + 50ms);
       }
-    CHECK(tries >= 7);
-    CHECK(tries <= 10);
+    CHECK(tries >= 110);
+    CHECK(tries <= 120);
   }
 }
