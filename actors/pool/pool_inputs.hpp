@@ -34,8 +34,9 @@ struct pool_inputs {
   /// Quick. `is_alert`: it is this node's to wake somebody with.
   std::function<void(observe::event happened, bool is_alert)> tell;
   std::uint64_t checkpoint_entries = 10'000;
-  std::size_t piece_bytes = 24'000; // of a checkpoint
-  std::uint64_t generation = 0;     // of `offers` on the offer_board; set at each start of the keeper
+  std::size_t piece_bytes = 24'000;               // of a checkpoint
+  std::uint64_t generation = 0;                   // of `offers` on the offer_board; set at each start of the keeper
+  std::shared_ptr<orders::order_records> notes{}; // of the node's own journal; null: nothing outlives a keeper
 };
 
 /// The child `pools` of the tree `cluster`: a supervisor of the sessions, and the keeper, pinned to `where`. The end of

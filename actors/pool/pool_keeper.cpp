@@ -276,9 +276,7 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
   if (const auto* writer = row_of(at.tables().nodes, entry.node);
       news.is_taken && entry.wants_witness && writer != nullptr && writer->is.region != inputs_->region)
     at.out.push(command::sign{});
-  for (const auto& each : news.fills)
-    inputs_->depot.notices->publish({session::fact::seen(each), at.tables().spec_named(each.ledger)->exchange,
-                                     std::string{sessions_path} + "/" + each.ledger, now(), "filled"});
+  parts_->log.publish_fills(news.fills.size());
   // One node sends the alerts of an entry: its writer, or the master where that is not known.
   const bool alerts = is_own || (entry.is_unreadable && inputs_->master->lease.left().epoch != 0);
   for (auto& each : news.events) {
@@ -335,6 +333,8 @@ void pool_keeper::begin_to_leave(const caf::error& reason) {
 void pool_keeper::on_end(const caf::error&) {
   if (!parts_)
     return;
+  if (!is_fenced()) // else its successor may be further
+    parts_->log.note_published();
   const auto picture = parts_->picture;
   parts_.reset();
   const auto guard = inputs_->board->changing();

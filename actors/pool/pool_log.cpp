@@ -1,6 +1,9 @@
 #include "actors/pool/pool_log.hpp"
 
+#include "actors/orders/order_records.hpp"
+#include "runtime/base/points.hpp"
 #include "runtime/cluster/master/cluster_log.hpp"
+#include "runtime/consensus/log/bytes.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
 #include "runtime/observe/log.hpp"
 
@@ -12,6 +15,10 @@ const observe::channel queue_log{"pool"};
 
 /// Covers the queue and its copies: one watch gives both in the order of the log.
 constexpr std::string_view watched_prefix = "queue";
+
+constexpr std::string_view published_note = "pool fills published";
+constexpr std::chrono::seconds published_note_every{1}; // the fills of so long may be repeated after a crash
+constexpr std::size_t late_fills_at_once = 64;          // so that orders and cancels do not wait for a backlog
 
 /// The first entry after a restore gives orders up. The run that wrote it may have ended before reading it.
 void raise_missed_alarm(keeper_context& at, std::vector<observe::event> events) {
@@ -38,6 +45,46 @@ void pool_log::tick() {
     watch();
   if (std::exchange(has_failed_, false) || at_.out.is_overdue(at_.lease_now()))
     at_.out.send_again();
+  if (!published_)
+    return;
+  publish_fills(0);
+  if (at_.now() >= note_due_)
+    note_published();
+}
+
+/// A node without a note is new to the pools, and owes no earlier fill. A log that was restored may end before the
+/// note.
+void pool_log::recall_published() {
+  const auto last = at_.picture.state.records()->fill_numbers().second;
+  const auto& notes = at_.inputs.notes;
+  if (notes && !CAFNODE_MUTANT(caught_up_fills_unpublished))
+    noted_ = consensus::read_as<std::uint64_t>(notes->note(published_note));
+  published_ = std::min(noted_.value_or(last), last);
+  if (notes && noted_ != published_) {
+    note_published();
+    static_cast<void>(notes->sync_notes());
+  }
+}
+
+void pool_log::note_published() {
+  if (!at_.inputs.notes || std::exchange(noted_, published_) == published_)
+    return;
+  at_.inputs.notes->write_note(std::string{published_note}, consensus::bytes_of(published_.value_or(0)));
+  note_due_ = at_.now() + published_note_every;
+}
+
+void pool_log::publish_fills(std::size_t fresh) {
+  if (!published_)
+    recall_published();
+  else if (fresh == 0 && published_ == at_.picture.state.records()->fill_numbers().second)
+    return;
+  for (const auto& each :
+       at_.picture.state.records()->fills_after(published_.value_or(0), fresh + late_fills_at_once)) {
+    published_ = each.number;
+    if (const auto* pool = at_.tables().spec_named(each.ledger))
+      at_.inputs.depot.notices->publish({session::fact::seen(each), pool->exchange,
+                                         std::string{sessions_path} + "/" + each.ledger, at_.self.now(), "filled"});
+  }
 }
 
 void pool_log::send() {

@@ -15,6 +15,13 @@ public:
   void send();
   void tick();
 
+  /// Publishes the fills that this node has not published yet, in order. That includes those which it read while it
+  /// caught up. `fresh` is how many the latest entry has brought.
+  void publish_fills(std::size_t fresh);
+
+  /// Writes down how far that has come, for the next run.
+  void note_published();
+
 private:
   void watch();
   void read(const consensus::changes& page);
@@ -22,13 +29,17 @@ private:
   [[nodiscard]] bool take_copy(const consensus::value& piece);
   [[nodiscard]] bool take_entry(const consensus::value& one);
   [[nodiscard]] bool is_enrolled() const;
+  void recall_published();
 
   keeper_context& at_;
   std::function<void(const batch&, pool_news)> applied_;
   queue_reader reader_;
   consensus::log_index cursor_ = 0;
   bool is_watching_ = false;
-  bool has_failed_ = false; // since the last tick
+  bool has_failed_ = false;                // since the last tick
+  std::optional<std::uint64_t> published_; // the number of a fill; none: this run has not caught up
+  std::optional<std::uint64_t> noted_;     // what the node's journal has of that
+  base::time_point note_due_{};
 };
 
 } // namespace cafnode::pool

@@ -61,8 +61,8 @@ struct cluster_wiring {
 
   [[nodiscard]] supervision::child_spec pools(const cluster_ports& ports, std::vector<pool::pool_offer> offers,
                                               session::depot_inputs depot) const {
-    depot.records = nullptr;      // the log has their orders
-    depot.master.lease = nullptr; // any node may trade for a pool
+    auto notes = std::exchange(depot.records, nullptr); // the log has their orders
+    depot.master.lease = nullptr;                       // any node may trade for a pool
     const auto& address = parts.agent.self.address;
     pool::pool_inputs inputs{config.name,
                              config.region,
@@ -77,6 +77,7 @@ struct cluster_wiring {
                              boards.master,
                              boards.pools,
                              std::bind_front(&cluster_events::on_pool, events)};
+    inputs.notes = std::move(notes);
     if (parts.checkpoints) {
       inputs.checkpoint_entries = parts.checkpoints->entries;
       inputs.piece_bytes = parts.checkpoints->piece_bytes;
