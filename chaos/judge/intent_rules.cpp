@@ -90,6 +90,13 @@ bool forbids_restore(std::string_view cause) {
       [cause](std::string_view each) { return cause.find(each) != std::string_view::npos; });
 }
 
+/// Whether the exchange dropped its closed orders after this one had ended.
+bool was_forgotten(const case_file& all, const logged_order& order) {
+  return std::ranges::any_of(all.exchange().troubles, [&order](const trouble& one) {
+    return one.type == "exchange_forget_orders" && one.from_us >= order.over_us;
+  });
+}
+
 std::optional<excuse> excuse_of_loss(const case_file& all, std::string_view intent, const logged_order& last) {
   const auto blames_person = [](std::string_view cause) {
     return cause.find("cancelled unasked") != std::string_view::npos ||
@@ -101,7 +108,10 @@ std::optional<excuse> excuse_of_loss(const case_file& all, std::string_view inte
     return excuse_if(!was_due(all, last), excuse::countdown_looks_like_person);
   if (has_alarm(all, intent, is_refused_remainder))
     return excuse::remainder_refused;
-  return excuse_if(has_alarm(all, intent, [](std::string_view) { return true; }), excuse::restore_given_up);
+  const auto misses_it = [](std::string_view cause) {
+    return cause.find("no longer knows it") != std::string_view::npos;
+  };
+  return excuse_if(has_alarm(all, intent, misses_it) && was_forgotten(all, last), excuse::end_forgotten);
 }
 
 } // namespace

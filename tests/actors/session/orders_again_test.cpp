@@ -51,6 +51,7 @@ SCENARIO("what an earlier run asked of an order holds for its edits, too") {
   found.post_only = found.reduce_only = true;
   world.go_live({found});
   world.peer_says(venues::positions_listed{world.request("positions"), {}}); // of the rollback check
+  world.peer_says(venues::fills_listed{world.request("trades  "), {}});
   world.ask_gate(session::edit_order{"o9", numeric::whole(20), wanted().price});
   REQUIRE(world.machine().edited.size() == 1);
   CHECK(world.machine().edited[0].post_only);

@@ -332,6 +332,7 @@ SCENARIO("orders that an earlier run of the connection left at the exchange are 
   const auto label = world.earlier_label();
   world.go_live({report(label, order_state::open, "o9"), report("alpha.mm", order_state::open, "o10")});
   world.peer_says(venues::positions_listed{world.request("positions"), {}}); // of the rollback check
+  world.peer_says(venues::fills_listed{world.request("trades  "), {}});
   CHECK(world.phase() == phase::live);
   CHECK(world.record->counters.orders_open == 1);
   CHECK(world.notices->latest(session::fact::order_alarm::kind, "order_id") == "o9");

@@ -33,6 +33,7 @@ struct watched : test::session_world {
   watched() {
     go_live({order()});
     peer_says(venues::positions_listed{request("positions"), {}}); // of the rollback check
+    peer_says(venues::fills_listed{request("trades  "), {}});
     REQUIRE(phase() == phase::live);
   }
 

@@ -95,8 +95,11 @@ SCENARIO("what the exchange cancelled with a connection is there again once that
     one.told.answers.push_back(one.answer(user_act::cancel, "done", 11 * log_second));
     CHECK(one.broken().empty());
   }
-  WHEN("somebody was called to look after it") {
+  WHEN("an alarm is raised, which counts only if the exchange has forgotten the order") {
     one.tell(50 * log_second, "order_alarm", {observe::kv("label", one.order_label)});
+    one.told.events.back().what.cause = "the exchange acknowledged this order and no longer knows it";
+    CHECK(one.broken() == rules_broken{"not_restored"});
+    one.log_line(30 * log_second, "fault_began", R"("id":0,"type":"forget_orders","target":"all")");
     CHECK(one.broken().empty());
   }
 }

@@ -29,6 +29,14 @@ TEST_CASE("an unfilled order is forgotten, counted from its creation; one that t
   CHECK(column(b.get("/v1/allOrders", "symbol=BTCUSDT"), "/clientOrderId") == texts{"traded"});
 }
 
+TEST_CASE("the income names the symbols that have traded") {
+  bench b;
+  CHECK(b.get("/v1/income").as_array().empty());
+  b.fill(b.rest("a"));
+  CHECK(column(b.get("/v1/income"), "/symbol") == texts{"BTCUSDT"});
+  CHECK(b.get("/v1/income", "startTime=" + std::to_string(b.now_ms() + 1)).as_array().empty());
+}
+
 TEST_CASE("trades are listed by symbol, oldest first, from a time or an id, and have no label") {
   bench b;
   const std::string since = "&startTime=" + std::to_string(b.now_ms());
