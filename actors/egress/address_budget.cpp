@@ -15,6 +15,7 @@ constexpr std::chrono::seconds silent_close_arrives{30}; // an exchange misses a
 constexpr std::chrono::seconds asks_for{3};
 constexpr std::chrono::milliseconds no_share_wait{250};
 constexpr std::chrono::hours refill_max{1};
+constexpr std::chrono::milliseconds turn_kept{200};
 
 bool ignores_share() noexcept {
   return CAFNODE_MUTANT(egress_share_ignored);
@@ -39,6 +40,10 @@ std::int64_t address_budget::burst_nano() const noexcept {
   return part_.permille == 0 ? 0 : std::max(one_request, limits_.burst_milli * part_.permille * 1'000);
 }
 
+std::int64_t address_budget::nano_needed(std::int64_t requests, purpose use) const noexcept {
+  return std::min(burst_nano(), requests * one_request + (use == purpose::orders ? 0 : burst_nano() / 4));
+}
+
 std::int64_t address_budget::nano_at(base::time_point now) const noexcept {
   const auto passed_ms = std::clamp<base::duration>(now - at_, {}, refill_max) / std::chrono::milliseconds{1};
   return std::min(burst_nano(), nano_ + passed_ms * limits_.per_second_milli * part_.permille);
@@ -56,11 +61,36 @@ base::duration address_budget::take_request(purpose use, base::time_point now) n
   const auto per_ms = limits_.per_second_milli * part_.permille;
   if (per_ms == 0)
     return no_share_wait;
-  const auto needed = std::min(burst_nano(), one_request + (use == purpose::orders ? 0 : burst_nano() / 4));
+  const auto needed = nano_needed(1, use);
   if (nano_ < needed && !CAFNODE_MUTANT(egress_requests_unmetered))
     return std::chrono::milliseconds{(needed - nano_ + per_ms - 1) / per_ms};
   nano_ = std::max<std::int64_t>(0, nano_ - one_request);
   return {};
+}
+
+bool address_budget::has_turn(const dial_request& dial, base::time_point now) const noexcept {
+  auto needed = nano_needed(dial.requests, dial.purpose);
+  bool came_earlier = true;
+  for (const auto& each : queue_) {
+    if (each.dial.hold == dial.hold)
+      came_earlier = false;
+    else if (now - each.asked_at < turn_kept &&
+             (each.dial.rank < dial.rank || (each.dial.rank == dial.rank && came_earlier)))
+      needed += each.dial.requests * one_request;
+  }
+  return part_.permille != 0 && nano_at(now) >= needed;
+}
+
+void address_budget::wait_in_queue(const dial_request& dial, base::time_point now) {
+  const auto found = std::ranges::find(queue_, dial.hold, [](const queued_dial& each) { return each.dial.hold; });
+  if (found == queue_.end())
+    queue_.push_back({dial, now});
+  else
+    *found = {dial, now};
+}
+
+void address_budget::leave_queue(std::uint64_t hold) {
+  std::erase_if(queue_, [hold](const queued_dial& each) { return each.dial.hold == hold; });
 }
 
 std::int64_t address_budget::room(base::time_point now) const noexcept {

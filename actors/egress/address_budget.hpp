@@ -34,6 +34,20 @@ struct share {
   friend bool operator==(const share&, const share&) = default;
 };
 
+/// Dials that wait for an address's requests go in this order.
+enum class dial_rank : std::uint8_t { orders, other, check };
+
+/// A dial, as it asks for its turn at an address.
+struct dial_request {
+  std::uint64_t hold = 0; // 0: it is not in the queue, and would be the last of its rank
+  dial_rank rank = dial_rank::check;
+  egress::purpose purpose = purpose::other;
+  std::int64_t requests = 1;
+};
+
+/// A login has a deadline, so its dial waits until the requests that follow it are there, too.
+inline constexpr std::int64_t requests_of_login = 3;
+
 /// This node's use of one outgoing address at one exchange. A connection holds a place for as long as it has the proxy;
 /// a socket counts from its dial until the exchange has surely seen it close. Pure.
 class address_budget {
@@ -45,6 +59,14 @@ public:
 
   /// Takes one request and gives zero, or how long to wait for it. A quarter of the burst is kept for orders.
   [[nodiscard]] base::duration take_request(purpose use, base::time_point now) noexcept;
+
+  /// Whether the budget has the requests of this dial, beyond those of the dials that wait ahead of it.
+  [[nodiscard]] bool has_turn(const dial_request& dial, base::time_point now) const noexcept;
+
+  /// Keeps the dial's place in the queue, one for each hold, until `leave_queue`. A dial that has not asked for 200 ms
+  /// waits for something else, and holds nobody up.
+  void wait_in_queue(const dial_request& dial, base::time_point now);
+  void leave_queue(std::uint64_t hold);
 
   void add_place() noexcept { ++places_; }
 
@@ -82,7 +104,13 @@ private:
     bool is_long = false;
   };
 
+  struct queued_dial {
+    dial_request dial;
+    base::time_point asked_at;
+  };
+
   [[nodiscard]] std::int64_t burst_nano() const noexcept;
+  [[nodiscard]] std::int64_t nano_needed(std::int64_t requests, purpose use) const noexcept;
   [[nodiscard]] std::int64_t nano_at(base::time_point now) const noexcept;
 
   address_limits limits_;
@@ -94,6 +122,7 @@ private:
   std::uint32_t side_ = 0;       // of those
   std::vector<closing> closing_; // they count as sockets, so the share bounds them
   base::time_point asks_until_{};
+  std::vector<queued_dial> queue_; // by arrival
 };
 
 } // namespace cafnode::egress

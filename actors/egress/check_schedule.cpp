@@ -1,6 +1,7 @@
 #include "actors/egress/check_schedule.hpp"
 
 #include "conf/egress_source.hpp"
+#include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
 
@@ -22,18 +23,56 @@ base::duration doubled(base::duration first, std::uint32_t times, base::duration
   return std::min(first * (1U << std::min(times, 10U)), most);
 }
 
+bool ignores_setups() noexcept {
+  return CAFNODE_MUTANT(egress_checks_crowd_out);
+}
+
+std::int64_t routes_at_address(const route& on, const route_table& routes) {
+  const auto budget_name = [](const route_ptr& each) { return each->budget_name; };
+  return std::max<std::int64_t>(1, std::ranges::count(routes.routes_of({}), on.budget_name, budget_name));
+}
+
 /// Between the checks of one route, so that all checks from its address take a quarter of this node's dials.
 base::duration dial_gap(const route& on, const route_table& routes) {
   const auto dials_milli = on.rules.dials * routes.plan().settings.share_percent * on.budget->part().permille / 100;
   if (dials_milli == 0 || on.is_dial_uncounted)
     return {};
-  const auto sharers =
-      std::ranges::count(routes.routes_of({}), on.budget_name, [](const route_ptr& each) { return each->budget_name; });
-  return std::chrono::milliseconds{on.rules.dial_window} * 4'000 * sharers / dials_milli;
+  return std::chrono::milliseconds{on.rules.dial_window} * 4'000 * routes_at_address(on, routes) / dials_milli;
+}
+
+/// While no proxy accepts a key, the one that is next tries it soon: a key that works again must not stay unused.
+void keep_trying(const route_set& set, const std::string& login, base::time_point by) {
+  base::time_point* next = nullptr;
+  for (const auto& [id, one] : set.routes()) {
+    if (one->tier >= tier::suspect)
+      continue;
+    if (one->accepts(login))
+      return;
+    if (auto& retry_at = one->logins[login].retry_at; next == nullptr || retry_at < *next)
+      next = &retry_at;
+  }
+  if (next != nullptr)
+    *next = std::min(*next, by);
+}
+
+bool carries(const route_set& set, const std::string& login) {
+  return std::ranges::any_of(set.routes(), [&login](const auto& each) {
+    return each.second->tier < tier::suspect && each.second->accepts(login);
+  });
 }
 
 bool is_barred(const route& one) {
   return !one.proxy->dial || one.state == proxy_state::banned || one.state == proxy_state::refused;
+}
+
+/// A login check holds its key's turn and its account's credits, so it begins only where it need not wait.
+bool can_log_in(const route& on, const std::vector<due_check>& begun, base::time_point now) {
+  const auto logins = 1 + std::ranges::count_if(begun, [&on](const due_check& each) {
+                        return each.user.entry && each.on->budget == on.budget;
+                      });
+  const auto burst = on.budget->limits().burst_milli * on.budget->part().permille / 1'000'000;
+  return (logins == 1 || logins * requests_of_login <= burst) &&
+         on.budget->has_turn({0, dial_rank::check, purpose::orders, logins * requests_of_login}, now);
 }
 
 } // namespace
@@ -41,9 +80,10 @@ bool is_barred(const route& one) {
 std::vector<due_check> check_schedule::due(base::time_point now) {
   std::vector<due_check> all;
   for (const auto& [key, set] : routes_.sets()) {
-    for (const auto& user : set->demand().users)
-      if (!user.login.empty() && under_way_ < under_way_max)
-        add_login(*set, user, all, now);
+    for (const bool is_in_advance : {false, true}) // connections wait for a key that no proxy carries yet
+      for (const auto& user : set->demand().users)
+        if (!user.login.empty() && under_way_ < under_way_max && carries(*set, user.login) == is_in_advance)
+          add_login(*set, user, all, now);
     for (const auto& [id, one] : set->routes()) {
       if (one->is_being_checked || now < one->check_at || under_way_ >= under_way_max)
         continue;
@@ -75,9 +115,12 @@ void check_schedule::add_login(route_set& set, const group_user& user, std::vect
     return;
   auto& mark = turn.secret_marks.try_emplace(user.entry->name, user.secret_mark).first->second;
   const bool has_new_secret = std::exchange(mark, user.secret_mark) != user.secret_mark;
-  if (now < turn.next && !has_new_secret)
+  if (has_new_secret)
+    turn.next = now;
+  if (now < turn.next)
     return;
   route_ptr best;
+  auto best_tier = tier::suspect; // also of those that lack requests: a backup is not checked before them
   for (const auto& [id, one] : set.routes()) {
     if (one->tier >= tier::suspect || (best && best->tier <= one->tier))
       continue;
@@ -86,12 +129,15 @@ void check_schedule::add_login(route_set& set, const group_user& user, std::vect
       login.retry_at = {};
     if (!login.is_due && (login.is_accepted || now < login.retry_at))
       continue;
-    if (one->budget->has_socket(true, now))
-      best = one;
-    else
+    if (!one->budget->has_socket(true, now)) {
       one->budget->ask_for_more(now);
+      continue;
+    }
+    best_tier = std::min(best_tier, one->tier);
+    if (can_log_in(*one, all, now) || ignores_setups())
+      best = one;
   }
-  if (!best)
+  if (!best || best->tier > best_tier)
     return;
   turn.is_busy = true;
   ++under_way_;
@@ -105,7 +151,9 @@ void check_schedule::checked(route& on, base::time_point now) {
   on.is_check_due = false;
   // A small budget is not spent on checks: they get a quarter of it at most.
   const auto per_second_micro = on.budget->limits().per_second_milli * on.budget->part().permille;
-  const std::chrono::milliseconds affordable{per_second_micro == 0 ? 0 : 4'000'000'000 / per_second_micro};
+  const std::chrono::milliseconds affordable{per_second_micro == 0 || ignores_setups()
+                                                 ? 0
+                                                 : 4'000'000'000 * routes_at_address(on, routes_) / per_second_micro};
   const auto every = std::max<base::duration>({routes_.plan().settings.check_every, affordable, dial_gap(on, routes_)});
   const auto failures = on.health.failures_in_row();
   // Up to a tenth early, so that checks drift apart.
@@ -151,6 +199,8 @@ void check_schedule::refuse(route& on, const group_user& user, const std::string
   login.is_accepted = false;
   login.retry_at = now + doubled(first_login_refusal, login.refusals++, login_refusal_max);
   turn.next = now + doubled(first_key_pause, was_asked ? 0 : turn.refusals++, key_pause_max);
+  if (on.set != nullptr)
+    keep_trying(*on.set, user.login, now + first_login_refusal);
   const auto& address = conf::outgoing_address(on.proxy->config);
   if (std::exchange(login.refusal, why).empty())
     events_.add(

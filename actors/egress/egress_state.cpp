@@ -2,6 +2,8 @@
 
 #include "conf/egress_source.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <set>
 #include <tuple>
@@ -76,6 +78,13 @@ route_view view_of(const route& one, const egress_state& state, base::time_point
       static_cast<std::uint32_t>(budget.limits().per_second_milli * budget.part().permille * 60 / 1'000'000);
   made.nodes = 1 + (state.shares ? state.shares->others_at(one.budget_name).second : 0);
   made.connections.assign(one.connections.begin(), one.connections.end());
+  if (state.bans.is_drained(one.id()))
+    for (const auto& [number, held] : state.holds.all())
+      if (held.on.get() == &one && held.waits_for_orders)
+        made.waiting_for_orders.push_back(held.request.connection);
+  if (made.cause.empty() && !made.waiting_for_orders.empty())
+    made.cause = fmt::format("it waits for the orders of {} with `after_loss: cancel`, which a move would cancel",
+                             fmt::join(made.waiting_for_orders, ", "));
   return made;
 }
 
@@ -109,8 +118,9 @@ std::vector<outgoing_address> egress_state::ruled_addresses() const {
 }
 
 void egress_state::merge_bans(std::string_view bytes, base::moment now) {
+  constexpr std::chrono::milliseconds clock_error{250}; // another node's clock is known to half a round trip
   const auto before = bans.by_rule().version();
-  bans.merge(bytes, now);
+  bans.merge(bytes, now, clock_error);
   if (bans.by_rule().version() != before)
     for (const auto& each : ruled_addresses())
       addresses.follow_lift(each, now);

@@ -17,14 +17,20 @@ constexpr std::chrono::milliseconds ask_again_max{1'000};
 constexpr std::chrono::milliseconds socket_wait{25};
 constexpr std::chrono::milliseconds between_rotations{100};
 constexpr std::chrono::seconds waiting_shown{3};
+constexpr std::chrono::seconds yield_awaited{2};
 constexpr std::chrono::seconds rotation_asked_for{10};
 constexpr std::chrono::minutes connections_remembered{15}; // longer than any back-off
 
-/// A login has a deadline, so its dial waits until the requests that follow it are there, too.
-bool can_pay_login(const address_budget& budget, base::time_point now) {
-  constexpr std::int64_t login_milli = 3'000;
-  const auto used = budget.requests_used_permille(now);
-  return used == 0 || budget.limits().burst_milli * budget.part().permille * (1000 - used) / 1'000'000 >= login_milli;
+/// False: it waits in the queue of its address.
+bool has_dial_turn(hold_table::number which, const hold& held, base::time_point now) {
+  const auto use = held.request.purpose;
+  const bool logs_in = use == purpose::orders && (held.is_check ? held.on->health.has_passed() : !held.has_main_socket);
+  const auto rank = held.is_check ? dial_rank::check : use == purpose::orders ? dial_rank::orders : dial_rank::other;
+  const dial_request dial{which, rank, use, logs_in ? requests_of_login : 1};
+  if (held.on->budget->has_turn(dial, now))
+    return true;
+  held.on->budget->wait_in_queue(dial, now);
+  return false;
 }
 
 } // namespace
@@ -58,6 +64,10 @@ std::string hold_table::ban_to_wait_for(const memory& known, base::time_point no
       banned->status, std::chrono::ceil<std::chrono::seconds>(banned->until - now).count());
 }
 
+bool hold_table::waits_for_ban(const hold& held, base::time_point now) const {
+  return !held.is_check && !ban_to_wait_for(memories_.at(held.request.connection), now).empty();
+}
+
 base::result<hold_table::number, no_way> hold_table::acquire(const way_request& request, base::time_point now) {
   auto& known = memory_of(request, now);
   const auto wait = [&](std::string why) {
@@ -86,7 +96,16 @@ base::result<hold_table::number, no_way> hold_table::acquire(const way_request& 
         one->budget->ask_for_more(now);
   if (!chosen)
     return wait(set->why_none(request));
-  waiting_orders_.erase(request.connection);
+  const auto could_yield = [&](const auto& each) {
+    const hold& held = each.second;
+    return held.request.purpose == purpose::market_data && held.on->set == set && held.on->tier < tier::suspect &&
+           !held.on->refuses(request.login);
+  };
+  // An ejected proxy is the last resort, after a place that market data can give up.
+  if (chosen->tier != tier::ejected || request.purpose != purpose::orders || std::ranges::none_of(holds_, could_yield))
+    waiting_orders_.erase(request.connection);
+  else if (now - known.waits_since.value_or(now) < yield_awaited)
+    return wait(fmt::format("it waits for market data to leave a place of the group {}", request.group));
   const auto made = add({std::move(chosen), request}, now);
   remember(known, holds_.at(made), "its last proxy could not serve it");
   return made;
@@ -118,6 +137,8 @@ std::optional<std::int64_t> hold_table::shortage_of(const route_set& set, base::
 bool hold_table::must_yield(number which, base::time_point now) {
   const auto& held = holds_.at(which);
   const auto& on = *held.on;
+  if (held.request.is_pooled && held.request.purpose == purpose::other)
+    return (on.state == proxy_state::draining || on.state == proxy_state::removed) && waits_for_ban(held, now);
   return held.request.purpose == purpose::market_data && on.tier < tier::suspect &&
          shortage_of(*on.set, now).value_or(0) > 0 &&
          std::ranges::any_of(waiting_orders_, [&on](const auto& each) { return !on.refuses(each.second.first.login); });
@@ -187,8 +208,15 @@ void hold_table::took_over(number which, base::time_point now) {
   remember(memory_of(held.request, now), held, held.why);
 }
 
+bool hold_table::follow_drain(number which, bool has_such_orders) {
+  auto& held = holds_.at(which);
+  held.waits_for_orders = has_such_orders;
+  return has_such_orders;
+}
+
 void hold_table::release(number which, base::time_point now) {
   const auto held = std::move(holds_.extract(which).mapped());
+  held.on->budget->leave_queue(which);
   if (held.is_check)
     return;
   auto& on = *held.on;
@@ -201,20 +229,28 @@ void hold_table::release(number which, base::time_point now) {
   known.seen = now;
 }
 
+std::optional<no_way> hold_table::ask_turn(number which, base::time_point now) {
+  const auto& held = holds_.at(which);
+  if (has_dial_turn(which, held, now))
+    return std::nullopt;
+  return no_way{fmt::format("waits for its turn at the budget of requests of the proxy {}", held.on->id()),
+                socket_wait};
+}
+
 socket_grant hold_table::open_socket(number which, base::time_point now) {
   auto& held = holds_.at(which);
   auto& budget = *held.on->budget;
   const bool is_side = held.is_check || held.has_main_socket;
   if (bans_.find(held.on->budget_name, now) != nullptr)
     return {socket_wait, is_side, "its address is banned", true};
+  if (!is_side && waits_for_ban(held, now)) // it was heard of after this hold was given
+    return {socket_wait, is_side, "it waits for the ban of another address", true};
   if (!budget.has_socket(is_side, now)) {
     if (is_side)
       budget.ask_for_more(now);
     return {socket_wait, is_side, "its address has as many sockets as its budget allows"};
   }
-  const bool logs_in =
-      held.request.purpose == purpose::orders && (held.is_check ? held.on->health.has_passed() : !is_side);
-  if (logs_in && !can_pay_login(budget, now))
+  if (!has_dial_turn(which, held, now))
     return {socket_wait, is_side, "its address's budget of requests is spent"};
   if (const auto wait = take_request(which, now); wait > base::duration::zero())
     return {wait, is_side, "its address's budget of requests is spent"};
@@ -222,6 +258,7 @@ socket_grant hold_table::open_socket(number which, base::time_point now) {
     for (auto& [earlier, each] : holds_)
       if (earlier < which && each.request.connection == held.request.connection)
         each.advice_from = now + routes_.plan().settings.cool_down;
+  budget.leave_queue(which);
   budget.open_socket(is_side);
   held.has_main_socket = held.has_main_socket || !is_side;
   return {{}, is_side};

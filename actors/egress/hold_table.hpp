@@ -22,6 +22,8 @@ struct hold {
   base::time_point held_back_at{}; // until then a request of it had to wait
   bool has_main_socket = false;
   bool is_silent = false;
+  bool is_leaving = false;       // its proxy is drained, and another one could take it
+  bool waits_for_orders = false; // it would have left, but for orders that a move cancels
 };
 
 /// A socket that may be dialed now, or how long to wait for it.
@@ -47,10 +49,17 @@ public:
   [[nodiscard]] std::optional<number> successor(number of, base::time_point now);
   void took_over(number which, base::time_point now);
 
-  /// Whether this market data connection is to close, since a session with orders finds no place.
+  /// Whether the connection is about to leave a drained proxy. Notes if it stays for orders that a move would cancel.
+  [[nodiscard]] bool follow_drain(number which, bool has_such_orders);
+
+  /// Whether this connection is to close: market data if a session with orders finds no place, and a pool's probe if
+  /// its proxy is to be left while it may take no other.
   [[nodiscard]] bool must_yield(number which, base::time_point now);
 
   void release(number which, base::time_point now);
+
+  /// None: the address has the requests for this connection's dial. Otherwise the dial waits in the address's queue.
+  [[nodiscard]] std::optional<no_way> ask_turn(number which, base::time_point now);
 
   /// Takes a socket and a request if the wait is zero.
   [[nodiscard]] socket_grant open_socket(number which, base::time_point now);
@@ -96,6 +105,7 @@ private:
   [[nodiscard]] std::string ban_to_wait_for(const memory& known, base::time_point now) const;
   /// Sessions with orders that wait for this set, less its free places; none: none waits.
   [[nodiscard]] std::optional<std::int64_t> shortage_of(const route_set& set, base::time_point now);
+  [[nodiscard]] bool waits_for_ban(const hold& held, base::time_point now) const;
   [[nodiscard]] number add(hold made, base::time_point now);
   void remember(memory& known, const hold& held, const std::string& why);
   void pin_banned(base::time_point now);

@@ -70,6 +70,8 @@ struct route_view {
   std::vector<std::string> connections;     // that use this proxy now; it is active if there is one
   std::vector<std::string> logins_accepted; // names of connection entries whose key has logged in through it
   std::vector<std::string> logins_refused;
+  std::vector<std::string>
+      waiting_for_orders{}; // connections that stay in spite of a drain: a move would cancel orders
 };
 
 /// One group as it serves one exchange.

@@ -26,6 +26,18 @@ way::~way() {
   board_->with([this](egress_state& state, base::moment now) { state.holds.release(number_, now.steady); });
 }
 
+std::optional<no_way> way::ask_turn() {
+  return board_->with(
+      [this](egress_state& state, base::moment now) { return state.holds.ask_turn(number_, now.steady); });
+}
+
+bool way::is_worth_waiting_for() const {
+  return board_->with([this](const egress_state& state, base::moment now) {
+    const auto& on = *state.holds.all().at(number_).on;
+    return on.tier < tier::suspect && on.budget->room(now.steady) >= 0;
+  });
+}
+
 std::unique_ptr<net::ws_link> way::make_link(link_tools tools, net::dial_options options, net::link_limits limits,
                                              net::ws_link_handler& handler, bool logs_in) {
   options.proxy = proxy_;
@@ -64,6 +76,11 @@ std::shared_ptr<way> way::successor() {
     const auto next = state.holds.successor(number_, now.steady);
     return next ? of(board_, state, *next) : nullptr;
   });
+}
+
+bool way::follow_drain(bool has_such_orders) {
+  return board_->with(
+      [&](egress_state& state, base::moment) { return state.holds.follow_drain(number_, has_such_orders); });
 }
 
 bool way::must_yield() {

@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace cafnode::egress {
@@ -39,6 +40,13 @@ public:
 
   [[nodiscard]] const std::shared_ptr<const net::proxy_options>& proxy() const noexcept { return proxy_; }
 
+  /// None: the address has the requests for a dial now. Otherwise it keeps its place in the address's queue, as long as
+  /// it asks again in time.
+  [[nodiscard]] std::optional<no_way> ask_turn();
+
+  /// Whether it would still be given: its proxy works, and its address is within this node's share.
+  [[nodiscard]] bool is_worth_waiting_for() const;
+
   /// A link through this proxy. Its dial waits for the address's budget, within `options.deadline`, and so does each
   /// message without a login: all of them, or those before the first answer if it `logs_in`. The proxy's score hears
   /// how it does.
@@ -56,7 +64,11 @@ public:
   /// second. Release the old way once the new one works, or the new one if it does not; the next advice then waits.
   [[nodiscard]] std::shared_ptr<way> successor();
 
-  /// Whether this market data connection is to close, and leave its place to a session with orders.
+  /// After `successor`: whether the connection is about to leave a drained proxy. The operator is shown if it stays for
+  /// orders that a move would cancel.
+  [[nodiscard]] bool follow_drain(bool has_such_orders);
+
+  /// Whether this connection without orders is to close; see hold_table::must_yield.
   [[nodiscard]] bool must_yield();
 
   /// The connection now runs on this way, which `successor` gave.

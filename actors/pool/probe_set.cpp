@@ -18,8 +18,11 @@ session::wanted_connection probe_for(const pool_offer& offer) {
   const auto sum = [&](conf::apply_effect effect) {
     return conf::joined(conf::fingerprint(*exchange, effect), conf::fingerprint(*entry, effect));
   };
-  return {offer.spec.name + "-probe",   {}, offer.each.node, exchange, entry, sum(conf::apply_effect::restart_child),
-          sum(conf::apply_effect::live)};
+  session::wanted_connection probe{offer.spec.name + "-probe", {}, offer.each.node, exchange, entry};
+  probe.revision = sum(conf::apply_effect::restart_child);
+  probe.live = sum(conf::apply_effect::live);
+  probe.is_on_every_node = true;
+  return probe;
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "actors/session/client_path.hpp"
 
+#include "actors/egress/board.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
@@ -20,6 +21,25 @@ bool ends_orders(const session_context& context) {
   });
 }
 
+/// The instrument list needs a socket of its own and no login. Where connections fill their address, it would wait
+/// there for ever, so it takes a place at another proxy while it is read.
+std::shared_ptr<egress::way> way_for_reader(const connection_sockets& sockets,
+                                            const std::shared_ptr<egress::way>& own) {
+  const auto wanted = sockets.wanted();
+  const auto& exchange = wanted->exchange->name;
+  const auto view = sockets.board()->view();
+  const auto is_full = [&](const egress::route_view& each) {
+    return each.id == own->proxy_id() && each.exchange == exchange && each.state != egress::proxy_state::banned &&
+           each.state != egress::proxy_state::refused &&
+           (each.sockets >= each.sockets_max || each.budget_used_permille >= 1000);
+  };
+  if (std::ranges::none_of(view.routes, is_full))
+    return own;
+  auto found = sockets.board()->acquire(
+      {wanted->name + "/instruments", exchange, own->group(), {}, egress::purpose::other, false, true});
+  return found ? std::move(found).value() : own;
+}
+
 } // namespace
 
 std::string client_path::wanted_group() const {
@@ -34,7 +54,17 @@ bool client_path::may_change() const {
   return way_ || is_outdated();
 }
 
+/// A wait here has no deadline, so it is no failure and adds nothing to the back-off.
 std::optional<egress::no_way> client_path::acquire() {
+  if (auto lacks = acquire_open_way())
+    return lacks;
+  auto waits = way_ ? way_->ask_turn() : std::nullopt;
+  if (waits && !way_->is_worth_waiting_for())
+    way_.reset();
+  return waits;
+}
+
+std::optional<egress::no_way> client_path::acquire_open_way() {
   if (auto lacks = acquire_way())
     return lacks;
   const auto guard = guard_on(way_);
@@ -67,7 +97,7 @@ bool client_path::replace() {
   if (!way_ || ++replacements_ > replacements_max)
     return false;
   const auto failed = std::exchange(way_, nullptr)->proxy_id();
-  return !acquire() && way_ && way_->proxy_id() != failed;
+  return !acquire_open_way() && way_ && way_->proxy_id() != failed;
 }
 
 bool client_path::find_next() {
@@ -80,7 +110,11 @@ bool client_path::find_next() {
   } else if (auto found = context_.outside.sockets->acquire(std::move(group))) {
     next_ = std::move(found).value();
   }
-  if (next_ && ((ends_orders(context_) && !(way_ && way_->is_failing())) || guard_on(*next_).hindrance()))
+  const bool cancels = next_ && ends_orders(context_);
+  if (way_)
+    static_cast<void>(way_->follow_drain(cancels && !CAFNODE_MUTANT(egress_drain_untold)));
+  if (next_ && ((cancels && !CAFNODE_MUTANT(egress_drain_cancels_orders) && !(way_ && way_->is_failing())) ||
+                guard_on(*next_).hindrance()))
     next_.reset();
   return next_.has_value();
 }
@@ -129,8 +163,12 @@ link_maker client_path::links_on(const std::shared_ptr<egress::way>& way) {
 link_maker client_path::reader_links() {
   if (!way_)
     return guarded(way_, context_.outside.make_reader_link);
-  return guarded(way_, std::bind_front(&connection_sockets::reader_link, context_.outside.sockets,
-                                       socket_path{way_, timers_.lend()}));
+  return [this, own = way_](const venues::lane_spec& lane, net::ws_link_handler& handler) {
+    const auto& sockets = context_.outside.sockets;
+    const auto way = way_for_reader(*sockets, own);
+    return guarded(way, std::bind_front(&connection_sockets::reader_link, sockets, socket_path{way, timers_.lend()}))(
+        lane, handler);
+  };
 }
 
 call_maker client_path::poll_calls() {

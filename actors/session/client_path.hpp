@@ -17,8 +17,8 @@ public:
   /// Both outlive it.
   client_path(process::process_base& client, session_context& context) : context_{context}, timers_{client} {}
 
-  /// Sees to a way where one is needed, and asks whether its address is banned or out of dials. Nothing may be dialed
-  /// unless this gives none.
+  /// Sees to a way where one is needed, and asks whether its address is banned or out of dials, and whether it is this
+  /// connection's turn there. Nothing may be dialed unless this gives none.
   [[nodiscard]] std::optional<egress::no_way> acquire();
 
   /// After a dial that the proxy has failed. True: another proxy is ready.
@@ -76,6 +76,7 @@ private:
   [[nodiscard]] call_maker calls_on(const std::shared_ptr<egress::way>& way, bool is_reader, bool is_poll = false);
   [[nodiscard]] egress::address_guard guard_on(const std::shared_ptr<egress::way>& way, bool is_poll = false) const;
   [[nodiscard]] std::optional<egress::no_way> acquire_way();
+  [[nodiscard]] std::optional<egress::no_way> acquire_open_way();
 
   session_context& context_;
   egress::link_timers timers_;

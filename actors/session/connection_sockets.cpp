@@ -3,6 +3,7 @@
 #include "actors/egress/board.hpp"
 #include "actors/session/from_config.hpp"
 #include "conf/secret_source.hpp"
+#include "runtime/base/points.hpp"
 
 #include <functional>
 
@@ -47,7 +48,7 @@ base::result<std::shared_ptr<egress::way>, egress::no_way> connection_sockets::a
   const auto wanted = cell_->get();
   const auto& entry = *wanted->entry;
   egress::way_request request{wanted->name, wanted->exchange->name, std::move(group), {}};
-  request.is_pooled = wanted->tenure != nullptr;
+  request.is_pooled = wanted->tenure != nullptr || (wanted->is_on_every_node && !CAFNODE_MUTANT(egress_probes_apart));
   request.purpose = entry.channels.empty() ? egress::purpose::other : egress::purpose::market_data;
   if (entry.auth.method != conf::auth_method::none) {
     auto id = conf::resolve_text(entry.auth.client_id);

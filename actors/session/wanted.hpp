@@ -34,6 +34,7 @@ struct wanted_connection {
   std::shared_ptr<session::tenure> tenure{}; // null: it is of no pool
   std::optional<spare_terms> as_spare{};     // it logs in, and carries no orders
   std::string from_spare{};                  // the spare whose socket its first client takes; empty: it dials
+  bool is_on_every_node = false;             // a pool's probe: all wait for the ban that one of them has met
 
   friend bool operator==(const wanted_connection& one, const wanted_connection& other) noexcept {
     return one.name == other.name && one.path == other.path && one.revision == other.revision &&

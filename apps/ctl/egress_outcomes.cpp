@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 
 namespace cafnode::ctl {
 
@@ -86,9 +87,13 @@ value checks_json(const std::vector<proxy_check>& checks) {
 std::vector<proxy_move> proxy_moves(const value& before, const value& now, const std::string& target,
                                     const std::string& node) {
   std::map<std::string, std::vector<std::string>> places; // two while a connection is being replaced
-  for (const value& proxy : list_at(now, "/proxies"))
+  std::set<std::string> waiting;
+  for (const value& proxy : list_at(now, "/proxies")) {
     for (const value& connection : list_at(proxy, "/connections"))
       places[text_at(connection, "")].push_back(text_at(proxy, "/id"));
+    for (const value& connection : list_at(proxy, "/waiting_for_orders"))
+      waiting.insert(text_at(connection, ""));
+  }
   const auto& proxies = list_at(before, "/proxies");
   const bool is_proxy =
       std::ranges::any_of(proxies, [&target](const value& proxy) { return text_at(proxy, "/id") == target; });
@@ -100,6 +105,7 @@ std::vector<proxy_move> proxy_moves(const value& before, const value& now, const
       proxy_move move{node, text_at(connection, ""), text_at(proxy, "/id"), {}};
       if (const auto& at = places[move.connection]; !at.empty())
         move.to = std::ranges::find(at, move.from) != at.end() ? move.from : at.front();
+      move.waits_for_orders = !move.has_left() && waiting.contains(move.connection);
       moves.push_back(std::move(move));
     }
   }
@@ -110,7 +116,9 @@ std::string moves_text(const std::vector<proxy_move>& moves) {
   std::string out;
   for (const auto& move : moves) {
     out += move.connection + (move.node.empty() ? "" : " on " + move.node);
-    if (!move.has_left())
+    if (move.waits_for_orders)
+      out += fmt::format(" is still on {}: it waits for its orders with `after_loss: cancel`\n", move.from);
+    else if (!move.has_left())
       out += fmt::format(" is still on {}\n", move.from);
     else if (move.to.empty())
       out += fmt::format(" left {} and has no proxy yet\n", move.from);
@@ -126,7 +134,8 @@ value moves_json(const std::vector<proxy_move>& moves) {
     rows.push_back(boost::json::object{{"node", text_or_null(move.node)},
                                        {"connection", move.connection},
                                        {"from", move.from},
-                                       {"to", text_or_null(move.to)}});
+                                       {"to", text_or_null(move.to)},
+                                       {"waits_for_orders", move.waits_for_orders}});
   return rows;
 }
 

@@ -29,6 +29,7 @@ struct proxy_move {
   std::string connection;
   std::string from;
   std::string to; // empty: it has no proxy
+  bool waits_for_orders = false;
 
   [[nodiscard]] bool has_left() const { return to != from; }
 };

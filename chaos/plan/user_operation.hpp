@@ -21,10 +21,11 @@ struct user_operation {
   base::numeric amount;
   bool post_only = false;
   bool reduce_only = false;
-  bool immediate = false;    // or cancel
-  bool at_market = false;    // place: at any price
-  bool keeps_price = false;  // edit: only the amount changes
-  bool keeps_amount = false; // edit: only the price changes
+  bool immediate = false;         // or cancel
+  bool at_market = false;         // place: at any price
+  bool keeps_price = false;       // edit: only the amount changes
+  bool keeps_amount = false;      // edit: only the price changes
+  bool ends_with_session = false; // place, in a pool: with `after_loss: cancel`
 };
 
 } // namespace cafnode::chaos

@@ -42,6 +42,10 @@ std::size_t pool_users::add(const user_operation& wanted, std::string id) {
   orders_.back().is_post_only = away > 0 && flags_.chance(1, 3);
   if (variety_)
     vary(orders_.back(), away < 0);
+  if (wanted.ends_with_session) {
+    orders_.back().after_loss = conf::pool_loss::cancel;
+    orders_.back().target = names_connections_ ? pool_connection(wanted.connection) : std::string{pool_name};
+  }
   if (open_cancels_ > 0)
     orders_.back().cancel = last_word::unknown;
   return orders_.size() - 1;

@@ -17,8 +17,7 @@ namespace {
 
 constexpr std::int64_t ban_saved_us = log_second;      // by then a ban is on the node's disk
 constexpr std::int64_t ban_spread_us = 3 * log_second; // and, in a healthy cluster, on the other nodes
-// Other nodes measure its clock, and take bans whose ends are within a second of each other for one.
-constexpr std::int64_t ban_slack_us = 1'200'000;
+constexpr std::int64_t drain_resumes_us = log_second;  // after the orders that a drain waits for have ended
 
 bool overlaps_any(const std::vector<lossy_period>& periods, std::int64_t from_us, std::int64_t to_us) {
   return std::ranges::any_of(periods, [&](const auto& each) { return each.from_us <= to_us && from_us <= each.to_us; });
@@ -134,15 +133,11 @@ private:
     for (const auto& dial : history_.dials) {
       if (dial.from_us <= banned.to_us || dial.from_us >= over_us || !knows_ban(banned, dial))
         continue;
-      const bool is_other_node = dial.by.node != banned.by.node;
-      const auto rounded = excuse_if(is_other_node && dial.from_us >= banned.to_us + banned.ban_us - ban_slack_us,
-                                     excuse::ban_end_rounded);
       const auto story = [&] { return fmt::format("{}; before it: {}", to_text(dial), to_text(banned)); };
       if (dial.address == banned.address)
-        report("egress_ban_ignored", dial.from_us, story(), rounded);
+        report("egress_ban_ignored", dial.from_us, story());
       else if (!dial.by.connection.empty() && dial.by.connection == banned.by.connection)
-        report("egress_ban_evaded", dial.from_us, story(),
-               is_other_node && dial.by.connection.ends_with("-probe") ? excuse::probe_of_other_node : rounded);
+        report("egress_ban_evaded", dial.from_us, story());
     }
   }
 
@@ -151,19 +146,32 @@ private:
       if (dial.proxy != drain.proxy || dial.by.connection.empty() || !dial.is_open_at(drain.from_us))
         continue;
       if (dial.is_open_at(drain.to_us))
-        report("egress_drain_ignored", drain.to_us, "a drained proxy still carries " + to_text(dial),
-               excuse_if(drain.may_wait, excuse::drain_waits_for_orders));
+        report("egress_drain_ignored", drain.to_us, "a drained proxy still carries " + to_text(dial));
+      check_wait_ends(drain, dial);
       for (const auto& [id, order] : exchange_.orders) {
         if (order.connection != dial.session || !order.lived_at(drain.from_us))
           continue;
         ++found_.hazards["orders_moved"];
         const auto timer_us = exchange_.timers.empty() ? 0 : exchange_.timers.front().lasts_us; // one from before
-        if (order.reason == "cancel_on_disconnect" && order.over_us <= drain.to_us)
+        const auto wanted_us = drain.waits_to_us != 0 ? drain.waits_to_us : drain.to_us;
+        if ((order.reason == "cancel_on_disconnect" && order.over_us <= drain.to_us) ||
+            (drain.has_session_orders && order.end == "cancelled" && order.over_us < wanted_us))
           report("egress_move_cancelled", order.over_us,
                  fmt::format("{} was cancelled when its connection left {}", order.label, drain.proxy),
                  excuse_if(order.over_us < drain.from_us + timer_us * 4 / 5, excuse::timer_fires_at_move));
       }
     }
+  }
+
+  /// A session that has stayed for its orders leaves once they have ended.
+  void check_wait_ends(const planned_drain& drain, const dial_record& dial) {
+    std::int64_t ended_us = 0;
+    for (const auto& [id, order] : exchange_.orders)
+      if (drain.waits_to_us != 0 && order.connection == dial.session && order.lived_at(drain.waits_from_us))
+        ended_us = std::max(ended_us, order.lives() ? drain.to_us : order.over_us);
+    if (ended_us != 0 && ended_us + drain_resumes_us < drain.to_us && dial.is_open_at(ended_us + drain_resumes_us))
+      report("egress_drain_ignored", ended_us,
+             "its orders have ended, and a drained proxy still carries " + to_text(dial));
   }
 
   void count_faults() {

@@ -40,7 +40,11 @@ struct planned_drain {
   std::string proxy;
   std::int64_t from_us = 0;
   std::int64_t to_us = 0;
-  bool may_wait = false; // for orders that a move would cancel
+  bool has_session_orders = false; // some were to end with their session, so a move would cancel them
+  /// From when a node said that it waits for those until their user cancelled them. More of them were asked for
+  /// meanwhile. 0: it did not wait.
+  std::int64_t waits_from_us = 0;
+  std::int64_t waits_to_us = 0;
 };
 
 /// A time in which a node may forget what it has just heard, or has not heard it from the others yet.

@@ -31,6 +31,16 @@ boost::json::value call_exchange(world& where, std::string method, const std::st
   return std::move(answer.body);
 }
 
+void close_session(world& where, const dial_record& dial) {
+  call_exchange(where, "POST", "/kill", fmt::format(R"({{"target":{},"code":1001}})", dial.session));
+}
+
+user_operation resting_order(std::size_t connection, bool ends_with_session) {
+  user_operation wanted{0us, user_act::place, connection, 0, true, 3'000, base::numeric::whole(10)};
+  wanted.ends_with_session = ends_with_session;
+  return wanted;
+}
+
 /// Null: its process does not run, or stands still.
 egress::board* egress_of(computer& host, base::time_point now) {
   return host.node() == nullptr || host.is_frozen(now) ? nullptr : host.node()->assembly().egress().get();
@@ -73,6 +83,12 @@ void proxy_operator::rehearse_ban() {
        !wait(plan_.first_ban, is_heard) && world_.time().now() < end;)
     ban(banned.address, plan_.first_ban, nullptr);
   world_.time().pass(1500ms);
+  if (banned.by.connection.ends_with("-probe") && !plan_.restarts_in_ban) {
+    world_.time().pass(1600ms); // all nodes know of the ban by then, so their probes must not dial again
+    for (const auto* each : open_sessions())
+      if (each->by.connection == banned.by.connection)
+        close_session(world_, *each);
+  }
   if (plan_.restarts_in_ban)
     hooks_.strike({"kill_node", banned.by.node, {}, 200ms});
   world_.time().pass(plan_.first_ban);
@@ -80,20 +96,41 @@ void proxy_operator::rehearse_ban() {
 
 void proxy_operator::rehearse_drain() {
   const dial_record* session = nullptr;
-  for (std::size_t tries = 0; session == nullptr && tries < 20; ++tries) { // injected faults refuse some
-    const auto connection = (plan_.seed + tries) % connections_of(world_.plan()).size();
-    hooks_.ask({0us, user_act::place, connection, 0, true, 3'000, base::numeric::whole(10)});
+  std::size_t placed = 0;
+  for (; session == nullptr && placed < 20; ++placed) { // injected faults refuse some
+    hooks_.ask(resting_order((plan_.seed + placed) % connections_of(world_.plan()).size(), plan_.seed % 4 == 0));
     wait(3s, [&] { return (session = session_with_order()) != nullptr; });
   }
   if (session == nullptr || !wait(drain_max, [&] { return drain(session->proxy, plan_.seed); }))
     return;
   planned_drain planned{session->proxy, world_.age_us()};
-  wait(drain_max, [&] { return std::ranges::count(open_sessions(), planned.proxy, &dial_record::proxy) == 0; });
+  planned.has_session_orders = hooks_.has_session_orders && hooks_.has_session_orders();
+  const auto is_empty = [&] { return std::ranges::count(open_sessions(), planned.proxy, &dial_record::proxy) == 0; };
+  const auto is_waiting = [&] { return planned.has_session_orders && waits_for_orders(planned.proxy); };
+  if (wait(drain_max, [&] { return is_empty() || is_waiting(); }) && is_waiting())
+    end_session_orders(planned, placed);
+  wait(drain_max, is_empty);
   world_.time().pass(1s); // longer than cancel-on-disconnect takes
   planned.to_us = world_.age_us();
-  planned.may_wait = hooks_.has_session_orders && hooks_.has_session_orders();
   undrain(planned.proxy);
   network_.history().drains.push_back(std::move(planned));
+}
+
+void proxy_operator::end_session_orders(planned_drain& planned, std::size_t placed) {
+  planned.waits_from_us = world_.age_us();
+  world_.time().pass(4s);
+  planned.waits_to_us = world_.age_us();
+  for (; placed > 0; --placed)
+    hooks_.ask({0us, user_act::cancel, 0, 0, true, 3'000, base::numeric::whole(10)});
+}
+
+bool proxy_operator::waits_for_orders(const std::string& proxy) const {
+  for (const auto& host : world_.computers())
+    if (const auto* board = egress_of(*host, world_.time().now()))
+      for (const auto& route : board->view().routes)
+        if (route.id == proxy && !route.waiting_for_orders.empty())
+          return true;
+  return false;
 }
 
 base::duration proxy_operator::arm() {
@@ -181,7 +218,7 @@ void proxy_operator::ban(const std::string& address, std::chrono::milliseconds l
                             R"("retry_after_s":{}}}}})",
                             lasts.count(), address, lasts / 1s));
   if (closed != nullptr)
-    call_exchange(world_, "POST", "/kill", fmt::format(R"({{"target":{},"code":1001}})", closed->session));
+    close_session(world_, *closed);
 }
 
 bool proxy_operator::drain(const std::string& proxy, std::size_t via) {

@@ -45,6 +45,8 @@ private:
   void settle();
   void rehearse_ban();
   void rehearse_drain();
+  void end_session_orders(planned_drain& planned, std::size_t placed);
+  [[nodiscard]] bool waits_for_orders(const std::string& proxy) const;
   void strike(const proxy_fault& fault);
   void heal(std::size_t fault);
   [[nodiscard]] std::size_t target_of(const proxy_fault& fault) const;

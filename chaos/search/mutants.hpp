@@ -210,8 +210,8 @@ inline constexpr std::array mutants{
     mutant{"egress_move_without_logout", "actors/session/exchange_client.cpp",
            "closes a session that changes its proxy", "egress_move_cancelled"}
         .from_seed(proxy_seeds_from),
-    mutant{"egress_dials_unqueued", "actors/egress/address_budget.cpp",
-           "lets set-ups and checks compete for the requests of an address", "connection_away"}
+    mutant{"egress_checks_crowd_out", "actors/egress/check_schedule.cpp",
+           "begins checks without regard to the requests that set-ups need", "connection_away"}
         .from_seed(proxy_seeds_from),
 };
 

@@ -34,6 +34,7 @@ void write_proxy(json_writer& out, const egress::route_view& route) {
   write_name_list(out, "connections", route.connections);
   write_name_list(out, "logins_accepted", route.logins_accepted);
   write_name_list(out, "logins_refused", route.logins_refused);
+  write_name_list(out, "waiting_for_orders", route.waiting_for_orders);
   out.close_object();
 }
 

@@ -91,6 +91,10 @@ TEST_CASE("a ban binds whoever must know of it") {
     run.history.disk_faults.push_back({0, 3 * log_second});
     CHECK(run.broken().empty());
   }
+  SUBCASE("other nodes, to its last second") {
+    run.dial("node-2", "", 1, 6, 8).from_us += 900'000;
+    CHECK(run.broken() == "egress_ban_ignored");
+  }
   SUBCASE("other nodes of a healthy cluster, a little later") {
     run.dial("node-2", "", 1, 3, 4);
     CHECK(run.broken().empty());
@@ -105,6 +109,18 @@ TEST_CASE("a drain moves a session and cancels nothing") {
     run.order().over_us = 11 * log_second;
     run.order().reason = "cancel_on_disconnect";
     CHECK(run.broken() == "egress_move_cancelled");
+  }
+  SUBCASE("an order that ends with its session is cancelled before its user asks for that") {
+    auto& drain = run.history.drains.front();
+    drain.has_session_orders = true;
+    run.order().over_us = 11 * log_second;
+    run.order().end = "cancelled";
+    CHECK(run.broken() == "egress_move_cancelled");
+    drain.waits_from_us = drain.from_us;
+    drain.waits_to_us = run.order().over_us - 1;
+    CHECK(run.broken().empty());
+    run.history.dials.at(1).to_us = 12 * log_second + 1;
+    CHECK(run.broken() == "egress_drain_ignored");
   }
   SUBCASE("not moved") {
     run.history.dials.at(1).to_us = -1;

@@ -103,9 +103,17 @@ def a_drain_waits_for_orders_that_a_move_would_cancel(binaries, _):
         wait_for("both have the key", lambda: all(each["logins_accepted"] for each in rig.routes().values()))
         rig.ctl(f"egress drain {drained.id} --wait 3s", code=7)
         expect(rig.market.book() == before and subscribers(rig, "user.orders") == [drained.address], "it has stayed")
+        expect(rig.routes()[drained.id]["waiting_for_orders"] == ["orders"], "the drain says what it waits for")
         rig.ctl("order cancel orders brief")
         wait_for("it moves then", lambda: subscribers(rig, "user.orders") not in ([], [drained.address]))
         expect(rig.market.book() == before[:1], "and keeps its other order")
+        wait_for("it is live", lambda: rig.connection("orders")["phase"] == "live")
+        rig.ctl("order place orders buy 10 BTC-PERPETUAL --price 48000 --after-loss cancel")
+        second = rig.proxy_of("orders")
+        rig.ctl(f"egress drain {drained.id} --undo")
+        rig.ctl(f"egress drain {second.id} --wait 0s")
+        rig.ctl("conn close orders")
+        wait_for("an operator can force it", lambda: subscribers(rig, "user.orders") == [drained.address])
 
 
 def a_push_ends_only_once_connections_have_moved(binaries, _):

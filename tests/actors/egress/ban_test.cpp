@@ -159,4 +159,48 @@ TEST_CASE("format 1 of bans and claims stays readable") {
   CHECK(budget_of(budget_scope::address, "test.deribit.com:443", "192.0.2.7") == 227122566476473U);
 }
 
+TEST_CASE("of two bans that end within a second the later end holds, and copies do not lengthen it") {
+  const hand_clock clock;
+  ban_table longer;
+  ban_table later;
+  longer.add(7, 429, 10s, clock.at);
+  longer.add_waiting(7, "quotes-1", clock.at.steady);
+  later.add(7, 429, 9s, clock.at + 200ms);
+  const auto at = clock.at + 1s;
+  const auto before = later.version();
+  REQUIRE(later.merge(longer.written(at), at, 250ms));
+  CHECK(later.version() == before);
+  for (int copies = 0; copies < 10; ++copies) {
+    REQUIRE(longer.merge(later.written(at), at, 250ms));
+    REQUIRE(later.merge(longer.written(at), at, 250ms));
+    CHECK(later.awaited_by("quotes-1", clock.at.steady + 10'249ms) == 7);
+    CHECK(later.find(7, clock.at.steady + 10'249ms) != nullptr);
+    CHECK(later.find(7, clock.at.steady + 10'250ms) == nullptr);
+  }
+}
+
+TEST_CASE("the ban of one node's probe holds back the probes of the others, and delays no drain") {
+  auto probe = egress_rig::request("quotes-probe", purpose::other);
+  probe.is_pooled = true;
+  egress_rig first;
+  egress_rig second{3, "tokyo-2"};
+  first.start();
+  second.start();
+  const auto elsewhere = second.take("feed", purpose::market_data);
+  auto own = second.proxies->acquire(probe).value();
+  const auto banned = first.proxies->acquire(probe).value();
+  REQUIRE(own->proxy_id() != banned->proxy_id());
+  first.dial(*banned)->end(net::close_cause::upgrade_refused, 429, 60s);
+  second.state().merge_bans(first.state().bans.written(first.clock.at), second.clock.at);
+  CHECK(!second.dial(*own)->peer->is_dialed);
+  CHECK(!own->must_yield());
+  REQUIRE(second.proxies->drain(own->proxy_id(), true, false).has_value());
+  CHECK(own->must_yield());
+  own = nullptr;
+  second.pass(60s);
+  CHECK(!second.proxies->acquire(probe).has_value());
+  second.pass(1s);
+  CHECK(second.proxies->acquire(probe).has_value());
+}
+
 } // namespace cafnode::egress

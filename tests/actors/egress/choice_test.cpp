@@ -38,6 +38,22 @@ TEST_CASE("a key that is refused through one proxy uses the others, raises one a
   CHECK(rig.proxies->view().routes.at(0).logins_refused == std::vector<std::string>{"alpha"});
 }
 
+TEST_CASE("a key that no proxy accepts is tried every half minute") {
+  egress_rig rig{1};
+  rig.start();
+  rig.route_of("p1").logins.clear();
+  int tries = 0;
+  for (int second = 0; second < 290; ++second) {
+    for (const auto& each : rig.state().checks.due(rig.now()))
+      if (each.user.entry) {
+        ++tries;
+        rig.state().checks.logged_in(each, {"13004", true}, rig.now());
+      }
+    rig.pass(1s);
+  }
+  CHECK(tries == 10);
+}
+
 TEST_CASE("after a session's login is refused, its key is checked anew, and only an accepted proxy carries it") {
   egress_rig rig{2};
   rig.start();
@@ -302,6 +318,24 @@ TEST_CASE("events that nobody takes are bounded") {
   const auto kept = events.take();
   CHECK(kept.size() == event_queue::events_max);
   CHECK(kept.front().event.cause == "5");
+}
+
+TEST_CASE("a drain says for whose orders it waits") {
+  egress_rig rig{2};
+  rig.start();
+  const auto way = rig.take("alpha");
+  const auto shown = [&rig] { return rig.proxies->view().routes.at(0); };
+  REQUIRE(rig.proxies->drain("p1", true, false).has_value());
+  static_cast<void>(way->follow_drain(true));
+  CHECK(shown().waiting_for_orders == std::vector<std::string>{"alpha"});
+  CHECK(says(shown().cause, "waits for the orders of alpha"));
+  SUBCASE("the orders end") {
+    static_cast<void>(way->follow_drain(false));
+  }
+  SUBCASE("the drain is undone") {
+    REQUIRE(rig.proxies->drain("p1", false, false).has_value());
+  }
+  CHECK(shown().waiting_for_orders.empty());
 }
 
 } // namespace cafnode::egress

@@ -102,4 +102,97 @@ TEST_CASE("a socket that fell silent counts until the exchange has missed its he
   CHECK(rig.refusal("alpha") == "it has p1");
 }
 
+TEST_CASE("dials get a spent budget in turn: sessions with orders as they came, then market data, then checks") {
+  const hand_clock clock;
+  auto now = clock.at.steady;
+  address_budget budget{{6, 4'000, 1'000}, {6, 1000}, now};
+  std::vector<dial_request> waiting{{1, dial_rank::check, purpose::other},
+                                    {2, dial_rank::other, purpose::market_data},
+                                    {4, dial_rank::orders, purpose::orders, requests_of_login},
+                                    {3, dial_rank::orders, purpose::orders, requests_of_login}};
+  for (const auto& each : waiting)
+    budget.wait_in_queue(each, now);
+  std::swap(waiting[2], waiting[3]); // who asks first makes no difference
+  std::vector<std::uint64_t> served;
+  for (; now < clock.at.steady + 10s; now += 25ms)
+    std::erase_if(waiting, [&](const dial_request& each) {
+      budget.wait_in_queue(each, now);
+      if (!budget.has_turn(each, now))
+        return false;
+      budget.leave_queue(each.hold);
+      for (auto left = each.requests; left > 0; --left)
+        CHECK(budget.take_request(each.purpose, now) == 0s);
+      served.push_back(each.hold);
+      return true;
+    });
+  CHECK(served == std::vector<std::uint64_t>{4, 3, 2, 1});
+}
+
+TEST_CASE("a session that waits for its turn holds up later dials only while it asks") {
+  egress_rig rig{1};
+  rig.configs[0].max_rate_limit_per_second = 1;
+  rig.start(); // with two requests
+  auto session = rig.take("alpha");
+  const auto feed = rig.take("feed", purpose::market_data);
+  rig.pass(4900ms);
+  REQUIRE(session->ask_turn());
+  rig.pass(150ms);
+  CHECK(!session->ask_turn());
+  rig.pass(1250ms);
+  CHECK_MESSAGE(!feed->ask_turn(), "the session waits for something else");
+  const auto socket = rig.dial(*feed);
+  REQUIRE(session->ask_turn());
+  const auto later = rig.take("bravo");
+  for (int tick = 0; tick < 40; ++tick) {
+    rig.pass(100ms);
+    CHECK(later->ask_turn());
+    if (!session->ask_turn())
+      break;
+  }
+  CHECK(!session->ask_turn());
+  session = nullptr;
+  CHECK(!later->ask_turn());
+}
+
+TEST_CASE("a key is checked only through a proxy whose address has the requests for it") {
+  egress_rig rig{2};
+  rig.start();
+  for (const auto* id : {"p1", "p2"})
+    rig.route_of(id).logins.clear();
+  while (rig.route_of("p1").budget->take_request(purpose::orders, rig.now()) == 0s) {
+  }
+  const auto due = rig.state().checks.due(rig.now());
+  REQUIRE(due.at(0).user.entry);
+  CHECK(due.at(0).on->id() == "p2");
+}
+
+TEST_CASE("the checks of all proxies of one address share a quarter of its requests") {
+  egress_rig rig{2};
+  for (auto& each : rig.configs) {
+    each.host = "one.test";
+    each.max_rate_limit_per_second = 1;
+  }
+  rig.start();
+  rig.state().checks.checked(*rig.state().checks.due(rig.now()).at(0).on, rig.now());
+  CHECK(rig.route_of("p1").check_at > rig.now() + 35s);
+}
+
+TEST_CASE("a session with orders takes the place of market data rather than an ejected proxy") {
+  egress_rig rig{2};
+  rig.exchange.rate.address_connections = 5;
+  rig.start();
+  auto feed = rig.take("feed", purpose::market_data);
+  rig.fail("p2", 2);
+  CHECK(says(rig.refusal("alpha"), "waits for market data"));
+  CHECK(feed->must_yield());
+  SUBCASE("it yields") {
+    feed = nullptr;
+    CHECK(rig.refusal("alpha") == "it has p1");
+  }
+  SUBCASE("it stays") {
+    rig.pass(2s);
+    CHECK(rig.refusal("alpha") == "it has p2");
+  }
+}
+
 } // namespace cafnode::egress

@@ -109,6 +109,8 @@ SCENARIO("a connection has moved only when its old proxy no longer has it") {
   CHECK(moves_text(proxy_moves(before, now, "p1", "")) ==
         "a moved from p1 to p2\nb is still on p1\nc left p1 and has no proxy yet\n");
   CHECK(proxy_moves(before, now, "default", "").size() == 4);
+  const auto waiting = egress_of({proxy_row("p1", R"({"connections":["b"],"waiting_for_orders":["b"]})")});
+  CHECK(moves_text(proxy_moves(waiting, waiting, "p1", "")).starts_with("b is still on p1: it waits for its orders"));
 }
 
 SCENARIO("check, rotate and drain stop waiting when their time is over, and say what is left") {
