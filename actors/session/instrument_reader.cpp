@@ -7,6 +7,14 @@
 
 namespace cafnode::session {
 
+namespace {
+
+/// A part may take long on a slow line. One of which nothing comes is lost, and markers wait for the list.
+constexpr std::chrono::seconds part_stalls_after{10};
+constexpr std::uint64_t part_progress_min = 1024; // more than heartbeats bring
+
+} // namespace
+
 instrument_reader::instrument_reader(process::process_base& owner, std::unique_ptr<venues::machine> machine,
                                      link_maker make_link, call_maker make_call, orders::instrument_reading reading)
     : owner_{&owner},
@@ -16,6 +24,11 @@ instrument_reader::instrument_reader(process::process_base& owner, std::unique_p
 }
 
 runner_tools instrument_reader::tools(link_maker make_link, call_maker make_call) {
+  if (make_call)
+    make_call = [this, make = std::move(make_call)](auto&&... given) {
+      asks_by_http_ = true;
+      return make(std::forward<decltype(given)>(given)...);
+    };
   return {std::move(make_link), std::move(make_call), [this] { return owner_->now(); }, [this] { wake_owner(); },
           [this](base::duration wait) { tick_ = owner_->after(wait, [this] { wake_owner(); }); }};
 }
@@ -34,7 +47,25 @@ void instrument_reader::on_settled() {
   part_ = std::move(*part);
   request_ = runner_.call(&venues::machine::list_instruments, part_);
   if (request_ == 0)
-    finish({"the exchange has no such list"});
+    return finish({"the exchange has no such list"});
+  watch_progress();
+}
+
+std::uint64_t instrument_reader::bytes_received() {
+  std::uint64_t bytes = 0;
+  runner_.each_link([&bytes](net::ws_link& link) { bytes += link.bytes_received(); });
+  return bytes;
+}
+
+void instrument_reader::watch_progress() {
+  stall_ = owner_->after(part_stalls_after, [this, before = bytes_received()] {
+    if (request_ == 0 || outcome_ || asks_by_http_)
+      return;
+    if (bytes_received() - before >= part_progress_min)
+      return watch_progress();
+    finish({"nothing came of a part"});
+    wake_owner();
+  });
 }
 
 void instrument_reader::finish(outcome how) {

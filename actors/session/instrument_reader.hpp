@@ -42,6 +42,8 @@ private:
 
   [[nodiscard]] runner_tools tools(link_maker make_link, call_maker make_call);
   void wake_owner();
+  [[nodiscard]] std::uint64_t bytes_received();
+  void watch_progress();
   void finish(outcome how);
   [[nodiscard]] outcome outcome_of(const net::close_info& info) const;
 
@@ -51,7 +53,9 @@ private:
   std::string part_;
   std::optional<outcome> outcome_;
   bool is_closed_ = false;
+  bool asks_by_http_ = false;
   process::timer tick_;
+  process::timer stall_;
   machine_runner runner_;
 };
 

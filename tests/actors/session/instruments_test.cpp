@@ -205,6 +205,14 @@ SCENARIO("a part that the exchange refuses is left out; without an answer all is
     REQUIRE(world.book().table() != nullptr);
     CHECK_FALSE(world.book().table()->complete());
   }
+  WHEN("the first comes slowly, and then nothing more comes") {
+    world.reader_link->bytes += 100'000;
+    world.world.pass(11s);
+    CHECK(world.reader_link->close_code == 0);
+    world.world.pass(10s);
+    world.close_reader();
+    CHECK(world.notices->notices.back().cause.find("nothing came") != std::string::npos);
+  }
   WHEN("the first has no answer") {
     world.world.pass(65s);
     CHECK(world.book().table() == nullptr);
