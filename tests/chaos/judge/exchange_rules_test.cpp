@@ -84,12 +84,17 @@ SCENARIO("a connection that the exchange refused rests for half a minute") {
     dial(40 * log_second);
     CHECK(one.broken().empty());
   }
-  WHEN("another was let in, or its node began anew") {
+  WHEN("its node began anew, with the refusal on its disk") {
+    one.told.troubles.push_back({11 * log_second, 12 * log_second, "kill_node", ""});
+    dial(12 * log_second);
+    CHECK(one.broken() == rules_broken{"refused_key_tried"});
+  }
+  WHEN("another was let in, or its node crashed with the refusal") {
     one.tell(11 * log_second, "phase_changed", {observe::kv("to", "subscribing")}, "c1");
     one.tell(11 * log_second, "phase_changed", {observe::kv("to", "live")}, "c1");
     dial(12 * log_second);
     one.tell(13 * log_second, "refused", {});
-    one.told.troubles.push_back({14 * log_second, 15 * log_second, "kill_node", ""});
+    one.told.troubles.push_back({13 * log_second + 1, 15 * log_second, "kill_node", ""});
     one.tell(16 * log_second, "phase_changed", {observe::kv("to", "live")}, "c1");
     dial(16 * log_second);
     CHECK(one.broken().empty());
