@@ -119,16 +119,20 @@ SCENARIO("where labels are freed, an order that rests unseen is cancelled by its
 }
 
 SCENARIO("an order that has traded unseen stays in doubt for as long as the queries lag") {
+  // Deribit logs no requests, and Bybit refuses the second one.
+  const auto sent = [](const written_life& run) {
+    return std::max(run.exchange.requests.size(), run.exchange.orders.size());
+  };
   for (const auto venue : {conf::venue::deribit, conf::venue::bybit, conf::venue::okx, conf::venue::binance}) {
     CAPTURE(conf::word_of(venue));
     auto plan = hidden_order(venue, {"exchange_lose_events", "", {}, 1s}, -200);
     const auto run = clean_run(plan);
-    CHECK(run.exchange.requests.size() == 1);
+    CHECK(sent(run) == 1);
     CHECK_FALSE(run.exchange.markers.empty());
     CHECK(times_told(run, "fill_seen") == run.exchange.count("order_filled"));
     CHECK(times_told(run, "order_alarm") == 0);
     plan.mutant = "absent_by_time";
-    CHECK(simulate(plan).written.exchange.requests.size() > 1);
+    CHECK(sent(simulate(plan).written) > 1);
   }
 }
 
