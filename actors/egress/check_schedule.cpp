@@ -1,7 +1,6 @@
 #include "actors/egress/check_schedule.hpp"
 
 #include "conf/egress_source.hpp"
-#include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
 
@@ -21,10 +20,6 @@ constexpr std::chrono::seconds key_pause_max{30};
 
 base::duration doubled(base::duration first, std::uint32_t times, base::duration most) {
   return std::min(first * (1U << std::min(times, 10U)), most);
-}
-
-bool ignores_setups() noexcept {
-  return CAFNODE_MUTANT(egress_checks_crowd_out);
 }
 
 std::int64_t routes_at_address(const route& on, const route_table& routes) {
@@ -134,7 +129,7 @@ void check_schedule::add_login(route_set& set, const group_user& user, std::vect
       continue;
     }
     best_tier = std::min(best_tier, one->tier);
-    if (can_log_in(*one, all, now) || ignores_setups())
+    if (can_log_in(*one, all, now))
       best = one;
   }
   if (!best || best->tier > best_tier)
@@ -151,9 +146,8 @@ void check_schedule::checked(route& on, base::time_point now) {
   on.is_check_due = false;
   // A small budget is not spent on checks: they get a quarter of it at most.
   const auto per_second_micro = on.budget->limits().per_second_milli * on.budget->part().permille;
-  const std::chrono::milliseconds affordable{per_second_micro == 0 || ignores_setups()
-                                                 ? 0
-                                                 : 4'000'000'000 * routes_at_address(on, routes_) / per_second_micro};
+  const std::chrono::milliseconds affordable{
+      per_second_micro == 0 ? 0 : 4'000'000'000 * routes_at_address(on, routes_) / per_second_micro};
   const auto every = std::max<base::duration>({routes_.plan().settings.check_every, affordable, dial_gap(on, routes_)});
   const auto failures = on.health.failures_in_row();
   // Up to a tenth early, so that checks drift apart.

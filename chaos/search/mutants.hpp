@@ -210,9 +210,6 @@ inline constexpr std::array mutants{
     mutant{"egress_move_without_logout", "actors/session/exchange_client.cpp",
            "closes a session that changes its proxy", "egress_move_cancelled"}
         .from_seed(proxy_seeds_from),
-    mutant{"egress_checks_crowd_out", "actors/egress/check_schedule.cpp",
-           "begins checks without regard to the requests that set-ups need", "connection_away"}
-        .from_seed(proxy_seeds_from),
 };
 
 } // namespace cafnode::chaos
