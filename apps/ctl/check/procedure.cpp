@@ -59,6 +59,15 @@ assessment assess_list(const reply& answer, std::vector<Entry> Listed::*entries)
   return {verdict::held, fmt::format("{} read", (listed->*entries).size())};
 }
 
+venues::market_price read_ticker(check_session& session) {
+  venues::ticker_query query;
+  const auto answer = session.ask([&](auto& machine, auto at, auto& out) {
+    query = machine.ticker_of(session.settings().instrument);
+    return machine.read(query.method, query.params, at, out);
+  });
+  return answer.failure ? venues::market_price{} : venues::market_price_in(query, answer.result);
+}
+
 class procedure {
 public:
   explicit procedure(check_settings settings)
@@ -311,21 +320,12 @@ private:
     return session_.connection().is_ready();
   }
 
-  venues::market_price read_ticker() {
-    venues::ticker_query query;
-    const auto answer = session_.ask([&](auto& machine, auto at, auto& out) {
-      query = machine.ticker_of(instrument());
-      return machine.read(query.method, query.params, at, out);
-    });
-    return answer.failure ? venues::market_price{} : venues::market_price_in(query, answer.result);
-  }
-
   /// The marker is the one that a node would send.
   bool try_marker() {
     const auto proof = session::proof_rules_of(exchange());
     note("closed_in_order", {verdict::not_checked, "it takes a marker that is listed"});
     auto marker = orders::marker_for(
-        rules_, proof, orders::marker_needs_ticker(rules_, proof) ? read_ticker() : venues::market_price{});
+        rules_, proof, orders::marker_needs_ticker(rules_, proof) ? read_ticker(session_) : venues::market_price{});
     if (!proof.sends_markers) {
       note("marker", {verdict::not_checked, "orders.markers is false"});
     } else if (!marker) {
