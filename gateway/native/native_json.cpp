@@ -2,6 +2,7 @@
 
 #include "actors/venues/cancel_cause.hpp"
 
+#include <algorithm>
 #include <array>
 
 namespace cafnode::gateway {
@@ -98,15 +99,22 @@ void write_fill(json_writer& out, const orders::order_event& event, std::string_
 }
 
 void write_positions(json_writer& out, const std::vector<orders::key_position>& positions) {
-  out.key("positions").open_array();
-  for (const auto& each : positions)
-    out.open_object()
-        .field("key", each.key)
-        .field("pool", each.pool)
-        .field("instrument", each.instrument)
-        .field("size", each.size.to_string())
-        .close_object();
-  out.close_array();
+  const auto write_list = [&](std::string_view name, bool is_keyless) {
+    out.key(name).open_array();
+    for (const auto& each : positions)
+      if (each.key.empty() == is_keyless)
+        out.open_object()
+            .field("key", each.key)
+            .field("pool", each.pool)
+            .field("instrument", each.instrument)
+            .field("size", each.size.to_string())
+            .close_object();
+    out.close_array();
+  };
+  write_list("positions", false);
+  // Released clients take each row of `positions` for a key's.
+  if (std::ranges::any_of(positions, [](const auto& each) { return each.key.empty(); }))
+    write_list("keyless_positions", true);
 }
 
 void write_instrument(json_writer& out, const venues::instrument_rules& rules) {

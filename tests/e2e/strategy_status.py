@@ -57,8 +57,10 @@ async def a_read_only_key_sees_all_of_its_pool_and_no_other(binaries):
         told = sorted([fill, *(params for _, params in copy.notices)], key=lambda each: each["seq"])
         expect([each["seq"] - first["seq"] for each in told] == list(range(1, len(told) + 1)), f"no gaps: {told}")
         expect({each["order"]["pool"] for each in told} == {"quotes"}, f"only its pool: {told}")
-        positions = {(each["key"], each["pool"], each["size"]) for each in (await copy.call("positions"))["positions"]}
-        expect(positions == {("bot", "quotes", "10"), ("", "quotes", "50")}, f"the positions are {positions}")
+        positions = {name: [(each["key"], each["pool"], each["size"]) for each in rows]
+                     for name, rows in (await copy.call("positions")).items()}
+        expect(positions == {"positions": [("bot", "quotes", "10")], "keyless_positions": [("", "quotes", "50")]},
+               f"the positions are {positions}")
         expect("far" not in {each["id"] for each in (await copy.call("fills"))["fills"]}, "nor fills of the other")
 
 

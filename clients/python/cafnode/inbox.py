@@ -79,7 +79,7 @@ class Inbox:
         self._position_rows.clear()
         for each in result["orders"]:
             self._note_order(read(Order, each))
-        for each in result["positions"]:
+        for each in result["positions"] + result.get("keyless_positions", []):
             self._note_position(each["key"], each.get("pool"), each["instrument"], Decimal(each["size"]))
         self._add(self._snapshot())
 
