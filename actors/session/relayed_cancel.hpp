@@ -14,14 +14,16 @@ namespace cafnode::session {
 /// What one try of a cancel has brought.
 enum class cancel_result : std::uint8_t {
   pending,
-  failed, // not sent, not answered, or refused for a reason that says nothing of the order
-  taken,  // acknowledged, which does not prove that it was carried out
-  gone,   // the exchange has no such open order now
+  failed,  // not sent, not answered, or refused for a reason that says nothing of the order
+  taken,   // acknowledged, which does not prove that it was carried out
+  gone,    // the exchange has no such open order now
+  no_room, // too many requests waited on its way, so it has cost the exchange nothing
 };
 
 /// When to repeat a cancel whose effect no query confirms. Pure.
 struct cancel_retry {
   static constexpr std::chrono::milliseconds pause_min{250}, pause_max{4000}, pause_after_taken{2000};
+  static constexpr std::chrono::milliseconds pause_after_no_room{50};
   /// An order that the exchange has never confirmed may still arrive after a cancel has missed it.
   static constexpr unsigned label_tries = 5;
 
@@ -33,6 +35,10 @@ struct cancel_retry {
 
   /// `has_id`: the cancel named the order by the exchange's ID, not by its label.
   void note(cancel_result result, bool has_id, base::time_point now) noexcept {
+    if (result == cancel_result::no_room) {
+      due = now + pause_after_no_room;
+      return;
+    }
     const std::chrono::milliseconds pause = pause_min * (1U << std::min(tries, 4U));
     ++tries;
     is_final = result == cancel_result::gone && (has_id || tries > label_tries);

@@ -181,3 +181,12 @@ TEST_CASE("the pauses between the tries of a cancel are bounded, and a label tha
     retry.note(cancel_result::gone, false, now);
   CHECK(retry.tries == session::cancel_retry::label_tries + 1);
 }
+
+TEST_CASE("a cancel that found no room on its way is tried again soon, however often") {
+  session::cancel_retry retry;
+  const base::time_point now{};
+  for (int round = 0; round < 100; ++round)
+    retry.note(cancel_result::no_room, true, now);
+  CHECK(retry.due == now + session::cancel_retry::pause_after_no_room);
+  CHECK(retry.tries == 0);
+}
