@@ -149,7 +149,9 @@ route_ptr route_set::choose(const way_request& request, tier worst, const route*
       break;
     if (one.get() == except || !fits(*one, request, now))
       continue;
-    if (!one->is_spent(now))
+    // After a ban another node tries the address first, and this one would wait for seconds.
+    const auto* over = bans_.by_rule().latest(one->budget_name);
+    if (!one->is_spent(now) && (over == nullptr || over->tries_from <= now))
       return one;
     spent = spent ? spent : one;
   }
