@@ -208,10 +208,8 @@ void hold_table::took_over(number which, base::time_point now) {
   remember(memory_of(held.request, now), held, held.why);
 }
 
-bool hold_table::follow_drain(number which, bool has_such_orders) {
-  auto& held = holds_.at(which);
-  held.waits_for_orders = has_such_orders;
-  return has_such_orders;
+void hold_table::set_waits_for_orders(number which, bool waits) {
+  holds_.at(which).waits_for_orders = waits;
 }
 
 void hold_table::release(number which, base::time_point now) {

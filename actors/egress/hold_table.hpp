@@ -22,7 +22,6 @@ struct hold {
   base::time_point held_back_at{}; // until then a request of it had to wait
   bool has_main_socket = false;
   bool is_silent = false;
-  bool is_leaving = false;       // its proxy is drained, and another one could take it
   bool waits_for_orders = false; // it would have left, but for orders that a move cancels
 };
 
@@ -49,8 +48,7 @@ public:
   [[nodiscard]] std::optional<number> successor(number of, base::time_point now);
   void took_over(number which, base::time_point now);
 
-  /// Whether the connection is about to leave a drained proxy. Notes if it stays for orders that a move would cancel.
-  [[nodiscard]] bool follow_drain(number which, bool has_such_orders);
+  void set_waits_for_orders(number which, bool waits);
 
   /// Whether this connection is to close: market data if a session with orders finds no place, and a pool's probe if
   /// its proxy is to be left while it may take no other.

@@ -78,9 +78,8 @@ std::shared_ptr<way> way::successor() {
   });
 }
 
-bool way::follow_drain(bool has_such_orders) {
-  return board_->with(
-      [&](egress_state& state, base::moment) { return state.holds.follow_drain(number_, has_such_orders); });
+void way::set_waits_for_orders(bool waits) {
+  board_->with([&](egress_state& state, base::moment) { state.holds.set_waits_for_orders(number_, waits); });
 }
 
 bool way::must_yield() {

@@ -64,9 +64,8 @@ public:
   /// second. Release the old way once the new one works, or the new one if it does not; the next advice then waits.
   [[nodiscard]] std::shared_ptr<way> successor();
 
-  /// After `successor`: whether the connection is about to leave a drained proxy. The operator is shown if it stays for
-  /// orders that a move would cancel.
-  [[nodiscard]] bool follow_drain(bool has_such_orders);
+  /// Whether the connection has a successor, and stays for orders that the move would cancel. A drain shows that.
+  void set_waits_for_orders(bool waits);
 
   /// Whether this connection without orders is to close; see hold_table::must_yield.
   [[nodiscard]] bool must_yield();

@@ -112,7 +112,7 @@ bool client_path::find_next() {
   }
   const bool cancels = next_ && ends_orders(context_);
   if (way_)
-    static_cast<void>(way_->follow_drain(cancels && !CAFNODE_MUTANT(egress_drain_untold)));
+    way_->set_waits_for_orders(cancels && !CAFNODE_MUTANT(egress_drain_untold));
   if (next_ && ((cancels && !CAFNODE_MUTANT(egress_drain_cancels_orders) && !(way_ && way_->is_failing())) ||
                 guard_on(*next_).hindrance()))
     next_.reset();

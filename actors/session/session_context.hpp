@@ -145,7 +145,6 @@ struct session_context {
 
   const lane_links* links = nullptr;     // of the client that runs
   std::shared_ptr<egress::way> next_way; // reserved for the next client, by one that changes its proxy
-  bool leaves_drained_proxy = false;     // so it takes no new order that the move would cancel
 
   /// Whether ledger commands may use this feature. In a pool every node has to know it.
   [[nodiscard]] bool can_write(const orders::feature& feature) const noexcept {

@@ -41,8 +41,7 @@ struct planned_drain {
   std::int64_t from_us = 0;
   std::int64_t to_us = 0;
   bool has_session_orders = false; // some were to end with their session, so a move would cancel them
-  /// From when a node said that it waits for those until their user cancelled them. More of them were asked for
-  /// meanwhile. 0: it did not wait.
+  /// From when a node said that it waits for those until their user cancelled them. 0: it did not wait.
   std::int64_t waits_from_us = 0;
   std::int64_t waits_to_us = 0;
 };

@@ -326,11 +326,11 @@ TEST_CASE("a drain says for whose orders it waits") {
   const auto way = rig.take("alpha");
   const auto shown = [&rig] { return rig.proxies->view().routes.at(0); };
   REQUIRE(rig.proxies->drain("p1", true, false).has_value());
-  static_cast<void>(way->follow_drain(true));
+  way->set_waits_for_orders(true);
   CHECK(shown().waiting_for_orders == std::vector<std::string>{"alpha"});
   CHECK(says(shown().cause, "waits for the orders of alpha"));
   SUBCASE("the orders end") {
-    static_cast<void>(way->follow_drain(false));
+    way->set_waits_for_orders(false);
   }
   SUBCASE("the drain is undone") {
     REQUIRE(rig.proxies->drain("p1", false, false).has_value());
