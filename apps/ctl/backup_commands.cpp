@@ -100,6 +100,14 @@ base::result<restore_target, ctl_fault> target_of(const backup_request& request,
   for (const auto& cluster : {request.cluster, own.cluster})
     if (auto wrong = why_not_of(cluster, header, request.file))
       return base::failure{std::move(*wrong)};
+  // A single node reads neither the log nor the rules of a cluster, so it would trade without their halts and limits.
+  if (header.log && !request.config_file.empty() && own.cluster.empty() && request.cluster.empty())
+    return base::failure{wrong_backup(
+        fmt::format("{} is a backup of the cluster {}, but {} is of a single node: it has no cluster.identity",
+                    request.file, header.log->cluster, request.config_file),
+        "give the configuration of a node of that cluster; if the node gets its identity from a flag or the "
+        "environment, add --cluster " +
+            header.log->cluster)};
   if (!request.node.empty() && !own.cluster.empty() && request.node != own.node)
     return base::failure{
         wrong_backup(request.config_file + " is of " + own.node + ", not of " + request.node, "leave out --name")};

@@ -15,6 +15,7 @@
 
 #include <cstdio>
 #include <cstdlib>
+#include <filesystem>
 #include <utility>
 
 namespace cafnode::node {
@@ -99,6 +100,11 @@ opened_config open_config(const node_options& options, const conf::loaded& file,
   opened.store = open_store(options, opened.place, notes);
   std::string why;
   const bool is_clustered = options.insecure_dev || !file.config.cluster.identity.empty();
+  if (std::error_code ignored;
+      !is_clustered && !options.state_folder.empty() && std::filesystem::exists(options.state_folder + "/log", ignored))
+    notes.push_back(
+        options.state_folder +
+        " holds a cluster's log, but this node is in no cluster: the cluster's halts, limits and keys do not apply");
   const auto shared = is_clustered ? resume_document(options, opened, notes) : std::nullopt;
   const auto text = shared ? *shared : config_text(options, why).value_or(conf::print_config(file, false));
   const auto begins = shared ? read_config(options, file_name(options), text) : file;

@@ -35,7 +35,12 @@ async def restore_halted(binaries, is_alone):
         for name in nodes.names:
             nodes.kill(name)
             shutil.rmtree(folder / name)
-        ends_with(nodes, TOKYO, f"backup restore {folder}/saved --state {folder / TOKYO} --halted", 0, "resume --all")
+        restore = f"backup restore {folder}/saved --state {folder / TOKYO} --halted"
+        if not is_alone:
+            (folder / "single.yaml").write_text("apiVersion: caf-node/v1\nkind: Node\nexchanges: []\n")
+            ends_with(nodes, TOKYO, f"{restore} --config {folder}/single.yaml", 6, "is of a single node")
+            expect(not (folder / TOKYO).exists(), "nothing was written")
+        ends_with(nodes, TOKYO, restore, 0, "resume --all")
         for name in nodes.names:
             nodes.start(name)
         nodes.wait_until_ready()
@@ -47,6 +52,12 @@ async def restore_halted(binaries, is_alone):
         expect(await refusal(long, "c", 20) == "limit_position", "the key's fill since the backup counts")
         await long.place("d")  # the other key's does not
         await (await login("short")).place("e", amount=50)
+        if not is_alone:
+            nodes.kill(TOKYO)
+            nodes.is_alone = True
+            nodes.start(TOKYO)
+            log = folder / f"{TOKYO}.log"
+            await eventually("a single node warns", lambda: "holds a cluster's log" in log.read_text())
 
 
 async def one_node_is_restored_halted(binaries):
