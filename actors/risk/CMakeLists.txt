@@ -1,7 +1,7 @@
 # Strategy keys, leases, limits and halts, and the checks of orders against them.
 cafnode_module(risk
   HEADERS lease_timers.hpp mark_board.hpp order_check.hpp rate_meters.hpp risk_board.hpp rule_book.hpp rule_codec.hpp
-    rule_command.hpp rule_fields.hpp position_book.hpp position_rules.hpp ../old_formats/risk.hpp
+    rule_command.hpp rule_fields.hpp position_book.hpp position_rules.hpp cancel_counts.hpp ../old_formats/risk.hpp
   SOURCES lease_timers.cpp mark_board.cpp rate_meters.cpp risk_board.cpp rule_codec.cpp
     position_book.cpp position_rules.cpp ../old_formats/risk.cpp
   POINTS order_check.cpp rule_book.cpp

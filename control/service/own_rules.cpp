@@ -2,6 +2,7 @@
 
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/order_stream.hpp"
+#include "actors/risk/cancel_counts.hpp"
 #include "actors/risk/order_check.hpp"
 #include "actors/risk/position_rules.hpp"
 #include "actors/risk/rule_codec.hpp"
@@ -42,6 +43,37 @@ risk::rule_book halted_without_rules(const own_rules_inputs& inputs, const std::
   rules.apply(risk::command::halt{std::string{risk::all_scope}, {risk::halt_mode::halted, true, why, now_ms}},
               inputs.node);
   return rules;
+}
+
+risk::cancel_counts cancel_forbidden_orders(const own_rules_inputs& inputs) {
+  const auto rules = inputs.risk->rules();
+  if (rules->halts().empty() && (inputs.is_clustered || (rules->keys().empty() && rules->positions().rows().empty())))
+    return {};
+  risk::cancel_counts counts;
+  for (const auto& connection : inputs.board->all()) {
+    const auto ledger = is_of_pool(*connection) ? nullptr : connection->orders();
+    const auto gate = connection->gate();
+    // Without a gate nobody takes cancels in, and each sweep would write them again. The next gate restores none of
+    // them.
+    if (!ledger || !gate)
+      continue;
+    std::vector<std::pair<std::string, std::string>> cancels; // labels and notes
+    ledger->read([&](const orders::ledger& book) {
+      const auto latest = inputs.risk->rules();
+      for (auto& each : risk::forbidden_orders(*latest, connection->name(), book)) {
+        const auto& one = book.live().at(each.intent);
+        counts.add(*latest, connection->name(), one);
+        cancels.emplace_back(one.latest().report.label, std::move(each.note));
+      }
+    });
+    if (cancels.empty())
+      continue;
+    for (const auto& [label, note] : cancels)
+      ledger->cancel_later(
+          label, [] {}, note);
+    process::tell_anonymous(gate, session::cancels_written{});
+  }
+  return counts;
 }
 
 } // namespace
@@ -106,7 +138,7 @@ risk::rule_result own_rules::apply(risk::command::any what) {
       stream->include_all_orders(inputs_.records->opened());
   }
   inputs_.risk->publish(rules_);
-  const auto count = result.news.empty() ? 0 : cancel_forbidden();
+  const auto counts = result.news.empty() ? risk::cancel_counts{} : cancel_forbidden_orders(inputs_);
   for (const auto& each : result.news)
     if (inputs_.tell)
       inputs_.tell({0,
@@ -115,7 +147,7 @@ risk::rule_result own_rules::apply(risk::command::any what) {
                     each.subject,
                     each.cause,
                     {},
-                    {observe::kv("orders_cancelled", count)}});
+                    {observe::kv("orders_cancelled", counts.of(each))}});
   return result;
 }
 
@@ -178,30 +210,7 @@ base::duration own_rules::tick() {
 }
 
 std::size_t own_rules::cancel_forbidden() {
-  const auto rules = inputs_.risk->rules();
-  if (rules->halts().empty() && (inputs_.is_clustered || (rules->keys().empty() && rules->positions().rows().empty())))
-    return 0;
-  std::size_t count = 0;
-  for (const auto& connection : inputs_.board->all()) {
-    const auto ledger = is_of_pool(*connection) ? nullptr : connection->orders();
-    if (!ledger)
-      continue;
-    std::vector<std::pair<std::string, std::string>> cancels; // labels and notes
-    ledger->read([&](const orders::ledger& book) {
-      for (auto& each : risk::forbidden_orders(*inputs_.risk->rules(), connection->name(), book))
-        cancels.emplace_back(book.live().at(each.intent).latest().report.label, std::move(each.note));
-    });
-    const auto gate = connection->gate();
-    // Without a gate nobody takes them in, and each sweep would write them again. The next gate restores none of them.
-    if (cancels.empty() || !gate)
-      continue;
-    for (const auto& [label, note] : cancels)
-      ledger->cancel_later(
-          label, [] {}, note);
-    process::tell_anonymous(gate, session::cancels_written{});
-    count += cancels.size();
-  }
-  return count;
+  return cancel_forbidden_orders(inputs_).total();
 }
 
 } // namespace cafnode::control

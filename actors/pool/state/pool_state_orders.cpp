@@ -4,6 +4,7 @@
 #include "actors/pool/state/claim_editor.hpp"
 #include "actors/pool/state/hedge_book.hpp"
 #include "actors/pool/state/pool_state.hpp"
+#include "actors/risk/cancel_counts.hpp"
 #include "actors/risk/position_rules.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "runtime/base/points.hpp"
@@ -196,19 +197,20 @@ void pool_state::enforce(const risk::rule_result& changed) {
   if (changed.news.empty() ||
       (changed.news.front().kind == risk::happened::lease_ended && CAFNODE_MUTANT(lease_end_ignored)))
     return;
-  std::size_t count = 0;
+  risk::cancel_counts counts;
   for (const auto& [name, row] : is_.connections) {
     cancelled_orders cancelled{name, row.epoch, {}};
-    for (auto& each : risk::forbidden_orders(is_.rules, row.pool, shelf_->ledgers.at(name).book())) {
+    const auto& book = shelf_->ledgers.at(name).book();
+    for (auto& each : risk::forbidden_orders(is_.rules, row.pool, book)) {
+      counts.add(is_.rules, row.pool, book.live().at(each.intent));
       cancelled.intents.push_back(each.intent);
       change(name, std::move(each));
     }
-    count += cancelled.intents.size();
     if (!cancelled.intents.empty())
       news_.cancelled.push_back(std::move(cancelled));
   }
   for (const auto& each : changed.news)
-    tell(each.kind, each.subject, each.cause, {observe::kv("orders_cancelled", count)});
+    tell(each.kind, each.subject, each.cause, {observe::kv("orders_cancelled", counts.of(each))});
 }
 
 void pool_state::take(const command::unwanted& what) {
