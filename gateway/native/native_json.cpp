@@ -77,7 +77,7 @@ void write_order(json_writer& out, const orders::order_view& order, std::string_
   out.field("created_ms", order.created_ms).field("updated_ms", order.updated_ms).close_object();
 }
 
-void write_fill(json_writer& out, const orders::order_event& event, std::string_view pool) {
+void write_fill(json_writer& out, const orders::order_event& event, std::string_view pool, base::numeric position) {
   const auto& fill = event.fill->what;
   const auto& order = event.order;
   out.open_object()
@@ -92,10 +92,7 @@ void write_fill(json_writer& out, const orders::order_event& event, std::string_
   out.field("amount", fill.amount.to_string())
       .field("fee", fill.fee.to_string())
       .field("fee_currency", fill.fee_currency);
-  out.field("maker", fill.maker)
-      .field("position", event.fill->position.to_string())
-      .field("at_ms", fill.at_ms)
-      .close_object();
+  out.field("maker", fill.maker).field("position", position.to_string()).field("at_ms", fill.at_ms).close_object();
 }
 
 void write_positions(json_writer& out, const std::vector<orders::key_position>& positions) {

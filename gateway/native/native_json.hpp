@@ -25,7 +25,7 @@ inline constexpr int not_logged_in = 3;
 
 void write_order(json_writer& out, const orders::order_view& order, std::string_view pool);
 /// Of an event that has a fill.
-void write_fill(json_writer& out, const orders::order_event& event, std::string_view pool);
+void write_fill(json_writer& out, const orders::order_event& event, std::string_view pool, base::numeric position);
 void write_positions(json_writer& out, const std::vector<orders::key_position>& positions);
 void write_instrument(json_writer& out, const venues::instrument_rules& rules);
 

@@ -231,13 +231,14 @@ std::shared_ptr<orders::order_stream> stream_for(const native_call& call) {
 void follow(client_socket& socket, std::uint64_t stream, std::uint64_t after, side_notices notices) {
   socket.follow_orders(
       "#orders", stream, after,
-      [&names = socket.context().names, sees_all = !socket.key()->may_trade,
+      [&context = socket.context(), sees_all = !socket.key()->may_trade,
        seq = after](const orders::order_event& event) mutable {
         auto out = begin_notification(event.fill ? "fill" : "order");
         out.open_object().field("seq", sees_all ? ++seq : event.number);
-        write_order(out.key("order"), event.order, names.pool_of(event.order.connection));
+        write_order(out.key("order"), event.order, context.names.pool_of(event.order.connection));
         if (event.fill)
-          write_fill(out.key("fill"), event, names.pool_of(event.order.connection));
+          write_fill(out.key("fill"), event, context.names.pool_of(event.order.connection),
+                     position_after(context, event));
         return std::move(out.close_object().close_object()).take();
       },
       std::move(notices));
@@ -260,7 +261,7 @@ void begin_stream(client_socket& socket, std::optional<std::uint64_t> after, con
     out.key("orders").open_array();
     for (const auto& each : snapshot.orders)
       write_order(out, each, context.names.pool_of(each.connection));
-    write_positions(out.close_array(), snapshot.positions);
+    write_positions(out.close_array(), corrected_positions(context, scope, snapshot.positions));
   }
   respond(finished(out));
   auto first = snapshot.number;
@@ -303,7 +304,7 @@ void list_fills(native_call& call) {
   json_writer out;
   out.open_object().key("fills").open_array();
   for (const auto& each : stream->fills(scope_of(call.key())))
-    write_fill(out, *each, call.context().names.pool_of(each->order.connection));
+    write_fill(out, *each, call.context().names.pool_of(each->order.connection), position_after(call.context(), *each));
   call.respond(finished(out.close_array()));
 }
 
@@ -312,7 +313,8 @@ void list_positions(native_call& call) {
   if (!stream)
     return;
   json_writer out;
-  write_positions(out.open_object(), stream->snapshot(scope_of(call.key())).positions);
+  const auto scope = scope_of(call.key());
+  write_positions(out.open_object(), corrected_positions(call.context(), scope, stream->snapshot(scope).positions));
   call.respond(finished(out));
 }
 

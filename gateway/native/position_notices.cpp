@@ -9,12 +9,28 @@ namespace cafnode::gateway {
 
 namespace {
 
+bool is_pool_corrected(const risk::rule_book& rules, std::string_view pool, std::string_view instrument) {
+  return !rules.positions().correction(risk::pool_scope(pool), pool, instrument).is_zero();
+}
+
+/// What makes a pool's rows add up to its corrected position. While only keys are corrected it is nothing: the pool's
+/// count is then the older one, and what a key has lost would turn up here.
+base::numeric keyless_correction(const risk::rule_book& rules, std::string_view pool, std::string_view instrument) {
+  base::numeric sum;
+  if (is_pool_corrected(rules, pool, instrument))
+    for (const auto& [name, row] : rules.positions().rows())
+      if (row.pool == pool && row.instrument == instrument)
+        sum = risk::key_in(row.scope).empty() ? sum + row.correction : sum - row.correction;
+  return sum;
+}
+
 class position_teller {
 public:
   position_teller(client_socket& socket, bool resumes)
       : context_{socket.context()},
         key_{socket.key()->name},
         pools_{socket.key()->pools},
+        scope_{scope_of(*socket.key())},
         sees_all_{!socket.key()->may_trade},
         in_snapshot_{resumes ? 0 : context_.rules()->positions().last()} {}
 
@@ -32,10 +48,14 @@ public:
       return {};
     }
     peeked_ = next->number;
-    return text_of(*rules, *next);
+    if (!sees_all_)
+      return text_of(*rules, *next, key_);
+    const std::string key{half_told_ == peeked_ ? std::string_view{} : risk::key_in(next->scope)};
+    has_second_half_ = !key.empty() && is_pool_corrected(*rules, next->pool, next->instrument);
+    return text_of(*rules, *next, key);
   }
 
-  void pop() noexcept { told_ = peeked_; }
+  void pop() noexcept { (has_second_half_ ? half_told_ : told_) = peeked_; }
 
 private:
   /// A pool's position concerns a strategy only where the pool's limit rests on it.
@@ -46,17 +66,27 @@ private:
     if (row.is_certain ? CAFNODE_MUTANT(position_set_untold) : CAFNODE_MUTANT(position_doubt_untold))
       return false;
     const auto key = risk::key_in(row.scope);
-    return key.empty() ? !sees_all_ && risk::has_position_limit(rules, row.scope, row.instrument)
+    return key.empty() ? sees_all_ || risk::has_position_limit(rules, row.scope, row.instrument)
                        : sees_all_ || key == key_;
   }
 
-  /// Always of a key's position, also if the pool's has changed.
-  [[nodiscard]] std::string text_of(const risk::rule_book& rules, const risk::position_entry& row) const {
-    const std::string key{sees_all_ ? risk::key_in(row.scope) : std::string_view{key_}};
-    const auto* own = rules.positions().find(risk::key_scope(key), row.pool, row.instrument);
+  [[nodiscard]] base::numeric size_of(const std::string& key, const risk::position_entry& row) const {
+    if (!key.empty())
+      return context_.stream()->position_of(key, row.pool, row.instrument);
+    for (const auto& each : corrected_positions(context_, scope_, context_.stream()->snapshot(scope_).positions))
+      if (each.key.empty() && each.pool == row.pool && each.instrument == row.instrument)
+        return each.size;
+    return {};
+  }
+
+  /// Always of a key's position, or of the one without a key, also if the pool's has changed.
+  [[nodiscard]] std::string text_of(const risk::rule_book& rules, const risk::position_entry& row,
+                                    const std::string& key) const {
+    const auto* own = rules.positions().find(key.empty() ? risk::pool_scope(row.pool) : risk::key_scope(key), row.pool,
+                                             row.instrument);
     auto out = begin_notification("position");
     out.open_object().field("key", key).field("pool", row.pool).field("instrument", row.instrument);
-    out.field("size", context_.stream()->position_of(key, row.pool, row.instrument).to_string());
+    out.field("size", size_of(key, row).to_string());
     out.field("certain", own == nullptr || own->is_certain);
     out.field("reduce_only", risk::restriction(rules, key, row.pool, row.instrument) != nullptr);
     out.field("scope", risk::key_in(row.scope).empty() ? "pool" : "key").field("cause", to_string(row.cause));
@@ -68,10 +98,14 @@ private:
   gateway_context& context_;
   std::string key_;
   std::vector<std::string> pools_; // empty: all
+  orders::stream_scope scope_;
   bool sees_all_;
   std::uint64_t in_snapshot_;
   std::uint64_t told_ = 0;
   std::uint64_t peeked_ = 0;
+  // In a corrected pool, a key's row also moves the position without a key, so a read-only key gets two notifications.
+  std::uint64_t half_told_ = 0;
+  bool has_second_half_ = false;
 };
 
 } // namespace
@@ -79,6 +113,33 @@ private:
 side_notices position_notices(client_socket& socket, bool resumes) {
   const auto teller = std::make_shared<position_teller>(socket, resumes);
   return {[teller] { return teller->peek(); }, [teller] { teller->pop(); }};
+}
+
+std::vector<orders::key_position> corrected_positions(gateway_context& context, const orders::stream_scope& scope,
+                                                      std::vector<orders::key_position> positions) {
+  if (!scope.key.empty())
+    return positions;
+  const auto rules = context.rules();
+  for (const auto& entry : rules->positions().rows()) {
+    const auto& row = entry.second;
+    if (!risk::key_in(row.scope).empty() || !scope.has_pool(row.pool))
+      continue;
+    auto keyless = std::ranges::find_if(positions, [&row](const auto& each) {
+      return each.key.empty() && each.pool == row.pool && each.instrument == row.instrument;
+    });
+    if (keyless == positions.end())
+      keyless = positions.insert(keyless, orders::key_position{{}, row.instrument, {}, row.pool});
+    if ((keyless->size += keyless_correction(*rules, row.pool, row.instrument)).is_zero())
+      positions.erase(keyless);
+  }
+  return positions;
+}
+
+base::numeric position_after(gateway_context& context, const orders::order_event& event) {
+  if (!event.order.key.empty())
+    return event.fill->position;
+  return event.fill->position + keyless_correction(*context.rules(), context.names.pool_of(event.order.connection),
+                                                   event.order.terms.instrument);
 }
 
 } // namespace cafnode::gateway

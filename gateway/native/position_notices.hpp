@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/orders/order_stream.hpp"
 #include "gateway/client_socket.hpp"
 
 namespace cafnode::gateway {
@@ -7,5 +8,14 @@ namespace cafnode::gateway {
 /// The `position` notifications of one socket: one for each position of its key, or of its pools, that has changed
 /// without a fill. A snapshot has the sizes, so without `resumes` only the uncertain positions are told at first.
 [[nodiscard]] side_notices position_notices(client_socket& socket, bool resumes);
+
+/// The positions of a snapshot of that scope. The stream knows only the fills of those without a key: this corrects
+/// them.
+[[nodiscard]] std::vector<orders::key_position> corrected_positions(gateway_context& context,
+                                                                    const orders::stream_scope& scope,
+                                                                    std::vector<orders::key_position> positions);
+
+/// The position after that fill, corrected likewise.
+[[nodiscard]] base::numeric position_after(gateway_context& context, const orders::order_event& event);
 
 } // namespace cafnode::gateway

@@ -14,6 +14,8 @@ from gateway_rig import Socket, eventually
 from real_cluster import ROOT, TOKYO
 from real_processes import PATIENCE_SECONDS, expect, wait_for
 
+import cafnode
+
 
 async def place(socket, venue, name, price=FAR, lots=1, **more):
     terms = {"price": str(price)} if price else {"type": "market"}
@@ -211,6 +213,49 @@ async def a_settlement_reaches_the_strategy_and_the_operator(binaries, venue):
         await eventually("the hook has run", lambda: heard.exists() and '"position_uncertain"' in heard.read_text())
         rig.ctl(f"position set {venue.instrument} 0 --key maker --reason settled")
         expect(shown() == ("ok", 0, 0), f"once it is set, they are {shown()}")
+
+
+async def follow_corrections(binaries, venue, is_cluster, steps):
+    """`steps` are the positions that are set to 0 in turn, each with the lots that a read-only key counts then."""
+    with trading(binaries, venue, is_cluster) as (rig, market):
+        secret = rig.key("copy", "--read-only")
+        socket = await rig.strategy("maker", f"--max-position {9 * venue.lot}")
+        rig.place("before", None, 2)
+        await place(socket, venue, "long", None)
+        await place(socket, venue, "bid")
+
+        def cancelled():
+            counts = {each["subject"]: each["fields"]["orders_cancelled"] for each in rig.events("position_uncertain")}
+            return len(counts) > 1 and counts
+
+        def is_set(scope):
+            return rig.ask(TOKYO, *f"position set {venue.instrument} 0 {scope} --reason liquidated".split())[0] == 0
+        async with cafnode.Client(f"127.0.0.1:{rig.gateways[TOKYO]}", "copy", secret) as copy:
+            async def holds(lots):
+                size = lots * venue.lot
+                await eventually(f"the reader counts {size}", lambda: copy.positions.get(venue.instrument) == size)
+                rows = [each for listed in (await copy.call("positions")).values() for each in listed]
+                expect(sum(Decimal(each["size"]) for each in rows) == size, f"the rows are not {size} in all: {rows}")
+            await holds(3)
+            market.fault("liquidate")
+            counts = await eventually("the liquidation is told", cancelled)
+            expect(counts == {"key:maker": 1, "pool:orders": 0}, f"the one cancel counts as {counts}")
+            for scope, lots in steps:
+                await eventually("it is set", lambda: is_set(scope))
+                await holds(lots)
+            expect(await copy.call("positions") == {"positions": []}, "a position is left")
+            rig.place("after", None, 4)
+            await holds(4)
+
+
+@scenario(needs=is_liquidated)
+async def a_read_only_key_follows_corrections(binaries, venue):
+    await follow_corrections(binaries, venue, False, [("--key maker --pool orders", 2), ("--pool orders", 0)])
+
+
+@scenario(needs=is_liquidated)
+async def a_read_only_key_follows_corrections_in_a_pool(binaries, venue):
+    await follow_corrections(binaries, venue, True, [("--pool orders", 0), ("--key maker --pool orders", 0)])
 
 
 @scenario(is_basic=True, needs=lambda venue: not venue.has_positions)
