@@ -14,7 +14,7 @@ import websockets
 sys.dont_write_bytecode = True
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "clients/python"))
 import cafnode  # noqa: E402
-from cafnode import client, connection, inbox, records  # noqa: E402
+from cafnode import client, connection, errors, inbox, records  # noqa: E402
 
 TOPIC = {"exchange": "deribit", "instrument": "X", "at_ms": 1}
 
@@ -76,7 +76,7 @@ class Inbox(unittest.TestCase):
         for _ in range(3):
             box.notify("trades", TOPIC | {"trades": [trade] * 400, "missed": 1})
         (trades,) = drained(box)
-        self.assertEqual((len(trades.trades), trades.missed), (1000, 203))
+        self.assertEqual((len(trades.trades), trades.missed, trades.at_ms), (1000, 203, 1))
 
     def test_a_book_is_merged_and_comes_after_orders(self):
         box = inbox.Inbox()
@@ -119,6 +119,7 @@ class Inbox(unittest.TestCase):
         box.notify("halt", free)
         box.notify("of_a_later_version", {})
         self.assertEqual((drained(box), box.halts), ([cafnode.Halt(**free)], {}))
+        self.assertIsNone(box.halts.get("p"))
 
     def test_a_position_is_kept_by_pool_and_its_event_comes_once(self):
         box = inbox.Inbox()
@@ -137,6 +138,19 @@ class Inbox(unittest.TestCase):
         for name in "ab":
             box.notify("order", {"seq": 1, "order": order(name) | {"id": "", "key": ""}})
         self.assertEqual(list(box.orders), ["a", "b"])
+
+
+class Repetitions(unittest.IsolatedAsyncioTestCase):
+    async def test_a_first_placement_is_not_said_to_be_unsent(self):
+        answers = [errors.Disconnected("lost")]
+
+        async def call(*_):
+            raise answers.pop() if answers else cafnode.Unknown(
+                "order_in_doubt", "this order was placed before: nothing was sent now")
+        strategy, link = cafnode.Client("localhost", "k", "s", timeout=0.2), mock.AsyncMock(call=call)
+        with mock.patch.object(strategy._session, "_connected", mock.AsyncMock(return_value=link)):
+            with self.assertRaisesRegex(cafnode.Unknown, "^order_in_doubt: the order a has no outcome yet"):
+                await strategy.place("X", "buy", 1, 1, id="a")
 
 
 class Pings(unittest.IsolatedAsyncioTestCase):

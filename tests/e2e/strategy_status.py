@@ -64,6 +64,19 @@ async def a_read_only_key_sees_all_of_its_pool_and_no_other(binaries):
         expect("far" not in {each["id"] for each in (await copy.call("fills"))["fills"]}, "nor fills of the other")
 
 
+async def a_blocked_handler_hears_of_its_lease_first(binaries):
+    with trading_nodes(binaries, is_alone=True) as nodes:
+        async with cafnode.Client(nodes.url(), "bot", nodes.key("bot"), lease=1) as client:
+            events = client.events()
+            await next_event(events, cafnode.Snapshot)
+            await client.subscribe("ticker", BTC)
+            await asyncio.sleep(0.3)  # a ticker waits in the inbox
+            time.sleep(2)
+            first, ticker = await anext(events), await next_event(events, cafnode.Ticker)
+            expect(first == cafnode.LeaseEnded(), f"the first event is {first}")
+            expect(time.time() * 1000 - ticker.received_ms < 1500, f"the ticker is from before the block: {ticker}")
+
+
 def frame_of(method, **params):
     text = json.dumps({"jsonrpc": "2.0", "id": 1, "method": method, "params": params}).encode()
     size = bytes([0x80 | len(text)]) if len(text) < 126 else struct.pack("!BH", 0x80 | 126, len(text))
@@ -117,4 +130,5 @@ async def hung_readers_cost_only_themselves(binaries):
 if __name__ == "__main__":
     check_async("strategy_status", [a_strategy_is_told_of_its_budget_a_halt_and_an_outage,
                                     a_read_only_key_sees_all_of_its_pool_and_no_other,
+                                    a_blocked_handler_hears_of_its_lease_first,
                                     hung_readers_cost_only_themselves])

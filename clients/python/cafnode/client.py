@@ -18,6 +18,8 @@ Channel = Literal["ticker", "book", "trades"]
 EXPONENT_MAX = 100  # beyond it a number is not written out; up to it the node judges
 RENEWALS_PER_LEASE = 5
 IDLE_RENEWAL_SECONDS = 1.0  # without a lease, a renewal still finds out that the node is cut off
+SLOW_HANDLER_SECONDS = 0.5  # after a longer one, what the inbox holds may be outdated by what is still unread
+CATCH_UP_SECONDS = 0.5  # the longest wait for that
 
 
 def digits_of(number: Number | None) -> str | None:
@@ -128,7 +130,10 @@ class Client:
             if self._session.failure:
                 raise self._session.failure
             if (event := inbox.take()) is not None:
+                given_at = time.monotonic()
                 yield event
+                if time.monotonic() - given_at > SLOW_HANDLER_SECONDS:
+                    await self._catch_up()
                 continue
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(pause / 2):
@@ -260,6 +265,13 @@ class Client:
             self._renewals.add(renewal)
             renewal.add_done_callback(self._renewals.discard)
         return pause
+
+    async def _catch_up(self) -> None:
+        """The response to a renewal comes behind all that the node has sent meanwhile."""
+        self._renewed_at = float("-inf")
+        earlier = set(self._renewals)
+        self._renew_if_due()
+        await asyncio.wait(self._renewals - earlier, timeout=CATCH_UP_SECONDS)
 
     async def _renew_while_waiting(self) -> None:
         """An exchange may take longer than the lease to answer. The request's timeout bounds this."""

@@ -175,7 +175,8 @@ class Inbox:
             trades, missed = (unread.trades, unread.missed) if isinstance(unread, Trades) else ((), 0)
             trades += tuple(read(Trade, each) for each in params["trades"])
             missed += params["missed"] + max(0, len(trades) - TRADES_MAX)
-            self._market[topic] = Trades(topic[1], topic[2], trades[-TRADES_MAX:], missed, params.get("received_ms"))
+            self._market[topic] = Trades(topic[1], topic[2], trades[-TRADES_MAX:], missed, params.get("received_ms"),
+                                         params["at_ms"])
         self.arrived.set()
 
     def _note_order(self, order: Order) -> None:

@@ -171,6 +171,7 @@ class Trades:
     trades: tuple[Trade, ...]
     missed: int
     received_ms: int | None = None  # of the latest, at the node
+    at_ms: int | None = None  # of the latest, at the exchange
 
 
 @dataclass(frozen=True)

@@ -21,6 +21,7 @@ RESPONSE_GRACE_SECONDS = 0.5  # a node answers by timeout_ms; this is for the wa
 # Refusals that leave open what an earlier try of the same request has done.
 INCONCLUSIVE = frozenset({"not_master", "not_live", "lease_ended", "expired", "over_budget", "too_many_requests",
                           "config_changing", "not_durable", "order_in_doubt"})
+PLACED_BEFORE = "this order was placed before"  # how a node begins its answer to a repetition
 
 log = logging.getLogger("cafnode")
 
@@ -78,6 +79,9 @@ class Session:
                 await connection.wait_closed(PAUSE_SECONDS)
                 continue
             except Unknown as why:
+                if may_be_done and "id" in params and PLACED_BEFORE in why.text:  # by an earlier try of this call
+                    why = Unknown(why.reason, f"the order {params['id']} has no outcome yet, and may be live: wait for "
+                                  "its event, or repeat the request with that id")
                 may_be_done, problem = True, why
             except Refused as why:
                 if why.reason != "not_master" and not (may_be_done and why.reason in INCONCLUSIVE):
