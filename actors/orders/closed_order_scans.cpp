@@ -61,7 +61,8 @@ void closed_order_scans::listed(const question& asked, std::int64_t at_ms, std::
 
 void closed_order_scans::marked(const std::string& instrument, marking how, std::int64_t at_ms) {
   auto& latest = latest_[instrument];
-  (how == marking::sent ? latest.marked_ms : latest.withheld_ms) = at_ms;
+  latest.marked_ms = how == marking::sent ? at_ms : 0;
+  latest.withheld_ms = how == marking::sent ? latest.withheld_ms : at_ms;
   latest.has_ended = how == marking::needless;
 }
 

@@ -158,10 +158,14 @@ bool marker_sender::take(const order_news& news) {
   if (!one)
     return false;
   const auto at = core_.now().steady;
-  if (std::holds_alternative<not_sent>(news.what))
+  if (std::holds_alternative<not_sent>(news.what)) {
     one.mapped().slot.unsent(at);
-  else
+    orders::errand task; // nobody should wait for it to show
+    task.what.ask.instrument = one.mapped().instrument;
+    core_.care.marked(task, orders::marking::withheld, core_.book(), core_.now());
+  } else {
     one.mapped().slot.settle(std::get_if<venues::request_failed>(&news.what), at);
+  }
   core_.policy.answered();
   const auto* failed = std::get_if<venues::request_failed>(&news.what);
   if (failed != nullptr && failed->disposition == venues::disposition::back_off)
