@@ -23,8 +23,8 @@ public:
 
   [[nodiscard]] bool follows_rollback() const { return follows({"put_back_state"}); }
 
-  /// The exchange has the order, and something could have taken its record away.
-  [[nodiscard]] bool has_lost_its_record() const { return order_ != nullptr && follows_rollback(); }
+  /// The exchange has the order, or has dropped it late, and something could have taken its record away.
+  [[nodiscard]] bool has_lost_its_record() const { return (order_ != nullptr || was_held()) && follows_rollback(); }
 
   /// The exchange has the order, and has kept it from the node, or has contradicted itself.
   [[nodiscard]] bool was_misreported() const {
@@ -35,15 +35,7 @@ public:
   }
 
   /// Likewise; or its engine has held the order's request for so long, and the label with it.
-  [[nodiscard]] bool was_kept_hidden() const {
-    const auto holds_it = [this](const logged_lag& lag) {
-      return lag.is_of_order && lag.at_us <= at_us_ && lag.lasts_us > all_.limits().absence_margin_us &&
-             std::ranges::any_of(all_.exchange().requests, [&](const logged_request& each) {
-               return each.at_us == lag.at_us && each.label == label_;
-             });
-    };
-    return was_misreported() || std::ranges::any_of(all_.exchange().lags, holds_it);
-  }
+  [[nodiscard]] bool was_kept_hidden() const { return was_misreported() || was_held(); }
 
   /// The exchange itself or a person has cancelled the order: no request did that the node's state knows of.
   [[nodiscard]] bool was_cancelled_by_others() const {
@@ -71,6 +63,16 @@ public:
   [[nodiscard]] bool follows_any_fault() const { return follows_exchange_fault() || has_begun(all_.told().troubles); }
 
 private:
+  /// The engine has held the order's request for longer than the node is told it can.
+  [[nodiscard]] bool was_held() const {
+    return std::ranges::any_of(all_.exchange().lags, [this](const logged_lag& lag) {
+      return lag.is_of_order && lag.at_us <= at_us_ && lag.lasts_us > all_.limits().absence_margin_us &&
+             std::ranges::any_of(all_.exchange().requests, [&](const logged_request& each) {
+               return each.at_us == lag.at_us && each.label == label_;
+             });
+    });
+  }
+
   [[nodiscard]] bool has_begun(const std::vector<trouble>& troubles) const {
     return std::ranges::any_of(troubles, [this](const trouble& each) { return each.from_us <= at_us_; });
   }
@@ -103,7 +105,7 @@ constexpr std::array alarm_claims{
     alarm_claim{"that was over lives", &raised_alarm::was_misreported},
     alarm_claim{"a second order carries", &raised_alarm::was_misreported},
     alarm_claim{"refused a second one", &raised_alarm::was_kept_hidden},
-    alarm_claim{"by more than orders.query_lag", &raised_alarm::was_misreported},
+    alarm_claim{"by more than orders.query_lag", &raised_alarm::was_kept_hidden},
     alarm_claim{"cancelled unasked", &raised_alarm::was_cancelled_by_others},
     alarm_claim{"with no edit under way", &raised_alarm::was_edited_late},
     alarm_claim{"does not take it again", &raised_alarm::stays_lost},
