@@ -30,7 +30,11 @@ void copy_part(stream_kind kind, const venues::ticker& from, venues::ticker& to)
     to.best_ask_amount = from.best_ask_amount;
     to.quote_at_ms = from.at_ms;
   }
-  to.at_ms = std::max(to.at_ms, from.at_ms);
+  // The streams may overtake each other a little. A time that is far ahead of all of them was wrong, and is not kept.
+  constexpr std::int64_t overtaking_max_ms = 2'000;
+  const auto newest = std::max({from.at_ms, to.quote_at_ms.value_or(0), to.mark_at_ms.value_or(0)});
+  if (newest > to.at_ms || newest < to.at_ms - overtaking_max_ms)
+    to.at_ms = newest;
 }
 
 } // namespace

@@ -135,6 +135,21 @@ TEST_CASE("binance: a ticker is put together from three streams, and begins with
   CHECK((next.mark_at_ms == 6 && next.quote_at_ms == 7 && first.quote_at_ms == 0));
 }
 
+TEST_CASE("binance: a ticker does not keep a time that was far ahead") {
+  rig one{watching({"btcusdt@ticker"})};
+  one.confirm(0);
+  one.confirm(1);
+  const auto time_after_mark_of = [&one](const std::string& at_ms) {
+    one.feed(1, streamed("btcusdt@markPrice@1s", R"({"s":"BTCUSDT","E":)" + at_ms + R"(,"p":"100","i":"100"})"));
+    const auto told = one.take<ticker>().at_ms;
+    one.events.clear();
+    return told;
+  };
+  CHECK(time_after_mark_of("40000") == 40'000);
+  CHECK(time_after_mark_of("11000") == 11'000);
+  CHECK(time_after_mark_of("10900") == 11'000);
+}
+
 TEST_CASE("binance: channels change at a pace that Binance takes, and other streams are passed on as they are") {
   rig one{watching({"btcusdt@aggTrade"})};
   one.confirm(1);
