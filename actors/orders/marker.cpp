@@ -13,6 +13,7 @@ namespace {
 
 using base::numeric;
 
+constexpr std::string_view label_prefix = "cafmark";
 constexpr auto market_distance = numeric::whole(4); // a factor of the price; Bybit refuses a tenth
 constexpr auto upward = base::rounding::away_from_zero;
 constexpr auto downward = base::rounding::toward_zero;
@@ -71,7 +72,11 @@ std::optional<venues::order_request> marker_for(const venues::instrument_rules& 
 }
 
 std::string marker_label(const label_shape& labels, std::int64_t at_ms) {
-  return fmt::format("cafmark{}{:x}", labels.tag(), at_ms);
+  return fmt::format("{}{}{:x}", label_prefix, labels.tag(), at_ms);
+}
+
+bool is_marker_label(std::string_view label) noexcept {
+  return label.starts_with(label_prefix);
 }
 
 } // namespace cafnode::orders

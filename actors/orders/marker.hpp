@@ -29,4 +29,6 @@ marker_for(const venues::instrument_rules& rules, const venues::proof_rules& pro
 /// `cafmark`, the connection's tag and the time: letters and digits, 31 at most, and never the label of an order.
 [[nodiscard]] std::string marker_label(const label_shape& labels, std::int64_t at_ms);
 
+[[nodiscard]] bool is_marker_label(std::string_view label) noexcept;
+
 } // namespace cafnode::orders

@@ -16,7 +16,7 @@ cafnode_module(session PRECOMPILED caf
     lane_links.hpp link_pulse.hpp login_hold.hpp messages.hpp notice.hpp order_gate.hpp order_messages.hpp
     order_owner.hpp phase.hpp rate_budget.hpp reconcile_summary.hpp round_trips.hpp session_context.hpp
     setup_queue.hpp spender.hpp spent_note.hpp stream_watch.hpp wanted.hpp write_permit.hpp
-          instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp gate/rollback_checker.hpp
+          instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp gate/rollback_checker.hpp gate/list_barrier.hpp
     endpoint_budget.hpp open_order_poll.hpp rate_slot.hpp gate/order_restorer.hpp
     account_request.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
     path_calls.hpp renewal_turn.hpp exit_priority.hpp connection_key.hpp gate/cancel_explainer.hpp
@@ -28,7 +28,7 @@ cafnode_module(session PRECOMPILED caf
     phase.cpp round_trips.cpp login_check.cpp standby_connection.cpp
     kept_refusal.cpp path_calls.cpp renewal_turn.cpp
     instrument_reader.cpp session_context.cpp spender.cpp spent_note.cpp wanted.cpp
-    gate/commit_barrier.cpp gate/edit_echoes.cpp gate/outcomes.cpp
+    gate/commit_barrier.cpp gate/edit_echoes.cpp gate/list_barrier.cpp gate/outcomes.cpp
     gate/request_check.cpp gate/risk_check.cpp cancel_while_down.cpp order_gate.cpp
   POINTS
     endpoint_budget.cpp gate/order_restorer.cpp gate/cancel_explainer.cpp gate/ledger_writer.cpp obstacle_watch.cpp

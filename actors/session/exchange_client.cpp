@@ -57,7 +57,11 @@ caf::behavior exchange_client::behave() {
         settle_spending();
       },
       [this](const connection_silent& silent) { on_silent(silent.quiet); },
-      [this](reconcile_waits) { got_on(); },
+      [this](reconcile_waits) {
+        got_on();
+        if (!context_->was_live)
+          tend_instruments();
+      },
       [this](const reconciled& known) {
         // The word of a gate that is gone says nothing of what its successor knows.
         if (gate_ && current_sender() && current_sender()->id() == gate_->id())

@@ -1,20 +1,33 @@
 #include "actors/orders/instrument_book.hpp"
+#include "actors/orders/rollback_mark.hpp"
 #include "actors/session/exchange_client.hpp"
 #include "actors/session/path_calls.hpp"
 
 #include <algorithm>
 #include <utility>
 
-// When the client has the instruments read, for all connections to its exchange: never before it is live, and nothing
-// waits for it. instrument_reader does the reading.
+// When the client has the instruments read, for all connections to its exchange: once it is live, and nothing
+// waits for it. Only after a rollback it is earlier, for the markers. instrument_reader does the reading.
 namespace cafnode::session {
+
+namespace {
+
+bool follows_rollback(const session_context& context) {
+  const auto& tenure = context.outside.tenure;
+  return tenure ? tenure->given_up != 0 : orders::rolled_back_ms(context.orders->records()) != 0;
+}
+
+} // namespace
 
 void exchange_client::tend_instruments() {
   const auto& book = context_->outside.instruments;
   if (!book || !context_->outside.make_reader_link || stopping_ || is_reading_)
     return;
+  const bool is_early = !context_->was_live;
+  if (is_early && !follows_rollback(*context_))
+    return;
   orders::instrument_book::turn turn{false, orders::instrument_book::keeper_looks};
-  if (phase_.current() == phase::live && !path_.is_outdated())
+  if (phase_.current() == (is_early ? phase::reconciling : phase::live) && !path_.is_outdated())
     turn = book->ask_turn(id(), now().steady);
   if (!turn.granted) {
     instruments_timer_ = after(turn.wait, [this] { tend_instruments(); });

@@ -1,3 +1,4 @@
+#include "actors/orders/marker.hpp"
 #include "actors/session/connection_key.hpp"
 #include "actors/session/counting.hpp"
 #include "actors/session/exchange_client.hpp"
@@ -87,7 +88,11 @@ void exchange_client::on_command(const order_command& command) {
   const bool is_query = std::holds_alternative<orders::question>(command.what);
   const bool adds_risk = std::holds_alternative<venues::order_request>(command.what) ||
                          std::holds_alternative<venues::edit_request>(command.what);
-  const bool may = links_ && resumed_ && !stopping_ && (!adds_risk || phase_.current() == phase::live);
+  // After a rollback, going live waits for a marker.
+  const auto* order = std::get_if<venues::order_request>(&command.what);
+  const bool is_marker = order != nullptr && orders::is_marker_label(order->label);
+  const bool takes_it = !adds_risk || phase_.current() == phase::live || (is_marker && unfit_.empty());
+  const bool may = links_ && resumed_ && !stopping_ && takes_it;
   epoch_ = CAFNODE_MUTANT(lease_unchecked) ? 0 : command.epoch;
   const bool is_deposed = epoch_ != 0 && !permit_.holds(epoch_); // so that it is refused, and not left in doubt
   const auto exchange_ms = is_query || context_->config.traits.signs_deadline ? context_->exchange.ms(now()) : 0;

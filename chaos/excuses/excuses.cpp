@@ -19,7 +19,8 @@ constexpr std::array excuse_rows{
     excuse_row{excuse::rollback_hidden, "rollback_hidden", excuse_kind::lost_state,
                "rollback_unnoticed filled_wrong ended_wrong fill_untold position_alarm",
                "What has traded since a copy is only in the exchange's lists. The node misses a fill if those lists "
-               "lag by more than `orders.query_lag` at its start."},
+               "lag by more than `orders.query_lag` at its start and no marker can prove them: under a halt, with "
+               "markers off, with no known instrument, or after two minutes. The node warns of that."},
     excuse_row{
         excuse::end_forgotten, "end_forgotten", excuse_kind::exchange_limit, "not_restored",
         "The exchange has forgotten an order that ended unfilled while the connection was down. Nothing says any more "

@@ -69,6 +69,14 @@ bool lags_beyond_setting(const case_file& all, const rollback& by) {
   });
 }
 
+/// Whether the connection had to go on without a marker, and has said so.
+bool had_no_marker(const case_file& all, const rollback& by, std::string_view connection) {
+  return std::ranges::any_of(all.told().events, [&](const told_event& each) {
+    return each.what.kind == "upkeep_failed" && each.at_us >= by.put_back_us &&
+           connection_of(each.what) == connection && each.what.cause.find("no marker proves") != std::string::npos;
+  });
+}
+
 /// When the exchange first saw its label. The engine may have placed it much later.
 std::int64_t arrived_us(const case_file& all, const logged_order& order) {
   const auto request = std::ranges::find(all.exchange().requests, order.label, &logged_request::label);
@@ -83,7 +91,9 @@ std::optional<excuse> excuse_of(const case_file& all, const rollback& by, std::s
   const auto is_before = [&](const logged_order& order) {
     return arrived_us(all, order) < by.put_back_us + all.limits().valid_for_us;
   };
-  const auto is_hidden = [&](const logged_order& order) { return is_before(order) && lags_beyond_setting(all, by); };
+  const auto is_hidden = [&](const logged_order& order) {
+    return is_before(order) && lags_beyond_setting(all, by) && had_no_marker(all, by, all.placer_of(order.label));
+  };
   const auto has_traded_unseen = [&](const logged_order& order) { return is_hidden(order) && !order.filled.is_zero(); };
   if (rule == "position_alarm")
     return excuse_if(found.at_us > by.put_back_us && any_order(all, has_traded_unseen), excuse::rollback_hidden);

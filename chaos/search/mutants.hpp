@@ -44,6 +44,10 @@ inline constexpr std::array mutants{
            "restored_unwanted"},
     mutant{"rollback_unchecked", "actors/session/gate/rollback_checker.cpp",
            "does not ask whether its state was put back from a copy", "rollback_unnoticed"},
+    mutant{"searched_by_time", "actors/session/gate/rollback_checker.cpp",
+           "takes the lists after a rollback for complete because the lag has passed", "rollback_unnoticed"}
+        .on("binance")
+        .from_seed(7'400'500),
     mutant{"counter_ignored", "actors/orders/rollback_mark.cpp",
            "takes a state that is behind its counter for the latest", "rollback_unnoticed"},
     mutant{"every_start_is_rollback", "actors/orders/rollback_mark.cpp",

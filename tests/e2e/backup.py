@@ -66,7 +66,8 @@ def resting(one, order):
 
 
 def placed(one):
-    return one.market.audit.read_text().count('"order_placed"')
+    """Without the markers, which a connection sends after a restore."""
+    return sum('"order_placed"' in line and '"cafmark' not in line for line in one.market.audit.read_text().split("\n"))
 
 
 def kill_all(one):

@@ -1,12 +1,11 @@
 #include "actors/session/gate/block_sweeper.hpp"
 
 #include "actors/orders/answer_worth.hpp"
-#include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
-#include "actors/session/gate/marker_sender.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace cafnode::session::gate {
 
@@ -14,13 +13,6 @@ namespace {
 
 constexpr std::int64_t set_back_max_ms = 60'000; // the exchange's clock, while the block was reckoned by the old one
 constexpr std::size_t closed_pages_max = 20;     // of one instrument, with those that have failed
-
-constexpr std::int64_t marker_margin_ms = 100; // the exchange's clock is known no better
-constexpr std::int64_t marker_again_ms = 10'000;
-constexpr std::int64_t look_pause_min_ms = 100;
-constexpr std::int64_t look_pause_max_ms = 4'000;
-/// The connection takes no orders meanwhile, not even those that reduce, and an exchange may refuse every marker.
-constexpr std::int64_t witness_patience_ms = 120'000;
 
 constexpr std::chrono::milliseconds terms_wait{25};
 constexpr std::size_t terms_waits_max = 80;
@@ -45,14 +37,6 @@ bool has_terms(const venues::order_report& found, const place_order& wanted) {
 bool is_unrecorded(const orders::ledger& book, const std::string& label) {
   const auto parts = book.labels().read(label);
   return parts && parts->birth_ms == book.birth_ms() && parts->epoch != 0 && book.number_of(label) == 0;
-}
-
-/// A halt waits for the sweep, to cancel what it finds. So the sweep must not wait for the halt's end.
-bool may_send_markers(const session_context& context) {
-  const auto rules = context.outside.risk ? context.outside.risk->rules() : nullptr;
-  const bool is_halted = rules && (rules->halts().contains(std::string{risk::all_scope}) ||
-                                   rules->halts().contains(risk::pool_scope(context.outside.tenure->pool)));
-  return context.config.care.proof.sends_markers && context.outside.instruments && !is_halted;
 }
 
 } // namespace
@@ -93,59 +77,15 @@ void block_sweeper::sweep() {
   }
 }
 
-/// Time proves nothing: the closed orders of each instrument have to show a change from after the block. The markers
-/// for that leave while the sweep waits anyway. Only where none may be sent does the sweep rest on the lag alone.
+/// The markers leave while the sweep waits anyway. Only where none may be sent does the sweep rest on the lag alone.
 bool block_sweeper::have_lists_passed(const label_block& block) {
-  const auto& proof = core_.context.config.care.proof;
-  if (witness_.instruments == block.instruments.size() || !proof.needs_marker || CAFNODE_MUTANT(swept_by_time))
+  if (CAFNODE_MUTANT(swept_by_time))
     return true;
-  const auto now_ms = core_.context.exchange.ms(core_.now());
-  if (const auto early_ms = block.until_ms + marker_margin_ms - now_ms; early_ms > 0 || !core_.may_decide()) {
-    timer_ = core_.self.after(std::chrono::milliseconds{std::max(early_ms, look_pause_min_ms)}, [this] { sweep(); });
-    return false;
-  }
-  witness_began_ms_ = witness_began_ms_ != 0 ? witness_began_ms_ : now_ms;
-  if (now_ms - witness_began_ms_ > witness_patience_ms) {
+  const auto state = lists_.advance(block.instruments, block.until_ms);
+  if (state == list_barrier::state::timed_out && !std::exchange(has_warned_, true))
     core_.context.notify(fact::upkeep_failed{{}}, core_.now(),
                          "the exchange lists no marker, so orders that the last owner left no record of may be missed");
-    witness_.instruments = block.instruments.size();
-    return true;
-  }
-  send_markers(block, now_ms);
-  for (; witness_.instruments < block.instruments.size(); ++witness_.instruments) {
-    const auto marked = marked_ms_.find(block.instruments[witness_.instruments]);
-    if (marked == marked_ms_.end())
-      return false;
-    if (marked->second == 0)
-      continue;
-    orders::question look;
-    look.kind = orders::question_kind::closed_orders;
-    look.instrument = marked->first;
-    ask(witness_, std::move(look),
-        std::max({block.until_ms + proof.lag_max_ms / 2, marked->second + look_pause_min_ms, witness_.from_ms}));
-    return false;
-  }
-  return true;
-}
-
-void block_sweeper::send_markers(const label_block& block, std::int64_t now_ms) {
-  for (auto place = witness_.instruments; place < block.instruments.size(); ++place) {
-    const auto& instrument = block.instruments[place];
-    const auto marked = marked_ms_.find(instrument);
-    if (marked != marked_ms_.end() && (marked->second == 0 || now_ms - marked->second < marker_again_ms))
-      continue;
-    if (!may_send_markers(core_.context)) {
-      marked_ms_.try_emplace(instrument, 0); // one that has left is still waited for
-      continue;
-    }
-    orders::errand task;
-    task.what.ask.instrument = instrument;
-    const auto how = markers_.try_to_send(task);
-    if (how && *how != orders::marking::withheld)
-      marked_ms_[instrument] = *how == orders::marking::sent ? now_ms : 0;
-    else // the instrument's rules or its price may come yet
-      timer_ = core_.self.after(std::chrono::milliseconds{look_pause_min_ms * (how ? 5 : 1)}, [this] { sweep(); });
-  }
+  return state != list_barrier::state::waiting;
 }
 
 void block_sweeper::ask(reading& by, orders::question question, std::int64_t due_ms) {
@@ -166,10 +106,8 @@ void block_sweeper::ask(reading& by, orders::question question, std::int64_t due
 }
 
 bool block_sweeper::take(const order_news& news) {
-  if (news.token == witness_.token) {
-    take_witness(news, core_.context.outside.tenure->unswept);
+  if (lists_.take(news))
     return true;
-  }
   if (news.token != trades_.token && news.token != closed_.token)
     return false;
   auto& by = news.token == trades_.token ? trades_ : closed_;
@@ -182,19 +120,6 @@ bool block_sweeper::take(const order_news& news) {
     take_closed(news, core_.context.outside.tenure->unswept);
   by.timer = core_.self.after(std::chrono::seconds{before != progress() ? 0 : 1}, [this] { sweep(); });
   return true;
-}
-
-void block_sweeper::take_witness(const order_news& news, const label_block& block) {
-  witness_.token = 0;
-  const auto* failed = std::get_if<venues::request_failed>(&news.what);
-  const auto* page = std::get_if<venues::orders_listed>(&news.what);
-  const bool is_through = page != nullptr ? orders::worth_of(witness_.asked, *page).shown_ms >= block.until_ms
-                                          : failed != nullptr && orders::is_final_refusal(failed->disposition);
-  const auto now_ms = core_.context.exchange.ms(core_.now());
-  witness_.from_ms =
-      is_through ? 0 : now_ms + std::clamp((now_ms - witness_began_ms_) / 8, look_pause_min_ms, look_pause_max_ms);
-  witness_.instruments = std::min(witness_.instruments + (is_through ? 1 : 0), block.instruments.size());
-  witness_.timer = core_.self.after({}, [this] { sweep(); });
 }
 
 void block_sweeper::take_open_or_trades(const order_news& news) {

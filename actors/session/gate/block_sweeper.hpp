@@ -1,19 +1,16 @@
 #pragma once
 
 #include "actors/session/gate/ledger_writer.hpp"
-
-#include <map>
+#include "actors/session/gate/list_barrier.hpp"
 
 namespace cafnode::session::gate {
-
-class marker_sender;
 
 /// Finds the orders that an earlier owner in a pool sent ahead of their records (durability `local`) and never
 /// committed: those that rest, those that have traded, and those that have ended without a trade.
 class block_sweeper {
 public:
   block_sweeper(gate_core& core, ledger_writer& writer, marker_sender& markers)
-      : core_{core}, writer_{writer}, markers_{markers} {}
+      : core_{core}, writer_{writer}, lists_{core, markers, [this] { sweep(); }} {}
 
   /// Asks the next question when it is due. Does nothing outside a pool.
   void sweep();
@@ -21,7 +18,10 @@ public:
   bool take(const order_news& news);
 
   /// The connection that would have answered is gone.
-  void forget_question() noexcept { trades_.token = closed_.token = witness_.token = 0; }
+  void forget_question() noexcept {
+    trades_.token = closed_.token = 0;
+    lists_.forget_question();
+  }
 
   void forget_refusals() { refusals_ = {}; }
 
@@ -44,21 +44,17 @@ private:
 
   /// False: the lists may still show a time before the block's end.
   bool have_lists_passed(const label_block& block);
-  void send_markers(const label_block& block, std::int64_t now_ms);
   void ask(reading& by, orders::question question, std::int64_t due_ms);
-  void take_witness(const order_news& news, const label_block& block);
   void take_open_or_trades(const order_news& news);
   void take_closed(const order_news& news, const label_block& block);
 
   gate_core& core_;
   ledger_writer& writer_;
-  marker_sender& markers_;
+  list_barrier lists_;
+  bool has_warned_ = false;    // that the lists show no marker
   std::int64_t listed_ms_ = 0; // when the open orders were listed
   reading trades_;             // it lists the open orders first
   reading closed_;
-  reading witness_; // looks for a closed order from after the block, before all else; `from_ms` is of its next look
-  std::int64_t witness_began_ms_ = 0;
-  std::map<std::string, std::int64_t> marked_ms_; // by instrument of the block; 0: no marker can be sent there
   orders::refused_questions refusals_;
   std::size_t waits_ = 0; // for the terms of the orders that were found
   process::timer timer_;

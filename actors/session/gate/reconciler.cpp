@@ -142,12 +142,14 @@ void reconciler::serve() {
       next = due;
   };
   // The cancels of users go first, and wake the gate when the last one has left.
-  if (core_.is_live && cancels_.empty()) {
+  if ((core_.is_live || (core_.can_cancel && rollback_.awaits_lists())) && cancels_.empty()) {
     cancel_unwanted();
-    restorer_.place_lost();
+    if (core_.is_live) {
+      restorer_.place_lost();
+      wake_for(orders::lane::orders);
+    }
     if (cancels_.has_room()) // else an answer makes room
       wake_for(orders::lane::cancels);
-    wake_for(orders::lane::orders);
   }
   // A cancel may be waiting for a proof, so a marker does not wait for cancels.
   if (core_.is_live) {

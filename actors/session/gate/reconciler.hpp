@@ -47,9 +47,9 @@ private:
 
   gate_core& core_;
   ledger_writer& writer_;
-  rollback_checker rollback_{core_, writer_};
-  order_restorer restorer_;
   marker_sender markers_{core_};
+  rollback_checker rollback_{core_, writer_, markers_};
+  order_restorer restorer_;
   cancel_queue& cancels_;
   bool announced_ = true;                         // the client knows that all was found out, or has not asked yet
   std::map<std::uint64_t, orders::errand> asked_; // by token; bounded by care_limits::under_way_max

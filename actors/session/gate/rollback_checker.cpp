@@ -60,11 +60,59 @@ void rollback_checker::begin() {
                          "the state was put back from a copy: it is behind its counter. Orders that rest are adopted "
                          "and fills are counted; no order from before is placed again");
   const bool is_needed = !core_.context.was_live && !(tenure && tenure->is_state_checked);
-  if (!core_.rollback && is_needed && !CAFNODE_MUTANT(rollback_unchecked))
-    core_.rollback.emplace(core_.book(), facts());
+  lists_.forget_question();
+  if (core_.rollback || !is_needed || CAFNODE_MUTANT(rollback_unchecked))
+    return;
+  const auto known = facts();
+  core_.rollback.emplace(core_.book(), known);
+  streamed_ms_ = known.now_ms;
+  const bool needs_proof = known.is_known && core_.context.config.care.proof.needs_marker;
+  stage_ = needs_proof && !CAFNODE_MUTANT(searched_by_time) ? stage::first_pass : stage::by_time;
+}
+
+void rollback_checker::note_first_page(const query& asked) {
+  if ((stage_ != stage::first_pass && !awaits_lists()) || asked.page != 1 || asked.tries != 0)
+    return;
+  first_pages_.push_back(asked);
+  if (asked.ask.kind == orders::question_kind::closed_orders)
+    instruments_.push_back(asked.ask.instrument);
+}
+
+/// The first pass has told which instruments matter. Its answers may be from before the orders that the state lacks.
+void rollback_checker::await_lists() {
+  using state = list_barrier::state;
+  const auto lists = lists_.advance(instruments_, streamed_ms_);
+  if (lists == state::waiting)
+    return process::tell(core_.self, core_.context.client, reconcile_waits{});
+  auto again = std::exchange(first_pages_, {});
+  if (lists != state::passed || instruments_.empty()) {
+    stage_ = stage::by_time;
+    const std::string_view why = lists == state::timed_out  ? "the exchange lists none"
+                                 : lists == state::unmarked ? "none may be sent"
+                                                            : "no instrument is known for one";
+    core_.context.notify(fact::upkeep_failed{{}}, core_.now(),
+                         fmt::format("no marker proves that the exchange's lists are up to date: {}. Orders and fills "
+                                     "since the copy of the state may be missed",
+                                     why));
+    return;
+  }
+  stage_ = stage::last_pass;
+  // The trades may be behind the closed orders.
+  if (const auto& proof = core_.context.config.care.proof; !proof.answers_are_dated)
+    paused_until_ = begun_ + std::chrono::milliseconds{proof.lag_max_ms};
+  query open;
+  open.ask.kind = orders::question_kind::open_orders;
+  open.is_of_account = true;
+  core_.rollback->retry(std::move(open));
+  for (auto& each : again)
+    core_.rollback->retry(std::move(each));
 }
 
 void rollback_checker::serve() {
+  if (stage_ == stage::first_pass && asked_.empty() && !core_.rollback->has_next())
+    stage_ = stage::awaiting_lists;
+  if (awaits_lists() && core_.can_cancel)
+    await_lists();
   const auto credits = core_.context.config.query_credits;
   while (core_.rollback && core_.rollback->has_next() && asked_.size() < under_way_max) {
     const auto at = core_.now().steady;
@@ -79,6 +127,7 @@ void rollback_checker::serve() {
     if ((next.is_of_account || next.ask.kind == orders::question_kind::positions) &&
         CAFNODE_MUTANT(other_instruments_unread))
       continue;
+    note_first_page(next);
     const auto token = core_.ask(next.ask);
     asked_.emplace(token, std::move(next));
   }
@@ -87,9 +136,11 @@ void rollback_checker::serve() {
 bool rollback_checker::finish() {
   if (!core_.rollback || !asked_.empty() || core_.rollback->has_next())
     return !core_.rollback;
+  if (stage_ == stage::first_pass || awaits_lists())
+    return false;
   // What traded just before the stream began may have been in no list yet, and no record asks for it later.
   const auto& proof = core_.context.config.care.proof;
-  if (!proof.answers_are_dated && core_.rollback->read_trades_again()) {
+  if (stage_ == stage::by_time && !proof.answers_are_dated && core_.rollback->read_trades_again()) {
     paused_until_ = begun_ + std::chrono::milliseconds{proof.lag_max_ms};
     serve();
     return false;
@@ -109,12 +160,16 @@ void rollback_checker::learn(const venues::order_report& closed, std::int64_t as
 bool rollback_checker::take(const order_news& news) {
   auto found = asked_.extract(news.token);
   if (!found)
-    return false;
+    return lists_.take(news);
   auto& check = *core_.rollback;
-  if (const auto* closed = std::get_if<venues::orders_listed>(&news.what)) {
-    for (const auto& each : closed->orders)
-      learn(each, closed->exchange_ms);
-    check.answered(std::move(found.mapped()), *closed);
+  const auto* listed = std::get_if<venues::orders_listed>(&news.what);
+  if (listed != nullptr && found.mapped().ask.kind == orders::question_kind::open_orders) {
+    for (const auto& each : listed->orders)
+      writer_.learn(each, "query", listed->exchange_ms);
+  } else if (listed != nullptr) {
+    for (const auto& each : listed->orders)
+      learn(each, listed->exchange_ms);
+    check.answered(std::move(found.mapped()), *listed);
   } else if (const auto* trades = std::get_if<venues::fills_listed>(&news.what)) {
     for (const auto& each : trades->fills)
       if (check.is_unknown(core_.book(), each.label, each.at_ms) || core_.book().number_of(each.label) != 0)

@@ -1,0 +1,114 @@
+#include "actors/session/gate/list_barrier.hpp"
+
+#include "actors/orders/answer_worth.hpp"
+#include "actors/risk/risk_board.hpp"
+#include "actors/session/asked_again.hpp"
+#include "actors/session/gate/marker_sender.hpp"
+
+#include <algorithm>
+
+namespace cafnode::session::gate {
+
+namespace {
+
+constexpr std::int64_t marker_margin_ms = 100; // the exchange's clock is known no better
+constexpr std::int64_t marker_again_ms = 10'000;
+constexpr std::int64_t look_pause_min_ms = 100;
+constexpr std::int64_t look_pause_max_ms = 4'000;
+/// The connection takes no orders meanwhile, not even those that reduce, and an exchange may refuse every marker.
+constexpr std::int64_t witness_patience_ms = 120'000;
+
+/// A halt waits for what the lists show, to cancel it. So this must not wait for the halt's end.
+bool may_send_markers(const session_context& context) {
+  const auto& outside = context.outside;
+  const auto rules = outside.risk ? outside.risk->rules() : nullptr;
+  const auto pool = risk::pool_scope(outside.tenure ? outside.tenure->pool : context.config.name);
+  const bool is_halted =
+      rules && (rules->halts().contains(std::string{risk::all_scope}) || rules->halts().contains(pool));
+  return context.config.care.proof.sends_markers && outside.instruments && !is_halted;
+}
+
+} // namespace
+
+list_barrier::state list_barrier::advance(std::span<const std::string> instruments, std::int64_t until_ms) {
+  const auto& proof = core_.context.config.care.proof;
+  if (done_ >= instruments.size() || outcome_ == state::timed_out || !proof.needs_marker)
+    return outcome_;
+  until_ms_ = until_ms;
+  const auto now_ms = core_.context.exchange.ms(core_.now());
+  if (const auto early_ms = until_ms + marker_margin_ms - now_ms; early_ms > 0 || !core_.may_decide()) {
+    marker_timer_ =
+        core_.self.after(std::chrono::milliseconds{std::max(early_ms, look_pause_min_ms)}, [this] { wake_(); });
+    return state::waiting;
+  }
+  began_ms_ = began_ms_ != 0 ? began_ms_ : now_ms;
+  if (now_ms - began_ms_ > witness_patience_ms) {
+    outcome_ = state::timed_out;
+    return outcome_;
+  }
+  send_markers(instruments.subspan(done_), now_ms);
+  for (; done_ < instruments.size(); ++done_) {
+    const auto marked = marked_ms_.find(instruments[done_]);
+    if (marked == marked_ms_.end())
+      return state::waiting;
+    if (marked->second == 0)
+      continue;
+    look(marked->first, std::max({until_ms + proof.lag_max_ms / 2, marked->second + look_pause_min_ms, next_look_ms_}));
+    return state::waiting;
+  }
+  return outcome_;
+}
+
+void list_barrier::send_markers(std::span<const std::string> instruments, std::int64_t now_ms) {
+  for (const auto& instrument : instruments) {
+    const auto marked = marked_ms_.find(instrument);
+    if (marked != marked_ms_.end() && (marked->second == 0 || now_ms - marked->second < marker_again_ms))
+      continue;
+    if (!may_send_markers(core_.context)) {
+      if (marked_ms_.try_emplace(instrument, 0).second) // one that has left is still waited for
+        outcome_ = state::unmarked;
+      continue;
+    }
+    orders::errand task;
+    task.what.ask.instrument = instrument;
+    const auto how = markers_.try_to_send(task);
+    if (how && *how != orders::marking::withheld)
+      marked_ms_[instrument] = *how == orders::marking::sent ? now_ms : 0;
+    else // the instrument's rules or its price may come yet
+      marker_timer_ =
+          core_.self.after(std::chrono::milliseconds{look_pause_min_ms * (how ? 5 : 1)}, [this] { wake_(); });
+  }
+}
+
+void list_barrier::look(const std::string& instrument, std::int64_t due_ms) {
+  if (token_ != 0)
+    return;
+  const auto at = core_.now();
+  const auto credits = core_.context.config.query_credits;
+  const base::duration early = std::chrono::milliseconds{due_ms - core_.context.exchange.ms(at)};
+  if (early.count() > 0 || core_.policy.admit_query(credits, at.steady) != gate_verdict::pass) {
+    look_timer_ =
+        core_.self.after(early.count() > 0 ? early : core_.policy.query_wait(credits, at.steady), [this] { wake_(); });
+    return;
+  }
+  asked_.kind = orders::question_kind::closed_orders;
+  asked_.instrument = instrument;
+  token_ = core_.ask(asked_);
+}
+
+bool list_barrier::take(const order_news& news) {
+  if (token_ == 0 || news.token != token_)
+    return false;
+  token_ = 0;
+  const auto* failed = std::get_if<venues::request_failed>(&news.what);
+  const auto* page = std::get_if<venues::orders_listed>(&news.what);
+  const bool is_through = page != nullptr ? orders::worth_of(asked_, *page).shown_ms >= until_ms_
+                                          : failed != nullptr && orders::is_final_refusal(failed->disposition);
+  const auto now_ms = core_.context.exchange.ms(core_.now());
+  next_look_ms_ = is_through ? 0 : now_ms + std::clamp((now_ms - began_ms_) / 8, look_pause_min_ms, look_pause_max_ms);
+  done_ += is_through ? 1 : 0;
+  look_timer_ = core_.self.after({}, [this] { wake_(); });
+  return true;
+}
+
+} // namespace cafnode::session::gate

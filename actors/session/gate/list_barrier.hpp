@@ -1,0 +1,54 @@
+#pragma once
+
+#include "actors/session/gate/gate_core.hpp"
+
+#include <map>
+#include <span>
+
+namespace cafnode::session::gate {
+
+class marker_sender;
+
+/// Waits until the exchange's lists have passed a point in time. Time proves nothing: the closed orders of each
+/// instrument have to show a change from after it, and markers make one. It serves for one such wait.
+class list_barrier {
+public:
+  enum class state : std::uint8_t {
+    waiting,
+    passed,
+    unmarked,  // in some instrument no marker may be sent
+    timed_out, // the exchange lists none
+  };
+
+  /// `wake` is called when `advance` has more to do.
+  list_barrier(gate_core& core, marker_sender& markers, std::function<void()> wake)
+      : core_{core}, markers_{markers}, wake_{std::move(wake)} {}
+
+  /// Sends what is due. `until_ms` is by the exchange's clock. Between calls, `instruments` may grow at its end.
+  [[nodiscard]] state advance(std::span<const std::string> instruments, std::int64_t until_ms);
+  /// False: this is not the answer to its question.
+  bool take(const order_news& news);
+
+  /// The connection that would have answered is gone.
+  void forget_question() noexcept { token_ = 0; }
+
+private:
+  void send_markers(std::span<const std::string> instruments, std::int64_t now_ms);
+  void look(const std::string& instrument, std::int64_t due_ms);
+
+  gate_core& core_;
+  marker_sender& markers_;
+  std::function<void()> wake_;
+  state outcome_ = state::passed; // once no instrument is left
+  std::int64_t until_ms_ = 0;
+  std::int64_t began_ms_ = 0;
+  std::int64_t next_look_ms_ = 0;
+  std::size_t done_ = 0;                          // instruments
+  std::map<std::string, std::int64_t> marked_ms_; // by instrument; 0: no marker can be sent there
+  orders::question asked_;
+  std::uint64_t token_ = 0; // of the question under way; 0: none
+  process::timer marker_timer_;
+  process::timer look_timer_;
+};
+
+} // namespace cafnode::session::gate
