@@ -58,6 +58,13 @@ void market_checker::note_served(const gateway::topic& of) {
       fail("late_data", fmt::format("a change of the book was passed on after {} ms", age.count()));
     if (!terms_.has_faults)
       unconfirmed_.push_back({of.book().best(), update.received});
+  } else if (const auto before = std::exchange(served_ticker_, of.latest())) {
+    const std::chrono::milliseconds age{update.received_ms - update.quote_at_ms};
+    const bool has_moved = update.quote_at_ms != before->quote_at_ms && quote_of(update) != quote_of(*before);
+    if (has_moved && update.quote_at_ms != 0 && age > late_max)
+      fail("late_data", fmt::format("new best prices were passed on after {} ms", age.count()));
+    if (const std::chrono::milliseconds ahead{update.at_ms - update.received_ms}; ahead > late_max)
+      fail("future_data", fmt::format("a ticker was passed on that is dated {} ms ahead", ahead.count()));
   }
 }
 

@@ -54,6 +54,7 @@ private:
   base::time_point book_right_at_{};     // when it was last true or stale
   base::time_point ticker_right_at_{};
   std::optional<base::time_point> true_trade_at_; // the first that came after those that were served
+  gateway::shared_update served_ticker_;
   gateway::numeric true_last_;
   unsigned unserved_trades_ = 0;
   std::vector<driver::broken_rule> violations_;

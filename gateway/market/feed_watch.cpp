@@ -64,10 +64,10 @@ best_prices best_in(const ticker_values& ticker) {
   return {ticker.bid, ticker.bid_amount, ticker.ask, ticker.ask_amount};
 }
 
-bool is_crossed_snapshot(const book_levels& levels) {
+best_prices best_in(const book_levels& snapshot) {
   order_book whole;
-  static_cast<void>(whole.apply(levels));
-  return whole.best().is_crossed();
+  static_cast<void>(whole.apply(snapshot));
+  return whole.best();
 }
 
 base::moment receipt_of(const market_update& update) {
@@ -84,6 +84,48 @@ bool has_moved_since(const topic_table& topics, const topic& book, std::int64_t 
   constexpr std::int64_t batch_ms = 1'000; // a ticker may be dated later than the change that it shows
   const auto* ticker = topics.find({topic_kind::ticker, book.name().name});
   return ticker != nullptr && ticker->health().best_moved_ms - batch_ms > at_ms;
+}
+
+/// Whether the old time of a ticker may be that of a quiet market's last change. A change that the node has not heard
+/// of in time shows that the market was not quiet.
+bool may_be_quiet(const topic_table& topics, const topic& ticker, const market_update& update) {
+  const auto& health = ticker.health();
+  const bool starts_with_present = topics.rules().checks_quiet_tickers;
+  if (health.quote_ms == 0 && health.found == topic_fault::none)
+    return true;
+  return update.quote_at_ms == health.quote_ms ||
+         (!starts_with_present && ticker.latest() && best_in(update.ticker) == best_in(ticker.latest()->ticker));
+}
+
+/// One trade may be published late, as a block trade is. It takes a second, or another late channel of the instrument.
+bool are_trades_late(const topic_table& topics, topic& trades, const market_update& update, bool is_overdue,
+                     bool is_new) {
+  auto& health = trades.health();
+  const auto is_behind = [&](topic_kind kind) {
+    const auto* other = topics.find({kind, trades.name().name});
+    return other != nullptr && other->health().found == topic_fault::late;
+  };
+  const bool counts = is_overdue && (is_new || health.repairs != 0);
+  const bool is_second = counts && health.late_since && update.at_ms != health.quote_ms;
+  health.late_since = counts ? health.late_since.value_or(update.received) : std::optional<base::time_point>{};
+  return is_second || (is_overdue && (is_behind(topic_kind::ticker) || is_behind(topic_kind::book)));
+}
+
+bool has_stale_ticker(const topic_table& topics, const topic& book) {
+  const auto* ticker = topics.find({topic_kind::ticker, book.name().name});
+  return ticker != nullptr && ticker->stale_since();
+}
+
+/// Binance's snapshots come by REST, also while its stream is muted. One that shows what a silent book has missed is
+/// evidence against the stream, until that brings a change or the ticker is a witness again.
+bool is_left_behind(const topic_table& topics, topic& book, const market_update& snapshot) {
+  auto& health = book.health();
+  const bool was_checked = std::exchange(health.checked_at, std::nullopt).has_value();
+  if (!has_stale_ticker(topics, book))
+    return false;
+  if (was_checked && book.is_live() && best_in(snapshot.levels) != book.book().best())
+    blame(book, topic_fault::left_behind, "the book is silent, though a new snapshot shows changes", snapshot.received);
+  return health.found == topic_fault::left_behind;
 }
 
 void note_best(topic& of) {
@@ -130,13 +172,17 @@ void await_update(topic& of, base::time_point now) {
 bool feed_watch::admit(topic& of, market_update& update) {
   const auto kind = of.name().kind;
   auto& health = of.health();
+  if (health.found == topic_fault::left_behind && !update.is_snapshot)
+    health.found = topic_fault::other;
   if (kind == topic_kind::other || (kind == topic_kind::book && !update.is_snapshot && !of.is_live()))
     return true;
   if (!is_on_time(of, update) || (kind == topic_kind::ticker && !date_mark(of, update)))
     return false;
+  if (update.is_snapshot && is_left_behind(topics_, of, update))
+    return false;
   if (health.found == topic_fault::none)
     return true;
-  if (health.found == topic_fault::crossed && is_crossed_snapshot(update.levels))
+  if (health.found == topic_fault::crossed && best_in(update.levels).is_crossed())
     return false;
   // Where a ticker has several streams, the others go on.
   if (health.found == topic_fault::muted && kind == topic_kind::ticker &&
@@ -153,20 +199,23 @@ bool feed_watch::is_on_time(topic& of, const market_update& update) {
   const auto at_ms = kind == topic_kind::ticker ? update.quote_at_ms : update.at_ms;
   const auto received = receipt_of(update);
   health.first_heard = health.first_heard.value_or(received.steady);
-  if (at_ms == 0)
-    return true;
+  if (at_ms == 0) // a ticker that has lost its best prices to a repair does not end `stale`
+    return kind != topic_kind::ticker || health.found == topic_fault::none ||
+           (health.found != topic_fault::late && health.quote_ms == 0);
   const bool is_start =
       kind == topic_kind::book ? update.is_snapshot : received.steady - *health.first_heard < start_span;
   const bool is_new = !is_start && (kind != topic_kind::ticker || at_ms > health.quote_ms);
   if (is_new)
     clock_.hear(at_ms, received);
   const auto delay = clock_.delay_of(at_ms, received);
-  const bool was_late = health.found == topic_fault::late;
-  bool is_late = delay > late_max &&
-                 (is_new || was_late || (update.is_snapshot && has_moved_since(topics_, of, at_ms))) &&
-                 !CAFNODE_MUTANT(late_feed_served);
-  if (kind == topic_kind::trades && !was_late) // a single trade may be published late, as a block trade is
-    is_late = has_lasted(health.late_since, is_late, contradicted_max, received.steady);
+  const bool is_overdue = delay > late_max && !CAFNODE_MUTANT(late_feed_served);
+  bool is_late = is_overdue && health.found == topic_fault::late;
+  if (kind == topic_kind::trades)
+    is_late |= are_trades_late(topics_, of, update, is_overdue, is_new);
+  else if (kind == topic_kind::ticker)
+    is_late |= is_overdue && (is_new || !may_be_quiet(topics_, of, update));
+  else
+    is_late |= is_overdue && (is_new || has_moved_since(topics_, of, at_ms));
   if (is_late || delay < -feed_clock::ahead_max) {
     blame(of, topic_fault::late, untimely_text(delay), received.steady);
     return false;
@@ -270,7 +319,9 @@ void feed_watch::look_at_book(topic& book, base::time_point now) {
   else if (!book.book().knows_best(known_levels_min))
     blame(book, topic_fault::other, "the market is leaving the levels of the book's snapshot", now);
   else if (is_contradicted(book, topic_kind::ticker, now) && !CAFNODE_MUTANT(muted_book_served))
-    blame(book, topic_fault::muted, "the book stands still while its ticker moves", now);
+    blame(book, topic_fault::muted, "the ticker shows newer best prices, and the book has not followed", now);
+  else if (health.checked_at && now - *health.checked_at > check_answer_max)
+    blame(book, topic_fault::muted, "the book is silent, and a new subscription has brought no snapshot", now);
 }
 
 void feed_watch::look_at_ticker(topic& ticker, base::time_point now) {
@@ -281,13 +332,18 @@ void feed_watch::look_at_ticker(topic& ticker, base::time_point now) {
   else if (checked_at && now - *checked_at > check_answer_max)
     blame(ticker, topic_fault::old_mark, "the ticker is silent, and a new subscription has brought nothing newer", now);
   else if (is_contradicted(ticker, topic_kind::book, now) && !CAFNODE_MUTANT(muted_ticker_served))
-    blame(ticker, topic_fault::muted, "the ticker stands still while its book moves", now);
+    blame(ticker, topic_fault::muted, "the book shows newer best prices, and the ticker has not followed", now);
   else if (trades_pass_by(ticker))
     blame(ticker, topic_fault::muted, "the best prices stand still while the last price moves beyond them", now);
 }
 
 void feed_watch::look_at_trades(topic& trades, base::time_point now) {
   auto& health = trades.health();
+  if (health.found == topic_fault::late && now - health.unwell_at > calm_after) {
+    health.found = topic_fault::none; // the market may have no punctual trade to end it
+    health.repairs = 0;
+    plan_repair(health, now);
+  }
   const auto* ticker = topics_.find({topic_kind::ticker, trades.name().name});
   const auto latest = trades.latest() ? trades.latest()->change_id : 0;
   const bool has_witness = ticker != nullptr && ticker->is_live();
@@ -311,11 +367,22 @@ bool feed_watch::is_contradicted(topic& suspect, topic_kind witness_kind, base::
   return has_lasted(health.contradicted_since, differs || CAFNODE_MUTANT(quiet_taken_for_muted), contradicted_max, now);
 }
 
-/// A new subscription begins with the ticker as it is now, which shows that it was only quiet.
-bool feed_watch::needs_check(const topic& ticker, base::time_point now) const {
-  const auto& health = ticker.health();
-  if (ticker.name().kind != topic_kind::ticker || !topics_.rules().checks_quiet_tickers || !ticker.is_live() ||
-      health.checked_at || !health.mark_made || !matters(ticker, now) || CAFNODE_MUTANT(quiet_mark_expires))
+/// A new subscription begins with a snapshot, or with the ticker as it is now, which shows that it was only quiet.
+bool feed_watch::needs_check(const topic& of, base::time_point now) const {
+  const auto& health = of.health();
+  if (!of.is_live() || health.checked_at)
+    return false;
+  if (of.name().kind == topic_kind::book) {
+    // A stale ticker is no witness. A silent book goes with each of its repairs, and so shares their pauses.
+    const auto* ticker = topics_.find({topic_kind::ticker, of.name().name});
+    return ticker != nullptr && ticker->stale_since() &&
+           ticker->health().repaired_at > of.latest()->received + contradicted_max;
+  }
+  if (of.name().kind != topic_kind::ticker || !topics_.rules().checks_quiet_tickers || !health.mark_made ||
+      CAFNODE_MUTANT(quiet_mark_expires))
+    return false;
+  const auto* book = topics_.find({topic_kind::book, of.name().name});
+  if (!matters(of, now) && (book == nullptr || !book->has_readers()))
     return false;
   return now - *health.mark_made >= (now < health.marks_wanted_until ? mark_quiet_max : base::duration{quiet_max});
 }

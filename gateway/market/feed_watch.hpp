@@ -57,7 +57,7 @@ private:
   void look_at_ticker(topic& ticker, base::time_point now);
   void look_at_trades(topic& trades, base::time_point now);
   [[nodiscard]] bool is_contradicted(topic& suspect, topic_kind witness_kind, base::time_point now);
-  [[nodiscard]] bool needs_check(const topic& ticker, base::time_point now) const;
+  [[nodiscard]] bool needs_check(const topic& of, base::time_point now) const;
 
   topic_table& topics_;
   feed_clock clock_;

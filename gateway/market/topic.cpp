@@ -36,7 +36,8 @@ bool topic::publish(market_update update) {
 }
 
 void topic::resume_trades(std::int64_t at_ms) {
-  if (name_.kind == topic_kind::trades && stale_since_ && !is_unknown_)
+  // A new subscription is no sign that late trades have caught up.
+  if (name_.kind == topic_kind::trades && stale_since_ && !is_unknown_ && health_.found != topic_health::fault::late)
     publish({.at_ms = at_ms, .received_ms = at_ms});
 }
 

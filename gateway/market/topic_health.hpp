@@ -11,7 +11,7 @@ namespace cafnode::gateway {
 /// What a `feed_watch` remembers of one topic. The topic holds it, so that a tick needs no second lookup.
 struct topic_health {
   /// Why the watch has called it stale, where that decides which update ends it.
-  enum class fault : std::uint8_t { none, late, crossed, muted, old_mark, other };
+  enum class fault : std::uint8_t { none, late, crossed, muted, left_behind, old_mark, other };
 
   fault found = fault::none;
   base::time_point marks_wanted_until{}; // price limits read it

@@ -149,7 +149,8 @@ void topic_table::admit(const std::function<listing_verdict(const std::string&)>
       ++version_;
     } else if (!each.is_admitted && !each.kept->is_unknown() && !each.kept->latest() && (may_go || is_live)) {
       each.kept->set_stale(may_go ? "it waits: this key has used its share of the exchange's requests to subscribe"
-                                  : "it waits for the list of instruments: this key has many names that none confirms",
+                                  : "it waits: without the exchange's list of instruments, the node tries only a few "
+                                    "of this key's names at a time",
                            now);
     }
     if (name.kind == topic_kind::book && each.is_admitted && each.is_proven && each.kept->has_readers())

@@ -182,8 +182,8 @@ async def a_dead_book_is_stale_and_wrong_names_cost_their_sender(binaries):
         await careless.call("instruments", name=BTC)
         for number in range(1000):
             await careless.refused("unknown_instrument", "market.subscribe", channel="book", instrument=f"NO{number}")
-        for word, fault in (("stands still", {"type": "mute_channel",
-                                              "params": {"channel": "book", "until": "subscribe"}}),
+        for word, fault in (("has not followed", {"type": "mute_channel",
+                                                  "params": {"channel": "book", "until": "subscribe"}}),
                             ("crossed", {"type": "cross_book", "count": 1})):
             nodes.tell_exchange("/faults", target=source, **fault)
             expect(word in await until_stale(reader, "book"), f"the reader hears that the book {word}")
@@ -205,8 +205,8 @@ async def stale_data_is_marked_and_then_fresh(binaries):
         await eventually("all is subscribed", lambda: audited(nodes, "subscribed", f"trades.{spread}.100ms"))
         refusal = nodes.tell_exchange("/faults", type="refuse_upgrade")
         nodes.tell_exchange("/faults", type="mute", target=audited(nodes, "subscribed", BOOK)[-1]["connection"])
-        expect("silent" in await until_stale(reader, "book", "ticker"), "a silent exchange is noticed")
-        await until_stale(quiet, "trades")
+        await until_stale(reader, "book", "ticker")  # these may accuse each other before the connection is given up
+        expect("silent" in await until_stale(quiet, "trades"), "a silent exchange is noticed")
         late = await reader_of(nodes, secret, "book")
         await until_stale(late, "book")
         expect(nodes.ctl("gateway")["markets"][0]["stale"] == 3, "the operator sees it")

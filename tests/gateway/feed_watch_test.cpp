@@ -50,6 +50,8 @@ struct watch_rig {
       for (const auto& each : due.topics) {
         (each.kind == topic_kind::book ? book_renewals : ticker_renewals).push_back(now);
         feed_watch::on_unsubscribed(*topics.find(each));
+        if (each.kind == topic_kind::ticker && quiet_bid)
+          hear(*ticker, quote(*quiet_bid));
       }
     }
   }
@@ -62,6 +64,7 @@ struct watch_rig {
   std::shared_ptr<topic> ticker = topics.want({topic_kind::ticker, "X"}, start);
   topic_reader reader{book, {}};
   std::vector<base::time_point> book_renewals, ticker_renewals;
+  std::optional<std::int64_t> quiet_bid; // a new subscription of the ticker is answered with it
   int connections = 0;
 };
 
@@ -72,7 +75,9 @@ TEST_CASE("a silent book is stale only once its ticker moves") {
   rig.hear_book(100);
   rig.pass(100ms);
   rig.hear(*rig.ticker, watch_rig::quote(99)); // they differ, but neither has moved
-  rig.pass(10min);
+  rig.quiet_bid = 99;
+  rig.pass(10min + 2s); // past the start of its last subscription
+  rig.quiet_bid.reset();
   REQUIRE((rig.book->is_live() && rig.ticker->is_live() && rig.book_renewals.empty()));
   rig.hear(*rig.ticker, watch_rig::quote(101));
   rig.pass(feed_watch::contradicted_max - 100ms);
@@ -164,6 +169,79 @@ TEST_CASE("a quiet ticker is subscribed anew, and is stale only if that brings n
   CHECK((rig.ticker->is_live() && rig.ticker_renewals.size() == 2));
   rig.pass(4s);
   CHECK_FALSE(rig.ticker->is_live());
+}
+
+TEST_CASE("a late ticker is not taken for the start of a new subscription") {
+  for (const auto* venue : {"deribit", "bybit", "okx", "binance"}) {
+    CAPTURE(venue);
+    watch_rig rig{venue};
+    rig.hear_book(100);
+    rig.hear(*rig.book, {.levels = bids({level(99, 1)})}); // sets the clock
+    rig.hear(*rig.ticker, watch_rig::quote(100));
+    rig.now += 5'100ms;
+    feed_watch::on_unsubscribed(*rig.ticker);
+    rig.hear(*rig.ticker, watch_rig::quote(100), 5'100ms); // the same again, as of a quiet market
+    REQUIRE(rig.ticker->is_live());
+    rig.hear(*rig.ticker, watch_rig::quote(101), 5s);
+    CHECK((!rig.ticker->is_live() && rig.ticker->latest()->ticker.bid == whole(100)));
+    market_update only_mark{.received = rig.now};
+    CHECK_FALSE(rig.watch.admit(*rig.ticker, only_mark));
+    rig.hear(*rig.ticker, watch_rig::quote(102));
+    CHECK(rig.ticker->is_live());
+  }
+}
+
+TEST_CASE("late trades stay stale through a new subscription") {
+  watch_rig rig;
+  const auto trades = rig.topics.want({topic_kind::trades, "X"}, start);
+  rig.hear(*trades, {});
+  rig.now += 1s;
+  rig.hear(*trades, {});
+  rig.now += 6s;
+  SUBCASE("one may be a block trade") {
+    rig.hear(*trades, {}, 5s);
+    REQUIRE(trades->is_live());
+  }
+  SUBCASE("but not while the book is late") {
+    rig.hear_book(100);
+    rig.hear(*rig.book, {.levels = bids({level(99, 1)})}, 5s);
+  }
+  rig.hear(*trades, {}, 4s);
+  REQUIRE_FALSE(trades->is_live());
+  rig.pass(1s);
+  trades->resume_trades(rig.exchange_ms());
+  CHECK_FALSE(trades->is_live());
+  rig.pass(feed_watch::calm_after);
+  trades->resume_trades(rig.exchange_ms());
+  CHECK(trades->is_live());
+}
+
+TEST_CASE("a silent book whose ticker is stale is subscribed anew, which tells quiet from muted") {
+  watch_rig rig; // nobody reads the ticker
+  rig.hear_book(100);
+  rig.hear(*rig.ticker, watch_rig::quote(100));
+  rig.pass(feed_watch::quiet_max + 4s);
+  REQUIRE((!rig.ticker->is_live() && rig.book->is_live() && rig.book_renewals.size() == 1));
+  SUBCASE("quiet") {
+    rig.hear(*rig.book, snapshot_of({{level(100, 1)}, {level(200, 1)}}), 14s);
+    rig.pass(6s);
+    CHECK((rig.book->is_live() && rig.book_renewals.size() == 1));
+  }
+  SUBCASE("muted, with snapshots that come another way") {
+    rig.hear_book(101);
+    rig.hear_book(102);
+    CHECK_FALSE(rig.book->is_live());
+    rig.hear(*rig.book, {.levels = bids({level(103, 1)})});
+    rig.hear_book(103);
+    CHECK(rig.book->is_live());
+  }
+  SUBCASE("muted") {
+    rig.pass(3s);
+    CHECK(rig.book->why_stale() == "the book is silent, and a new subscription has brought no snapshot");
+    CHECK_FALSE(rig.book->is_live());
+    rig.hear_book(100);
+    CHECK(rig.book->is_live());
+  }
 }
 
 TEST_CASE("a book is fetched anew before the levels of its snapshot run out, and is never served beyond them") {
