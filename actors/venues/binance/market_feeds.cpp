@@ -194,14 +194,14 @@ void market_feeds::tell(feed& of, const stream_frame& frame) {
     tell_ticker(of, frame.prices);
 }
 
-/// Not before it has a mark price, which comes every second: risk limits go by it.
+/// Not before the stream of the mark price has spoken, which it does every second: risk limits go by it.
 void market_feeds::tell_ticker(feed& of, const venues::ticker& prices) {
   of.has_start = true;
   copy_part(of.kind, prices, *of.ticker);
   auto whole = *of.ticker;
   whole.instrument = of.instrument;
   whole.quote_at_ms = whole.quote_at_ms.value_or(0);
-  if (!whole.mark.is_zero())
+  if (whole.mark_at_ms)
     link_.out().emit(whole);
 }
 

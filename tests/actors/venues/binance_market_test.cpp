@@ -135,6 +135,17 @@ TEST_CASE("binance: a ticker is put together from three streams, and begins with
   CHECK((next.mark_at_ms == 6 && next.quote_at_ms == 7 && first.quote_at_ms == 0));
 }
 
+TEST_CASE("binance: a mark price of 0 does not hold up the best prices") {
+  rig one{watching({"btcusdt@ticker"})};
+  one.confirm(0);
+  one.confirm(1);
+  one.feed(1, streamed("btcusdt@markPrice@1s", R"({"s":"BTCUSDT","E":6,"p":"0","i":"100.2"})"));
+  one.events.clear();
+  one.feed(0, streamed("btcusdt@bookTicker", R"({"s":"BTCUSDT","E":7,"b":"99.5","B":"3","a":"101","A":"4"})"));
+  const auto told = one.take<ticker>();
+  CHECK((told.best_bid == number("99.5") && told.mark.is_zero()));
+}
+
 TEST_CASE("binance: a ticker does not keep a time that was far ahead") {
   rig one{watching({"btcusdt@ticker"})};
   one.confirm(0);
