@@ -18,6 +18,9 @@ inline constexpr std::array market_mutants{
                   "book_wrong"},
     market_mutant{"late_feed_served", "gateway/market/feed_watch.cpp", "serves updates that are seconds late",
                   "late_data"},
+    market_mutant{"handover_forgets_quote", "gateway/market/feed_watch.cpp",
+                  "takes a late ticker on the next connection for that of a quiet market", "late_data"}
+        .from_seed(2'500),
     market_mutant{"snapshot_lasts_for_ever", "gateway/market/topic.cpp",
                   "serves a book whose best levels lie beyond its snapshot", "book_invented"},
     market_mutant{"mark_lives_on_quotes", "gateway/market/feed_watch.cpp", "takes each ticker for a new mark price",

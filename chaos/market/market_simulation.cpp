@@ -50,6 +50,9 @@ constexpr std::array market_fault_kinds{
     market_fault_kind{"gap", R"({"type":"gap","count":1)"},
 };
 
+constexpr market_fault_kind late_ticker{"ticker_late",
+                                        R"({"type":"lag_channel","params":{"channel":"ticker","ms":4000})"};
+
 struct market_plan {
   conf::venue venue = conf::venue::deribit;
   sim::virtual_options exchange;
@@ -87,6 +90,8 @@ market_plan draw_market_plan(std::uint64_t seed) {
       plan.faults.emplace_back(
           market_fault_kinds[static_cast<std::size_t>(chance.between(0, std::ssize(market_fault_kinds) - 1))],
           std::chrono::milliseconds{chance.between(3'000, 30'000)});
+    if (auto own = stream(seed, "late_ticker"); own.between(0, 3) == 0)
+      plan.faults.emplace_back(late_ticker, std::chrono::milliseconds{own.between(6'000, 20'000)});
   }
   return plan;
 }

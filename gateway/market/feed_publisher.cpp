@@ -81,11 +81,11 @@ bool feed_publisher::repair(base::time_point now, bool may_check) {
 
 void feed_publisher::switch_feed() {
   overlap_.switch_feed();
-  watch_.on_new_connection();
+  watch_.on_new_connection(false);
 }
 
 void feed_publisher::reset() {
-  watch_.on_new_connection();
+  watch_.on_new_connection(true);
   subscribed_.reset();
   overlap_ = {};
 }

@@ -86,14 +86,27 @@ bool has_moved_since(const topic_table& topics, const topic& book, std::int64_t 
   return ticker != nullptr && ticker->health().best_moved_ms - batch_ms > at_ms;
 }
 
+/// The exchange's time of the latest best prices that were heard since the last gap; 0: none were.
+std::int64_t last_quote_ms(const topic_health& health) {
+  return health.quote_ms != 0 ? health.quote_ms : health.handed_over_ms;
+}
+
+/// A ticker that has lost its best prices to a repair does not end `stale`. One that has lost them to a change of the
+/// connection does not replace the prices that still hold.
+bool may_lack_quote(const topic_health& health) {
+  if (health.quote_ms != 0)
+    return health.found == topic_fault::none;
+  return health.handed_over_ms == 0 && health.found != topic_fault::late;
+}
+
 /// Whether the old time of a ticker may be that of a quiet market's last change. A change that the node has not heard
 /// of in time shows that the market was not quiet.
 bool may_be_quiet(const topic_table& topics, const topic& ticker, const market_update& update) {
   const auto& health = ticker.health();
   const bool starts_with_present = topics.rules().checks_quiet_tickers;
-  if (health.quote_ms == 0 && health.found == topic_fault::none)
+  if (last_quote_ms(health) == 0 && health.found == topic_fault::none)
     return true;
-  return update.quote_at_ms == health.quote_ms ||
+  return update.quote_at_ms == last_quote_ms(health) ||
          (!starts_with_present && ticker.latest() && best_in(update.ticker) == best_in(ticker.latest()->ticker));
 }
 
@@ -199,9 +212,8 @@ bool feed_watch::is_on_time(topic& of, const market_update& update) {
   const auto at_ms = kind == topic_kind::ticker ? update.quote_at_ms : update.at_ms;
   const auto received = receipt_of(update);
   health.first_heard = health.first_heard.value_or(received.steady);
-  if (at_ms == 0) // a ticker that has lost its best prices to a repair does not end `stale`
-    return kind != topic_kind::ticker || health.found == topic_fault::none ||
-           (health.found != topic_fault::late && health.quote_ms == 0);
+  if (at_ms == 0)
+    return kind != topic_kind::ticker || may_lack_quote(health);
   const bool is_start =
       kind == topic_kind::book ? update.is_snapshot : received.steady - *health.first_heard < start_span;
   const bool is_new = !is_start && (kind != topic_kind::ticker || at_ms > health.quote_ms);
@@ -255,11 +267,12 @@ void feed_watch::on_unsubscribed(topic& of) {
     health.found = topic_fault::other;
 }
 
-void feed_watch::on_new_connection() {
+void feed_watch::on_new_connection(bool has_gap) {
   clock_.doubt();
-  topics_.for_each([](topic& each) {
+  topics_.for_each([has_gap](topic& each) {
     on_unsubscribed(each);
     auto& health = each.health();
+    health.handed_over_ms = has_gap || CAFNODE_MUTANT(handover_forgets_quote) ? 0 : last_quote_ms(health);
     health.quote_ms = health.mark_ms = 0; // the exchange's clock may have been set back
     health.waits_since.reset();
     health.checked_at.reset();

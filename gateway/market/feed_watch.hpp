@@ -45,8 +45,8 @@ public:
   /// Its subscription has ended: what comes next is of a new one.
   static void on_unsubscribed(topic& of);
 
-  /// From now on updates come over another connection.
-  void on_new_connection();
+  /// From now on updates come over another connection. `has_gap`: the market may have moved unheard in between.
+  void on_new_connection(bool has_gap);
 
   [[nodiscard]] feed_clock& clock() noexcept { return clock_; }
 

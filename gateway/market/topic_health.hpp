@@ -20,6 +20,7 @@ struct topic_health {
   std::optional<base::time_point> first_heard{}; // since it was last subscribed
   std::int64_t quote_ms = 0;                     // the exchange's times of the latest quote and mark price
   std::int64_t mark_ms = 0;
+  std::int64_t handed_over_ms = 0; // `quote_ms` on the connection before, if this one has followed it without a gap
   std::optional<base::time_point> mark_made{};
   std::optional<base::time_point> checked_at{}; // it was subscribed anew, to see whether it is quiet or muted
   std::optional<base::time_point> late_since{}; // of trades

@@ -191,6 +191,34 @@ TEST_CASE("a late ticker is not taken for the start of a new subscription") {
   }
 }
 
+TEST_CASE("an old ticker that tells of a change is late on the next connection too, unless there was a gap") {
+  for (const bool has_gap : {false, true}) {
+    CAPTURE(has_gap);
+    watch_rig rig{"binance"};
+    rig.hear_book(100);
+    rig.hear(*rig.book, {.levels = bids({level(99, 1)})}); // sets the clock
+    rig.hear(*rig.ticker, watch_rig::quote(100));
+    rig.now += 6s;
+    rig.watch.on_new_connection(has_gap);
+    rig.watch.on_new_connection(false);
+    market_update only_mark{.received = rig.now};
+    CHECK(rig.watch.admit(*rig.ticker, only_mark) == has_gap);
+    rig.hear(*rig.ticker, watch_rig::quote(101), 4s);
+    CHECK(rig.ticker->is_live() == has_gap);
+  }
+}
+
+TEST_CASE("the ticker of a quiet market stays live on the next connection") {
+  watch_rig rig{"binance"};
+  rig.hear_book(100);
+  rig.hear(*rig.book, {.levels = bids({level(99, 1)})}); // sets the clock
+  rig.hear(*rig.ticker, watch_rig::quote(100));
+  rig.now += 6s;
+  rig.watch.on_new_connection(false);
+  rig.hear(*rig.ticker, watch_rig::quote(100), 6'010ms);
+  CHECK((rig.ticker->is_live() && rig.ticker->latest()->received == rig.now));
+}
+
 TEST_CASE("late trades stay stale through a new subscription") {
   watch_rig rig;
   const auto trades = rig.topics.want({topic_kind::trades, "X"}, start);
