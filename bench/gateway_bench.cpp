@@ -153,7 +153,7 @@ bench_case tick_case(gateway_fixture& fixture, std::string name, std::size_t rou
   const audience idle{fixture, "book", bystanders};
   audience reader{fixture, name == "tick_book" ? "book" : "ticker", 1};
   return latency_case(std::move(name),
-                      alternate(fixture, rounds, gateway_warm_up, [&](passer at) { return reader.tick_us(at); }), 1.3);
+                      alternate(fixture, rounds, gateway_warm_up, [&](passer at) { return reader.tick_us(at); }), 1.2);
 }
 
 std::string order_params(std::int64_t price) {
