@@ -40,6 +40,8 @@ struct scratch {
 // Followed on every connection with a login: without them nobody would hear of orders and fills.
 inline constexpr std::string_view own_orders_channel = "user.orders.any.any.raw";
 inline constexpr std::string_view own_trades_channel = "user.trades.any.any.raw";
+// Followed there too, where there is room: it announces maintenance.
+inline constexpr std::string_view platform_channel = "platform_state";
 
 [[nodiscard]] std::vector<std::string> channels_of(venues::auth_method auth, std::span<const std::string> configured);
 
@@ -94,6 +96,7 @@ public:
   void abandon(base::moment now, venues::outbox& out) override;
 
   [[nodiscard]] venues::credits setup_cost() const override;
+  [[nodiscard]] std::string why_no_orders(base::time_point now) const override;
 
   [[nodiscard]] std::int64_t take_exchange_ms() noexcept override { return std::exchange(exchange_us_, 0) / 1000; }
 
@@ -166,7 +169,7 @@ private:
   [[nodiscard]] decode_fault tell_ticker(const channel_entry& channel, venues::outbox& out);
   [[nodiscard]] decode_fault tell_book(channel_entry& channel, base::moment now, venues::outbox& out);
   [[nodiscard]] decode_fault tell_changes(venues::outbox& out);
-  [[nodiscard]] decode_fault tell_platform(venues::outbox& out);
+  [[nodiscard]] decode_fault tell_platform(base::moment now, venues::outbox& out);
   [[nodiscard]] decode_fault tell_raw(const channel_entry& channel, venues::outbox& out);
 
   void send_heartbeat(base::moment now, venues::outbox& out);
@@ -198,6 +201,7 @@ private:
   base::backoff subscribe_pauses_;
   base::time_point channels_rest_until_{}; // no call for channels before
   base::time_point books_rest_until_{};
+  base::time_point maintenance_until_{}; // as far as its announcement is believed
   venues::request_id first_listing_ = 0; // the latest request for the first part of the instruments
   std::size_t setup_calls_ = 0;          // of those that the set-up pays for
   bool is_paid_ = false;                 // the next subscription; it follows an unsubscription of books

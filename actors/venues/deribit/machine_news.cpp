@@ -6,6 +6,9 @@ using venues::fault_kind;
 
 namespace {
 
+// Deribit promises to announce only the start. A connection that asks nothing more must not stay blocked.
+constexpr std::chrono::minutes maintenance_counts_for{2};
+
 std::string cut(std::string_view name) {
   return std::string{name.substr(0, 100)};
 }
@@ -55,7 +58,7 @@ decode_fault protocol_machine::tell(channel_entry& channel, base::moment now, ve
   case channel_kind::user_changes:
     return tell_changes(out);
   case channel_kind::platform:
-    return tell_platform(out);
+    return tell_platform(now, out);
   case channel_kind::raw:
     return tell_raw(channel, out);
   }
@@ -128,12 +131,20 @@ decode_fault protocol_machine::tell_changes(venues::outbox& out) {
   return std::nullopt;
 }
 
-decode_fault protocol_machine::tell_platform(venues::outbox& out) {
+decode_fault protocol_machine::tell_platform(base::moment now, venues::outbox& out) {
   venues::platform_changed changed;
   if (auto fault = memory_of_thread().decoder.read_platform(changed))
     return fault;
+  if (changed.text == "maintenance")
+    maintenance_until_ = now.steady + maintenance_counts_for;
+  else if (!changed.locked && changed.text.empty()) // a lock names its price index, and leaves the others open
+    maintenance_until_ = {};
   out.emit(changed);
   return std::nullopt;
+}
+
+std::string protocol_machine::why_no_orders(base::time_point now) const {
+  return now < maintenance_until_ ? "the exchange has announced system_maintenance" : "";
 }
 
 decode_fault protocol_machine::tell_raw(const channel_entry& channel, venues::outbox& out) {

@@ -272,6 +272,7 @@ void protocol_machine::on_result(base::moment now, venues::outbox& out) {
   pending_.settle_in_order(request->id);
   if (!is_owners(request->kind))
     return on_own_result(*request, now, out);
+  maintenance_until_ = {};
   venues::event answer;
   const auto fault = read_answer(*request, answer);
   if (!fault) {

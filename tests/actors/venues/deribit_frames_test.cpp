@@ -143,6 +143,28 @@ SCENARIO("recorded trades and other channels are told") {
   CHECK(rig.out.all<venues::platform_changed>()[0].locked);
 }
 
+SCENARIO("announced maintenance is an obstacle to orders, and the lock of one price index is not") {
+  deribit_rig rig;
+  rig.go_live();
+  const auto is_blocked = [&rig](base::duration later = {}) {
+    return !rig.machine->why_no_orders(rig.now.steady + later).empty();
+  };
+  rig.receive(recorded_frame("platform_locked.json"));
+  CHECK_FALSE(is_blocked());
+  rig.notify("platform_state", R"({"maintenance":true})");
+  rig.notify("platform_state", R"({"price_index":"eth_usdc","locked":false})");
+  REQUIRE(is_blocked(119s));
+  CHECK_FALSE(is_blocked(2min));
+  WHEN("its end is announced") {
+    rig.notify("platform_state", R"({"maintenance":false})");
+    CHECK_FALSE(is_blocked());
+  }
+  WHEN("a request is served") {
+    rig.answer(rig.machine->list_open_orders(rig.now, rig.out), "[]");
+    CHECK_FALSE(is_blocked());
+  }
+}
+
 SCENARIO("news of an order come alone, in an array, or wrapped") {
   auto rig = live_rig();
   rig.receive(recorded_frame("user_order_open.json"));
