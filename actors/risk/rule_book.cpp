@@ -349,7 +349,7 @@ rule_result rule_book::take(const command::set_position& what, const std::string
 
 rule_news rule_book::end_lease(std::uint64_t number, const std::string& why) {
   const auto lease = std::move(leases_.extract(number).mapped());
-  return {happened::lease_ended, key_scope(lease.key), fmt::format("session {}: {}", lease.session, why)};
+  return {happened::lease_ended, key_scope(lease.key), fmt::format("session {}: {}", lease.session, why), number};
 }
 
 rule_result rule_book::lose_node(const std::string& node, const std::string& successor) {

@@ -54,6 +54,7 @@ struct rule_news {
   std::string_view kind;
   std::string subject; // a scope
   std::string cause;
+  std::uint64_t lease = 0; // the one that has ended
 };
 
 struct rule_result {

@@ -1,4 +1,5 @@
 #include "actors/orders/ledger_archive.hpp"
+#include "actors/risk/cancel_counts.hpp"
 #include "actors/risk/order_check.hpp"
 #include "tests/actors/risk/risk_samples.hpp"
 
@@ -241,6 +242,17 @@ TEST_CASE_FIXTURE(check_fixture,
   accept(rules, command::halt{"pool:q"});
   REQUIRE(forbidden_orders(rules, "q", book).size() == 1);
   CHECK(forbidden_orders(rules, "q", book)[0].intent == 2);
+}
+
+TEST_CASE_FIXTURE(check_fixture, "of leases that end together, each event counts the orders of its own") {
+  accept(rules, command::hold_lease{"maker", "idle", 1'000});
+  book.apply(order("1"));
+  const auto ended = rules.lose_node("a", "master").news;
+  REQUIRE(ended.size() == 2);
+  cancel_counts counts;
+  for (const auto& each : forbidden_orders(rules, "q", book))
+    counts.add(rules, "q", book.live().at(each.intent));
+  CHECK((counts.of(ended[0]) == 1 && counts.of(ended[1]) == 0));
 }
 
 TEST_CASE_FIXTURE(check_fixture, "an order that the exchange holds to reducing has no position limit and no rate") {
