@@ -99,8 +99,12 @@ class Client:
         return self._session.inbox.positions
 
     def position(self, instrument: str, pool: str) -> Decimal:
-        """The key's position in one pool."""
-        return self._session.inbox.position_in(pool, instrument)
+        """The key's position in one pool. Raises ValueError if that is no pool of the key."""
+        inbox = self._session.inbox
+        known = {each["name"] for each in self._session.welcome.get("pools", [])} | inbox.pools()
+        if pool not in known:
+            raise ValueError(f"the key has no pool {pool!r}; it has {', '.join(sorted(known)) or 'none'}")
+        return inbox.position_in(pool, instrument)
 
     @property
     def halts(self) -> Mapping[str, Halt]:
@@ -183,6 +187,7 @@ class Client:
         return int(result["matched"])
 
     async def order(self, id: str) -> Order:
+        """A read-only key gives ID@KEY or the order_id."""
         return read(Order, (await self.call("order.get", id=id))["order"])
 
     async def fills(self) -> list[Fill]:

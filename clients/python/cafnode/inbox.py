@@ -52,6 +52,7 @@ class Inbox:
         self.resume: Fields = {}  # the parameters with which orders.subscribe continues
         self.arrived = asyncio.Event()
         self.sees_all_keys = False
+        self.unknown_topics: set[Topic] = set()  # a node has said that the exchange lacks them
         self._watches: set[OrderWatch] = set()
         self._lease: int | None = None
         self._position_rows: dict[tuple[str, str], dict[str | None, Decimal]] = {}  # by key and instrument, then pool
@@ -112,6 +113,10 @@ class Inbox:
         finally:
             self._watches.remove(watch)
 
+    def pools(self) -> set[str]:
+        """Those that a node has told of."""
+        return {pool for sizes in self._position_rows.values() for pool in sizes if pool} | self.pool_states.keys()
+
     def position_in(self, pool: str, instrument: str) -> Decimal:
         return sum((sizes[pool] for (_, name), sizes in self._position_rows.items()
                     if name == instrument and pool in sizes), Decimal(0))
@@ -123,12 +128,16 @@ class Inbox:
         self._lease = lease
 
     def mark_stale(self, stale: Stale) -> None:
-        self._market[stale.channel, stale.exchange, stale.instrument] = stale
+        topic = stale.channel, stale.exchange, stale.instrument
+        self._market[topic] = stale
+        if stale.reason == "unknown_instrument":
+            self.unknown_topics.add(topic)
         self.arrived.set()
 
     def forget(self, topic: Topic) -> None:
         self._market.pop(topic, None)
         self._books.pop(topic, None)
+        self.unknown_topics.discard(topic)
 
     def _take_own(self, params: Fields) -> None:
         self.resume["after"] = params["seq"]
@@ -165,6 +174,7 @@ class Inbox:
             self._add(change)
 
     def _take_market(self, topic: Topic, params: Fields) -> None:
+        self.unknown_topics.discard(topic)
         if topic[0] == "ticker":
             self._market[topic] = read(Ticker, params)
         elif topic[0] == "book":

@@ -190,7 +190,8 @@ class Session:
                                  self._subscribe_status(connection))
         if welcome["lease"]:
             self.inbox.note_lease(welcome["lease"])
-        for topic, params in list(self.markets.items()):
+        # Channels that do not exist must not take the places of those that do.
+        for topic, params in sorted(self.markets.items(), key=lambda each: each[0] in self.inbox.unknown_topics):
             try:
                 await connection.call("market.subscribe", params)
             except Refused as why:
