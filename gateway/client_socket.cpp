@@ -219,17 +219,30 @@ void client_socket::trust() {
   requests_ = {logged_in_rate, context_->loop.now()};
 }
 
+bool client_socket::make_place_for(const std::string& name) {
+  if (is_trusted_ || subscriptions_.size() < subscriptions_max || subscriptions_.contains(name))
+    return true;
+  std::vector<std::string> dead;
+  for (const auto& [each, weak] : readers_)
+    if (const auto reader = weak.lock(); reader && reader->of().is_unknown() && !reader->has_news())
+      dead.push_back(each);
+  for (const auto& each : dead)
+    unsubscribe(each);
+  return !dead.empty();
+}
+
 bool client_socket::subscribe(const std::string& name, std::function<std::optional<std::string>()> next,
                               std::shared_ptr<topic_reader> reader) {
-  if (reader)
-    return add_feed(name, std::make_unique<topic_feed>(std::move(reader), std::move(next)));
-  return add_feed(name, std::make_unique<function_feed>(std::move(next)));
+  if (!reader)
+    return add_feed(name, std::make_unique<function_feed>(std::move(next)));
+  if (!add_feed(name, std::make_unique<topic_feed>(reader, std::move(next))))
+    return false;
+  readers_[name] = reader;
+  return true;
 }
 
 bool client_socket::add_feed(const std::string& name, std::unique_ptr<control::feed> from) {
-  if (!is_trusted_ && subscriptions_.size() >= subscriptions_max && !subscriptions_.contains(name))
-    return false;
-  if (!context_->hub->subscribe(client_, name, std::move(from)))
+  if (!make_place_for(name) || !context_->hub->subscribe(client_, name, std::move(from)))
     return false;
   subscriptions_.insert(name);
   return true;
@@ -264,6 +277,7 @@ bool client_socket::follow_orders(const std::string& name, std::uint64_t stream,
 
 bool client_socket::unsubscribe(const std::string& name) {
   context_->hub->unsubscribe(client_, name);
+  readers_.erase(name);
   return subscriptions_.erase(name) != 0;
 }
 

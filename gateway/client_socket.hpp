@@ -6,6 +6,7 @@
 #include "runtime/base/token_bucket.hpp"
 #include "runtime/net/ws_session.hpp"
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -79,6 +80,9 @@ public:
 
   [[nodiscard]] base::duration age() const { return context_->loop.now() - opened_; }
 
+  /// Whether there is a place for that subscription. If all are taken, those end of which the client has been told that
+  /// the exchange has no such channel.
+  [[nodiscard]] bool make_place_for(const std::string& name);
   /// Replaces the subscription of that name. `next` gives a message whenever there is room for one. False: too many.
   /// If it takes them from a `reader`, it is only asked while that has news.
   bool subscribe(const std::string& name, std::function<std::optional<std::string>()> next,
@@ -107,6 +111,7 @@ private:
   bool was_sent_away_ = false;
   std::shared_ptr<void> open_requests_ = std::make_shared<int>(); // one more owner for each
   std::set<std::string> subscriptions_;
+  std::map<std::string, std::weak_ptr<topic_reader>> readers_; // of those subscriptions that have one
 };
 
 } // namespace cafnode::gateway

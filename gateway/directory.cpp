@@ -28,6 +28,11 @@ std::optional<orders::order_view> view_in(const orders::kept_ledger& ledger, std
   });
 }
 
+std::optional<orders::order_view> view_by_order_id(const orders::kept_ledger& ledger, std::string_view order_id) {
+  return view_in(ledger,
+                 ledger.read([order_id](const orders::ledger& book) { return book.labels().first_label(order_id); }));
+}
+
 } // namespace
 
 directory::directory(directory_inputs inputs) : inputs_{std::move(inputs)} {
@@ -205,13 +210,10 @@ bool directory::is_unlisted(const risk::strategy_key& key, const std::string& in
 
 std::optional<orders::order_view> directory::find_by_order_id(std::string_view order_id) const {
   const auto ledger = ledger_of(std::string{order_id.substr(0, order_id.find('.'))});
-  if (!ledger)
-    return std::nullopt;
-  return view_in(*ledger,
-                 ledger->read([order_id](const orders::ledger& book) { return book.labels().first_label(order_id); }));
+  return ledger ? view_by_order_id(*ledger, order_id) : std::nullopt;
 }
 
-std::vector<orders::order_view> directory::ended_orders(const std::string& pool, std::string_view key) const {
+std::vector<std::string> directory::connections_of(const std::string& pool) const {
   std::vector<std::string> connections{pool};
   if (inputs_.pools)
     inputs_.pools->read([&](const pool::pool_picture& picture) {
@@ -219,8 +221,22 @@ std::vector<orders::order_view> directory::ended_orders(const std::string& pool,
         if (row.pool == pool)
           connections.push_back(name);
     });
+  return connections;
+}
+
+std::optional<orders::order_view> directory::find_by_any_name(const std::string& pool, const std::string& name) const {
+  if (auto order = find_order(pool, name))
+    return order;
+  for (const auto& connection : connections_of(pool))
+    if (const auto ledger = ledger_of(connection))
+      if (auto order = view_by_order_id(*ledger, name))
+        return order;
+  return std::nullopt;
+}
+
+std::vector<orders::order_view> directory::ended_orders(const std::string& pool, std::string_view key) const {
   std::vector<orders::order_view> found;
-  for (const auto& name : connections)
+  for (const auto& name : connections_of(pool))
     if (const auto ledger = ledger_of(name)) {
       const auto labels = ledger->read([](const orders::ledger& book) { return book.labels(); });
       for (const auto& one : ledger->latest_ended(ended_read_max))

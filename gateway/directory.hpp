@@ -74,6 +74,9 @@ public:
 
   [[nodiscard]] std::optional<orders::order_view> find_order(const std::string& pool,
                                                              const std::string& keyed_id) const;
+  /// The same, where the name may be an `order_id` too.
+  [[nodiscard]] std::optional<orders::order_view> find_by_any_name(const std::string& pool,
+                                                                   const std::string& name) const;
   /// Whether it is certain that no exchange of the key has that instrument. False for an empty name.
   [[nodiscard]] bool is_unlisted(const risk::strategy_key& key, const std::string& instrument);
   [[nodiscard]] std::optional<orders::order_view> find_by_order_id(std::string_view order_id) const;
@@ -87,6 +90,7 @@ private:
   void read_pools();
   [[nodiscard]] std::shared_ptr<const orders::instrument_book> book_of(const std::string& exchange) const;
   [[nodiscard]] std::shared_ptr<const orders::kept_ledger> ledger_of(const std::string& connection) const;
+  [[nodiscard]] std::vector<std::string> connections_of(const std::string& pool) const;
 
   directory_inputs inputs_;
   std::vector<trading_pool> cluster_pools_;

@@ -3,8 +3,10 @@
 #include "gateway/native/native_call.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <array>
+#include <set>
 
 namespace cafnode::gateway {
 
@@ -15,6 +17,7 @@ namespace {
 constexpr std::int64_t depth_max = 1'000;
 constexpr std::int64_t interval_max_ms = 60'000;
 constexpr std::size_t relayed_bytes_max = 16'384;
+constexpr std::int64_t full_socket_cost = 2; // it takes a look at each of its subscriptions
 
 topic_name read_topic(params& in) {
   in.require({"channel", "instrument"});
@@ -63,13 +66,21 @@ void subscribe(native_call& call) {
   if (call.is_faulty())
     return;
   const auto exchange = exchange_for(call, named);
-  const auto& known = call.socket->subscriptions();
-  if (known.size() >= client_socket::subscriptions_max && !known.contains(subscription_name(exchange, name)))
-    return call.refuse(refusal_reason::too_many_requests,
-                       fmt::format("a socket has at most {} subscriptions", client_socket::subscriptions_max));
+  if (!call.socket->make_place_for(subscription_name(exchange, name))) {
+    call.refuse(refusal_reason::too_many_requests,
+                fmt::format("a socket has at most {} subscriptions", client_socket::subscriptions_max));
+    call.socket->spend(full_socket_cost);
+    return;
+  }
   const auto source = call.context().market.subscribe(call.key().name, exchange, name);
   if (!source) {
-    call.refuse(source.fault().reason, source.fault().text);
+    const auto listing = source.fault().reason == refusal_reason::unknown_instrument
+                             ? call.context().names.exchange_listing(name.name)
+                             : std::string{};
+    call.refuse(source.fault().reason,
+                listing.empty() || listing == exchange
+                    ? source.fault().text
+                    : fmt::format("{}; the exchange {} lists it: pass it as `exchange`", source.fault().text, listing));
     if (source.fault().reason == refusal_reason::too_many_requests) // that took a look at every topic
       call.socket->spend(market_service::refusal_cost);
     return;
@@ -89,6 +100,18 @@ void unsubscribe(native_call& call) {
   json_writer out;
   call.respond(finished(out.open_object().field(
       "was_subscribed", call.socket->unsubscribe(subscription_name(exchange_for(call, named), name)))));
+}
+
+/// An exchange may lack a usual kind, and may have one of its own. None: it is one of those.
+std::optional<rpc_error> why_no_kind(const orders::instrument_table& listed, const std::string& kind) {
+  std::set<std::string_view> kinds{"future", "future_combo", "option", "option_combo", "spot"};
+  if (!kinds.contains(kind))
+    for (const auto& each : listed.all())
+      kinds.insert(each.kind);
+  if (kinds.contains(kind))
+    return std::nullopt;
+  return native_error(rpc_code::invalid_params, "bad_request",
+                      fmt::format("kind is none of {}; a perpetual is a future", fmt::join(kinds, ", ")));
 }
 
 void list_instruments(native_call& call) {
@@ -117,6 +140,8 @@ void list_instruments(native_call& call) {
         if (name && listed->find(*name) == nullptr)
           return respond(
               base::failure{native_refusal(refusal_reason::unknown_instrument, "the exchange does not list " + *name)});
+        if (auto fault = kind ? why_no_kind(*listed, *kind) : std::nullopt)
+          return respond(base::failure{std::move(*fault)});
         json_writer out;
         out.open_object().key("instruments").open_array();
         for (const auto& each : name ? std::span{listed->find(*name), 1} : std::span{listed->all()})

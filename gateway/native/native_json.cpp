@@ -95,7 +95,15 @@ void write_fill(json_writer& out, const orders::order_event& event, std::string_
   out.field("maker", fill.maker).field("position", position.to_string()).field("at_ms", fill.at_ms).close_object();
 }
 
-void write_positions(json_writer& out, const std::vector<orders::key_position>& positions) {
+bool is_position_certain(const risk::rule_book& rules, const std::string& key, std::string_view pool,
+                         std::string_view instrument) {
+  const auto* row =
+      rules.positions().find(key.empty() ? risk::pool_scope(pool) : risk::key_scope(key), pool, instrument);
+  return row == nullptr || row->is_certain;
+}
+
+void write_positions(json_writer& out, const std::vector<orders::key_position>& positions,
+                     const risk::rule_book& rules) {
   const auto write_list = [&](std::string_view name, bool is_keyless) {
     out.key(name).open_array();
     for (const auto& each : positions)
@@ -105,6 +113,7 @@ void write_positions(json_writer& out, const std::vector<orders::key_position>& 
             .field("pool", each.pool)
             .field("instrument", each.instrument)
             .field("size", each.size.to_string())
+            .field("certain", is_position_certain(rules, each.key, each.pool, each.instrument))
             .close_object();
     out.close_array();
   };

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/orders/order_stream.hpp"
+#include "actors/risk/rule_book.hpp"
 #include "actors/session/order_messages.hpp"
 #include "actors/venues/instrument.hpp"
 #include "gateway/rpc/request.hpp"
@@ -26,7 +27,11 @@ inline constexpr int not_logged_in = 3;
 void write_order(json_writer& out, const orders::order_view& order, std::string_view pool);
 /// Of an event that has a fill.
 void write_fill(json_writer& out, const orders::order_event& event, std::string_view pool, base::numeric position);
-void write_positions(json_writer& out, const std::vector<orders::key_position>& positions);
+void write_positions(json_writer& out, const std::vector<orders::key_position>& positions,
+                     const risk::rule_book& rules);
+/// Of a key's position. The one without a key is as certain as its pool's.
+[[nodiscard]] bool is_position_certain(const risk::rule_book& rules, const std::string& key, std::string_view pool,
+                                       std::string_view instrument);
 void write_instrument(json_writer& out, const venues::instrument_rules& rules);
 
 /// In a pool the response of the exchange is ahead of this node's copy of the log.

@@ -1,9 +1,11 @@
+#include "actors/orders/instrument_table.hpp"
 #include "control/service/strategy_service.hpp"
 #include "gateway/native/native_call.hpp"
 #include "gateway/native/position_notices.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <array>
 
@@ -18,6 +20,7 @@ using std::chrono::milliseconds;
 constexpr std::int64_t timeout_usual_ms = 5'000;
 constexpr std::int64_t timeout_max_ms = 60'000;
 constexpr std::size_t strategy_label_max = 64;
+constexpr std::size_t order_name_max = 256; // an ID with its key, or an order_id
 /// For this node to read the log as far as the last one had. A node that is cut off counts as current for 2.5 s more,
 /// so one that is still current after this time has read all that the client can know.
 constexpr milliseconds resume_patience{2'600};
@@ -74,14 +77,47 @@ session::place_order read_order(params& in) {
   return order;
 }
 
-/// Answers with the order as it is after the request.
-on_outcome answering(const native_call& call, std::string pool, std::string keyed_id, bool is_cancel = false) {
+/// What to add to a refusal in the pool `asked`: the key's other pools that list the instrument or, without an
+/// instrument, that have the order. Empty: there are none.
+std::string pool_hint(gateway_context& context, const std::string& asked, const std::string& keyed_id,
+                      const std::string& instrument = {}) {
+  const auto rules = context.rules();
+  const auto* key = rules->find_key(std::string_view{keyed_id}.substr(keyed_id.rfind(orders::key_sign) + 1));
+  if (key == nullptr)
+    return {};
+  const auto has_it = [&](const trading_pool& pool) {
+    if (instrument.empty())
+      return context.names.find_order(pool.name, keyed_id).has_value();
+    const auto table = context.names.instruments(pool.exchange->name);
+    return table && table->find(instrument) != nullptr;
+  };
+  std::vector<std::string> right;
+  for (const auto& each : context.names.pools_of(*key))
+    if (has_it(each))
+      right.push_back(each.name);
+  if (right.empty() || std::ranges::count(right, asked) != 0)
+    return {};
+  return fmt::format("; the request went to the pool {}, and the {} is in {}: pass that as `pool`", asked,
+                     instrument.empty() ? "order" : "instrument", fmt::join(right, " or "));
+}
+
+rpc_error error_with_hint(gateway_context& context, const session::order_outcome& outcome, const std::string& pool,
+                          const std::string& keyed_id, const std::string& instrument) {
+  auto error = native_error(outcome);
+  if (outcome.reason == (instrument.empty() ? refusal_reason::not_found : refusal_reason::unknown_instrument))
+    error.message += pool_hint(context, pool, keyed_id, instrument);
+  return error;
+}
+
+/// Answers with the order as it is after the request. `instrument` is that of a new order.
+on_outcome answering(const native_call& call, std::string pool, std::string keyed_id, std::string instrument = {},
+                     bool is_cancel = false) {
   return [&context = call.context(), respond = call.respond, pool = std::move(pool), id = std::move(keyed_id),
-          is_cancel](const session::order_outcome& outcome) {
+          instrument = std::move(instrument), is_cancel](const session::order_outcome& outcome) {
     auto order = outcome.outcome == session::outcome::refused ? std::nullopt : context.names.find_order(pool, id);
     const bool is_taken = is_cancel && order && (order->is_cancelling || order->status > orders::order_status::filled);
     if (outcome.outcome != session::outcome::done && !is_taken)
-      return respond(base::failure{native_error(outcome)});
+      return respond(base::failure{error_with_hint(context, outcome, pool, id, instrument)});
     json_writer out;
     out.open_object().key("order");
     if (order) {
@@ -156,7 +192,7 @@ void place(native_call& call) {
     return;
   order.origin.key = call.key().name;
   order.origin.lease = CAFNODE_MUTANT(order_without_lease) ? 0 : call.state->lease;
-  auto done = answering(call, pool->name, order.id);
+  auto done = answering(call, pool->name, order.id, order.instrument);
   entry.place(pool->name, std::move(order), timeout, std::move(done));
 }
 
@@ -179,7 +215,7 @@ void cancel(native_call& call) {
   const auto named = call.in.text("pool", text_kind::connection);
   const auto timeout = read_timeout(call.in);
   if (const auto pool = call.is_faulty() ? std::nullopt : pool_with(call, named, id))
-    call.context().orders.cancel(pool->name, id, timeout, answering(call, pool->name, id, true));
+    call.context().orders.cancel(pool->name, id, timeout, answering(call, pool->name, id, {}, true));
 }
 
 void cancel_all(native_call& call) {
@@ -204,8 +240,31 @@ void cancel_all(native_call& call) {
   });
 }
 
+void respond_with_order(const native_call& call, const orders::order_view& order, std::string_view pool) {
+  json_writer out;
+  write_order(out.open_object().key("order"), order, pool);
+  call.respond(finished(out));
+}
+
+/// For a read-only key, which has no orders of its own.
+void get_order_of_pools(native_call& call) {
+  const auto name = call.in.any_text("id", order_name_max).value_or("");
+  const auto named = call.in.text("pool", text_kind::connection);
+  if (call.is_faulty() || (named && !call.pool(named)))
+    return;
+  auto& names = call.context().names;
+  for (const auto& each : names.pools_of(call.key()))
+    if (const auto order = !named || *named == each.name ? names.find_by_any_name(each.name, name) : std::nullopt)
+      return respond_with_order(call, *order, each.name);
+  call.refuse(refusal_reason::not_found,
+              fmt::format("there is no order {} in {}; a read-only key names an order by ID@KEY or by its order_id",
+                          name, named ? "the pool " + *named : "this key's pools"));
+}
+
 void get_order(native_call& call) {
   call.in.require({"id"});
+  if (!call.key().may_trade)
+    return get_order_of_pools(call);
   const auto id = read_id(call.in);
   const auto named = call.in.text("pool", text_kind::connection);
   const auto keyed = orders::keyed_id(id, call.key().name);
@@ -214,10 +273,9 @@ void get_order(native_call& call) {
     return;
   const auto order = call.context().names.find_order(pool->name, keyed);
   if (!order)
-    return call.refuse(refusal_reason::not_found, fmt::format("the key {} has no order {}", call.key().name, id));
-  json_writer out;
-  write_order(out.open_object().key("order"), *order, pool->name);
-  call.respond(finished(out));
+    return call.refuse(refusal_reason::not_found, fmt::format("the key {} has no order {}{}", call.key().name, id,
+                                                              pool_hint(call.context(), pool->name, keyed)));
+  respond_with_order(call, *order, pool->name);
 }
 
 /// Null: the call is answered.
@@ -261,7 +319,7 @@ void begin_stream(client_socket& socket, std::optional<std::uint64_t> after, con
     out.key("orders").open_array();
     for (const auto& each : snapshot.orders)
       write_order(out, each, context.names.pool_of(each.connection));
-    write_positions(out.close_array(), corrected_positions(context, scope, snapshot.positions));
+    write_positions(out.close_array(), corrected_positions(context, scope, snapshot.positions), *context.rules());
   }
   respond(finished(out));
   auto first = snapshot.number;
@@ -314,7 +372,8 @@ void list_positions(native_call& call) {
     return;
   json_writer out;
   const auto scope = scope_of(call.key());
-  write_positions(out.open_object(), corrected_positions(call.context(), scope, stream->snapshot(scope).positions));
+  write_positions(out.open_object(), corrected_positions(call.context(), scope, stream->snapshot(scope).positions),
+                  *call.context().rules());
   call.respond(finished(out));
 }
 
@@ -323,7 +382,7 @@ constexpr std::array methods_of_orders{
     native_method{"order.edit", native_access::trade, edit},
     native_method{"order.cancel", native_access::trade, cancel, 1, true},
     native_method{"order.cancel_all", native_access::trade, cancel_all, 20, true},
-    native_method{"order.get", native_access::trade, get_order},
+    native_method{"order.get", native_access::key, get_order},
     native_method{"orders.subscribe", native_access::key, subscribe_orders, 200},
     native_method{"fills", native_access::key, list_fills, 200},
     native_method{"positions", native_access::key, list_positions, 20},

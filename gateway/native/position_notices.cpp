@@ -82,12 +82,10 @@ private:
   /// Always of a key's position, or of the one without a key, also if the pool's has changed.
   [[nodiscard]] std::string text_of(const risk::rule_book& rules, const risk::position_entry& row,
                                     const std::string& key) const {
-    const auto* own = rules.positions().find(key.empty() ? risk::pool_scope(row.pool) : risk::key_scope(key), row.pool,
-                                             row.instrument);
     auto out = begin_notification("position");
     out.open_object().field("key", key).field("pool", row.pool).field("instrument", row.instrument);
     out.field("size", size_of(key, row).to_string());
-    out.field("certain", own == nullptr || own->is_certain);
+    out.field("certain", is_position_certain(rules, key, row.pool, row.instrument));
     out.field("reduce_only", risk::restriction(rules, key, row.pool, row.instrument) != nullptr);
     out.field("scope", risk::key_in(row.scope).empty() ? "pool" : "key").field("cause", to_string(row.cause));
     out.field("change",

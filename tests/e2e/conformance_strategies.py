@@ -175,6 +175,8 @@ async def a_liquidation_is_told_and_restricts_until_the_position_is_set(binaries
         told = await socket.notice("position")
         expect((told["cause"], told["certain"], told["reduce_only"]) == ("liquidation", False, True)
                and Decimal(told["change"]) == -2 * venue.lot, f"the strategy is told {told}")
+        held = (await socket.call("positions"))["positions"]
+        expect([each["certain"] for each in held] == [False], f"the list says so too: {held}")
         short = {"instrument": venue.instrument, "side": "sell", "amount": str(4 * venue.lot), "type": "market"}
         await socket.refused("halted", "order.place", **short)
         expect("cafctl position set" in rig.ask(TOKYO, "status")[1], "the status does not say what to do")
@@ -352,6 +354,13 @@ async def two_exchanges_in_one_node_stay_apart(binaries, venue):
         status, found = rig.request("GET", f"/market/ticker?instrument={other.instrument}")
         expect("name the exchange" in str(found) if venue.instrument == other.instrument else status == 200,
                f"the ticker of a symbol without its exchange is {found}")
+        if venue.instrument != other.instrument:
+            refusal = await both.refused("unknown_instrument", "order.place", instrument=other.instrument, side="buy",
+                                         amount=str(other.lot), price=FAR)
+            expect("the instrument is in others" in refusal["message"], f"the right pool is named: {refusal}")
+            refusal = await both.refused("unknown_instrument", "market.subscribe", channel="ticker",
+                                         instrument=other.instrument)
+            expect("the exchange second lists it" in refusal["message"], f"and the right exchange: {refusal}")
         await place(both, other, "b", pool="others")
         if venue.instrument == other.instrument and venue.lot == other.lot:
             expect((await place(both, other, "b"))["order"]["pool"] == "others", "a repeat finds the order's pool")

@@ -42,6 +42,8 @@ async def every_method_is_as_described(binaries):
                == ["-10"], "and so is the account")
         expect("BTC" in {each["currency"] for each in (await bot.call("account.balances"))["balances"]}, "balances")
         expect((await bot.call("instruments", name=BTC))["instruments"][0]["tick"] == "0.5", "instruments")
+        expect((await bot.call("instruments", kind="future"))["instruments"], "a kind selects")
+        expect("future" in (await bot.refused("bad_request", "instruments", kind="perp"))["message"], "the kinds")
         expect((await bot.call("order.cancel", id="a"))["order"]["status"] == "cancelled", "cancelled")
         batch = await bot.exchange(json.dumps([
             {"jsonrpc": "2.0", "id": each, "method": "order.place", "params": {**BUY, "price": price}}

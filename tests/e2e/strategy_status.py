@@ -1,16 +1,18 @@
 #!/usr/bin/env python3
 """What strategies and read-only keys are told on real nodes, and the gateway's memory beside readers that hang."""
 import asyncio
+import http.client
 import json
 import pathlib
 import resource
 import socket
 import struct
 import time
+import unittest
 
-from gateway_rig import BTC, Socket, check_async, eventually, signed, trading_nodes
+from gateway_rig import BTC, Nodes, Socket, check_async, eventually, signed, trading_nodes
 from real_cluster import TOKYO
-from real_processes import expect
+from real_processes import exchange, expect, node
 
 import cafnode
 
@@ -37,6 +39,13 @@ async def a_strategy_is_told_of_its_budget_a_halt_and_an_outage(binaries):
             expect((halt.mode, halt.scope, halt.reason) == ("reduce_only", "pool:quotes", "drill"), f"it is {halt}")
             nodes.ctl("resume --pool quotes")
             expect((await next_event(events, cafnode.Halt)).mode == "none" and not client.halts, "it is lifted")
+            expect(client.position(BTC, "quotes") == 0, "it has not traded")
+            with unittest.TestCase().assertRaisesRegex(ValueError, "no pool 'qoutes'; it has quotes"):
+                client.position(BTC, "qoutes")
+            nodes.tell_exchange("/faults", type="maintenance")
+            await next_event(events, cafnode.PoolState, lambda each: not each.can_trade)
+            node.answer_of(http.client.HTTPConnection(nodes.market.control, timeout=5), "DELETE", "/faults", None)
+            await next_event(events, cafnode.PoolState, lambda each: each.state == "healthy")
             nodes.tell_exchange("/faults", type="refuse_upgrade", target="all")
             nodes.tell_exchange("/kill", target="all")
             await next_event(events, cafnode.PoolState, lambda each: each.state == "down" and not each.can_trade)
@@ -51,7 +60,7 @@ async def a_read_only_key_sees_all_of_its_pool_and_no_other(binaries):
         nodes.ctl(f"order place --id before quotes buy 20 {BTC} --market")
         copy = await Socket.open(nodes.url(), "copy", nodes.key("copy", "--read-only --pool quotes"))
         first = await copy.call("orders.subscribe")
-        await bot.place("resting", pool="other")
+        resting = await bot.place("resting", pool="other")
         nodes.ctl(f"order place --id after quotes buy 30 {BTC} --market")
         fill = await copy.notice("fill", lambda each: each["fill"]["id"] == "after")
         told = sorted([fill, *(params for _, params in copy.notices)], key=lambda each: each["seq"])
@@ -62,6 +71,48 @@ async def a_read_only_key_sees_all_of_its_pool_and_no_other(binaries):
         expect(positions == {"positions": [("bot", "quotes", "10")], "keyless_positions": [("", "quotes", "50")]},
                f"the positions are {positions}")
         expect("far" not in {each["id"] for each in (await copy.call("fills"))["fills"]}, "nor fills of the other")
+        for name in ("near@bot", "after", fill["fill"]["order_id"]):
+            expect((await copy.call("order.get", id=name))["order"]["status"] == "filled", f"it gets the order {name}")
+        await copy.refused("not_found", "order.get", id="resting@bot")
+        await copy.refused("not_found", "order.get", id=resting["order_id"])
+        await copy.refused("not_permitted", "order.get", id="resting@bot", pool="other")
+        for method, more in (("order.get", {}), ("order.edit", {"price": 1}), ("order.cancel", {})):
+            refusal = await bot.refused("not_found", method, id="resting", pool="quotes", **more)
+            expect("the order is in other" in refusal["message"], f"the right pool is named: {refusal}")
+
+
+async def a_read_only_key_gets_an_order_at_any_connection_of_a_cluster(binaries):
+    with trading_nodes(binaries) as nodes:
+        copy = await Socket.open(nodes.url(), "copy", nodes.key("copy", "--read-only"))
+        bot = await Socket.open(nodes.url(), "bot", nodes.key("bot"), lease_ms=30_000)
+        for each in "abc":
+            order = await bot.place(each)
+            for name in (f"{each}@bot", order["order_id"]):
+                expect((await copy.call("order.get", id=name))["order"]["id"] == each, f"it gets the order {name}")
+        expect("ID@KEY" in (await copy.refused("not_found", "order.get", id="a"))["message"], "it is told how to ask")
+
+
+async def channels_that_do_not_exist_give_up_their_places(binaries):
+    with exchange(binaries) as market, Nodes(binaries, market, is_alone=True) as nodes:
+        nodes.tell_exchange("/faults", type="late_instruments", params={"ms": 3_600_000})  # so the exchange is asked
+        nodes.start(TOKYO)
+        nodes.wait_until_ready()
+        async with cafnode.Client(nodes.url(), "bot", nodes.key("bot"), lease=30) as client:
+            events = client.events()
+            names = {f"NO-SUCH-{each}" for each in range(498)}  # orders and status take two
+            for name in names:
+                await client.subscribe("ticker", name)
+            while names:
+                stale = await next_event(events, cafnode.Stale, lambda each: each.reason == "unknown_instrument")
+                names.discard(stale.instrument)
+            for channel in ("book", "trades", "ticker"):
+                await client.subscribe(channel, BTC)
+            await next_event(events, cafnode.Ticker)
+            nodes.processes[TOKYO].terminate()
+            await next_event(events, cafnode.Stale, lambda each: each.instrument == BTC)
+            await asyncio.to_thread(nodes.processes[TOKYO].wait, 30)
+            await asyncio.to_thread(nodes.start, TOKYO)
+            await next_event(events, cafnode.Ticker)  # the client subscribes to the real ones first
 
 
 async def a_blocked_handler_hears_of_its_lease_first(binaries):
@@ -130,5 +181,7 @@ async def hung_readers_cost_only_themselves(binaries):
 if __name__ == "__main__":
     check_async("strategy_status", [a_strategy_is_told_of_its_budget_a_halt_and_an_outage,
                                     a_read_only_key_sees_all_of_its_pool_and_no_other,
+                                    a_read_only_key_gets_an_order_at_any_connection_of_a_cluster,
+                                    channels_that_do_not_exist_give_up_their_places,
                                     a_blocked_handler_hears_of_its_lease_first,
                                     hung_readers_cost_only_themselves])
