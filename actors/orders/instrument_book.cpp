@@ -7,6 +7,14 @@
 
 namespace cafnode::orders {
 
+namespace {
+
+base::duration awaited_pause(base::duration usual) {
+  return std::min<base::duration>(usual / 10, instrument_book::awaited_retry_max);
+}
+
+} // namespace
+
 std::shared_ptr<const instrument_table> instrument_book::table() const {
   const std::lock_guard guard{mutex_};
   return table_;
@@ -32,14 +40,16 @@ std::string instrument_book::currency_of(std::string_view instrument) const {
 
 base::time_point instrument_book::due() const {
   if (!table_)
-    return failed_until_;
+    return doubted_ ? awaited_retry_at_ : failed_until_;
   return std::max(failed_until_, began_ + (doubted_ ? doubt_pause_ : base::duration{good_for}));
 }
 
 instrument_book::turn instrument_book::ask_turn(reader who, base::time_point now) {
   const std::lock_guard guard{mutex_};
   keeper_ = keeper_ == 0 ? who : keeper_;
-  const base::duration looks = who == keeper_ && now >= failed_until_ ? keeper_looks : others_look;
+  const base::duration looks = !table_                                  ? all_look_at_first
+                               : who == keeper_ && now >= failed_until_ ? keeper_looks
+                                                                        : others_look;
   if (reading_ != 0 && reading_ != who && now < began_ + reading_max)
     return {false, looks};
   if (const auto next = due(); reading_ == 0 && now < next)
@@ -67,19 +77,20 @@ void instrument_book::gave_up(reader who, base::time_point now) {
   if (reading_ != who)
     return;
   reading_ = 0;
-  doubted_ = true; // what was to be read is still to be read
+  doubted_ = doubted_ || table_ != nullptr; // what was to be read is still to be read
   failed_until_ = now + retry_after;
+  awaited_retry_at_ = now + awaited_pause(retry_after);
 }
 
 base::duration instrument_book::failed(reader who, base::time_point now, base::duration asked) {
   const std::lock_guard guard{mutex_};
-  const auto own = !table_ && doubted_ ? retry_pause_ / 10 : retry_pause_; // something waits for the first list
-  const auto wait = std::max(own, std::min<base::duration>(asked, good_for));
+  const auto least = std::min<base::duration>(asked, good_for);
+  failed_until_ = now + std::max(retry_pause_, least);
+  awaited_retry_at_ = now + std::max(awaited_pause(retry_pause_), least);
   retry_pause_ = std::min<base::duration>(2 * retry_pause_, retry_after_max);
   reading_ = reading_ == who ? 0 : reading_;
   doubted_ = doubted_ || table_ != nullptr; // without a list, a reading is due anyway
-  failed_until_ = now + wait;
-  return wait;
+  return (table_ ? failed_until_ : due()) - now;
 }
 
 void instrument_book::was_too_large(const std::string& part, std::uint64_t limit) {

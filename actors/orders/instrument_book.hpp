@@ -30,9 +30,12 @@ public:
   static constexpr std::chrono::minutes calm_after{10};
   static constexpr std::chrono::seconds retry_after{10}; // a reading that came to nothing; doubled by each failure
   static constexpr std::chrono::minutes retry_after_max{5};
+  /// While a doubt waits for the first list, those pauses are a tenth as long, and at most this.
+  static constexpr std::chrono::seconds awaited_retry_max{8};
   static constexpr std::chrono::seconds reading_max{60}; // then another may begin
   static constexpr std::chrono::seconds keeper_looks{5}; // the one that has read last hears soon of doubts
   static constexpr std::chrono::seconds others_look{60};
+  static constexpr std::chrono::seconds all_look_at_first{1}; // until there is a list
 
   /// What is wrong with an order, see instrument_table; nothing: it may be right. Before the first reading only what
   /// can be on no exchange is wrong.
@@ -61,6 +64,7 @@ public:
   void gave_up(reader who, base::time_point now);
 
   /// Its reading has failed. Gives how long nobody reads: at least what the exchange has `asked` for, up to an hour.
+  /// Before the first list, a later doubt shortens what goes beyond that.
   base::duration failed(reader who, base::time_point now, base::duration asked = {});
 
   /// This part of the list was larger than `limit` bytes, which cost the socket.
@@ -81,6 +85,7 @@ private:
   reader keeper_ = 0;  // who had the latest turn
   base::time_point began_{};
   base::time_point failed_until_{};
+  base::time_point awaited_retry_at_{}; // instead of that, if a doubt waits for the first list
   base::duration doubt_pause_ = doubted_first;
   base::duration retry_pause_ = retry_after;
   std::map<std::string, std::uint64_t> too_large_; // the limit that a part exceeded; at most parts_max of a reading

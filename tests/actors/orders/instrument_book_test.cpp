@@ -63,7 +63,8 @@ SCENARIO("a reading that came to nothing is tried again after a while, by whoeve
   book.gave_up(1, at(1s));
   const auto turn = book.ask_turn(2, at(2s));
   CHECK_FALSE(turn.granted);
-  CHECK(turn.wait == 9s);
+  CHECK(turn.wait == instrument_book::all_look_at_first);
+  CHECK_FALSE(book.ask_turn(2, at(10s)).granted);
   CHECK(book.ask_turn(2, at(11s)).granted);
   WHEN("somebody gives up who does not read") {
     book.gave_up(1, at(12s));
@@ -160,4 +161,31 @@ SCENARIO("a first reading that something waits for is tried again sooner") {
   REQUIRE(book.ask_turn(1, now).granted);
   book.doubt();
   CHECK(book.failed(1, now) == orders::instrument_book::retry_after / 10);
+}
+
+SCENARIO("a doubt after a first reading that came to nothing shortens the wait, but not what the exchange asked for") {
+  instrument_book book;
+  REQUIRE(book.ask_turn(1, at(0s)).granted);
+  base::duration due = 1s;
+  WHEN("it failed") {
+    book.failed(1, at(0s));
+  }
+  WHEN("its reader ended") {
+    book.gave_up(1, at(0s));
+  }
+  WHEN("many have failed") {
+    for (int i = 0; i < 10; ++i)
+      book.failed(1, at(0s));
+    due = instrument_book::awaited_retry_max;
+  }
+  WHEN("the exchange asked for a wait") {
+    book.failed(1, at(0s), 5s);
+    due = 5s;
+  }
+  const auto unhurried = book.ask_turn(2, at(due));
+  CHECK_FALSE(unhurried.granted);
+  CHECK(unhurried.wait == instrument_book::all_look_at_first);
+  book.doubt();
+  CHECK_FALSE(book.ask_turn(2, at(due - 1ms)).granted);
+  CHECK(book.ask_turn(2, at(due)).granted);
 }
