@@ -15,6 +15,9 @@ namespace {
 
 constexpr base::duration tick = 20ms;              // later than the moment that is waited for
 constexpr std::int64_t trades_wait_max_ms = 5'000; // after an order's look-up, for those of others
+constexpr std::int64_t short_lag_ms = 2'000;
+constexpr std::int64_t short_lag_pause_max_ms = 1'000;
+constexpr std::chrono::milliseconds long_lag_pause_max{8'000};
 
 lane lane_of(const step& what) noexcept {
   return what.act == step::act::cancel        ? lane::cancels
@@ -73,6 +76,29 @@ bool is_alike(const step& one, const step& other) noexcept {
   // Each try to place an order again has a label of its own.
   return one.act == other.act && one.ask.kind == other.ask.kind && one.ask.is_old == other.ask.is_old &&
          (one.act == step::act::place_again || one.label == other.label);
+}
+
+/// Whether queries spend the weight of the whole address, which all its connections and their cancel timers need too.
+bool are_queries_dear(const care_limits& limits) noexcept {
+  return limits.list_gap.count() != 0;
+}
+
+/// When to repeat a dear question that showed only the past at `asked_ms`. The pause is three times the wait so far,
+/// or a lag would use up the weight that is needed to end the doubt after it.
+std::int64_t dear_repeat_ms(std::int64_t began_ms, std::int64_t asked_ms) noexcept {
+  if (began_ms == 0 || asked_ms <= began_ms)
+    return 0;
+  const auto waited_ms = asked_ms - began_ms;
+  return asked_ms +
+         std::min(3 * waited_ms, waited_ms < short_lag_ms ? short_lag_pause_max_ms : long_lag_pause_max.count());
+}
+
+/// The wait for a marker begins after the order's trades were read, or when markers are no longer withheld. The first
+/// poll after each marker does not wait.
+std::int64_t dear_poll_ms(const evidence& known) noexcept {
+  if (known.polled_ms <= known.marked_ms)
+    return 0;
+  return dear_repeat_ms(std::max(known.traded_ms, known.marked_ms != 0 ? known.withheld_ms : 0), known.polled_ms);
 }
 
 } // namespace
@@ -156,6 +182,8 @@ void caretaker::plan(const intent& one, base::moment now, base::duration after) 
     return withdraw(one.number, of);
   }
   auto wait = std::max({after, until(what->from_ms, now), *refused_for});
+  if (what->seeks_marker && are_queries_dear(limits_))
+    wait = std::max(wait, until(dear_poll_ms(of.known), now));
   if (is_alike(*what, of.last))
     wait = std::max<base::duration>(wait, of.rests_until - now.steady);
   if (what->ask.kind == question_kind::fills_of_order && !is_in_doubt(one) && is_listed_ && unheard_.empty())
@@ -354,9 +382,16 @@ void caretaker::go_on(const errand& after, const ledger& book, base::moment now)
   const bool repeats = next && is_alike(*next, after.what);
   if (repeats && CAFNODE_MUTANT(doubt_asked_once))
     return unplan(after.intent);
-  if (repeats) {
+  const auto& known = of->second.known;
+  const bool is_dear = are_queries_dear(limits_) && after.what.ask.kind == question_kind::by_id;
+  // A look-up that lags shows as open what a cancel does not find, and each calls for the other. Only the look-up
+  // rests.
+  const bool alternates = is_dear && next && next->act == step::act::cancel && known.sought_trades;
+  if (repeats || alternates) {
+    const auto dear_ms = is_dear && repeats ? dear_repeat_ms(known.traded_ms, known.looked_up_ms) : 0;
+    const base::duration pause = of->second.pauses.next(chance_);
     of->second.last = after.what;
-    of->second.rests_until = now.steady + of->second.pauses.next(chance_);
+    of->second.rests_until = now.steady + std::max(pause, until(dear_ms, now));
   }
   plan(found->second, now);
 }

@@ -179,10 +179,10 @@ step with_label_cancelled(step next, const intent& one, const evidence& known, c
 }
 
 /// The closed orders are read first, since an order that was placed anyway may serve. Then a marker is sent, and
-/// further ones while none shows. All pauses grow with the wait.
+/// further ones while none shows. All pauses grow with the wait, which begins anew when markers are no longer withheld.
 step seek_marker(const attempt& which, const evidence& known, std::int64_t needed_ms) {
   const auto first_ms = needed_ms + marker_margin_ms;
-  const auto began_ms = std::max(needed_ms, known.traded_ms);
+  const auto began_ms = std::max({needed_ms, known.traded_ms, known.marked_ms != 0 ? known.withheld_ms : 0});
   const auto waited_ms = known.polled_ms - began_ms;
   const auto pause_ms = std::min(std::clamp(waited_ms / 2, poll_pause_min.count(), poll_pause_max.count()) +
                                      std::max<std::int64_t>(waited_ms - long_wait_ms, 0) / 10,

@@ -250,3 +250,39 @@ SCENARIO("what takes risk away is placed again first, also after it has had to w
   desk.care.put_back(first, desk.now.steady + 1s);
   CHECK(desk.next(lane::orders).value().intent == 2);
 }
+
+SCENARIO("where queries are dear, look-ups that lag are few") {
+  care_desk desk;
+  care_limits limits;
+  limits.list_gap = 2s;
+  desk.care = caretaker{limits, desk.exchange, 1};
+  const auto label = desk.place();
+  desk.say(label, order_state::open);
+  bool shows_it_open = false;
+  int most = 13;
+  WHEN("they do not show the order yet") {
+    shows_it_open = false;
+  }
+  WHEN("they still show an order that its cancels do not find") {
+    desk.book.apply(command::unwanted{1, {}});
+    shows_it_open = true;
+    most = 22;
+  }
+  desk.begin();
+  int look_ups = 0;
+  for (const auto until = desk.now.steady + 50s; desk.now.steady < until; desk.pass(10ms)) {
+    if (const auto asked = desk.care.next(lane::questions, desk.book, desk.now)) {
+      const bool is_look_up = asked->what.ask.kind == question_kind::by_id;
+      look_ups += is_look_up ? 1 : 0;
+      if (is_look_up && shows_it_open)
+        desk.say(label, order_state::open);
+      desk.answer(*asked);
+    }
+    if (const auto cancel = desk.care.next(lane::cancels, desk.book, desk.now)) {
+      desk.book.apply(command::lost{});
+      desk.answer(*cancel);
+    }
+  }
+  CHECK(look_ups >= 8);
+  CHECK(look_ups <= most);
+}

@@ -21,9 +21,10 @@ venues::instrument_rules marked_future() {
 
 /// Orders in doubt at an exchange that denies them, and whose closed orders are `lag` behind.
 struct lagging_exchange : care_desk {
-  explicit lagging_exchange(std::size_t orders = 1) {
+  explicit lagging_exchange(std::size_t orders = 1, std::chrono::milliseconds list_gap = {}) {
     care_limits limits;
     limits.proof.cancels_absent = true;
+    limits.list_gap = list_gap;
     care = caretaker{limits, exchange, 1};
     for (std::size_t i = 0; i < orders; ++i)
       place();
@@ -169,6 +170,27 @@ SCENARIO("an order stays in doubt while no list shows a marker, and the node ask
   CHECK(exchange.book.doubt_count() == 0);
 }
 
+SCENARIO("where queries are dear, a long lag costs few polls, and its end is seen soon") {
+  lagging_exchange exchange{1, 2s};
+  exchange.lag = 1h;
+  exchange.run(60s);
+  CHECK(exchange.lists <= 16);
+  REQUIRE(exchange.book.doubt_count() == 1);
+  exchange.lag = 0s;
+  exchange.run(8100ms);
+  CHECK(exchange.book.doubt_count() == 0);
+}
+
+SCENARIO("where queries are dear, a marker that shows within a second ends the doubt within two") {
+  for (auto lag = 0ms; lag <= 1s; lag += 100ms) {
+    lagging_exchange exchange{1, 2s};
+    exchange.lag = lag;
+    exchange.run(20s);
+    REQUIRE(exchange.markers.size() == 1);
+    CHECK(exchange.now_ms() - exchange.markers.front() <= 2'000);
+  }
+}
+
 SCENARIO("no marker is sent where a later order of the account shows") {
   lagging_exchange exchange;
   exchange.other_order_ms = fence_ms + 2'500;
@@ -183,7 +205,13 @@ SCENARIO("an order stays in doubt while markers are withheld, and is proven soon
   exchange.run(1h);
   CHECK(exchange.book.doubt_count() == 1);
   exchange.how = marking::sent;
-  exchange.run(1s);
+  WHEN("the marker shows at once") {
+    exchange.run(1s);
+  }
+  WHEN("the first poll comes too early for it") {
+    exchange.lag = 300ms;
+    exchange.run(2s);
+  }
   CHECK(exchange.book.doubt_count() == 0);
 }
 
