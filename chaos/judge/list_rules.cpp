@@ -87,18 +87,25 @@ bool waits_for_weight(const case_file& all, const order_file& file, std::string_
          });
 }
 
-/// Until when, up to `at_us`, a halt or a revoked key forbade the marker that ends a doubt; -1: never.
-std::int64_t markers_forbidden_until(const case_file& all, std::string_view connection, std::int64_t at_us) {
+/// A pool's connections have its name and a number. A connection of no pool counts as a pool of its own name.
+bool is_in_scope(const shown_order& order, std::string_view scope) {
+  const auto own = "pool:" + order.connection;
+  return scope == "all" || scope == "key:" + order.key || scope == own || scope == own.substr(0, own.rfind('-'));
+}
+
+/// Until when, up to `at_us`, a halt or a revoked key forbade the marker that ends this order's doubt; -1: never.
+std::int64_t markers_forbidden_until(const case_file& all, const shown_order& order, std::int64_t at_us) {
   std::set<std::string_view> halted;
   std::int64_t until_us = -1;
   for (const auto& each : all.told().events) {
     if (each.at_us > at_us)
       continue;
-    if (each.what.kind == "halted")
+    if (each.what.kind == "halted" && is_in_scope(order, each.what.subject))
       halted.insert(each.what.subject);
     if (each.what.kind == "resumed" && halted.erase(each.what.subject) != 0)
       until_us = each.at_us;
-    if (connection_of(each.what) == connection && each.what.cause.find("its key is revoked") != std::string::npos)
+    if (!order.key.empty() && connection_of(each.what) == order.connection &&
+        each.what.cause.find("its key is revoked") != std::string::npos)
       return at_us;
   }
   return halted.empty() ? until_us : at_us;
@@ -161,7 +168,7 @@ void find_lasting_doubt(const case_file& all, findings& out) {
       }
       since = since < 0 ? at : since;
       if (std::min(at - since, all.settled_for(how->connection, at)) <= bound ||
-          at - markers_forbidden_until(all, how->connection, at) <= bound)
+          at - markers_forbidden_until(all, *how, at) <= bound)
         continue;
       out.push_back({std::string{label}, at,
                      fmt::format("in doubt for {:.3f} s of {:.3f} s at most", seconds(at - since), seconds(bound)),

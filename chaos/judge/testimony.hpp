@@ -52,6 +52,7 @@ struct shown_order {
   std::string state{};    // "open", "filled", "cancelled", ...; empty: it is not shown
   base::numeric amount{}; // zero: it is not shown
   base::numeric price{};  // likewise
+  std::string key{};      // of the strategy that placed it; empty: none did
 };
 
 /// One node as the list of another shows it, or its own.

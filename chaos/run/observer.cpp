@@ -34,7 +34,8 @@ std::string_view word_of(venues::order_state state) {
   return words.at(static_cast<std::size_t>(state));
 }
 
-shown_order shown(const std::string& node, const std::string& connection, const orders::attempt& order) {
+shown_order shown(const std::string& node, const std::string& connection, const orders::attempt& order,
+                  const std::string& key) {
   return {node,
           connection,
           order.report.label,
@@ -44,7 +45,8 @@ shown_order shown(const std::string& node, const std::string& connection, const 
           order.report.filled,
           std::string{word_of(order.report.state)},
           order.report.amount,
-          order.report.price};
+          order.report.price,
+          key};
 }
 
 template<class Ledger>
@@ -55,7 +57,7 @@ void add_orders(std::vector<shown_order>& into, const std::string& node, const s
     for (const auto& one : some)
       for (const auto& each : one.attempts)
         if (with_seconds || !each.is_second)
-          into.push_back(shown(node, connection, each));
+          into.push_back(shown(node, connection, each, one.origin.key));
 }
 
 void add_own_orders(shown_lists& into, computer& of) {

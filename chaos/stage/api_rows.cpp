@@ -75,6 +75,7 @@ void add_attempts(const json::value& order, const std::string& node, std::vector
     shown.state = text_in(each, "state");
     shown.amount = decimal_in(each, "amount");
     shown.price = decimal_in(each, "price");
+    shown.key = text_in(order, "key");
     into.push_back(std::move(shown));
   }
 }

@@ -99,6 +99,24 @@ SCENARIO("no order is in doubt for longer than the bound, once all is well") {
   }
 }
 
+SCENARIO("only a halt that covers an order lets it stay in doubt") {
+  const auto is_blamed_under = [](const char* scope) {
+    told_life one;
+    one.show_from(10 * log_second, true, true);
+    for (auto& look : one.told.looks) {
+      look.orders[0].connection = "quotes-1";
+      look.orders[0].key = "maker";
+    }
+    one.tell(9 * log_second, "halted", {});
+    one.told.events.back().what.subject = scope;
+    return std::ranges::count(one.broken(), "in_doubt_too_long") != 0;
+  };
+  for (const auto* scope : {"all", "pool:quotes", "key:maker"})
+    CHECK_FALSE(is_blamed_under(scope));
+  for (const auto* scope : {"pool:hedges", "pool:quote", "key:taker"})
+    CHECK(is_blamed_under(scope));
+}
+
 SCENARIO("what is shown as filled is what was, at rest") {
   told_life one;
   one.log_fill(10 * log_second, "t1", "4");
