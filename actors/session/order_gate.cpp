@@ -5,6 +5,7 @@
 #include "actors/session/gate/outcomes.hpp"
 #include "actors/session/gate/position_monitor.hpp"
 #include "actors/session/gate/reconciler.hpp"
+#include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
 #include <utility>
@@ -24,6 +25,11 @@ base::time_point asked_list_turn(const session_context& context, base::time_poin
   return traits.list_gap.count() == 0 || !outside.budget
              ? now
              : outside.budget->polls().asked_turn(outside.record.get(), now, traits.poll_every);
+}
+
+/// A gate that was given up may run on for a while beside its successor, on the same ledger.
+bool is_replaced(const session_context& context, const caf::abstract_actor& gate) {
+  return context.gate && context.gate->id() != gate.id() && !CAFNODE_MUTANT(replaced_gate_attends);
 }
 
 } // namespace
@@ -165,6 +171,13 @@ void order_gate::attend() {
     return;
   auto& is = *parts_;
   context_->orders->take_wishes();
+  // A change is handed out once, and the successor must not miss it. This gate only finishes its own requests.
+  if (is_replaced(*context_, *this)) {
+    is.cancels.serve();
+    is.admission.serve();
+    attends_ = false;
+    return process::tell(*this, context_->gate, cancels_written{});
+  }
   for (auto changed = context_->orders->take_touched(); !changed.empty(); changed = context_->orders->take_touched()) {
     is.reconciler.review(changed);
     is.cancels.review(changed);
@@ -180,6 +193,8 @@ void order_gate::attend() {
 }
 
 void order_gate::look() {
+  if (is_replaced(*context_, *this))
+    return;
   look_timer_ = after(look_every, [this] { look(); });
   parts_->barrier.note_published();
   refresh_counters(); // credits come back while nothing happens
@@ -257,6 +272,8 @@ void order_gate::on_end(const caf::error&) {
     is.core.apply(orders::command::lost{});
   is.in_flight.abandon();
   static_cast<void>(is.barrier.abandon(why)); // the answers to them
+  if (is_replaced(*context_, *this))
+    attend();
   refresh_counters();
 }
 
