@@ -34,6 +34,7 @@ inline constexpr feature keys_in_labels{8, "labels that tell their order's key"}
 inline constexpr feature pool_positions{8, "positions by pool, their corrections, or fees in the base coin"};
 inline constexpr feature complete_checks{8, "limits on hedge orders, or checks that wait for their data"};
 inline constexpr feature all_orders_streamed{8, "orders without a key in the stream of strategies"};
+inline constexpr feature failed_renewals{8, "deadlines of cancel timers that are taken back"};
 } // namespace features
 
 } // namespace cafnode::orders

@@ -18,6 +18,15 @@ void drop_oldest_window(std::vector<loss_windows::window>& windows) {
 
 void loss_windows::add(const command::timer_set& set) {
   auto& windows = timers_[set.instrument];
+  if (set.latest_ms == 0 && set.earliest_ms != 0) { // the request that was announced so has failed
+    const auto announced = std::ranges::find_if(
+        windows, [&set](const window& each) { return each.held_since_ms == 0 && each.earliest_ms == set.earliest_ms; });
+    if (announced != windows.end())
+      windows.erase(announced);
+    if (windows.empty())
+      timers_.erase(set.instrument);
+    return;
+  }
   window added{set.earliest_ms, set.latest_ms, set.set_ms};
   const auto is_replaced = [&set](const window& each) { return set.set_ms != 0 && each.earliest_ms > set.set_ms; };
   for (const auto& each : windows)

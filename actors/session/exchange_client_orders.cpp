@@ -269,10 +269,14 @@ void exchange_client::handle(const venues::cancel_timer_set& timer) {
   if (context_->config.traits.tells_cancel_cause || !is_current() ||
       !context_->can_write(orders::features::loss_windows) || CAFNODE_MUTANT(timer_not_journaled))
     return;
+  const bool is_taken_back = timer.latest_ms == 0;
+  if (is_taken_back && !context_->can_write(orders::features::failed_renewals))
+    return;
   const auto set_ms = timer.set_ms != 0 ? timer.set_ms : context_->exchange.ms(now());
   context_->orders->apply(orders::command::timer_set{timer.instrument, timer.earliest_ms, timer.latest_ms,
                                                      timer.is_confirmed ? set_ms : 0});
-  if (timer.is_confirmed || !context_->config.gate.waits_for_disk || CAFNODE_MUTANT(timer_set_before_logged))
+  if (timer.is_confirmed || is_taken_back || !context_->config.gate.waits_for_disk ||
+      CAFNODE_MUTANT(timer_set_before_logged))
     return;
   // Whoever goes on without this deadline would take the timer's cancels for a person's.
   auto& records = context_->orders->records();

@@ -159,9 +159,9 @@ struct connection_ending {
 struct cancel_timer_set {
   std::string instrument; // empty: all orders of this connection
   std::int64_t earliest_ms = 0;
-  std::int64_t latest_ms = 0;
-  bool is_confirmed = false; // false: the timer that was set before may still be the one that runs
-  std::int64_t set_ms = 0;   // if confirmed: the exchange had it by then; 0: by now
+  std::int64_t latest_ms = 0; // 0: the request that was announced with this `earliest_ms` has failed
+  bool is_confirmed = false;  // false: the timer that was set before may still be the one that runs
+  std::int64_t set_ms = 0;    // if confirmed: the exchange had it by then; 0: by now
 };
 
 struct filled {

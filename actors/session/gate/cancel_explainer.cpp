@@ -59,6 +59,10 @@ bool cancel_explainer::is_at_deadline(const std::string& instrument, std::int64_
 cancel_explainer::finding cancel_explainer::explain(venues::order_report& report, const orders::attempt* known) const {
   using venues::cancel_cause;
   const auto& config = core_.context.config;
+  // Binance dates the creation only in an order's first report, and whether a timer can have run out depends on it.
+  if (!config.traits.tells_cancel_cause && report.created_ms == 0 && known != nullptr &&
+      known->report.order_id == report.order_id)
+    report.created_ms = known->report.created_ms;
   const bool needs_look =
       config.traits.has_cancel_timer || !config.traits.tells_cancel_cause || config.care.proof.cancels_absent;
   if (!needs_look || report.state != venues::order_state::cancelled)

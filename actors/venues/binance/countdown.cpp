@@ -66,22 +66,29 @@ bool countdown::set(const std::string& symbol, timer& of, bool is_permitted) {
   what.method = "POST";
   what.is_urgent = true;
   what.needs_permit = checks_permit();
-  rest_.ask(std::move(what), [this, symbol, now](const rest_outcome& answer) { on_answer(symbol, now, answer); });
+  rest_.ask(std::move(what), [this, symbol, now, announced_ms = now_ms + after_ms](const rest_outcome& answer) {
+    on_answer(symbol, now, announced_ms, answer);
+  });
   return true;
 }
 
-void countdown::on_answer(const std::string& symbol, base::moment asked, const rest_outcome& answer) {
+void countdown::on_answer(const std::string& symbol, base::moment asked, std::int64_t announced_ms,
+                          const rest_outcome& answer) {
   auto& of = timers_.at(symbol);
   --of.under_way;
   auto failure = answer.failure;
   if (!failure && !answer.result->walk(countdown_keys, [](std::size_t, std::string_view) { return true; }))
     failure = rest_.unreadable(countdown_path, *answer.result);
+  // Even if it may have arrived: a person's cancel must not be undone for a deadline that is only guessed.
+  if (failure && !CAFNODE_MUTANT(failed_renewal_is_deadline))
+    link_.out().emit(venues::cancel_timer_set{symbol, announced_ms, 0, false});
   const auto now = link_.now().steady;
   if (!failure) {
     of.confirmed = std::max(of.confirmed.value_or(asked.steady), asked.steady);
     of.has_failed = false;
     // Our reading of the exchange's clock is behind by a round trip at most.
-    const auto took_ms = std::chrono::ceil<std::chrono::milliseconds>(now - asked.steady).count();
+    const auto took_ms =
+        std::chrono::ceil<std::chrono::milliseconds>(now - answer.sent_at.value_or(asked.steady)).count();
     const auto fires_ms = link_.exchange_ms() + link_.config().cancel_after.count();
     link_.out().emit(venues::cancel_timer_set{symbol, fires_ms - took_ms, fires_ms + took_ms + firing_ms, true,
                                               link_.exchange_ms() + took_ms});

@@ -42,7 +42,7 @@ private:
 
   [[nodiscard]] bool may_ask() const;
   [[nodiscard]] bool set(const std::string& symbol, timer& of, bool is_permitted);
-  void on_answer(const std::string& symbol, base::moment asked, const rest_outcome& answer);
+  void on_answer(const std::string& symbol, base::moment asked, std::int64_t announced_ms, const rest_outcome& answer);
 
   [[nodiscard]] base::duration period() const noexcept { return base::duration{link_.config().cancel_after} / 3; }
 

@@ -65,7 +65,8 @@ void client::answered(const http_answer& answer) {
   auto request = queue_.take(answer.request);
   if (!request)
     return;
-  const auto result = outcome_of(*request, answer);
+  auto result = outcome_of(*request, answer);
+  result.sent_at = request->sent_at;
   finish(std::move(*request), result);
   send();
 }

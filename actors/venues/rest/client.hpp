@@ -22,7 +22,8 @@ struct outcome {
   json::reader* result = nullptr;          // without a failure: stands before the result
   std::int64_t exchange_ms = 0;
   limit_status limits{};
-  bool may_repeat = false; // it was refused for its time or for the rate
+  bool may_repeat = false;                   // it was refused for its time or for the rate
+  std::optional<base::time_point> sent_at{}; // of a request that was answered: it may have waited in the queue
 };
 
 /// A REST API: sends requests as there is room, and gives each one outcome. A venue says how a request is signed and

@@ -31,6 +31,21 @@ SCENARIO("renewals without an answer are bounded, and never push out the confirm
   CHECK(windows.fired_from("A", 2990));
 }
 
+SCENARIO("a renewal that has failed explains no cancel, and the other deadlines stay") {
+  loss_windows windows;
+  windows.add(command::timer_set{"A", 2000, 2900, 0});
+  windows.add(command::timer_set{"A", 2000, 0, 0});
+  CHECK(windows.is_empty());
+  windows.add(command::timer_set{"A", 1000, 1100, 10});
+  windows.add(command::timer_set{"A", 2000, 2900, 0});
+  windows.add(command::timer_set{"A", 2500, 3400, 0});
+  windows.add(command::timer_set{"A", 2000, 0, 0});
+  windows.add(command::timer_set{"A", 1000, 0, 0});
+  CHECK(windows.fired_from("A", 1050) == 1000);
+  CHECK_FALSE(windows.fired_from("A", 2100));
+  CHECK(windows.fired_from("A", 2600) == 2500);
+}
+
 SCENARIO("the oldest timers and labels are dropped") {
   loss_windows windows;
   for (std::int64_t each = 0; each <= std::int64_t{loss_windows::timers_max}; ++each) {

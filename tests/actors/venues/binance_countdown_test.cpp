@@ -158,6 +158,31 @@ TEST_CASE("binance: a renewal that fails is told once, and no order leaves under
   CHECK(one.sent[0].size() == 1);
 }
 
+TEST_CASE("binance: the deadline of a countdown whose request has failed is taken back") {
+  rig one{with_countdown()};
+  one.go_live();
+  one.place();
+  const auto announced = one.take<cancel_timer_set>();
+  one.pass(100ms);
+  one.answer("", 503);
+  const auto failed = one.take<cancel_timer_set>();
+  CHECK((failed.earliest_ms == announced.earliest_ms && failed.latest_ms == 0 && !failed.is_confirmed));
+}
+
+TEST_CASE("binance: the time that a countdown waits before it is sent does not widen its deadline") {
+  rig one{with_countdown()};
+  one.go_live();
+  one.takes_requests = false;
+  one.place();
+  CHECK_FALSE(one.take<cancel_timer_set>().is_confirmed);
+  one.pass(1s);
+  one.takes_requests = true;
+  one.pass(100ms);
+  one.answer(countdown_answer);
+  const auto set = one.take<cancel_timer_set>();
+  CHECK((set.earliest_ms > start_ms + 30'900 && set.set_ms < start_ms + 1'300));
+}
+
 TEST_CASE("binance: without a tag there is no countdown") {
   auto config = with_countdown();
   config.timer_tag.clear();
