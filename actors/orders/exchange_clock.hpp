@@ -2,7 +2,10 @@
 
 #include "runtime/base/time.hpp"
 
+#include <atomic>
 #include <cstdint>
+#include <limits>
+#include <mutex>
 #include <optional>
 
 namespace cafnode::orders {
@@ -21,6 +24,27 @@ public:
 private:
   std::optional<std::int64_t> lead_ms_; // before our steady clock
   base::time_point learned_{};
+  base::time_point set_back_{}; // when an answer last showed that
+};
+
+/// The exchange's clock showed `exchange_ms`, in Unix ms, at some time between `asked` and `read`.
+struct clock_reading {
+  std::int64_t exchange_ms = 0;
+  base::time_point asked{};
+  base::time_point read{};
+};
+
+/// Finds the first answer that shows the clock of one exchange set back, among those of all its connections. Any
+/// thread; an answer that fits the earlier ones takes no lock.
+class clock_step_finder {
+public:
+  [[nodiscard]] bool shows_step_back(const clock_reading& reading);
+
+private:
+  std::mutex mutex_;
+  std::atomic<std::int64_t> lead_ms_{std::numeric_limits<std::int64_t>::min() / 2}; // the highest since the last step
+  base::time_point changed_{};
+  base::time_point set_back_{};
 };
 
 } // namespace cafnode::orders

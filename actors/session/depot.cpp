@@ -4,6 +4,7 @@
 #include "actors/session/connection_sockets.hpp"
 #include "actors/session/connection_supervisor.hpp"
 #include "actors/session/from_config.hpp"
+#include "actors/session/messages.hpp"
 #include "actors/session/order_owner.hpp"
 #include "actors/session/tenure.hpp"
 #include "actors/venues/listing_state.hpp"
@@ -12,6 +13,7 @@
 #include "conf/venue_profile.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/base/rng.hpp"
+#include "runtime/process/tell.hpp"
 
 #include <fmt/format.h>
 
@@ -57,6 +59,18 @@ std::shared_ptr<Kept> shared_by(std::map<Key, std::weak_ptr<Kept>>& all, const K
   if (!found)
     place = found = make();
   return found;
+}
+
+/// A client that is not running learns the time when it connects.
+auto time_sharer(std::shared_ptr<orders::clock_step_finder> steps, std::shared_ptr<board> all, std::string exchange) {
+  return [steps = std::move(steps), all = std::move(all),
+          exchange = std::move(exchange)](const orders::clock_reading& reading) {
+    if (!steps->shows_step_back(reading) || CAFNODE_MUTANT(clock_step_not_shared))
+      return;
+    for (const auto& record : all->all())
+      if (record->exchange() == exchange)
+        process::tell_anonymous(record->client(), clock_set_back{reading.exchange_ms, reading.asked, reading.read});
+  };
 }
 
 template<class Map>
@@ -182,6 +196,7 @@ void depot::forget_unwanted() {
   });
   drop_expired(dials_);
   drop_expired(instruments_);
+  drop_expired(clocks_);
   drop_expired(listings_);
   drop_expired(trust_);
 }
@@ -242,6 +257,9 @@ depot::shared_place depot::place_for(const std::shared_ptr<const wanted_connecti
                                                        outside_of(*wanted, place->wanted, *place->seat, place->seed),
                                                        base::to_unix_ms(inputs_.clock->now().wall));
   place->context = {seated, &seated->context};
+  place->context->outside.share_time =
+      time_sharer(shared_by(clocks_, exchange.name, [] { return std::make_shared<orders::clock_step_finder>(); }),
+                  inputs_.board, exchange.name);
   place->context->outside.record->hold_orders(holds_new);
   if (spare) {
     place->seat->pass_to(wanted->name);

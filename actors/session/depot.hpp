@@ -22,6 +22,10 @@ namespace cafnode::egress {
 class board;
 } // namespace cafnode::egress
 
+namespace cafnode::orders {
+class clock_step_finder;
+} // namespace cafnode::orders
+
 namespace cafnode::venues {
 class listing_state;
 } // namespace cafnode::venues
@@ -122,6 +126,7 @@ private:
   std::map<std::string, std::weak_ptr<net::tls_source>> trust_; // by file of authorities
   std::map<std::string, std::uint32_t> groups_;                 // of exchanges, by path: all are stopped side by side
   std::uint32_t last_group_ = 0;
+  std::map<std::string, std::weak_ptr<orders::clock_step_finder>> clocks_; // by exchange
 };
 
 } // namespace cafnode::session

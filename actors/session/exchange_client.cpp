@@ -80,6 +80,7 @@ caf::behavior exchange_client::behave() {
         settle_spending();
         arm_tick();
       },
+      [this](const clock_set_back& step) { on_clock_set_back(step); },
       [this](settings_changed) { on_settings_changed(); },
       [this](const account_request& request) { on_account_request(request); },
       [this](const close_connection& request) {

@@ -24,7 +24,8 @@ namespace cafnode::session {
 ///
 /// Accepts: the links' callbacks as messages; manager_up, answer_heartbeat, send_probe, connection_silent (manager);
 ///          gate_up, reconcile_waits, reconciled, private_stream_muted, order_command, orders_drained (gate);
-///          close_connection, settings_changed (operator); account_request (pools); orders_kept (journal).
+///          close_connection, settings_changed (operator); account_request (pools); orders_kept (journal);
+///          clock_set_back (any client of its exchange).
 /// Sends:   test_request_seen (manager); begin_reconcile, orders_allowed, order_news, news_ended (gate); limits_changed
 ///          (both).
 /// Stops:   with peer_unavailable when the connection is lost or silent or gets no further in a phase, refused when the
@@ -57,6 +58,7 @@ private:
   void on_http_answered(const venues::http_answer& answer);
   void on_frame(venues::lane from);
   void after_input(base::moment at);
+  void on_clock_set_back(const clock_set_back& step);
   void on_ping(venues::lane from);
   void on_gone(const link_gone& gone);
   void on_manager_up(const caf::actor& manager);

@@ -73,9 +73,20 @@ void exchange_client::on_http_answered(const venues::http_answer& answer) {
 }
 
 void exchange_client::after_input(base::moment at) {
-  if (const auto exchange_ms = machine_->take_exchange_ms(); exchange_ms != 0)
-    context_->exchange.heard(exchange_ms, at.steady, machine_->exchange_ms_asked_at());
+  if (const auto exchange_ms = machine_->take_exchange_ms(); exchange_ms != 0) {
+    const auto asked = machine_->exchange_ms_asked_at();
+    context_->exchange.heard(exchange_ms, at.steady, asked);
+    if (asked && context_->outside.share_time)
+      context_->outside.share_time({exchange_ms, *asked, at.steady});
+  }
   settle_spending();
+}
+
+/// The machine has to know it too, or it would take the new deadlines for past.
+void exchange_client::on_clock_set_back(const clock_set_back& step) {
+  context_->exchange.heard(step.exchange_ms, step.read, step.asked);
+  if (machine_)
+    machine_->correct_clock(step.exchange_ms, step.asked, step.read);
 }
 
 void exchange_client::handle(const venues::connection_ending& ending) {

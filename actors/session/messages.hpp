@@ -176,6 +176,14 @@ struct cancels_written {};
 /// finds it when it begins.
 struct settings_changed {};
 
+/// An answer on some connection has shown that the exchange's clock was set back: see orders::clock_reading. To each
+/// client of that exchange, from any thread.
+struct clock_set_back {
+  std::int64_t exchange_ms = 0;
+  base::time_point asked{};
+  base::time_point read{};
+};
+
 /// No order begins any more, see connection_record::hold_orders: the gate shows `number` on the board, and with it the
 /// orders that it has. To the gate, from who changes the configuration.
 struct orders_held {
@@ -188,6 +196,7 @@ CAFNODE_LOCAL_MESSAGE(cafnode::session::orders_held)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::limits_changed)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::orders_kept)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::settings_changed)
+CAFNODE_LOCAL_MESSAGE(cafnode::session::clock_set_back)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::link_opened)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::link_frame_ready)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::link_pinged)

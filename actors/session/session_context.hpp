@@ -110,6 +110,9 @@ struct session_outside {
 
   /// Of this connection, for other reasons than its key; never null.
   std::shared_ptr<login_hold> refusals = std::make_shared<login_hold>();
+
+  /// Takes the time of each answer, and tells the node's connections to this exchange of a step back. May be empty.
+  std::function<void(const orders::clock_reading&)> share_time = {};
 };
 
 /// What the three processes of one connection share, and what outlives them: its orders, and what was learned of its

@@ -263,6 +263,10 @@ public:
   /// When the request of that answer was sent; none: it is not known.
   [[nodiscard]] virtual std::optional<base::time_point> exchange_ms_asked_at() const noexcept { return std::nullopt; }
 
+  /// Another connection has learned that the exchange's clock showed `shown_ms` between `asked` and `read`.
+  virtual void correct_clock(std::int64_t /*shown_ms*/, base::time_point /*asked*/,
+                             base::time_point /*read*/) noexcept {}
+
   /// Why it would hold back or refuse a new order now, although it is resumed; for a person. Empty: it would not.
   [[nodiscard]] virtual std::string why_no_orders(base::time_point) const { return {}; }
 

@@ -84,7 +84,33 @@ bool may_stop_rest(const trouble& one, std::int64_t from_us, std::int64_t to_us)
   return one.from_us <= to_us && (closes_address || (fails && (one.to_us < 0 || one.to_us >= from_us)));
 }
 
-/// Whether the exchange's clock was set, and no answer to an earlier order of that socket can have shown it yet.
+/// For how long a request was still valid when it arrived, by the exchange's clock.
+std::int64_t left_ms_of(const logged_request& request) {
+  return request.deadline_ms - (request.exchange_ms != 0 ? request.exchange_ms : request.arrived_ms);
+}
+
+bool has_long_deadline(const case_file& all, const logged_request& request) {
+  return is_node_label(request.label) && request.arrived_ms != 0 &&
+         left_ms_of(request) > (all.limits().valid_for_us + log_second + all.limits().travel_us) / 1000;
+}
+
+/// The node that sent it; empty: that is not known. In a pool any node takes a user's request.
+std::string_view sender_of(const case_file& all, const logged_request& request) {
+  const auto* file = all.told().pool ? nullptr : all.find(request.label);
+  return file == nullptr || file->answers.empty() ? std::string_view{} : std::string_view{file->answers.front()->node};
+}
+
+/// Whether the answer to `earlier` tells the time to the node that sends `request`. Binance dates no answer to an
+/// order, but refuses an order that is signed by the old clock.
+bool tells_time_to_sender(const case_file& all, const logged_request& earlier, const logged_request& request) {
+  if (earlier.connection == request.connection)
+    return true;
+  const auto sender = sender_of(all, request);
+  return !sender.empty() && sender == sender_of(all, earlier) &&
+         (!all.limits().warns_of_bans || has_long_deadline(all, earlier));
+}
+
+/// Whether the exchange's clock was set, and no answer to an earlier order of that node can have shown it yet.
 bool follows_unseen_step(const case_file& all, const logged_request& request) {
   constexpr std::int64_t learnt_us = log_second / 2; // on Binance a refusal, and then a request for the time
   const auto step_us = last_clock_step_us(all, request.at_us);
@@ -93,8 +119,8 @@ bool follows_unseen_step(const case_file& all, const logged_request& request) {
       return may_keep_answer(one, earlier.at_us, request.at_us) ||
              (all.limits().warns_of_bans && may_stop_rest(one, earlier.at_us, request.at_us));
     };
-    return earlier.connection == request.connection && earlier.at_us > step_us &&
-           earlier.at_us + learnt_us <= request.at_us && std::ranges::none_of(all.told().troubles, hides) &&
+    return earlier.at_us > step_us && earlier.at_us + learnt_us <= request.at_us &&
+           tells_time_to_sender(all, earlier, request) && std::ranges::none_of(all.told().troubles, hides) &&
            std::ranges::none_of(all.exchange().troubles, hides);
   };
   return step_us >= 0 && std::ranges::none_of(all.exchange().requests, has_shown_step);
@@ -102,13 +128,11 @@ bool follows_unseen_step(const case_file& all, const logged_request& request) {
 
 /// What a request is signed with allows no more than its user's time, by the exchange's clock.
 void find_long_deadlines(const case_file& all, findings& out) {
-  const auto most_ms = (all.limits().valid_for_us + log_second + all.limits().travel_us) / 1000;
-  for (const auto& each : all.exchange().requests) {
-    const auto left_ms = each.deadline_ms - (each.exchange_ms != 0 ? each.exchange_ms : each.arrived_ms);
-    if (is_node_label(each.label) && each.arrived_ms != 0 && left_ms > most_ms)
-      out.push_back({each.label, each.at_us, fmt::format("it was valid for {} s more when it arrived", left_ms / 1000),
+  for (const auto& each : all.exchange().requests)
+    if (has_long_deadline(all, each))
+      out.push_back({each.label, each.at_us,
+                     fmt::format("it was valid for {} s more when it arrived", left_ms_of(each) / 1000),
                      excuse_if(follows_unseen_step(all, each), excuse::deadline_after_clock_step)});
-  }
 }
 
 bool says_over(const told_event& event) {

@@ -17,6 +17,10 @@ constexpr auto dial_freed = driver::mutant{"dial_counted_when_sent", "actors/egr
                                            "counts a dial through a proxy from when it began"};
 constexpr auto step_ignored = driver::mutant{"clock_step_taken_for_delay", "actors/orders/exchange_clock.cpp",
                                              "takes a clock that was set back for a slow answer"};
+constexpr auto step_unshared = driver::mutant{"clock_step_not_shared", "actors/session/depot.cpp",
+                                              "leaves each connection to find out alone that a clock was set back"};
+constexpr auto guessed_deadline = driver::mutant{"failed_renewal_is_deadline", "actors/venues/binance/countdown.cpp",
+                                                 "expects the countdown to fire after a renewal that has failed"};
 
 void add_orders(run_plan& plan, std::chrono::microseconds at, std::size_t count) {
   auto order = plan.operations.front();
@@ -70,4 +74,36 @@ SCENARIO("after the exchange's clock is set back, only the orders before its nex
       CHECK_MESSAGE(each.at_us < 6 * log_second, to_text(each));
     CHECK(breaks_with(plan, step_ignored, "placed_late"));
   }
+}
+
+SCENARIO("a connection learns from another one that the exchange's clock was set back") {
+  for (const auto venue : {conf::venue::bybit, conf::venue::okx, conf::venue::binance}) {
+    for (const auto* step_ms : {"-3000", "-7000"}) { // the second is longer than an order is valid
+      CAPTURE(conf::word_of(venue));
+      CAPTURE(std::string{step_ms});
+      auto plan = one_order(venue, 1000, {{9900ms, {"exchange_clock_offset", "", {{"ms", step_ms}}, 5s}}});
+      plan.size.connections = 2;
+      plan.world.nodes.front().connections.push_back({connection_name(1)});
+      for (const auto at : {10'000ms, 10'600ms})
+        add_orders(plan, at, 1);
+      plan.operations.back().connection = 1;
+      auto run = simulate(plan);
+      for (const auto& each : check_run(run).violations)
+        CHECK_MESSAGE(each.at_us < 10'600'000, to_text(each));
+      CHECK(std::ranges::any_of(run.written.exchange.orders,
+                                [](const auto& each) { return each.second.placed_us >= 10'600'000; }));
+      CHECK(breaks_with(plan, step_unshared, "placed_late"));
+    }
+  }
+}
+
+SCENARIO("on Binance, a person's cancel holds at the time that a failed renewal would have set") {
+  // The countdown is due at 13 s, and late. The renewal at 6.3 s fails.
+  const auto plan = one_timed_order(conf::venue::binance, {{4s, {"exchange_http_error", "", {}, 14s}},
+                                                           {4s, {"exchange_late_cod", "", {{"ms", "6000"}}, 16s}},
+                                                           {16'800ms, {"others_cancel", ""}}});
+  const auto run = clean_run(plan);
+  CHECK(run.exchange.orders.size() == 1);
+  CHECK(times_told(run, "order_alarm", "cancelled unasked") == 1);
+  CHECK(breaks_with(plan, guessed_deadline, "cancel_overruled"));
 }

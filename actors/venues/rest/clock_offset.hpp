@@ -18,6 +18,10 @@ public:
       return;
     const auto least = exchange_ms - ms_of(now) - 1; // both clocks are read in whole milliseconds
     const auto most = exchange_ms - ms_of(asked) + 1;
+    if (offset_ms_ && asked < set_back_ && least > *offset_ms_ + step_min_ms)
+      return; // it may be dated before the step
+    if (offset_ms_ && *offset_ms_ > most + step_min_ms)
+      set_back_ = now;
     if (!offset_ms_ || *offset_ms_ < least || *offset_ms_ > most)
       offset_ms_ = least;
   }
@@ -35,11 +39,14 @@ public:
   }
 
 private:
+  static constexpr std::int64_t step_min_ms = 100;
+
   static std::int64_t ms_of(base::time_point at) noexcept {
     return std::chrono::floor<std::chrono::milliseconds>(at.time_since_epoch()).count();
   }
 
   std::optional<std::int64_t> offset_ms_;
+  base::time_point set_back_{}; // when an answer last showed that
 };
 
 } // namespace cafnode::venues::rest

@@ -78,6 +78,11 @@ public:
   /// The answer to what was asked at `asked` bears this time.
   void heard_time(std::int64_t exchange_ms, base::time_point asked);
 
+  /// See machine::correct_clock.
+  void correct_clock(std::int64_t shown_ms, base::time_point asked, base::time_point read) noexcept {
+    clock_.heard(shown_ms, asked, read);
+  }
+
   void set_deadlines(const live_settings& settings);
   void send(venues::lane to, std::string_view frame);
 

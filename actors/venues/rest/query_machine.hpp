@@ -66,6 +66,10 @@ public:
     return link_.heard_asked_at();
   }
 
+  void correct_clock(std::int64_t shown_ms, base::time_point asked, base::time_point read_at) noexcept override {
+    link_.correct_clock(shown_ms, asked, read_at);
+  }
+
 protected:
   [[nodiscard]] virtual bool is_resumed() const noexcept = 0;
 

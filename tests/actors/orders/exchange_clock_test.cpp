@@ -49,3 +49,27 @@ SCENARIO("a time from before its request was sent shows that the exchange's cloc
   clock.heard(502'000, begin.steady + 5s, begin.steady + 4980ms);
   CHECK(clock.ms(begin + 5s) == 502'000);
 }
+
+SCENARIO("an answer from before a step back does not undo it") {
+  orders::exchange_clock clock;
+  clock.heard(500'000, begin.steady);
+  clock.heard(502'000, begin.steady + 5s, begin.steady + 4980ms);
+  clock.heard(504'950, begin.steady + 5010ms, begin.steady + 4900ms);
+  CHECK(clock.ms(begin + 6s) == 503'000);
+  clock.heard(507'000, begin.steady + 7s, begin.steady + 6980ms);
+  CHECK(clock.ms(begin + 7s) == 507'000);
+}
+
+SCENARIO("among the answers of all connections, only the first shows a step back") {
+  orders::clock_step_finder finder;
+  const auto shows = [&finder](std::int64_t exchange_ms, base::duration asked, base::duration read) {
+    return finder.shows_step_back({exchange_ms, begin.steady + asked, begin.steady + read});
+  };
+  CHECK_FALSE(shows(500'000, 0ms, 10ms));
+  CHECK_FALSE(shows(501'000, 1s, 4s));     // only slow
+  CHECK_FALSE(shows(508'000, 5s, 5010ms)); // a step forward
+  CHECK_FALSE(shows(504'950, 4900ms, 5020ms));
+  CHECK(shows(506'000, 6s, 6010ms));
+  CHECK_FALSE(shows(508'950, 5900ms, 6020ms));
+  CHECK_FALSE(shows(507'000, 7s, 7010ms));
+}
