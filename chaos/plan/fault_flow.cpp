@@ -225,6 +225,21 @@ void add_long_lag(std::vector<planned_fault>& faults, base::rng chance, const st
     faults.push_back({from, {type, {}, {}, 1ms * chance.between(200, 1'000)}});
 }
 
+/// The engine holds an order without an answer until a later marker has proven it absent. Where that order is sent
+/// again under its label, only the label prevents a second one.
+void add_overtaken_order(std::vector<planned_fault>& faults, base::rng chance, const world_plan& world,
+                         const std::vector<user_operation>& operations) {
+  if (!row_of(world).proof.remembers_labels || world.keeps_lag || operations.empty() || !chance.chance(1, 16))
+    return;
+  const auto from = operations.begin() + chance.between(0, std::ssize(operations) - 1);
+  const auto order = std::ranges::find(from, operations.end(), user_act::place, &user_operation::act);
+  if (order == operations.end())
+    return;
+  const auto held_ms = (world.query_lag == 0s ? 20'000 : 12'000) + chance.between(0, 3'000);
+  faults.push_back({order->at, {"exchange_hold_orders", {}, {{"ms", std::to_string(held_ms)}}, 100ms}});
+  faults.push_back({order->at, {"exchange_drop_acks", {}, {}, 100ms}});
+}
+
 /// The key is refused for longer than it rests. A node may restart meanwhile.
 void add_long_refusal(std::vector<planned_fault>& faults, base::rng chance, std::chrono::milliseconds span) {
   if (!chance.chance(1, 40))
@@ -266,6 +281,7 @@ std::vector<planned_fault> draw_faults(std::uint64_t seed, std::size_t count, st
     add_outages(faults, stream(seed, "outages"), span, world);
     add_long_refusal(faults, stream(seed, "long refusal"), span);
     add_long_lag(faults, stream(seed, "long lag"), operations);
+    add_overtaken_order(faults, stream(seed, "overtaken order"), world, operations);
   }
   for (auto& each : faults) {
     each.what.target = renamed(each.what.target, conf::venue::deribit, world.venue);
