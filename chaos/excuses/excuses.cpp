@@ -16,11 +16,11 @@ constexpr std::array excuse_rows{
                "not_restored cancel_forgotten cancel_refused edit_undone end_untold fill_told_twice",
                "A state that was put back lacks what users asked and were told about an earlier order since the copy. "
                "It cannot restore an order that was first sent after the copy."},
-    excuse_row{excuse::rollback_hidden, "rollback_hidden", excuse_kind::lost_state,
-               "rollback_unnoticed filled_wrong ended_wrong fill_untold position_alarm",
-               "What has traded since a copy is only in the exchange's lists. The node misses a fill if those lists "
-               "lag by more than `orders.query_lag` at its start and no marker can prove them: under a halt, with "
-               "markers off, with no known instrument, or after two minutes. The node warns of that."},
+    excuse_row{
+        excuse::rollback_hidden, "rollback_hidden", excuse_kind::lost_state, "rollback_unnoticed position_alarm",
+        "What has traded since a copy is only in the exchange's lists. A connection goes live before it has found "
+        "a fill if those lists lag by more than `orders.query_lag` and no marker can prove them: under a halt, "
+        "with markers off, with no known instrument, or after two minutes. It warns, and finds the fill later."},
     excuse_row{
         excuse::end_forgotten, "end_forgotten", excuse_kind::exchange_limit, "not_restored",
         "The exchange has forgotten an order that ended unfilled while the connection was down. Nothing says any more "
@@ -42,7 +42,8 @@ constexpr std::array excuse_rows{
         excuse::countdown_looks_like_person, "countdown_looks_like_person", excuse_kind::exchange_limit,
         "cancel_overruled not_restored",
         "Binance has no expiry reason for its countdown. A person's cancel within 2 s of a deadline may be placed "
-        "again. A countdown that fires at no known deadline leaves its orders cancelled, with an alarm.",
+        "again. A countdown that fires at no known deadline leaves its orders cancelled, with an alarm. A renewal that "
+        "has failed sets no known deadline.",
         "https://developers.binance.com/docs/derivatives/usds-margined-futures/user-data-streams/Event-Order-Update"},
     excuse_row{excuse::timer_fires_at_move, "timer_fires_at_move", excuse_kind::exchange_limit,
                "place_lost egress_move_cancelled",
@@ -50,16 +51,21 @@ constexpr std::array excuse_rows{
                "ones too.",
                "https://www.okx.com/docs-v5/en/#order-book-trading-trade-post-cancel-all-after"},
     excuse_row{excuse::held_past_deadline, "held_past_deadline", excuse_kind::exchange_limit, "edit_undone placed_late",
-               "The exchange does not say that its engine checks a request's deadline again. An order or an edit that "
-               "the engine holds takes effect late. An edit that undoes a later one raises an alarm.",
+               "OKX and [Bybit](https://bybit-exchange.github.io/docs/v5/websocket/trade/guideline) do not say that "
+               "their engines check a request's deadline again. "
+               "[Binance](https://developers.binance.com/docs/derivatives/change-log) says so for REST, but not for "
+               "the order socket. An order or an edit that the engine holds takes effect late. An edit that undoes a "
+               "later one raises an alarm.",
                "https://www.okx.com/docs-v5/en/#overview-transaction-timeouts"},
     excuse_row{
         excuse::taken_after_proof, "taken_after_proof", excuse_kind::exchange_limit,
         "two_at_once overfilled cancel_overruled dead_but_lives done_but_not ended_wrong filled_wrong "
         "fill_untold I1_doubled I2_too_much I3_restored_unwanted I3_lives_after_cancel I12_refused_and_placed",
-        "The exchange does not say that its engine checks an order's deadline again, or takes requests in turn. "
-        "It can take an order more than `orders.query_lag` after its deadline, when a later marker has proven it "
-        "absent. The node raises an alarm once it hears of that order, and leaves one order at most.",
+        "OKX, [Bybit](https://bybit-exchange.github.io/docs/v5/websocket/trade/guideline) and "
+        "[Binance](https://developers.binance.com/docs/derivatives/change-log) do not say that their engines check "
+        "the deadline of an order from a socket again, or take requests in turn. An engine can take an order more "
+        "than `orders.query_lag` after its deadline, when a later marker has proven it absent. The node raises an "
+        "alarm once it hears of that order, and leaves one order at most. On Bybit the label prevents a second order.",
         "https://www.okx.com/docs-v5/en/#overview-transaction-timeouts"},
     excuse_row{excuse::post_only_ends_late, "post_only_ends_late", excuse_kind::exchange_limit,
                "ended_wrong done_but_not",
@@ -68,15 +74,23 @@ constexpr std::array excuse_rows{
                "https://www.okx.com/docs-v5/en/#order-book-trading-trade-ws-order-channel"},
     excuse_row{excuse::deadline_after_clock_step, "deadline_after_clock_step", excuse_kind::exchange_limit,
                "placed_late",
-               "A deadline is a time on the exchange's clock, and only an answer shows that this clock was set back. "
-               "Orders that are signed before that answer are valid for longer.",
+               "A deadline is a time on the exchange's clock: `expTime` on OKX, and a timestamp plus a window on "
+               "[Bybit](https://bybit-exchange.github.io/docs/v5/websocket/trade/guideline) and [Binance]"
+               "(https://developers.binance.com/docs/derivatives/usds-margined-futures/general-info#timing-security). "
+               "Only an answer shows that this clock was set back. Orders that a node signs before any of its "
+               "connections has that answer are valid for longer. Bybit and Binance refuse such an order unless it is "
+               "late, because its timestamp is ahead.",
                "https://www.okx.com/docs-v5/en/#overview-transaction-timeouts"},
-    excuse_row{excuse::stalled_request_counted, "stalled_request_counted", excuse_kind::exchange_limit,
-               "too_many_requests I11_account_overdrawn",
-               "The exchange counts a request that a stalled link delivers late. A cancel, a renewal of OKX's cancel "
-               "timer and a restarted node cannot wait for that. One refusal is excused for each renewal that timed "
-               "out, and a few of the others in the 2 s after the stall.",
-               "https://www.okx.com/docs-v5/en/#overview-rate-limits"},
+    excuse_row{
+        excuse::stalled_request_counted, "stalled_request_counted", excuse_kind::exchange_limit,
+        "too_many_requests I11_account_overdrawn",
+        "OKX, [Bybit](https://bybit-exchange.github.io/docs/v5/rate-limit) and "
+        "[Binance](https://developers.binance.com/docs/derivatives/usds-margined-futures/general-info#ip-limits) "
+        "limit the requests that they receive in a span of time, so a request that a stalled link delivers "
+        "late counts then. A cancel, a renewal of OKX's cancel timer and a restarted node cannot wait for that. "
+        "One refusal is excused for each renewal that timed out, and a few of the others in the 2 s after the "
+        "stall.",
+        "https://www.okx.com/docs-v5/en/#overview-rate-limits"},
     excuse_row{excuse::first_request_of_connection, "first_request_of_connection", excuse_kind::exchange_limit,
                "too_many_requests I11_account_overdrawn",
                "OKX takes one request a second for a cancel timer, and five in 2 s for the account's settings. A new "

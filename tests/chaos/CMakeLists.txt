@@ -34,6 +34,9 @@ set_tests_properties(chaos_proxy_checks PROPERTIES LABELS "e2e;full" TIMEOUT 240
 
 add_test(NAME market_runs COMMAND caf-chaos market --seeds 80 --processes 1)
 set_tests_properties(market_runs PROPERTIES LABELS unit TIMEOUT 120)
+# A late ticker on the next connection.
+add_test(NAME market_seed_2503 COMMAND caf-chaos market --first 2503 --seeds 1 --processes 1)
+set_tests_properties(market_seed_2503 PROPERTIES LABELS unit TIMEOUT 60)
 add_test(NAME market_sweep COMMAND caf-chaos market --first 1000 --seeds 4000)
 add_test(NAME market_mutants COMMAND caf-chaos market --mutants)
 set_tests_properties(market_sweep market_mutants PROPERTIES LABELS "chaos;full" TIMEOUT 900)
@@ -136,8 +139,10 @@ foreach(run IN ITEMS okx-998 okx-1107 okx-1131 okx-1209 okx-4995 okx-5011 binanc
     bybit-6101228 bybit-6101420 okx-6100644 binance-30000031 binance-30000127 binance-30000140
     binance-6300884 binance-6500021 binance-6500451 binance-6700815
     bybit-6800288 okx-6801368 okx-6801482 binance-6801657
-    binance-7400263 binance-7400554 binance-7401994 binance-7400126 okx-7400842 okx-7401969
-    binance-7108236 okx-5200070 okx-5200091 okx-5200244 okx-5200504 okx-5201900)
+    binance-7400531 binance-7400263 binance-7400554 binance-7401994 binance-7400126 okx-7400842 okx-7401969
+    binance-7401598 bybit-7400605 okx-7400760
+    binance-7401797 binance-7108236 okx-5200070 okx-5200091 okx-5200244 okx-5200504 okx-5201900
+    okx-7401994 okx-7401760 binance-7400184 bybit-7400507)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME life_${run} COMMAND caf-chaos sim --venue ${words})
 endforeach()
@@ -156,7 +161,9 @@ foreach(run IN ITEMS deribit-5200156 bybit-5200341 bybit-5300655 bybit-5300660 b
     deribit-63 deribit-6600360 deribit-6600595 deribit-6500392 deribit-6500543
     bybit-6500179 bybit-6500239 binance-6500468 okx-6700233 okx-6701707
     deribit-6701951 okx-6700332 binance-6600684 binance-10000337
-    binance-30000023 binance-30000063 binance-30000091 binance-30000137 binance-30000164
+    binance-7500196 binance-30000023 binance-30000063 binance-30000091 binance-30000137 binance-30000164
+    okx-7400159 okx-7400229 binance-7400276 binance-7400287 binance-7500307 binance-7500661
+    binance-7500843 okx-7500066
     deribit-30000094 okx-30000071 binance-6800102 binance-6901036 binance-7200982 binance-7300901 okx-792)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME pool_run_${run} COMMAND caf-chaos pools --venue ${words})
