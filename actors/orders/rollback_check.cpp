@@ -44,6 +44,18 @@ std::uint64_t planned_at_most(const ledger& book) {
   return planned;
 }
 
+/// Whether the ledger still has every order that it has learned since then. One that it had let go of would be found
+/// and counted again.
+bool remembers_since(const ledger& book, std::int64_t since_ms) {
+  bool remembers = book.ended().size() < ledger_limits{}.ended_max / 2;
+  book.ended().for_each_behind(0, [&](const intent& oldest) {
+    const auto ended_ms = oldest.latest().report.updated_ms;
+    remembers = remembers || (ended_ms != 0 && ended_ms <= since_ms);
+    return false;
+  });
+  return remembers;
+}
+
 } // namespace
 
 bool is_yet_to_find(const ledger& book, std::string_view label) {
@@ -75,6 +87,7 @@ rollback_check::rollback_check(const ledger& book, const rollback_facts& facts)
     return ++ended < ended_orders_read;
   });
   since_ms_ = (since_ms_ != 0 ? since_ms_ : book.birth_ms()) - slack_ms;
+  note_gap(book);
   reads_trades_ = facts.now_ms - since_ms_ > facts.closed_kept_ms;
   busy.merge(idle);
   for (const auto& each : busy)
@@ -88,16 +101,35 @@ void rollback_check::read(const intent& one) {
     since_ms_ = std::max(since_ms_, each.report.updated_ms);
 }
 
+void rollback_check::note_gap(const ledger& book) {
+  if (facts_.unproven && remembers_since(book, facts_.unproven->since_ms)) {
+    gap_ = facts_.unproven;
+    since_ms_ = std::min(since_ms_, gap_->since_ms);
+  }
+  if (facts_.is_known)
+    gap_ = rollback_gap{gap_ ? std::min(gap_->above, highest_) : highest_, book.last_number(), since_ms_};
+}
+
 // -- labels -----------------------------------------------------------------------------------------------------------
+
+bool rollback_check::is_in_gap(std::uint64_t intent) const noexcept {
+  return gap_ && intent > gap_->above && intent <= gap_->up_to;
+}
+
+bool rollback_check::is_later(const ledger& book, std::string_view label) const {
+  const auto parts = keeps_to_gap_ ? book.labels().read(label) : std::nullopt;
+  return parts && parts->intent > gap_->up_to;
+}
 
 bool rollback_check::is_unknown(const ledger& book, std::string_view label, std::int64_t at_ms) const {
   const auto parts = book.labels().read(label);
-  if (!parts || parts->birth_ms != book.birth_ms())
+  if (!parts || parts->birth_ms != book.birth_ms() || (keeps_to_gap_ && parts->intent > gap_->up_to))
     return false;
   if (const auto one = book.find(parts->intent))
     return std::ranges::count(one->attempts, parts->attempt, &attempt::number) == 0;
   const bool may_be_unrecorded = parts->epoch != 0 && at_ms <= facts_.ahead_until_ms && !is_rolled_back_;
-  return parts->intent > highest_ && !may_be_unrecorded && !learned_.contains(parts->intent);
+  return (parts->intent > highest_ || is_in_gap(parts->intent)) && !may_be_unrecorded &&
+         !learned_.contains(parts->intent);
 }
 
 bool rollback_check::found(const std::string& instrument) {
@@ -156,6 +188,16 @@ bool rollback_check::read_trades_again() {
   return has_next();
 }
 
+void rollback_check::read_all_again() {
+  waiting_.push_back({.ask = question_of(question_kind::open_orders), .is_of_account = true});
+  for (auto& [instrument, is_read] : instruments_) {
+    waiting_.push_back({question_of(question_kind::closed_orders, instrument)});
+    is_read = false;
+  }
+  is_rolled_back_ = false;
+  read_all_trades();
+}
+
 rollback_check::query rollback_check::take_next() {
   auto next = std::move(waiting_.front());
   waiting_.pop_front();
@@ -179,7 +221,8 @@ void rollback_check::answered(query asked, const venues::fills_listed& page) {
   for (const auto& each : page.fills)
     if (asked.is_of_account && (each.lacks & venues::field_label) != 0) // only its instrument's list says whose it is
       add_instrument(each.instrument);
-  if (!page.has_more || page.next_ms() <= asked.ask.since_ms ||
+  const bool is_streamed = keeps_to_gap_ && page.next_ms() > facts_.now_ms + slack_ms;
+  if (!page.has_more || is_streamed || page.next_ms() <= asked.ask.since_ms ||
       asked.page >= (is_rolled_back_ ? rollback_pages_max : pages_max))
     return;
   asked.ask.since_ms = page.next_ms();

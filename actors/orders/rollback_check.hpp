@@ -7,10 +7,21 @@
 #include <deque>
 #include <limits>
 #include <map>
+#include <optional>
 #include <set>
 #include <span>
 
 namespace cafnode::orders {
+
+/// The cause that a connection shows while its search waits for a marker. A pool's master does not move it meanwhile.
+inline constexpr std::string_view marker_wait_cause = "waits until the exchange lists its marker";
+
+/// The orders that a rollback may have taken from a ledger.
+struct rollback_gap {
+  std::uint64_t above = 0; // their numbers
+  std::uint64_t up_to = 0;
+  std::int64_t since_ms = 0; // they are younger than this, by the exchange's clock
+};
 
 /// What is known of a ledger's past beside the ledger itself.
 struct rollback_facts {
@@ -21,6 +32,7 @@ struct rollback_facts {
   bool is_known = false; // it was rolled back, and has placed nothing since
   std::int64_t closed_kept_ms = proof_rules{}.closed_kept_ms;
   std::span<const std::string_view> account_lists{}; // see venues::order_traits
+  std::optional<rollback_gap> unproven{};            // an earlier search for these was never proven complete
 };
 
 /// Whether this is a label of an order that the ledger has yet to find: it has left that number out, as after a
@@ -30,7 +42,7 @@ struct rollback_facts {
 /// Finds out whether a ledger is an old copy, by looking at the exchange for labels that it never gave out. It asks for
 /// the closed orders of the instruments that the ledger trades, and for their trades if the exchange may have forgotten
 /// such orders. After a rollback it reads all trades of the account since, whatever their instruments. Pure; it
-/// lasts until its connection is live for the first time.
+/// lasts until its connection is live for the first time, and longer while the lists are not proven current.
 class rollback_check {
 public:
   static constexpr std::size_t ended_orders_read = 1'000;  // the latest ones, for their instruments and numbers
@@ -60,8 +72,17 @@ public:
   /// The ledger has this intent now. If it forgets it, it is not unknown again.
   void learned(std::uint64_t intent) { learned_.insert(intent); }
 
-  /// Whether the rollback was known before the check.
-  [[nodiscard]] bool was_known() const noexcept { return facts_.is_known; }
+  /// Whether the rollback that took this intent was known before the check.
+  [[nodiscard]] bool was_known(std::uint64_t intent) const noexcept { return facts_.is_known || is_in_gap(intent); }
+
+  /// None: no rollback was known before the check.
+  [[nodiscard]] const std::optional<rollback_gap>& gap() const noexcept { return gap_; }
+
+  /// The ledger gives out labels again. From now on the check is about its gap alone, which it must have.
+  void keep_to_gap() noexcept { keeps_to_gap_ = true; }
+
+  /// Whether this is the label of an order that is none of the check's business, since it came after the gap.
+  [[nodiscard]] bool is_later(const ledger& book, std::string_view label) const;
 
   // -- questions ------------------------------------------------------------------------------------------------------
 
@@ -76,11 +97,15 @@ public:
 
   /// After a rollback, has the trades of all instruments read once more. False: there was none, or that was done.
   bool read_trades_again();
+  /// Has the open orders and all lists since the copy read once more.
+  void read_all_again();
   /// No answer came. False: it is not asked again.
   bool retry(query asked);
 
 private:
+  [[nodiscard]] bool is_in_gap(std::uint64_t intent) const noexcept;
   void read(const intent& one);
+  void note_gap(const ledger& book);
   void add_instrument(const std::string& name);
   void add_trades(const std::string& instrument);
   void add_account_trades(std::int64_t since_ms);
@@ -89,6 +114,8 @@ private:
   rollback_facts facts_;
   std::uint64_t highest_;     // number that the ledger has given
   std::int64_t since_ms_ = 0; // the ledger's latest news: what it lacks is younger
+  std::optional<rollback_gap> gap_;
+  bool keeps_to_gap_ = false;
   bool reads_trades_ = false;
   bool is_rolled_back_ = false;
   bool has_found_ = false;

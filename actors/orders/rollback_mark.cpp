@@ -2,6 +2,7 @@
 
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/rollback.hpp"
+#include "actors/orders/rollback_check.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/store/sync_counter.hpp"
 
@@ -9,6 +10,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <sstream>
 
 namespace cafnode::orders {
 
@@ -26,6 +28,10 @@ enum class journal_age : std::uint8_t { latest, put_back, unconfirmed };
 
 std::string rollback_news_note(const std::string& ledger) {
   return "put back " + ledger;
+}
+
+std::string gap_note(const std::string& ledger) {
+  return "unproven " + ledger;
 }
 
 std::int64_t time_in(std::string_view note) {
@@ -167,6 +173,19 @@ bool take_rollback_news(order_records& records, const std::string& ledger) {
     return false;
   records.write_note(name, {});
   return true;
+}
+
+std::optional<rollback_gap> unproven_gap(const order_records& records, const std::string& ledger) {
+  std::istringstream note{records.note(gap_note(ledger))};
+  rollback_gap gap;
+  return note >> gap.above >> gap.up_to >> gap.since_ms ? std::optional{gap} : std::nullopt;
+}
+
+void note_unproven_gap(order_records& records, const std::string& ledger, const std::optional<rollback_gap>& gap) {
+  const auto name = gap_note(ledger);
+  auto text = gap ? fmt::format("{} {} {}", gap->above, gap->up_to, gap->since_ms) : std::string{};
+  if (text != records.note(name))
+    records.write_note(name, std::move(text));
 }
 
 } // namespace cafnode::orders

@@ -3,6 +3,7 @@
 #include "actors/orders/order_records.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace cafnode::store {
@@ -10,6 +11,8 @@ class sync_counter;
 } // namespace cafnode::store
 
 namespace cafnode::orders {
+
+struct rollback_gap;
 
 // A node's own journal remembers its last rollback (rollback.hpp) in a note; a pool does in its log.
 
@@ -33,5 +36,9 @@ void mark_restored(ledger_archive& archive, std::int64_t taken_ms);
 
 /// Whether the counter has shown a rollback for which the connection of this ledger has raised no alarm. True once.
 [[nodiscard]] bool take_rollback_news(order_records& records, const std::string& ledger);
+
+/// What the connection of this ledger still searches the exchange for. None: nothing.
+[[nodiscard]] std::optional<rollback_gap> unproven_gap(const order_records& records, const std::string& ledger);
+void note_unproven_gap(order_records& records, const std::string& ledger, const std::optional<rollback_gap>& gap);
 
 } // namespace cafnode::orders

@@ -1,5 +1,6 @@
 #include "actors/pool/berth.hpp"
 
+#include "actors/orders/rollback_check.hpp"
 #include "actors/pool/cancel_quota.hpp"
 #include "actors/session/cancels_committed.hpp"
 #include "actors/session/machine_settings.hpp"
@@ -204,6 +205,8 @@ void berth::report(bool is_due) {
   said_.is_proven = said_.is_live && said_.is_swept && record->counters.orders_in_doubt == 0;
   if (said_.is_live)
     said_.trouble = view.obstacle.substr(0, 200);
+  else if (view.cause == orders::marker_wait_cause)
+    said_.trouble = view.cause;
   else if (is_due)
     said_.trouble =
         (view.closed.cause.empty() ? view.cause : view.closed.cause + ": " + view.closed.text).substr(0, 200);

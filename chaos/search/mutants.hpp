@@ -48,6 +48,14 @@ inline constexpr std::array mutants{
            "takes the lists after a rollback for complete because the lag has passed", "rollback_unnoticed"}
         .on("binance")
         .from_seed(7'400'500),
+    mutant{"search_not_repeated", "actors/session/gate/rollback_checker.cpp",
+           "ends a search after a rollback that no marker has proven", "fill_untold"}
+        .on("okx")
+        .from_seed(7'401'993),
+    mutant{"replaced_gate_attends", "actors/session/order_gate.cpp",
+           "lets a gate that was given up take the ledger's changes from its successor", "connection_away"}
+        .on("bybit")
+        .from_seed(7'400'506),
     mutant{"counter_ignored", "actors/orders/rollback_mark.cpp",
            "takes a state that is behind its counter for the latest", "rollback_unnoticed"},
     mutant{"every_start_is_rollback", "actors/orders/rollback_mark.cpp",
@@ -207,6 +215,9 @@ inline constexpr std::array mutants{
         .from_seed(proxy_seeds_from),
     mutant{"egress_requests_unmetered", "actors/egress/address_budget.cpp",
            "sends requests beyond its share of an address", "egress_requests"}
+        .from_seed(proxy_seeds_from),
+    mutant{"egress_refusal_forgotten", "actors/egress/check_schedule.cpp",
+           "tries a key through the proxy that was refused as soon as it has restarted", "refused_key_tried"}
         .from_seed(proxy_seeds_from),
     mutant{"egress_ban_evaded", "actors/egress/hold_table.cpp", "takes a banned connection to another address",
            "egress_ban_evaded"}

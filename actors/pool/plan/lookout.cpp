@@ -1,5 +1,6 @@
 #include "actors/pool/plan/lookout.hpp"
 
+#include "actors/orders/rollback_check.hpp"
 #include "actors/pool/state/pool_state.hpp"
 #include "actors/session/kept_refusal.hpp"
 
@@ -9,6 +10,7 @@ namespace {
 
 constexpr std::chrono::minutes calm_after_failure{10};
 constexpr std::chrono::seconds inherited_wait_max{30};
+constexpr std::chrono::seconds marker_wait_max{120}; // then its owner goes on without one
 constexpr double failures_kept_each_second = 1 - 1.0 / (6 * 3600);
 
 } // namespace
@@ -36,6 +38,10 @@ bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& li
     // A move at the end of that wait could take it back to the node whose address was refused.
     if (auto& seen = connections.at(name);
         row.said.trouble.starts_with(session::inherited_wait_cause) && now - seen.since <= inherited_wait_max)
+      seen.rested_at = now;
+    // A move would begin this wait anew.
+    if (auto& seen = connections.at(name);
+        row.said.trouble == orders::marker_wait_cause && now - seen.since <= marker_wait_max)
       seen.rested_at = now;
   }
   if (now < second_due_)

@@ -378,8 +378,8 @@ bool ledger_writer::notice_rollback(const std::string& label, const std::string&
   auto& context = core_.context;
   const auto& tenure = context.outside.tenure;
   const bool may_be_unwritten = !tenure && !context.config.gate.waits_for_disk; // any crash can lose records
-  const bool is_news = check->found(instrument) && !check->was_known() && !may_be_unwritten;
   const auto number = core_.book().labels().read(label)->intent;
+  const bool is_news = check->found(instrument) && !check->was_known(number) && !may_be_unwritten;
   if (is_news || number > std::max(skipped_, tenure ? tenure->given_up.load() : 0)) {
     skipped_ = std::max(number, core_.book().last_number()) + orders::numbers_after_rollback;
     core_.apply(orders::skip_past(core_.book(), skipped_));

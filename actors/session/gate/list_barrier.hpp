@@ -10,7 +10,7 @@ namespace cafnode::session::gate {
 class marker_sender;
 
 /// Waits until the exchange's lists have passed a point in time. Time proves nothing: the closed orders of each
-/// instrument have to show a change from after it, and markers make one. It serves for one such wait.
+/// instrument have to show a change from after it, and markers make one. It serves one wait at a time.
 class list_barrier {
 public:
   enum class state : std::uint8_t {
@@ -31,6 +31,14 @@ public:
 
   /// The connection that would have answered is gone.
   void forget_question() noexcept { token_ = 0; }
+
+  /// Begins the wait anew, after `advance` has told its end.
+  void restart() noexcept {
+    outcome_ = state::passed;
+    began_ms_ = next_look_ms_ = 0;
+    done_ = 0;
+    marked_ms_.clear();
+  }
 
 private:
   void send_markers(std::span<const std::string> instruments, std::int64_t now_ms);

@@ -1,5 +1,6 @@
 #include "actors/session/gate/rollback_checker.hpp"
 
+#include "actors/orders/rollback.hpp"
 #include "actors/orders/rollback_mark.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
@@ -15,7 +16,11 @@ namespace {
 
 constexpr std::size_t under_way_max = 4;
 constexpr std::chrono::milliseconds retry_after{500};
-constexpr std::int64_t block_slack_ms = 10'000; // the exchange's clock may step
+constexpr std::int64_t block_slack_ms = 10'000;       // the exchange's clock may step
+constexpr std::chrono::seconds marker_tried_every{1}; // nothing tells the gate of a halt's end
+constexpr std::chrono::seconds repeat_pause_min{4};
+constexpr std::chrono::minutes repeat_pause_max{10};
+constexpr std::chrono::minutes repeated_for{60}; // and for as long as a halt lasts
 
 } // namespace
 
@@ -29,6 +34,7 @@ orders::rollback_facts rollback_checker::facts() const {
     if (!tenure->unswept.instruments.empty())
       known.ahead_until_ms = tenure->unswept.until_ms + block_slack_ms;
   } else if (orders::rolled_back_ms(core_.context.orders->records()) != 0) {
+    known.unproven = orders::unproven_gap(core_.context.orders->records(), core_.context.orders->name());
     const auto is_old = [this](const orders::intent& one) { return is_from_before(one); };
     known.is_known = std::ranges::all_of(core_.book().live(), [&](const auto& each) { return is_old(each.second); }) &&
                      std::ranges::all_of(core_.context.orders->latest_ended(1), is_old);
@@ -59,40 +65,63 @@ void rollback_checker::begin() {
     core_.context.notify(fact::order_alarm{{}, {}}, core_.now(),
                          "the state was put back from a copy: it is behind its counter. Orders that rest are adopted "
                          "and fills are counted; no order from before is placed again");
-  const bool is_needed = !core_.context.was_live && !(tenure && tenure->is_state_checked);
   lists_.forget_question();
-  if (core_.rollback || !is_needed || CAFNODE_MUTANT(rollback_unchecked))
-    return;
-  const auto known = facts();
-  core_.rollback.emplace(core_.book(), known);
-  streamed_ms_ = known.now_ms;
-  const bool needs_proof = known.is_known && core_.context.config.care.proof.needs_marker;
-  stage_ = needs_proof && !CAFNODE_MUTANT(searched_by_time) ? stage::first_pass : stage::by_time;
+  if (!std::exchange(has_started_, true) && !CAFNODE_MUTANT(rollback_unchecked))
+    start();
 }
 
-void rollback_checker::note_first_page(const query& asked) {
-  if ((stage_ != stage::first_pass && !awaits_lists()) || asked.page != 1 || asked.tries != 0)
+/// A gate that follows a live one, here or on another node, only takes up a search that may be unproven.
+void rollback_checker::start() {
+  const auto& tenure = core_.context.outside.tenure;
+  const bool is_first = !core_.context.was_live && !(tenure && tenure->is_state_checked);
+  const auto known = facts();
+  if (!is_first && !known.unproven && !(tenure && tenure->given_up > tenure->planned))
     return;
-  first_pages_.push_back(asked);
-  if (asked.ask.kind == orders::question_kind::closed_orders)
-    instruments_.push_back(asked.ask.instrument);
+  const auto& gap = core_.rollback.emplace(core_.book(), known).gap();
+  streamed_ms_ = known.now_ms;
+  const bool needs_proof = gap && core_.context.config.care.proof.needs_marker && !CAFNODE_MUTANT(searched_by_time);
+  keep_gap(needs_proof ? gap : std::nullopt);
+  if (is_first) {
+    lacks_proof_ = needs_proof && !known.is_known;
+    stage_ = needs_proof && known.is_known ? stage::first_pass : stage::by_time;
+  } else if (needs_proof && (!tenure || gap->up_to > gap->above + orders::numbers_after_rollback / 2)) {
+    go_to_background();
+  } else {
+    core_.rollback.reset();
+  }
+}
+
+/// A pool's ledger is in the log, whose rows tell the same until the connection has placed an order.
+void rollback_checker::keep_gap(const std::optional<orders::rollback_gap>& gap) const {
+  if (!core_.context.outside.tenure)
+    orders::note_unproven_gap(core_.context.orders->records(), core_.context.orders->name(), gap);
+}
+
+void rollback_checker::end() {
+  keep_gap(std::nullopt);
+  core_.rollback.reset();
+  stage_ = stage::by_time;
 }
 
 /// The first pass has told which instruments matter. Its answers may be from before the orders that the state lacks.
 void rollback_checker::await_lists() {
   using state = list_barrier::state;
   const auto lists = lists_.advance(instruments_, streamed_ms_);
-  if (lists == state::waiting)
+  if (lists == state::waiting) {
+    auto& record = *core_.context.outside.record;
+    if (const auto view = record.view(); view.phase == phase::reconciling)
+      record.set_phase(view.phase, view.since, std::string{orders::marker_wait_cause});
     return process::tell(core_.self, core_.context.client, reconcile_waits{});
-  auto again = std::exchange(first_pages_, {});
+  }
   if (lists != state::passed || instruments_.empty()) {
     stage_ = stage::by_time;
+    lacks_proof_ = !CAFNODE_MUTANT(search_not_repeated);
     const std::string_view why = lists == state::timed_out  ? "the exchange lists none"
                                  : lists == state::unmarked ? "none may be sent"
                                                             : "no instrument is known for one";
     core_.context.notify(fact::upkeep_failed{{}}, core_.now(),
                          fmt::format("no marker proves that the exchange's lists are up to date: {}. Orders and fills "
-                                     "since the copy of the state may be missed",
+                                     "since the copy of the state may be found late: the search is repeated",
                                      why));
     return;
   }
@@ -100,26 +129,63 @@ void rollback_checker::await_lists() {
   // The trades may be behind the closed orders.
   if (const auto& proof = core_.context.config.care.proof; !proof.answers_are_dated)
     paused_until_ = begun_ + std::chrono::milliseconds{proof.lag_max_ms};
-  query open;
-  open.ask.kind = orders::question_kind::open_orders;
-  open.is_of_account = true;
-  core_.rollback->retry(std::move(open));
-  for (auto& each : again)
-    core_.rollback->retry(std::move(each));
+  core_.rollback->read_all_again();
+}
+
+void rollback_checker::go_to_background() {
+  core_.rollback->keep_to_gap();
+  stage_ = stage::unproven;
+  unproven_since_ = core_.now().steady;
+  repeat_at_ = unproven_since_ + repeat_pause_min;
+  timer_ = core_.self.after(marker_tried_every, core_.attend);
+}
+
+/// A marker may become possible: a halt ends, or an instrument is found. Until then only time makes a lag pass.
+void rollback_checker::serve_unproven() {
+  using state = list_barrier::state;
+  const auto& proof = core_.context.config.care.proof;
+  const auto at = core_.now().steady;
+  const auto lists = instruments_.empty() ? state::timed_out : lists_.advance(instruments_, streamed_ms_);
+  if (lists == state::unmarked)
+    lists_.restart();
+  const bool may_be_proven = lists == state::waiting || (lists == state::unmarked && proof.sends_markers);
+  if (lists == state::passed || (!may_be_proven && at - unproven_since_ >= repeated_for)) {
+    stage_ = stage::late_pass;
+    paused_until_ = at + std::chrono::milliseconds{proof.answers_are_dated ? 0 : proof.lag_max_ms};
+    core_.rollback->read_all_again();
+  } else if (at >= repeat_at_) {
+    repeat_at_ = at + std::clamp<base::duration>((at - unproven_since_) / 4, repeat_pause_min, repeat_pause_max);
+    core_.rollback->read_all_again();
+  } else {
+    timer_ = core_.self.after(marker_tried_every, core_.attend);
+  }
 }
 
 void rollback_checker::serve() {
-  if (stage_ == stage::first_pass && asked_.empty() && !core_.rollback->has_next())
+  if (!core_.rollback || (is_in_background() && !core_.is_live))
+    return;
+  if (stage_ == stage::late_pass && is_idle())
+    return end();
+  if (stage_ == stage::unproven && is_idle())
+    serve_unproven();
+  if (stage_ == stage::first_pass && is_idle())
     stage_ = stage::awaiting_lists;
   if (awaits_lists() && core_.can_cancel)
     await_lists();
+  ask_questions();
+}
+
+void rollback_checker::ask_questions() {
   const auto credits = core_.context.config.query_credits;
-  while (core_.rollback && core_.rollback->has_next() && asked_.size() < under_way_max) {
+  while (core_.rollback->has_next() && asked_.size() < under_way_max) {
     const auto at = core_.now().steady;
+    if (is_in_background() && !core_.context.spending.can_spare(credits, at)) // orders in doubt go first
+      paused_until_ = std::max(paused_until_, at + retry_after);
     if (at < paused_until_ || core_.policy.admit_query(credits, at) != gate_verdict::pass) {
       const auto wait = at < paused_until_ ? std::min<base::duration>(paused_until_ - at, retry_after)
                                            : core_.policy.query_wait(credits, at);
-      process::tell(core_.self, core_.context.client, reconcile_waits{});
+      if (!is_in_background())
+        process::tell(core_.self, core_.context.client, reconcile_waits{});
       timer_ = core_.self.after(std::max<base::duration>(wait, std::chrono::milliseconds{1}), core_.attend);
       return;
     }
@@ -127,16 +193,18 @@ void rollback_checker::serve() {
     if ((next.is_of_account || next.ask.kind == orders::question_kind::positions) &&
         CAFNODE_MUTANT(other_instruments_unread))
       continue;
-    note_first_page(next);
+    if (next.ask.kind == orders::question_kind::closed_orders &&
+        std::ranges::count(instruments_, next.ask.instrument) == 0)
+      instruments_.push_back(next.ask.instrument);
     const auto token = core_.ask(next.ask);
     asked_.emplace(token, std::move(next));
   }
 }
 
 bool rollback_checker::finish() {
-  if (!core_.rollback || !asked_.empty() || core_.rollback->has_next())
-    return !core_.rollback;
-  if (stage_ == stage::first_pass || awaits_lists())
+  if (!core_.rollback || is_in_background())
+    return true;
+  if (!is_idle() || stage_ == stage::first_pass || awaits_lists())
     return false;
   // What traded just before the stream began may have been in no list yet, and no record asks for it later.
   const auto& proof = core_.context.config.care.proof;
@@ -145,7 +213,10 @@ bool rollback_checker::finish() {
     serve();
     return false;
   }
-  core_.rollback.reset();
+  if (lacks_proof_)
+    go_to_background();
+  else
+    end();
   return true;
 }
 
@@ -165,14 +236,17 @@ bool rollback_checker::take(const order_news& news) {
   const auto* listed = std::get_if<venues::orders_listed>(&news.what);
   if (listed != nullptr && found.mapped().ask.kind == orders::question_kind::open_orders) {
     for (const auto& each : listed->orders)
-      writer_.learn(each, "query", listed->exchange_ms);
+      if (!check.is_later(core_.book(), each.label))
+        writer_.learn(each, "query", listed->exchange_ms);
   } else if (listed != nullptr) {
     for (const auto& each : listed->orders)
-      learn(each, listed->exchange_ms);
+      if (!check.is_later(core_.book(), each.label))
+        learn(each, listed->exchange_ms);
     check.answered(std::move(found.mapped()), *listed);
   } else if (const auto* trades = std::get_if<venues::fills_listed>(&news.what)) {
     for (const auto& each : trades->fills)
-      if (check.is_unknown(core_.book(), each.label, each.at_ms) || core_.book().number_of(each.label) != 0)
+      if (check.is_unknown(core_.book(), each.label, each.at_ms) ||
+          (core_.book().number_of(each.label) != 0 && !check.is_later(core_.book(), each.label)))
         writer_.learn(each);
     check.answered(std::move(found.mapped()), *trades);
   } else if (const auto* held = std::get_if<venues::positions_listed>(&news.what)) {
@@ -191,6 +265,8 @@ void rollback_checker::failed(query asked, const venues::request_failed* why) {
     paused_until_ = core_.now().steady + retry_after;
     return;
   }
+  if (stage_ == stage::unproven) // the next pass asks again
+    return;
   const std::string_view cause = why != nullptr ? std::string_view{why->text} : "the query could not be sent";
   if (is_of_account)
     core_.context.notify(fact::order_alarm{{}, {}}, core_.now(),

@@ -7,7 +7,8 @@ namespace cafnode::session::gate {
 
 /// Asks the questions of orders::rollback_check, beside those of the reconciler, before a connection is live for the
 /// first time on its state. A takeover within a running cluster needs none. Where the rollback is known, it asks
-/// them all again once the lists have passed the start.
+/// them all again once the lists have passed the start. If no marker proves that, the connection goes live, and the
+/// search goes on beside its orders.
 class rollback_checker {
 public:
   rollback_checker(gate_core& core, ledger_writer& writer, marker_sender& markers)
@@ -20,7 +21,7 @@ public:
   /// False: this is no answer to one of its questions.
   bool take(const order_news& news);
 
-  /// Ends the check if nothing is left to ask. True: none runs.
+  /// Ends the check if nothing is left to ask. True: the connection need not wait for it.
   [[nodiscard]] bool finish();
 
   /// Whether the search is held up by the exchange's lists, which may last minutes.
@@ -37,12 +38,25 @@ private:
     first_pass,
     awaiting_lists,
     last_pass,
+    // The connection does not wait for these:
+    unproven,  // it is repeated now and then, until a marker shows
+    late_pass, // for the last time
   };
 
   [[nodiscard]] orders::rollback_facts facts() const;
   [[nodiscard]] bool is_from_before(const orders::intent& one) const;
-  void note_first_page(const query& asked);
+
+  [[nodiscard]] bool is_in_background() const noexcept { return stage_ >= stage::unproven; }
+
+  [[nodiscard]] bool is_idle() const noexcept { return asked_.empty() && !core_.rollback->has_next(); }
+
+  void start();
   void await_lists();
+  void go_to_background();
+  void serve_unproven();
+  void ask_questions();
+  void end();
+  void keep_gap(const std::optional<orders::rollback_gap>& gap) const;
   void learn(const venues::order_report& closed, std::int64_t asked_ms);
   void failed(query asked, const venues::request_failed* why);
 
@@ -50,12 +64,15 @@ private:
   ledger_writer& writer_;
   list_barrier lists_;
   stage stage_ = stage::by_time;
+  bool has_started_ = false;
+  bool lacks_proof_ = false;             // the search by time does not end it
   std::int64_t streamed_ms_ = 0;         // the stream tells what happens from then on, by the exchange's clock
-  std::vector<query> first_pages_;       // of the first pass; bounded as the check's questions are
   std::vector<std::string> instruments_; // whose closed orders it has read
   std::map<std::uint64_t, query> asked_; // by token; a few
   base::time_point paused_until_{};
   base::time_point begun_{};
+  base::time_point unproven_since_{};
+  base::time_point repeat_at_{};
   process::timer timer_;
 };
 

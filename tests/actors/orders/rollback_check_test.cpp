@@ -90,6 +90,29 @@ SCENARIO("after a rollback each list of the account is read, and its last part o
   }
 }
 
+SCENARIO("a search that goes on beside new orders takes only the numbers of its gap for unknown") {
+  copied one;
+  one.book.apply(skip_past(one.book, numbers_after_rollback));
+  rollback_check first{one.book, {.now_ms = birth_ms, .is_known = true}};
+  const auto gap = first.gap().value();
+  first.keep_to_gap();
+  CHECK(first.is_unknown(one.book, one.label(2, 1), 0));
+  CHECK_FALSE(first.is_unknown(one.book, one.label(gap.up_to + 1, 1), 0));
+  CHECK(first.is_later(one.book, one.label(gap.up_to + 1, 1)));
+
+  one.say(one.place(), venues::order_state::open, 0, birth_ms + hour_ms);
+  CHECK_FALSE(rollback_check{one.book, {birth_ms + hour_ms}}.is_unknown(one.book, one.label(2, 1), 0));
+  rollback_check resumed{one.book, {.now_ms = birth_ms + hour_ms, .unproven = gap}};
+  CHECK(resumed.is_unknown(one.book, one.label(2, 1), 0));
+  CHECK(resumed.was_known(2));
+  CHECK_FALSE(resumed.was_known(gap.up_to + 5));
+  asked_by(resumed);
+  resumed.read_all_again();
+  CHECK(resumed.take_next().ask.kind == kind::open_orders);
+  CHECK(resumed.take_next().ask.kind == kind::closed_orders);
+  CHECK(resumed.take_next().ask.since_ms == gap.since_ms);
+}
+
 SCENARIO("where the account's list has no labels, each of its pages names instruments to read") {
   rollback_check check{ledger_desk{}.book, {.now_ms = birth_ms, .is_known = true}};
   auto next = check.take_next();

@@ -1,4 +1,5 @@
 #include "actors/orders/rollback.hpp"
+#include "actors/orders/rollback_check.hpp"
 #include "runtime/consensus/log/restore_leap.hpp"
 #include "tests/actors/pool/pool_rig.hpp"
 
@@ -44,6 +45,23 @@ SCENARIO("after a rollback, a connection has time to wait for the longest query 
   rig.pass(35s);
   CHECK(rig.row("q-1").epoch == epoch);
   rig.pass(5s);
+  CHECK(rig.row("q-1").epoch > epoch);
+}
+
+SCENARIO("a connection that waits for its marker is not moved until its owner has given that up") {
+  pool_rig rig;
+  rig.spec.count = 1;
+  rig.starts = false;
+  rig.join({"a1", "b1"});
+  rig.pass(3s);
+  const auto epoch = rig.row("q-1").epoch;
+  rig.write("q-1", orders::command::unwanted{77, std::string{orders::rollback_note}});
+  command::connection_report waits{"q-1", epoch};
+  waits.trouble = orders::marker_wait_cause;
+  rig.say(rig.row("q-1").node, waits);
+  rig.pass(155s);
+  CHECK(rig.row("q-1").epoch == epoch);
+  rig.pass(10s);
   CHECK(rig.row("q-1").epoch > epoch);
 }
 

@@ -1,12 +1,18 @@
 // A connection whose state lacks orders: it is an old copy, or they left ahead of their records.
 #include "actors/orders/account_positions.hpp"
+#include "actors/orders/instrument_book.hpp"
 #include "actors/orders/rollback.hpp"
+#include "actors/orders/rollback_check.hpp"
+#include "actors/orders/rollback_mark.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/messages.hpp"
 #include "tests/actors/session/order_steps.hpp"
 
 #include <doctest/doctest.h>
+
+#include <algorithm>
+#include <utility>
 
 using namespace cafnode;
 using namespace std::chrono_literals;
@@ -56,6 +62,101 @@ struct restarted : session_world {
     peer_says(venues::positions_listed{request("positions"), {}});
   }
 };
+
+/// Its state is known to be a copy. The exchange's lists lack one later trade for as long as they lag.
+struct restored : session_world {
+  explicit restored(bool has_traded = true, session::session_config config = standard())
+      : session_world{std::move(config)} {
+    std::vector<venues::instrument_rules> all(1);
+    all[0].name = wanted().instrument;
+    all[0].tick = all[0].amount_step = base::numeric::whole(1);
+    context->outside.instruments = std::make_shared<orders::instrument_book>();
+    context->outside.instruments->has_read(1, all, true, world.now().steady);
+    context->outside.risk = std::make_shared<risk::risk_board>();
+    halt(false);
+    if (has_traded) {
+      context->orders->apply(orders::command::place{"a", session::terms_of(wanted()), 1, 0});
+      context->orders->apply(orders::command::reported{report(label_of(1), order_state::cancelled), 0});
+    }
+    context->orders->apply(orders::skip_past(book(), orders::numbers_after_rollback));
+    orders::mark_rollback(context->orders->records());
+  }
+
+  [[nodiscard]] std::string label_of(std::uint64_t intent) const {
+    return book().labels().write({book().birth_ms(), intent, 0, 1});
+  }
+
+  void halt(bool is_halted) const {
+    risk::rule_book rules;
+    if (is_halted)
+      REQUIRE(rules.apply(risk::command::halt{"all"}, "n").refusal.empty());
+    context->outside.risk->publish(rules);
+  }
+
+  void start() {
+    go_live();
+    serve(3s);
+  }
+
+  void serve(base::duration span) {
+    for (const auto end = world.now().steady + span; world.now().steady < end; world.pass(250ms)) {
+      peer_says(venues::heartbeat_seen{});
+      while (served < link().sent.size())
+        reply(std::string{link().sent[served++]});
+    }
+  }
+
+  void reply(const std::string& asked) {
+    const auto id = [&asked]() -> venues::request_id { return std::stoull(asked.substr(asked.rfind(' ') + 1)); };
+    const auto now_ms = base::to_unix_ms(world.now().wall);
+    if (asked.starts_with("closed") && !lags && markers() != 0) {
+      auto marker = report("cafmark", order_state::cancelled, "m");
+      marker.updated_ms = now_ms;
+      peer_says(venues::orders_listed{id(), {marker}});
+    } else if (asked.starts_with("closed") || asked.starts_with("open_orders")) {
+      peer_says(venues::orders_listed{id(), {}});
+    } else if (asked.starts_with("trades")) {
+      ++trade_lists;
+      venues::fills_listed page{id(), std::vector<venues::fill_report>(lags ? 0 : 1)};
+      for (auto& each : page.fills) {
+        each.order_id = each.trade_id = each.label = label_of(5);
+        each.instrument = wanted().instrument;
+        each.amount = base::numeric::whole(3);
+        each.at_ms = book().birth_ms();
+      }
+      peer_says(page);
+    } else if (asked.starts_with("positions")) {
+      peer_says(venues::positions_listed{id(), {}, now_ms, 0});
+    } else if (asked.starts_with("place")) {
+      peer_says(venues::order_acknowledged{id(), "m"});
+    }
+  }
+
+  [[nodiscard]] std::ptrdiff_t markers() {
+    return std::ranges::count_if(machine().placed, [](const auto& each) { return each.label.starts_with("cafmark"); });
+  }
+
+  [[nodiscard]] std::size_t warnings(std::string_view why) const {
+    return static_cast<std::size_t>(std::ranges::count_if(notices->notices, [why](const session::notice& each) {
+      return each.kind() == "upkeep_failed" && each.cause.starts_with("no marker proves") &&
+             each.cause.find(why) != std::string::npos;
+    }));
+  }
+
+  [[nodiscard]] bool is_unproven() const {
+    return orders::unproven_gap(context->orders->records(), context->orders->name()).has_value();
+  }
+
+  bool lags = true;
+  std::size_t trade_lists = 0;
+  std::size_t served = 0;
+};
+
+session::session_config without_markers() {
+  auto config = session_world::standard();
+  config.care.proof.sends_markers = false;
+  return config;
+}
 
 /// A new owner in a pool, which has listed the open orders of the block that it inherited.
 struct sweeping : session_world {
@@ -205,6 +306,84 @@ SCENARIO("a fill that a connection has yet to find after a rollback is no differ
   }
   std::uint64_t place = 0;
   CHECK_FALSE(shared.to_learn(place).empty());
+}
+
+SCENARIO("a search under a halt warns that it is unproven, and a marker proves it once the halt has ended") {
+  restored one;
+  one.halt(true);
+  one.start();
+  CHECK(one.phase() == session::phase::live);
+  one.serve(70min);
+  CHECK(one.warnings("none may be sent") == 1);
+  CHECK(one.markers() == 0);
+  one.halt(false);
+  one.serve(3s);
+  CHECK(one.markers() == 1);
+  CHECK(one.is_unproven());
+  one.lags = false;
+  one.serve(5s);
+  CHECK(one.notices->count("fill_seen") == 1);
+  CHECK_FALSE(one.is_unproven());
+}
+
+SCENARIO("a connection says that it waits for its marker, and searches on when the exchange lists none") {
+  restored one;
+  one.start();
+  CHECK(one.record->view().cause == orders::marker_wait_cause);
+  one.serve(2min);
+  CHECK(one.phase() == session::phase::live);
+  CHECK(one.warnings("the exchange lists none") == 1);
+  one.lags = false;
+  one.serve(10s);
+  CHECK(one.notices->count("fill_seen") == 1);
+}
+
+SCENARIO("a search that knows no instrument is repeated until it finds one, also by the next gate") {
+  restored one{false};
+  one.start();
+  CHECK(one.warnings("no instrument is known") == 1);
+  process::kill(one.process("order_gate"));
+  one.serve(20s);
+  REQUIRE(one.phase() == session::phase::live);
+  one.lags = false;
+  one.serve(10s);
+  CHECK(one.notices->count("fill_seen") == 1);
+  CHECK(one.markers() == 1);
+  CHECK_FALSE(one.is_unproven());
+}
+
+SCENARIO("a new owner in a restored pool goes live at once, and searches until the connection has placed an order") {
+  restored one;
+  const auto tenure = one.context->outside.tenure = std::make_shared<session::tenure>();
+  tenure->records = one.context->orders->records().shared_from_this();
+  tenure->is_swept = tenure->is_state_checked = true;
+  tenure->given_up = orders::numbers_after_rollback;
+  std::size_t found = 0;
+  GIVEN("no order since the restore") {
+    tenure->planned = 1;
+    found = 1;
+  }
+  GIVEN("a later order") {
+    tenure->planned = tenure->given_up + 1;
+  }
+  one.go_live();
+  CHECK(one.phase() == session::phase::live);
+  one.serve(3s);
+  one.lags = false;
+  one.serve(10s);
+  CHECK(one.book().positions().size() == found);
+  CHECK(std::cmp_equal(one.markers(), found));
+}
+
+SCENARIO("without markers the search is repeated less and less often, and ends after an hour") {
+  restored one{true, without_markers()};
+  one.start();
+  one.serve(59min);
+  CHECK(one.is_unproven());
+  one.serve(2min);
+  CHECK_FALSE(one.is_unproven());
+  CHECK(one.trade_lists < 70); // two in a pass
+  CHECK(one.markers() == 0);
 }
 
 SCENARIO("a sweep finds an order that a loss took before it had a record, and a repeat of its request restores it") {
