@@ -28,6 +28,11 @@ gateway_context::gateway_context(gateway_inputs given, relay_finder find_relay)
       status{{loop, names, inputs.names, *risk, inputs.node, inputs.actions.ask_node}},
       backlogs{*loop.clock} {}
 
+void gateway_context::report(const login_fault& fault) {
+  if (auto event = refused.add(*rules(), fault, loop.clock->now()); event && inputs.publish)
+    inputs.publish(std::move(*event));
+}
+
 void gateway_context::ring_order_followers() {
   std::erase_if(order_followers, [](const auto& each) { return each.expired(); });
   for (const auto& each : order_followers)

@@ -7,6 +7,7 @@
 #include "gateway/directory.hpp"
 #include "gateway/market/market_service.hpp"
 #include "gateway/order_entry.hpp"
+#include "gateway/refused_logins.hpp"
 #include "gateway/status_board.hpp"
 
 #include <memory>
@@ -30,7 +31,8 @@ struct gateway_inputs {
   std::shared_ptr<egress::board> proxies{};                // null: exchanges are dialed directly
   /// Whether the node could trade, through this pool unless that is empty. Empty: it always could.
   std::function<bool(std::string_view pool)> is_node_ready{};
-  std::shared_ptr<std::atomic<bool>> is_full{}; // where the gateway shows that it has no room; null: nowhere
+  std::shared_ptr<std::atomic<bool>> is_full{};  // where the gateway shows that it has no room; null: nowhere
+  std::function<void(observe::event)> publish{}; // of refused logins; may be empty
 };
 
 /// What the sockets and the requests of one gateway share. Of its thread.
@@ -45,6 +47,9 @@ struct gateway_context {
   /// The orders may have changed: the hub asks their followers at its next turn.
   void ring_order_followers();
 
+  /// Lets the operator know of a refused login.
+  void report(const login_fault& fault);
+
   const gateway_inputs inputs;
   const event_loop& loop;
   const std::shared_ptr<risk::risk_board> risk;
@@ -55,6 +60,7 @@ struct gateway_context {
   order_entry orders;
   status_board status;
   backlog_table backlogs;
+  refused_logins refused;
   std::vector<std::weak_ptr<client_socket>> sockets; // the oldest first
   std::vector<std::weak_ptr<std::function<void()>>> order_followers;
   /// Sessions whose sockets have logged out, by key: they last as long as the key is used.

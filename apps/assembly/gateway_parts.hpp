@@ -2,6 +2,7 @@
 
 #include "control/control_actions.hpp"
 #include "gateway/event_loop.hpp"
+#include "runtime/observe/event.hpp"
 #include "runtime/process/home.hpp"
 
 namespace cafnode::observe {
@@ -20,6 +21,7 @@ struct gateway_parts {
   observe::registry* metrics = nullptr;                       // null: requests are not counted
   std::function<bool(std::string_view pool)> is_node_ready{}; // as in gateway_inputs
   std::shared_ptr<std::atomic<bool>> is_full{};               // likewise
+  std::function<void(observe::event)> publish{};              // likewise
 };
 
 } // namespace cafnode::node

@@ -48,19 +48,27 @@ std::string url_of(const conf::node_config& config, std::uint16_t port) {
   return scheme + host + ":" + std::to_string(port);
 }
 
+void publish_warning(const std::shared_ptr<control::telemetry>& to, observe::event happened) {
+  auto fields = happened.fields;
+  fields.push_back(observe::kv("subject", happened.subject));
+  fields.push_back(observe::kv("cause", happened.cause));
+  gateway_log.write(observe::level::warn, happened.kind, std::move(fields));
+  to->publish_beside_log(std::move(happened));
+}
+
 class gateway_thread final : public gateway_part {
 public:
   explicit gateway_thread(const gateway_part_inputs& inputs)
       : config_{*inputs.config},
         unit_{inputs.host->system(), inputs.host->clock(), "gateway"},
         core_{*inputs.core},
-        gateway_{&core_.open_gateway({CAFNODE_VERSION, event_loop_of(*inputs.host), &unit_,
-                                      std::bind_front(&gateway_thread::run_and_wait, this), inputs.ask_node,
-                                      &inputs.sight->metrics,
-                                      [views = inputs.sight->views](std::string_view pool) {
-                                        return control::readiness_of(views, pool).is_ready();
-                                      },
-                                      inputs.sight->views.is_gateway_full})} {
+        gateway_{&core_.open_gateway(
+            {CAFNODE_VERSION, event_loop_of(*inputs.host), &unit_, std::bind_front(&gateway_thread::run_and_wait, this),
+             inputs.ask_node, &inputs.sight->metrics,
+             [views = inputs.sight->views](std::string_view pool) {
+               return control::readiness_of(views, pool).is_ready();
+             },
+             inputs.sight->views.is_gateway_full, std::bind_front(publish_warning, inputs.sight->told)})} {
     unit_.use_escape_hook([](std::string_view text) {
       gateway_log.error("an exception left a callback of the gateway", {observe::kv("err", text)});
     });

@@ -37,6 +37,7 @@ std::set<std::string, std::less<>> known_kinds() {
   kinds.emplace(cluster_alarm_kind);
   kinds.emplace(alarm_acknowledged);
   kinds.emplace(alert_failed);
+  kinds.emplace(login_refused);
   return kinds;
 }
 

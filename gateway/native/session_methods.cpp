@@ -37,13 +37,15 @@ rpc_reply login_result_of(gateway_context& context, const risk::strategy_key& ke
   return finished(out.close_array());
 }
 
-void refuse_login(client_socket& socket, const rpc_responder& respond, const std::string& key, const std::string& why) {
+void refuse_login(client_socket& socket, const rpc_responder& respond, const login_fault& fault) {
   auto& context = socket.context();
-  if (context.inputs.strategies->is_current() || context.rules()->keys().contains(key))
-    respond(base::failure{native_error(native_code::not_logged_in, "wrong_credentials", why)});
-  else
+  if (context.inputs.strategies->is_current() || context.rules()->keys().contains(fault.key)) {
+    context.report(fault);
+    respond(base::failure{native_error(native_code::not_logged_in, "wrong_credentials", fault.why)});
+  } else {
     respond(base::failure{native_refusal(
         refusal_reason::not_master, "this node does not know that key, and is not in touch with the cluster's log")});
+  }
   socket.count_fault();
 }
 
@@ -53,7 +55,7 @@ void complete_login(const std::shared_ptr<client_socket>& socket, const std::sha
   const auto rules = context.rules();
   const auto checked = check_signature(*rules, asked.proof, context.loop.unix_ms());
   if (!checked)
-    return refuse_login(*socket, respond, asked.proof.key, checked.fault());
+    return refuse_login(*socket, respond, checked.fault());
   if (!socket->is_anonymous())
     return respond(base::failure{native_refusal(refusal_reason::bad_request, "this socket is logged in already")});
   const auto& key = *checked.value();

@@ -11,8 +11,12 @@ namespace cafnode::gateway {
 
 namespace {
 
-login_result wrong_credentials() {
-  return base::failure{std::string{"the key is unknown or revoked, or the secret is wrong"}};
+login_result refusal(std::string_view key, std::string why) {
+  return base::failure{login_fault{std::move(why), std::string{key}}};
+}
+
+login_result wrong_credentials(std::string_view key) {
+  return base::failure{login_fault{"the key is unknown or revoked, or the secret is wrong", std::string{key}, true}};
 }
 
 /// 0: it is no time.
@@ -29,20 +33,22 @@ login_result check_signature(const risk::rule_book& rules, const signed_text& gi
   const auto expected = net::hmac_hex(key != nullptr ? key->secret.reveal() : "none",
                                       given.timestamp + "\n" + given.nonce + "\n" + given.data);
   if (!base::equal_in_constant_time(expected, base::to_lower(given.signature)) || key == nullptr)
-    return wrong_credentials();
+    return wrong_credentials(given.key);
   const auto age = std::chrono::milliseconds{now_ms - time_in(given.timestamp)};
   if (std::chrono::abs(age) > signature_lifetime)
-    return base::failure{fmt::format(
-        "the signature's time is {} s {} the node's clock, and {} s are allowed: sign the time of now, in ms",
-        std::chrono::abs(age) / std::chrono::seconds{1}, age.count() > 0 ? "behind" : "ahead of",
-        signature_lifetime.count())};
+    return refusal(
+        given.key,
+        fmt::format(
+            "the signature's time is {} s {} the node's clock, and {} s are allowed: sign the time of now, in ms",
+            std::chrono::abs(age) / std::chrono::seconds{1}, age.count() > 0 ? "behind" : "ahead of",
+            signature_lifetime.count()));
   return key;
 }
 
 login_result check_secret(const risk::rule_book& rules, std::string_view key, std::string_view secret) {
   const auto* found = rules.find_key(base::to_lower(key));
   return found != nullptr && base::equal_in_constant_time(found->secret.reveal(), secret) ? login_result{found}
-                                                                                          : wrong_credentials();
+                                                                                          : wrong_credentials(key);
 }
 
 std::string make_token(const risk::strategy_key& key, std::string_view purpose, std::int64_t expires_ms) {
@@ -62,8 +68,8 @@ login_result check_token(const risk::rule_book& rules, std::string_view token, s
   const auto expires_ms = time_in(rest.substr(0, rest.find('.')));
   const auto* key = rules.find_key(name);
   if (key == nullptr || !base::equal_in_constant_time(make_token(*key, purpose, expires_ms), token))
-    return base::failure{std::string{"the token is not valid, or its key is revoked"}};
-  return expires_ms > now_ms ? login_result{key} : base::failure{std::string{"the token has expired"}};
+    return refusal(name, "the token is not valid, or its key is revoked");
+  return expires_ms > now_ms ? login_result{key} : refusal(name, "the token has expired");
 }
 
 } // namespace cafnode::gateway

@@ -14,9 +14,14 @@ namespace cafnode::gateway {
 
 inline constexpr std::chrono::seconds signature_lifetime{60};
 
-/// The key, which points into the rules; or a sentence on why not, which is the same for an unknown key and a wrong
-/// secret.
-using login_result = base::result<const risk::strategy_key*, std::string>;
+struct login_fault {
+  std::string why;              // for the client: the same for an unknown key and a wrong secret
+  std::string key{};            // the name that was given, unchecked
+  bool is_wrong_secret = false; // if there is such a key
+};
+
+/// The key points into the rules.
+using login_result = base::result<const risk::strategy_key*, login_fault>;
 
 struct signed_text {
   std::string key;

@@ -101,7 +101,7 @@ login_result check_authorization(const risk::rule_book& rules, const net::http_r
   if (scheme == "bearer")
     return check_token(rules, rest, "access", now_ms);
   if (scheme != "basic")
-    return base::failure{std::string{"the Authorization header is none of deri-hmac-sha256, Bearer, Basic"}};
+    return base::failure{login_fault{"the Authorization header is none of deri-hmac-sha256, Bearer, Basic"}};
   const base::secret pair{from_base64(rest)};
   const auto key = pair.reveal().substr(0, pair.reveal().find(':'));
   return check_secret(rules, key, pair.reveal().substr(std::min(pair.reveal().size(), key.size() + 1)));

@@ -71,7 +71,7 @@ void dispatch(shadow_call call, const std::function<bool(const shadow_call&, std
     const auto rules = call.context.rules();
     const auto checked = check_token(*rules, token->text, "access", call.context.loop.unix_ms());
     if (!checked)
-      return call.respond(base::failure{login_error(call.context, deribit_code::unauthorized, checked.fault())});
+      return call.respond(base::failure{refuse_login(call.context, deribit_code::unauthorized, checked.fault())});
     call.key = *checked.value();
     if (call.socket)
       call.socket->log_in(*call.key);
@@ -202,8 +202,8 @@ void shadow_http::serve(const net::http_request& request, std::shared_ptr<net::h
   const auto caller = check_authorization(*rules, request, context_.loop.unix_ms());
   if (!caller)
     return respond(base::failure{
-        login_error(context_, has_token(request) ? deribit_code::unauthorized : deribit_code::invalid_credentials,
-                    caller.fault())});
+        refuse_login(context_, has_token(request) ? deribit_code::unauthorized : deribit_code::invalid_credentials,
+                     caller.fault())});
   params in{asked.params};
   dispatch({context_, asked.method, asked.params, in,
             caller.value() != nullptr ? std::optional{*caller.value()} : std::nullopt, nullptr, nullptr, respond},

@@ -82,9 +82,11 @@ bool shadow_call::lacks_exchange() const {
   return true;
 }
 
-rpc_error login_error(const gateway_context& context, deribit_code code, std::string_view reason) {
-  return context.stream() ? deribit_error(code, reason)
-                          : deribit_error(deribit_code::retry, "this node has not caught up with the cluster's log");
+rpc_error refuse_login(gateway_context& context, deribit_code code, const login_fault& fault) {
+  if (!context.stream())
+    return deribit_error(deribit_code::retry, "this node has not caught up with the cluster's log");
+  context.report(fault);
+  return deribit_error(code, fault.why);
 }
 
 void touch_key(gateway_context& context, const risk::strategy_key& key, order_entry::on_lease done) {

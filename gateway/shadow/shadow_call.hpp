@@ -71,7 +71,7 @@ struct shadow_method {
 [[nodiscard]] const shadow_method* find_passed_read(std::string_view name);
 
 /// For credentials that do not open a key. A node that may not know the key yet asks for a retry instead.
-[[nodiscard]] rpc_error login_error(const gateway_context& context, deribit_code code, std::string_view reason);
+[[nodiscard]] rpc_error refuse_login(gateway_context& context, deribit_code code, const login_fault& fault);
 
 /// A sign of life of a key's bot: keeps the lease of its orders. `done` gets that lease, or 0 if the key needs none.
 void touch_key(gateway_context& context, const risk::strategy_key& key, order_entry::on_lease done = {});

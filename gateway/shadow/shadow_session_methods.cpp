@@ -49,7 +49,7 @@ void authenticate(shadow_call& call) {
   if (call.is_faulty())
     return;
   if (!checked) {
-    call.respond(base::failure{login_error(call.context, deribit_code::invalid_credentials, checked.fault())});
+    call.respond(base::failure{refuse_login(call.context, deribit_code::invalid_credentials, checked.fault())});
     return call.socket ? call.socket->count_fault() : void();
   }
   const auto& key = *checked.value();

@@ -188,6 +188,7 @@ async def keys_keep_bots_apart(nodes):
     await stranger.refused(13004, "public/auth", **signed_login("a", secrets["a"], now_ms() - 61_000))
     await Http(nodes, "a", secrets["a"], age_ms=61_000).refused(13004, "private/cancel_all")
     expect(len(nodes.book()) == 1, "the order has outlived all that")
+    expect("key:a" in nodes.ask(TOKYO, "event", "tail", "--kind", "login_refused")[1], "no event tells of the logins")
     nodes.ctl("key revoke a")
     expect(await a.closed() == 4001, "a revoked key's socket is closed")
     await eventually("its order is cancelled", lambda: not nodes.book())

@@ -33,7 +33,7 @@ std::string caller_of(net::http_request request, std::string header) {
   static const auto rules = make_rules();
   request.authorization.emplace_back(std::move(header));
   const auto caller = gateway::check_authorization(rules, request, now_ms);
-  CAFNODE_INVARIANT(caller ? caller.value() != nullptr : !caller.fault().empty(), "neither a key nor a reason");
+  CAFNODE_INVARIANT(caller ? caller.value() != nullptr : !caller.fault().why.empty(), "neither a key nor a reason");
   return caller ? caller.value()->name : std::string{};
 }
 
