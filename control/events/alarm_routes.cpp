@@ -25,11 +25,14 @@ struct standing_alarms {
 
 standing_alarms take_alarms(const node_views& views) {
   standing_alarms all{{}, 0, views.events->last_seq()};
-  for (const auto level : {alarm_tally::level::alarm, alarm_tally::level::warning}) {
+  for (const auto level : {alarm_tally::level::alarm, alarm_tally::level::warning, alarm_tally::level::rollback}) {
     alarm_tally recent{level};
     recent.collect(*views.events, views.clock->now().steady);
-    all.count += recent.count();
-    if (const auto& last = recent.last()) {
+    // A rollback is among the alarms, unless it is older than they are shown.
+    all.count =
+        level == alarm_tally::level::rollback ? std::max(all.count, recent.count()) : all.count + recent.count();
+    if (const auto& last = recent.last();
+        last && std::ranges::count(all.latest, last->seq, &observe::event::seq) == 0) {
       all.latest.push_back(*last);
       all.through = std::max(all.through, last->seq);
     }

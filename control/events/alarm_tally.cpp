@@ -13,6 +13,14 @@ std::uint64_t acknowledged_through(const observe::event& acknowledgement) {
   return 0;
 }
 
+bool is_of_level(const observe::event& one, alarm_tally::level level) {
+  if (level == alarm_tally::level::warning)
+    return one.kind == "upkeep_failed" || one.kind == alert_failed;
+  if (level == alarm_tally::level::rollback)
+    return one.kind == "order_alarm" && one.cause.starts_with("the state was put back from a copy");
+  return one.kind == "order_alarm" || one.kind == "position_differs";
+}
+
 } // namespace
 
 void alarm_tally::collect(const observe::event_log& events, base::time_point now) {
@@ -22,8 +30,7 @@ void alarm_tally::collect(const observe::event_log& events, base::time_point now
     if (each->kind == alarm_acknowledged && last_ && last_->seq <= acknowledged_through(*each)) {
       last_ = nullptr;
       count_ = 0;
-    } else if (level_ == level::warning ? each->kind == "upkeep_failed" || each->kind == alert_failed
-                                        : each->kind == "order_alarm" || each->kind == "position_differs") {
+    } else if (is_of_level(*each, level_)) {
       expire(each->at.steady);
       last_ = each;
       ++count_;
@@ -33,7 +40,7 @@ void alarm_tally::collect(const observe::event_log& events, base::time_point now
 }
 
 void alarm_tally::expire(base::time_point now) {
-  if (last_ && now - last_->at.steady >= shown_for) {
+  if (last_ && now - last_->at.steady >= (level_ == level::rollback ? rollback_shown_for : shown_for)) {
     last_ = nullptr;
     count_ = 0;
   }

@@ -18,9 +18,11 @@ inline constexpr std::string_view alert_failed = "alert_failed";
 class alarm_tally {
 public:
   static constexpr std::chrono::minutes shown_for{15};
+  static constexpr std::chrono::minutes rollback_shown_for{60};
 
   /// A warning is an `alert_failed` or an `upkeep_failed`: a cancel timer that was not set or ran out, a liquidation.
-  enum class level { alarm, warning };
+  /// `rollback` counts only the alarms about a state that was put back, so that no later alarm hides them.
+  enum class level { alarm, warning, rollback };
 
   explicit alarm_tally(level counted = level::alarm) : level_{counted} {}
 
@@ -32,7 +34,7 @@ public:
   /// Null: there was none lately.
   [[nodiscard]] const observe::event_ptr& last() const noexcept { return last_; }
 
-  /// The member `alarm` or `warning`; nothing if there was none lately.
+  /// Of those two levels: the member `alarm` or `warning`; nothing if there was none lately.
   void write(json_writer& out) const;
 
 private:
