@@ -13,9 +13,15 @@ namespace {
 cell agreement_of(const value& each) {
   if (text_at(each, "/compared_ms") == "-")
     return {"not compared", tint::dim};
+  if (const auto cause = text_at(each, "/outdated_by"); cause != "-")
+    return {"outdated by a " + cause, tint::warn};
   if (text_at(each, "/agree") != "yes")
     return {"they differ", tint::warn};
   return {moment_text(count_at(each, "/agree_since_ms"))};
+}
+
+cell age_of(const value& each) {
+  return {text_at(each, "/compared_ago_ms") == "-" ? "-" : span_text(count_at(each, "/compared_ago_ms")) + " ago"};
 }
 
 } // namespace
@@ -26,6 +32,7 @@ std::string positions_text(const value& positions, const look& how) {
               {"OURS", align::right},
               {"BESIDE", align::right, 60},
               {"EXCHANGE", align::right},
+              {"COMPARED", align::right},
               {"AGREE SINCE", align::left, 70}}};
   for (const value& each : list_at(positions, "/positions"))
     rows.add({{text_at(each, "/instrument"), tint::bold},
@@ -33,6 +40,7 @@ std::string positions_text(const value& positions, const look& how) {
               {text_at(each, "/ours")},
               {text_at(each, "/beside")},
               {text_at(each, "/exchange")},
+              age_of(each),
               agreement_of(each)});
   const auto& all = list_at(positions, "/positions");
   const auto was_compared = [](const value& each) { return text_at(each, "/compared_ms") != "-"; };
