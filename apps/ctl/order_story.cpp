@@ -20,6 +20,7 @@ struct happening {
   act what = act::sent;
   bool is_dated = true;
   std::string text;
+  std::size_t attempt = 0; // within one millisecond, an attempt ends before the next is sent
 };
 
 using story = std::vector<happening>;
@@ -30,13 +31,17 @@ std::string terms_of(const value& order) {
   return text_at(order, "/amount") + (is_limit ? " at " + text_at(order, "/price") : " at the market");
 }
 
-std::string reason_text(const std::string& reason) {
+std::string reason_text(const value& order, const value& attempt) {
+  const std::string reason = text_at(attempt, "/cancel_reason"), id = text_at(attempt, "/order_id");
+  if (std::ranges::any_of(list_at(order, "/cancelled_as_absent"),
+                          [&id](const value& each) { return text_at(each, "") == id; }))
+    return ": the node cancelled its label, since the exchange's queries had denied the order";
   if (reason == "-")
     return {};
   return reason == "cancel_on_disconnect" ? ": its connection was lost (cancel_on_disconnect)" : ": " + reason;
 }
 
-std::string end_text(const value& attempt) {
+std::string end_text(const value& order, const value& attempt) {
   const std::string by = text_at(attempt, "/ended_by"), refusal = text_at(attempt, "/refusal");
   if (by == "refused")
     return "it was refused: " + refusal;
@@ -47,7 +52,7 @@ std::string end_text(const value& attempt) {
   if (by == "forgotten")
     return "the exchange does not know it any more: it counts as over, with the fills that are known";
   return fmt::format("the exchange: {}, {} filled{}", text_at(attempt, "/state"), text_at(attempt, "/filled"),
-                     reason_text(text_at(attempt, "/cancel_reason")));
+                     reason_text(order, attempt));
 }
 
 /// Whether an attempt that was planned then still has the terms that it was placed with.
@@ -78,7 +83,7 @@ void tell_attempt(const value& order, const value& attempt, bool is_first, story
     all.push_back({std::max(created, planned), act::taken, created > 0, "the exchange took it as " + id});
   const bool is_told = text_at(attempt, "/ended_by") == "told" && updated > 0;
   if (is_so(attempt, "/over"))
-    all.push_back({std::max({planned, created, updated}), act::ended, is_told, end_text(attempt)});
+    all.push_back({std::max({planned, created, updated}), act::ended, is_told, end_text(order, attempt)});
 }
 
 void tell_fill(const value& fill, story& all) {
@@ -127,12 +132,20 @@ story story_of(const value& order) {
   story all;
   tell_wish(order, all);
   const auto& attempts = list_at(order, "/attempts");
-  for (const value& each : attempts)
-    tell_attempt(order, each, &each == &attempts.front(), all);
-  for (const value& each : list_at(order, "/fills"))
+  for (std::size_t number = 0; number < attempts.size(); ++number) {
+    auto told = all.size();
+    tell_attempt(order, attempts[number], number == 0, all);
+    for (; told < all.size(); ++told)
+      all[told].attempt = number;
+  }
+  for (const value& each : list_at(order, "/fills")) {
     tell_fill(each, all);
+    for (std::size_t number = 0; number < attempts.size(); ++number)
+      if (text_at(attempts[number], "/order_id") == text_at(each, "/order_id"))
+        all.back().attempt = number;
+  }
   std::stable_sort(all.begin(), all.end(), [](const happening& one, const happening& other) {
-    return std::tie(one.at_ms, one.what) < std::tie(other.at_ms, other.what);
+    return std::tie(one.at_ms, one.attempt, one.what) < std::tie(other.at_ms, other.attempt, other.what);
   });
   return all;
 }
@@ -174,6 +187,16 @@ std::string loss_text(const value& order) {
                                  : "it is not placed again, and what is left of it is cancelled";
 }
 
+/// A cancel was asked for, which says nothing of how the order ends.
+std::string unwanted_text(const value& order) {
+  const std::string state = text_at(order, "/state");
+  if (state == "filled")
+    return "no, but it filled before the cancel took effect";
+  return state == "cancelled" && !is_so(order, "/in_doubt")
+             ? "no: it was cancelled, and is not placed again"
+             : "no: its cancel was asked for, and it is not placed again";
+}
+
 } // namespace
 
 std::string order_text(const value& order, const look& how) {
@@ -191,7 +214,7 @@ std::string order_text(const value& order, const look& how) {
   if (is_so(order, "/wanted"))
     line("after a loss", loss_text(order));
   else
-    line("wanted", "no: it was cancelled, and is not placed again");
+    line("wanted", unwanted_text(order));
   if (note != "-")
     line("note", note, tint::warn);
   out += "\n";

@@ -1,9 +1,11 @@
 #include "control/orders/order_finder.hpp"
 
 #include "actors/orders/order_names.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "control/pools/pool_orders.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <optional>
@@ -19,6 +21,25 @@ std::optional<order_holder> holder_of_waiting(const std::vector<order_holder>& h
     if (each.record && each.record->is_waiting(name))
       return each;
   return std::nullopt;
+}
+
+/// A strategy knows its order by an ID that lacks the key.
+std::string hint_for_missing(const node_views& views, const std::vector<order_holder>& holders,
+                             const std::string& name) {
+  constexpr std::size_t names_max = 3;
+  const auto rules = views.risk ? views.risk->rules() : std::make_shared<const risk::rule_book>();
+  std::vector<std::string> names;
+  for (const auto& each : rules->keys()) {
+    const auto id = orders::keyed_id(name, each.first);
+    const auto has_it = [&id](const order_holder& holder) {
+      return holder.orders &&
+             holder.orders->read([&id](const orders::ledger& book) { return book.number_of_id(id); }) != 0;
+    };
+    if (names.size() < names_max && std::ranges::any_of(holders, has_it))
+      names.push_back(id);
+  }
+  return names.empty() ? "cafctl order ls --all shows what there is"
+                       : fmt::format("a strategy's order is named ID@KEY: did you mean {}?", fmt::join(names, " or "));
 }
 
 } // namespace
@@ -65,7 +86,7 @@ reading<held_order> find_order(const node_views& views, const std::string& conne
   if (!found)
     return base::failure{api_fault{404, "not_found",
                                    fmt::format("no order has the id, the label or the exchange's id '{}'", shown(name)),
-                                   "cafctl order ls --all shows what there is"}};
+                                   hint_for_missing(views, holders, name)}};
   return std::move(*found);
 }
 

@@ -267,6 +267,17 @@ void get_order(api_call& call) {
   };
   const bool is_one_order = holder.orders && holder.connection != holder.pool; // each part has edits of its own
   write_edits(out, is_one_order ? holder.orders->read(edits_of) : orders::recent_edits{});
+  // The ledger counts the node's own cancel of an order that seemed absent as a loss, and gives it the reason of one.
+  out.key("cancelled_as_absent").open_array();
+  for (const auto& each : found.value().order.attempts) {
+    const auto was_cancelling = [&report = each.report](const orders::ledger& book) {
+      return book.losses().was_cancelling(report.label, report.updated_ms);
+    };
+    if (holder.orders && each.report.cause() == venues::cancel_cause::connection_lost &&
+        holder.orders->read(was_cancelling))
+      out.value(each.report.order_id);
+  }
+  out.close_array();
   out.field("deserted", holder.is_gone()).key("connection_now").open_object();
   write_phase(out, holder, call.views.clock->now());
   out.close_object().close_object();

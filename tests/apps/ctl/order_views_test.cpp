@@ -85,6 +85,26 @@ SCENARIO("the story of an order is told by time, and what it waits for at the en
         "live again\n");
 }
 
+SCENARIO("an order that is not wanted is called cancelled only if it was") {
+  const auto says = [](const char* state, const char* words) {
+    const value order{{"wanted", false}, {"state", state}};
+    return order_text(order, {}).find(words) != std::string::npos;
+  };
+  CHECK(says("cancelled", "it was cancelled"));
+  CHECK(says("filled", "it filled before the cancel"));
+  for (const auto* state : {"filled", "open", "rejected", "unknown"})
+    CHECK_FALSE(says(state, "it was cancelled"));
+}
+
+SCENARIO("the node's own cancel by label is no lost connection, and comes before the order that follows it") {
+  const auto text = order_text(boost::json::parse(R"({"cancelled_as_absent":["77"],"attempts":[
+    {"order_id":"77","cancel_reason":"cancel_on_disconnect","ended_by":"told","over":true,"updated_ms":3000},
+    {"order_id":"78","planned_ms":3000}],"wanted":true})"),
+                               {});
+  CHECK(text.find("cancel_on_disconnect") == std::string::npos);
+  CHECK(text.find("the node cancelled its label") < text.find("  placed again"));
+}
+
 SCENARIO("a split order whose parts are not all placed is not told as changed") {
   const auto text =
       order_text(boost::json::parse(

@@ -41,6 +41,17 @@ SCENARIO("one order is told with all that is known of it, by whichever name") {
   CHECK(rig.ask("GET", "/api/v1/orders/hedge-7?connection=nobody")->response.status == 404);
 }
 
+SCENARIO("the node's cancel of an order that seemed absent is told apart from a lost connection") {
+  ledger_rig rig;
+  const auto alpha = rig.open("alpha", session::phase::live);
+  const auto absent = ledger_rig::place(*alpha, "absent");
+  alpha->apply(orders::command::label_cancelled{absent, 1, 5});
+  ledger_rig::say(*alpha, absent, "77", state::cancelled, 0, "cancel_on_disconnect");
+  ledger_rig::say(*alpha, ledger_rig::place(*alpha, "lost"), "78", state::cancelled, 0, "cancel_on_disconnect");
+  CHECK(rig.ask("GET", "/api/v1/orders/absent")->at("/cancelled_as_absent") == R"(["77"])");
+  CHECK(rig.ask("GET", "/api/v1/orders/lost")->at("/cancelled_as_absent") == "[]");
+}
+
 SCENARIO("an exchange's id that two connections have is not guessed at") {
   ledger_rig rig;
   for (const auto* name : {"alpha", "bravo"}) {
