@@ -12,7 +12,7 @@ namespace cafnode::ctl {
 namespace {
 
 bool looks_like_option(std::string_view word) {
-  return word.size() > 1 && word.front() == '-';
+  return word.size() > 1 && word.front() == '-' && (word[1] < '0' || word[1] > '9');
 }
 
 const command_word* find_command(const command_word& group, std::string_view name) {

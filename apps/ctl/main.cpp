@@ -226,13 +226,24 @@ std::string plain_usage_error(const std::string& said) {
   return rest.starts_with(": 1 required") && rest.ends_with(" missing") ? option + " needs a value" : said;
 }
 
+/// CLI11 takes "-0.5" for a number, and "-.5" for an option. The size of a position is the one argument with a sign.
+void spell_sizes_out(std::vector<std::string>& words) {
+  const auto is_command = [](const std::string& group, const std::string& command) {
+    return group.starts_with("position") && command == "set";
+  };
+  for (auto each = std::adjacent_find(words.begin(), words.end(), is_command); each != words.end(); ++each)
+    if (each->starts_with("-.") && each->size() > 2 && each->find_first_not_of("0123456789", 2) == std::string::npos)
+      each->insert(1, "0");
+}
+
 int parse_and_run(CLI::App& app, line& said, int count, char** words) {
-  const std::vector<std::string> behind(words + 1, words + count);
+  std::vector<std::string> behind(words + 1, words + count);
+  spell_sizes_out(behind);
   const bool as_json = wants_json(count, words);
   if (const std::string empty = empty_option(behind); !empty.empty())
     return refuse({exit_code::usage, "usage", empty + " is empty", "give it a value, or leave it out"}, as_json);
   try {
-    app.parse(count, words);
+    app.parse(std::vector<std::string>(behind.rbegin(), behind.rend()));
   } catch (const CLI::Success& help) {
     std::ostringstream text, unused;
     const int code = app.exit(help, text, unused);

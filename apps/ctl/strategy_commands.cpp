@@ -58,7 +58,11 @@ exit_code tell_change(const options& chosen, const answer& said, const std::stri
   if (!said)
     return fail(chosen, said.fault());
   put(chosen.as_json ? json_line(said.value()) : text);
-  if (!chosen.as_json && !is_so(said.value(), "/durable"))
+  if (chosen.as_json)
+    return exit_code::ok;
+  for (const auto& each : list_at(said.value(), "/warnings"))
+    base::write_error(fmt::format("cafctl: warning: {}\n", text_at(each, "")));
+  if (!is_so(said.value(), "/durable"))
     base::write_error("cafctl: this node has no state folder (--state), so a restart forgets this\n");
   return exit_code::ok;
 }

@@ -22,9 +22,10 @@ usage_by_scope usage_of(const node_views& views, const risk::rule_book& rules) {
       continue;
     const auto& pool = holder.pool.empty() ? holder.connection : holder.pool;
     const auto scope = risk::pool_scope(pool);
-    const bool is_shown = !holder.pool.empty() || rules.limits().contains(scope) || rules.halts().contains(scope);
-    if (is_shown)
+    const bool is_listed = !holder.pool.empty() || rules.limits().contains(scope) || rules.halts().contains(scope);
+    if (is_listed)
       usage[scope];
+    const bool is_shown = is_listed || !views.pools; // on a single node, each connection stands for a pool
     holder.orders->read([&](const orders::ledger& book) {
       for (const auto& [key, rows] : book.exposures().by_key())
         for (const auto& [instrument, row] : rows)
@@ -38,7 +39,7 @@ usage_by_scope usage_of(const node_views& views, const risk::rule_book& rules) {
   for (const auto& [scope, limits] : rules.limits())
     usage[scope];
   for (const auto& [name, row] : rules.positions().rows())
-    if (usage.contains(row.scope) || !risk::key_in(row.scope).empty())
+    if (!views.pools || usage.contains(row.scope) || !risk::key_in(row.scope).empty())
       if (!row.is_certain || !row.correction.is_zero())
         usage[row.scope][{row.instrument, row.pool}].position += row.correction;
   return usage;

@@ -142,6 +142,25 @@ std::optional<api_fault> why_no_partial_halt(const api_call& call, const risk::c
   return fault;
 }
 
+base::numeric counted_position(const node_views& views, const risk::command::set_position& what) {
+  auto size = views.risk->rules()->positions().correction(what.scope, what.pool, what.instrument);
+  for (const auto& each : order_holders(views))
+    if (each.orders && (views.pools ? each.pool : each.connection) == what.pool)
+      size += each.orders->read([&what](const orders::ledger& book) {
+        return book.exposure_of(risk::key_in(what.scope), what.instrument).position;
+      });
+  return size;
+}
+
+/// Why the scope's key cannot trade; empty: it can, or the scope is no key.
+std::string why_idle(const node_views& views, const std::string& scope) {
+  const auto rules = views.risk->rules();
+  const auto key = rules->keys().find(risk::key_in(scope));
+  if (key == rules->keys().end() || (key->second.may_trade && !key->second.is_revoked))
+    return {};
+  return fmt::format("the key {} is {}", key->first, key->second.is_revoked ? "revoked" : "read-only");
+}
+
 /// Names the pool if the key can have only one.
 std::optional<api_fault> why_no_position(const node_views& views, risk::command::set_position& what) {
   if (auto fault = why_no_scope(views, what.scope))
@@ -161,19 +180,57 @@ std::optional<api_fault> why_no_position(const node_views& views, risk::command:
     return fault;
   if (views.risk->rules()->positions().find(what.scope, what.pool, what.instrument) != nullptr)
     return std::nullopt; // also if it is not listed any more
+  if (const auto why = why_idle(views, what.scope); !why.empty() && counted_position(views, what).is_zero())
+    return bad_request(why + ", and has no position there", "`cafctl limit ls` shows the positions");
   if (std::ranges::count(pools, what.pool) == 0)
     return bad_request(fmt::format("the key {} does not trade in {}", risk::key_in(what.scope), what.pool));
   return why_not_listed(views, {what.scope, what.instrument}, {what.pool});
 }
 
-base::numeric counted_position(const node_views& views, const risk::command::set_position& what) {
-  auto size = views.risk->rules()->positions().correction(what.scope, what.pool, what.instrument);
-  for (const auto& each : order_holders(views))
-    if (each.orders && (views.pools ? each.pool : each.connection) == what.pool)
-      size += each.orders->read([&what](const orders::ledger& book) {
-        return book.exposure_of(risk::key_in(what.scope), what.instrument).position;
-      });
-  return size;
+/// Sizes that look like a slip of the unit or the sign. Only the operator knows, so none is refused.
+std::vector<std::string> position_warnings(const node_views& views, const risk::command::set_position& what) {
+  std::vector<std::string> all;
+  const auto size = what.size.to_string();
+  const auto rules = views.risk->rules();
+  if (const auto limits = rules->limits().find(what.scope); limits != rules->limits().end())
+    if (const auto most = limits->second.of(what.instrument).position; most && what.size.magnitude() > *most)
+      all.push_back(fmt::format("{} is beyond the position limit of {}", size, most->to_string()));
+  if (!views.instruments)
+    return all;
+  for (const auto& [exchange, book] : views.instruments()) {
+    const auto table = book->table();
+    const auto* listed = table && trades_at(views, {what.pool}, exchange) ? table->find(what.instrument) : nullptr;
+    if (listed == nullptr)
+      continue;
+    const bool is_spot = listed->kind == "spot"; // a fee in the base coin leaves any remainder
+    if (is_spot && what.size < base::numeric{})
+      all.push_back(fmt::format("{} is short, and {} is a spot pair here", size, what.instrument));
+    if (!is_spot && !listed->amount_step.is_zero() && !what.size.is_multiple_of(listed->amount_step))
+      all.push_back(fmt::format("{} is no multiple of {}, the step of {}: is it in the unit of orders?", size,
+                                listed->amount_step.to_string(), what.instrument));
+    if (!listed->amount_max.is_zero() && what.size.magnitude() > listed->amount_max)
+      all.push_back(fmt::format("{} is more than {}, the largest order of {}: is it in the unit of orders?", size,
+                                listed->amount_max.to_string(), what.instrument));
+  }
+  return all;
+}
+
+/// Limits that do not hold as they were written.
+std::vector<std::string> limit_warnings(const risk::command::set_limits& wanted, const std::string& why_idle_key) {
+  std::vector<std::string> all;
+  if (wanted.rate && !wanted.instrument.empty())
+    all.push_back(fmt::format("the rate limit is {} for all instruments together, not only for {}",
+                              wanted.rate == 0U ? "lifted" : "set", wanted.instrument));
+  if (!why_idle_key.empty() && !wanted.clears)
+    all.push_back(why_idle_key + ": it places no order that a limit could refuse");
+  return all;
+}
+
+void write_warnings(json_writer& out, const std::vector<std::string>& warnings) {
+  out.key("warnings").open_array();
+  for (const auto& each : warnings)
+    out.value(each);
+  out.close_array();
 }
 
 } // namespace
@@ -202,6 +259,7 @@ void post_key(api_call& call) {
       .field("key", key.name)
       .field("secret", key.secret.reveal())
       .field("url", url.empty() ? std::nullopt : std::optional{url});
+  write_warnings(fields, limit_warnings(read.value().limits, {}));
   change_rules(call, std::move(read).value(), std::move(fields));
 }
 
@@ -217,8 +275,11 @@ void post_limits(api_call& call) {
   if (const auto fault =
           wanted ? why_not_listed(call.views, *wanted, pools_in_scope(call.views, wanted->scope)) : std::nullopt)
     return call.fail(*fault);
-  if (wanted)
-    change_rules(call, std::move(*wanted));
+  if (!wanted)
+    return;
+  json_writer fields;
+  write_warnings(fields.open_object(), limit_warnings(*wanted, why_idle(call.views, wanted->scope)));
+  change_rules(call, std::move(*wanted), std::move(fields));
 }
 
 void post_halt(api_call& call) {
@@ -254,6 +315,7 @@ void post_position(api_call& call) {
   json_writer fields;
   fields.open_object().field("scope", what.scope).field("pool", what.pool).field("instrument", what.instrument);
   fields.field("was", what.was.to_string()).field("size", what.size.to_string());
+  write_warnings(fields, position_warnings(call.views, what));
   change_rules(call, std::move(what), std::move(fields));
 }
 

@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Health and alarms on real nodes: a full gateway, a lost majority, a refused configuration, an acknowledgement."""
+"""Health and alarms on real nodes: a full gateway, a lost majority, a refused configuration, an operator's slips."""
 import asyncio
 import http.client
 import json
 
 from cluster_config import Cluster
-from gateway_rig import Nodes, Socket, check_async, eventually, trading_nodes
+from gateway_rig import BTC, Nodes, Socket, check_async, eventually, signed, trading_nodes
 from master import ends_with, says
 from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO
 from real_processes import exchange, expect, node, wait_for
@@ -87,6 +87,32 @@ async def a_pool_is_not_healthy_during_maintenance(binaries):
         says(nodes, TOKYO, "pool show quotes", "is healthy")
 
 
+async def slips_are_named(binaries):
+    with trading_nodes(binaries, is_alone=True) as nodes:
+        def ends(line, code, words):
+            ends_with(nodes, TOKYO, line, code, words)
+        bot = await Socket.open(nodes.url(), "bot", nodes.key("bot", "--max-position 100"), lease_ms=30_000)
+        await bot.place("a", None, 20, type="market")
+        ends("order show a", 5, "did you mean a@bot?")
+        says(nodes, TOKYO, "limit ls", f"pool quotes  {BTC}")
+        ends(f"limit set --key bot --instrument {BTC} --max-rate 5", 0, "for all instruments together")
+        ends(f"key create audit --read-only --instrument {BTC} --max-rate 5", 0, "for all instruments together")
+        expect(nodes.ctl("limit set --key bot --max-rate 5")["warnings"] == [], "a plain limit has a warning")
+        ends("limit set --key audit --max-amount 10", 0, "is read-only")
+        setting = f"position set {BTC} %s --key %s --reason slip"
+        ends(setting % (10, "audit"), 1, "is read-only")
+        nodes.ctl("key revoke audit")
+        ends(setting % (10, "audit"), 1, "is revoked")
+        ends(setting % ("-.05", "bot"), 0, "-0.05 is no multiple of 10")
+        ends(setting % (5000, "bot"), 0, "beyond the position limit of 100")
+        expect(nodes.ctl(setting % (20, "bot"))["warnings"] == [], "a plain size has a warning")
+        ends(f"position set {BTC} -10 --key bot", 2, "--reason")
+        for _ in range(2):
+            await (await Socket.open(nodes.url())).refused("wrong_credentials", "login", **signed("bot", "wrong"))
+        events = json.loads(nodes.call(TOKYO, "GET", "/api/v1/events?kind=login_refused")[1])["events"]
+        expect([(each["subject"], each["cause"]) for each in events] == [("key:bot", "the secret is wrong")], events)
+
+
 def refuse_configuration(binaries):
     with exchange(binaries) as market, Cluster(binaries, market) as nodes:
         nodes.begin(*ALL)
@@ -114,4 +140,5 @@ if __name__ == "__main__":
     check_async("signals", [a_full_gateway_is_not_ready, an_acknowledgement_reaches_every_node,
                             a_node_without_a_lease_is_not_ready_and_a_recovery_is_acknowledged,
                             a_node_that_refuses_the_configuration_says_why, an_order_alarm_reaches_the_alert_hook,
-                            a_failing_alert_hook_shows_in_the_status, a_pool_is_not_healthy_during_maintenance])
+                            a_failing_alert_hook_shows_in_the_status, a_pool_is_not_healthy_during_maintenance,
+                            slips_are_named])
