@@ -157,7 +157,7 @@ def a_wrong_size_is_never_placed(binaries, _):
         deadline = time.monotonic() + 150  # a removed rule has a minute
         while len(balances(rig)) > 1 and time.monotonic() < deadline:
             time.sleep(1)
-        says(rig, TOKYO, "status", "`amount` was right, it is left to you to sell 100 BTCUSDT in hedger")
+        says(rig, TOKYO, "status", "By the new size `amount / price`", "left to you to sell 0.002 BTCUSDT in hedger")
         expect_sold(other, "0.001")
 
 

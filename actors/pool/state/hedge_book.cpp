@@ -28,6 +28,45 @@ hedge_row* active_row(hedge_tables& tables, std::string_view pool, std::string_v
   return found != tables.rows.end() ? &*found : nullptr;
 }
 
+/// What the fills behind the balance of `row` come to by another size. None: that needs a price, and there is none.
+std::optional<base::numeric> resized(const pool_tables& tables, const hedge_row& row, const conf::hedge_size& size) {
+  const auto* pool = row_of(tables.pools, row.pool);
+  const auto* latest = pool != nullptr ? row_of(pool->last_prices, row.rule.instrument) : nullptr;
+  const auto& old = row.rule.size;
+  constexpr auto one = base::numeric::whole(1);
+  constexpr auto nearest = base::rounding::nearest;
+  auto amount = multiply_divide(multiply_divide(row.owed, old.per, old.times, nearest), size.times, size.per, nearest);
+  if (old.price != size.price) {
+    if (latest == nullptr || *latest <= base::numeric{})
+      return std::nullopt;
+    const auto if_used = [&](const conf::hedge_size& by, conf::price_use use) {
+      return by.price == use ? *latest : one;
+    };
+    amount = multiply_divide(amount, if_used(old, conf::price_use::per), if_used(old, conf::price_use::times), nearest);
+    amount =
+        multiply_divide(amount, if_used(size, conf::price_use::times), if_used(size, conf::price_use::per), nearest);
+  }
+  return amount.magnitude() < orders::order_amount_max ? std::optional{amount.rounded(base::decimal::places)}
+                                                       : std::nullopt;
+}
+
+/// `next` is null, or the rule that has replaced it. A size is often changed because it was wrong, and then so is the
+/// balance.
+std::string given_up_words(const pool_tables& tables, const hedge_row& row, const hedge_row* next) {
+  const auto old_size = conf::write_hedge_size(row.rule.size);
+  const auto amount =
+      next != nullptr && has_same_ends(next->rule, row.rule) ? resized(tables, row, next->rule.size) : std::nullopt;
+  if (!amount || amount->is_zero())
+    return fmt::format("the rule for {} was changed or removed. If its size `{}` was right, it is left to you to {}",
+                       row.rule.instrument, old_size, hedge_words(row.rule, row.owed));
+  return fmt::format(
+      "the size for {} was changed. By the new size `{}`{}, it is left to you to {}. By the old size `{}`, "
+      "it would have been to {}",
+      row.rule.instrument, conf::write_hedge_size(next->rule.size),
+      next->rule.size.price != row.rule.size.price ? " and the latest fill's price" : "",
+      hedge_words(row.rule, *amount), old_size, hedge_words(row.rule, row.owed));
+}
+
 } // namespace
 
 base::numeric filled_in_all(const orders::intent& order) {
@@ -159,8 +198,7 @@ void hedge_book::step(hedge_row& row, const hedge_command::close& what) {
     next->owed += row.owed;
   else if (!row.owed.is_zero())
     tell(what.why.empty() ? happened::cover_ended : happened::cover_failed, row,
-         fmt::format("the rule for {} was changed or removed. If its size `{}` was right, it is left to you to {}: {}",
-                     row.rule.instrument, conf::write_hedge_size(row.rule.size), hedge_words(row.rule, row.owed),
+         fmt::format("{}: {}", given_up_words(tables_, row, next),
                      what.why.empty() ? "that is too little for an order" : what.why.substr(0, text_max)));
   std::erase_if(tables_.hedges.rows, [&what](const hedge_row& each) { return each.number == what.row; });
 }

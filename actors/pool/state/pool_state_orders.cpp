@@ -76,6 +76,11 @@ bool is_halted_stray(const connection_row& row, const orders::intent* one) {
          row.halted_until_ms != 0 && row.unswept.from_ms <= row.halted_until_ms;
 }
 
+/// A log that has lost entries counts only the orders from before, so a count of 0 must not read as "nothing is lost".
+std::string with_unknown_orders(const std::string& cause, std::size_t known) {
+  return known != 0 ? cause : cause + ". It has no live order of this pool, but lacks any that was placed later";
+}
+
 } // namespace
 
 orders::applied pool_state::change(const std::string& connection, const orders::command::any& what) {
@@ -255,11 +260,12 @@ void pool_state::give_up_orders(bool is_restored) {
   for (const auto& [name, pool] : is_.pools)
     if (pool.spec.count != 0)
       tell(happened::orders_given_up, name,
-           adopts(pool.spec)
-               ? "the log was restored from a backup: orders that rest are adopted, and no other is placed again"
-               : "the log was recovered: its orders are cancelled and not placed again, no cover is placed for them, "
-                 "and "
-                 "fills may be missing",
+           with_unknown_orders(
+               adopts(pool.spec)
+                   ? "the log was restored from a backup: orders that rest are adopted, and no other is placed again"
+                   : "the log was recovered: its orders are cancelled and not placed again, no cover is placed for "
+                     "them, and fills may be missing",
+               live_orders(name)),
            {observe::kv("orders", live_orders(name))});
   is_.covers.clear();
   for (auto& [name, pool] : is_.pools)
@@ -292,7 +298,9 @@ void pool_state::give_up_orders(bool is_restored) {
 void pool_state::take_rollback(connection_row& row, std::uint64_t given_up) {
   if (row.given_up == 0 || row.given_up < row.planned) // else it is known
     tell(happened::orders_given_up, row.pool,
-         "the log was put back from a copy: orders that rest are adopted, and no other is placed again or covered",
+         with_unknown_orders(
+             "the log was put back from a copy: orders that rest are adopted, and no other is placed again or covered",
+             live_orders(row.pool)),
          {observe::kv("orders", live_orders(row.pool))});
   row.given_up = std::max(row.given_up, given_up);
   for (auto& [name, each] : is_.connections)

@@ -159,6 +159,13 @@ SCENARIO("a rule that is changed keeps what it owes") {
     rig.ask(hedge_command::close{1, number("-0.5")});
     CHECK((rig.rows().size() == 1 && rig.balance().owed == number("-3.5")));
   }
+  WHEN("its size is corrected, what is given up is named by the new size first") {
+    rig.use({rule_of("amount * price")});
+    rig.ask(hedge_command::close{1, number("-0.5"), "wrong"});
+    CHECK(rig.events.back().kind == happened::cover_failed);
+    CHECK(rig.events.back().cause.find("left to you to sell 198 BTCUSDT in h. By the old size `amount / 4`, it would "
+                                       "have been to sell 0.5 BTCUSDT in h: wrong") != std::string::npos);
+  }
   WHEN("it is removed, what cannot be placed is left to a person") {
     rig.ask(hedge_command::close{1, number("-0.5"), "halted"});
     rig.use({});
