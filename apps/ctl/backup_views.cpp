@@ -1,6 +1,9 @@
 #include "apps/ctl/backup_views.hpp"
 
+#include "actors/pool/state/queue_copies.hpp"
+#include "actors/pool/state/queue_reader.hpp"
 #include "apps/ctl/views.hpp"
+#include "runtime/consensus/log/queue_key.hpp"
 #include "runtime/identity/certificate.hpp"
 
 #include <fmt/format.h>
@@ -18,6 +21,51 @@ boost::json::object count_values(const std::vector<consensus::shared_value>& val
   return {{"pools", count("queue")}, {"config", count("config/")}, {"user", count("user/")}};
 }
 
+/// Reads the pools' queue as a node does when it starts. None: it has a gap, or a later release wrote it.
+std::optional<pool::pool_state> pools_in(std::vector<consensus::shared_value> values) {
+  // The copies then come before the entries, and the entries by their numbers.
+  std::ranges::sort(values, [](const auto& one, const auto& other) { return one->key < other->key; });
+  pool::pool_state state;
+  pool::queue_copies copies;
+  pool::queue_reader reader;
+  std::uint64_t last = 0;
+  for (const auto& each : values) {
+    std::optional<pool::pool_state> recalled;
+    if (each->key.starts_with(pool::queue_copies::prefix)) {
+      if (const auto whole = copies.take(*each); whole && whole->base > state.tables().applied)
+        recalled = reader.take(*whole);
+    } else if (const auto number = consensus::number_in(pool::pool_queue, each->key); number > state.tables().applied) {
+      auto entry = each->bytes == "" ? pool::batch{} : pool::read_batch(each->bytes.value_or(""));
+      if (!entry)
+        return std::nullopt;
+      entry->revision = each->revision;
+      last = number;
+      if (number == state.tables().applied + 1)
+        state.apply(*entry);
+      else
+        recalled = reader.take(number, std::move(*entry));
+    }
+    if (recalled)
+      state = std::move(*recalled);
+  }
+  if (state.tables().applied < last || state.tables().agreed_level > orders::newest_level)
+    return std::nullopt;
+  return state;
+}
+
+boost::json::value count_pools(const std::vector<consensus::shared_value>& values) {
+  const auto state = pools_in(values);
+  if (!state)
+    return nullptr;
+  const auto& tables = state->tables();
+  const auto is_used = [](const auto& each) { return each.second.spec.count != 0; };
+  const auto is_valid = [](const auto& each) { return !each.second.is_revoked; };
+  return boost::json::object{{"count", std::ranges::count_if(tables.pools, is_used)},
+                             {"orders_live", state->live_orders()},
+                             {"keys", std::ranges::count_if(tables.rules.keys(), is_valid)},
+                             {"halts", tables.rules.halts().size()}};
+}
+
 } // namespace
 
 boost::json::object backup_summary(const backup_state& saved, const std::string& file) {
@@ -28,7 +76,8 @@ boost::json::object backup_summary(const backup_state& saved, const std::string&
                           {"node", header.node},
                           {"region", header.region},
                           {"taken", identity::utc_text(base::wall_time{std::chrono::milliseconds{header.taken_ms}})}};
-  for (const auto* each : {"cluster", "epoch", "revision", "is_current", "log_values", "orders_live", "orders_ended"})
+  for (const auto* each :
+       {"cluster", "epoch", "revision", "is_current", "log_values", "pools", "orders_live", "orders_ended"})
     all[each] = nullptr;
   if (const auto& log = header.log) {
     all["cluster"] = log->cluster;
@@ -37,6 +86,7 @@ boost::json::object backup_summary(const backup_state& saved, const std::string&
     all["is_current"] = log->is_current;
     all["log_values"] = saved.log_values.size();
     all["log_values_of"] = count_values(saved.log_values);
+    all["pools"] = count_pools(saved.log_values);
   }
   if (header.has_orders) {
     std::size_t live = 0;
@@ -63,7 +113,10 @@ std::string backup_text(const boost::json::value& summary) {
                        at("cluster"), at("epoch"), at("revision"), at("log_values"), at("log_values_of/pools"),
                        at("log_values_of/config"), at("log_values_of/user"));
   if (!summary.at("cluster").is_null())
-    out += "pools       their orders, and the keys, limits and halts, are in the log and not counted below\n";
+    out += at("pools") == "-"
+               ? "pools       in the log, but this cafctl cannot count their orders\n"
+               : fmt::format("pools       {}, with {} live orders; {} keys, {} halts\n", at("pools/count"),
+                             at("pools/orders_live"), at("pools/keys"), at("pools/halts"));
   out += summary.at("orders_live").is_null()
              ? "own orders  none: the node had no state folder\n"
              : fmt::format("own orders  {} live, {} finished\n", at("orders_live"), at("orders_ended"));

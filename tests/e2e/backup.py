@@ -236,6 +236,8 @@ def cluster_under_flow(binaries, _):
             last = acknowledged[-1]
             saved = one.json(SINGAPORE, f"backup save {folder}/saved")
         expect(saved["is_current"] and saved["node"] == SINGAPORE, saved)
+        expect(saved["pools"]["orders_live"] >= 3, f"it lacks the pool's orders: {saved}")
+        ends_with(one, TOKYO, f"backup inspect {folder}/saved", 0, "live orders; 1 keys, 0 halts")
         lose_and_fill(one, lambda: ends_with(one, TOKYO, "conn close quotes-2", 0), filled)
         one.place(TOKYO, "later", "quotes-2", more="--market")
         one.place(TOKYO, "elsewhere", "quotes-4", more="--market")
