@@ -141,6 +141,34 @@ std::int64_t unwatched_since_ms(const session_context& context, std::string_view
   return fill_ms == 0 ? now_ms - hour_ms : std::max(fill_ms, now_ms - week_ms + hour_ms);
 }
 
+std::set<std::string> instruments_at_stake(const session_context& context, std::int64_t since_ms) {
+  std::set<std::string> all;
+  const auto& board = context.outside.risk;
+  if (!board)
+    return all;
+  const auto rules = board->rules();
+  std::set<std::string, std::less<>> connections;
+  for (const auto* each : context.positions->ledgers()) {
+    connections.emplace(each->connection());
+    const auto scope = risk::pool_scope(pool_of(context, each->connection()));
+    each->read([&](const orders::ledger& book) {
+      for (const auto& [key, rows] : book.exposures().by_key())
+        for (const auto& [instrument, row] : rows)
+          if (!key.empty() && !row.position.is_zero())
+            all.insert(instrument);
+      for (const auto& [instrument, size] : book.positions())
+        if (!size.is_zero() && risk::has_position_limit(*rules, scope, instrument))
+          all.insert(instrument);
+    });
+  }
+  if (const auto stream = board->stream())
+    for (const auto& each : stream->fills(std::string_view{}))
+      if (!each->order.key.empty() && each->fill->what.at_ms >= since_ms &&
+          connections.contains(each->order.connection))
+        all.insert(each->order.terms.instrument);
+  return all;
+}
+
 void report_expiry(const session_context& context, const std::string& instrument, std::int64_t at_ms) {
   const auto& book = context.orders->book();
   const auto pool = pool_of(context, context.orders->connection());

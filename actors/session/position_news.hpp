@@ -2,6 +2,9 @@
 
 #include "actors/session/session_context.hpp"
 
+#include <set>
+#include <string>
+
 namespace cafnode::orders {
 struct position_finding;
 } // namespace cafnode::orders
@@ -26,6 +29,10 @@ void report_uncounted_fill(const session_context& context, const venues::fill_re
 /// week.
 [[nodiscard]] std::int64_t unwatched_since_ms(const session_context& context, std::string_view instrument,
                                               std::int64_t now_ms);
+
+/// The instruments in which a forced trade since that time would matter to the rules: a key holds or has traded them,
+/// or a pool holds them under a position limit.
+[[nodiscard]] std::set<std::string> instruments_at_stake(const session_context& context, std::int64_t since_ms);
 
 /// The connection's ledger is about to drop this instrument.
 void report_expiry(const session_context& context, const std::string& instrument, std::int64_t at_ms);

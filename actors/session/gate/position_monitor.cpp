@@ -73,6 +73,12 @@ void position_monitor::learn_found_trades() {
 void position_monitor::hurry() {
   if (core_.context.positions == nullptr)
     return;
+  if (!outage_) {
+    outage_.emplace();
+    for (const auto& row : core_.context.positions->rows())
+      outage_->compared_ms = std::max(outage_->compared_ms, row.compared_ms);
+  }
+  outage_->ended = core_.now().steady;
   core_.context.positions->hurry(core_.now().steady);
   compare();
 }
@@ -149,15 +155,42 @@ void position_monitor::take_listing(const orders::listed_positions& all) {
   shared.listed(key_of(core_), all, core_.now().steady);
   for (const auto& row : shared.rows()) {
     const auto earlier = std::ranges::find(before, row.instrument, &orders::position_row::instrument);
-    if (row.compared_ms == 0 || row.beside.is_zero() || earlier == before.end() || earlier->compared_ms != 0 ||
-        CAFNODE_MUTANT(liquidation_in_baseline))
-      continue;
-    orders::question asked;
-    asked.kind = orders::question_kind::fills_since;
-    asked.instrument = row.instrument;
-    asked.since_ms = unwatched_since_ms(core_.context, row.instrument, all.at_ms);
-    searches_.push_back({std::move(asked), search_questions_max});
+    if (row.compared_ms != 0 && !row.beside.is_zero() && earlier != before.end() && earlier->compared_ms == 0)
+      add_search(row.instrument, unwatched_since_ms(core_.context, row.instrument, all.at_ms));
   }
+  search_outage(all);
+}
+
+/// No comparison shows a liquidation that trades of others, or an earlier holding, have offset. So the first comparison
+/// that a connection makes after an outage also reads the trades. A connection without an outage has heard them all.
+void position_monitor::search_outage(const orders::listed_positions& all) {
+  constexpr auto margin_ms = orders::position_check::late_trades_ms;
+  const std::chrono::milliseconds lag{core_.context.config.care.proof.lag_max_ms};
+  if (!outage_ || core_.now().steady < outage_->ended + lag)
+    return;
+  // What the exchange did before the oldest ledger began has changed no position of ours.
+  auto birth_ms = core_.book().birth_ms();
+  core_.context.positions->each_ledger(
+      [&birth_ms](const orders::ledger& book) { birth_ms = std::min(birth_ms, book.birth_ms()); });
+  const auto since_ms = std::max(outage_->compared_ms, birth_ms) - margin_ms;
+  outage_.reset();
+  for (const auto& instrument : instruments_at_stake(core_.context, since_ms))
+    if (all.has_positions(instrument))
+      add_search(instrument, std::max(since_ms, unwatched_since_ms(core_.context, instrument, all.at_ms)));
+}
+
+void position_monitor::add_search(const std::string& instrument, std::int64_t since_ms) {
+  if (CAFNODE_MUTANT(liquidation_in_baseline))
+    return;
+  auto one = std::ranges::find_if(searches_, [&](const search& each) { return each.next.instrument == instrument; });
+  if (one == searches_.end()) {
+    one = searches_.emplace(one);
+    one->next.kind = orders::question_kind::fills_since;
+    one->next.instrument = instrument;
+    one->next.since_ms = since_ms;
+  }
+  one->next.since_ms = std::min(one->next.since_ms, since_ms);
+  one->questions_left = search_questions_max;
 }
 
 bool position_monitor::ask_search() {

@@ -41,8 +41,16 @@ private:
     int questions_left = 0;
   };
 
+  /// A time in which this connection has heard nothing.
+  struct outage {
+    std::int64_t compared_ms = 0; // the last comparison before it; 0: unknown
+    base::time_point ended{};
+  };
+
   void publish(const orders::position_finding& found) const;
   void take_listing(const orders::listed_positions& all);
+  void search_outage(const orders::listed_positions& all);
+  void add_search(const std::string& instrument, std::int64_t since_ms);
   /// False: no search waits.
   bool ask_search();
   void take_search(const venues::fills_listed* page);
@@ -53,6 +61,7 @@ private:
   orders::question asked_;
   std::vector<search> searches_; // at most one for each instrument
   bool is_searching_ = false;    // the question under way is that of the last search
+  std::optional<outage> outage_; // whose trades have not been searched yet
   orders::refused_questions refusals_;
   process::timer timer_;
   base::time_point timer_due_{};

@@ -1,8 +1,10 @@
 // The gate compares the positions of its account with the exchange's.
 #include "actors/orders/account_positions.hpp"
 #include "actors/risk/risk_board.hpp"
+#include "actors/session/messages.hpp"
 #include "tests/actors/session/order_steps.hpp"
 
+#include <caf/send.hpp>
 #include <doctest/doctest.h>
 
 using namespace cafnode;
@@ -108,6 +110,34 @@ SCENARIO("the rules hear of a difference and of a forced trade, but not of what 
   REQUIRE(reports.size() == causes.size());
   for (const auto& each : reports)
     CHECK((each.cause == causes.front() && each.change == whole(30) && each.instrument == perpetual));
+}
+
+SCENARIO("a liquidation during an outage is found although a trade of others has offset it") {
+  desk one;
+  one.list(0);
+  one.list(0);
+  one.peer_says(venues::filled{trade(rest_one(one), 4, one.at_ms)});
+  const auto board = one.context->outside.risk = std::make_shared<risk::risk_board>();
+  risk::rule_book rules;
+  risk::command::set_limits limit{risk::pool_scope(one.context->orders->connection())};
+  limit.limits.position = whole(100);
+  static_cast<void>(rules.apply(risk::command::any{limit}, "node"));
+  board->publish(std::move(rules));
+  one.list(4);
+  CHECK(one.request("trades") == 0);
+  for (const bool is_live : {false, true})
+    caf::anon_send(one.process("order_gate"), session::orders_allowed{is_live});
+  one.world.run();
+  one.list(4);
+  auto forced = trade({}, 30, one.at_ms - 8'000);
+  forced.side = venues::side::sell;
+  forced.forced = venues::forced_by::liquidation;
+  one.list_trades({trade({}, 30, one.at_ms - 9'000), forced});
+  REQUIRE(board->position_reports().size() == 1);
+  CHECK(board->position_reports().front().cause == risk::position_cause::liquidation);
+  const auto searched = one.request("trades");
+  one.list(4);
+  CHECK(one.request("trades") == searched); // once for each outage
 }
 
 SCENARIO("what others trade on the account is told as that") {
