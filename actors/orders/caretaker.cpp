@@ -93,12 +93,12 @@ std::int64_t dear_repeat_ms(std::int64_t began_ms, std::int64_t asked_ms) noexce
          std::min(3 * waited_ms, waited_ms < short_lag_ms ? short_lag_pause_max_ms : long_lag_pause_max.count());
 }
 
-/// The wait for a marker begins after the order's trades were read, or when markers are no longer withheld. The first
-/// poll after each marker does not wait.
+/// The wait for a marker begins after the proof's other steps, or when markers are no longer withheld. The first poll
+/// after each marker does not wait. Nor does a poll while no marker is out, since the marker would wait behind it.
 std::int64_t dear_poll_ms(const evidence& known) noexcept {
-  if (known.polled_ms <= known.marked_ms)
+  if (known.marked_ms == 0 || known.polled_ms <= known.marked_ms)
     return 0;
-  return dear_repeat_ms(std::max(known.traded_ms, known.marked_ms != 0 ? known.withheld_ms : 0), known.polled_ms);
+  return dear_repeat_ms(std::max({known.traded_ms, known.label_cancelled_ms, known.withheld_ms}), known.polled_ms);
 }
 
 } // namespace
@@ -392,6 +392,8 @@ void caretaker::go_on(const errand& after, const ledger& book, base::moment now)
     const base::duration pause = of->second.pauses.next(chance_);
     of->second.last = after.what;
     of->second.rests_until = now.steady + std::max(pause, until(dear_ms, now));
+  } else if (after.what.order_id.empty() && after.what.ask.order_id.empty()) {
+    of->second.pauses.reset(); // a proof of absence has got on, and its next step starts with short pauses
   }
   plan(found->second, now);
 }

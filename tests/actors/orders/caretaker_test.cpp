@@ -286,3 +286,19 @@ SCENARIO("where queries are dear, look-ups that lag are few") {
   CHECK(look_ups >= 8);
   CHECK(look_ups <= most);
 }
+
+SCENARIO("failures of one step of a proof do not lengthen the pauses of the next") {
+  care_desk desk;
+  desk.place();
+  desk.begin();
+  desk.pass(10s);
+  for (int i = 0; i < 5; ++i)
+    desk.care.failed(desk.next().value(), desk.book, desk.now);
+  auto asked = desk.next().value();
+  for (; asked.what.ask.kind != question_kind::fills_since; asked = desk.next().value())
+    desk.answer(asked);
+  desk.care.failed(asked, desk.book, desk.now);
+  const auto failed_at = desk.now.steady;
+  REQUIRE(desk.next());
+  CHECK(desk.now.steady - failed_at < 1s);
+}

@@ -191,6 +191,17 @@ SCENARIO("where queries are dear, a marker that shows within a second ends the d
   }
 }
 
+SCENARIO("where queries are dear, a marker that was withheld leaves as soon as it may") {
+  for (auto withheld = 8'000ms; withheld <= 14s; withheld += 300ms) {
+    lagging_exchange exchange{1, 2s};
+    exchange.how = marking::withheld;
+    exchange.run(withheld);
+    exchange.how = marking::sent;
+    exchange.run(1s);
+    CHECK(exchange.book.doubt_count() == 0);
+  }
+}
+
 SCENARIO("no marker is sent where a later order of the account shows") {
   lagging_exchange exchange;
   exchange.other_order_ms = fence_ms + 2'500;
