@@ -9,8 +9,12 @@
 
 namespace cafnode::egress {
 
-/// A connection and the key that it logs in with.
+/// A connection, or a node's checks of one proxy, and the key that it logs in with.
 struct login_id {
+  /// `key` is stored and sent to other nodes, so it has just enough of a secret to show that it has changed: one of so
+  /// many values.
+  static constexpr std::uint64_t secret_marks = 65'521;
+
   std::string connection; // the same on every node that may run it, and no other connection's
   std::uint64_t key = 0;  // another one after a change that may have mended the login
 };
@@ -44,12 +48,16 @@ public:
   /// Whether `left` or `lift_key` could find anything.
   [[nodiscard]] bool has_unlifted() const;
 
+  /// Whether a wait still lasts that this process has begun.
+  [[nodiscard]] bool has_own_wait(base::time_point now) const;
+
   void forget_old(base::time_point now);
 
   /// Empty: there are none.
   [[nodiscard]] std::string written(base::moment now) const;
 
-  /// `now` has the writer's wall clock. False: these are not its bytes.
+  /// `now` has the writer's wall clock. That may have been set meanwhile, so of two readings of one wait the longer
+  /// counts. False: these are not its bytes.
   bool merge(std::string_view bytes, base::moment now);
 
   /// Grows with each change of what is written.
@@ -61,6 +69,7 @@ private:
     std::int64_t since_ms = 0; // Unix time; of two versions the later one counts
     base::time_point until{};
     bool is_lifted = false;
+    bool is_own = false; // this process has met it, so `until` rests on no wall clock
   };
 
   void put(std::uint64_t name, entry made);

@@ -12,13 +12,24 @@ namespace cafnode::session {
 
 namespace {
 
-// The sum is stored and sent to other nodes, so it has just enough of a secret to show that it has changed.
-constexpr std::uint64_t secret_marks = 65'521;
-
 std::uint64_t joined_text(std::uint64_t sum, std::string_view text) {
   for (const char each : text)
     sum = conf::joined(sum, static_cast<unsigned char>(each));
   return conf::joined(sum, text.size());
+}
+
+/// Of the settings that an exchange may refuse in a login or a set-up. No other change can have mended one.
+std::uint64_t login_settings_of(const wanted_connection& wanted) {
+  const auto& exchange = *wanted.exchange;
+  auto sum = joined_text(wanted.identity, exchange.deribit.scope);
+  for (const auto& other : exchange.url.hosts)
+    sum = conf::joined(joined_text(sum, other.host), other.port);
+  for (const auto& coin : exchange.bybit.settle_coins)
+    sum = joined_text(sum, coin);
+  sum = conf::joined(sum, static_cast<std::uint64_t>(wanted.entry->auth.method));
+  sum = conf::joined(sum, static_cast<std::uint64_t>(exchange.okx.trade_mode));
+  sum = conf::joined(sum, exchange.okx.demo ? 1U : 0U);
+  return conf::joined(sum, exchange.cancel_on_disconnect ? 1U : 0U);
 }
 
 /// Reads the secrets as they are now.
@@ -31,11 +42,12 @@ egress::login_id login_id_of(const session_context& context) {
   if (auth.passphrase.from != conf::secret_origin::none)
     if (const auto phrase = conf::resolve_secret(auth.passphrase))
       mark = joined_text(mark, phrase.value().reveal());
-  auto key = joined_text(mark % secret_marks, wanted->exchange->name);
+  auto key = joined_text(mark % egress::login_id::secret_marks, wanted->exchange->name);
   if (const auto id = conf::resolve_text(auth.client_id))
     key = joined_text(key, id.value());
-  // A pool's revision differs from node to node. Its owner lifts the refusal when the settings change.
-  return {refusal_name_of(wanted->node, wanted->name), conf::joined(key, wanted->tenure ? 0 : wanted->revision)};
+  // A pool's settings may differ from node to node. Its owner lifts the refusal when they change.
+  return {refusal_name_of(wanted->node, wanted->name),
+          conf::joined(key, wanted->tenure ? 0 : login_settings_of(*wanted))};
 }
 
 egress::board* board_of_refusals(const session_context& context) {

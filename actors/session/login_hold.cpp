@@ -14,7 +14,7 @@ constexpr std::chrono::seconds look_again{1};
 
 base::duration login_hold::ask(who one, base::time_point now, bool insists) {
   const std::lock_guard guard{mutex_};
-  if (refusals_ == 0 || trying_ == one || CAFNODE_MUTANT(refused_key_tried_on))
+  if (!is_refused_ || trying_ == one || CAFNODE_MUTANT(refused_key_tried_on))
     return base::duration::zero();
   if (!insists && now < until_)
     return std::min<base::duration>(until_ - now, look_again); // it may end early: look now and then
@@ -26,18 +26,17 @@ base::duration login_hold::ask(who one, base::time_point now, bool insists) {
 
 std::chrono::milliseconds login_hold::refused(who one, base::time_point now) {
   const std::lock_guard guard{mutex_};
-  const bool counts = refusals_ == 0 || trying_ == one || now >= until_;
-  if (counts) {
-    until_ = now + (refusals_ != 0 && CAFNODE_MUTANT(refused_key_rests_longer) ? 4 * rest : rest);
-    ++refusals_;
+  const auto wait = is_refused_ && CAFNODE_MUTANT(refused_key_rests_longer) ? 4 * rest : rest;
+  until_ = now + wait;
+  is_refused_ = true;
+  if (trying_ == one)
     trying_ = 0;
-  }
-  return std::chrono::ceil<std::chrono::milliseconds>(until_ - now);
+  return wait;
 }
 
 void login_hold::accepted() {
   const std::lock_guard guard{mutex_};
-  refusals_ = 0;
+  is_refused_ = false;
   trying_ = 0;
 }
 
@@ -49,7 +48,7 @@ void login_hold::left(who one) {
 
 bool login_hold::is_holding(base::time_point now) {
   const std::lock_guard guard{mutex_};
-  return refusals_ != 0 && now < until_;
+  return is_refused_ && now < until_;
 }
 
 } // namespace cafnode::session

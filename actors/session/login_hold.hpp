@@ -23,8 +23,8 @@ public:
   /// says what came of it. `insists`: a person wants it tried at once.
   base::duration ask(who one, base::time_point now, bool insists = false);
 
-  /// The exchange refused `one`. How long to wait before the next try. Refusals of those that were under way when the
-  /// first came count as one with it.
+  /// The exchange refused `one`. How long to wait before the next try. Each refusal begins the wait anew, also that
+  /// of a login which was under way.
   std::chrono::milliseconds refused(who one, base::time_point now);
 
   /// The exchange accepted the key.
@@ -38,7 +38,7 @@ public:
 
 private:
   std::mutex mutex_;
-  std::uint32_t refusals_ = 0; // since the last login that was accepted
+  bool is_refused_ = false; // since the last login that was accepted
   base::time_point until_{};
   who trying_ = 0;
 };

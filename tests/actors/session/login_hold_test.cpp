@@ -30,7 +30,6 @@ SCENARIO("a refused key rests for 30 s, however often it was refused") {
 SCENARIO("after a refusal one tries alone, and the others learn what came of it") {
   login_hold key;
   key.refused(1, time_point{});
-  CHECK(key.refused(2, time_point{1s}) == 29s); // was under way when the first was refused
   REQUIRE(key.ask(2, time_point{30s}) == 0ms);
   CHECK(key.ask(1, time_point{30s}) > 0ms);
   GIVEN("that it is accepted") {
@@ -45,6 +44,17 @@ SCENARIO("after a refusal one tries alone, and the others learn what came of it"
     CHECK(key.refused(2, time_point{31s}) == 30s);
     CHECK(key.ask(1, time_point{60s}) > 0ms);
   }
+}
+
+SCENARIO("the wait counts from the last refusal, also if that login was under way") {
+  login_hold key;
+  REQUIRE(key.ask(1, time_point{}) == 0ms);
+  REQUIRE(key.ask(2, time_point{}) == 0ms);
+  key.refused(1, time_point{});
+  CHECK(key.refused(2, time_point{2s}) == 30s);
+  CHECK(key.ask(1, time_point{31s}) > 0ms);
+  CHECK(key.ask(2, time_point{31s}) > 0ms);
+  CHECK(key.ask(2, time_point{32s}) == 0ms);
 }
 
 SCENARIO("a person who has mended the key need not wait") {
