@@ -69,6 +69,8 @@ base::duration address_budget::take_request(purpose use, base::time_point now) n
 }
 
 bool address_budget::has_turn(const dial_request& dial, base::time_point now) const noexcept {
+  if (CAFNODE_MUTANT(egress_dials_unqueued))
+    return true;
   auto needed = nano_needed(dial.requests, dial.purpose);
   bool came_earlier = true;
   for (const auto& each : queue_) {

@@ -1,6 +1,8 @@
 #include "actors/egress/check_schedule.hpp"
 
 #include "conf/egress_source.hpp"
+#include "conf/fingerprint.hpp"
+#include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
 
@@ -70,6 +72,13 @@ bool can_log_in(const route& on, const std::vector<due_check>& begun, base::time
          on.budget->has_turn({0, dial_rank::check, purpose::orders, logins * requests_of_login}, now);
 }
 
+void tell_refusal(event_queue& events, const route& on, std::string cause) {
+  events.add(happened::banned, on.id(), std::move(cause),
+             {observe::kv("proxy", on.id()), observe::kv("exchange", on.exchange),
+              observe::kv("address", conf::outgoing_address(on.proxy->config))},
+             true);
+}
+
 } // namespace
 
 std::vector<due_check> check_schedule::due(base::time_point now) {
@@ -122,6 +131,8 @@ void check_schedule::add_login(route_set& set, const group_user& user, std::vect
     auto& login = one->logins[user.login];
     if (has_new_secret)
       login.retry_at = {};
+    if (!login.was_tried && !login.is_accepted && refusals_.has_unlifted())
+      inherit_refusal(*one, user, now);
     if (!login.is_due && (login.is_accepted || now < login.retry_at))
       continue;
     if (!one->budget->has_socket(true, now)) {
@@ -165,7 +176,8 @@ void check_schedule::postpone(const due_check& check, base::time_point now) {
   turn.next = now + login_postponed;
 }
 
-void check_schedule::logged_in(const due_check& check, const login_result& result, base::time_point now) {
+void check_schedule::logged_in(const due_check& check, const login_result& result, base::moment at) {
+  const auto now = at.steady;
   --under_way_;
   auto& on = *check.on;
   auto& turn = keys_[check.user.login];
@@ -178,15 +190,17 @@ void check_schedule::logged_in(const due_check& check, const login_result& resul
   if (result.failure.empty()) {
     login = {true, true};
     turn.refusals = 0;
+    refusals_.lift_key(id_of(on, check.user).key, at);
   } else if (!result.is_refused) {
     login.is_due = false;
     login.retry_at = now + login_unreached;
   } else {
-    refuse(on, check.user, result.failure, now);
+    refuse(on, check.user, result.failure, at);
   }
 }
 
-void check_schedule::refuse(route& on, const group_user& user, const std::string& why, base::time_point now) {
+void check_schedule::refuse(route& on, const group_user& user, const std::string& why, base::moment at) {
+  const auto now = at.steady;
   auto& turn = keys_[user.login];
   auto& login = on.logins[user.login];
   const bool was_asked = std::exchange(login.is_due, false);
@@ -195,24 +209,47 @@ void check_schedule::refuse(route& on, const group_user& user, const std::string
   turn.next = now + doubled(first_key_pause, was_asked ? 0 : turn.refusals++, key_pause_max);
   if (on.set != nullptr)
     keep_trying(*on.set, user.login, now + first_login_refusal);
-  const auto& address = conf::outgoing_address(on.proxy->config);
+  refusals_.add(id_of(on, user), false, first_login_refusal, at);
   if (std::exchange(login.refusal, why).empty())
-    events_.add(
-        happened::banned, on.id(),
+    tell_refusal(
+        events_, on,
         fmt::format("{} refuses the key of {} from the address {}; is the key right, and that address on its list? {}",
-                    on.exchange, user.entry->name, address, why),
-        {observe::kv("proxy", on.id()), observe::kv("exchange", on.exchange), observe::kv("address", address)}, true);
+                    on.exchange, user.entry->name, conf::outgoing_address(on.proxy->config), why));
 }
 
-void check_schedule::session_refused(route& on, const std::string& login, const std::string& why,
-                                     base::time_point now) {
+void check_schedule::inherit_refusal(route& on, const group_user& user, base::time_point now) {
+  const auto left = refusals_.left(id_of(on, user), now);
+  if (left == base::duration::zero() || CAFNODE_MUTANT(egress_refusal_forgotten))
+    return;
+  auto& login = on.logins[user.login];
+  login.was_tried = true;
+  login.refusal = "an earlier login was refused";
+  login.retry_at = now + left;
+  tell_refusal(
+      events_, on,
+      fmt::format("{} has refused an earlier login of {} from the address {}; tried again in {} s, or now with "
+                  "`cafctl egress check {}`",
+                  on.exchange, user.entry->name, conf::outgoing_address(on.proxy->config),
+                  std::chrono::ceil<std::chrono::seconds>(left).count(), on.id()));
+}
+
+/// The name has the node in it: other nodes go by their own checks, so that one refusal does not bar a whole cluster.
+login_id check_schedule::id_of(const route& on, const group_user& user) const {
+  auto name = fmt::format("{} {} {} {}", node_, on.exchange, on.budget_name, user.login);
+  auto key = user.secret_mark % login_id::secret_marks;
+  for (const char each : name)
+    key = conf::joined(key, static_cast<unsigned char>(each));
+  return {std::move(name), key};
+}
+
+void check_schedule::session_refused(route& on, const std::string& login, const std::string& why, base::moment at) {
   if (on.set == nullptr || !on.accepts(login))
     return;
   const auto& users = on.set->demand().users;
   for (const auto& [id, one] : on.set->routes())
     one->logins[login].is_accepted = false;
   if (const auto user = std::ranges::find(users, login, &group_user::login); user != users.end())
-    refuse(on, *user, why, now);
+    refuse(on, *user, why, at);
 }
 
 void check_schedule::abandon() {

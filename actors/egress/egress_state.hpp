@@ -53,7 +53,7 @@ public:
   event_queue events;
   route_table routes;
   hold_table holds;
-  check_schedule checks{routes, events};
+  check_schedule checks{routes, bans.refusals(), events, node};
   address_table addresses{bans.by_rule(), events};
   std::optional<share_ledger> shares;          // none: the node is in no cluster
   std::function<void(std::string bytes)> save; // does not wait; may be empty

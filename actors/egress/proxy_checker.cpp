@@ -108,8 +108,10 @@ void proxy_checker::begin_login(const due_check& check, std::shared_ptr<way> thr
 
 void proxy_checker::end_login(std::uint64_t number, const login_result& result) {
   if (const auto ended = logins_.extract(number))
-    inputs_->board->with(
-        [&](egress_state& state, base::moment at) { state.checks.logged_in(ended.mapped().first, result, at.steady); });
+    inputs_->board->with([&](egress_state& state, base::moment at) {
+      state.checks.logged_in(ended.mapped().first, result, at);
+      state.save_bans(at);
+    });
 }
 
 void proxy_checker::on_end(const caf::error& /*reason*/) {

@@ -13,6 +13,7 @@ namespace cafnode::egress {
 namespace {
 
 constexpr std::chrono::milliseconds refusals_remembered{60'000}; // so that a lift outlasts the copies of its refusal
+constexpr std::chrono::seconds same_end{1};                      // so that copies do not lengthen each other
 
 struct stored_refusal {
   std::uint64_t name = 0;
@@ -75,7 +76,7 @@ void refusal_table::add(const login_id& login, bool is_of_key, base::duration wa
     const auto known = entries_.find(name);
     const auto since_ms =
         std::max<std::int64_t>(known == entries_.end() ? 0 : known->second.since_ms + 1, base::to_unix_ms(now.wall));
-    put(name, {login.key, since_ms, now.steady + std::min<base::duration>(wait, wait_max)});
+    put(name, {login.key, since_ms, now.steady + std::min<base::duration>(wait, wait_max), false, true});
   };
   add_as(refusal_name(login.connection));
   if (is_of_key)
@@ -112,6 +113,12 @@ bool refusal_table::has_unlifted() const {
   return std::ranges::any_of(entries_, [](const auto& each) { return !each.second.is_lifted; });
 }
 
+bool refusal_table::has_own_wait(base::time_point now) const {
+  return std::ranges::any_of(entries_, [now](const auto& each) {
+    return each.second.is_own && !each.second.is_lifted && now < each.second.until;
+  });
+}
+
 void refusal_table::forget_old(base::time_point now) {
   std::erase_if(entries_, [now](const auto& each) { return now - each.second.until > refusals_remembered; });
 }
@@ -137,8 +144,11 @@ bool refusal_table::merge(std::string_view bytes, base::moment now) {
     const auto known = entries_.find(each.name);
     const bool is_later = known == entries_.end() || std::pair{each.since_ms, each.is_lifted} >
                                                          std::pair{known->second.since_ms, known->second.is_lifted};
+    const bool is_longer = !is_later && !known->second.is_own && !known->second.is_lifted &&
+                           each.since_ms == known->second.since_ms && rest.count() > 0 &&
+                           now.steady + rest > known->second.until + same_end;
     // One that was over when it was written ends here, or nodes would hand it round for ever.
-    if (is_later && rest > -refusals_remembered && (each.left_ms > 0 || known != entries_.end()))
+    if ((is_later || is_longer) && rest > -refusals_remembered && (each.left_ms > 0 || known != entries_.end()))
       put(each.name, {each.key, each.since_ms, now.steady + rest, each.is_lifted});
   }
   return true;

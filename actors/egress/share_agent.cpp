@@ -12,7 +12,8 @@ namespace {
 constexpr std::chrono::milliseconds agent_tick{100};
 constexpr std::chrono::seconds watch_patience{1};
 constexpr std::chrono::milliseconds write_again_after{500};
-constexpr std::chrono::seconds clock_awaited{2}; // a node that is down is never measured
+constexpr std::chrono::seconds clock_awaited{2};    // a node that is down is never measured
+constexpr std::chrono::seconds refusal_repeated{2}; // a reader may have misjudged its age while a clock was set
 constexpr std::string_view key_prefix = "egress/";
 constexpr std::string_view claims_prefix = "egress/claims/";
 constexpr std::string_view bans_prefix = "egress/bans/";
@@ -91,7 +92,7 @@ void share_agent::on_changes(const std::optional<consensus::changes>& page) {
   read_on();
 }
 
-/// The end of a refusal is taken over once, so it waits until the writer's clock is known. Bans count at once.
+/// The end of a refusal is never brought forward, so it waits until the writer's clock is known. Bans count at once.
 void share_agent::merge_bans(egress_state& into, const std::string& node, const std::string& bytes,
                              const log_access::members& members, base::moment at) {
   const auto before = into.bans.refusals();
@@ -142,9 +143,13 @@ void share_agent::tick() {
       state.shares->propose();
       claims = written(wanted);
     }
-    writes_bans = bans_logged_ != state.bans.version() && may_write(bans_key);
-    if (writes_bans)
+    const bool repeats =
+        at.steady - bans_written_at_ >= refusal_repeated && state.bans.refusals().has_own_wait(at.steady);
+    writes_bans = (bans_logged_ != state.bans.version() || repeats) && may_write(bans_key);
+    if (writes_bans) {
       bans_written_ = {state.bans.version(), state.bans.written(at)};
+      bans_written_at_ = at.steady;
+    }
   });
   if (claims)
     write(claims_key, std::move(claims));

@@ -39,6 +39,7 @@ private:
   std::map<std::string, base::time_point> written_at_;    // of writes that the log has not shown yet
   std::uint64_t bans_logged_ = 0;                         // their version
   std::pair<std::uint64_t, std::string> bans_written_;
+  base::time_point bans_written_at_{};
   /// By node: its bans, whose refusals wait for a measure of its clock, and until when.
   std::map<std::string, std::pair<std::string, base::time_point>> unmeasured_;
 };

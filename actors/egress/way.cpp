@@ -111,7 +111,8 @@ void way::fell_silent(std::string why) {
 void way::login_refused(const std::string& why) {
   board_->with([&](egress_state& state, base::moment now) {
     const auto& held = state.holds.all().at(number_);
-    state.checks.session_refused(*held.on, held.request.login, why, now.steady);
+    state.checks.session_refused(*held.on, held.request.login, why, now);
+    state.save_bans(now);
   });
 }
 

@@ -218,7 +218,7 @@ inline constexpr std::array mutants{
         .from_seed(proxy_seeds_from),
     mutant{"egress_refusal_forgotten", "actors/egress/check_schedule.cpp",
            "tries a key through the proxy that was refused as soon as it has restarted", "refused_key_tried"}
-        .from_seed(proxy_seeds_from),
+        .from_seed(proxy_seeds_from + 310), // it is rare
     mutant{"egress_ban_evaded", "actors/egress/hold_table.cpp", "takes a banned connection to another address",
            "egress_ban_evaded"}
         .from_seed(proxy_seeds_from),

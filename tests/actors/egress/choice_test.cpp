@@ -15,7 +15,7 @@ TEST_CASE("a proxy serves only after its check, and a key only after its login")
   CHECK(says(rig.refusal("alpha"), "waits for a check with this key"));
   const auto due = rig.state().checks.due(rig.now());
   REQUIRE(due.at(0).user.login == "key");
-  rig.state().checks.logged_in(due.at(0), {}, rig.now());
+  rig.state().checks.logged_in(due.at(0), {}, rig.clock.at);
   CHECK(rig.refusal("alpha") == "it has p1");
 }
 
@@ -28,7 +28,7 @@ TEST_CASE("a key that is refused through one proxy uses the others, raises one a
     for (const auto& each : rig.state().checks.due(rig.now()))
       if (each.user.entry) {
         ++tries;
-        rig.state().checks.logged_in(each, {"13021 forbidden", true}, rig.now());
+        rig.state().checks.logged_in(each, {"13021 forbidden", true}, rig.clock.at);
       }
     rig.pass(1s);
   }
@@ -47,7 +47,7 @@ TEST_CASE("a key that no proxy accepts is tried every half minute") {
     for (const auto& each : rig.state().checks.due(rig.now()))
       if (each.user.entry) {
         ++tries;
-        rig.state().checks.logged_in(each, {"13004", true}, rig.now());
+        rig.state().checks.logged_in(each, {"13004", true}, rig.clock.at);
       }
     rig.pass(1s);
   }
@@ -63,9 +63,63 @@ TEST_CASE("after a session's login is refused, its key is checked anew, and only
   rig.pass(1s);
   const auto due = rig.state().checks.due(rig.now());
   REQUIRE(due.at(0).user.entry);
-  rig.state().checks.logged_in(due.at(0), {}, rig.now());
+  rig.state().checks.logged_in(due.at(0), {}, rig.clock.at);
   rig.pass(3s);
   CHECK(rig.refusal("alpha") == "it has p2");
+}
+
+TEST_CASE("a restarted node does not try a key through the proxy that was refused, until the wait is over") {
+  egress_rig first{2};
+  std::string saved;
+  first.state().save = [&saved](std::string bytes) { saved = std::move(bytes); };
+  first.start();
+  const auto way = first.take("alpha");
+  const auto refused = way->proxy_id();
+  const std::string other = refused == "p1" ? "p2" : "p1";
+  way->login_refused("13004");
+
+  using ids = std::vector<std::string>;
+  const auto start = [&](egress_rig& rig) {
+    rig.clock.at = first.clock.at;
+    REQUIRE(rig.state().bans.merge(saved, rig.clock.at));
+    rig.apply();
+    for (const auto& one : rig.state().routes.routes_of({}))
+      rig.state().routes.passed(*one, 2ms, rig.now());
+    static_cast<void>(rig.events());
+  };
+  const auto logins_within = [](egress_rig& rig, std::chrono::seconds span) {
+    ids tried;
+    for (; span > 0s; span -= 1s) {
+      rig.pass(1s);
+      for (const auto& each : rig.state().checks.due(rig.now()))
+        if (each.user.entry) {
+          tried.push_back(each.on->id());
+          rig.state().checks.logged_in(each, {}, rig.clock.at);
+        }
+    }
+    return tried;
+  };
+
+  SUBCASE("it waits, and says so") {
+    egress_rig again{2};
+    start(again);
+    CHECK(logins_within(again, 29s) == ids{other});
+    CHECK(again.events() == ids{"egress_banned!"});
+    CHECK(logins_within(again, 1s) == ids{refused});
+  }
+  SUBCASE("an operator's check ends the wait") {
+    egress_rig again{2};
+    start(again);
+    REQUIRE(logins_within(again, 5s) == ids{other});
+    REQUIRE(again.proxies->check(refused).has_value());
+    CHECK(logins_within(again, 1s) == ids{refused});
+    CHECK(!again.proxies->has_refusals());
+  }
+  SUBCASE("another node goes by its own checks") {
+    egress_rig beside{2, "tokyo-2"};
+    start(beside);
+    CHECK(logins_within(beside, 5s).size() == 2);
+  }
 }
 
 TEST_CASE("an operator's check logs in again where the key was accepted") {
@@ -76,7 +130,7 @@ TEST_CASE("an operator's check logs in again where the key was accepted") {
   REQUIRE(due.size() == 2);
   rig.state().checks.checked(*due[1].on, rig.now());
   CHECK(rig.proxies->view().routes.at(0).is_check_due);
-  rig.state().checks.logged_in(due[0], {"13004", true}, rig.now());
+  rig.state().checks.logged_in(due[0], {"13004", true}, rig.clock.at);
   CHECK(!rig.proxies->view().routes.at(0).is_check_due);
   CHECK(says(rig.refusal("alpha"), "13004"));
 }

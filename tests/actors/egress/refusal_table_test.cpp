@@ -58,6 +58,29 @@ TEST_CASE("a wall clock that was set neither ends a node's own wait early nor ma
   }
 }
 
+TEST_CASE("a wait that was read while a clock was set is put right by the next copy, and copies do not lengthen it") {
+  auto origin = bans_at("a");
+  origin.refusals().add(first_login(), true, 30s, refused_at);
+  auto other = bans_at("b");
+  auto misjudged = refused_at + 1s;
+  misjudged.wall += 30s;
+  REQUIRE(other.merge(origin.written(refused_at), misjudged));
+  REQUIRE(other.refusals().left(first_login(), misjudged.steady) == 0s);
+
+  const auto now = refused_at + 2s;
+  REQUIRE(other.merge(origin.written(now), now));
+  CHECK(other.refusals().left(first_login(), now.steady) == 28s);
+  CHECK(origin.refusals().has_own_wait(now.steady));
+  CHECK_FALSE(origin.refusals().has_own_wait(now.steady + 28s));
+  CHECK_FALSE(other.refusals().has_own_wait(now.steady));
+
+  const auto copy = other.written(now);
+  REQUIRE(other.merge(copy, {now.steady + 500ms, now.wall}));
+  CHECK(other.refusals().left(first_login(), now.steady) == 28s);
+  REQUIRE(origin.merge(copy, {now.steady + 10s, now.wall}));
+  CHECK(origin.refusals().left(first_login(), now.steady) == 28s);
+}
+
 TEST_CASE("an accepted login ends the wait, in whichever order its copies are read") {
   auto other = bans_at("b");
   REQUIRE(other.merge(written_refusal(), refused_at));
