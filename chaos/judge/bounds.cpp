@@ -28,6 +28,8 @@ bounds bounds_on(std::string_view venue, std::chrono::milliseconds query_lag, st
   limits.ban_us = std::chrono::microseconds{row.address.ban_lasts}.count();
   limits.warns_of_bans = row.address.warning_status != 0;
   limits.weight_window_us = limits.warns_of_bans ? std::chrono::microseconds{row.address.http_window}.count() : 0;
+  if (row.address.dials != 0 && row.address.dial_window <= std::chrono::seconds{1})
+    limits.dial_gap_us = std::chrono::microseconds{row.address.dial_window}.count() * 11 / 10; // as the node counts it
   const auto& own = simulated(venue_named(venue).value_or(conf::venue{}));
   limits.has_listen_key = own.has_listen_key;
   limits.announces_restarts = own.announces_restarts;

@@ -27,6 +27,7 @@ struct bounds {
   std::int64_t ban_us = 0;           // how long an address stays away after a ban; 0: the venue has none
   bool warns_of_bans = false;        // an address is told that it is over its limit before it is banned
   std::int64_t weight_window_us = 0; // in which it counts the weight of requests then
+  std::int64_t dial_gap_us = 0;      // between dials with the smallest share of a limit per second; 0: it has none
   bool has_listen_key = false;
   bool announces_restarts = false;
   std::string_view timer_path{};    // of the request that sets a cancel timer; empty: the venue has none

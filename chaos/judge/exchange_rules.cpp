@@ -18,6 +18,7 @@ namespace {
 constexpr std::int64_t heartbeat_answer_us = 2'000'000;
 // Longer than a key rests after one refusal, and than the longest back-off.
 constexpr std::int64_t away_max_us = 35 * log_second;
+constexpr std::int64_t key_rest_us = 30 * log_second;
 
 /// Whether some open connection belonged to nobody any more then: its node had given it up, and the exchange had not
 /// heard of that. Such a one answers nothing.
@@ -65,6 +66,22 @@ std::optional<excuse> excuse_of_absence(const case_file& all, std::string_view c
   return std::nullopt;
 }
 
+/// The connections of a refused key all return when its rest ends. Where the exchange limits dials by the second, each
+/// has to wait for those before it. Gives that wait for one that is back at `back_us`, with nothing wrong since
+/// `quiet_us`.
+std::int64_t dial_queue_us(const case_file& all, std::int64_t quiet_us, std::int64_t back_us) {
+  std::int64_t rested_us = -1;
+  for (const auto& each : all.told().events)
+    if (each.what.kind == "refused" && each.at_us < back_us)
+      rested_us = each.at_us + key_rest_us;
+  const auto came_before = [&](const auto& connection) {
+    return std::ranges::any_of(connection.second, [&](const std::pair<std::int64_t, bool>& phase) {
+      return phase.second && phase.first >= rested_us && phase.first < back_us;
+    });
+  };
+  return rested_us < quiet_us ? 0 : std::ranges::count_if(all.phases(), came_before) * all.limits().dial_gap_us;
+}
+
 } // namespace
 
 void find_overruns(const case_file& all, findings& out) {
@@ -104,7 +121,7 @@ void find_away(const case_file& all, findings& out) {
       const auto quiet_us = std::min(all.quiet().quiet_for(back_us), back_us - lost->first);
       if (quiet_us > away_max_us && back == phases.end())
         out.push_back({{}, lost->first, fmt::format("{} was lost and never live again", connection)});
-      else if (quiet_us > away_max_us)
+      else if (quiet_us > away_max_us && quiet_us > away_max_us + dial_queue_us(all, back_us - quiet_us, back_us))
         out.push_back(
             {{},
              lost->first,
@@ -128,6 +145,17 @@ bool was_configured(const case_file& all, std::int64_t from_us, std::int64_t to_
          });
 }
 
+/// Whether this node knew of no master for all that time, so that it could neither write the log nor read it.
+bool lacked_master(const case_file& all, const std::string& node, std::int64_t from_us, std::int64_t to_us) {
+  bool lacks = false;
+  for (const auto& each : all.told().events) {
+    if (each.what.kind != "role_changed" || each.node != node || each.at_us > to_us)
+      continue;
+    lacks = field_of(each.what, "master") == "none" && (lacks || each.at_us <= from_us);
+  }
+  return lacks;
+}
+
 /// Whether the node that dials could not know of the refusal: it never reached the disk, or not the log in time.
 bool was_refusal_lost(const case_file& all, const told_event& refusal, const told_event& dial) {
   constexpr std::int64_t sync_us = 100'000;
@@ -146,7 +174,9 @@ bool was_refusal_lost(const case_file& all, const told_event& refusal, const tol
            (is_at(one, refusal.node) || is_at(one, dial.node)) && one.from_us <= refusal.at_us + commit_us &&
            (one.to_us < 0 || one.to_us + commit_us >= dial.at_us);
   };
-  if (has_moved && std::ranges::any_of(all.told().troubles, keeps_apart))
+  if (has_moved && (std::ranges::any_of(all.told().troubles, keeps_apart) ||
+                    lacked_master(all, refusal.node, refusal.at_us + commit_us, dial.at_us - commit_us) ||
+                    lacked_master(all, dial.node, refusal.at_us + commit_us, dial.at_us - commit_us)))
     return true;
   if (has_moved ? !was_taken : !all.has_restarted(refusal.at_us, dial.at_us))
     return false;
@@ -161,10 +191,35 @@ bool was_refusal_lost(const case_file& all, const told_event& refusal, const tol
   });
 }
 
+namespace {
+
+constexpr std::int64_t rests_us = key_rest_us - log_second;
+
+/// A process tells only of the first refusal of a key through a proxy. So a second one soon after shows that a restart
+/// has ended the wait.
+void find_keys_tried_at_proxies(const case_file& all, findings& out) {
+  std::map<std::string, const told_event*> refused; // by node, connection entry and address
+  for (const auto& event : all.told().events) {
+    const auto& cause = event.what.cause;
+    if (event.what.kind != "egress_banned" || cause.find(" refuses the key of ") == std::string::npos)
+      continue;
+    const auto what = fmt::format("{}: {}", event.node, cause.substr(0, cause.find(';')));
+    const auto* before = std::exchange(refused[what], &event);
+    if (before != nullptr && event.at_us - before->at_us < rests_us && all.has_restarted(before->at_us, event.at_us) &&
+        !was_refusal_lost(all, *before, event))
+      out.push_back(
+          {{},
+           event.at_us,
+           fmt::format("{} again after {:.3f} s", what, static_cast<double>(event.at_us - before->at_us) / 1e6)});
+  }
+}
+
+} // namespace
+
 /// Some exchanges lock a key after a few wrong logins: whoever was refused rests, until another shows that it is let
 /// in.
 void find_tried_keys(const case_file& all, findings& out) {
-  constexpr std::int64_t rests_us = 29 * log_second;
+  find_keys_tried_at_proxies(all, out);
   std::map<std::string_view, const told_event*> refused; // by connection
   for (const auto& event : all.told().events) {
     const auto connection = connection_of(event.what);

@@ -2,6 +2,8 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
+
 using namespace cafnode;
 using namespace cafnode::chaos;
 
@@ -89,6 +91,18 @@ SCENARIO("a connection that the exchange refused rests for half a minute") {
     dial(12 * log_second);
     CHECK(one.broken() == rules_broken{"refused_key_tried"});
   }
+  WHEN("another node dials, and the refused one has had no master since") {
+    one.told.events.clear();
+    one.tell(9 * log_second, "role_changed", {observe::kv("master", "none")});
+    one.tell(10 * log_second, "refused", {});
+    one.tell(12 * log_second, "role_changed", {observe::kv("master", "none")});
+    one.tell(15 * log_second, "phase_changed", {observe::kv("to", "dialing")});
+    one.told.events.back().node = "node-2";
+    one.tell(16 * log_second, "phase_changed", {observe::kv("to", "live")});
+    CHECK(one.broken().empty());
+    one.told.events.at(2).what.fields = {observe::kv("master", "node-2")};
+    CHECK(one.broken() == rules_broken{"refused_key_tried"});
+  }
   WHEN("another was let in, or its node crashed with the refusal") {
     one.tell(11 * log_second, "phase_changed", {observe::kv("to", "subscribing")}, "c1");
     one.tell(11 * log_second, "phase_changed", {observe::kv("to", "live")}, "c1");
@@ -99,6 +113,40 @@ SCENARIO("a connection that the exchange refused rests for half a minute") {
     dial(16 * log_second);
     CHECK(one.broken().empty());
   }
+}
+
+SCENARIO("after a refusal, a limit on dials per second adds a turn for each connection that came back earlier") {
+  const auto is_late = [](std::string_view venue, std::int64_t back_ms, bool is_refused = true) {
+    told_life one;
+    one.tell(log_second, "phase_changed", {observe::kv("to", "live")});
+    one.tell(10 * log_second, "phase_changed", {observe::kv("to", "closed")});
+    if (is_refused)
+      one.tell(10 * log_second, "refused", {});
+    one.tell(41 * log_second, "phase_changed", {observe::kv("to", "live")}, "c1");
+    one.tell(back_ms * 1000, "phase_changed", {observe::kv("to", "live")});
+    return std::ranges::count(one.violations(bounds_on(venue)), "connection_away", &violation::rule) != 0;
+  };
+  CHECK(!is_late("okx", 46'000));
+  CHECK(is_late("okx", 46'200));
+  CHECK(is_late("okx", 46'000, false));
+  CHECK(is_late("bybit", 46'000));
+}
+
+SCENARIO("a restart does not end the rest of a key that was refused through a proxy") {
+  const auto broken = [](std::int64_t again_s, std::string_view address) {
+    told_life one;
+    const auto refuse = [&one](std::int64_t at_s, std::string_view from) {
+      one.tell(at_s * log_second, "egress_banned", {});
+      one.told.events.back().what.cause = fmt::format("deribit refuses the key of c0 from the address {}; why", from);
+    };
+    refuse(10, "192.0.2.1");
+    one.told.troubles.push_back({11 * log_second, 12 * log_second, "kill_node", ""});
+    refuse(again_s, address);
+    return one.broken();
+  };
+  CHECK(broken(13, "192.0.2.1") == rules_broken{"refused_key_tried"});
+  CHECK(broken(13, "192.0.2.2").empty());
+  CHECK(broken(40, "192.0.2.1").empty());
 }
 
 SCENARIO("nobody else's order is touched") {
