@@ -32,6 +32,7 @@ struct listing {
   std::size_t number; // its index everywhere
   order_book book;
   numeric mark;
+  numeric first_mark; // stands for the last price until the first trade
   numeric index;
   numeric last;
   int tick_direction = 0;

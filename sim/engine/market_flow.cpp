@@ -81,6 +81,8 @@ void market_flow::price(listing& at) const {
     const auto time_value = std::max(numeric::scaled(2, 3), numeric::scaled(3, 2) - scale(distance, 1, 4));
     at.mark = std::max(numeric{}, divide(inside, at.index)) + time_value;
   }
+  if (at.first_mark.is_zero())
+    at.first_mark = at.mark;
   if (at.mark != before)
     ++at.changes;
 }

@@ -44,7 +44,7 @@ book_view best_levels(const order_book& book, std::size_t depth) {
 }
 
 day_summary day_of(const listing& at) {
-  const numeric last = at.last.is_zero() ? floor_to(at.mark, at.what.tick) : at.last;
+  const numeric last = at.last.is_zero() ? floor_to(at.first_mark, at.what.tick) : at.last;
   day_summary day{last, at.candles.empty() ? last : at.candles.front().open, last, last};
   for (const candle& each : at.candles) {
     day.high = std::max(day.high, each.high);
