@@ -28,6 +28,13 @@ bool may_send_markers(const session_context& context) {
   return context.config.care.proof.sends_markers && outside.instruments && !is_halted;
 }
 
+/// Where lists spend the weight of the whole address, the pause doubles the wait: a lag must leave enough weight for
+/// the search that follows it.
+std::int64_t look_pause_ms(const orders::care_limits& limits, std::int64_t waited_ms) {
+  return limits.list_gap.count() != 0 ? std::clamp(waited_ms, look_pause_min_ms, 2 * look_pause_max_ms)
+                                      : std::clamp(waited_ms / 8, look_pause_min_ms, look_pause_max_ms);
+}
+
 } // namespace
 
 list_barrier::state list_barrier::advance(std::span<const std::string> instruments, std::int64_t until_ms) {
@@ -105,7 +112,7 @@ bool list_barrier::take(const order_news& news) {
   const bool is_through = page != nullptr ? orders::worth_of(asked_, *page).shown_ms >= until_ms_
                                           : failed != nullptr && orders::is_final_refusal(failed->disposition);
   const auto now_ms = core_.context.exchange.ms(core_.now());
-  next_look_ms_ = is_through ? 0 : now_ms + std::clamp((now_ms - began_ms_) / 8, look_pause_min_ms, look_pause_max_ms);
+  next_look_ms_ = is_through ? 0 : now_ms + look_pause_ms(core_.context.config.care, now_ms - began_ms_);
   done_ += is_through ? 1 : 0;
   look_timer_ = core_.self.after({}, [this] { wake_(); });
   return true;
