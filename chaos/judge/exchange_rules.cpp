@@ -66,20 +66,28 @@ std::optional<excuse> excuse_of_absence(const case_file& all, std::string_view c
   return std::nullopt;
 }
 
-/// The connections of a refused key all return when its rest ends. Where the exchange limits dials by the second, each
-/// has to wait for those before it. Gives that wait for one that is back at `back_us`, with nothing wrong since
-/// `quiet_us`.
-std::int64_t dial_queue_us(const case_file& all, std::int64_t quiet_us, std::int64_t back_us) {
+/// The waits that can only begin when a refused key's rest is over, for a connection that is back at `back_us` with
+/// nothing wrong since `quiet_us`. Where the exchange limits dials by the second, it queues behind the others. After a
+/// state was put back, its search waits out the lag of the lists from its login on.
+std::int64_t waits_after_rest_us(const case_file& all, std::string_view connection, std::int64_t quiet_us,
+                                 std::int64_t back_us) {
   std::int64_t rested_us = -1;
   for (const auto& each : all.told().events)
     if (each.what.kind == "refused" && each.at_us < back_us)
       rested_us = each.at_us + key_rest_us;
-  const auto came_before = [&](const auto& connection) {
-    return std::ranges::any_of(connection.second, [&](const std::pair<std::int64_t, bool>& phase) {
+  if (rested_us < quiet_us)
+    return 0;
+  const bool searches = std::ranges::any_of(all.told().events, [&](const told_event& each) {
+    return each.at_us >= rested_us - log_second && each.at_us < back_us && connection_of(each.what) == connection &&
+           each.what.cause.starts_with("the state was put back");
+  });
+  const auto came_before = [&](const auto& other) {
+    return std::ranges::any_of(other.second, [&](const std::pair<std::int64_t, bool>& phase) {
       return phase.second && phase.first >= rested_us && phase.first < back_us;
     });
   };
-  return rested_us < quiet_us ? 0 : std::ranges::count_if(all.phases(), came_before) * all.limits().dial_gap_us;
+  return std::ranges::count_if(all.phases(), came_before) * all.limits().dial_gap_us +
+         (searches ? all.limits().absence_margin_us : 0);
 }
 
 } // namespace
@@ -121,7 +129,8 @@ void find_away(const case_file& all, findings& out) {
       const auto quiet_us = std::min(all.quiet().quiet_for(back_us), back_us - lost->first);
       if (quiet_us > away_max_us && back == phases.end())
         out.push_back({{}, lost->first, fmt::format("{} was lost and never live again", connection)});
-      else if (quiet_us > away_max_us && quiet_us > away_max_us + dial_queue_us(all, back_us - quiet_us, back_us))
+      else if (quiet_us > away_max_us &&
+               quiet_us > away_max_us + waits_after_rest_us(all, connection, back_us - quiet_us, back_us))
         out.push_back(
             {{},
              lost->first,

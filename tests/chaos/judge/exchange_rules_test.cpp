@@ -132,6 +132,23 @@ SCENARIO("after a refusal, a limit on dials per second adds a turn for each conn
   CHECK(is_late("bybit", 46'000));
 }
 
+SCENARIO("after a refusal, the search of a state that was put back adds the lag of the lists") {
+  const auto is_late = [](std::int64_t back_ms, std::string_view searching) {
+    told_life one;
+    one.tell(log_second, "phase_changed", {observe::kv("to", "live")});
+    one.tell(10 * log_second, "phase_changed", {observe::kv("to", "closed")});
+    one.tell(10 * log_second, "refused", {});
+    one.tell(41 * log_second, "order_alarm", {}, searching);
+    one.told.events.back().what.cause = "the state was put back from a copy";
+    one.tell(back_ms * 1000, "phase_changed", {observe::kv("to", "live")});
+    const auto found = one.violations(bounds_on("okx", std::chrono::seconds{10}));
+    return std::ranges::count(found, "connection_away", &violation::rule) != 0;
+  };
+  CHECK(!is_late(54'000, "c0"));
+  CHECK(is_late(56'000, "c0"));
+  CHECK(is_late(54'000, "c1"));
+}
+
 SCENARIO("a restart does not end the rest of a key that was refused through a proxy") {
   const auto broken = [](std::int64_t again_s, std::string_view address) {
     told_life one;
