@@ -15,8 +15,7 @@ namespace {
 
 constexpr base::duration tick = 20ms;              // later than the moment that is waited for
 constexpr std::int64_t trades_wait_max_ms = 5'000; // after an order's look-up, for those of others
-constexpr std::int64_t short_lag_ms = 2'000;
-constexpr std::int64_t short_lag_pause_max_ms = 1'000;
+constexpr std::int64_t short_lag_ms = 1'500;
 constexpr std::chrono::milliseconds long_lag_pause_max{8'000};
 
 lane lane_of(const step& what) noexcept {
@@ -83,14 +82,11 @@ bool are_queries_dear(const care_limits& limits) noexcept {
   return limits.list_gap.count() != 0;
 }
 
-/// When to repeat a dear question that showed only the past at `asked_ms`. The pause is three times the wait so far,
-/// or a lag would use up the weight that is needed to end the doubt after it.
+/// When to repeat a dear question that showed only the past at `asked_ms`; 0: as any other. After a short lag the pause
+/// is three times the wait so far, or the lag would use up the weight that is needed to end the doubt after it.
 std::int64_t dear_repeat_ms(std::int64_t began_ms, std::int64_t asked_ms) noexcept {
-  if (began_ms == 0 || asked_ms <= began_ms)
-    return 0;
   const auto waited_ms = asked_ms - began_ms;
-  return asked_ms +
-         std::min(3 * waited_ms, waited_ms < short_lag_ms ? short_lag_pause_max_ms : long_lag_pause_max.count());
+  return began_ms == 0 || waited_ms < short_lag_ms ? 0 : asked_ms + std::min(3 * waited_ms, long_lag_pause_max.count());
 }
 
 /// The wait for a marker begins after the proof's other steps, or when markers are no longer withheld. The first poll
@@ -392,8 +388,8 @@ void caretaker::go_on(const errand& after, const ledger& book, base::moment now)
     const base::duration pause = of->second.pauses.next(chance_);
     of->second.last = after.what;
     of->second.rests_until = now.steady + std::max(pause, until(dear_ms, now));
-  } else if (after.what.order_id.empty() && after.what.ask.order_id.empty()) {
-    of->second.pauses.reset(); // a proof of absence has got on, and its next step starts with short pauses
+  } else if (after.what.ask.kind == question_kind::fills_since || cancels_label(after.what)) {
+    of->second.pauses.reset(); // the last steps of a proof of absence start with short pauses
   }
   plan(found->second, now);
 }

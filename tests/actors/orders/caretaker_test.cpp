@@ -287,15 +287,16 @@ SCENARIO("where queries are dear, look-ups that lag are few") {
   CHECK(look_ups <= most);
 }
 
-SCENARIO("failures of one step of a proof do not lengthen the pauses of the next") {
+SCENARIO("failures early in a proof do not lengthen the pause after a failure of its last look-up") {
   care_desk desk;
   desk.place();
   desk.begin();
   desk.pass(10s);
   for (int i = 0; i < 5; ++i)
     desk.care.failed(desk.next().value(), desk.book, desk.now);
+  desk.answer(desk.next().value());
   auto asked = desk.next().value();
-  for (; asked.what.ask.kind != question_kind::fills_since; asked = desk.next().value())
+  for (; asked.what.ask.kind != question_kind::by_label; asked = desk.next().value())
     desk.answer(asked);
   desk.care.failed(asked, desk.book, desk.now);
   const auto failed_at = desk.now.steady;
