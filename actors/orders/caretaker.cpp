@@ -92,7 +92,9 @@ std::int64_t dear_repeat_ms(std::int64_t began_ms, std::int64_t asked_ms) noexce
 /// The wait for a marker begins after the proof's other steps, or when markers are no longer withheld. The first poll
 /// after each marker does not wait. Nor does a poll while no marker is out, since the marker would wait behind it.
 std::int64_t dear_poll_ms(const evidence& known) noexcept {
-  if (known.marked_ms == 0 || known.polled_ms <= known.marked_ms)
+  constexpr std::int64_t dated_within_ms = 500;
+  const bool has_failed = known.closed_ms + dated_within_ms < known.polled_ms; // so it has shown no lag
+  if (has_failed || known.marked_ms == 0 || known.polled_ms <= known.marked_ms)
     return 0;
   return dear_repeat_ms(std::max({known.traded_ms, known.label_cancelled_ms, known.withheld_ms}), known.polled_ms);
 }
