@@ -113,6 +113,16 @@ std::vector<unknown_trade> find_untold(std::vector<unknown_trade> trades, numeri
           trades.begin() + static_cast<std::ptrdiff_t>(made->end)};
 }
 
+/// Whether to compare again once the ledgers have learned the fills among `trades` that they lack. A stale agreement
+/// can hide such fills together with trades of others. It waits once, and longer only while the two make up the change.
+bool awaits_fills(const std::vector<unknown_trade>& trades, numeric change, const position_check::line& of,
+                  std::int64_t from_ms) {
+  numeric lacking;
+  for (const auto& each : trades)
+    lacking = lacking + (each.is_ours && !each.is_in_ledger ? each.change : numeric{});
+  return !lacking.is_zero() && (of.looks_back_at == 0 || !find_untold(trades, change - lacking, of, from_ms).empty());
+}
+
 void note_told(position_check::line& of, const unknown_trade& trade) {
   if (of.told.size() >= told_max)
     of.told.erase(of.told.begin(), of.told.begin() + told_max / 2);
@@ -210,7 +220,9 @@ position_finding position_check::explain(const std::string& instrument, std::vec
 
 position_finding position_check::explain_by(line& of, std::vector<unknown_trade> trades, position_finding found) {
   const auto change = of.exchange - of.ours - of.beside;
-  auto untold = find_untold(trades, change, of, of.agreed_ms - slack_ms_ - late_trades_ms);
+  const auto untold_from_ms = of.agreed_ms - slack_ms_ - late_trades_ms;
+  auto untold = find_untold(trades, change, of, untold_from_ms);
+  const bool lacks_fills = untold.empty() && awaits_fills(trades, change, of, untold_from_ms);
   if (of.looks_back_at == 0)
     take_earlier(trades, of.agreed_ms - slack_ms_);
   // An agreement that lacked a fill of ours was chance: it lacked earlier trades too, which offset the fill.
@@ -231,7 +243,7 @@ position_finding position_check::explain_by(line& of, std::vector<unknown_trade>
   const bool may_have_earlier = of.looks_back_at == 0 && of.has_own_fill && !of.is_guessed;
   const bool has_earlier =
       !own_earlier.is_zero() && find_run(trades, change - own_earlier, of.agreed_ms, listed_ms_, slack_ms_);
-  if (!made && (may_have_earlier || has_earlier)) {
+  if (!made && (may_have_earlier || has_earlier || lacks_fills)) {
     of.looks_back_at = of.differed + 1;
     return found;
   }

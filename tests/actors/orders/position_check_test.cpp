@@ -299,6 +299,30 @@ SCENARIO("a trade of others that a stale agreement lacked explains a change, onc
   }
 }
 
+SCENARIO("a fill of ours that a stale agreement lacked is learned before anything is said") {
+  auto one = agreed();
+  const unknown_trade fill{"t1", whole(-3), one.at_ms + 1000, true};
+  const unknown_trade learned{"t1", whole(-3), fill.at_ms, true, true};
+  const unknown_trade other{"t2", whole(50), one.at_ms + 2000, false};
+  one.compare(100, 0); // the list is older than both trades
+  one.compare(147, 0);
+  const auto verdict_with = [&one](std::int64_t ours, std::vector<unknown_trade> trades) {
+    one.compare(147, ours);
+    return one.explain(std::move(trades)).what;
+  };
+  WHEN("a trade of others makes up the rest") {
+    for (int i = 0; i < 5; ++i)
+      REQUIRE(verdict_with(0, {fill, other}) == verdict::open);
+    CHECK(verdict_with(-3, {learned, other}) == verdict::others);
+    one.compare(147, -3);
+    CHECK_FALSE(one.check.is_unsure());
+  }
+  WHEN("nothing makes up the rest, and no ledger takes the fill") {
+    CHECK(verdict_with(0, {fill}) == verdict::open);
+    CHECK(verdict_with(0, {fill}) == verdict::differs);
+  }
+}
+
 SCENARIO("what expires leaves no difference") {
   auto one = agreed();
   one.check.compare({}, {{}, 2'000'000, [](std::string_view) { return false; }}, {});
