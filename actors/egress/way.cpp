@@ -5,6 +5,8 @@
 #include "actors/egress/metered_link.hpp"
 #include "runtime/base/invariant.hpp"
 
+#include <algorithm>
+
 namespace cafnode::egress {
 
 std::shared_ptr<way> way::of(std::shared_ptr<board> owner, const egress_state& state, std::uint64_t number) {
@@ -56,9 +58,14 @@ bool way::take_request() {
 
 std::shared_ptr<void> way::reserve_socket() {
   auto budget = board_->with([this](egress_state& state, base::moment now) -> std::shared_ptr<address_budget> {
-    const auto& own = state.holds.all().at(number_).on->budget;
+    const auto& held = state.holds.all().at(number_);
+    const auto& own = held.on->budget;
     if (!own->has_socket(true, now.steady)) {
       own->ask_for_more(now.steady);
+      // REST connections of others can fill an address for long, so the session's next try takes another proxy.
+      constexpr std::chrono::seconds avoided_for{3};
+      if (!held.is_check && held.request.purpose == purpose::orders)
+        held.on->spent_until = std::max(held.on->spent_until, now.steady + avoided_for);
       return nullptr;
     }
     own->open_socket(true);

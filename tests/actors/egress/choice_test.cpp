@@ -122,6 +122,20 @@ TEST_CASE("a restarted node does not try a key through the proxy that was refuse
   }
 }
 
+TEST_CASE("a session that finds no socket for a REST request takes another proxy at its next try") {
+  egress_rig rig{2};
+  rig.start();
+  auto way = rig.take("alpha");
+  const auto full = way->proxy_id();
+  std::vector<std::shared_ptr<void>> sockets;
+  while (auto one = way->reserve_socket())
+    sockets.push_back(std::move(one));
+  sockets.pop_back(); // so it has room for the session's own
+  way.reset();
+  rig.pass(1s);
+  CHECK(rig.take("alpha")->proxy_id() != full);
+}
+
 TEST_CASE("an operator's check logs in again where the key was accepted") {
   egress_rig rig{1};
   rig.start();
