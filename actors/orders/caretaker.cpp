@@ -99,6 +99,82 @@ std::int64_t dear_poll_ms(const evidence& known) noexcept {
   return dear_repeat_ms(std::max({known.traded_ms, known.label_cancelled_ms, known.withheld_ms}), known.polled_ms);
 }
 
+/// The numbers of the orders that the exchange has accepted and that dear look-ups keep denying. They take turns to
+/// probe whether the lag is over. One that is old enough to be forgotten leaves them for a proof of its own.
+std::vector<std::uint64_t> hidden_by_lag(const auto& courses, const ledger& book, const care_limits& limits,
+                                         std::int64_t now_ms) {
+  std::vector<std::uint64_t> numbers;
+  if (!are_queries_dear(limits))
+    return numbers;
+  for (const auto& [number, of] : courses) {
+    const auto* which = of.last.ask.kind == question_kind::by_id ? book.find_attempt(of.last.label) : nullptr;
+    if (which != nullptr && which->standing == standing::in_doubt && of.known.unclear_ms == 0 &&
+        of.known.looked_up_ms > which->clear_from_ms + extra_lag_ms(limits.proof) &&
+        now_ms < std::max(which->report.updated_ms, which->planned_ms) + limits.proof.forget_margin_ms)
+      numbers.push_back(number);
+  }
+  return numbers;
+}
+
+/// Whether a look-up has denied an order that is older than any ordinary lag, so that no marker can show yet.
+bool is_lag_long(const auto& courses, const ledger& book, const care_limits& limits, std::int64_t now_ms) {
+  return std::ranges::any_of(hidden_by_lag(courses, book, limits, now_ms), [&](std::uint64_t number) {
+    const auto& of = courses.at(number);
+    const auto* which = book.find_attempt(of.last.label);
+    return of.known.looked_up_ms > std::max(which->report.updated_ms, which->planned_ms) + limits.proof.lag_max_ms;
+  });
+}
+
+/// Until when a step that is due leaves it to the probe to test the lag; 0: it does not. A poll for a marker costs more
+/// than a probe, whose success plans it again. A look-up waits for the one under way, which is answered sooner as a
+/// rule.
+std::int64_t probe_awaited_ms(const auto& courses, const ledger& book, const care_limits& limits, std::uint64_t number,
+                              const step& what, std::int64_t now_ms) {
+  constexpr std::int64_t answered_within_ms = 180;
+  const auto& of = courses.at(number);
+  if (what.seeks_marker && of.known.marked_ms != 0 && is_lag_long(courses, book, limits, now_ms))
+    return of.known.polled_ms + long_lag_pause_max.count();
+  if (what.ask.kind != question_kind::by_id || !is_alike(what, of.last))
+    return 0;
+  const auto hidden = hidden_by_lag(courses, book, limits, now_ms);
+  const auto is_probing = [&](std::uint64_t each) { return courses.at(each).is_under_way; };
+  const bool waits = std::ranges::binary_search(hidden, number) && std::ranges::any_of(hidden, is_probing);
+  return waits ? now_ms + answered_within_ms : 0;
+}
+
+/// Whether the order is in doubt, or shown as open although it has to go: that may be the past too.
+bool needs_look_up(const ledger& book, std::uint64_t number) {
+  const auto found = book.live().find(number);
+  return found != book.live().end() && std::ranges::any_of(found->second.attempts, [&](const attempt& each) {
+           return each.standing == standing::in_doubt ||
+                  (each.standing == standing::open && has_to_go(found->second, each));
+         });
+}
+
+bool seeks_marker(const auto& courses, const intent& one, const proof_rules& rules) {
+  const auto of = courses.find(one.number);
+  if (of == courses.end() || of->second.known.marked_ms == 0 || !of->second.waits_in)
+    return false;
+  const auto what = next_step(one, of->second.known, rules);
+  return what && what->seeks_marker;
+}
+
+/// Lets the answer to the look-up of `probe` count for the other `hidden` orders. If it is hidden still, they rest as
+/// long as it does, and the one that was asked about longest ago probes next. If it was found, two are let go: all
+/// follow within a few round trips, and a lag that has only moved on costs two look-ups.
+void share_probe(auto& courses, std::vector<std::uint64_t> hidden, std::uint64_t probe, bool was_found) {
+  const bool is_hidden = std::erase(hidden, probe) != 0;
+  std::erase_if(hidden, [&](std::uint64_t number) { return courses.at(number).is_under_way; });
+  std::ranges::stable_sort(hidden, {}, [&](std::uint64_t number) { return courses.at(number).known.looked_up_ms; });
+  for (std::size_t turn = 0; turn < hidden.size(); ++turn) {
+    auto& of = courses.at(hidden[turn]);
+    if (is_hidden)
+      of.rests_until = std::max(of.rests_until, courses.at(probe).rests_until - (turn == 0 ? tick : base::duration{}));
+    else if (was_found && turn < 2)
+      of.last = {};
+  }
+}
+
 } // namespace
 
 caretaker::caretaker(care_limits limits, const exchange_clock& exchange, std::uint64_t seed)
@@ -167,6 +243,9 @@ void caretaker::plan(const intent& one, base::moment now, base::duration after) 
   if (is_in_doubt(one)) {
     of.known.listed_ms = std::max(of.known.listed_ms, listed_ms_);
     scans_.add_evidence(one.asked.instrument, of.known);
+    // A list right after the cancel of the label seldom has a later order, so a dear one is saved for the marker.
+    if (are_queries_dear(limits_))
+      of.known.polled_ms = std::max(of.known.polled_ms, of.known.label_cancelled_ms);
   }
   const auto what = next_step(one, of.known, limits_.proof);
   if (!what || what->act == step::act::conclude || (is_in_doubt(one) && CAFNODE_MUTANT(missing_not_asked))) {
@@ -252,6 +331,11 @@ std::optional<errand> caretaker::take(lane from, std::uint64_t number, const led
       unplan(number);
     else
       plan(found->second, now);
+    return std::nullopt;
+  }
+  if (const auto wait = until(probe_awaited_ms(courses_, book, limits_, number, *what, exchange_->ms(now)), now);
+      wait > base::duration{}) {
+    set_due(number, of, from, now.steady + wait);
     return std::nullopt;
   }
   if (what->seeks_marker) { // the end of the scan plans all who wait for it
@@ -390,6 +474,10 @@ void caretaker::go_on(const errand& after, const ledger& book, base::moment now)
     const base::duration pause = of->second.pauses.next(chance_);
     of->second.last = after.what;
     of->second.rests_until = now.steady + std::max(pause, until(dear_ms, now));
+  } else if (after.what.ask.kind == question_kind::fills_of_order && next && next->ask.kind == question_kind::by_id &&
+             is_lag_long(courses_, book, limits_, exchange_->ms(now))) {
+    of->second.last = *next; // it takes its turn with the others
+    of->second.rests_until = now.steady + limits_.pauses.first;
   } else if (after.what.ask.kind == question_kind::fills_since || cancels_label(after.what)) {
     of->second.pauses.reset(); // the last steps of a proof of absence start with short pauses
   }
@@ -444,8 +532,18 @@ void caretaker::answered(const errand& which, const answer_worth& worth, const l
       add_evidence(of->second.known, asked, worth, at_ms);
       plan(one, now);
     }
-  if (!is_list(which))
-    return go_on(which, book, now);
+  if (!is_list(which)) {
+    go_on(which, book, now);
+    if (asked.kind != question_kind::by_id || !are_queries_dear(limits_))
+      return;
+    const auto hidden = hidden_by_lag(courses_, book, limits_, exchange_->ms(now));
+    const bool was_found = !needs_look_up(book, which.intent);
+    share_probe(courses_, hidden, which.intent, was_found);
+    for (const auto& [number, one] : book.live())
+      if (std::ranges::binary_search(hidden, number) || (was_found && seeks_marker(courses_, one, limits_.proof)))
+        plan(one, now);
+    return;
+  }
   is_listing_ = false;
   is_listed_ = true;
   list_pauses_.reset();

@@ -303,3 +303,36 @@ SCENARIO("failures early in a proof do not lengthen the pause after a failure of
   REQUIRE(desk.next());
   CHECK(desk.now.steady - failed_at < 1s);
 }
+
+SCENARIO("where queries are dear, one order at a time probes a lag, and all follow its success") {
+  constexpr std::size_t orders = 40;
+  care_desk desk;
+  care_limits limits;
+  limits.list_gap = 2s;
+  desk.care = caretaker{limits, desk.exchange, 1};
+  for (std::size_t i = 0; i < orders; ++i)
+    desk.say(desk.place(), order_state::open);
+  desk.begin();
+  std::size_t look_ups = 0;
+  const auto run = [&](base::duration span, std::uint64_t shown_from) {
+    for (const auto until = desk.now.steady + span; desk.now.steady < until; desk.pass(10ms))
+      while (const auto asked = desk.care.next(lane::questions, desk.book, desk.now)) {
+        const bool is_look_up = asked->what.ask.kind == question_kind::by_id;
+        look_ups += is_look_up ? 1 : 0;
+        if (is_look_up && asked->intent >= shown_from)
+          desk.say(asked->what.label, order_state::open);
+        desk.answer(*asked);
+      }
+  };
+  run(30s, orders + 1);
+  REQUIRE(desk.book.doubt_count() == orders);
+  CHECK(look_ups <= 2 * orders + 13);
+  WHEN("the lag ends") {
+    run(8100ms, 1);
+    CHECK(desk.book.doubt_count() == 0);
+  }
+  WHEN("one order stays unknown") {
+    run(16200ms, 2);
+    CHECK(desk.book.doubt_count() == 1);
+  }
+}

@@ -202,6 +202,14 @@ SCENARIO("where queries are dear, a marker that was withheld leaves as soon as i
   }
 }
 
+SCENARIO("where queries are dear, a marker follows the cancel of the label, and one list ends the proof") {
+  lagging_exchange exchange{1, 2s};
+  exchange.run(20s);
+  CHECK(exchange.book.doubt_count() == 0);
+  CHECK(exchange.markers.size() == 1);
+  CHECK(exchange.lists == 1);
+}
+
 SCENARIO("no marker is sent where a later order of the account shows") {
   lagging_exchange exchange;
   exchange.other_order_ms = fence_ms + 2'500;
