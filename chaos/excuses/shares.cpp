@@ -24,16 +24,19 @@ struct share_row {
 constexpr std::array share_rows{
     share_row{excuse::address_weight_spent, {0, 0, 0, 60, 0}},
     share_row{excuse::countdown_looks_like_person, {0, 0, 0, 141, 0}},
-    share_row{excuse::deadline_after_clock_step, {0, 37, 12, 1, 0}},
+    share_row{excuse::deadline_after_clock_step, {0, 37, 21, 23, 0}},
     share_row{excuse::dropped_after_acceptance, {0, 0, 20, 0, 0}},
+    share_row{excuse::edit_ends_order, {0, 0, 2, 0, 0}},
     share_row{excuse::first_request_of_connection, {0, 0, 826, 0, 258}},
-    share_row{excuse::held_past_deadline, {0, 4, 7, 7, 0}},
+    share_row{excuse::held_past_deadline, {0, 10, 7, 7, 0}},
     share_row{excuse::memory_lost_in_rollback, {159, 161, 79, 181, 0}},
     share_row{excuse::order_lost_before_record, {50, 4, 4, 4, 0}},
     share_row{excuse::post_only_ends_late, {0, 2, 121, 0, 0}},
+    share_row{excuse::refusal_lost_with_node, {3, 5, 1, 5, 0}},
     share_row{excuse::remainder_refused, {75, 7, 0, 34, 0}},
     share_row{excuse::rollback_hidden, {7, 25, 57, 16, 0}},
     share_row{excuse::stalled_request_counted, {0, 0, 3, 0, 0}},
+    share_row{excuse::taken_after_proof, {0, 5, 0, 4, 0}},
     share_row{excuse::warning_not_heard, {0, 0, 0, 8, 0}},
 };
 
