@@ -147,6 +147,8 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
   if (!rules.limits().contains(risk::pool_scope(pool.name)) && goes_ahead(pool, order.id) &&
       home_of(pool, order.id) == one.wanted.connection && std::ranges::none_of(open_, &open_wish::bars))
     order.ahead_until_ms = here.ahead_until_ms(order.instrument);
+  if (const auto waited_ms = one.wanted.edit.age_ms; waited_ms > 0) // at the node that routed it
+    order.asked_ms = base::to_unix_ms(at_.self.now().wall) - waited_ms;
   ask_gate(one, here, order);
 }
 

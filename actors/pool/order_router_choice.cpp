@@ -301,6 +301,8 @@ void order_router::fan_out(job& one, const std::string& id, const claim_row& cla
         wish);
     ask_own({one.pool, std::move(wish), one.wanted.until}, claim.parts[part].connection,
             [answers, part](pool_answer said) { answers->take(part, std::move(said)); });
+    if (std::holds_alternative<session::place_order>(one.wanted.wish)) // its deadline counts from then
+      jobs_.at(last_).asked = one.asked;
   }
 }
 

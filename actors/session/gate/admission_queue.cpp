@@ -20,6 +20,15 @@ bool has_terms(const orders::intent& one, const waiting_edit& edit) {
   return edit.amount.value_or(one.amount) == one.amount && edit.price.value_or(one.price) == one.price;
 }
 
+/// The deadline of a pool's order counts from when its user asked, which may be long before it came to the gate. Half
+/// of `valid_for` is always left for its way.
+std::int64_t users_deadline_ms(const gate_core& core, std::int64_t asked_ms) {
+  const auto now = core.now();
+  const auto valid_for = core.context.config.gate.valid_for;
+  const std::chrono::milliseconds waited{base::to_unix_ms(now.wall) - asked_ms};
+  return core.context.exchange.ms(now + base::duration{valid_for - std::min(waited, valid_for / 2)});
+}
+
 } // namespace
 
 // -- requests ---------------------------------------------------------------------------------------------------------
@@ -88,7 +97,8 @@ void admission_queue::ask(const place_order& wanted, caf::response_promise promi
         refusal_of(refusal_reason::id_taken, "the id " + wanted.id +
                                                  " is the exchange's id of an open order, so a cancel "
                                                  "could mean either: nothing was sent; take another id"));
-  auto wrong = why_not_taken(wanted.asked_ms, std::nullopt);
+  // A pool holds an order for as long as its user waits.
+  auto wrong = why_not_taken(core_.context.outside.tenure ? 0 : wanted.asked_ms, std::nullopt);
   wrong = wrong ? wrong : check_request(core_.context, wanted, asked);
   wrong = wrong ? wrong : why_not_taken(0, priority_of(wanted));
   if (wrong)
@@ -400,6 +410,8 @@ void admission_queue::send(const new_order& order) {
   cleared = {};
   const auto& one = *core_.find_live(taken.intent);
   auto request = orders::request_of(one, one.latest());
+  if (context.outside.tenure && wanted.asked_ms != 0) // the ledger keeps the later time, which is safe for a proof
+    request.valid_until_ms = std::min(request.valid_until_ms, users_deadline_ms(core_, wanted.asked_ms));
   if (CAFNODE_MUTANT(no_valid_until))
     request.valid_until_ms = 0;
   const auto done = [this, promise](order_outcome answer) mutable {
