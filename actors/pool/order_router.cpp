@@ -26,6 +26,11 @@ bool drops_cancels() {
   return CAFNODE_MUTANT(unanswered_cancel_dropped);
 }
 
+/// Whether this node has no lease, and no master has confirmed its copy of the log since that time.
+bool is_cut_off_since(const keeper_context& at, base::time_point since) {
+  return !at.has_lease() && at.lease_end - node_lease < at.lease_now() - (at.now() - since);
+}
+
 /// Of the order that a wish is about; empty: of none.
 std::string name_in(const order_wish& wish) {
   return std::visit(
@@ -375,11 +380,19 @@ bool order_router::outlasts_answer(job& one, const std::string& why) {
   auto known = one.intent != 0 ? at_.picture.state.ledger(one.connection)->book().find(one.intent) : std::nullopt;
   if (known && !known->is_wanted) {
     // Nobody places it again, so an end that its owner has heard of holds before the log has it.
-    if (const auto* here = sessions_.find(one.connection, at_.tables().connections.at(one.connection).epoch))
+    const auto* here = sessions_.find(one.connection, at_.tables().connections.at(one.connection).epoch);
+    if (here != nullptr)
       if (auto own = here->record->orders()->read([&one](const auto& book) { return book.find(one.intent); });
           own && !own->is_wanted && !orders::may_live(*own))
         known = std::move(own);
     auto answer = session::cancel_taken(*known, why);
+    // Other nodes may have shown the order's end long ago: its user has to ask one of them.
+    if (answer.outcome == session::outcome::in_doubt && here == nullptr && is_cut_off_since(at_, one.asked)) {
+      finish(one, answer_of(request_end::unknown,
+                            fmt::format("{}: it is not known what has become of {}. The log has its cancel{}", why,
+                                        cancel->name, without_master())));
+      return true;
+    }
     answer.executor = one.connection;
     finish(one, {request_end::answered, std::move(answer)});
     return true;
