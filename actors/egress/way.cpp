@@ -59,6 +59,9 @@ bool way::take_request() {
 std::shared_ptr<void> way::reserve_socket() {
   auto budget = board_->with([this](egress_state& state, base::moment now) -> std::shared_ptr<address_budget> {
     const auto& held = state.holds.all().at(number_);
+    // A request that left before the ban dials again when its kept socket closes.
+    if (state.bans.find(held.on->budget_name, now.steady) != nullptr)
+      return nullptr;
     const auto& own = held.on->budget;
     if (!own->has_socket(true, now.steady)) {
       own->ask_for_more(now.steady);

@@ -136,6 +136,17 @@ TEST_CASE("a session that finds no socket for a REST request takes another proxy
   CHECK(rig.take("alpha")->proxy_id() != full);
 }
 
+TEST_CASE("a banned address has no socket for a REST request") {
+  egress_rig rig{1};
+  rig.start();
+  const auto way = rig.take("alpha");
+  REQUIRE(way->reserve_socket() != nullptr);
+  way->over_rate(5s);
+  CHECK(way->reserve_socket() == nullptr);
+  rig.pass(10min);
+  CHECK(way->reserve_socket() != nullptr);
+}
+
 TEST_CASE("an operator's check logs in again where the key was accepted") {
   egress_rig rig{1};
   rig.start();
