@@ -56,7 +56,8 @@ bool cancel_explainer::is_at_deadline(const std::string& instrument, std::int64_
   return from_ms && !was_timer_held(instrument, *from_ms, at_ms);
 }
 
-cancel_explainer::finding cancel_explainer::explain(venues::order_report& report, const orders::attempt* known) const {
+cancel_explainer::finding cancel_explainer::explain(venues::order_report& report, const orders::attempt* known,
+                                                    bool is_during_edit) const {
   using venues::cancel_cause;
   const auto& config = core_.context.config;
   // Binance dates the creation only in an order's first report, and whether a timer can have run out depends on it.
@@ -99,7 +100,7 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
     return by_timer;
   }
   const bool has_crossed = core_.context.crossing_edits.contains(report.label);
-  const bool is_by_edit = has_crossed || edit_may_cancel(*one, report);
+  const bool is_by_edit = has_crossed || edit_may_cancel(*one, report) || (is_during_edit && one->asked.post_only);
   if (is_by_edit)
     report.cancel_reason = venues::to_string(cancel_cause::edit);
   if (!config.cancel_on_disconnect || !config.traits.has_cancel_timer)

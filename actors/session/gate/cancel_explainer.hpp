@@ -21,8 +21,9 @@ public:
 
   explicit cancel_explainer(gate_core& core) : core_{core} {}
 
-  /// Gives the report its true cause. `known` is its attempt before the report, or null.
-  [[nodiscard]] finding explain(venues::order_report& report, const orders::attempt* known) const;
+  /// Gives the report its true cause. `known` is its attempt before the report, or null. `is_during_edit`: it is dated
+  /// while a new price was in doubt, although queries that lag may have ended that doubt since.
+  [[nodiscard]] finding explain(venues::order_report& report, const orders::attempt* known, bool is_during_edit) const;
 
   /// Once the ledger has taken the report as news.
   void tell(finding found, const venues::order_report& report);

@@ -26,17 +26,22 @@ edit_echoes::verdict edit_echoes::judge(const orders::attempt& known, const venu
 void edit_echoes::note_edit(const orders::attempt* known) {
   if (known == nullptr || !known->edit)
     return;
-  doubted_prices_.erase(known->report.label);
+  doubted_.erase(known->report.label);
   if (known->standing != orders::standing::in_doubt)
     return;
-  if (doubted_prices_.size() == replaced_max)
-    doubted_prices_.erase(doubted_prices_.begin());
-  doubted_prices_.emplace(known->report.label, known->edit->price);
+  if (doubted_.size() == replaced_max)
+    doubted_.erase(doubted_.begin());
+  doubted_.emplace(known->report.label, doubted_edit{known->edit->price, known->clear_from_ms});
 }
 
 bool edit_echoes::shows_last_edit(const venues::order_report& news) const {
-  const auto found = doubted_prices_.find(news.label);
-  return found != doubted_prices_.end() && found->second == news.price;
+  const auto found = doubted_.find(news.label);
+  return found != doubted_.end() && found->second.price == news.price;
+}
+
+bool edit_echoes::is_during_last_edit(const venues::order_report& news) const {
+  const auto found = doubted_.find(news.label);
+  return found != doubted_.end() && found->second.price != news.price && news.updated_ms <= found->second.until_ms;
 }
 
 } // namespace cafnode::session::gate

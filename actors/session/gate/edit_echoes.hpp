@@ -29,7 +29,15 @@ public:
   /// Whether the report has that price: queries that lag may show an edit only after it was given up.
   [[nodiscard]] bool shows_last_edit(const venues::order_report& news) const;
 
+  /// Whether the report is dated while that edit could still arrive, and lacks its price: the edit may have crossed.
+  [[nodiscard]] bool is_during_last_edit(const venues::order_report& news) const;
+
 private:
+  struct doubted_edit {
+    base::numeric price;
+    std::int64_t until_ms = 0; // it has arrived by then, or never
+  };
+
   struct replaced_terms {
     std::string order_id;
     std::int64_t at_ms = 0;
@@ -39,8 +47,8 @@ private:
     friend bool operator==(const replaced_terms&, const replaced_terms&) = default;
   };
 
-  std::deque<replaced_terms> replaced_;                 // oldest first
-  std::map<std::string, base::numeric> doubted_prices_; // by label; `replaced_max` at most
+  std::deque<replaced_terms> replaced_;         // oldest first
+  std::map<std::string, doubted_edit> doubted_; // by label; `replaced_max` at most
 };
 
 } // namespace cafnode::session::gate

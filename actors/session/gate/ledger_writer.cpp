@@ -205,7 +205,7 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
     report.amount = before->report.amount;
     report.price = before->report.price;
   }
-  const auto finding = cancels_.explain(report, before);
+  const auto finding = cancels_.explain(report, before, echoes_.is_during_last_edit(report));
   const bool is_quiet = only_confirms_edit(before, report); // a quoting bot would flood the event log
   const bool is_repriced = is_repriced_unasked(core_, before, report) && !echoes_.shows_last_edit(report);
   const bool is_dropped = is_unnamed_loss(core_, report);

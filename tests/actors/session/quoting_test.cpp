@@ -2,6 +2,7 @@
 #include "actors/session/asked_again.hpp"
 #include "actors/session/cancel_while_down.hpp"
 #include "actors/session/gate/cancel_queue.hpp"
+#include "actors/session/gate/edit_echoes.hpp"
 #include "runtime/process/tell.hpp"
 #include "tests/actors/session/order_steps.hpp"
 
@@ -355,4 +356,24 @@ SCENARIO("the history of edits is bounded") {
   CHECK(history.of(2).count == 7);
   CHECK(history.of(2).last.size() == orders::edit_history::edits_max);
   CHECK(history.of(2).last.front().at_ms == 3);
+}
+
+TEST_CASE("an edit in doubt may explain a late report only if that is dated within the doubt") {
+  orders::attempt known;
+  known.report.label = "quote";
+  known.report.price = units(100);
+  known.standing = orders::standing::in_doubt;
+  known.edit = orders::pending_edit{units(1), units(101), 4'000};
+  known.clear_from_ms = 5'000;
+  auto news = known.report;
+  news.updated_ms = 5'000;
+  session::gate::edit_echoes echoes;
+  CHECK_FALSE(echoes.is_during_last_edit(news));
+  echoes.note_edit(&known);
+  CHECK(echoes.is_during_last_edit(news));
+  news.updated_ms = 5'001;
+  CHECK_FALSE(echoes.is_during_last_edit(news));
+  news.updated_ms = 5'000;
+  news.price = units(101); // so it has not crossed
+  CHECK_FALSE(echoes.is_during_last_edit(news));
 }
