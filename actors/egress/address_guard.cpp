@@ -25,10 +25,19 @@ struct guarded_address {
     return what;
   }
 
-  /// So that sessions turn to other proxies. A short wait is not worth a move, and a ban is waited out.
+  /// Whether this is the next proxy of a session that a drain has had to wait for.
+  [[nodiscard]] bool is_overdue(const egress_state& state) const {
+    const auto& all = state.holds.all();
+    const auto& own = all.at(hold);
+    return !own.why.empty() && !own.has_main_socket && std::ranges::any_of(all, [&own](const auto& each) {
+      return each.second.waits_for_orders && each.second.request.connection == own.request.connection;
+    });
+  }
+
+  /// So that sessions turn to other proxies. A ban is waited out, and so is a short wait unless the move is overdue.
   void note_spent(const egress_state& state, const hold_up& held, base::time_point now) const {
     constexpr std::chrono::seconds short_wait{2};
-    if (!through || purpose != purpose::orders || held.is_ban || held.wait <= short_wait)
+    if (!through || purpose != purpose::orders || held.is_ban || (held.wait <= short_wait && !is_overdue(state)))
       return;
     auto& until = state.holds.all().at(hold).on->spent_until;
     until = std::max(until, now + held.wait);

@@ -103,7 +103,14 @@ bool client_path::replace() {
 bool client_path::find_next() {
   next_.reset();
   if (!is_outdated()) {
-    if (auto successor = way_ ? way_->successor() : nullptr)
+    auto successor = way_ ? way_->successor() : nullptr;
+    // The guard may have marked a proxy without a dial to spare, which the next choice passes over.
+    for (std::uint32_t tries = 0;
+         tries < replacements_max && successor && !ends_orders(context_) && guard_on(successor).hindrance(); ++tries) {
+      successor.reset();
+      successor = way_->successor();
+    }
+    if (successor)
       next_ = std::move(successor);
   } else if (auto group = wanted_group(); group.empty()) {
     next_ = nullptr;

@@ -224,6 +224,20 @@ TEST_CASE("a dial to OKX through a proxy counts until a second after its answer"
   CHECK(!rig.guard(way).hindrance());
 }
 
+TEST_CASE("a session that a drain has waited for passes over a proxy whose dial is used for a moment") {
+  guard_rig rig{3, "tokyo-1", {}, conf::venue::okx};
+  const auto way = rig.take("alpha");
+  REQUIRE(rig.proxies->drain(way->proxy_id(), true, false).has_value());
+  const auto next = way->successor();
+  REQUIRE(next != nullptr);
+  rig.open(rig.guard(next), next.get())->peer->handler.on_link_open();
+  REQUIRE(rig.guard(next).hindrance());
+  CHECK_FALSE(rig.route_of(next->proxy_id()).is_spent(rig.now()));
+  way->set_waits_for_orders(true);
+  REQUIRE(rig.guard(next).hindrance());
+  CHECK(rig.route_of(next->proxy_id()).is_spent(rig.now()));
+}
+
 TEST_CASE("a request that is heavier than the whole budget leaves alone") {
   weight_rig rig;
   CHECK(rig.leaving(2000) == 1);
