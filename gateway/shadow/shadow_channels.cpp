@@ -161,7 +161,10 @@ bool read_own(const shadow_call& call, const std::string& channel, const channel
   return call.socket->follow_orders(channel, before.stream, before.number, std::move(teller));
 }
 
-bool subscribe_to(const shadow_call& call, const std::string& channel) {
+/// `refusals` counts those of this request for the key's share. After a few, its other public channels are left out
+/// untried: what they would cost closes the socket before the answer.
+bool subscribe_to(const shadow_call& call, const std::string& channel, int& refusals) {
+  constexpr int refusals_max = 20;
   const auto& known = call.socket->subscriptions();
   if (known.contains(channel)) // a second snapshot would be merged into the first
     return true;
@@ -175,12 +178,14 @@ bool subscribe_to(const shadow_call& call, const std::string& channel) {
   if (parts.front() == "user")
     return read_own(call, channel, parts);
   const auto wanted = public_topic(channel, parts, call.context.inputs.config.raw_market_data);
-  if (!wanted)
+  if (!wanted || refusals >= refusals_max)
     return false;
   const auto& key = call.socket->key();
   const auto source = call.context.market.subscribe(key ? key->name : "#anonymous", call.exchange(), wanted->first);
-  if (!source && source.fault().reason == venues::refusal_reason::too_many_requests) // that looked at every topic
+  if (!source && source.fault().reason == venues::refusal_reason::too_many_requests) { // that looked at every topic
     call.socket->spend(market_service::refusal_cost);
+    ++refusals;
+  }
   return read_market(call, channel, source, wanted->second);
 }
 
@@ -193,8 +198,9 @@ void change_channels(shadow_call& call) {
   std::erase_if(call.state->books, [](const auto& each) { return each.expired(); });
   json_writer out;
   out.open_array();
+  int refusals = 0;
   for (const auto& each : channels)
-    if (call.method.ends_with("/subscribe") ? subscribe_to(call, each) : call.socket->unsubscribe(each))
+    if (call.method.ends_with("/subscribe") ? subscribe_to(call, each, refusals) : call.socket->unsubscribe(each))
       out.value(each);
   call.respond(std::move(out.close_array()).take());
 }
