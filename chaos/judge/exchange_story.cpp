@@ -253,8 +253,9 @@ void take_marker(exchange_story& story, const json::object& line, std::string_vi
   marker.label = found->first;
   marker.placed_us = is_new ? time_of(line) : marker.placed_us;
   marker.filled = amount_of(line, "filled");
+  // An immediate order ends in the step that places it, though a real clock moves between the two lines.
   if (kind == "order_cancelled" || text_of(line, "state") == "cancelled")
-    marker.over_us = time_of(line);
+    marker.over_us = line.contains("immediate") ? marker.placed_us : time_of(line);
 }
 
 void take_line(exchange_story& story, const json::object& line, std::string_view text, open_faults& open) {

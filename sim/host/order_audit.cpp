@@ -30,6 +30,8 @@ boost::json::object audit_fields(const order& of, const instrument& on) {
     fields["post_only"] = true;
   if (of.reduce_only)
     fields["reduce_only"] = true;
+  if (of.tif == time_in_force::immediate_or_cancel || of.tif == time_in_force::fill_or_kill)
+    fields["immediate"] = true;
   return fields;
 }
 
