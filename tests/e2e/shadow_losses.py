@@ -90,11 +90,12 @@ async def an_order_that_never_arrives_is_cancelled(nodes):
     await bot.subscribe(ORDERS)
     await bot.call("private/cancel", order_id=(await bot.buy())["order_id"])
     faults = [nodes.tell_exchange("/faults", type=each) for each in ("refuse_upgrade", "freeze")]
-    order = await bot.buy()
+    order = (await bot.call("private/sell", **BUY | {"price": 70_000}))["order"]
     await late.subscribe(ORDERS)
     expect(await late.call("private/get_open_orders") == [order], f"it is shown as open: {order}")
     nodes.tell_exchange("/kill", target="all")
-    nodes.tell_exchange("/faults", type="reject_next", params={"code": 10009, "message": "not_enough_funds"})
+    refusal = {"code": 10009, "message": "not_enough_funds", "method": "private/sell"}  # the marker is a buy
+    nodes.tell_exchange("/faults", type="reject_next", params=refusal)
     end_faults(nodes, faults)
     for each in (bot, late):
         ended = await each.notice(ORDERS, lambda one: one["order_id"] == order["order_id"])
