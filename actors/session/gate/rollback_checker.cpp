@@ -1,5 +1,6 @@
 #include "actors/session/gate/rollback_checker.hpp"
 
+#include "actors/orders/account_positions.hpp"
 #include "actors/orders/rollback.hpp"
 #include "actors/orders/rollback_mark.hpp"
 #include "runtime/base/points.hpp"
@@ -21,6 +22,15 @@ constexpr std::chrono::seconds marker_tried_every{1}; // nothing tells the gate 
 constexpr std::chrono::seconds repeat_pause_min{4};
 constexpr std::chrono::minutes repeat_pause_max{10};
 constexpr std::chrono::minutes repeated_for{60}; // and for as long as a halt lasts
+
+/// A list that lags may lack what the account held at its last comparison. That instrument needs a marker too.
+venues::positions_listed with_last_holdings(venues::positions_listed held, const session_context& context) {
+  if (context.positions != nullptr)
+    for (const auto& row : context.positions->rows())
+      if (row.exchange && !row.exchange->is_zero())
+        held.positions.push_back({row.instrument, *row.exchange, {}});
+  return held;
+}
 
 } // namespace
 
@@ -250,7 +260,7 @@ bool rollback_checker::take(const order_news& news) {
         writer_.learn(each);
     check.answered(std::move(found.mapped()), *trades);
   } else if (const auto* held = std::get_if<venues::positions_listed>(&news.what)) {
-    check.answered(*held);
+    check.answered(with_last_holdings(*held, core_.context));
   } else {
     failed(std::move(found.mapped()), std::get_if<venues::request_failed>(&news.what));
   }
