@@ -123,6 +123,23 @@ bool awaits_fills(const std::vector<unknown_trade>& trades, numeric change, cons
   return !lacking.is_zero() && (of.looks_back_at == 0 || !find_untold(trades, change - lacking, of, from_ms).empty());
 }
 
+/// Our last fills before the baseline, as one trade at the time of the first, if the list that the baseline was taken
+/// from must have lacked them: they make up the change, alone or with trades of others.
+std::optional<unknown_trade> find_unlisted(const std::vector<unknown_trade>& trades, numeric change,
+                                           const position_check::line& of, std::int64_t from_ms) {
+  unknown_trade all;
+  for (auto at = trades.rbegin(); at != trades.rend() && at->at_ms >= from_ms; ++at) {
+    if (!at->is_in_ledger || at->at_ms > of.baseline_ms)
+      continue;
+    all.change = all.change + at->change;
+    all.at_ms = at->at_ms;
+    if (!all.change.is_zero() &&
+        (all.change == change || !find_untold(trades, change - all.change, of, from_ms).empty()))
+      return all;
+  }
+  return std::nullopt;
+}
+
 void note_told(position_check::line& of, const unknown_trade& trade) {
   if (of.told.size() >= told_max)
     of.told.erase(of.told.begin(), of.told.begin() + told_max / 2);
@@ -223,6 +240,7 @@ position_finding position_check::explain_by(line& of, std::vector<unknown_trade>
   const auto untold_from_ms = of.agreed_ms - slack_ms_ - late_trades_ms;
   auto untold = find_untold(trades, change, of, untold_from_ms);
   const bool lacks_fills = untold.empty() && awaits_fills(trades, change, of, untold_from_ms);
+  const auto unlisted = find_unlisted(trades, change, of, untold_from_ms);
   if (of.looks_back_at == 0)
     take_earlier(trades, of.agreed_ms - slack_ms_);
   // An agreement that lacked a fill of ours was chance: it lacked earlier trades too, which offset the fill.
@@ -250,6 +268,12 @@ position_finding position_check::explain_by(line& of, std::vector<unknown_trade>
   if (!made && !untold.empty() && !of.is_guessed) {
     trades = std::move(untold);
     made = run{0, trades.size()};
+  }
+  if (!made && unlisted && !of.is_guessed) {
+    of.beside = of.beside + unlisted->change;
+    of.baseline_ms = unlisted->at_ms - 1; // they explain nothing twice
+    changed_ = true;
+    return found;
   }
   const auto later = std::find_if(trades.begin(), trades.end(),
                                   [&of](const unknown_trade& each) { return each.at_ms > of.agreed_ms; });

@@ -346,3 +346,28 @@ SCENARIO("a ledger with fills from before changes nothing by joining an account"
   one.compare(100, 30);
   CHECK_FALSE(one.check.is_unsure());
 }
+
+SCENARIO("a baseline from a list that lacked our last fills is corrected, once") {
+  desk one;
+  one.now = {size(30), {}, {}};
+  one.compare(120, one.now, one.now); // the account held 100 before, and the list lacks our last 10
+  one.compare(120, one.now, one.now);
+  const std::vector<unknown_trade> fills{{"1", whole(20), 980'000, true, true},
+                                         {"2", whole(10), 1'005'000, true, true}};
+  const auto verdict_at = [&](std::int64_t exchange) {
+    one.compare(exchange, one.now, one.now);
+    one.compare(exchange, one.now, one.now);
+    REQUIRE(one.is_doubted());
+    return one.explain(fills).what;
+  };
+  WHEN("the list catches up") {
+    CHECK(verdict_at(130) == verdict::open);
+    one.compare(130, one.now, one.now);
+    CHECK_FALSE(one.check.is_unsure());
+    CHECK(one.check.lines().at(perpetual).beside == whole(100));
+    CHECK(verdict_at(140) == verdict::differs);
+  }
+  WHEN("the position changes by another amount") {
+    CHECK(verdict_at(140) == verdict::differs);
+  }
+}
