@@ -67,6 +67,12 @@ std::int64_t later_than(std::int64_t since_ms, base::moment now) {
   return std::max(since_ms + 1, base::to_unix_ms(now.wall));
 }
 
+/// Whether twice this ban is no longer than a first one. Only the exchange's own Retry-After makes a ban so short.
+bool was_short(const ban& ended, base::moment now) {
+  const milliseconds lasted{base::to_unix_ms((now + (ended.until - now.steady)).wall) - ended.since_ms};
+  return !ended.is_refusal() && lasted > milliseconds::zero() && 2 * lasted <= first_ban;
+}
+
 } // namespace
 
 bool ban_table::add(budget_id budget, std::uint16_t status, base::duration retry_after, base::moment now) {
@@ -77,6 +83,8 @@ bool ban_table::add(budget_id budget, std::uint16_t status, base::duration retry
     return false;
   if (!is_running)
     known.waiting.clear();
+  if (!is_running && known.count != 0 && asked <= base::duration::zero() && was_short(known, now))
+    known.count = 0; // doubling is for a wait that was guessed too short
   known.status = status;
   const base::duration first = known.is_refusal() ? first_refusal : first_ban;
   const auto own = std::min<base::duration>(first * (1U << std::min(known.count, 8U)), own_ban_max);

@@ -203,4 +203,14 @@ TEST_CASE("the ban of one node's probe holds back the probes of the others, and 
   CHECK(second.proxies->acquire(probe).has_value());
 }
 
+TEST_CASE("a short ban whose end the exchange has named does not double the next one") {
+  ban_table bans;
+  const base::moment start{base::time_point{1h}, base::wall_time{1000h}};
+  bans.add(1, 429, 7s, start);
+  bans.add(1, 429, 0s, start + 14s);
+  CHECK(bans.find(1, start.steady + 14s)->until == start.steady + 44s);
+  bans.add(1, 429, 0s, start + 50s);
+  CHECK(bans.find(1, start.steady + 50s)->until == start.steady + 110s);
+}
+
 } // namespace cafnode::egress
