@@ -24,7 +24,11 @@ lease_end stated_end(const run_evidence& run, const known_lease& lease) {
   const auto latency_us = lease_tick_us + bounds.commit_us;
   lease_end end{lease.renewed_us + lease.timeout_us + latency_us};
   for (const auto& lost : run.history.node_ends) {
-    const auto election_us = lost.was_master ? bounds.election_us : 0;
+    // The loss of a region can take the master along with this node.
+    const auto is_master_with_it = [&lost](const node_end& each) {
+      return each.was_master && each.at_us == lost.at_us;
+    };
+    const auto election_us = std::ranges::any_of(run.history.node_ends, is_master_with_it) ? bounds.election_us : 0;
     const auto held = lease.last_at.find(lost.node);
     if (held == lease.last_at.end() || held->second + lease.timeout_us + latency_us < lost.at_us)
       continue;
