@@ -21,6 +21,7 @@ constexpr std::chrono::milliseconds budget_retry_min{25};
 constexpr std::chrono::seconds price_holds_for{5};
 constexpr std::chrono::seconds ticker_pause_min{1};
 constexpr std::chrono::seconds ticker_pause_max{60};
+constexpr std::int64_t ticker_overdue_ms = 1000; // after its marker was due
 constexpr std::chrono::seconds marker_warning_every{60};
 
 /// An instrument that the table lacks may have been listed since it was read.
@@ -52,6 +53,22 @@ permission_check marker_permission(const gate_core& core, std::uint64_t intent) 
         return not_sent{"it is under a halt", false, refusal_reason::halted};
     return std::nullopt;
   };
+}
+
+void ask_ticker(gate_core& core, const std::string& instrument, auto& last) {
+  const auto at = core.now().steady;
+  const auto doubled = at - last.asked_at > 2 * ticker_pause_max ? base::duration{} : 2 * last.pause;
+  orders::question ticker;
+  ticker.kind = orders::question_kind::ticker;
+  ticker.instrument = instrument;
+  last = {core.ask(std::move(ticker)), at, std::clamp<base::duration>(doubled, ticker_pause_min, ticker_pause_max)};
+}
+
+/// Whether the ticker is read on credit. Polls for a marker can take all credits while the marker waits for its price.
+/// Only Bybit has a bid floor, and it does not count a ticker against the account's limits.
+bool ticker_goes_first(const gate_core& core, const orders::errand& task) {
+  return core.context.config.care.proof.has_bid_floor && task.what.from_ms != 0 &&
+         core.context.exchange.ms(core.now()) - task.what.from_ms >= ticker_overdue_ms;
 }
 
 } // namespace
@@ -93,8 +110,11 @@ std::optional<orders::marking> marker_sender::try_to_send(const orders::errand& 
     return orders::marking::withheld;
   const auto& proof = core_.context.config.care.proof;
   auto marker = orders::marker_for(*rules, proof, fresh_price(instrument));
-  if (!marker && orders::marker_needs_ticker(*rules, proof) && awaits_ticker(instrument))
+  if (!marker && orders::marker_needs_ticker(*rules, proof) && awaits_ticker(instrument)) {
+    if (auto& last = tickers_.at(instrument); last.token == 0 && ticker_goes_first(core_, task))
+      ask_ticker(core_, instrument, last);
     return std::nullopt;
+  }
   if (!marker)
     return withhold("no price is known at which it cannot trade");
   if (const auto used = tickers_.find(instrument); used != tickers_.end())
@@ -120,13 +140,8 @@ bool marker_sender::awaits_ticker(const std::string& instrument) {
     return true;
   if (at - last.asked_at < last.pause)
     return false;
-  if (core_.policy.admit_query(core_.context.config.query_credits, at) != gate_verdict::pass)
-    return true;
-  const auto doubled = at - last.asked_at > 2 * ticker_pause_max ? base::duration{} : 2 * last.pause;
-  orders::question ticker;
-  ticker.kind = orders::question_kind::ticker;
-  ticker.instrument = instrument;
-  last = {core_.ask(std::move(ticker)), at, std::clamp<base::duration>(doubled, ticker_pause_min, ticker_pause_max)};
+  if (core_.policy.admit_query(core_.context.config.query_credits, at) == gate_verdict::pass)
+    ask_ticker(core_, instrument, last);
   return true;
 }
 
