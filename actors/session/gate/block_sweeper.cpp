@@ -1,6 +1,7 @@
 #include "actors/session/gate/block_sweeper.hpp"
 
 #include "actors/orders/answer_worth.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
 #include "runtime/base/points.hpp"
 
@@ -13,6 +14,8 @@ namespace {
 
 constexpr std::int64_t set_back_max_ms = 60'000; // the exchange's clock, while the block was reckoned by the old one
 constexpr std::size_t closed_pages_max = 20;     // of one instrument, with those that have failed
+
+constexpr std::int64_t repeated_for_ms = 30'000; // after the block's end, a sweep without a marker
 
 constexpr std::chrono::milliseconds terms_wait{25};
 constexpr std::size_t terms_waits_max = 80;
@@ -39,6 +42,24 @@ bool is_unrecorded(const orders::ledger& book, const std::string& label) {
   return parts && parts->birth_ms == book.birth_ms() && parts->epoch != 0 && book.number_of(label) == 0;
 }
 
+/// Whether a sweep that a halt has left without a marker is made again. An order that the exchange has accepted and
+/// does not show is a sign that the lists lag. Orders that reduce are not held up for that.
+bool is_worth_repeating(const gate_core& core, const label_block& block) {
+  const auto& outside = core.context.outside;
+  if (!outside.risk || !core.context.config.care.proof.sends_markers || CAFNODE_MUTANT(swept_by_time) ||
+      core.context.exchange.ms(core.now()) > block.until_ms + repeated_for_ms)
+    return false;
+  const auto rules = outside.risk->rules();
+  for (const auto& scope : {std::string{risk::all_scope}, risk::pool_scope(outside.tenure->pool)})
+    if (const auto halt = rules->halts().find(scope);
+        halt != rules->halts().end() && halt->second.mode != risk::halt_mode::halted)
+      return false;
+  return std::ranges::any_of(core.book().live(), [](const auto& each) {
+    const auto& which = each.second.latest();
+    return which.standing == orders::standing::in_doubt && which.is_known() && !which.report.amount.is_zero();
+  });
+}
+
 } // namespace
 
 /// The open orders once none can come any more; then, when what was not among them shows there, the trades and the
@@ -53,6 +74,14 @@ void block_sweeper::sweep() {
   if (!lacks_trades && !lacks_closed && waits_ < terms_waits_max && lacks_terms(core_.book())) {
     ++waits_;
     timer_ = core_.self.after(terms_wait, [this] { sweep(); });
+    return;
+  }
+  if (!lacks_trades && !lacks_closed && is_worth_repeating(core_, block) &&
+      lists_.advance(block.instruments, block.until_ms) == list_barrier::state::unmarked) {
+    lists_.restart();
+    listed_ms_ = 0;
+    trades_.instruments = closed_.instruments = 0;
+    timer_ = core_.self.after({}, [this] { sweep(); });
     return;
   }
   tenure->is_swept = (!lacks_trades && !lacks_closed) || CAFNODE_MUTANT(block_unswept);
