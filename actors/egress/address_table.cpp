@@ -27,6 +27,7 @@ constexpr std::int64_t counted_percent_others = 75;
 constexpr std::int64_t urgent_percent = 97; // of the exchange's limit, by its count and by ours
 constexpr std::int64_t lent_permille =
     500; // of an address that nodes divide: what one node's urgent requests may reach
+constexpr std::int64_t lent_to_queries_permille = 400; // less, so that urgent requests keep room
 
 struct window_rule {
   std::int64_t limit = 0;
@@ -51,6 +52,19 @@ bool counts_until_answer(const outgoing_address& from, address_use use) {
 
 base::time_point first_end_of_use(const outgoing_address& from, address_use use, base::time_point taken) {
   return counts_until_answer(from, use) ? until_answered : end_of_use(window_of(from.rules, use), taken);
+}
+
+/// Whether each third of the window holds more than a third of `share`. Cancel timers do that where the share is too
+/// small for them, and then no wait would make room for a query.
+bool is_always_overdrawn(const std::deque<base::time_point>& ends, const window_rule& rule, std::int64_t share,
+                         base::time_point now) {
+  const auto third = (end_of_use(rule, now) - now) / 3;
+  for (int part = 0; part < 3; ++part) {
+    const auto begin = std::ranges::upper_bound(ends, now + part * third);
+    if (3 * (std::ranges::upper_bound(ends, now + (part + 1) * third) - begin) <= share)
+      return false;
+  }
+  return true;
 }
 
 std::string address_text(const outgoing_address& from) {
@@ -182,11 +196,15 @@ std::optional<hold_up> address_table::over_budget(const outgoing_address& from, 
   const bool may_pass_share = use.is_urgent && from.proxy.empty(); // the rest of a proxy is promised to others
   const auto percent = std::max<std::int64_t>(from.percent, may_pass_share ? urgent_percent : 0);
   // Other nodes' parts of an address are mostly unused, and the exchange's count shows whether they are now.
-  const auto count = use.is_urgent && !use.is_dial ? counts_.find(from.requests) : counts_.end();
+  const bool is_starved = !use.is_urgent && !use.is_dial && use.purpose == purpose::orders &&
+                          use.permille < lent_to_queries_permille &&
+                          is_always_overdrawn(found->second, rule, rule.limit * percent * use.permille / 100'000, now);
+  const auto lent = use.is_urgent ? lent_permille : lent_to_queries_permille;
+  const auto count = (use.is_urgent || is_starved) && !use.is_dial ? counts_.find(from.requests) : counts_.end();
   const bool may_borrow =
       count != counts_.end() &&
-      (count->second.until <= now || count->second.used + use.weight <= rule.limit * percent * lent_permille / 100'000);
-  const auto permille = std::max<std::int64_t>(use.permille, may_borrow ? lent_permille : 0);
+      (count->second.until <= now || count->second.used + use.weight <= rule.limit * percent * lent / 100'000);
+  const auto permille = std::max<std::int64_t>(use.permille, may_borrow ? lent : 0);
   const auto all = std::max<std::int64_t>(1, rule.limit * percent * permille / 100'000);
   const auto allowed = static_cast<std::size_t>(use.purpose == purpose::orders ? all : all - all / 4);
   const auto& ends = found->second;

@@ -56,6 +56,23 @@ TEST_CASE("urgent requests borrow other nodes' parts of an address while the exc
   CHECK_FALSE(leaves(true));
 }
 
+TEST_CASE("queries borrow too where cancel timers alone keep a node's part overdrawn") {
+  weight_rig rig{1};
+  auto& addresses = rig.state().addresses;
+  const auto from = proxy_address(rig.exchange, rig.route_of("p1"), 20); // 96 for this node
+  const auto leaves = [&](std::int64_t weight, purpose use = purpose::orders) {
+    return !addresses.hindrance(from, {false, use, 200, weight}, rig.now());
+  };
+  for (int renewal = 0; renewal < 7; ++renewal) {
+    rig.pass(10s);
+    static_cast<void>(addresses.take(from, {false, purpose::orders, 200, 20, true}, rig.now()));
+    addresses.counted(from, 20, rig.clock.at);
+  }
+  CHECK(leaves(5));
+  CHECK_FALSE(leaves(5, purpose::other));
+  CHECK_FALSE(leaves(60)); // the rest is for urgent requests
+}
+
 TEST_CASE("after a start the first request leaves alone, until its answer tells the count or a second has passed") {
   weight_rig rig;
   rig.state().addresses.start_slowly(rig.now());
