@@ -46,7 +46,7 @@ bool is_unrecorded(const orders::ledger& book, const std::string& label) {
 /// does not show is a sign that the lists lag. Orders that reduce are not held up for that.
 bool is_worth_repeating(const gate_core& core, const label_block& block) {
   const auto& outside = core.context.outside;
-  if (!outside.risk || !core.context.config.care.proof.sends_markers || CAFNODE_MUTANT(swept_by_time) ||
+  if (!outside.risk || !core.context.config.care.proof.sends_markers ||
       core.context.exchange.ms(core.now()) > block.until_ms + repeated_for_ms)
     return false;
   const auto rules = outside.risk->rules();
