@@ -18,11 +18,13 @@ constexpr std::size_t burst_size = 5;
 /// In ticks, by price_range. Users' prices stay clear of each of these for hundreds of orders.
 constexpr std::array<std::int64_t, 3> first_distances{3'000, 6'000, -1'200};
 
-/// Whether each node that runs has read that the log may hold this.
+/// Whether each node that runs has read that the log may hold this. While no node runs, nothing shows that.
 bool all_know(world& where, const orders::feature& feature) {
-  return std::ranges::all_of(where.computers(), [&feature](const auto& each) {
-    return each->node() == nullptr || each->node()->member()->pools().tables().level() >= feature.level;
-  });
+  const auto is_down = [](const auto& each) { return each->node() == nullptr; };
+  return !std::ranges::all_of(where.computers(), is_down) &&
+         std::ranges::all_of(where.computers(), [&](const auto& each) {
+           return is_down(each) || each->node()->member()->pools().tables().level() >= feature.level;
+         });
 }
 
 } // namespace
