@@ -163,7 +163,7 @@ foreach(run IN ITEMS deribit-5200156 bybit-5200341 bybit-5300655 bybit-5300660 b
     okx-6100835 binance-6300585 deribit-574 okx-437
     deribit-63 deribit-6600360 deribit-6600595 deribit-6500392 deribit-6500543
     bybit-7500103 bybit-7500969 bybit-7900734 deribit-7900268 deribit-7900450
-    deribit-7900671 deribit-7900734 bybit-7901094
+    deribit-7900671 deribit-7900734 bybit-7901094 deribit-7901881
     bybit-6500179 bybit-6500239 binance-6500468 okx-6700233 okx-6701707
     deribit-6701951 okx-6700332 binance-6600684 binance-10000337
     binance-7500196 binance-30000023 binance-30000063 binance-30000091 binance-30000137 binance-30000164
