@@ -74,7 +74,7 @@ void position_monitor::hurry() {
   if (core_.context.positions == nullptr)
     return;
   if (!outage_) {
-    outage_.emplace();
+    outage_ = outage{};
     for (const auto& row : core_.context.positions->rows())
       outage_->compared_ms = std::max(outage_->compared_ms, row.compared_ms);
   }
