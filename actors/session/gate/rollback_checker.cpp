@@ -23,6 +23,10 @@ constexpr std::chrono::seconds repeat_pause_min{4};
 constexpr std::chrono::minutes repeat_pause_max{10};
 constexpr std::chrono::minutes repeated_for{60}; // and for as long as a halt lasts
 
+base::duration repeat_pause(base::duration searched_for) {
+  return std::clamp<base::duration>(searched_for / 4, repeat_pause_min, repeat_pause_max);
+}
+
 /// A list that lags may lack what the account held at its last comparison. That instrument needs a marker too.
 venues::positions_listed with_last_holdings(venues::positions_listed held, const session_context& context) {
   if (context.positions != nullptr)
@@ -161,10 +165,11 @@ void rollback_checker::serve_unproven() {
   const bool may_be_proven = lists == state::waiting || (lists == state::unmarked && proof.sends_markers);
   if (lists == state::passed || (!may_be_proven && at - unproven_since_ >= repeated_for)) {
     stage_ = stage::late_pass;
-    paused_until_ = at + std::chrono::milliseconds{proof.answers_are_dated ? 0 : proof.lag_max_ms};
+    paused_until_ =
+        std::max(paused_until_, at + std::chrono::milliseconds{proof.answers_are_dated ? 0 : proof.lag_max_ms});
     core_.rollback->read_all_again();
   } else if (at >= repeat_at_) {
-    repeat_at_ = at + std::clamp<base::duration>((at - unproven_since_) / 4, repeat_pause_min, repeat_pause_max);
+    repeat_at_ = at + repeat_pause(at - unproven_since_);
     core_.rollback->read_all_again();
   } else {
     timer_ = core_.self.after(marker_tried_every, core_.attend);
@@ -271,9 +276,19 @@ bool rollback_checker::take(const order_news& news) {
 void rollback_checker::failed(query asked, const venues::request_failed* why) {
   const auto instrument = asked.ask.instrument;
   const bool is_of_account = asked.is_of_account;
-  if ((why == nullptr || !orders::is_final_refusal(why->disposition)) && core_.rollback->retry(std::move(asked))) {
-    paused_until_ = core_.now().steady + retry_after;
+  const auto at = core_.now().steady;
+  const bool may_pass = why == nullptr || !orders::is_final_refusal(why->disposition);
+  if (may_pass && core_.rollback->retry(std::move(asked))) {
+    paused_until_ = at + retry_after;
     return;
+  }
+  // A spent budget or an outage can outlast the tries. The list may hold a fill, so the search is not over.
+  if (may_pass && core_.rollback->gap()) {
+    lacks_proof_ = true;
+    if (stage_ == stage::late_pass && at - unproven_since_ < repeated_for)
+      stage_ = stage::unproven;
+    if (stage_ == stage::unproven)
+      paused_until_ = at + repeat_pause(at - unproven_since_);
   }
   if (stage_ == stage::unproven) // the next pass asks again
     return;

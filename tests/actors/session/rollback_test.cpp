@@ -115,6 +115,8 @@ struct restored : session_world {
       peer_says(venues::orders_listed{id(), {marker}});
     } else if (asked.starts_with("closed") || asked.starts_with("open_orders")) {
       peer_says(venues::orders_listed{id(), {}});
+    } else if (asked.starts_with("trades") && fails_trades) {
+      peer_says(venues::request_failed{id(), 503, venues::disposition::unknown, "busy"});
     } else if (asked.starts_with("trades")) {
       ++trade_lists;
       venues::fills_listed page{id(), std::vector<venues::fill_report>(lags ? 0 : 1)};
@@ -148,6 +150,7 @@ struct restored : session_world {
   }
 
   bool lags = true;
+  bool fails_trades = false;
   std::size_t trade_lists = 0;
   std::size_t served = 0;
 };
@@ -336,6 +339,20 @@ SCENARIO("a connection says that it waits for its marker, and searches on when t
   one.lags = false;
   one.serve(10s);
   CHECK(one.notices->count("fill_seen") == 1);
+}
+
+SCENARIO("a search whose lists of trades fail for longer than its tries is repeated until they come") {
+  restored one;
+  one.lags = false;
+  one.fails_trades = true;
+  one.start();
+  one.serve(2min);
+  REQUIRE(one.phase() == session::phase::live);
+  CHECK(one.is_unproven());
+  one.fails_trades = false;
+  one.serve(1min);
+  CHECK(one.notices->count("fill_seen") == 1);
+  CHECK_FALSE(one.is_unproven());
 }
 
 SCENARIO("a search that knows no instrument is repeated until it finds one, also by the next gate") {
