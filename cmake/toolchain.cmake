@@ -20,6 +20,12 @@ endif()
 # Sources that are compiled as one are included by their whole paths: no program is to say where it was built.
 add_compile_options("-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
 
+# Debian's hardening of packaged programs, which its compiler does not apply by itself. Fortified calls need an
+# optimised build, and hide accesses from the sanitizers. Ubuntu's compiler predefines another level.
+if(CMAKE_BUILD_TYPE MATCHES "Rel" AND NOT CAFNODE_SANITIZE)
+  add_compile_options(-fstack-protector-strong -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2)
+endif()
+
 # GCC saves time if it collects its garbage only from 1 GB on. A machine with little memory keeps the default.
 cmake_host_system_information(RESULT cafnode_machine QUERY TOTAL_PHYSICAL_MEMORY NUMBER_OF_LOGICAL_CORES)
 list(JOIN cafnode_machine " / " cafnode_machine)

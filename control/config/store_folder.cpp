@@ -110,7 +110,7 @@ constexpr std::size_t process_digits = 10;
 /// process is told suffers.
 void write_holder(int lock) {
   const auto text = fmt::format("{:>{}}\n", ::getpid(), process_digits);
-  static_cast<void>(::pwrite(lock, text.data(), text.size(), 0));
+  static_cast<void>(::pwrite(lock, text.data(), text.size(), 0) > 0);
 }
 
 std::string read_holder(int lock) {

@@ -109,6 +109,8 @@ def tree(build, work):
     for program in PROGRAMS:
         headers = run("readelf", "--wide", "--dynamic", "--program-headers", prefix / "bin" / program)
         expect("BIND_NOW" in headers and "GNU_RELRO" in headers, f"{program} is not linked with full RELRO")
+        symbols = run("readelf", "--wide", "--dyn-syms", prefix / "bin" / program)
+        expect("__stack_chk_fail" in symbols, f"{program} is built without the stack protector")
     expect(sorted(os.listdir(data / "chaos")) == sorted(os.listdir(ROOT / "conf/chaos")), "a chaos script is missing")
     for path in (config, *data.glob("examples/*.yaml")):
         run(prefix / "bin/cafctl", "config", "validate", path)

@@ -19,7 +19,7 @@ SCENARIO("a program ends with whoever started it, also when it stands still") {
     const pid_t id = sleeper ? sleeper.value().id() : 0;
     if (sleeper)
       sleeper.value().signal(SIGSTOP);
-    static_cast<void>(::write(news[1], &id, sizeof id));
+    static_cast<void>(::write(news[1], &id, sizeof id) > 0);
     ::pause();
   }
   pid_t sleeper = 0;
