@@ -223,7 +223,7 @@ void cancel_relay::relay(const std::string& connection, watched_connection& watc
     const bool is_unlogged = logged.is_wanted && (!is_able || now - one.since >= log_patience);
     if (is_unlogged) {
       if (!std::exchange(one.is_owner_told, true))
-        at_.out.push(command::unwanted{connection, number});
+        at_.out.push(command::unwanted{connection, number, one.note.value_or("")});
       tell_owner_(connection, logged.latest().report.label); // again, if it found no room or has run out of time
     }
     // An owner that the log has not told may be cut off, although it still counts as heard.

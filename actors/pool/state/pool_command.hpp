@@ -91,6 +91,7 @@ struct split {
 struct unwanted {
   std::string connection;
   std::uint64_t intent = 0;
+  std::string note{}; // the rule that cancels it, if no user does; needs `features::cancels_of_others`
 };
 
 struct cover_ended {

@@ -220,9 +220,13 @@ void pool_state::enforce(const risk::rule_result& changed) {
 
 void pool_state::take(const command::unwanted& what) {
   const auto* row = row_of(is_.connections, what.connection);
-  if (row == nullptr || (!row->node.empty() && checked_level() < orders::features::cancels_of_others.level))
+  const bool is_past_owner = checked_level() >= orders::features::cancels_of_others.level;
+  if (row == nullptr || (!row->node.empty() && !is_past_owner))
     return;
-  if (change(what.connection, orders::command::unwanted{what.intent, {}}).changed && !row->node.empty())
+  // The reason of whoever came first stays.
+  const auto* one = row_of(shelf_->ledgers.at(what.connection).book().live(), what.intent);
+  auto note = is_past_owner && one != nullptr && one->is_wanted ? what.note : std::string{};
+  if (change(what.connection, orders::command::unwanted{what.intent, std::move(note)}).changed && !row->node.empty())
     news_.cancelled.push_back({what.connection, row->epoch, {what.intent}});
 }
 

@@ -71,6 +71,15 @@ SCENARIO("any node logs the cancel of an order that another node owns, once all 
   CHECK(rig.say(rig.others[1], command::unwanted{"q-1", 1}).cancelled.empty());
 }
 
+SCENARIO("a cancel that is logged past the owner keeps the reason of the first who asked") {
+  current_rig rig;
+  rig.upgrade();
+  rig.say(rig.others[0], command::unwanted{"q-1", 1, "halted: drill"});
+  CHECK(rig.state.order("q", "x")->note == "halted: drill");
+  rig.say(rig.others[1], command::unwanted{"q-1", 1, "its lease ran out"});
+  CHECK(rig.state.order("q", "x")->note == "halted: drill");
+}
+
 SCENARIO("an edit waits in the log for the new owner, and never undoes a later one") {
   current_rig rig;
   const auto late = rig.edit(1);
