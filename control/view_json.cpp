@@ -1,7 +1,6 @@
 #include "control/view_json.hpp"
 
 #include "actors/orders/order_records.hpp"
-#include "actors/orders/rollback_mark.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/egress/egress_json.hpp"
 #include "control/egress/egress_summary.hpp"
@@ -65,20 +64,6 @@ std::string config_refusal(const node_views& views) {
   return views.why_config_refused ? views.why_config_refused() : std::string{};
 }
 
-/// Of the node's own journal; a pool reports the rollback of its log itself. Empty: there was none lately.
-std::string rollback_trouble(const node_views& views) {
-  if (!views.records || orders::rolled_back_ms(*views.records) == 0)
-    return {};
-  const auto now = views.clock->now().steady;
-  alarm_tally recent{alarm_tally::level::rollback};
-  recent.collect(*views.events, now);
-  if (!recent.last())
-    return {};
-  return fmt::format("the state was put back from a copy, as found {} min ago: repeat what was changed since the copy "
-                     "(revoked keys, limits, halts, cancels), look at `cafctl position ls`, then `cafctl alarm ack`",
-                     (now - recent.last()->at.steady) / std::chrono::minutes{1});
-}
-
 /// What is not as it should be, in sentences for the operator; none: all is well.
 std::vector<std::string> what_is_wrong(const node_views& views, const totals& sum, const tree_counts& tree) {
   std::vector<std::string> all;
@@ -88,8 +73,6 @@ std::vector<std::string> what_is_wrong(const node_views& views, const totals& su
     all.push_back("no new order is taken: " + refuses);
   else
     all.insert(all.end(), sum.obstacles.begin(), sum.obstacles.end());
-  if (auto rollback = rollback_trouble(views); !rollback.empty())
-    all.push_back(std::move(rollback));
   if (views.is_gateway_full->load())
     all.emplace_back(gateway_is_full);
   if (sum.live() != sum.connections)
@@ -283,7 +266,7 @@ std::string status_json(const node_views& views) {
   write_tree_counts(out, tree);
   write_dead_letters(out, views.dead_letters ? views.dead_letters() : process::dead_letter_report{});
   write_halts(out, views);
-  for (const auto level : {alarm_tally::level::alarm, alarm_tally::level::warning}) {
+  for (const auto level : {alarm_tally::level::alarm, alarm_tally::level::warning, alarm_tally::level::rollback}) {
     alarm_tally recent{level};
     recent.collect(*views.events, now.steady);
     recent.write(out);

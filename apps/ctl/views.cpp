@@ -30,6 +30,17 @@ std::string recent_text(const value& status, const std::string& level, tint with
   return tinted(wrapped(line, 13, how), with, how) + "\n";
 }
 
+std::string rollback_text(const value& status, const look& how) {
+  if (count_at(status, "/rollback/count") == 0)
+    return {};
+  const auto line =
+      fmt::format("rollback     the state was put back from a copy, as found at {}: repeat what was changed "
+                  "since the copy (revoked keys, limits, halts, cancels), look at `cafctl position ls`, "
+                  "then `cafctl alarm ack`",
+                  text_at(status, "/rollback/last/at"));
+  return tinted(wrapped(line, 13, how), tint::bad, how) + "\n";
+}
+
 tint alarm_if(bool bad) {
   return bad ? tint::bad : tint::none;
 }
@@ -213,6 +224,7 @@ std::string status_text(const value& status, const value& connections, const loo
                   tint::warn, how) +
            "\n";
   out += recent_text(status, "alarm", tint::bad, how) + recent_text(status, "warning", tint::warn, how);
+  out += rollback_text(status, how);
   if (find(status, "/egress") != nullptr)
     out += fmt::format("proxies      {} of {} ready, {} active\n", text_at(status, "/egress/ready"),
                        text_at(status, "/egress/proxies"), text_at(status, "/egress/active"));

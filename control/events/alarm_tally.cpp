@@ -47,7 +47,7 @@ void alarm_tally::expire(base::time_point now) {
 }
 
 void alarm_tally::write(json_writer& out) const {
-  const auto* name = level_ == level::alarm ? "alarm" : "warning";
+  const auto* name = level_ == level::alarm ? "alarm" : level_ == level::warning ? "warning" : "rollback";
   if (last_)
     out.key(name).open_object().field("count", count_).key("last").raw(to_json(*last_)).close_object();
 }

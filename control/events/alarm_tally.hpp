@@ -34,7 +34,7 @@ public:
   /// Null: there was none lately.
   [[nodiscard]] const observe::event_ptr& last() const noexcept { return last_; }
 
-  /// Of those two levels: the member `alarm` or `warning`; nothing if there was none lately.
+  /// The member `alarm`, `warning` or `rollback`; nothing if there was none lately.
   void write(json_writer& out) const;
 
 private:

@@ -1,4 +1,3 @@
-#include "actors/orders/rollback_mark.hpp"
 #include "control/view_json.hpp"
 #include "tests/control/api_rig.hpp"
 
@@ -98,23 +97,20 @@ SCENARIO("an acknowledgement ends the alarms that were there, and is recorded wi
   CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/count") == "1"); // it came in between
 }
 
-SCENARIO("a state that was put back is degraded for an hour or until it is acknowledged, whatever alarm follows") {
+SCENARIO("a state that was put back is shown for an hour or until it is acknowledged, whatever alarm follows") {
   api_rig rig;
-  const auto records = std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>());
-  rig.records = records;
-  orders::mark_rollback(*records);
   rig.events->publish({0, rig.clock->now(), "order_alarm", {}, "the state was put back from a copy: so", {}, {}});
   rig.happened("order_alarm");
   rig.clock->pass(59min);
-  CHECK(rig.ask("GET", "/api/v1/status")->at("/state") == "degraded");
-  CHECK(rig.ask("GET", "/api/v1/status")->at("/why/0").starts_with("the state was put back from a copy, as found 59"));
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/state") == "ok");
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/rollback/last/cause") == "the state was put back from a copy: so");
   WHEN("it is acknowledged") {
     CHECK(rig.ask("POST", "/api/v1/alarms/acknowledge")->at("/count") == "1");
   }
   WHEN("the hour is over") {
     rig.clock->pass(1min);
   }
-  CHECK(rig.ask("GET", "/api/v1/status")->at("/state") == "ok");
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/rollback/count") == "none");
 }
 
 SCENARIO("the status counts the tree") {

@@ -102,7 +102,7 @@ async def only_the_latest_state_restores(binaries):
         stays_lost("a", "a copy of the state")
         alarms = nodes.call(TOKYO, "GET", "/api/v1/events?kind=order_alarm")[1]
         expect("behind its counter" in alarms, f"no alarm tells of the copy: {alarms}")
-        ends_with(nodes, TOKYO, "status", 1, "repeat what was changed since the copy")
+        ends_with(nodes, TOKYO, "status", 0, "revoked keys, limits, halts, cancels")
         nodes.ctl("alarm ack")
         expect("put back" not in nodes.ask(TOKYO, "status")[1], "the status still has the alarm")
         place("b")
