@@ -56,18 +56,22 @@ bool is_foreign_legacy(const gate_core& core, const std::string& label) {
   return !leaves_orders && core.book().labels().read_legacy(label) && core.book().find_attempt(label) == nullptr;
 }
 
-/// Trades are never taken back, so such a report is older than the answer or the trades that have told of the fill.
-bool precedes_fill(const gate_core& core, const venues::order_report& report) {
+/// Whether a report of an open order is older than its known end, whatever their dates say. Trades are never taken
+/// back. And an end that is dated before the order's creation came after the exchange's clock was set back.
+bool precedes_end(const gate_core& core, const venues::order_report& report) {
   if (report.state != venues::order_state::open)
     return false;
-  const auto is_filled_since = [&report](const orders::attempt& known) {
-    return known.report.state == venues::order_state::filled && report.order_id == known.report.order_id &&
-           report.filled < known.report.filled;
+  const auto has_ended_since = [&report](const orders::attempt& known) {
+    const auto& end = known.report;
+    const bool is_filled = end.state == venues::order_state::filled && report.filled < end.filled;
+    const bool is_backdated =
+        known.ending == orders::ending::told && end.updated_ms != 0 && end.updated_ms < report.created_ms;
+    return report.order_id == end.order_id && (is_filled || is_backdated);
   };
   if (const auto* known = core.book().find_attempt(report.label))
-    return is_filled_since(*known);
+    return has_ended_since(*known);
   const auto ended = core.book().find(core.book().number_of(report.label));
-  return ended && std::ranges::any_of(ended->attempts, is_filled_since);
+  return ended && std::ranges::any_of(ended->attempts, has_ended_since);
 }
 
 bool is_unplanned(const orders::intent& one) {
@@ -165,7 +169,7 @@ void ledger_writer::learn_edited(const venues::order_report& report) {
 
 bool ledger_writer::take(venues::order_report report, std::string_view source, std::int64_t asked_ms,
                          bool answers_edit) {
-  if (is_foreign_legacy(core_, report.label) || orders::is_leg(core_.book(), report) || precedes_fill(core_, report))
+  if (is_foreign_legacy(core_, report.label) || orders::is_leg(core_.book(), report) || precedes_end(core_, report))
     return false;
   const bool is_adopted = adopts_after_rollback(report.label, report.instrument, report.created_ms);
   if (!is_adopted && orders::is_over(report.state) && is_bygone(report.label))
