@@ -144,9 +144,19 @@ void find_away(const case_file& all, findings& out) {
 /// change is undone.
 bool was_configured(const case_file& all, std::int64_t from_us, std::int64_t to_us) {
   const auto is_between = [&](std::int64_t at_us) { return at_us >= from_us && at_us <= to_us; };
-  return std::ranges::any_of(
-             all.told().troubles,
-             [&](const trouble& one) { return one.type == "push_config" && is_between(one.from_us); }) ||
+  // A push restarts connections between its request and its `config_applied`.
+  const auto restarts_later = [&](const trouble& push) {
+    const auto& events = all.told().events;
+    const auto end = std::ranges::find_if(events, [&push](const told_event& each) {
+      return each.at_us >= push.from_us && each.what.kind == "config_applied";
+    });
+    return push.from_us < from_us && end != events.end() && end->at_us >= from_us &&
+           number_of(end->what, "interrupted") > 0;
+  };
+  return std::ranges::any_of(all.told().troubles,
+                             [&](const trouble& one) {
+                               return one.type == "push_config" && (is_between(one.from_us) || restarts_later(one));
+                             }) ||
          std::ranges::any_of(all.told().events, [&](const told_event& one) {
            const bool renews_in_pool = one.what.kind == "connection_assigned" &&
                                        one.what.cause.find("its settings or its key have changed") != std::string::npos;

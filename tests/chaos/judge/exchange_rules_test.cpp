@@ -86,6 +86,20 @@ SCENARIO("a connection that the exchange refused rests for half a minute") {
     dial(40 * log_second);
     CHECK(one.broken().empty());
   }
+  WHEN("a push from before the refusal is applied after it") {
+    one.told.troubles.push_back({10 * log_second - 1000, 10 * log_second - 1000, "push_config", ""});
+    const auto broken_with = [&](int interrupted) {
+      one.tell(11 * log_second, "config_applied", {observe::kv("interrupted", interrupted)});
+      dial(12 * log_second);
+      return one.broken();
+    };
+    AND_WHEN("it has restarted connections") {
+      CHECK(broken_with(1).empty());
+    }
+    AND_WHEN("it has restarted none") {
+      CHECK(broken_with(0) == rules_broken{"refused_key_tried"});
+    }
+  }
   WHEN("its node began anew, with the refusal on its disk") {
     one.told.troubles.push_back({11 * log_second, 12 * log_second, "kill_node", ""});
     dial(12 * log_second);
