@@ -10,7 +10,7 @@ cafnode_module(venues
     rest/request_queue.hpp rest/signature.hpp
     binance/venue.hpp wire/exact_number.hpp wire/json_text.hpp
   SOURCES
-    fault_meter.cpp listing_state.cpp market_price.cpp names.cpp registry.cpp request_ledger.cpp
+    fault_meter.cpp listing_state.cpp market_price.cpp names.cpp registry.cpp request_ledger.cpp shared_timers.cpp
     deribit/auth.cpp deribit/decode_account.cpp deribit/decode_envelope.cpp deribit/decode_instruments.cpp
     deribit/decode_market.cpp deribit/decode_positions.cpp deribit/decode_balances.cpp
     deribit/decode_session.cpp deribit/encode.cpp deribit/errors.cpp deribit/machine.cpp

@@ -9,6 +9,7 @@ void listing_state::begin(std::string_view client_id) {
   if (client_id_ == client_id && instruments_.size() <= instruments_max)
     return;
   client_id_ = client_id;
+  timers_.clear();
   whole_asked_.reset();
   instruments_.clear();
 }

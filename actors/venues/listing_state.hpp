@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/venues/shared_timers.hpp"
 #include "runtime/base/time.hpp"
 
 #include <chrono>
@@ -37,7 +38,11 @@ public:
   /// After `use` for each of its orders.
   void end_whole(base::time_point asked, bool has_succeeded);
 
+  /// Of the instruments' cancel timers, which are as costly and shared alike.
+  [[nodiscard]] shared_timers& timers() noexcept { return timers_; }
+
 private:
+  shared_timers timers_;
   mutable std::mutex mutex_;
   std::string client_id_;
   std::optional<base::time_point> whole_asked_;

@@ -49,6 +49,28 @@ bool countdown::may_ask() const {
          std::ranges::any_of(timers_, [](const auto& one) { return one.second.under_way != 0; });
 }
 
+/// Whether another connection has renewed this countdown, or is doing so. That one stays ahead by a tenth of the
+/// period, and this one takes over when it has not succeeded by then. A connection's first request is its own, since
+/// the exchange may have lost its timers while the connection was down.
+bool countdown::leaves_to_other(const std::string& symbol, timer& of) {
+  if (!of.confirmed || of.under_way != 0)
+    return false;
+  const auto now = link_.now().steady;
+  const auto lead = period() / 10;
+  const auto [asked, done] = link_.symbols().listing().timers().of(symbol);
+  if (done && done->asked > *of.confirmed && now < done->asked + period() + lead &&
+      done->cancel_after == link_.config().cancel_after) {
+    link_.out().emit(done->deadline); // this connection may move to a node that knows no other ledger
+    of = {.confirmed = done->asked, .due = done->asked + period() + lead};
+    return true;
+  }
+  const auto latest = *of.confirmed + period() + lead;
+  if (of.has_failed || !asked || *asked <= *of.confirmed || now >= latest)
+    return false;
+  of.due = latest;
+  return true;
+}
+
 bool countdown::set(const std::string& symbol, timer& of, bool is_permitted) {
   const auto now = link_.now();
   if (!is_permitted || link_.is_held() || !rest_.has_room(true)) {
@@ -57,6 +79,7 @@ bool countdown::set(const std::string& symbol, timer& of, bool is_permitted) {
   }
   of.due = now.steady + period();
   ++of.under_way;
+  link_.symbols().listing().timers().asking(symbol, now.steady, now.steady - period());
   const auto after_ms = link_.config().cancel_after.count();
   const auto now_ms = link_.exchange_ms();
   const auto on_its_way = link_.config().answer_deadline + rest_.write_window(); // in our queue, then signed
@@ -90,8 +113,10 @@ void countdown::on_answer(const std::string& symbol, base::moment asked, std::in
     const auto took_ms =
         std::chrono::ceil<std::chrono::milliseconds>(now - answer.sent_at.value_or(asked.steady)).count();
     const auto fires_ms = link_.exchange_ms() + link_.config().cancel_after.count();
-    link_.out().emit(venues::cancel_timer_set{symbol, fires_ms - took_ms, fires_ms + took_ms + firing_ms, true,
-                                              link_.exchange_ms() + took_ms});
+    const venues::cancel_timer_set deadline{symbol, fires_ms - took_ms, fires_ms + took_ms + firing_ms, true,
+                                            link_.exchange_ms() + took_ms};
+    link_.out().emit(deadline);
+    link_.symbols().listing().timers().confirm({asked.steady, link_.config().cancel_after, deadline});
   } else if (failure->code == code_unknown_symbol) {
     of.due = now + 2 * active_symbols::doubt_lasts; // it can have no orders
   } else {
@@ -120,7 +145,7 @@ void countdown::tick() {
   const bool is_permitted = !checks_permit() || link_.out().may_write();
   for (const auto& symbol : active) {
     auto& of = timers_.try_emplace(symbol, timer{.due = now}).first->second;
-    if (of.due <= now)
+    if (of.due <= now && !leaves_to_other(symbol, of))
       static_cast<void>(set(symbol, of, is_permitted));
     due_ = sooner(due_, of.due);
   }

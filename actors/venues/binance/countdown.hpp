@@ -10,7 +10,7 @@
 namespace cafnode::binance {
 
 /// Keeps `countdownCancelAll` running in each active symbol, while this node may write. A countdown is never switched
-/// off: that of a symbol without orders runs out.
+/// off: that of a symbol without orders runs out. The node's connections with one key count each other's renewals.
 class countdown {
 public:
   /// A request for a symbol has its outcome.
@@ -41,6 +41,7 @@ private:
   };
 
   [[nodiscard]] bool may_ask() const;
+  [[nodiscard]] bool leaves_to_other(const std::string& symbol, timer& of);
   [[nodiscard]] bool set(const std::string& symbol, timer& of, bool is_permitted);
   void on_answer(const std::string& symbol, base::moment asked, std::int64_t announced_ms, const rest_outcome& answer);
 

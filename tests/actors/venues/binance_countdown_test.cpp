@@ -1,3 +1,4 @@
+#include "actors/venues/listing_state.hpp"
 #include "tests/actors/venues/binance_rig.hpp"
 
 namespace cafnode::test::binance_rig {
@@ -43,6 +44,48 @@ TEST_CASE("binance: the first order of a symbol waits for its countdown, and kee
   one.place();
   one.place(0, "ETHUSDT");
   CHECK((one.sent[0].size() == 3 && has(one.asked.at(0).target, "ETHUSDT")));
+}
+
+TEST_CASE("binance: of the connections with one key, one renews a countdown, and another takes over from it") {
+  auto config = with_countdown();
+  config.listing = std::make_shared<venues::listing_state>();
+  rig first{config};
+  rig second{config};
+  for (auto* each : {&first, &second}) {
+    each->go_live();
+    each->feed(1, update());
+    each->venue->tick(each->now, *each);
+    each->answer(countdown_answer);
+  }
+  int by_first = 0, by_second = 0;
+  for (int seconds = 0; seconds < 31; ++seconds) {
+    by_first += renewals_in(first, 1s);
+    by_second += renewals_in(second, 1s);
+  }
+  CHECK((by_first == 3 && by_second == 0));
+  CHECK(second.all<cancel_timer_set>().back().earliest_ms == first.all<cancel_timer_set>().back().earliest_ms);
+  second.place();
+  CHECK(second.sent[0].size() == 1);
+
+  SUBCASE("when the first is gone") {
+    CHECK(renewals_in(second, 9s) == 0);
+  }
+  SUBCASE("when the request of the first has no answer") {
+    first.pass(9s);
+    CHECK((first.asked.size() == 1 && renewals_in(second, 9s) == 0));
+  }
+  CHECK(renewals_in(second, 1s) == 1);
+}
+
+TEST_CASE("shared timers: no more instruments are kept than the bound, and idle ones make room") {
+  venues::shared_timers timers;
+  const base::time_point begin{1h};
+  for (std::size_t count = 0; count < venues::shared_timers::instruments_max; ++count)
+    timers.asking(std::to_string(count), begin, {});
+  timers.asking("more", begin + 1s, begin);
+  CHECK((!timers.of("more").asked && timers.of("0").asked == begin));
+  timers.asking("more", begin + 11s, begin + 1s);
+  CHECK((timers.of("more").asked == begin + 11s && !timers.of("0").asked));
 }
 
 TEST_CASE("binance: a countdown waits until its deadline is durable, and that refuses no order of another symbol") {
