@@ -35,11 +35,13 @@ struct guarded_address {
   }
 
   /// So that sessions turn to other proxies. A ban is waited out, and so is a short wait unless the move is overdue.
-  void note_spent(const egress_state& state, const hold_up& held, base::time_point now) const {
+  void note_spent(const egress_state& state, const hold_up& held, bool is_dial, base::time_point now) const {
     constexpr std::chrono::seconds short_wait{2};
-    if (!through || purpose != purpose::orders || held.is_ban || (held.wait <= short_wait && !is_overdue(state)))
+    const bool has_orders = purpose == purpose::orders;
+    if (!through || (!has_orders && !is_dial) || held.is_ban || (held.wait <= short_wait && !is_overdue(state)))
       return;
-    auto& until = state.holds.all().at(hold).on->spent_until;
+    auto& on = *state.holds.all().at(hold).on;
+    auto& until = has_orders ? on.spent_until : on.spent_for_others_until;
     until = std::max(until, now + held.wait);
   }
 
@@ -164,7 +166,7 @@ private:
     const auto use = at_->use(state, what_);
     auto held = state.addresses.hindrance(at_->from, use, now);
     if (held || (held = lacks_login_weight(state, now))) {
-      at_->note_spent(state, *held, now);
+      at_->note_spent(state, *held, what_.is_dial, now);
       return held;
     }
     if (at_->through && !what_.is_dial) // its link pays for a dial
@@ -342,7 +344,7 @@ std::optional<no_way> address_guard::hindrance() const {
   auto held = address_->owner->with([this](const egress_state& state, base::moment now) {
     auto found = state.addresses.hindrance(address_->from, address_->use(state, {.is_dial = true}), now.steady);
     if (found)
-      address_->note_spent(state, *found, now.steady);
+      address_->note_spent(state, *found, true, now.steady);
     return found;
   });
   if (!held)

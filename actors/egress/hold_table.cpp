@@ -87,8 +87,9 @@ base::result<hold_table::number, no_way> hold_table::acquire(const way_request& 
   if (set->is_settling(request.login, now))
     return wait(fmt::format("the proxies of the group {} are being checked", request.group));
   auto chosen = set->choose(request, tier::ejected, nullptr, now);
+  const auto is_spent = [&](const route_ptr& one) { return one->is_spent_for(request.purpose, now); };
   if (auto last = known.last.lock(); last && last->set == set && set->fits(*last, request, now) && chosen &&
-                                     last->tier <= chosen->tier && (!last->is_spent(now) || chosen->is_spent(now)))
+                                     last->tier <= chosen->tier && (!is_spent(last) || is_spent(chosen)))
     chosen = std::move(last);
   if (!chosen || chosen->tier >= tier::backup)
     for (const auto& [id, one] : set->routes())

@@ -43,7 +43,8 @@ struct route {
   std::uint64_t checks = 0;
   std::uint64_t checks_needed = 0; // until one has used the credentials of now
 
-  base::time_point spent_until{}; // a session with orders lacked dials or weight of its address until then
+  base::time_point spent_until{};            // a session with orders lacked dials or weight of its address until then
+  base::time_point spent_for_others_until{}; // any other session lacked dials, of which it may use fewer
   base::time_point check_at{};
   bool is_dial_uncounted = false; // the last one ended at the proxy, so the exchange has not seen it
   bool is_being_checked = false;
@@ -57,6 +58,10 @@ struct route {
   [[nodiscard]] const std::string& id() const noexcept { return proxy->config.id; }
 
   [[nodiscard]] bool is_spent(base::time_point now) const noexcept { return now < spent_until; }
+
+  [[nodiscard]] bool is_spent_for(purpose use, base::time_point now) const noexcept {
+    return is_spent(now) || (use != purpose::orders && now < spent_for_others_until);
+  }
 
   [[nodiscard]] bool accepts(std::string_view login) const {
     const auto found = logins.find(login);
