@@ -17,6 +17,7 @@ constexpr std::chrono::milliseconds venue_ban_max = std::chrono::hours{73};
 constexpr std::chrono::hours venue_bans_remembered{1};
 constexpr std::chrono::seconds same_end{1}; // clocks are compared no better
 constexpr std::size_t stored_venue_ban_bytes = 40;
+constexpr std::uint16_t status_warning = 429;
 
 struct stored_venue_ban {
   budget_id name = 0;
@@ -51,7 +52,7 @@ std::string_view meaning_of(std::uint16_t status) {
   switch (status) {
   case 403:
     return ". 403 may also mean that the exchange does not serve that place";
-  case 429:
+  case status_warning:
     return ". 429 warns of too many requests, and going on would earn a longer ban";
   case 451:
     return ". 451 means that the exchange does not serve that place";
@@ -166,6 +167,9 @@ bool venue_bans::merge(std::string_view bytes, base::moment now) {
     venue_ban other{
         {each.since_ms, now.steady + left, std::max(each.count, 1U), each.status, {}, true, now_ms + left.count()},
         each.is_lifted};
+    // This node has not waited that warning out: a clock that is behind makes the running one look like an earlier one.
+    if (each.status == status_warning && left.count() <= 0)
+      other.count = 0;
     const std::chrono::milliseconds age{now_ms - std::clamp<std::int64_t>(each.since_ms, 0, now_ms)};
     other.tries_from =
         each.is_lifted ? now.steady - std::min<std::chrono::milliseconds>(age, venue_bans_remembered) : other.until;

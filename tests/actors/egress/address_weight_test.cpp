@@ -255,6 +255,19 @@ TEST_CASE("a session that a drain has waited for passes over a proxy whose dial 
   CHECK(rig.route_of(next->proxy_id()).is_spent(rig.now()));
 }
 
+TEST_CASE("a session without orders passes over a proxy whose dials are kept for sessions with orders") {
+  weight_rig rig{2};
+  auto way = rig.take("probe", purpose::other);
+  const auto first = way->proxy_id();
+  const auto from = proxy_address(rig.exchange, rig.route_of(first), 20);
+  for (int dial = 0; dial < 45; ++dial) // three quarters of 60
+    static_cast<void>(rig.state().addresses.take(from, {.is_dial = true}, rig.now()));
+  REQUIRE(rig.guard(way, purpose::other).hindrance());
+  way = nullptr;
+  CHECK(rig.take("probe", purpose::other)->proxy_id() != first);
+  CHECK_FALSE(rig.route_of(first).is_spent_for(purpose::orders, rig.now()));
+}
+
 TEST_CASE("a request that is heavier than the whole budget leaves alone") {
   weight_rig rig;
   CHECK(rig.leaving(2000) == 1);
@@ -332,6 +345,17 @@ TEST_CASE("a warning does not double the ban that follows it") {
   rig.pass(6s);
   rig.ask(rig.guard())->answer(418);
   CHECK(rig.ban_left() == 125s);
+}
+
+TEST_CASE("a warning that was over when a node learned of it does not double the next one") {
+  weight_rig behind;
+  behind.ask(behind.guard())->answer(429, 4s);
+  weight_rig rig;
+  rig.pass(17s);
+  rig.read(behind.note);
+  rig.pass(5s);
+  rig.ask(rig.guard())->answer(429, 4s);
+  CHECK(rig.ban_left() == 9s);
 }
 
 TEST_CASE("a 418 lasts as the exchange says, and a late 429 neither shortens nor renames it") {
