@@ -243,6 +243,20 @@ void rollback_checker::learn(const venues::order_report& closed, std::int64_t as
     writer_.learn(closed, "query", asked_ms);
 }
 
+/// A list that a marker has proven is newer than the copy. If its date is older, the exchange's clock was set back
+/// before an edit that the state lacks.
+venues::order_report rollback_checker::dated_after_copy(venues::order_report listed, std::int64_t asked_ms) const {
+  const auto* known = core_.book().find_attempt(listed.label);
+  if (known == nullptr || known->edit || listed.lacks != 0 || listed.order_id != known->report.order_id)
+    return listed;
+  const auto& last = known->report;
+  const bool is_from_copy = last.updated_ms < streamed_ms_ || (asked_ms != 0 && last.updated_ms > asked_ms);
+  if (is_from_copy && listed.updated_ms < last.updated_ms &&
+      (listed.amount != last.amount || listed.price != last.price))
+    listed.updated_ms = last.updated_ms + 1;
+  return listed;
+}
+
 bool rollback_checker::take(const order_news& news) {
   auto found = asked_.extract(news.token);
   if (!found)
@@ -252,7 +266,8 @@ bool rollback_checker::take(const order_news& news) {
   if (listed != nullptr && found.mapped().ask.kind == orders::question_kind::open_orders) {
     for (const auto& each : listed->orders)
       if (!check.is_later(core_.book(), each.label))
-        writer_.learn(each, "query", listed->exchange_ms);
+        writer_.learn(stage_ == stage::last_pass ? dated_after_copy(each, listed->exchange_ms) : each, "query",
+                      listed->exchange_ms);
   } else if (listed != nullptr) {
     for (const auto& each : listed->orders)
       if (!check.is_later(core_.book(), each.label))

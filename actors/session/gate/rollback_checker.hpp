@@ -45,6 +45,7 @@ private:
 
   [[nodiscard]] orders::rollback_facts facts() const;
   [[nodiscard]] bool is_from_before(const orders::intent& one) const;
+  [[nodiscard]] venues::order_report dated_after_copy(venues::order_report listed, std::int64_t asked_ms) const;
 
   [[nodiscard]] bool is_in_background() const noexcept { return stage_ >= stage::unproven; }
 
