@@ -113,10 +113,16 @@ void tell_unnamed_loss(const gate_core& core, const venues::order_report& report
                       "a loss took this order, and no record has its terms: it is not placed again");
 }
 
-/// Nobody waits for the answer to this restore any more, and it is not tried again.
+/// Nobody waits for the answer to this restore any more, and it is not tried again. A state that was put back may lack
+/// the attempt.
 bool rejects_restore(const gate_core& core, const orders::attempt* known, const venues::order_report& report) {
-  return known != nullptr && known->number > 1 && known->standing == orders::standing::in_doubt &&
-         report.state == venues::order_state::rejected && core.context.config.traits.only_acknowledges;
+  if (report.state != venues::order_state::rejected || !core.context.config.traits.only_acknowledges)
+    return false;
+  if (known != nullptr)
+    return known->number > 1 && known->standing == orders::standing::in_doubt;
+  const auto parts = core.book().labels().read(report.label);
+  const auto* one = parts ? core.find_live(core.book().number_of(report.label)) : nullptr;
+  return one != nullptr && one->is_wanted && parts->attempt > one->latest().number;
 }
 
 venues::refusal_reason reason_of_rejection(const venues::order_report& report) {
