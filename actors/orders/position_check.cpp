@@ -84,6 +84,19 @@ numeric late_fills(const std::vector<unknown_trade>& trades, const position_chec
   return has_fill_until(trades, of.agreed_ms) ? of.ours - of.ours_agreed - since : numeric{};
 }
 
+/// What a baseline may hold of our fills if its list was dated too early, as by a guess of the exchange's clock: one
+/// sum for each fill within `slack_ms` after it. Empty if the positions have agreed again since.
+std::vector<numeric> fills_near_baseline(const std::vector<unknown_trade>& trades, const position_check::line& of,
+                                         std::int64_t slack_ms) {
+  std::vector<numeric> sums;
+  auto sum = late_fills(trades, of);
+  for (const auto& each : trades)
+    if (of.agreed_ms == of.baseline_ms && each.is_in_ledger && each.at_ms > of.baseline_ms &&
+        each.at_ms <= of.baseline_ms + slack_ms)
+      sums.push_back(sum = sum + each.change);
+  return sums;
+}
+
 /// Whether a list of the trades from `from_ms` on ends before one that is known. The positions were read before it, so
 /// they are read once more after it has caught up.
 bool must_catch_up(position_check::line& of, const std::vector<unknown_trade>& trades, std::int64_t from_ms,
@@ -246,21 +259,26 @@ position_finding position_check::explain_by(line& of, std::vector<unknown_trade>
   // An agreement that lacked a fill of ours was chance: it lacked earlier trades too, which offset the fill.
   const auto late = of.looks_back_at != 0 ? late_fills(trades, of) : numeric{};
   const bool may_be_in_baseline = !late.is_zero() && has_fill_until(trades, of.baseline_ms);
+  auto in_baseline = of.looks_back_at != 0 ? fills_near_baseline(trades, of, slack_ms_) : std::vector<numeric>{};
   std::erase_if(trades, [](const unknown_trade& each) { return each.is_in_ledger; });
-  const bool needs_earlier = !late.is_zero() && find_run(trades, change, of.agreed_ms, listed_ms_, slack_ms_);
+  const auto makes_up = [&](numeric sum) { return find_run(trades, sum, of.agreed_ms, listed_ms_, slack_ms_); };
+  const bool needs_earlier = !late.is_zero() && makes_up(change);
   // A node that lags behind the cluster's log takes fills of other nodes for what the account held before.
-  if (may_be_in_baseline && !needs_earlier && find_run(trades, change + late, of.agreed_ms, listed_ms_, slack_ms_)) {
-    of.beside = of.beside - late;
-    of.ours_agreed = of.ours_agreed + late;
+  if (may_be_in_baseline)
+    in_baseline.insert(in_baseline.begin(), late);
+  if (const auto held =
+          std::ranges::find_if(in_baseline, [&](numeric sum) { return makes_up(change + sum).has_value(); });
+      held != in_baseline.end() && !makes_up(change)) {
+    of.beside = of.beside - *held;
+    of.ours_agreed = of.ours_agreed + *held;
     changed_ = true;
     return found;
   }
   const auto own_earlier =
       of.looks_back_at != 0 && !needs_earlier ? take_earlier(trades, of.agreed_ms - slack_ms_) : numeric{};
-  auto made = find_run(trades, change, of.agreed_ms, listed_ms_, slack_ms_);
+  auto made = makes_up(change);
   const bool may_have_earlier = of.looks_back_at == 0 && of.has_own_fill && !of.is_guessed;
-  const bool has_earlier =
-      !own_earlier.is_zero() && find_run(trades, change - own_earlier, of.agreed_ms, listed_ms_, slack_ms_);
+  const bool has_earlier = !own_earlier.is_zero() && makes_up(change - own_earlier);
   if (!made && (may_have_earlier || has_earlier || lacks_fills)) {
     of.looks_back_at = of.differed + 1;
     return found;

@@ -209,11 +209,15 @@ SCENARIO("a fill that is learned late is no alarm if a liquidation had offset it
 
 SCENARIO("a fill that a lagging node took for what the account held is counted once") {
   auto one = agreed();
-  const unknown_trade fill{"t1", whole(10), one.at_ms - 1000, true, true};
+  unknown_trade fill{"t1", whole(10), one.at_ms - 1000, true, true};
   for (int i = 0; i < 2; ++i)
     one.compare(100, 10);
   REQUIRE(one.explain({}).what == verdict::open);
   WHEN("nothing else has changed") {
+    AND_WHEN("it is dated before the baseline") {}
+    AND_WHEN("the baseline's list is dated a moment too early") {
+      fill.at_ms += 1002;
+    }
     one.compare(100, 10);
     CHECK(one.explain({fill}).what == verdict::open);
     one.compare(100, 10);
