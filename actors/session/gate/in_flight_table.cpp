@@ -113,6 +113,8 @@ void in_flight_table::send(request what, order_command command) {
   if (const auto* edit = std::get_if<venues::edit_request>(&command.what)) {
     added.amount = edit->amount;
     added.price = edit->price;
+    if (const auto* known = core_.book().find_attempt(added.what.label))
+      added.updated_ms = known->report.updated_ms;
   }
   if (!waits)
     return leave(std::move(command), nullptr);
@@ -282,6 +284,11 @@ void in_flight_table::settle_accepted(entry one, const venues::order_accepted& a
   auto order = accepted.order;
   if ((order.lacks & venues::field_label) != 0 || order.label.empty())
     order.label = what.label;
+  // What was known before the edit is older than its answer. A list could not settle that, since it may lag.
+  if (const auto* known = is_edit ? core_.book().find_attempt(what.label) : nullptr;
+      is_outdated(known, order) && known->report.updated_ms == one.updated_ms && order.amount == one.amount &&
+      order.price == one.price)
+    order.updated_ms = one.updated_ms + 1;
   if (is_edit)
     writer_.learn_edited(order);
   else

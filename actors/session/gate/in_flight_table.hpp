@@ -62,6 +62,7 @@ private:
     rate_slot slot{};
     base::numeric amount{}; // that an edit asks for
     base::numeric price{};
+    std::int64_t updated_ms = 0;         // of the order, as known before the edit
     std::optional<order_command> held{}; // until its record is committed
   };
 
