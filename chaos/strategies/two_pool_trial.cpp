@@ -118,6 +118,11 @@ private:
       return false;
     for (const auto& each : hosts)
       each->serve_strategies();
+    // A limit that was set for the hedges would refuse orders for the same reason as the key's.
+    const auto hedger = risk::pool_scope(target_pool);
+    if (hosts.front()->node()->member()->pools().tables().rules.limits().contains(hedger) &&
+        !change(risk::command::set_limits{.scope = hedger, .clears = true}))
+      return false;
     const std::string key{trial_key};
     if (!change(risk::command::create_key{{.name = key, .secret = base::secret{secret_of_key(key)}, .lease_ms = 0}}))
       return false;
