@@ -85,14 +85,14 @@ numeric late_fills(const std::vector<unknown_trade>& trades, const position_chec
 }
 
 /// What a baseline may hold of our fills if its list was dated too early, as by a guess of the exchange's clock: one
-/// sum for each fill within `slack_ms` after it. Empty if the positions have agreed again since.
-std::vector<numeric> fills_near_baseline(const std::vector<unknown_trade>& trades, const position_check::line& of,
-                                         std::int64_t slack_ms) {
+/// sum for each fill just after it. Empty if the positions have agreed again since.
+std::vector<numeric> fills_near_baseline(const std::vector<unknown_trade>& trades, const position_check::line& of) {
+  constexpr std::int64_t early_max_ms = 500; // the guess is behind by a round trip at most
   std::vector<numeric> sums;
   auto sum = late_fills(trades, of);
   for (const auto& each : trades)
     if (of.agreed_ms == of.baseline_ms && each.is_in_ledger && each.at_ms > of.baseline_ms &&
-        each.at_ms <= of.baseline_ms + slack_ms)
+        each.at_ms <= of.baseline_ms + early_max_ms)
       sums.push_back(sum = sum + each.change);
   return sums;
 }
@@ -259,7 +259,7 @@ position_finding position_check::explain_by(line& of, std::vector<unknown_trade>
   // An agreement that lacked a fill of ours was chance: it lacked earlier trades too, which offset the fill.
   const auto late = of.looks_back_at != 0 ? late_fills(trades, of) : numeric{};
   const bool may_be_in_baseline = !late.is_zero() && has_fill_until(trades, of.baseline_ms);
-  auto in_baseline = of.looks_back_at != 0 ? fills_near_baseline(trades, of, slack_ms_) : std::vector<numeric>{};
+  auto in_baseline = of.looks_back_at != 0 ? fills_near_baseline(trades, of) : std::vector<numeric>{};
   std::erase_if(trades, [](const unknown_trade& each) { return each.is_in_ledger; });
   const auto makes_up = [&](numeric sum) { return find_run(trades, sum, of.agreed_ms, listed_ms_, slack_ms_); };
   const bool needs_earlier = !late.is_zero() && makes_up(change);
