@@ -302,14 +302,19 @@ void follow(client_socket& socket, std::uint64_t stream, std::uint64_t after, si
       std::move(notices));
 }
 
-/// `after` is none for a snapshot.
-void begin_stream(client_socket& socket, std::optional<std::uint64_t> after, const rpc_responder& respond) {
+struct resume_point {
+  std::uint64_t stream = 0;
+  std::uint64_t after = 0;
+};
+
+/// `from` is none for a snapshot. A node that has caught up by a checkpoint meanwhile may have another stream.
+void begin_stream(client_socket& socket, std::optional<resume_point> from, const rpc_responder& respond) {
   auto& context = socket.context();
   const auto stream = context.stream();
   const auto scope = scope_of(*socket.key());
-  const bool resumes = after && stream->after(scope, *after, 0);
+  const bool resumes = from && stream->id(scope) == from->stream && stream->after(scope, from->after, 0);
   auto notices = position_notices(socket, resumes); // before the snapshot, so that no change falls between
-  const auto snapshot = resumes ? orders::stream_snapshot{stream->id(scope), *after, {}, {}} : stream->snapshot(scope);
+  const auto snapshot = resumes ? orders::stream_snapshot{from->stream, from->after, {}, {}} : stream->snapshot(scope);
   json_writer out;
   out.open_object()
       .field("stream", std::to_string(snapshot.stream))
@@ -339,18 +344,19 @@ void subscribe_orders(native_call& call) {
   const auto stream = stream_for(call);
   if (!stream)
     return;
-  if (!after || *name != std::to_string(stream->id(scope_of(call.key()))))
+  const auto id = stream->id(scope_of(call.key()));
+  if (!after || *name != std::to_string(id))
     return begin_stream(*call.socket, std::nullopt, call.respond);
   auto& context = call.context();
   const auto number = static_cast<std::uint64_t>(*after);
   const auto has_read = [&context, scope = scope_of(call.key()), number] {
     return context.stream()->last(scope) >= number;
   };
-  const auto resume = [socket = call.socket, number, respond = call.respond](bool is_read) {
+  const auto resume = [socket = call.socket, id, number, respond = call.respond](bool is_read) {
     if (!is_read && !socket->context().inputs.strategies->is_current()) // its snapshot would take the client back
       return respond(base::failure{native_refusal(refusal_reason::not_master,
                                                   "this node has not read the cluster's log that far: go to another")});
-    begin_stream(*socket, number, respond);
+    begin_stream(*socket, resume_point{id, number}, respond);
   };
   context.orders.wait_until(has_read, context.loop.now() + resume_patience, resume);
 }
