@@ -1,8 +1,9 @@
 #include "runtime/base/numeric.hpp"
 
+#include "runtime/base/numeric_text.hpp"
+
 #include <algorithm>
 #include <bit>
-#include <charconv>
 #include <limits>
 #include <optional>
 
@@ -192,13 +193,6 @@ numeric with_sign(uint128 size, bool is_negative) noexcept {
   return numeric::from_units(is_negative ? -units : units);
 }
 
-/// With zeros in front, up to `width` digits.
-void append_digits(std::string& text, std::uint64_t value, std::size_t width) {
-  std::array<char, 20> digits{};
-  const auto count = static_cast<std::size_t>(std::to_chars(digits.begin(), digits.end(), value).ptr - digits.begin());
-  text.append(width > count ? width - count : 0, '0').append(digits.data(), count);
-}
-
 } // namespace
 
 result<numeric, decimal_fault> numeric::parse(std::string_view text) noexcept {
@@ -220,26 +214,8 @@ std::string numeric::to_string() const {
 }
 
 void numeric::append_to(std::string& text) const {
-  constexpr auto unit = static_cast<std::uint64_t>(one);
-  const uint128 before = size_of(*this) / unit;
-  auto behind = static_cast<std::uint64_t>(size_of(*this) - before * unit);
-  if (units_ < 0)
-    text.push_back('-');
-  if (before >= unit) {
-    append_digits(text, static_cast<std::uint64_t>(before / unit), 1);
-    append_digits(text, static_cast<std::uint64_t>(before % unit), places);
-  } else {
-    append_digits(text, static_cast<std::uint64_t>(before), 1);
-  }
-  if (behind == 0)
-    return;
-  std::size_t width = places;
-  for (; behind % 10'000 == 0; width -= 4)
-    behind /= 10'000;
-  for (; behind % 10 == 0; --width)
-    behind /= 10;
-  text.push_back('.');
-  append_digits(text, behind, width);
+  std::array<char, numeric_chars_max> written{};
+  text.append(written.data(), write_numeric(written.data(), *this));
 }
 
 numeric numeric::rounded_to(numeric step, rounding how) const noexcept {

@@ -77,6 +77,24 @@ SCENARIO("a numeric holds 18 digits on each side of the point") {
   CHECK(numeric::most().to_string() == "170141183460469231731.687303715884105727");
 }
 
+SCENARIO("the text of any numeric has the digits of its units") {
+  const auto require_exact = [](numeric value) {
+    auto digits = unbounded{value.magnitude().units()}.str();
+    digits.insert(0, std::max<std::size_t>(digits.size(), numeric::places + 1) - digits.size(), '0');
+    digits.insert(digits.size() - numeric::places, ".");
+    digits.erase(digits.find_last_not_of('0') + 1);
+    digits.erase(digits.find_last_not_of('.') + 1);
+    REQUIRE(value.to_string() == (value < numeric{} ? "-" : "") + digits);
+  };
+  for (int bits = 0; bits < 127; ++bits)
+    for (const int beside : {-1, 0, 1})
+      require_exact(numeric::from_units((int128{1} << bits) + beside));
+  require_exact(-numeric::most());
+  cafnode::base::rng chance{9};
+  for (int round = 0; round < 5'000; ++round)
+    require_exact(any_numeric(chance));
+}
+
 SCENARIO("a numeric refuses what it cannot hold exactly") {
   CHECK(numeric::parse("1e18").fault() == decimal_fault::out_of_range);
   CHECK(numeric::parse("-1e999").fault() == decimal_fault::out_of_range);
