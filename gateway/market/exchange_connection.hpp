@@ -58,7 +58,13 @@ public:
   /// Reads under way get their failures. Only `take_answers` may follow.
   void abandon();
 
-  [[nodiscard]] std::vector<feed_item> take_items() { return std::exchange(items_, {}); }
+  /// Gives each item that has come since the last call to `take`, which must not call the connection.
+  template<class Take>
+  void take_items(Take take) {
+    for (auto& each : items_)
+      take(std::move(each));
+    items_.clear();
+  }
 
   [[nodiscard]] read_answers take_answers() { return std::exchange(answers_, {}); }
 

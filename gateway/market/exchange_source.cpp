@@ -187,15 +187,13 @@ void exchange_source::take_input() {
 
 const topic* exchange_source::take_feeds() {
   if (retiring_)
-    static_cast<void>(retiring_->take_items());
+    retiring_->take_items([](const feed_item&) {});
   if (successor_)
-    for (auto& each : successor_->take_items())
-      handover_->hold(std::move(each));
+    successor_->take_items([this](feed_item&& each) { handover_->hold(std::move(each)); });
   if (!current_)
     return nullptr;
   const topic* changed = nullptr;
-  for (auto& each : current_->take_items())
-    changed = publisher_.publish(std::move(each), loop_.now());
+  current_->take_items([&](feed_item&& each) { changed = publisher_.publish(std::move(each), loop_.now()); });
   if (current_->is_live() && !std::exchange(is_live_, true)) {
     down_since_ = {};
     trouble_.clear();

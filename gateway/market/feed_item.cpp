@@ -4,14 +4,40 @@ namespace cafnode::gateway {
 
 namespace {
 
-book_levels levels_of(const venues::book_changed& change) {
-  book_levels levels;
-  for (auto [from, to] : {std::pair{change.bids, &levels.bids}, std::pair{change.asks, &levels.asks}}) {
-    to->reserve(from.size());
-    for (const auto& each : from)
-      to->push_back({each.price, each.change == venues::level_change::removed ? numeric{} : each.amount});
-  }
-  return levels;
+/// Items are large, and so are filled in their place.
+market_update& add_update(std::vector<feed_item>& items, topic_kind kind, std::string_view name) {
+  auto& added = items.emplace_back();
+  added.name = {kind, std::string{name}};
+  return added.update;
+}
+
+void fill_levels(std::vector<price_level>& to, const auto& changes) {
+  to.reserve(changes.size());
+  for (const auto& each : changes)
+    to.push_back({each.price, each.change == venues::level_change::removed ? numeric{} : each.amount});
+}
+
+void add_book(std::vector<feed_item>& items, const venues::book_changed& book) {
+  auto& update = add_update(items, topic_kind::book, book.instrument);
+  fill_levels(update.levels.bids, book.bids);
+  fill_levels(update.levels.asks, book.asks);
+  update.is_snapshot = book.snapshot;
+  update.change_id = book.change_id;
+  update.at_ms = book.at_ms;
+  update.bid_edge = book.bid_edge;
+  update.ask_edge = book.ask_edge;
+}
+
+void add_ticker(std::vector<feed_item>& items, const venues::ticker& ticker, std::string_view frame) {
+  auto& update = add_update(items, topic_kind::ticker, ticker.instrument);
+  update.ticker = {
+      ticker.best_bid, ticker.best_bid_amount, ticker.best_ask, ticker.best_ask_amount, ticker.last, ticker.mark,
+      ticker.index};
+  update.at_ms = ticker.at_ms;
+  update.quote_at_ms = ticker.quote_at_ms.value_or(ticker.at_ms);
+  update.mark_at_ms = ticker.mark_at_ms.value_or(ticker.at_ms);
+  update.has_mark_stream = ticker.mark_at_ms.has_value();
+  update.frame = std::string{frame};
 }
 
 void add_trade(std::vector<feed_item>& items, const venues::public_trade& trade, std::string_view frame) {
@@ -27,29 +53,15 @@ void add_feed_items(std::vector<feed_item>& items, const venues::event& happened
                     base::moment now) {
   const auto first = static_cast<std::ptrdiff_t>(items.size());
   if (const auto* ticker = std::get_if<venues::ticker>(&happened)) {
-    items.push_back({.name = {topic_kind::ticker, std::string{ticker->instrument}},
-                     .update = {.ticker = {ticker->best_bid, ticker->best_bid_amount, ticker->best_ask,
-                                           ticker->best_ask_amount, ticker->last, ticker->mark, ticker->index},
-                                .at_ms = ticker->at_ms,
-                                .quote_at_ms = ticker->quote_at_ms.value_or(ticker->at_ms),
-                                .mark_at_ms = ticker->mark_at_ms.value_or(ticker->at_ms),
-                                .has_mark_stream = ticker->mark_at_ms.has_value(),
-                                .frame = std::string{frame}}});
+    add_ticker(items, *ticker, frame);
   } else if (const auto* book = std::get_if<venues::book_changed>(&happened)) {
-    items.push_back({.name = {topic_kind::book, std::string{book->instrument}},
-                     .update = {.levels = levels_of(*book),
-                                .is_snapshot = book->snapshot,
-                                .change_id = book->change_id,
-                                .at_ms = book->at_ms,
-                                .bid_edge = book->bid_edge,
-                                .ask_edge = book->ask_edge}});
+    add_book(items, *book);
   } else if (const auto* gap = std::get_if<venues::book_gap>(&happened)) {
     items.push_back({feed_item::kind::gap, {topic_kind::book, std::string{gap->instrument}}});
   } else if (const auto* trade = std::get_if<venues::public_trade>(&happened)) {
     add_trade(items, *trade, frame);
   } else if (const auto* other = std::get_if<venues::raw_notification>(&happened)) {
-    items.push_back(
-        {.name = {topic_kind::other, std::string{other->channel}}, .update = {.frame = std::string{frame}}});
+    add_update(items, topic_kind::other, other->channel).frame = frame;
   } else if (const auto* missing = std::get_if<venues::subscription_missing>(&happened)) {
     for (const auto& channel : missing->channels)
       items.push_back({feed_item::kind::missing, {topic_kind::other, channel}, {}, missing->why});

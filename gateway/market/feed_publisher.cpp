@@ -43,7 +43,7 @@ std::vector<std::string> feed_publisher::channels() const {
   return all;
 }
 
-const topic* feed_publisher::publish(feed_item item, base::time_point now) {
+const topic* feed_publisher::publish(feed_item&& item, base::time_point now) {
   if (item.what == feed_item::kind::clock) {
     watch_.clock().set(item.update.at_ms, item.update.received);
     return nullptr;

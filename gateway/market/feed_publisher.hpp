@@ -28,7 +28,7 @@ public:
   [[nodiscard]] std::vector<std::string> channels() const;
 
   /// Gives the topic that got an update, or null.
-  const topic* publish(feed_item item, base::time_point now);
+  const topic* publish(feed_item&& item, base::time_point now);
 
   /// From now on items come from a successor with the same channels.
   void switch_feed();

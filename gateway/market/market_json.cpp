@@ -3,38 +3,50 @@
 #include "actors/risk/mark_board.hpp"
 #include "gateway/rpc/request.hpp"
 #include "runtime/base/json_text.hpp"
+#include "runtime/base/numeric_text.hpp"
 
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <cstring>
+#include <utility>
 
 namespace cafnode::gateway {
 
 namespace {
 
+using namespace std::string_view_literals;
+
 constexpr std::array ticker_fields{
-    std::pair{"bid", &ticker_values::bid},    std::pair{"bid_amount", &ticker_values::bid_amount},
-    std::pair{"ask", &ticker_values::ask},    std::pair{"ask_amount", &ticker_values::ask_amount},
-    std::pair{"last", &ticker_values::last},  std::pair{"mark", &ticker_values::mark},
-    std::pair{"index", &ticker_values::index}};
+    std::pair{"bid"sv, &ticker_values::bid},    std::pair{"bid_amount"sv, &ticker_values::bid_amount},
+    std::pair{"ask"sv, &ticker_values::ask},    std::pair{"ask_amount"sv, &ticker_values::ask_amount},
+    std::pair{"last"sv, &ticker_values::last},  std::pair{"mark"sv, &ticker_values::mark},
+    std::pair{"index"sv, &ticker_values::index}};
 
 /// Writes the text of a tick. Its names are constants and its values digits, so nothing needs to be escaped.
+/// A usual tick fits into the buffer, and so costs one allocation and no call into a library for each piece.
 class tick_text {
 public:
-  explicit tick_text(std::string& out) : out_{out} {}
-
-  tick_text& operator<<(std::string_view text) {
-    out_ += text;
+  [[gnu::always_inline]] tick_text& operator<<(std::string_view text) {
+    if (has_room(text.size()))
+      std::memcpy(&buffer_[std::exchange(used_, used_ + text.size())], text.data(), text.size());
+    else
+      spill(text);
     return *this;
   }
 
   tick_text& operator<<(std::integral auto number) {
-    std::array<char, 24> digits{};
-    out_.append(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), number).ptr);
-    return *this;
+    char* at = room_for_number();
+    return written_to(std::to_chars(at, at + base::numeric_chars_max, number).ptr);
   }
 
-  tick_text& operator<<(numeric number) { return *this << "\"" << number.to_string() << "\""; }
+  tick_text& operator<<(numeric number) {
+    char* at = room_for_number();
+    *at = '"';
+    at = base::write_numeric(at + 1, number);
+    *at = '"';
+    return written_to(at + 1);
+  }
 
   tick_text& operator<<(const price_level& level) { return *this << "[" << level.price << "," << level.amount << "]"; }
 
@@ -48,12 +60,36 @@ public:
   tick_text& operator<<(const std::vector<Item>& items) {
     *this << "[";
     for (const auto& each : items)
-      *this << (&each == items.data() ? "" : ",") << each;
+      (&each == items.data() ? *this : *this << ",") << each;
     return *this << "]";
   }
 
+  [[nodiscard]] std::string take() {
+    spill({});
+    return std::move(spilled_);
+  }
+
 private:
-  std::string& out_;
+  [[nodiscard]] bool has_room(std::size_t bytes) const noexcept { return bytes < buffer_.size() - used_; }
+
+  [[gnu::noinline]] void spill(std::string_view more) {
+    spilled_.append(buffer_.data(), std::exchange(used_, 0)).append(more);
+  }
+
+  char* room_for_number() {
+    if (!has_room(base::numeric_chars_max + 2)) // in quotes
+      spill({});
+    return &buffer_[used_];
+  }
+
+  tick_text& written_to(const char* end) noexcept {
+    used_ = static_cast<std::size_t>(end - buffer_.data());
+    return *this;
+  }
+
+  std::string spilled_;
+  std::size_t used_ = 0;
+  std::array<char, 512> buffer_{};
 };
 
 void write_members(tick_text& out, const topic& of, const market_update& update) {
@@ -96,10 +132,7 @@ std::vector<price_level> levels_in(const json& list) {
 }
 
 std::string update_notification(const topic& of, const market_news& news, bool with_frame, base::time_point now) {
-  constexpr std::size_t usual_bytes = 512;
-  std::string text;
-  text.reserve(usual_bytes);
-  tick_text out{text};
+  tick_text out;
   out << R"({"jsonrpc":"2.0","method":")" << to_string(of.name().kind) << R"(","params":{)";
   write_members(out, of, *news.update);
   if (of.name().kind == topic_kind::trades)
@@ -108,8 +141,7 @@ std::string update_notification(const topic& of, const market_news& news, bool w
     out << R"(,"mark_holds_ms":)" << (news.update->mark_expires - now) / std::chrono::milliseconds{1};
   if (with_frame)
     out << R"(,"frame":)" << base::json_string(news.update->frame);
-  out << "}}";
-  return text;
+  return (out << "}}").take();
 }
 
 } // namespace
@@ -122,10 +154,9 @@ std::string_view to_string(topic_kind kind) noexcept {
 }
 
 void write_update(json_writer& out, const topic& of, const market_update& update) {
-  std::string members;
-  tick_text text{members};
-  write_members(text, of, update);
-  out.raw(members);
+  tick_text members;
+  write_members(members, of, update);
+  out.raw(members.take());
 }
 
 std::string market_notification(const topic& of, const market_news& news, bool with_frame, base::time_point now) {

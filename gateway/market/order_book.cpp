@@ -8,25 +8,27 @@ namespace cafnode::gateway {
 
 namespace {
 
+/// Leaves in `change` what it has really changed.
 template<class Side>
-std::vector<price_level> apply_to(Side& side, const std::vector<price_level>& change) {
-  std::vector<price_level> done;
-  done.reserve(change.size());
+void apply_to(Side& side, std::vector<price_level>& change) {
+  auto done = change.begin();
   for (const auto& each : change) {
     const auto at = side.lower_bound(each.price);
     const bool existed = at != side.end() && at->first == each.price;
     const auto amount = std::max(each.amount, numeric{});
     if (amount == (existed ? at->second : numeric{}))
       continue;
-    done.push_back({each.price, amount, existed});
     if (amount.is_zero())
       side.erase(at);
+    else if (existed)
+      at->second = amount;
     else
-      side.insert_or_assign(at, each.price, amount);
+      side.emplace_hint(at, each.price, amount);
+    *done++ = {each.price, amount, existed};
   }
+  change.erase(done, change.end());
   while (side.size() > order_book::levels_max)
-    done.push_back({side.extract(std::prev(side.end())).key(), {}, true});
-  return done;
+    change.push_back({side.extract(std::prev(side.end())).key(), {}, true});
 }
 
 template<class Side>
@@ -77,8 +79,10 @@ std::vector<price_level> take_all(Side& side) {
 
 } // namespace
 
-book_levels order_book::apply(const book_levels& change) {
-  return {apply_to(bids_, change.bids), apply_to(asks_, change.asks)};
+book_levels order_book::apply(book_levels change) {
+  apply_to(bids_, change.bids);
+  apply_to(asks_, change.asks);
+  return change;
 }
 
 book_levels order_book::replace(const book_levels& whole) {

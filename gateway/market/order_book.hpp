@@ -49,7 +49,7 @@ public:
   static constexpr std::size_t levels_max = 50'000;
 
   /// Applies a change. Gives what it has really changed, with `existed` filled in.
-  [[nodiscard]] book_levels apply(const book_levels& change);
+  [[nodiscard]] book_levels apply(book_levels change);
   /// Becomes `whole`, and gives the change that leads there.
   [[nodiscard]] book_levels replace(const book_levels& whole);
   /// The best first; all, if `depth` is 0.

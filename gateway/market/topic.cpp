@@ -14,14 +14,14 @@ topic::topic(std::string exchange, topic_name name)
       json_members_{R"("exchange":)" + base::json_string(exchange_) + R"(,"instrument":)" +
                     base::json_string(name_.name)} {}
 
-bool topic::publish(market_update update) {
+bool topic::publish(market_update&& update) {
   if (name_.kind == topic_kind::book) {
     if (!update.is_snapshot && !is_live())
       return latest_ != nullptr;
     if (update.is_snapshot && !CAFNODE_MUTANT(snapshot_lasts_for_ever))
       book_.set_edges(update.bid_edge, update.ask_edge);
     update.levels =
-        std::exchange(update.is_snapshot, false) ? book_.replace(update.levels) : book_.apply(update.levels);
+        std::exchange(update.is_snapshot, false) ? book_.replace(update.levels) : book_.apply(std::move(update.levels));
     if (!book_.knows_best(1)) { // one change has swept all that was known
       set_stale("the market has left the levels of the book's snapshot", update.received);
       health_.repair_due = update.received;
@@ -41,7 +41,7 @@ void topic::resume_trades(std::int64_t at_ms) {
     publish({.at_ms = at_ms, .received_ms = at_ms});
 }
 
-void topic::hand_out(market_update update) {
+void topic::hand_out(market_update&& update) {
   update.previous_id = latest_ ? latest_->change_id : 0;
   update.change_id = std::max(update.change_id, update.previous_id + 1);
   latest_ = std::make_shared<const market_update>(std::move(update));

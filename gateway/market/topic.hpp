@@ -94,7 +94,7 @@ public:
 
   /// For a book, a snapshot after the first becomes the change that leads to it. False: it is a change of a book
   /// that has never had a snapshot, which its source has to bring.
-  bool publish(market_update update);
+  bool publish(market_update&& update);
   /// Its source subscribes again. Trades have no snapshot, so an empty list of them says that they are no longer stale.
   void resume_trades(std::int64_t at_ms);
   /// Its source is gone, or has left a gap. The next update ends that; for a book, the next snapshot.
@@ -138,7 +138,7 @@ public:
 private:
   friend class topic_reader;
 
-  void hand_out(market_update update);
+  void hand_out(market_update&& update);
 
   std::string exchange_;
   topic_name name_;

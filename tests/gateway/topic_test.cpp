@@ -134,6 +134,19 @@ TEST_CASE("trades beyond the bound are counted, also through a relay") {
   CHECK(far.next(start).value().missed == 3);
 }
 
+TEST_CASE("a message of any length is written whole") {
+  for (std::size_t padding = 0; padding < 600; ++padding) {
+    const auto book = std::make_shared<topic>("deribit", topic_name{topic_kind::book, std::string(padding, 'x')});
+    topic_reader reader{book, {}};
+    const auto levels =
+        bids({{whole(99), numeric::parse("999999999999999999.999999999999999999").value()}, level(98, 1)});
+    book->publish(snapshot_of(levels));
+    const auto message = parse_json(market_notification(*book, reader.next(start).value(), false)).value();
+    REQUIRE(message["params"]["instrument"].text.size() == padding);
+    REQUIRE(read_update(message["params"], {start, {}}).levels == levels);
+  }
+}
+
 TEST_CASE("stale keeps its place among trades, and an empty list ends it") {
   const auto trades = topic_of(topic_kind::trades);
   topic_reader reader{trades, {}};
