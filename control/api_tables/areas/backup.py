@@ -1,0 +1,4 @@
+"""backup."""
+from ..model import Area
+
+AREA = Area("backup")

@@ -1,0 +1,4 @@
+"""chaos."""
+from ..model import Area
+
+AREA = Area("chaos")

@@ -1,0 +1,4 @@
+"""cluster."""
+from ..model import Area
+
+AREA = Area("cluster")

@@ -1,0 +1,4 @@
+"""config."""
+from ..model import Area
+
+AREA = Area("config")

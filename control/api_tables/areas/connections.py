@@ -1,0 +1,4 @@
+"""connections."""
+from ..model import Area
+
+AREA = Area("connections")

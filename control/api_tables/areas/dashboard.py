@@ -1,0 +1,4 @@
+"""dashboard."""
+from ..model import Area
+
+AREA = Area("dashboard")

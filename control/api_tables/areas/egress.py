@@ -1,0 +1,4 @@
+"""egress."""
+from ..model import Area
+
+AREA = Area("egress")

@@ -1,0 +1,4 @@
+"""events."""
+from ..model import Area
+
+AREA = Area("events")

@@ -1,0 +1,4 @@
+"""instruments."""
+from ..model import Area
+
+AREA = Area("instruments")

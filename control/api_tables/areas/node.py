@@ -1,0 +1,4 @@
+"""node."""
+from ..model import Area
+
+AREA = Area("node")

@@ -1,0 +1,4 @@
+"""orders."""
+from ..model import Area
+
+AREA = Area("orders")

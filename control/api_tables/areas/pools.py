@@ -1,0 +1,4 @@
+"""pools."""
+from ..model import Area
+
+AREA = Area("pools")

@@ -1,0 +1,4 @@
+"""strategies."""
+from ..model import Area
+
+AREA = Area("strategies")

@@ -1,0 +1,4 @@
+"""tree."""
+from ..model import Area
+
+AREA = Area("tree")
