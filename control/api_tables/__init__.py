@@ -1,1 +1,1 @@
-"""The control API as tables: `areas` has each route, object and event, and `output` what is made from them."""
+"""The control API as tables: `areas` has the routes and objects, `event_kinds` the events, and `output` their uses."""

@@ -4,13 +4,14 @@ from typing import Iterable, Iterator
 from .areas import (backup, chaos, cluster, config, connections, dashboard, egress, events, instruments, node, orders,
                     pools, strategies, tree)
 from .common import ERROR
+from .event_kinds import EVENT_GROUPS
 from .model import Area, Body, Either, Field, ListOf, MapOf, Object, OrNull
 
 AREAS: tuple[Area, ...] = tuple(each.AREA for each in (
     node, connections, tree, orders, instruments, strategies, pools, cluster, config, egress, events, backup, chaos,
     dashboard))
 ROUTES = tuple(route for area in AREAS for route in area.routes)
-EVENTS = tuple(event for area in AREAS for event in area.events)
+EVENTS = tuple(event for group in EVENT_GROUPS.values() for event in group)
 
 
 class BadTable(Exception):

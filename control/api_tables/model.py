@@ -106,7 +106,7 @@ class Route:
 
 
 class Event:
-    """Kinds of events that have the same `fields`."""
+    """Kinds of events that have the same `fields`. `kinds` says what each means."""
 
     def __init__(self, kinds: Mapping[str, str], *fields: Field) -> None:
         self.kinds, self.fields = kinds, fields
@@ -116,4 +116,3 @@ class Event:
 class Area:
     title: str
     routes: Sequence[Route] = ()
-    events: Sequence[Event] = ()

@@ -2,6 +2,7 @@
 from typing import Iterable, Iterator
 
 from .. import catalogue
+from ..event_kinds import EVENT_GROUPS
 from ..model import Body, Either, Field, ListOf, MapOf, Media, Object, OrNull, Route, Scalar, Words
 
 OBJECT_PAGE = "control-objects.md"
@@ -68,9 +69,9 @@ def object_page() -> Iterator[str]:
 
 
 def event_page() -> Iterator[str]:
-    for area in (each for each in catalogue.AREAS if each.events):
-        yield f"## {area.title}"
-        for event in area.events:
+    for title, group in EVENT_GROUPS.items():
+        yield f"## {title}"
+        for event in group:
             yield "\n".join(f"- **`{kind}`**: {about}" for kind, about in event.kinds.items())
             if event.fields:
                 yield field_table("field", event.fields)
