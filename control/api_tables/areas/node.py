@@ -98,7 +98,7 @@ CLUSTER_COUNTS = Object(
     Field("epoch", INTEGER, "the latest epoch that this node knows"),
     Field("master", OrNull(TEXT), "the master's name; null if no master is known"),
     Field("live", INTEGER, "the live connections of the nodes that count in `up`"),
-    Field("insecure", BOOLEAN, "the links between nodes have no TLS"))
+    Field("insecure", BOOLEAN, "the node runs with `--insecure-dev`, so the cluster has no certificates"))
 
 EVENT_POSITION = Object(
     "event_position", "How far a node's events have come.",
