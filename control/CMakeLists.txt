@@ -6,7 +6,7 @@ cafnode_module(control PRECOMPILED caf
   HEADERS access.hpp api_call.hpp api_fault.hpp body_fields.hpp chaos/chaos_json.hpp cluster/relay.hpp
           cluster/cluster_metrics.hpp cluster/member_event.hpp control_actions.hpp
           cluster/exchange_latencies.hpp cluster/log_settings.hpp cluster/placement_price.hpp cluster/role_event.hpp
-          events/alarm_tally.hpp readiness.hpp
+          events/alarm_tally.hpp readiness.hpp routes.hpp orders/cancel_all_routes.hpp
           events/event_followers.hpp events/event_kinds.hpp events/event_pages.hpp http_api.hpp json_keys.hpp
           json_writer.hpp node_views.hpp orders/order_finder.hpp orders/order_holders.hpp orders/order_json.hpp
           orders/page_place.hpp push/config_drift.hpp push/config_json.hpp push/config_keeper.hpp
@@ -54,6 +54,14 @@ cafnode_module(control PRECOMPILED caf
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json
     cafnode::pool_plan cafnode::pool_topology cafnode::pool cafnode::egress_core
   PRIVATE_DEPS fmt::fmt)
+
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+file(GLOB_RECURSE api_tables CONFIGURE_DEPENDS api_tables/*.py)
+add_custom_command(OUTPUT routes.cpp
+  COMMAND ${Python3_EXECUTABLE} -B -m api_tables ${PROJECT_VERSION} "${CMAKE_CURRENT_BINARY_DIR}/routes.cpp"
+  DEPENDS ${api_tables} WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
+  COMMENT "Writing the control API's routes")
+target_sources(cafnode_control PRIVATE routes.cpp)
 
 add_subdirectory(rollout)
 add_subdirectory(service)

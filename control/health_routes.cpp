@@ -1,6 +1,7 @@
 #include "control/api_call.hpp"
 #include "control/readiness.hpp"
 #include "control/request_reader.hpp"
+#include "control/routes.hpp"
 #include "control/view_json.hpp"
 
 #include <array>
@@ -34,6 +35,10 @@ std::string readiness_json(std::string_view status, const checks& all, bool verb
 
 void get_status(api_call& call) {
   call.answer(status_json(call.views));
+}
+
+void get_openapi(api_call& call) {
+  call.answer(std::string{openapi_document()});
 }
 
 void get_livez(api_call& call) {

@@ -1,12 +1,10 @@
 #include "control/http_api.hpp"
 
 #include "control/api_call.hpp"
-#include "control/backup/backup_routes.hpp"
-#include "control/chaos/run_routes.hpp"
 #include "control/cluster/relay.hpp"
 #include "control/dashboard/dashboard_routes.hpp"
-#include "control/egress/egress_routes.hpp"
 #include "control/request_text.hpp"
+#include "control/routes.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/base/spelling.hpp"
 
@@ -19,129 +17,6 @@
 namespace cafnode::control {
 
 namespace {
-
-struct route {
-  std::string_view method;
-  std::string_view head; // of the path, up to {name} or all of it
-  std::string_view tail; // behind {name}
-  bool has_name;
-  scope needed;
-  std::string_view parameters; // of the query, between spaces
-  void (*answer)(api_call&);
-  bool reads_body = false;
-};
-
-constexpr bool with_body = true;
-
-constexpr std::string_view change = " timeout_ms ";
-constexpr std::string_view of_value = " key epoch if_revision timeout_ms ";
-constexpr std::string_view flags = " follow verbose force attempts all own ";
-
-constexpr std::array routes{
-    route{"GET", "/api/v1/status", "", false, scope::read, " ", get_status},
-    route{"GET", "/api/v1/tree", "", false, scope::read, " path limit after ", get_tree},
-    route{"GET", "/api/v1/tree/show", "", false, scope::read, " path events ", get_tree_show},
-    route{"POST", "/api/v1/tree/restart", "", false, scope::operate, change, post_tree_restart, with_body},
-    route{"POST", "/api/v1/tree/kill", "", false, scope::operate, change, post_tree_kill, with_body},
-    route{"GET", "/api/v1/connections", "", false, scope::read, " limit after ", get_connections},
-    route{"GET", "/api/v1/connections/", "", true, scope::read, " ", get_connection},
-    route{"POST", "/api/v1/connections/", "/close", true, scope::operate, change, post_connection_close},
-    route{"POST", "/api/v1/connections/", "/reconcile", true, scope::operate, change, post_connection_reconcile},
-    route{"POST", "/api/v1/connections/", "/move", true, scope::operate, " to force timeout_ms ", post_connection_move},
-    route{"GET", "/api/v1/pools", "", false, scope::read, " ", get_pools},
-    route{"GET", "/api/v1/pools/", "", true, scope::read, " ", get_pool},
-    route{"POST", "/api/v1/pools/", "/rotate", true, scope::operate, " force timeout_ms ", post_pool_rotate},
-    route{"GET", "/api/v1/topology", "", false, scope::read, " ", get_topology},
-    route{"GET", "/api/v1/egress", "", false, scope::read, " limit ", get_egress},
-    route{"GET", "/api/v1/egress/", "", true, scope::read, " limit ", get_egress},
-    route{"POST", "/api/v1/egress/check", "", false, scope::operate, change, post_egress_check, with_body},
-    route{"POST", "/api/v1/egress/rotate", "", false, scope::operate, change, post_egress_rotate, with_body},
-    route{"POST", "/api/v1/egress/drain", "", false, scope::operate, change, post_egress_drain, with_body},
-    route{"POST", "/api/v1/egress/lift", "", false, scope::operate, change, post_egress_lift, with_body},
-    route{"GET", "/api/v1/events", "", false, scope::read, " limit since kind follow ", get_events},
-    route{"GET", "/api/v1/events/kinds", "", false, scope::read, " ", get_event_kinds},
-    route{"POST", "/api/v1/alarms/acknowledge", "", false, scope::operate, " who why timeout_ms ",
-          post_alarms_acknowledge},
-    route{"GET", "/api/v1/orders", "", false, scope::read,
-          " connection state instrument side key attempts all own latest limit after ", get_orders},
-    route{"GET", "/api/v1/orders/", "", true, scope::read, " connection ", get_order},
-    route{"GET", "/api/v1/fills", "", false, scope::read, " limit after own ", get_fills},
-    route{"GET", "/api/v1/positions", "", false, scope::read, " ", get_positions},
-    route{"POST", "/api/v1/orders", "", false, scope::trade, change, post_orders, with_body},
-    route{"PATCH", "/api/v1/orders", "", false, scope::trade, change, patch_orders, with_body},
-    route{"DELETE", "/api/v1/orders", "", false, scope::stop, " connection id all pool instrument side key timeout_ms ",
-          delete_orders},
-    route{"GET", "/api/v1/cancels", "", false, scope::read, " pool connection instrument side key timeout_ms ",
-          get_cancels},
-    route{"GET", "/api/v1/instruments", "", false, scope::read, " exchange name limit after ", get_instruments},
-    route{"GET", "/api/v1/instruments/", "", true, scope::read, " exchange ", get_instrument},
-    route{"GET", "/api/v1/config", "", false, scope::read, " ", get_config},
-    route{"GET", "/api/v1/config/history", "", false, scope::read, " ", get_config_history},
-    route{"GET", "/api/v1/config/version", "", false, scope::read, " version ", get_config_version},
-    route{"GET", "/api/v1/config/diff", "", false, scope::read, " from to ", get_config_diff},
-    route{"POST", "/api/v1/config/plan", "", false, scope::operate, " file who timeout_ms ", post_config_plan,
-          with_body},
-    route{"POST", "/api/v1/config/apply", "", false, scope::operate,
-          " file who why index hash node force healthy_within_ms timeout_ms ", post_config_apply, with_body},
-    route{"POST", "/api/v1/config/rollback", "", false, scope::operate,
-          " version who why index force healthy_within_ms timeout_ms ", post_config_rollback},
-    route{"GET", "/api/v1/cluster/config", "", false, scope::read, " ", ask_cluster_config},
-    route{"GET", "/api/v1/cluster/config/history", "", false, scope::read, " ", ask_cluster_config},
-    route{"GET", "/api/v1/cluster/config/version", "", false, scope::read, " version ", ask_cluster_config},
-    route{"GET", "/api/v1/cluster/config/diff", "", false, scope::read, " from to ", ask_cluster_config},
-    route{"POST", "/api/v1/cluster/config/plan", "", false, scope::operate, " file who force timeout_ms ",
-          ask_cluster_config, with_body},
-    route{"POST", "/api/v1/cluster/config/apply", "", false, scope::operate,
-          " file who why index hash force healthy_within_ms wait_ms timeout_ms ", ask_cluster_config, with_body},
-    route{"POST", "/api/v1/cluster/config/rollback", "", false, scope::operate,
-          " version who why index force healthy_within_ms wait_ms timeout_ms ", ask_cluster_config},
-    route{"GET", "/api/v1/chaos", "", false, scope::read, " ", get_chaos},
-    route{"POST", "/api/v1/chaos/faults", "", false, scope::operate, change, post_chaos_fault, with_body},
-    route{"DELETE", "/api/v1/chaos/faults", "", false, scope::operate, " run id timeout_ms ", delete_chaos_faults},
-    route{"POST", "/api/v1/chaos/hold", "", false, scope::operate, change, post_chaos_hold, with_body},
-    route{"POST", "/api/v1/chaos/renew", "", false, scope::operate, change, post_chaos_renew, with_body},
-    route{"GET", "/api/v1/chaos/runs", "", false, scope::read, " limit ", get_chaos_runs},
-    route{"POST", "/api/v1/chaos/runs", "", false, scope::operate, change, post_chaos_run, with_body},
-    route{"GET", "/api/v1/nodes", "", false, scope::read, " ", get_nodes},
-    route{"POST", "/api/v1/nodes/", "/drain", true, scope::operate, " force timeout_ms ", post_node_drain},
-    route{"POST", "/api/v1/nodes/", "/undrain", true, scope::operate, change, post_node_undrain},
-    route{"POST", "/api/v1/nodes/", "/forget", true, scope::operate, change, post_node_forget},
-    route{"POST", "/api/v1/nodes/", "/kill", true, scope::operate, change, post_node_kill},
-    route{"POST", "/api/v1/nodes/", "/promote", true, scope::operate, change, post_node_promote},
-    route{"POST", "/api/v1/nodes/", "/demote", true, scope::operate, change, post_node_demote},
-    route{"GET", "/api/v1/master", "", false, scope::read, " ", get_master},
-    route{"POST", "/api/v1/master/transfer", "", false, scope::operate, " to timeout_ms ", post_master_transfer},
-    route{"GET", "/api/v1/log/value", "", false, scope::read, " key ", get_log_value},
-    route{"POST", "/api/v1/log/value", "", false, scope::operate, of_value, post_log_value, with_body},
-    route{"DELETE", "/api/v1/log/value", "", false, scope::operate, of_value, delete_log_value},
-    route{"GET", "/api/v1/log/changes", "", false, scope::read, " prefix after wait_ms ", get_log_changes},
-    route{"POST", "/api/v1/log/recover", "", false, scope::operate, change, post_log_recover, with_body},
-    route{"POST", "/api/v1/backup", "", false, scope::operate, change, post_backup},
-    route{"POST", "/api/v1/backup/read", "", false, scope::operate, " id offset ", post_backup},
-    route{"GET", "/api/v1/strategies", "", false, scope::read, " ", get_strategies},
-    route{"POST", "/api/v1/keys", "", false, scope::trade, change, post_key, with_body},
-    route{"DELETE", "/api/v1/keys/", "", true, scope::operate, change, delete_key},
-    route{"POST", "/api/v1/limits", "", false, scope::operate, change, post_limits, with_body},
-    route{"POST", "/api/v1/halt", "", false, scope::stop, change, post_halt, with_body},
-    route{"POST", "/api/v1/resume", "", false, scope::operate, change, post_resume, with_body},
-    route{"POST", "/api/v1/positions", "", false, scope::operate, change, post_position, with_body},
-    route{"GET", "/api/v1/gateway", "", false, scope::read, " ", get_from_gateway},
-    route{"GET", "/api/v1/gateway/relay", "", false, scope::operate, " ", get_from_gateway},
-    route{"GET", "/api/v1/market/ticker", "", false, scope::read, " exchange instrument ", get_from_gateway},
-    route{"GET", "/api/v1/market/book", "", false, scope::read, " exchange instrument depth ", get_from_gateway},
-    route{"GET", "/api/v1/dashboard", "", false, scope::read, " ", get_dashboard},
-    route{"GET", "/api/v1/dashboard/node", "", false, scope::read, " ", get_dashboard_node},
-    route{"GET", "/api/v1/dashboard/history", "", false, scope::read, " ", get_dashboard_history},
-    route{"GET", "/api/v1/stream", "", false, scope::read, " ", get_stream},
-    route{"GET", "/api/v1/ui/session", "", false, scope::read, " ", get_ui_session},
-    route{"POST", "/api/v1/ui/session", "", false, scope::none, change, post_ui_session, with_body},
-    route{"POST", "/api/v1/ui/links", "", false, scope::read, change, post_ui_link, with_body},
-    route{"GET", "/healthz/role", "", false, scope::none, " ", get_role},
-    route{"GET", "/livez", "", false, scope::none, " ", get_livez},
-    route{"GET", "/healthz", "", false, scope::none, " ", get_livez},
-    route{"GET", "/readyz", "", false, scope::none, " verbose pool only ", get_readyz},
-    route{"GET", "/metrics", "", false, scope::read, " ", get_metrics},
-};
 
 /// What stands for {name} (empty where there is none), if `path` is of this route.
 std::optional<std::string_view> match(const route& candidate, std::string_view path) {
@@ -170,22 +45,22 @@ bool takes_parameter(const route& asked, const std::string& name) {
   return name.find(' ') == std::string::npos && asked.parameters.find(" " + name + " ") != std::string_view::npos;
 }
 
-bool is_flag(const std::string& name) {
-  return flags.find(" " + name + " ") != std::string_view::npos;
+bool is_flag(const route& asked, const std::string& name) {
+  return asked.flags.find(" " + name + " ") != std::string_view::npos;
 }
 
 /// A read changes nothing, so it goes ahead without unknown and empty parameters: clients add cache breakers, and send
 /// `after=` for the first page.
 void drop_idle_parameters(const route& asked, net::http_request& request) {
   std::erase_if(request.query, [&asked](const auto& given) {
-    return !takes_parameter(asked, given.first) || (given.second.empty() && !is_flag(given.first));
+    return !takes_parameter(asked, given.first) || (given.second.empty() && !is_flag(asked, given.first));
   });
 }
 
 /// What is wrong with a parameter's value, whatever the route makes of it. An empty one may be a variable of a script
 /// that was not set: it is no word for "all". Only a flag may stand alone.
-std::optional<api_fault> value_fault(const std::string& name, const std::string& value) {
-  if (!is_flag(name))
+std::optional<api_fault> value_fault(const route& asked, const std::string& name, const std::string& value) {
+  if (!is_flag(asked, name))
     return value.empty() ? std::optional{bad_request(fmt::format("the parameter {} is empty", name),
                                                      "give it a value, or leave it out")}
                          : std::nullopt;
@@ -205,7 +80,7 @@ std::optional<api_fault> query_fault(const route& asked, const net::http_request
                          asked.parameters.size() > 1 ? fmt::format("what there is:{}", asked.parameters) : "");
     if (std::any_of(request.query.begin(), at, [&name](const auto& before) { return before.first == name; }))
       return bad_request(fmt::format("the parameter {} is there twice", name));
-    if (auto fault = value_fault(name, at->second))
+    if (auto fault = value_fault(asked, name, at->second))
       return fault;
   }
   return std::nullopt;
@@ -225,7 +100,7 @@ std::optional<api_fault> why_refused(const route& asked, const access_rules& rul
 
 api_fault no_route(const net::http_request& request, const std::string& methods) {
   if (methods.empty())
-    return {404, "not_found", fmt::format("there is nothing at {}", shown(request.path)), "see /api/v1/status"};
+    return {404, "not_found", fmt::format("there is nothing at {}", shown(request.path)), "see /api/v1/openapi.json"};
   return {405,
           "method_not_allowed",
           fmt::format("{} does not work at {}", shown(request.method), shown(request.path)),
@@ -251,7 +126,7 @@ void dispatch(const access_rules& rules, api_call call) {
   // The server leaves the body out of the answer to a HEAD.
   const std::string_view method = call.request.method == "HEAD" ? "GET" : std::string_view{call.request.method};
   std::string methods;
-  for (const route& candidate : routes) {
+  for (const route& candidate : all_routes()) {
     const auto name = match(candidate, call.request.path);
     if (!name)
       continue;
@@ -330,14 +205,14 @@ void http_api::know(std::vector<access_token> tokens) {
 }
 
 bool is_health(std::string_view path) {
-  return std::any_of(routes.begin(), routes.end(), [path](const route& each) {
+  return std::ranges::any_of(all_routes(), [path](const route& each) {
     return each.needed == scope::none && each.method == "GET" && each.head == path;
   });
 }
 
 std::vector<route_facts> route_table() {
   std::vector<route_facts> table;
-  for (const route& each : routes)
+  for (const route& each : all_routes())
     table.push_back(
         {each.method, fmt::format("{}{}{}", each.head, each.has_name ? "{name}" : "", each.tail), each.needed});
   return table;

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the generated parts of docs/reference from the programs and the sources.
+"""Writes the generated parts of docs/reference, and the page's types, from the programs and the sources.
 
     reference_pages.py [--check] FOLDER_OF_PROGRAMS
 
@@ -17,11 +17,14 @@ import sys
 from typing import Any, Callable, Iterable, Iterator
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
-sys.path[:0] = [str(ROOT / "packaging"), str(ROOT / "scripts/checks")]
+sys.path[:0] = [str(ROOT / "packaging"), str(ROOT / "scripts/checks"), str(ROOT / "control")]
 import man_pages  # noqa: E402
 import tree  # noqa: E402
+from api_tables.output import markdown, typescript  # noqa: E402
 
-MARK = "<!-- The rest of this page is written by scripts/reference_pages.py. -->\n"
+MARKS = {".md": "<!-- The rest of this page is written by scripts/reference_pages.py. -->\n",
+         ".ts": "// The rest of this file is written by scripts/reference_pages.py.\n"}
+REFERENCE = ROOT / "docs/reference"
 METRIC = re.compile(r'metric_spec \w+\{\s*metric_kind::(\w+),\s*"(\w+)",\s*((?:"[^"]*"\s*)+),\s*\{([^}]*)\}')
 # A value in limits.md, and after it the file and the name of the constant that it shows.
 LIMIT = re.compile(r"[\d,.]+(?: (?:ms|s|min|h|KiB|MiB))?<!-- (\S+) (\w+) -->")
@@ -160,15 +163,22 @@ def with_current_limits(page: str) -> str:
     return LIMIT.sub(current, page)
 
 
-GENERATED: dict[str, Callable[[pathlib.Path], Iterator[str]]] = {
-    "cafctl-commands.md": command_page, "faults.md": fault_page, "metrics.md": metric_page,
-    "strategy-methods.md": method_page}
+GENERATED: dict[pathlib.Path, Callable[[pathlib.Path], Iterator[str]]] = {
+    REFERENCE / "cafctl-commands.md": command_page,
+    REFERENCE / "faults.md": fault_page,
+    REFERENCE / "metrics.md": metric_page,
+    REFERENCE / "strategy-methods.md": method_page,
+    REFERENCE / "control-routes.md": lambda _: markdown.route_page(),
+    REFERENCE / markdown.OBJECT_PAGE: lambda _: markdown.object_page(),
+    REFERENCE / "events.md": lambda _: markdown.event_page(),
+    ROOT / "web/src/api/types.ts": lambda _: typescript.interfaces()}
 
 
-def current_text(name: str, page: str, programs: pathlib.Path) -> str:
-    if name not in GENERATED:
+def current_text(path: pathlib.Path, page: str, programs: pathlib.Path) -> str:
+    if path not in GENERATED:
         return with_current_limits(page)
-    return page.partition(MARK)[0] + "\n\n".join([MARK.rstrip(), *GENERATED[name](programs)]) + "\n"
+    mark = MARKS[path.suffix]
+    return page.partition(mark)[0] + "\n\n".join([mark.rstrip(), *GENERATED[path](programs)]) + "\n"
 
 
 def main() -> int:
@@ -177,11 +187,10 @@ def main() -> int:
     parser.add_argument("programs", type=pathlib.Path)
     given = parser.parse_args()
     stale = []
-    for name in (*GENERATED, "limits.md"):
-        path = ROOT / "docs/reference" / name
-        page = path.read_text(encoding="utf-8")
+    for path in (*GENERATED, REFERENCE / "limits.md"):
+        name, page = path.name, path.read_text(encoding="utf-8")
         try:
-            wanted = current_text(name, page, given.programs.resolve())
+            wanted = current_text(path, page, given.programs.resolve())
         except (SourceChanged, OSError, subprocess.CalledProcessError) as why:
             sys.exit(f"reference_pages: {name}: {why}")
         if wanted != page and given.check:

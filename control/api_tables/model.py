@@ -16,6 +16,7 @@ class Scalar:
 
 TEXT = Scalar("text", "string")
 INTEGER = Scalar("integer", "integer", format="int64")
+NUMBER = Scalar("number", "number")  # never a price or an amount
 BOOLEAN = Scalar("boolean", "boolean")
 DECIMAL = Scalar("decimal", "string", pattern=r"^-?[0-9]+(\.[0-9]+)?$")
 TIME = Scalar("time", "string", format="date-time")

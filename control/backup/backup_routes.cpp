@@ -1,10 +1,10 @@
-#include "control/backup/backup_routes.hpp"
+#include "control/api_call.hpp"
 
 #include <utility>
 
 namespace cafnode::control {
 
-/// Other nodes cannot ask: they relay no such POST.
+/// Answers both routes of a backup. Other nodes cannot ask: they relay no such POST.
 void post_backup(api_call& call) {
   if (call.request.origin != net::http_origin::local)
     return call.fail({403, "socket_only", "a backup holds the secrets of strategy keys, so no token is enough for it",

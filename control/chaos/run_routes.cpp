@@ -1,5 +1,3 @@
-#include "control/chaos/run_routes.hpp"
-
 #include "control/body_fields.hpp"
 #include "control/chaos/chaos_json.hpp"
 #include "control/dashboard/dashboard_routes.hpp"

@@ -22,12 +22,4 @@ struct dashboard_context {
 /// Browsers cannot set headers on a WebSocket. This takes a subprotocol `bearer.HEX` for the Authorization header.
 void adopt_protocol_token(net::http_request& request);
 
-void get_dashboard(api_call& call);
-void get_dashboard_node(api_call& call);
-void get_dashboard_history(api_call& call);
-void get_stream(api_call& call);
-void get_ui_session(api_call& call);
-void post_ui_link(api_call& call);
-void post_ui_session(api_call& call);
-
 } // namespace cafnode::control

@@ -1,5 +1,3 @@
-#include "control/egress/egress_routes.hpp"
-
 #include "actors/egress/board.hpp"
 #include "conf/scalar.hpp"
 #include "control/api_call.hpp"

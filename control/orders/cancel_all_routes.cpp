@@ -1,7 +1,8 @@
+#include "control/orders/cancel_all_routes.hpp"
+
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/name_distance.hpp"
 #include "actors/risk/risk_board.hpp"
-#include "control/api_call.hpp"
 #include "control/json_writer.hpp"
 #include "control/orders/order_refusal.hpp"
 #include "control/pools/pool_orders.hpp"

@@ -1,4 +1,5 @@
 #include "control/api_call.hpp"
+#include "control/orders/cancel_all_routes.hpp"
 #include "control/orders/order_finder.hpp"
 #include "control/orders/order_json.hpp"
 #include "control/orders/order_refusal.hpp"

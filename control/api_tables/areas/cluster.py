@@ -1,4 +1,5 @@
 """The nodes of a cluster, its master and its log."""
+from ..common import IGNORED_TIMEOUT
 from ..model import BOOLEAN, INTEGER, TEXT, Area, Field, ListOf, Object, OrNull, Route, Words, optional
 
 NODE_STATE = Words("up", "draining", "suspect", "unreachable", "down", "left")
@@ -10,7 +11,6 @@ SIGHT = Field("how", Words("alive", "silent", "cut_off"),
 ABOUT_SUFFRAGE = ("`staging`: it replaces a voter that has lost its disk, and votes once it has caught up. On etcd, "
                   "always `voter`")
 
-IGNORED_TIMEOUT = optional("timeout_ms", INTEGER, "has no effect on this route")
 KEY = Field("key", TEXT, "begins with `user/`; at most 256 bytes")
 WRITE_PARAMETERS = (
     KEY,

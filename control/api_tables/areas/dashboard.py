@@ -1,13 +1,12 @@
 """What feeds the dashboard, and its logins."""
-from ..model import (BOOLEAN, INTEGER, TEXT, TIME, Area, Field, ListOf, Media, Object, OrNull, Route, Scalar, Words,
+from ..common import IGNORED_TIMEOUT
+from ..model import (BOOLEAN, INTEGER, NUMBER, TEXT, TIME, Area, Field, ListOf, Media, Object, OrNull, Route, Words,
                      optional)
-from .cluster import (BACKEND, CLUSTER_MEMBER, ETCD_STATUS, IGNORED_TIMEOUT, MEMBER_HEALTH, NODE_LINK, NODE_LIST, ROLE,
-                      SUFFRAGE)
+from .cluster import BACKEND, CLUSTER_MEMBER, ETCD_STATUS, MEMBER_HEALTH, NODE_LINK, NODE_LIST, ROLE, SUFFRAGE
 from .egress import PROXY
 from .node import ALARM_TALLY, NODE_HEALTH, PROXY_COUNTS, VERDICT
 from .pools import CONNECTION_STATE, POOL, POOL_CONNECTION_DETAIL, POOL_FORECAST
 
-NUMBER = Scalar("number", "number")
 VENUE = Words("deribit", "bybit", "okx", "binance")
 
 

@@ -1,6 +1,6 @@
 """Proxies, and the bans of outgoing addresses."""
+from ..common import IGNORED_TIMEOUT
 from ..model import BOOLEAN, INTEGER, TEXT, TIME, Area, Field, ListOf, Object, Route, Words, optional
-from .cluster import IGNORED_TIMEOUT
 
 PROXY_STATE = Words("checking", "ready", "slow", "ejected", "banned", "refused", "draining", "removed")
 ROW_LIMIT = optional("limit", INTEGER, "the most rows of `proxies`: by default all, at most 1,000,000")

@@ -51,6 +51,10 @@ def content_of(bodies: Iterable[Body]) -> Json:
     return {"content": content} if content else {}
 
 
+def request_of(body: Object | Media) -> Json:
+    return {"required": isinstance(body, Media) or any(each.is_required for each in body.fields), **content_of([body])}
+
+
 def response_of(*bodies: Body) -> Json:
     about = " ".join(each.about for each in bodies if isinstance(each, (Object, Media)))
     return {**described(about or "The result."), **content_of(bodies)}
@@ -69,7 +73,7 @@ def operation_of(area: Area, route: Route) -> Json:
     return {"operationId": "_".join([route.method.lower(), *words]), "tags": [area.title],
             "summary": described(route.summary)["description"], **described(route.notes), "x-scope": route.scope,
             "security": {"none": [], "read": [{}, *token]}.get(route.scope, token), "parameters": parameters_of(route),
-            **({"requestBody": {"required": True, **content_of([route.body])}} if route.body else {}),
+            **({"requestBody": request_of(route.body)} if route.body else {}),
             "responses": {**{str(status): response_of(*route.bodies_of(status)) for status in route.responses},
                           "default": {"$ref": "#/components/responses/error"}}}
 

@@ -6,7 +6,7 @@ from typing import Iterator
 from .. import catalogue
 from ..model import Either, ListOf, MapOf, Object, OrNull, Scalar, Type, Words
 
-SCALARS = {"string": "string", "integer": "number", "boolean": "boolean", "": "unknown"}
+SCALARS = {"string": "string", "integer": "number", "number": "number", "boolean": "boolean", "": "unknown"}
 
 
 def type_name(of: Object) -> str:
