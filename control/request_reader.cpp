@@ -135,6 +135,8 @@ reading<addressed<session::place_order>> read_place(std::string_view body) {
   asked.order.amount = fields.amount("amount");
   if (asked.order.kind == venues::order_kind::limit)
     asked.order.price = fields.price("price");
+  else
+    fields.forbid("price", "cannot be on a market order, which takes any price: leave it out");
   return finished(fields, std::move(asked));
 }
 

@@ -60,6 +60,20 @@ reading<std::string> connection_with(const node_views& views, const std::string&
   return found && found.value().holder.pool.empty() ? found.value().holder.connection : std::string{};
 }
 
+/// A caller who gives a key means that key's order. An operator's order may have the same ID.
+std::optional<api_fault> why_not_of_key(const api_call& call, const std::string& connection, const std::string& name) {
+  const auto key = read_text(call.request, "key", text_kind::connection);
+  if (!key)
+    return key.fault();
+  if (key.value().empty())
+    return std::nullopt;
+  const auto found = find_order(call.views, connection, name);
+  if ((found ? found.value().order.id : name).ends_with(orders::keyed_id("", key.value())))
+    return std::nullopt;
+  return bad_request(fmt::format("{} names no order of the key {}", shown(name), key.value()),
+                     "nothing was cancelled; a strategy's order is named ID@KEY");
+}
+
 } // namespace
 
 void post_orders(api_call& call) {
@@ -106,6 +120,8 @@ void delete_orders(api_call& call) {
     return call.fail(
         order_refusal(bad_request("which order?", "DELETE /api/v1/orders?id=ID, its label or the exchange's id")));
   const auto name = ledger_name(call.views, id.value());
+  if (const auto fault = why_not_of_key(call, connection.value(), name))
+    return call.fail(order_refusal(*fault));
   if (connection.value().empty()) {
     const auto found = connection_with(call.views, name);
     if (!found)

@@ -98,6 +98,23 @@ SCENARIO("a parameter that is there twice is refused, and so is an unknown one o
   CHECK(rig.reached == 0);
 }
 
+SCENARIO("a cancel that names a key does not reach another owner's order") {
+  watched_rig rig;
+  for (const std::string id : {"a", "a@taker"})
+    CHECK(rig.ask("DELETE", "/api/v1/orders?connection=alpha&key=maker&id=" + id)->at("/error/message") ==
+          id + " names no order of the key maker");
+  CHECK(rig.reached == 0);
+  static_cast<void>(rig.ask("DELETE", "/api/v1/orders?connection=alpha&key=maker&id=a@maker"));
+  CHECK(rig.reached == 1);
+}
+
+SCENARIO("a market order with a price is told to leave it out") {
+  watched_rig rig;
+  const auto answer = rig.ask("POST", "/api/v1/orders", R"({"type":"market",)" + order_with("", "").substr(1));
+  CHECK(answer->at("/error/message").find("cannot be on a market order") != std::string::npos);
+  CHECK(rig.reached == 0);
+}
+
 SCENARIO("a read is answered as if its empty and unknown parameters were not there") {
   watched_rig rig;
   for (const std::string target :

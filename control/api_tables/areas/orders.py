@@ -289,7 +289,8 @@ AREA = Area("Orders", (
                  optional("id", TEXT, ANY_NAME),
                  optional("all", BOOLEAN, "[cancels all](../concepts/orders.md#cancel-all) orders that match"),
                  ONLY_POOL, ONLY_INSTRUMENT, ONLY_SIDE, ONLY_KEY, TIMEOUT),
-          notes="Give either `id` or `all`. `pool`, `instrument`, `side` and `key` are filters for `all`.\n\n"
+          notes="Give either `id` or `all`. `pool`, `instrument`, `side` and `key` are filters for `all`. An `id` that "
+                "names no order of the given `key` gets 400.\n\n"
                 f"With `id` the response is an `order_outcome`. {AS_FOR_PLACING} Cancelling a cancelled order also "
                 "succeeds. After 202 the cancel stays in force until it succeeds.\n\n"
                 "With `all` the request covers the whole cluster, and the response is a `cancel_all_report`. The "
