@@ -1,6 +1,6 @@
 // What the page can do, each with the cafctl command that does the same. Pure.
-import type {Call} from "../api/login";
-import type {ClusterNode, Scope} from "../api/types";
+import type {Call, Scope} from "../api/login";
+import type {ClusterNode} from "../api/types";
 
 export interface Options {
   target: string;

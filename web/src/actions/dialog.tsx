@@ -2,6 +2,7 @@ import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {type Answer, call} from "../api/login";
 import {stream} from "../api/stream";
+import type {CancelWarning} from "../api/types";
 import {counted, time} from "../format";
 import {Modal} from "../parts/modal";
 import {type Action, commandLine, NO_OPTIONS} from "./catalogue";
@@ -56,7 +57,7 @@ function shortfall({withoutMaster}: Action, {body, error}: Answer): string | und
     return `${error.message}. ${withoutMaster}`;
   if (error) return [error.message, error.hint].filter(Boolean).join(": ");
   if (body.complete !== false) return undefined;
-  const warnings = (body.warnings as {message: string}[]).map(({message}) => message);
+  const warnings = (body.warnings as CancelWarning[]).map(({message}) => message);
   const left = `${counted(Number(body.left), "order")} left at ${time(stream.now, stream.now, "s")}`;
   return [`Not complete: ${left}. Cancelling goes on, and the list shows how far`, ...warnings].join("; ");
 }

@@ -1,5 +1,7 @@
 // The token that this tab acts with. It is kept for the tab alone, and sent only to the node that served the page.
-import type {ApiError} from "./types";
+import type {ApiError, CallerScopes} from "./types";
+
+export type Scope = CallerScopes["scopes"][number];
 
 const TOKEN_KEY = "caf-node.token";
 

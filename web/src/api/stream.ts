@@ -1,6 +1,6 @@
-import {call, keepToken, streamProtocols, token} from "./login";
+import {call, keepToken, type Scope, streamProtocols, token} from "./login";
 import {Subscription, type TableMessage, type ViewRequest} from "./subscription";
-import type {ApiError, Scope} from "./types";
+import type {ApiError} from "./types";
 
 type Message = {seq: number} & (
   | {type: "hello"; scopes: Scope[]}

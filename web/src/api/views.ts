@@ -3,7 +3,10 @@ import {stream} from "./stream";
 import type {Table, ViewRequest} from "./subscription";
 import type {Cluster, ClusterNode, Dashboard} from "./types";
 
-/** Follows these views for as long as the component shows them. */
+/**
+ * Follows these views for as long as the component shows them. The head of a list is its response without the list.
+ * The types are this release's: during an upgrade, a node of the previous one leaves out the fields that are new.
+ */
 export function useViews<Row = never, Head = unknown>(requests: ViewRequest[]): Table<Row, Head>[] {
   useLayoutEffect(() => {
     const releases = requests.map((each) => stream.hold(each));
@@ -32,7 +35,8 @@ export function currentDashboard(): Dashboard | undefined {
       .map(([, row]) => row as Row)
       .sort((a, b) => a.name.localeCompare(b.name, "en", {numeric: true}));
   const cluster = rows.get("cluster") as Cluster | undefined;
-  return cluster && {cluster, nodes: list("nodes/"), exchanges: list("exchanges/"), pools: list("pools/")};
+  if (!cluster) return undefined;
+  return {cluster, nodes: list("nodes/"), exchanges: list("exchanges/"), pools: list("pools/"), at_ms: stream.now};
 }
 
 export function isHeard(node: ClusterNode): boolean {

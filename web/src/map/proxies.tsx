@@ -1,5 +1,5 @@
 import type {VNode} from "preact";
-import type {LinkProxies, ProxyCounts} from "../api/types";
+import type {EgressStatus, LinkProxies, Proxy, ProxyCounts} from "../api/types";
 import {useView} from "../api/views";
 import {count, counted, latency, percent, UNKNOWN} from "../format";
 import {State} from "../parts/badges";
@@ -8,27 +8,6 @@ import {activeText, readyText, toneOfProxies, toneOfProxy} from "./proxy_text";
 
 const ROWS_MAX = 40;
 const CAUSES_MAX = 5;
-
-/** One proxy as it serves one exchange. */
-interface ProxyRow {
-  id: string;
-  group: string;
-  exchange: string;
-  address: string;
-  role: string;
-  state: string;
-  cause: string;
-  score: {total: number};
-  latency_us: number;
-  success_permille: number;
-  budget_used_permille: number;
-  sockets: number;
-  sockets_max: number;
-  requests: number;
-  failures: number;
-  checks: number;
-  connections: string[];
-}
 
 /** What the label of a line says of its proxies. A filled dot is an active one. */
 export function ProxyLabel({label, of}: {label: string; of: LinkProxies}): VNode {
@@ -58,14 +37,14 @@ function lines(first: VNode | string, ...more: string[]): VNode {
   );
 }
 
-function stateCell({state, exchange, role, connections}: ProxyRow): VNode {
+function stateCell({state, exchange, role, connections}: Proxy): VNode {
   const shown = exchange ? state : "unused";
   const use =
     connections.length > 0 ? `active (${count(connections.length)})` : role === "backup" ? role : "not active";
   return lines(<State of={shown} tone={toneOfProxy(shown)} />, use);
 }
 
-function scoreCell(proxy: ProxyRow): VNode {
+function scoreCell(proxy: Proxy): VNode {
   if (proxy.latency_us + proxy.checks + proxy.failures === 0) return lines(UNKNOWN);
   return lines(
     (proxy.score.total / 1000).toFixed(2),
@@ -74,7 +53,7 @@ function scoreCell(proxy: ProxyRow): VNode {
   );
 }
 
-const COLUMNS: Column<ProxyRow>[] = [
+const COLUMNS: Column<Proxy>[] = [
   {
     name: "Proxy",
     kind: "text",
@@ -92,7 +71,7 @@ const COLUMNS: Column<ProxyRow>[] = [
 
 /** A node's proxies, as `cafctl egress ls` has them. */
 export function ProxyTable({node, counts}: {node: string; counts: ProxyCounts}): VNode {
-  const view = useView<ProxyRow, {total: number}>({view: "egress", node, query: {limit: String(ROWS_MAX)}});
+  const view = useView<Proxy, Pick<EgressStatus, "total">>({view: "egress", node, query: {limit: String(ROWS_MAX)}});
   const total = view.head?.total ?? 0;
   const isPartial = total > view.rows.length;
   const unwell = view.rows.filter(({state, cause}) => state !== "ready" && cause !== "").slice(0, CAUSES_MAX);

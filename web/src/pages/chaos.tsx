@@ -1,11 +1,11 @@
 import type {VNode} from "preact";
 import {stream} from "../api/stream";
-import type {Dashboard} from "../api/types";
+import type {ChaosRun, Dashboard} from "../api/types";
 import {memberNames, useViews} from "../api/views";
 import {span, time} from "../format";
 import {State} from "../parts/badges";
 import {Problems} from "../parts/data_table";
-import {type ChaosRun, latestRuns, stepState, toneOfRun} from "./chaos_runs";
+import {latestRuns, stepState, toneOfRun} from "./chaos_runs";
 
 function Run({run, isOpen}: {run: ChaosRun; isOpen: boolean}): VNode {
   return (

@@ -1,26 +1,5 @@
 // Chaos runs as the nodes report them. Each node that a run holds has a copy of it.
-
-export interface RunStep {
-  number: number;
-  text: string;
-  state: string;
-}
-
-export interface ChaosRun {
-  id: string;
-  script: string;
-  who: string;
-  via: string;
-  sequence: number;
-  began: string;
-  elapsed_ms: number;
-  state: string;
-  why: string;
-  steps_total: number;
-  steps_done: number;
-  steps: RunStep[];
-  faults: string[];
-}
+import type {ChaosRun, ChaosRunStep} from "../api/types";
 
 export const RUNS_SHOWN = 20;
 
@@ -44,7 +23,7 @@ export function latestRuns(copies: ChaosRun[]): ChaosRun[] {
 }
 
 /** No step of an abandoned run goes on, whatever its last report said. */
-export function stepState(run: ChaosRun, {state}: RunStep): string {
+export function stepState(run: ChaosRun, {state}: ChaosRunStep): string {
   if (run.state !== "abandoned") return state;
   return state === "running" ? "abandoned" : state === "waiting" ? "skipped" : state;
 }

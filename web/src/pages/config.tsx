@@ -1,6 +1,6 @@
 import type {VNode} from "preact";
 import {stream} from "../api/stream";
-import type {ConfigChange, ConfigVersion, Dashboard} from "../api/types";
+import type {ConfigDiff, ConfigStatus, ConfigVersion, ConfigVersionText, Dashboard} from "../api/types";
 import {memberNames, useView, useViews} from "../api/views";
 import {counted, time, UNKNOWN, words} from "../format";
 import {State} from "../parts/badges";
@@ -8,16 +8,10 @@ import {named, Select} from "../parts/controls";
 import {DataTable, Problems} from "../parts/data_table";
 import {linkHere, linkTo, parameter} from "../route";
 
-interface Status extends ConfigVersion {
-  drift: boolean;
-  after_restart: ConfigChange[];
-  trouble: string;
-}
-
 function Running({dashboard, chosen}: {dashboard: Dashboard; chosen: string}): VNode {
-  const sources = useViews<never, Status>(memberNames(dashboard).map((node) => ({view: "config", node})));
+  const sources = useViews<never, ConfigStatus>(memberNames(dashboard).map((node) => ({view: "config", node})));
   const rows = sources.flatMap(({node, head}) => (head ? [{...head, node}] : []));
-  const remarks = (row: Status): string =>
+  const remarks = (row: ConfigStatus): string =>
     [
       row.drift && "its file differs, or has errors",
       row.trouble,
@@ -54,10 +48,10 @@ function Running({dashboard, chosen}: {dashboard: Dashboard; chosen: string}): V
 function Differences({node, to, versions}: {node: string; to: ConfigVersion; versions: ConfigVersion[]}): VNode {
   const before = versions.find(({version, undone_why: undone}) => version < to.version && !undone);
   const from = parameter("from", String(before?.version ?? ""));
-  const diff = useView<never, {changes: ConfigChange[]}>(
+  const diff = useView<never, ConfigDiff>(
     from ? {view: "config_diff", node, query: {from, to: String(to.version)}} : undefined,
   );
-  const text = useView<never, {text: string}>({view: "config_version", node, query: {version: String(to.version)}});
+  const text = useView<never, ConfigVersionText>({view: "config_version", node, query: {version: String(to.version)}});
   return (
     <section class="card">
       <header>

@@ -1,7 +1,7 @@
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {stream} from "../api/stream";
-import type {Dashboard, NodeEvent} from "../api/types";
+import type {Dashboard, EventKindList, NodeEvent} from "../api/types";
 import {memberNames, queryOf, useView, useViews} from "../api/views";
 import {time, words} from "../format";
 import {State} from "../parts/badges";
@@ -50,7 +50,7 @@ function useEvents(dashboard: Dashboard, kinds: string[]): {rows: Row[]; sources
 }
 
 export function EventsPage({dashboard}: {dashboard: Dashboard}): VNode {
-  const listed = useView<never, {kinds: string[]}>({view: "event_kinds"});
+  const listed = useView<never, EventKindList>({view: "event_kinds"});
   const kinds = listed.head?.kinds ?? [];
   const {rows, sources} = useEvents(dashboard, kinds);
   const [held, setHeld] = useState<{rows: Row[]; at: number; address: string}>();

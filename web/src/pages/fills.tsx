@@ -1,6 +1,6 @@
 import type {VNode} from "preact";
 import {stream} from "../api/stream";
-import type {Dashboard, Fill, Position} from "../api/types";
+import type {Dashboard, NumberedFill, Position} from "../api/types";
 import {memberNames, useViews} from "../api/views";
 import {age, time, UNKNOWN} from "../format";
 import {State} from "../parts/badges";
@@ -58,7 +58,7 @@ function Positions({dashboard}: {dashboard: Dashboard}): VNode {
 
 export function FillsPage({dashboard}: {dashboard: Dashboard}): VNode {
   const limit = String(FILLS_SHOWN);
-  const sources = useViews<Fill>([
+  const sources = useViews<NumberedFill>([
     ...(dashboard.pools.length > 0 ? [{view: "fills", node: dashboard.cluster.node, query: {limit}}] : []),
     ...memberNames(dashboard).map((node) => ({view: "fills", node, query: {limit, own: "1"}})),
   ]);

@@ -1,16 +1,12 @@
 // Which orders the list shows, and what it calls their states.
 import type {Table, ViewRequest} from "../api/subscription";
-import type {Dashboard, Order} from "../api/types";
+import type {Dashboard, Order, OrderPage} from "../api/types";
 import {isPooled, memberNames, queryOf, useViews} from "../api/views";
 import {orderTotals} from "../map/problems";
 import {parameter} from "../route";
 
-export interface ConnectionPhase {
-  name: string;
-  phase: string;
-}
 export type ListedOrder = Order & {source: string; phase?: string};
-type Source = Table<Order, {connections: ConnectionPhase[]}>;
+type Source = Table<Order, Omit<OrderPage, "orders">>;
 
 const PAGE_ROWS = 150;
 const TROUBLED = "in_doubt,lost";

@@ -11,16 +11,14 @@ import {Facts, named, Pager, Panel, Search, Select, Tabs} from "../parts/control
 import {type Column, DataTable, Problem, Problems} from "../parts/data_table";
 import {linkHere, linkTo, parameter} from "../route";
 import {historyOf} from "./order_history";
-import {type ConnectionPhase, type ListedOrder, stateOf, useOrders} from "./order_list";
-
-type FoundOrder = OrderDetail & {connection_now: ConnectionPhase};
+import {type ListedOrder, stateOf, useOrders} from "./order_list";
 
 const nameOf = (order: Order): string => order.id || order.label;
 
 const keyLink = ({key}: Order): VNode | undefined =>
   key ? <a href={linkTo("strategies", {key})}>{key}</a> : undefined;
 
-function OrderDetails({order, where}: {order: FoundOrder; where: string}): VNode {
+function OrderDetails({order, where}: {order: OrderDetail; where: string}): VNode {
   return (
     <>
       <p class="standing">
@@ -67,7 +65,7 @@ function OrderDetails({order, where}: {order: FoundOrder; where: string}): VNode
 function OrderPanel({name, dashboard}: {name: string; dashboard: Dashboard}): VNode {
   const nodes = parameter("at") ? [parameter("at")] : memberNames(dashboard);
   const query = queryOf({name, connection: parameter("at") && parameter("of")});
-  const answers = useViews<never, FoundOrder>(nodes.map((node) => ({view: "order", node, query})));
+  const answers = useViews<never, OrderDetail>(nodes.map((node) => ({view: "order", node, query})));
   const found = new Map(
     answers.flatMap(({node, head}) =>
       head

@@ -2,13 +2,16 @@ import type {VNode} from "preact";
 import {moveConnection} from "../actions/catalogue";
 import {ActionButton} from "../actions/dialog";
 import {stream} from "../api/stream";
-import type {Connection, Dashboard, Pool} from "../api/types";
+import type {Connection, Dashboard, Pool, PoolConnection, PoolConnectionDetail} from "../api/types";
 import {memberNames, queryOf, useView, useViews} from "../api/views";
 import {age, count, latency, span, time, UNKNOWN, words} from "../format";
 import {State} from "../parts/badges";
 import {named, Pager, Select} from "../parts/controls";
 import {type Column, DataTable, merged, Problem, Problems} from "../parts/data_table";
 import {linkTo, parameter} from "../route";
+
+/** Its state is "unknown" while the node is cut off, as in the dashboard's summary. */
+type ShownConnection = Omit<PoolConnectionDetail, "state"> & Pick<PoolConnection, "state">;
 
 function Losses({pool}: {pool: Pool}): VNode {
   return (
@@ -40,7 +43,10 @@ function Losses({pool}: {pool: Pool}): VNode {
 
 function PoolCard({pool}: {pool: Pool}): VNode {
   const isCutOff = pool.state === "unknown";
-  const move: Column<Pool["connections"][number]> = {
+  const rows = pool.connections.map((each): ShownConnection =>
+    isCutOff ? {...each, state: "unknown", order_latency_us: 0} : each,
+  );
+  const move: Column<ShownConnection> = {
     name: "Action",
     cell: ({name, node}) => (
       <ActionButton
@@ -75,7 +81,7 @@ function PoolCard({pool}: {pool: Pool}): VNode {
         <div>
           <DataTable
             label={`Connections of ${pool.name}`}
-            rows={pool.connections.map((each) => (isCutOff ? {...each, state: "unknown", order_latency_us: 0} : each))}
+            rows={rows}
             rowKey={({name}) => name}
             empty="The pool has no connections."
             columns={[

@@ -3,7 +3,7 @@ import {useState} from "preact/hooks";
 import {killActor, restartActor} from "../actions/catalogue";
 import {ActionButton} from "../actions/dialog";
 import {stream} from "../api/stream";
-import type {Dashboard, NodeEvent, TreeRow} from "../api/types";
+import type {Dashboard, TreeDetail, TreeRow} from "../api/types";
 import {memberNames, queryOf, useView} from "../api/views";
 import {age, count, span, time, UNKNOWN, words} from "../format";
 import {State} from "../parts/badges";
@@ -29,7 +29,7 @@ function backOff(row: TreeRow): string {
 }
 
 function ActorPanel({node, path}: {node: string; path: string}): VNode {
-  const actor = useView<never, {row: TreeRow; events: NodeEvent[]}>({view: "actor", node, query: {path, events: "20"}});
+  const actor = useView<never, TreeDetail>({view: "actor", node, query: {path, events: "20"}});
   const row = actor.head?.row;
   return (
     <Panel title={path.slice(path.lastIndexOf("/") + 1)} closes={{select: ""}}>
