@@ -1,4 +1,5 @@
-#include "control/api_call.hpp"
+#include "control/push/config_routes.hpp"
+
 #include "control/config/config_version.hpp"
 #include "control/request_reader.hpp"
 
