@@ -18,7 +18,7 @@ foreach(folder IN ITEMS
     runtime/virtual supervisors runtime/faults runtime/identity runtime/cluster runtime/net runtime/host actors/session
     runtime/consensus actors/egress actors/risk actors/pool control control/config control/rollout control/service
     apps sim chaos bench e2e package
-    compat gateway)
+    compat gateway api)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
     add_subdirectory(${folder})
   endif()
