@@ -247,7 +247,8 @@ AREA = Area("Cluster", (
                 "node does not answer, and the drain may then still begin."),
     Route("POST /api/v1/nodes/{name}/undrain", "operate", "post_node_undrain", "Ends a node's drain.",
           {200: NODE_COMMAND_RESULT}, query=(IGNORED_TIMEOUT,),
-          notes="It does not end an [evacuation](../concepts/foresight.md#evacuation)."),
+          notes="It does not end an [evacuation](../concepts/foresight.md#evacuation). The response is 409 if the node "
+                "does not answer, and the drain may then still end."),
     Route("POST /api/v1/nodes/{name}/forget", "operate", "post_node_forget", "Removes a node from the cluster.",
           {200: NODE_COMMAND_RESULT}, query=(IGNORED_TIMEOUT,),
           notes="The response is 409 unless the node is down or has left."),

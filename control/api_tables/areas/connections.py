@@ -8,7 +8,7 @@ PHASE = Words("idle", "dialing", "authenticating", "subscribing", "reconciling",
 CONNECTION_CLOSE = Object(
     "connection_close", "Why a connection has closed.",
     Field("cause", CLOSE_CAUSE, "as `close_cause` in the [event](events.md) `link_closed`"),
-    Field("code", INTEGER, "the WebSocket close code; 0 if there is none"),
+    Field("code", INTEGER, "the WebSocket close code or the HTTP status; 0 if there is none"),
     Field("text", TEXT, "the details, for a person"),
     Field("at", TIME))
 

@@ -9,8 +9,8 @@ from ..model import Area, Body, Either, Field, ListOf, MapOf, Media, Object, OrN
 Json = dict[str, Any]
 ABOUT = ("The control API of one node. A later release may add routes, fields and words, and removes none. "
          "A request other than GET needs the header `X-Caf-Node: 1` or `Content-Type: application/json`. "
-         "The unix socket needs no token. `x-scope` is the scope that a route needs over TCP, and `x-events` has the "
-         "`fields` of each kind of event.")
+         "The unix socket needs no token. `x-scope` is the scope that a route needs over TCP, where `stop` means "
+         "`operate` or `trade`. `x-events` has the `fields` of each kind of event.")
 CHANGE_HEADER = {"name": "X-Caf-Node", "in": "header", "required": True, "schema": {"type": "string", "default": "1"},
                  "description": "shows that no web page has sent the request"}
 
