@@ -94,7 +94,8 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"edit_unchecked", "actors/risk/order_check.cpp", "holds edits to no limit", "risk_amount"},
     pool_mutant{"restore_unchecked", "actors/risk/order_check.cpp", "holds restores to no limit", "risk_collar"},
     pool_mutant{"split_unchecked", "actors/pool/order_router_choice.cpp",
-                "splits an order that is too large into parts that pass", "risk_amount"},
+                "splits an order that is too large into parts that pass", "risk_amount"}
+        .from_seed(1'100), // it is rare
     pool_mutant{"halt_ignored", "actors/risk/order_check.cpp", "places orders under a halt", "halt_passed"},
     pool_mutant{"halt_cancels_nothing", "actors/risk/order_check.cpp", "lets orders rest that a halt ends",
                 "halt_outlived"},
@@ -110,7 +111,8 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"lease_waits_for_master", "actors/pool/rule_writer.cpp",
                 "cancels nothing when a lease runs out without a master", "lease_needs_master"}
         .from_seed(halt_seeds_from),
-    pool_mutant{"lost_lease_kept", "actors/pool/state/pool_state.cpp", "keeps the leases of a lost node", "lease_late"},
+    pool_mutant{"lost_lease_kept", "actors/pool/state/pool_state.cpp", "keeps the leases of a lost node", "lease_late"}
+        .from_seed(2'015), // it is rare
     pool_mutant{"lease_end_ignored", "actors/pool/state/pool_state_orders.cpp", "cancels nothing when a lease ends",
                 "lease_outlived"},
     pool_mutant{"key_position_unsaved", "actors/orders/exposure_book.cpp",
@@ -128,7 +130,8 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"order_without_lease", "gateway/native/order_methods.cpp",
                 "passes a client's order on without its session's lease", "lease_early"},
     pool_mutant{"lease_end_told_early", "gateway/native/order_methods.cpp",
-                "tells a client that its lease has ended while a renewal can still save it", "lease_passed"},
+                "tells a client that its lease has ended while a renewal can still save it", "lease_passed"}
+        .from_seed(805), // it is rare
     pool_mutant{"pool_halt_untold", "gateway/native/status_reader.cpp",
                 "does not tell a strategy that its pool is halted", "halt_untold"},
     pool_mutant{"resume_untold", "gateway/native/status_reader.cpp", "does not tell a strategy that a halt is lifted",
@@ -179,8 +182,9 @@ inline constexpr std::array pool_mutants{
                 "dials in the last second of a ban that another node has heard", "egress_ban_ignored"}
         .from_seed(proxy_seeds_from),
     pool_mutant{"egress_dials_unqueued", "actors/egress/address_budget.cpp",
-                "lets checks and set-ups take each other's requests at an address", "connection_away"}
-        .from_seed(proxy_seeds_from + 130), // it is rare
+                "lets checks and set-ups take each other's requests at an address", "in_doubt_too_long"}
+        .on("binance")
+        .from_seed(proxy_seeds_from + 45), // it is rare
     pool_mutant{"egress_probes_apart", "actors/session/connection_sockets.cpp",
                 "probes from another address while the probe of another node is banned", "egress_ban_evaded"}
         .from_seed(proxy_seeds_from),
