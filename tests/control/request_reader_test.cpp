@@ -68,7 +68,7 @@ SCENARIO("a market order needs no price and may not have one") {
   CHECK(read_place(R"({"connection":"a","instrument":"I","side":"buy","type":"market","amount":"1"})").has_value());
   CHECK(fault_of(read_place(
             R"({"connection":"a","instrument":"I","side":"buy","type":"market","amount":"1","price":"2"})")) ==
-        "the body has a field that is not known here");
+        "price cannot be on a market order, which takes any price: leave it out");
 }
 
 SCENARIO("each fault of an order names its field") {

@@ -108,13 +108,6 @@ SCENARIO("a cancel that names a key does not reach another owner's order") {
   CHECK(rig.reached == 1);
 }
 
-SCENARIO("a market order with a price is told to leave it out") {
-  watched_rig rig;
-  const auto answer = rig.ask("POST", "/api/v1/orders", R"({"type":"market",)" + order_with("", "").substr(1));
-  CHECK(answer->at("/error/message").find("cannot be on a market order") != std::string::npos);
-  CHECK(rig.reached == 0);
-}
-
 SCENARIO("a read is answered as if its empty and unknown parameters were not there") {
   watched_rig rig;
   for (const std::string target :
