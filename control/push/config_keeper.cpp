@@ -44,6 +44,11 @@ caf::behavior config_keeper::behave() {
   };
 }
 
+void config_keeper::on_end(const caf::error&) {
+  if (push_)
+    push_->promise = {}; // it holds this actor, which would never be freed
+}
+
 void config_keeper::on_stop(const caf::error& reason) {
   if (!push_)
     return stop(reason);

@@ -71,6 +71,7 @@ public:
 protected:
   caf::behavior behave() override;
   void on_stop(const caf::error& reason) override;
+  void on_end(const caf::error& reason) override;
 
 private:
   /// A text that can be used, and what it changes.

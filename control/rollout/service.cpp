@@ -54,6 +54,12 @@ void service::serve_arrivals() {
   }
 }
 
+/// The promise of an unanswered request holds this actor, which would never be freed.
+void service::on_end(const caf::error&) {
+  arrivals_.clear();
+  requests_.clear();
+}
+
 std::optional<config_answer> service::serve(config_request asked, caf::response_promise promise) {
   auto& wanted = asked.wanted;
   const auto& log = context_.log();

@@ -39,6 +39,7 @@ private:
 
   [[nodiscard]] caf::result<config_answer> on_request(config_request asked);
   /// None: it is answered later.
+  void on_end(const caf::error& reason) override;
   [[nodiscard]] std::optional<config_answer> serve(config_request asked, caf::response_promise promise);
   void serve_arrivals();
   void step();
