@@ -78,7 +78,7 @@ export function haltSteps({browser, demo, tab, click, sees, card, confirm, read,
         "the book is empty",
         async () => (await demo.simulator("/orders?account=sim-key-1")).length === 0,
       );
-      for (const [, route] of views) {
+      for (const [, route] of views()) {
         await tab.show(route);
         await haltBanner.getByText("All trading is halted").waitFor();
         await verdict("halted");

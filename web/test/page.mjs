@@ -15,8 +15,10 @@ const LOOKS = [
   ["light", "light", 1440],
   ["narrow", "dark", 390],
 ];
+// An order of the killed master. Which connections that node gets depends on what the nodes measure.
+let restoredOrder;
 // name, route, and a text that only its live data has
-const VIEWS = [
+const views = () => [
   ["map", "map", /is master/],
   ["node", "map?select=node:singapore-1", /network latency/],
   ["globe", "map?mode=globe&select=exchange:deribit", /Deribit in London/],
@@ -25,7 +27,7 @@ const VIEWS = [
   ["tree", "tree?node=singapore-1&select=singapore/deribit/prices/heartbeat_manager", /restart completed/],
   ["pools", "pools", /node tokyo-1|node singapore-1/],
   ["strategies", "strategies", /At most 25 orders/],
-  ["orders", "orders?order=demo-3", /placed again as/],
+  ["orders", `orders?order=${restoredOrder}`, /placed again as/],
   ["fills", "fills", /taker/],
   ["events", "events", /connection lost/],
   ["failovers", "failovers", /restore \d+ orders?/],
@@ -50,10 +52,14 @@ const snapshot = () => read("dashboard");
 // The orders of strategies come and go, so the counts leave them out.
 const keyedOrders = async () => (await read("orders?state=live")).orders.filter(({key}) => key);
 
-async function ordersOn(name) {
+async function liveOrdersOn(name) {
   const connections = (await snapshot()).pools.flatMap((pool) => pool.connections);
   const isThere = ({connection}) => connections.some((each) => each.name === connection && each.node === name);
-  const keyed = (await keyedOrders()).filter(isThere);
+  return (await read("orders?state=live")).orders.filter(isThere);
+}
+
+async function ordersOn(name) {
+  const keyed = (await liveOrdersOn(name)).filter(({key}) => key);
   return Number(/(\d+) (pool )?orders?/.exec(await marker(name).innerText())[1]) - keyed.length;
 }
 
@@ -157,6 +163,7 @@ const firstSteps = {
   async "a killed master moves its badge and its orders"() {
     await clusterIsWell();
     await eventually("it has orders", async () => (await ordersOn("tokyo-1")) >= 3);
+    restoredOrder = (await liveOrdersOn("tokyo-1")).find(({id}) => id.startsWith("demo-")).id;
     await click("Kill the master");
     await confirm("cafctl node kill tokyo-1");
     await demo.withoutRestarts(async () => {
@@ -235,7 +242,7 @@ const firstSteps = {
     const steps = {why: markup, steps_total: 1, steps_done: 1, steps: [markup], step_states: ["failed"]};
     assert.equal(await demo.post("singapore-1", "/api/v1/chaos/runs", {...run, ...steps}), 200);
     await inEachLook(async (check) => {
-      for (const [name, route, text] of VIEWS) {
+      for (const [name, route, text] of views()) {
         await tab.show(route);
         await sees(text);
         await check(name);
@@ -348,7 +355,7 @@ const laterSteps = {
     await eventually("the book is empty", async () => (await exchangeOrders()) === 0, 10);
   },
 
-  ...haltSteps({browser, demo, tab, click, sees, card, confirm, read, inEachLook, views: VIEWS}),
+  ...haltSteps({browser, demo, tab, click, sees, card, confirm, read, inEachLook, views}),
 };
 
 try {
