@@ -82,6 +82,7 @@ void node_agent::on_end(const caf::error&) {
   while (!links_.empty())
     lose(links_.begin()->first, "this node's agent has ended");
   guests_.clear();
+  questions_.close();
   if (members_.self().said == standing::left)
     inputs_.on_change = {}; // nothing has happened to the others
   else

@@ -34,6 +34,9 @@ public:
   /// Drops the answers that nobody fetches.
   void sweep();
 
+  /// Fails the open questions. Their promises hold the agent, which would otherwise never be freed.
+  void close() { asked_.clear(); }
+
 private:
   struct asked {
     caf::response_promise asker;
