@@ -93,7 +93,7 @@ base::result<faults::fault_wish, api_fault> read_fault(std::string_view body) {
   faults::fault_wish wish;
   wish.run = fields.text("run", text_kind::path);
   wish.type = fields.text("type", text_kind::word);
-  if (fields.has("target"))
+  if (fields.may_have("target"))
     wish.target = fields.text("target", text_kind::path);
   wish.params = fields.words("params");
   const auto read_ms = [&fields](std::string_view name, std::chrono::milliseconds otherwise) {

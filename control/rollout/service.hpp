@@ -26,6 +26,7 @@ public:
 
 protected:
   caf::behavior behave() override;
+  void on_end(const caf::error& reason) override;
 
 private:
   /// A request that waits until this node's copy of the log shows what the master had when it came. Otherwise a change
@@ -39,7 +40,6 @@ private:
 
   [[nodiscard]] caf::result<config_answer> on_request(config_request asked);
   /// None: it is answered later.
-  void on_end(const caf::error& reason) override;
   [[nodiscard]] std::optional<config_answer> serve(config_request asked, caf::response_promise promise);
   void serve_arrivals();
   void step();
