@@ -157,7 +157,10 @@ async def hung_readers_cost_only_themselves(binaries):
         await good.call("market.subscribe", channel="ticker", instrument=BTC)
         await good.place("a")
         secret = nodes.key("hung", "--read-only")
-        hung = [hung_reader(nodes.ports[TOKYO], secret) for _ in range(HUNG_READERS)]
+        hung = []
+        while len(hung) < HUNG_READERS:  # on a busy machine, this takes longer than a lease or a ping's answer may
+            hung += [hung_reader(nodes.ports[TOKYO], secret) for _ in range(20)]
+            await good.call("lease.renew")
         slowest = 0.0
         for turn in range(4):  # each asks for about 2.5 MB in all
             for each in hung:
@@ -172,10 +175,13 @@ async def hung_readers_cost_only_themselves(binaries):
             await asyncio.sleep(1)
         good.notices.clear()
         await good.notice("ticker")
-        status = pathlib.Path(f"/proc/{nodes.processes[TOKYO].pid}/status").read_text()
+        process = pathlib.Path(f"/proc/{nodes.processes[TOKYO].pid}")
+        status = (process / "status").read_text()
         peak_mb, dropped = int(status.split("VmHWM:")[1].split()[0]) // 1024, nodes.ctl("gateway")["unread_dropped"]
         print(f"at most {peak_mb} MB; {dropped} readers dropped; the slowest edit took {slowest * 1000:.0f} ms")
-        expect(peak_mb < MEMORY_MB_MAX and dropped > 0, "the bound was reached, and has held")
+        expect(dropped > 0, "the bound was reached")
+        if "libasan" not in (process / "maps").read_text():  # the sanitizer holds on to freed memory
+            expect(peak_mb < MEMORY_MB_MAX, "the bound has held")
 
 
 if __name__ == "__main__":
