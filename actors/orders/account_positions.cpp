@@ -96,6 +96,39 @@ void fields(Archive& all, noted_line& of) {
       of.what.is_guessed);
 }
 
+/// The newest change of a position that is no fill of ours. After a restart too, lists that lack it are behind. These
+/// have a note of their own, so that the note of the lines keeps its form.
+struct noted_change {
+  std::string instrument;
+  std::int64_t at_ms = 0;
+};
+
+template<class Archive>
+void fields(Archive& all, noted_change& of) {
+  all(of.instrument, of.at_ms);
+}
+
+void recall_changes(std::string_view note, std::map<std::string, position_check::line, std::less<>>& lines) {
+  base::record_reader from{note};
+  std::vector<noted_change> changes;
+  from(changes);
+  for (const auto& each : changes)
+    if (const auto line = lines.find(each.instrument); line != lines.end() && from.at_end())
+      line->second.held_since_ms = each.at_ms;
+}
+
+/// Empty if there is none.
+std::string note_of_changes(const position_check& check) {
+  std::vector<noted_change> changes;
+  for (const auto& [instrument, what] : check.lines())
+    if (const auto at_ms = std::max(what.held_since_ms, what.told_ms); at_ms != 0)
+      changes.push_back({instrument, at_ms});
+  std::string text;
+  if (!changes.empty())
+    base::record_writer{text}(changes);
+  return text;
+}
+
 } // namespace
 
 account_positions::account_positions(std::string name, order_records& records)
@@ -113,6 +146,7 @@ account_positions::account_positions(std::string name, order_records& records)
   std::map<std::string, position_check::line, std::less<>> known;
   for (auto& each : lines)
     known.emplace(std::move(each.instrument), each.what);
+  recall_changes(records.note("position changes " + name_), known);
   check_.recall(listed_ms, std::move(known));
   noted_ms_ = listed_ms;
 }
@@ -128,6 +162,8 @@ void account_positions::write_down(bool is_due) {
   base::record_writer to{text};
   to(note_version, noted_ms_, std::vector<std::string>{members_.begin(), members_.end()}, lines);
   records_->write_note("positions " + name_, std::move(text));
+  if (auto changes = note_of_changes(check_); changes != records_->note("position changes " + name_))
+    records_->write_note("position changes " + name_, std::move(changes));
 }
 
 void account_positions::join(const kept_ledger& ledger) {

@@ -14,7 +14,8 @@ using base::numeric;
 
 constexpr std::size_t trades_named = 20;
 constexpr std::size_t told_max = 1000;
-constexpr std::uint32_t changes_awaited_max = 3; // comparisons in a row: others may never stop trading
+constexpr std::uint32_t changes_awaited_max = 3;      // comparisons in a row: others may never stop trading
+constexpr std::int64_t position_dated_within_ms = 50; // after the trade that changed it
 
 numeric size_in(const position_sizes& all, std::string_view instrument) {
   const auto found = all.find(instrument);
@@ -100,12 +101,15 @@ std::vector<numeric> fills_near_baseline(const std::vector<unknown_trade>& trade
 /// Whether a list of the trades from `from_ms` on ends before one that is known. The positions were read before it, so
 /// they are read once more after it has caught up.
 bool must_catch_up(position_check::line& of, const std::vector<unknown_trade>& trades, std::int64_t from_ms,
-                   const unknown_trade& latest_fill) {
+                   const unknown_trade& latest_fill, std::int64_t listed_ms) {
   const auto lacks = [&](std::int64_t at_ms, std::string_view id) {
     return at_ms > from_ms &&
            std::ranges::none_of(trades, [&](const auto& each) { return each.at_ms >= at_ms || each.trade_id == id; });
   };
-  const bool is_behind = (lacks(latest_fill.at_ms, latest_fill.trade_id) || lacks(of.told_ms, {})) &&
+  // Funding dates a position anew without a trade, so that date is waited for only as long as a list may lag.
+  const bool lacks_baseline = listed_ms < of.held_since_ms + position_check::late_trades_ms &&
+                              lacks(of.held_since_ms - position_dated_within_ms, {});
+  const bool is_behind = (lacks(latest_fill.at_ms, latest_fill.trade_id) || lacks(of.told_ms, {}) || lacks_baseline) &&
                          !CAFNODE_MUTANT(stale_positions_trusted);
   if (!std::exchange(of.was_behind, is_behind) && !is_behind)
     return false;
@@ -200,8 +204,11 @@ void position_check::compare(const own_positions& before, const listed_positions
     const bool is_free = is_first && each.ours.is_zero() && !is_traded; // nothing of it can be ours
     if (is_free)
       each.beside = beside;
-    if (is_first)
+    if (is_first) {
+      const auto changed = listed.changed_ms.find(name);
       each.baseline_ms = listed.at_ms;
+      each.held_since_ms = changed == listed.changed_ms.end() || beside.is_zero() ? 0 : changed->second;
+    }
     if (beside == each.beside && (!is_first || is_free || each.differed > 0)) {
       const bool is_guessed = is_traded && (is_first || each.is_guessed);
       changed_ = changed_ || is_first || is_guessed != each.is_guessed;
@@ -243,7 +250,7 @@ position_finding position_check::explain(const std::string& instrument, std::vec
     return found;
   auto& of = at->second;
   std::ranges::stable_sort(trades, {}, &unknown_trade::at_ms);
-  if (must_catch_up(of, trades, trades_from_ms(instrument), latest_fill))
+  if (must_catch_up(of, trades, trades_from_ms(instrument), latest_fill, listed_ms_))
     return found;
   return explain_by(of, std::move(trades), std::move(found));
 }

@@ -31,6 +31,7 @@ struct listed_positions {
   std::function<bool(std::string_view)>
       has_positions;                                 // of an instrument: what is bought on a spot market is no position
   std::function<bool(std::string_view)> has_ended{}; // of an instrument: it will never trade again; empty: none has
+  std::map<std::string, std::int64_t, std::less<>> changed_ms{}; // when each last changed, where the exchange says so
 };
 
 /// A trade of the account that may explain a difference.
@@ -98,6 +99,7 @@ public:
     std::vector<std::string> told{}; // the latest trades of others that have explained a change
     std::int64_t told_ms = 0;        // the time of the newest of them
     bool was_behind = false;         // the last list of trades lacked one that is known
+    std::int64_t held_since_ms = 0;  // when the position that gave the baseline had last changed; 0: not known
   };
 
   /// `before` was read some seconds before the exchange was asked, `after` when it had answered. What moved between is
@@ -111,7 +113,8 @@ public:
   [[nodiscard]] std::int64_t trades_from_ms(std::string_view instrument) const;
 
   /// What a doubted instrument differs by is over with this, unless the verdict is `open`.
-  /// It stays open while `trades` lack `latest_fill`, our newest there: the exchange's lists are behind.
+  /// It stays open while `trades` lack `latest_fill`, our newest there, or the trade that made the baseline: the
+  /// exchange's lists are behind.
   position_finding explain(const std::string& instrument, std::vector<unknown_trade> trades, const own_positions& now,
                            const unknown_trade& latest_fill = {});
 

@@ -137,6 +137,7 @@ struct position_report {
   std::string instrument;
   numeric size; // signed: negative is short
   numeric average_price;
+  std::int64_t changed_ms = 0; // when it last changed, by the exchange's clock; 0: not told. Not stored
 };
 
 /// What an account holds of one currency.

@@ -127,8 +127,10 @@ bool position_monitor::take(const order_news& news) {
   }
   if (sizes != nullptr && sizes->unreadable == 0) {
     orders::listed_positions all;
-    for (const auto& each : sizes->positions)
+    for (const auto& each : sizes->positions) {
       all.sizes.insert_or_assign(each.instrument, each.size);
+      all.changed_ms.insert_or_assign(each.instrument, each.changed_ms);
+    }
     all.at_ms = sizes->exchange_ms != 0 ? sizes->exchange_ms : core_.context.exchange.ms(core_.now());
     all.has_positions = holdable(core_.context.outside, all.sizes, all.at_ms);
     all.has_ended = ended(core_.context.outside, all.at_ms, core_.now());

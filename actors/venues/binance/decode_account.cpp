@@ -29,8 +29,8 @@ constexpr key_set<10> trade_keys{
     "trade", 7, {"id", "orderId", "symbol", "time", "side", "price", "qty", "commission", "commissionAsset", "maker"}};
 constexpr key_set<10> update_trade_keys{"trade", 7, {"t", "i", "s", "T", "S", "L", "l", "n", "N", "m"}};
 
-constexpr key_set<8> position_keys{
-    "position", 0, {"symbol", "s", "positionAmt", "pa", "entryPrice", "ep", "positionSide", "ps"}};
+constexpr key_set<9> position_keys{
+    "position", 0, {"symbol", "s", "positionAmt", "pa", "entryPrice", "ep", "positionSide", "ps", "updateTime"}};
 constexpr key_set<2> income_keys{"income", 2, {"symbol", "time"}};
 constexpr key_set<4> balance_keys{"balance", 2, {"asset", "balance", "availableBalance", "crossUnPnl"}};
 
@@ -235,7 +235,8 @@ bool read_row(reader& in, position_row& to) {
     return key / 2 == 0   ? in.text(name, position.instrument)
            : key / 2 == 1 ? read_exact(in, name, position.size)
            : key / 2 == 2 ? read_rounded(in, name, position.average_price)
-                          : read_hedged(in, name, to.is_hedged);
+           : key / 2 == 3 ? read_hedged(in, name, to.is_hedged)
+                          : in.whole(name, position.changed_ms);
   });
   return is_read && ((has_size && !position.instrument.empty()) ||
                      in.fail(fault_kind::wrong_shape, "has no symbol or no size", "position"));

@@ -27,8 +27,8 @@ constexpr key_set<16> execution_keys{"execution",
                                       "execQty", "orderLinkId", "execFee", "feeCurrency", "isMaker", "seq", "category",
                                       "markPrice", "indexPrice"}};
 
-constexpr key_set<7> position_keys{
-    "position", 3, {"symbol", "side", "size", "avgPrice", "entryPrice", "positionIdx", "category"}};
+constexpr key_set<8> position_keys{
+    "position", 3, {"symbol", "side", "size", "avgPrice", "entryPrice", "positionIdx", "category", "updatedTime"}};
 
 /// What is needed of an order beside its report, to tell why it ended.
 struct order_words {
@@ -266,6 +266,8 @@ bool read_row(reader& in, position_row& to) {
       return read_rounded(in, name, position.average_price);
     case 5:
       return read_hedged(in, name, to.is_hedged);
+    case 7:
+      return read_whole(in, name, position.changed_ms);
     default:
       return read_word(in, name, to.category);
     }

@@ -29,7 +29,7 @@ constexpr key_set<15> fill_keys{"fill",
                                 9,
                                 {"billId", "tradeId", "ordId", "instId", "fillTime", "clOrdId", "side", "fillPx",
                                  "fillSz", "fee", "feeCcy", "execType", "fillMarkPx", "fillIdxPx", "subType"}};
-constexpr key_set<5> position_keys{"position", 3, {"instId", "pos", "posSide", "avgPx", "mgnMode"}};
+constexpr key_set<6> position_keys{"position", 3, {"instId", "pos", "posSide", "avgPx", "mgnMode", "uTime"}};
 constexpr key_set<3> result_keys{"result", 1, {"sCode", "sMsg", "ordId"}};
 
 /// What is needed of an order beside its report.
@@ -315,6 +315,8 @@ bool read_row(reader& in, position_row& to) {
       return read_exact(in, name, position.size);
     case 3:
       return read_rounded(in, name, position.average_price);
+    case 5:
+      return read_whole(in, name, position.changed_ms);
     default:
       return read_word(in, name, key == 2 ? side : to.margin_mode);
     }

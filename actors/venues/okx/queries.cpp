@@ -40,6 +40,7 @@ bool add_position(std::vector<venues::position_report>& to, venues::position_rep
   if (!one.size.is_zero()) // two positions have no one price
     same->average_price = same->size.is_zero() ? one.average_price : base::numeric{};
   same->size = sum;
+  same->changed_ms = std::max(same->changed_ms, one.changed_ms);
   return true;
 }
 

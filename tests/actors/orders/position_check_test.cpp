@@ -57,6 +57,33 @@ SCENARIO("what an account held before our first order is no difference") {
   CHECK_FALSE(one.check.is_unsure());
 }
 
+SCENARIO("lists from before the trade that made the baseline raise no alarm") {
+  desk one;
+  const auto changed_ms = one.at_ms - 1000;
+  one.check.compare({}, {size(100), one.at_ms, [](std::string_view) { return true; }, {}, {{perpetual, changed_ms}}},
+                    {});
+  one.compare(0, {}, {});
+  one.compare(0, {}, {});
+  REQUIRE(one.is_doubted());
+  REQUIRE(one.explain({}).what == verdict::open);
+  WHEN("they catch up") {
+    one.compare(100, {}, {});
+    CHECK_FALSE(one.check.is_unsure());
+  }
+  WHEN("they have that trade, and the position stays gone") {
+    const std::vector<unknown_trade> trades{{"t1", whole(100), changed_ms - 2}};
+    one.compare(0, {}, {});
+    REQUIRE(one.explain(trades).what == verdict::open); // the positions were read before the trades had caught up
+    one.compare(0, {}, {});
+    CHECK(one.explain(trades).what == verdict::differs);
+  }
+  WHEN("no trade ever shows, since funding has dated the position") {
+    while (one.explain({}).what == verdict::open && one.at_ms < changed_ms + 2 * position_check::late_trades_ms)
+      one.compare(0, {}, {});
+    CHECK(one.at_ms <= changed_ms + position_check::late_trades_ms + 20'000);
+  }
+}
+
 SCENARIO("where we have neither fills nor orders, all that the account holds is from before") {
   desk one;
   one.compare(100, {}, {});
