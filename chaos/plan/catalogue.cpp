@@ -51,6 +51,8 @@ constexpr std::array close_params{
     fault_param{"code", count, "1001", "of the close frame, where how is code", 1000, 4999}};
 constexpr std::array garble_params{
     fault_param{"shape", word, "not_json", "as docs/reference/simulator.md lists them", 0, 0, garble_words}};
+constexpr std::array late_list_params{
+    ms_5000[0], fault_param{"count", count, "0", "how many lists; 0: as long as it lasts", 0, most_times}};
 constexpr std::array storm_params{fault_param{"count", count, "20", "questions", 1, 10'000},
                                   fault_param{"every_ms", count, "10", "between two of them", 0, 60'000}};
 constexpr std::array auth_params{
@@ -152,7 +154,8 @@ constexpr std::array all_kinds{
     fault_kind{"exchange_ignore_test", exchange, lasts, true, true, {}, "public/test is not answered"},
     fault_kind{"exchange_ignore_upgrade", exchange, lasts, true, true, {}, "it accepts, and never says a word"},
     fault_kind{"exchange_late_cod", exchange, lasts, true, true, ms_5000, "cancel-on-disconnect comes late"},
-    fault_kind{"exchange_late_instruments", exchange, lasts, true, true, ms_5000, "the instrument list comes late"},
+    fault_kind{"exchange_late_instruments", exchange, lasts, true, true, late_list_params,
+               "the instrument list comes late"},
     fault_kind{"exchange_liquidate", exchange, once, true, true, liquidation_param, "it closes all positions"},
     fault_kind{"exchange_lose_events", exchange, lasts, true, true, {}, "account events never come"},
     fault_kind{"exchange_maintenance", exchange, lasts, true, true, {}, "it is closed for maintenance"},

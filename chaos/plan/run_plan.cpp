@@ -145,7 +145,7 @@ run_plan plan_of(std::uint64_t seed, const life_size& size) {
 void add_sanctions(run_plan& plan) {
   auto chance = stream(plan.seed, "sanctions");
   const auto some_time = [&] { return plan.size.span - 1ms * chance.between(0, plan.size.span.count() * 2 / 3); };
-  if (chance.chance(1, 8) && simulated(plan.world.venue).liquidates)
+  if (chance.chance(1, 8))
     plan.faults.push_back({some_time(), {"exchange_liquidate", {}, {{"how", chance.chance(1, 4) ? "adl" : "full"}}}});
   const auto status = venues::find_venue(conf::word_of(plan.world.venue))->address.region_status;
   const bool has_ban =

@@ -96,7 +96,7 @@ struct run_plan {
 /// Nodes with connections of their own. chaos/run has the plans with pools.
 [[nodiscard]] run_plan plan_of(std::uint64_t seed, const life_size& size);
 
-/// Adds what an exchange does to its customers, where the venue has it: liquidations, and HTTP 451 for the nodes'
+/// Adds what an exchange does to its customers: liquidations and, where the venue has it, HTTP 451 for the nodes'
 /// region.
 void add_sanctions(run_plan& plan);
 

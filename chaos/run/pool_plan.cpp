@@ -452,7 +452,7 @@ void make_halt_run(run_plan& plan) {
 /// A liquidation while strategies hold positions and trade on. In some runs every node is down at that time.
 void add_position_faults(run_plan& plan) {
   auto chance = stream(plan.seed, "positions");
-  if (!has_strategies(plan.seed) || !simulated(plan.world.venue).liquidates || !chance.chance(1, 3))
+  if (!has_strategies(plan.seed) || !chance.chance(1, 3))
     return;
   const auto at = 1ms * chance.between(2'000, 6'000);
   const auto* how = chance.chance(1, 4) ? "adl" : stream(plan.seed, "settlement").chance(1, 3) ? "settlement" : "full";
@@ -500,8 +500,11 @@ void add_extras(run_plan& plan) {
 } // namespace
 
 fault_order draw_late_list(base::rng& chance, conf::venue venue) {
-  // OKX's sockets name an instrument by a code from that list, so each new connection waits for it too.
+  // OKX's sockets name an instrument by a code from that list, so each new connection waits for it too. A connection
+  // is live there without the node's list only if just the first readings are late, which are those of the nodes.
   const auto ms = venue == conf::venue::okx ? chance.between(1'000, 3'000) : chance.between(2'000, 9'000);
+  if (venue == conf::venue::okx && chance.chance(1, 2))
+    return {"exchange_late_instruments", "", {{"ms", std::to_string(ms + 6'000)}, {"count", "3"}}, 15s};
   return {"exchange_late_instruments", "", {{"ms", std::to_string(ms)}}, 15s};
 }
 

@@ -46,9 +46,8 @@ std::vector<required_hazard> hazards_of(const run_choice& choice) {
   }
   if (choice.kind == run_kind::etcd)
     add(etcd_fault_names, 1'000);
-  if (simulated(choice.size.venue).liquidates)
-    all.push_back({"liquidated", 300});
-  if (simulated(choice.size.venue).liquidates && choice.kind != run_kind::nodes)
+  all.push_back({"liquidated", 300});
+  if (choice.kind != run_kind::nodes)
     add(std::array{"position_restricted", "position_set", "position_set_refused", "position_told"}, 1'000);
   if (venues::find_venue(conf::word_of(choice.size.venue))->address.region_status != 0)
     all.push_back({"region_refused", 1'000});

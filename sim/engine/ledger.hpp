@@ -41,6 +41,8 @@ public:
   /// Null when there are too many accounts already.
   [[nodiscard]] account* of(const std::string& name);
 
+  [[nodiscard]] const std::map<std::string, account>& all() const noexcept { return accounts_; }
+
   struct booked {
     numeric fee;
     numeric profit; // realised by what the fill closed

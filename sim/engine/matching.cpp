@@ -70,6 +70,36 @@ void matching::fill_resting(order& maker, numeric amount, base::moment now) {
   fill(nobody, maker, std::min(amount, maker.left()), now);
 }
 
+user_trade matching::liquidate(const std::string& account, std::size_t on, base::moment now) {
+  auto& at = floor_.at(on);
+  auto& owner = *accounts_.of(account);
+  const auto size = owner.positions[on].size;
+  order created;
+  created.key = next_key();
+  created.id = next_order_id(at.what);
+  created.account = account;
+  created.on = on;
+  created.direction = size < numeric{} ? side::buy : side::sell;
+  created.price = floor_to(at.mark, at.what.tick);
+  created.amount = absolute(size);
+  created.is_liquidation = true;
+  created.created_ms = base::to_unix_ms(now.wall);
+  created.created_at = now.steady;
+  auto& closing = orders_.add(std::move(created));
+  apply(closing, closing.amount, closing.price, now);
+  const auto made = make_trade(at, closing.direction, closing.amount, closing.price, now);
+  const auto booked = accounts_.book(owner, on, closing.direction, made.amount, made.price, false);
+  user_trade mine{made,         account,       closing.id, {},           {}, closing.direction,
+                  closing.type, closing.state, booked.fee, booked.profit};
+  mine.is_liquidation = true;
+  keep(mine);
+  listener_.on_trade(made);
+  listener_.on_order(closing);
+  listener_.on_user_trade(mine);
+  orders_.retire(closing, now);
+  return mine;
+}
+
 void matching::hold_margin(order& opening, numeric margin) {
   auto& held = accounts_.of(opening.account)->wallets[accounts_.margin_currency(opening.on, opening.direction)].held;
   opening.reserved += margin;

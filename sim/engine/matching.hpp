@@ -31,6 +31,8 @@ public:
   void cancel(order& closing, cancel_reason reason, base::moment now, bool in_book = true);
   /// Trades `amount` of a resting order with nobody in particular.
   void fill_resting(order& maker, numeric amount, base::moment now);
+  /// Closes a position at the mark price, by an order of the exchange's that never rests. The recorder is not told.
+  user_trade liquidate(const std::string& account, std::size_t on, base::moment now);
 
   /// Holds, and gives back, the margin for the open rest of an order.
   void hold_margin(order& opening, numeric margin);

@@ -63,6 +63,7 @@ struct order {
   bool reduce_only = false;
   bool mmp = false;
   bool replaced = false;
+  bool is_liquidation = false; // the exchange has placed it, to close a position
   numeric trigger_price;
   trigger_source trigger = trigger_source::last_price;
   bool triggered = false;
@@ -115,6 +116,7 @@ struct user_trade {
   bool mmp = false;
   std::string combo_id{};       // of a leg: the spread's name
   std::string combo_trade_id{}; // and its trade
+  bool is_liquidation = false;
 };
 
 /// What the fills of an order or a position cost, unrounded: coin for inverse instruments, else settlement currency.

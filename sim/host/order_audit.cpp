@@ -71,6 +71,16 @@ void order_audit::on_leg(const user_trade& made, const instrument& on) {
         on);
 }
 
+void order_audit::on_liquidation(const user_trade& made, const instrument& on) {
+  write(audit_, "liquidated",
+        {{"account", made.account},
+         {"instrument", on.shown_name()},
+         {"trade_id", made.what.id},
+         {"position", (made.direction == side::sell ? made.what.amount : -made.what.amount).to_string()},
+         {"fee", made.fee.to_string()}},
+        on);
+}
+
 void order_audit::on_refusal(const order_request& asked, const refusal& why) {
   const refusal_words said = words_(why);
   write(audit_, "order_rejected",

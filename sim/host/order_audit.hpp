@@ -16,7 +16,7 @@ struct refusal_words {
 };
 
 /// Writes what the engine does to the audit log: order_placed, order_triggered, order_edited, order_cancelled,
-/// order_filled, leg_traded and order_rejected.
+/// order_filled, leg_traded, order_rejected and liquidated.
 class order_audit final : public order_recorder {
 public:
   using wording = std::function<refusal_words(const refusal&)>;
@@ -30,6 +30,9 @@ public:
 
   /// A dialect calls this itself for what its gateway refuses after `engine::check`.
   void on_refusal(const order_request& asked, const refusal& why) override;
+
+  /// A dialect calls this itself after `matching::liquidate`.
+  void on_liquidation(const user_trade& made, const instrument& on);
 
 private:
   audit_sink& audit_;

@@ -137,7 +137,8 @@ def a_liquidation_is_a_warning_and_explains_the_position(binaries, venue):
         rig.wait_for_order("long", "filled", 3)
         order = wait_for("its average price is known", lambda: [
             each for each in rig.get("/orders?all=1")["orders"] if Decimal(each["average_price"]) > 0])[0]
-        expect(Decimal(order["price"]) == 0, f"a market order has a price: {order}")
+        # Deribit gives a market order the price of its band.
+        expect(Decimal(order["price"]) == 0 or venue.simulator == "deribit", f"a market order has a price: {order}")
         wait_for("the position is compared", lambda: rig.get("/positions")["positions"][0]["agree"])
         market.fault(**venue.liquidation)
         wait_for("the liquidation is named", lambda: "liquidation" in str(rig.events("upkeep_failed")))

@@ -16,6 +16,8 @@ from real_processes import PATIENCE_SECONDS, expect, wait_for
 
 import cafnode
 
+MARK_HOLDS_SECONDS = {"okx": 11}  # the last good mark price counts for so long; 5 s elsewhere
+
 
 async def place(socket, venue, name, price=FAR, lots=1, **more):
     terms = {"price": str(price)} if price else {"type": "market"}
@@ -161,7 +163,7 @@ async def deribits_api_serves_no_other_venue(binaries, venue):
 
 
 def is_liquidated(venue):
-    return venue.has_positions and venue.simulator != "deribit"
+    return bool(venue.liquidation)
 
 
 @scenario(is_basic=True, needs=is_liquidated)
@@ -194,7 +196,7 @@ async def a_liquidation_is_told_and_restricts_until_the_position_is_set(binaries
         expect([(each["position"], each["certain"]) for each in usage] == [("0", True)], f"a restart has {usage}")
 
 
-@scenario(needs=is_liquidated)
+@scenario(needs=lambda venue: is_liquidated(venue) and venue.simulator != "deribit")  # its settlement is no trade
 async def a_settlement_reaches_the_strategy_and_the_operator(binaries, venue):
     with prepared(binaries, venue) as (rig, market):
         heard = market.folder / "alerts"
@@ -285,15 +287,18 @@ async def a_fee_in_the_base_coin_lowers_the_position(binaries, venue):
             await asyncio.sleep(0.1)
 
 
-async def refused_as(socket, venue, reason):
-    """Places small orders until one is refused for that reason."""
-    deadline = time.monotonic() + PATIENCE_SECONDS
+async def refused_as(socket, venue, reason, unnoticed_seconds=0):
+    """Places small orders until one is refused for that reason. None may pass after `unnoticed_seconds`."""
+    began = time.monotonic()
+    deadline = began + PATIENCE_SECONDS
     while True:
+        is_late = time.monotonic() - began >= unnoticed_seconds
         order = {"id": f"o{next(socket.ids)}", "instrument": venue.instrument, "side": "buy", "amount": str(venue.lot),
                  "price": str(FAR)}
         answer = await socket.ask("order.place", order)
         if answer.get("error", {}).get("data", {}).get("reason") == reason:
             return
+        expect("error" in answer or not is_late, f"an order has passed that should be refused as {reason}: {answer}")
         expect(time.monotonic() < deadline, f"no order is refused as {reason}; the last answer is {answer}")
         await asyncio.sleep(0.5)
 
@@ -305,7 +310,7 @@ async def a_bad_mark_price_passes_no_order(binaries, venue):
         for how in ("zero", "future", "frozen"):
             await place(socket, venue, f"before-{how}")
             market.fault("bad_mark", params={"how": how})
-            await refused_as(socket, venue, "stale_mark")
+            await refused_as(socket, venue, "stale_mark", MARK_HOLDS_SECONDS.get(venue.simulator, 5) + 1)
             market.heal()
 
 

@@ -44,7 +44,7 @@ REGION_BLOCK = {"type": "refuse_upgrade", "params": {"status": 451}}
 TIMER_S = 10
 TIMER = {"cancel_on_disconnect": True, "cancel_after": f"{TIMER_S}s"}
 DERIBIT = Venue("deribit", {"venue": "deribit"}, "BTC-PERPETUAL", Decimal(10), ends_with_connection=True,
-                has_day_orders=True, refuses_crossing_post_only=True)
+                has_day_orders=True, refuses_crossing_post_only=True, liquidation={"type": "liquidate"})
 BYBIT = Venue("bybit", {"venue": "bybit", "orders": {"query_lag": "2s"}}, "BTCUSDT", Decimal("0.001"), page=50,
               unknown_answer={"type": "unknown_outcome"}, late_edit_failure={"type": "fail_edits"},
               funding={"funding_every_ms": 1000}, hedge_mode={"type": "hedge_mode"},

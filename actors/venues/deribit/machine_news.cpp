@@ -13,6 +13,19 @@ std::string cut(std::string_view name) {
   return std::string{name.substr(0, 100)};
 }
 
+[[gnu::cold, gnu::noinline]] void warn_of_liquidation(const venues::fill_report& fill, venues::outbox& out) {
+  out.emit(venues::upkeep_failed{std::string{"liquidation: Deribit has "} +
+                                 (fill.side == venues::side::buy ? "bought " : "sold ") + fill.amount.to_string() +
+                                 " " + cut(fill.instrument) + " at " + fill.price.to_string() +
+                                 " to close the account's position (trade " + cut(fill.trade_id) + ")"});
+}
+
+void tell_fill(venues::fill_report& fill, venues::outbox& out) {
+  if (fill.forced != venues::forced_by::none)
+    warn_of_liquidation(fill, out);
+  out.emit(venues::filled{std::move(fill)});
+}
+
 } // namespace
 
 void protocol_machine::on_notification(base::moment now, venues::outbox& out) {
@@ -53,7 +66,7 @@ decode_fault protocol_machine::tell(channel_entry& channel, base::moment now, ve
   case channel_kind::user_trades:
     if (!(fault = memory.decoder.read_own_trades(memory.fills)))
       for (auto& fill : memory.fills)
-        out.emit(venues::filled{std::move(fill)});
+        tell_fill(fill, out);
     return fault;
   case channel_kind::user_changes:
     return tell_changes(out);
@@ -125,7 +138,7 @@ decode_fault protocol_machine::tell_changes(venues::outbox& out) {
       out.emit(venues::order_updated{std::move(order)});
   if (!subscriptions_.confirmed(own_trades_channel))
     for (auto& fill : changes.fills)
-      out.emit(venues::filled{std::move(fill)});
+      tell_fill(fill, out);
   for (auto& position : changes.positions)
     out.emit(venues::position_changed{std::move(position)});
   return std::nullopt;

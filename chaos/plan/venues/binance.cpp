@@ -108,7 +108,6 @@ constinit const simulated_venue simulated_binance{
     .foreign = {"/ws-fapi/v1", binance_greeting, R"("status":200)", binance_request, "/result/orderId", "127.0.0.2"},
     .timer_path = "/fapi/v1/countdownCancelAll",
     .has_listen_key = true,
-    .liquidates = true,
 };
 
 } // namespace cafnode::chaos

@@ -95,7 +95,6 @@ constinit const simulated_venue simulated_bybit{
     .login_text = R"("auth")",
     .order_texts = bybit_orders,
     .foreign = {"/v5/trade", bybit_login, R"("retCode":0)", bybit_request, "/data/orderId", "127.0.0.2"},
-    .liquidates = true,
 };
 
 } // namespace cafnode::chaos

@@ -108,7 +108,6 @@ constinit const simulated_venue simulated_okx{
     .timer_path = "/api/v5/trade/cancel-all-after",
     .announces_restarts = true,
     .account_path = "/api/v5/account/config",
-    .liquidates = true,
 };
 
 } // namespace cafnode::chaos

@@ -93,7 +93,6 @@ struct simulated_venue {
   bool has_listen_key = false;
   bool announces_restarts = false; // some time before it closes sockets
   std::string_view account_path{}; // that each new connection asks, if a few of them at once pass its limit
-  bool liquidates = false;         // the simulator has that fault
 };
 
 extern const simulated_venue simulated_deribit;

@@ -28,7 +28,7 @@ json::object encoder::order_object(const order& of, std::int64_t user_id) {
                     {"mmp", of.mmp},
                     {"api", true},
                     {"web", false},
-                    {"is_liquidation", false},
+                    {"is_liquidation", of.is_liquidation},
                     {"risk_reducing", false}};
   const bool market_trigger = of.type == order_type::stop_market || of.type == order_type::take_market;
   made["price"] = market_trigger && !of.triggered ? json::value("market_price") : number(of.price);
@@ -65,6 +65,8 @@ json::object encoder::user_trade_object(const user_trade& made, std::int64_t use
   shown["risk_reducing"] = false;
   shown["matching_id"] = nullptr;
   shown["user_id"] = user_id;
+  if (made.is_liquidation)
+    shown["liquidation"] = "T";
   if (!made.label.empty())
     shown["label"] = made.label;
   if (!made.original_type.empty())

@@ -27,6 +27,9 @@ public:
   /// How old the answers of open-order and state queries are, up to 30 s; may be set for one call alone.
   virtual void set_query_lag(std::chrono::milliseconds lag) = 0;
 
+  /// Closes every position of an account, or of all accounts if it is empty.
+  virtual void liquidate(std::string_view account, base::moment now) = 0;
+
   /// Calls of `method` are executed this much later and never answered (`answer_withheld`); zero ends it.
   virtual void execute_late(const std::string& method, std::chrono::milliseconds by) = 0;
 };

@@ -184,6 +184,15 @@ void local_exchange::set_maintenance(bool on, base::moment now) {
     market_feeds_.announce("platform_state", boost::json::object{{"maintenance", on}}, out_);
 }
 
+void local_exchange::liquidate(std::string_view account, base::moment now) {
+  now_ = now;
+  for (const auto& [name, owner] : engine_.accounts().all())
+    for (const auto& [on, held] : owner.positions)
+      if (!held.size.is_zero() && (account.empty() || account == name))
+        audit_.on_liquidation(engine_.matcher().liquidate(name, on, now), engine_.instruments().at(on).what);
+  user_feeds_.end_step(out_);
+}
+
 void local_exchange::execute_late(const std::string& method, std::chrono::milliseconds by) {
   const auto name = without_slash(method);
   if (by.count() <= 0)

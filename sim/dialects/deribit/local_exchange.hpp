@@ -43,6 +43,7 @@ public:
 
   void set_query_lag(std::chrono::milliseconds lag) override { engine_.orders().set_query_lag(lag); }
 
+  void liquidate(std::string_view account, base::moment now) override;
   void execute_late(const std::string& method, std::chrono::milliseconds by) override;
 
 private:

@@ -70,6 +70,8 @@ public:
   void on_fault(const fault_spec& fault, bool begins) override {
     if (fault.type == fault_type::expire_tokens && fault.target.connection == 0)
       core_.accounts.expire_account(fault.target.account, host_.now().steady);
+    if (fault.type == fault_type::liquidate && begins)
+      liquidate(fault.target);
     if (fault.type == fault_type::maintenance) {
       feeds_.publish({"platform_state", "", json_text(boost::json::object{{"maintenance", begins}})});
       feeds_.pump();
@@ -92,6 +94,15 @@ public:
   }
 
 private:
+  void liquidate(const fault_target& target) {
+    const client* one = host_.find(target.connection);
+    const std::string account{one != nullptr ? one->account() : std::string_view{target.account}};
+    if (core_.inside == nullptr || (target.connection != 0 && account.empty()))
+      return;
+    core_.inside->liquidate(account, host_.now());
+    feeds_.pump();
+  }
+
   void storm(const fault_spec& spec, client& one) {
     static const frame_text frame = make_frame(write_heartbeat("test_request"));
     const std::int64_t count = std::clamp<std::int64_t>(spec.count == 0 ? 20 : spec.count, 1, 10'000);
@@ -161,7 +172,8 @@ const venue& describe_deribit() {
                                         ignore_test,
                                         execute_late,
                                         stop_heartbeats,
-                                        clock_offset},
+                                        clock_offset,
+                                        liquidate},
                              .make_settings = [] { return std::make_unique<settings>(); },
                              .make_dialect = make_deribit,
                              .logs_requests = false};

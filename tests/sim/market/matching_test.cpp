@@ -125,6 +125,22 @@ SCENARIO("a reduce-only order is cut to the position and refused without one") {
   CHECK(text_at(cut.at("order"), "amount") == "50.0");
 }
 
+SCENARIO("a liquidation closes one account's position by a trade that is marked as forced") {
+  exchange_world world;
+  world.order("sell", "60000", "50", "", "bob");
+  world.order("buy", "60000", "50");
+  sim::inspect(*world.venue).liquidate("alice", world.now);
+  const std::string named = R"({"instrument_name":"BTC-PERPETUAL","sorting":"asc"})";
+  CHECK(text_at(world.good("private/get_position", named), "direction") == "zero");
+  CHECK(text_at(world.good("private/get_position", named, "bob"), "direction") == "sell");
+  const auto trades = world.good("private/get_user_trades_by_instrument", named).at("trades").as_array();
+  REQUIRE(trades.size() == 2);
+  CHECK_FALSE(trades[0].as_object().contains("liquidation"));
+  CHECK(text_at(trades[1], "liquidation") == "T");
+  const auto closing = R"({"order_id":")" + text_at(trades[1], "order_id") + R"("})";
+  CHECK(text_at(world.good("private/get_order_state", closing), "is_liquidation") == "true");
+}
+
 SCENARIO("an account does not trade with itself") {
   const std::string crossing = R"({"instrument_name":"BTC-PERPETUAL","amount":10,"price":60000})";
   GIVEN("an exchange that refuses the taker") {
