@@ -38,6 +38,14 @@ venues::positions_listed with_last_holdings(venues::positions_listed held, const
 
 } // namespace
 
+/// The stream can tell of an order from after the copy before the search starts. The ledger then looks newer than it
+/// is.
+rollback_checker::rollback_checker(gate_core& core, ledger_writer& writer, marker_sender& markers)
+    : core_{core}, writer_{writer}, lists_{core, markers, core.attend} {
+  if (const auto known = facts(); known.is_known)
+    gap_at_first_ = orders::rollback_check{core_.book(), known}.gap();
+}
+
 orders::rollback_facts rollback_checker::facts() const {
   orders::rollback_facts known{core_.context.exchange.ms(core_.now())};
   known.closed_kept_ms = core_.context.config.care.proof.closed_kept_ms;
@@ -88,9 +96,11 @@ void rollback_checker::begin() {
 void rollback_checker::start() {
   const auto& tenure = core_.context.outside.tenure;
   const bool is_first = !core_.context.was_live && !(tenure && tenure->is_state_checked);
-  const auto known = facts();
+  auto known = facts();
   if (!is_first && !known.unproven && !(tenure && tenure->given_up > tenure->planned))
     return;
+  if (known.is_known && gap_at_first_)
+    known.unproven = gap_at_first_;
   const auto& gap = core_.rollback.emplace(core_.book(), known).gap();
   streamed_ms_ = known.now_ms;
   const bool needs_proof = gap && core_.context.config.care.proof.needs_marker && !CAFNODE_MUTANT(searched_by_time);

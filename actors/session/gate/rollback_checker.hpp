@@ -11,8 +11,7 @@ namespace cafnode::session::gate {
 /// search goes on beside its orders.
 class rollback_checker {
 public:
-  rollback_checker(gate_core& core, ledger_writer& writer, marker_sender& markers)
-      : core_{core}, writer_{writer}, lists_{core, markers, core.attend} {}
+  rollback_checker(gate_core& core, ledger_writer& writer, marker_sender& markers);
 
   /// A reconciliation begins.
   void begin();
@@ -66,7 +65,8 @@ private:
   list_barrier lists_;
   stage stage_ = stage::by_time;
   bool has_started_ = false;
-  bool lacks_proof_ = false;             // the search by time does not end it
+  std::optional<orders::rollback_gap> gap_at_first_; // before the stream brought any news
+  bool lacks_proof_ = false;                         // the search by time does not end it
   std::int64_t streamed_ms_ = 0;         // the stream tells what happens from then on, by the exchange's clock
   std::vector<std::string> instruments_; // whose closed orders it has read
   std::map<std::uint64_t, query> asked_; // by token; a few
