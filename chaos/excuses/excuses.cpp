@@ -42,8 +42,9 @@ constexpr std::array excuse_rows{
         excuse::countdown_looks_like_person, "countdown_looks_like_person", excuse_kind::exchange_limit,
         "cancel_overruled not_restored",
         "Binance has no expiry reason for its countdown. A person's cancel within 2 s of a deadline may be placed "
-        "again. A countdown that fires at no known deadline leaves its orders cancelled, with an alarm. A renewal that "
-        "has failed sets no known deadline.",
+        "again. A countdown that fires at no known deadline leaves its orders cancelled, with an alarm. During a "
+        "post-only edit, the edit's refusal tells of the end instead. A renewal that has failed sets no known "
+        "deadline.",
         "https://developers.binance.com/docs/derivatives/usds-margined-futures/user-data-streams/Event-Order-Update"},
     excuse_row{excuse::timer_fires_at_move, "timer_fires_at_move", excuse_kind::exchange_limit,
                "place_lost egress_move_cancelled",

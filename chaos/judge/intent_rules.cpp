@@ -106,6 +106,13 @@ std::optional<excuse> excuse_of_loss(const case_file& all, std::string_view inte
     return excuse::dropped_after_acceptance;
   if (has_alarm(all, intent, blames_person))
     return excuse_if(!was_due(all, last), excuse::countdown_looks_like_person);
+  // A cancel during a post-only edit looks like that edit's doing, and the edit's answer tells of the end.
+  if (!all.limits().timer_path.empty() && !all.limits().tells_timer_cancels &&
+      std::ranges::any_of(all.told().answers, [&last](const told_answer& each) {
+        return each.label == last.label && each.act == user_act::edit && each.outcome == "refused" &&
+               each.text.find("edit_rejected") != std::string::npos;
+      }))
+    return excuse_if(!was_due(all, last), excuse::countdown_looks_like_person);
   if (has_alarm(all, intent, is_refused_remainder))
     return excuse::remainder_refused;
   const auto misses_it = [](std::string_view cause) {

@@ -11,12 +11,18 @@ namespace {
 
 constexpr std::chrono::seconds timer_warning_every{5};
 constexpr std::int64_t covered_after_placing_ms = 1'000; // an order leaves only with more than this left of its timer
+constexpr std::int64_t edit_arrives_within_ms = 500;
 
-/// Whether the edit under way is one that an exchange answers with a cancel.
-bool edit_may_cancel(const orders::intent& one, const venues::order_report& report) {
+/// Whether the edit under way is one that an exchange answers with a cancel. An order that shows the edit's price has
+/// rested at it, unless it ended as the edit arrived.
+bool edit_may_cancel(const orders::intent& one, const venues::order_report& report, std::int64_t valid_for_ms) {
   const auto& known = one.latest();
-  return known.edit && !known.edit->amount.is_zero() &&
-         ((one.asked.post_only && known.edit->price != known.report.price) || known.edit->amount <= report.filled);
+  if (!known.edit || known.edit->amount.is_zero())
+    return false;
+  const auto sent_ms = known.edit->valid_until_ms - valid_for_ms;
+  const bool has_rested = report.price == known.edit->price && report.updated_ms > sent_ms + edit_arrives_within_ms;
+  return (one.asked.post_only && known.edit->price != known.report.price && !has_rested) ||
+         known.edit->amount <= report.filled;
 }
 
 /// Whether this order left ahead of its record, and is first heard of with a cancel that may be a timer's.
@@ -100,7 +106,9 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
     return by_timer;
   }
   const bool has_crossed = core_.context.crossing_edits.contains(report.label);
-  const bool is_by_edit = has_crossed || edit_may_cancel(*one, report) || (is_during_edit && one->asked.post_only);
+  const auto valid_for_ms = config.gate.valid_for / std::chrono::milliseconds{1};
+  const bool is_by_edit =
+      has_crossed || edit_may_cancel(*one, report, valid_for_ms) || (is_during_edit && one->asked.post_only);
   if (is_by_edit)
     report.cancel_reason = venues::to_string(cancel_cause::edit);
   if (!config.cancel_on_disconnect || !config.traits.has_cancel_timer)
