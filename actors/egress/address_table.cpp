@@ -28,6 +28,7 @@ constexpr std::int64_t urgent_percent = 97; // of the exchange's limit, by its c
 constexpr std::int64_t lent_permille =
     500; // of an address that nodes divide: what one node's urgent requests may reach
 constexpr std::int64_t lent_to_queries_permille = 400; // less, so that urgent requests keep room
+constexpr std::int64_t light_query_weight = 5;         // of those that end an order's doubt
 
 struct window_rule {
   std::int64_t limit = 0;
@@ -196,9 +197,10 @@ std::optional<hold_up> address_table::over_budget(const outgoing_address& from, 
   const bool may_pass_share = use.is_urgent && from.proxy.empty(); // the rest of a proxy is promised to others
   const auto percent = std::max<std::int64_t>(from.percent, may_pass_share ? urgent_percent : 0);
   // Other nodes' parts of an address are mostly unused, and the exchange's count shows whether they are now.
+  const auto own_part = rule.limit * percent * use.permille / 100'000;
   const bool is_starved = !use.is_urgent && !use.is_dial && use.purpose == purpose::orders &&
                           use.permille < lent_to_queries_permille &&
-                          is_always_overdrawn(found->second, rule, rule.limit * percent * use.permille / 100'000, now);
+                          (use.weight <= light_query_weight || is_always_overdrawn(found->second, rule, own_part, now));
   const auto lent = use.is_urgent ? lent_permille : lent_to_queries_permille;
   const auto count = (use.is_urgent || is_starved) && !use.is_dial ? counts_.find(from.requests) : counts_.end();
   const bool may_borrow =

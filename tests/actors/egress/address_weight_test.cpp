@@ -56,6 +56,20 @@ TEST_CASE("urgent requests borrow other nodes' parts of an address while the exc
   CHECK_FALSE(leaves(true));
 }
 
+TEST_CASE("light queries borrow as well, but leave room for urgent requests") {
+  weight_rig rig{1};
+  auto& addresses = rig.state().addresses;
+  const auto from = proxy_address(rig.exchange, rig.route_of("p1"), 20);
+  const auto leaves = [&](std::int64_t weight) {
+    return !addresses.hindrance(from, {false, purpose::orders, 200, weight}, rig.now());
+  };
+  static_cast<void>(addresses.take(from, {false, purpose::orders, 200, 96}, rig.now()));
+  addresses.counted(from, 182, rig.clock.at);
+  CHECK((leaves(5) && !leaves(10)));
+  addresses.counted(from, 192, rig.clock.at);
+  CHECK_FALSE(leaves(1));
+}
+
 TEST_CASE("queries borrow too where cancel timers alone keep a node's part overdrawn") {
   weight_rig rig{1};
   auto& addresses = rig.state().addresses;
@@ -68,7 +82,7 @@ TEST_CASE("queries borrow too where cancel timers alone keep a node's part overd
     static_cast<void>(addresses.take(from, {false, purpose::orders, 200, 20, true}, rig.now()));
     addresses.counted(from, 20, rig.clock.at);
   }
-  CHECK(leaves(5));
+  CHECK(leaves(10));
   CHECK_FALSE(leaves(5, purpose::other));
   CHECK_FALSE(leaves(60)); // the rest is for urgent requests
 }
