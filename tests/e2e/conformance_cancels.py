@@ -61,6 +61,8 @@ def a_cancel_without_a_majority_keeps_a_lost_order_away(binaries, venue):
             rig.start(name)
         rig.wait_until_ready()
         rig.wait_for_order(lost[0], "cancelled")
+        # The log shows the other order as open until a new owner has found it lost.
+        wait_for("the other order is placed again", lambda: len(market.log("order_placed")) > 3)
         rig.wait_for_order(lost[1], "open")
         rig.expect_placed(4)
 

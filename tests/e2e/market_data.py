@@ -344,11 +344,15 @@ async def operators_see_markets_and_unknown_names_are_told(binaries):
 
 
 @contextlib.asynccontextmanager
-async def forwarded(listener, to_port):
-    """Passes connections on from a bound socket to a port of loopback."""
+async def forwarded(listener, to_port, hidden=()):
+    """Passes connections on from a bound socket to a port of loopback. Names in `hidden` arrive in reverse."""
     async def pump(source, target):
         with contextlib.closing(target), contextlib.suppress(ConnectionError):
             while some := await source.read(65_536):
+                for name in list(hidden):
+                    while any(some.endswith(name[:end]) for end in range(2, len(name))):
+                        some += await source.readexactly(1)
+                    some = some.replace(name, name[::-1])
                 target.write(some)
 
     async def serve(client_in, client_out):
@@ -357,6 +361,25 @@ async def forwarded(listener, to_port):
             await asyncio.gather(pump(client_in, server_out), pump(server_in, client_out))
     async with await asyncio.start_server(serve, sock=listener.dup()):
         yield
+
+
+async def asking_for_a_new_listing_reads_the_list_again(binaries):
+    name, hidden = "ETH-PERPETUAL", [b"ETH-PERPETUAL"]
+    with exchange(binaries) as market, Nodes(binaries, market, is_alone=True) as nodes, socket.socket() as relay:
+        relay.bind(("127.0.0.1", 0))
+        async with forwarded(relay, market.port, hidden):
+            await asyncio.to_thread(nodes.start, TOKYO, relay.getsockname()[1])
+            await asyncio.to_thread(nodes.wait_until_ready)
+            reader = await reader_of(nodes, await asyncio.to_thread(nodes.key, "reader", "--read-only"))
+            await reader.call("instruments", name=BTC)
+            hidden.clear()
+            await reader.refused("unknown_instrument", "instruments", name=name)
+            deadline = time.monotonic() + PATIENCE_SECONDS
+            while "error" in (answer := await reader.ask("instruments", {"name": name})):
+                expect(time.monotonic() < deadline, f"the new listing stays unknown: {answer}")
+                await asyncio.sleep(0.5)
+            await reader.call("market.subscribe", channel="book", instrument=name)
+            await reader.notice("book")
 
 
 async def a_node_that_is_cut_off_gets_data_relayed(binaries):
@@ -428,4 +451,5 @@ if __name__ == "__main__":
         stale_data_is_marked_and_then_fresh, a_book_is_true_after_a_gap, depth_and_interval_thin_a_book,
         a_slow_reader_gets_merged_changes_and_a_count, a_full_socket_keeps_messages_whole,
         operators_see_markets_and_unknown_names_are_told, a_dead_book_is_stale_and_wrong_names_cost_their_sender,
-        a_silent_mark_is_confirmed_in_time_for_a_relayed_node], at_once=3)
+        a_silent_mark_is_confirmed_in_time_for_a_relayed_node, asking_for_a_new_listing_reads_the_list_again],
+        at_once=3)

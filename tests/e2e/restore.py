@@ -4,7 +4,7 @@ import http.client
 import shutil
 import subprocess
 
-from gateway_rig import BTC, Socket, check_async, eventually, trading_nodes
+from gateway_rig import BTC, Socket, check_async, eventually, signed, trading_nodes
 from master import ends_with, says
 from real_cluster import TOKYO
 from real_processes import expect, node, wait_for
@@ -24,7 +24,7 @@ async def refusal(socket, name, amount):
 async def restore_halted(binaries, is_alone):
     with trading_nodes(binaries, is_alone) as nodes:
         folder = nodes.plan.folder
-        secrets = {name: nodes.key(name, "--max-position 40") for name in ("long", "short")}
+        secrets = {name: nodes.key(name, "--max-position 40") for name in ("long", "short", "leaked", "broken")}
 
         async def login(name):
             return await Socket.open(nodes.url(), name, secrets[name], session="one", lease_ms=30_000)
@@ -48,7 +48,12 @@ async def restore_halted(binaries, is_alone):
             says(nodes, name, "status", "restored from a backup")
         long = await login("long")
         expect(await refusal(long, "b", 10) == "halted", "nothing trades before the resume")
+        nodes.ctl("key revoke leaked")
+        nodes.ctl("halt --key broken")
         nodes.ctl("resume --all")
+        expect(await refusal(await login("broken"), "f", 10) == "halted", "a halt from before the resume holds")
+        answer = await (await Socket.open(nodes.url())).ask("login", signed("leaked", secrets["leaked"]))
+        expect("error" in answer, f"a key that was revoked before the resume logs in: {answer}")
         expect(await refusal(long, "c", 20) == "limit_position", "the key's fill since the backup counts")
         await long.place("d")  # the other key's does not
         await (await login("short")).place("e", amount=50)

@@ -1,4 +1,5 @@
 #include "actors/orders/instrument_book.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "runtime/process/tell.hpp"
 #include "tests/actors/session/order_steps.hpp"
 
@@ -40,6 +41,22 @@ void refuse(test::session_world& world, const std::vector<std::string>& words, v
 }
 
 } // namespace
+
+SCENARIO("an order in doubt counts against a position limit for as long as the exchange says nothing") {
+  test::session_world world;
+  world.go_live();
+  risk::rule_book rules;
+  const auto scope = risk::pool_scope(world.context->config.name);
+  rules.apply(risk::command::set_limits{scope, {}, {.position = base::numeric::whole(15)}}, "n");
+  world.context->outside.risk = std::make_shared<risk::risk_board>();
+  world.context->outside.risk->publish(rules);
+  const auto label = ask_for_one(world);
+  lose_answer(world);
+  world.world.pass(8s);
+  REQUIRE(world.known(label)->standing == orders::standing::in_doubt);
+  CHECK(world.ask_gate(test::wanted())->value().reason == session::refusal_reason::limit_position);
+  CHECK(world.machine().placed.size() == 1);
+}
 
 SCENARIO("an order in doubt that can be asked about soon does not wait for one that cannot") {
   test::session_world world;

@@ -1,3 +1,5 @@
+#include "actors/orders/instrument_book.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "actors/session/messages.hpp"
 #include "runtime/process/tell.hpp"
 #include "tests/actors/session/order_steps.hpp"
@@ -56,6 +58,42 @@ SCENARIO("what an earlier run asked of an order holds for its edits, too") {
   REQUIRE(world.machine().edited.size() == 1);
   CHECK(world.machine().edited[0].post_only);
   CHECK(world.machine().edited[0].reduce_only);
+}
+
+SCENARIO("under a value limit, a lost order waits for the instrument list and is then checked") {
+  test::session_world world;
+  world.go_live();
+  auto gone = report(rest_one(world), order_state::cancelled);
+  gone.cancel_reason = "cancel_on_disconnect";
+  gone.updated_ms = world.book().live().begin()->second.latest().planned_ms;
+  const auto instruments = world.context->outside.instruments = std::make_shared<orders::instrument_book>();
+  risk::rule_book rules;
+  const auto scope = risk::pool_scope(world.context->config.name);
+  rules.apply(risk::command::set_limits{scope, {}, {.value = numeric::whole(15)}}, "n");
+  world.context->outside.risk = std::make_shared<risk::risk_board>();
+  world.context->outside.risk->publish(rules);
+  world.link().peer_closes(net::close_cause::reset);
+  world.world.pass(1s);
+  world.go_live();
+  world.peer_says(venues::orders_listed{world.request("order o1"), {gone}});
+  world.world.pass(3s);
+  REQUIRE(world.machine().placed.empty());
+  REQUIRE(world.book().live().size() == 1);
+  std::vector<venues::instrument_rules> listed(1);
+  listed[0].name = "BTC-PERPETUAL";
+  listed[0].is_inverse = true;
+  std::size_t placed = 0;
+  WHEN("it is within the limit") {
+    listed[0].unit_size = numeric::whole(1);
+    placed = 1;
+  }
+  WHEN("its contracts are worth more") {
+    listed[0].unit_size = numeric::whole(2);
+  }
+  instruments->has_read(1, std::move(listed), true, world.world.now().steady);
+  world.world.pass(1s);
+  CHECK(world.machine().placed.size() == placed);
+  CHECK(world.book().live().size() == placed);
 }
 
 SCENARIO("an order that was cancelled with its connection is placed again once, for what is left of it") {
