@@ -99,6 +99,13 @@ std::int64_t dear_poll_ms(const evidence& known) noexcept {
   return dear_repeat_ms(std::max({known.traded_ms, known.label_cancelled_ms, known.withheld_ms}), known.polled_ms);
 }
 
+/// Whether the next step for this order is a marker, or a poll for one.
+bool awaits_lists(const ledger& book, std::uint64_t number, const evidence& known, const proof_rules& rules) {
+  const auto one = book.live().find(number);
+  const auto what = one != book.live().end() ? next_step(one->second, known, rules) : std::nullopt;
+  return what && what->ask.kind == question_kind::closed_orders;
+}
+
 /// The numbers of the orders that the exchange has accepted and that dear look-ups keep denying. They take turns to
 /// probe whether the lag is over. One that is old enough to be forgotten leaves them for a proof of its own.
 std::vector<std::uint64_t> hidden_by_lag(const auto& courses, const ledger& book, const care_limits& limits,
@@ -110,7 +117,8 @@ std::vector<std::uint64_t> hidden_by_lag(const auto& courses, const ledger& book
     const auto* which = of.last.ask.kind == question_kind::by_id ? book.find_attempt(of.last.label) : nullptr;
     if (which != nullptr && which->standing == standing::in_doubt && of.known.unclear_ms == 0 &&
         of.known.looked_up_ms > which->clear_from_ms + extra_lag_ms(limits.proof) &&
-        now_ms < std::max(which->report.updated_ms, which->planned_ms) + limits.proof.forget_margin_ms)
+        now_ms < std::max(which->report.updated_ms, which->planned_ms) + limits.proof.forget_margin_ms &&
+        !(which->edit && awaits_lists(book, number, of.known, limits.proof)))
       numbers.push_back(number);
   }
   return numbers;

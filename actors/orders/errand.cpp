@@ -199,6 +199,20 @@ step seek_marker(const attempt& which, const evidence& known, std::int64_t neede
   return known.polled_ms >= needed_ms && lacks_marker && marker.from_ms <= poll.from_ms ? marker : poll;
 }
 
+/// The old terms in an answer may be the past too. So the look-up that gives an edit up waits for a marker, after one
+/// at the edit's deadline that may show the new terms. A cancel does not wait for that.
+step with_edit_expired(step next, const intent& one, const attempt& which, const evidence& known,
+                       const proof_rules& rules) {
+  const bool gives_edit_up = which.edit && which.clear_from_ms > 0 && next.from_ms >= which.clear_from_ms;
+  if (!gives_edit_up || !rules.needs_marker || !rules.sends_markers || has_to_go(one, which) ||
+      known.shown_ms >= next.from_ms || CAFNODE_MUTANT(absent_by_time))
+    return next;
+  if (known.looked_up_ms >= which.edit->valid_until_ms)
+    return seek_marker(which, known, next.from_ms);
+  next.from_ms = which.edit->valid_until_ms;
+  return next;
+}
+
 /// Time proves nothing: all those answers may have shown the past. A list of closed orders that has a change from after
 /// the deadline, and from after the cancel of the label, would have this order too if it had ended. A last look-up
 /// finds it if it rests, or lies beyond that page.
@@ -236,7 +250,8 @@ std::optional<step> next_step(const intent& one, const evidence& known, const pr
       if (!each.is_known() && known.listed_ms > 0 && CAFNODE_MUTANT(absent_by_one_answer))
         return conclude(each, command::absent{each.report.label});
       const auto patient = more_patient(one, each, rules);
-      const auto found = find_out(each, known, patient, extra_lag_ms(rules));
+      const auto found =
+          with_edit_expired(find_out(each, known, patient, extra_lag_ms(rules)), one, each, known, rules);
       return with_marker_shown(with_label_cancelled(found, one, known, rules), each, known, patient);
     }
     if (is_filled_and_open(each)) // the news of its end was lost

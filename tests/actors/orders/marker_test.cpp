@@ -51,6 +51,8 @@ struct lagging_exchange : care_desk {
   void reply(const errand& asked) {
     answer_worth worth{now_ms()};
     last_asked = asked.what.ask.kind;
+    if (last_asked == question_kind::by_id)
+      look_up_from_ms = asked.what.from_ms;
     if (last_asked == question_kind::closed_orders) {
       ++lists;
       worth.shown_ms = other_order_ms;
@@ -66,6 +68,7 @@ struct lagging_exchange : care_desk {
   std::int64_t other_order_ms = 0;
   std::vector<std::int64_t> markers;
   std::size_t lists = 0;
+  std::int64_t look_up_from_ms = 0; // of the last one by ID
   question_kind last_asked{};
 };
 
@@ -240,4 +243,28 @@ SCENARIO("an instrument that has ended needs no marker") {
   exchange.how = marking::needless;
   exchange.run(8s);
   CHECK(exchange.book.doubt_count() == 0);
+}
+
+SCENARIO("an edit in doubt is given up only after the lists have passed its deadline") {
+  lagging_exchange exchange{0};
+  const auto label = exchange.place();
+  exchange.say(label, venues::order_state::open);
+  exchange.book.apply(command::edit{label, {whole(20), whole(101), fence_ms}});
+  exchange.book.apply(command::doubted{label});
+  const auto clear_from_ms = exchange.book.find_attempt(label)->clear_from_ms;
+  REQUIRE(clear_from_ms > fence_ms);
+  exchange.lag = 20s;
+  WHEN("the order is wanted") {
+    exchange.run(20s);
+    CHECK(exchange.look_up_from_ms == fence_ms);
+    REQUIRE_FALSE(exchange.markers.empty());
+    CHECK(exchange.markers.front() >= clear_from_ms);
+    exchange.run(12s);
+  }
+  WHEN("the order has to go") {
+    exchange.book.apply(command::unwanted{exchange.book.number_of(label), {}});
+    exchange.run(9s);
+    CHECK(exchange.markers.empty());
+  }
+  CHECK(exchange.look_up_from_ms == clear_from_ms);
 }

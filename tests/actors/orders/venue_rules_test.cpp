@@ -109,6 +109,7 @@ SCENARIO("the terms of an order whose edit was lost are believed only after the 
   evidence known;
   known.looked_up_ms = 1;
   known.sought_trades = true;
+  known.shown_ms = fence_ms + 10'000; // so no marker is needed
   CHECK(next_step(rig.at(label), known, {}).value().from_ms == fence_ms + 2000);
   CHECK(next_step(rig.at(label), known, {10'000}).value().from_ms == fence_ms + 10'000);
 }
