@@ -148,7 +148,7 @@ foreach(run IN ITEMS okx-998 okx-1107 okx-1131 okx-1209 okx-4995 okx-5011 binanc
     binance-7401797 binance-7108236 okx-5200070 okx-5200091 okx-5200244 okx-5200504 okx-5201900
     okx-7401994 okx-7401760 binance-7400184 bybit-7400507 deribit-7501504
     binance-7950140 binance-7951469 binance-7951941 bybit-7950773 bybit-7961786 bybit-7961933
-    binance-30000053 binance-7962519 binance-7963849 okx-7963741)
+    binance-30000053 binance-7962519 binance-7963849 okx-7963741 binance-7964139)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME life_${run} COMMAND caf-chaos sim --venue ${words})
 endforeach()
@@ -174,7 +174,7 @@ foreach(run IN ITEMS deribit-5200156 bybit-5200341 bybit-5300655 bybit-5300660 b
     okx-7400159 okx-7400229 binance-7400276 binance-7400287 binance-7500307 binance-7500661
     binance-7500843 okx-7500066 okx-7500671 binance-10000011 okx-7900332 binance-7900734
     okx-7900524 okx-7900734 binance-7901420 binance-7901816 okx-7901655 binance-7960428 binance-7960617
-    binance-216 deribit-7961878 binance-7963884
+    binance-216 deribit-7961878 binance-7963884 bybit-7962026 okx-7962390
     deribit-30000094 okx-30000071 binance-6800102 binance-6901036 binance-7200982 binance-7300901 okx-792)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME pool_run_${run} COMMAND caf-chaos pools --venue ${words})

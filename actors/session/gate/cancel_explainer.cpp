@@ -113,7 +113,9 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
     report.cancel_reason = venues::to_string(cancel_cause::edit);
   if (!config.cancel_on_disconnect || !config.traits.has_cancel_timer)
     return finding::none;
-  const bool may_be_timer = report.updated_ms - known->report.created_ms > covered_after_placing_ms &&
+  // A crash may have taken the order's first report.
+  const auto created_ms = known->report.created_ms != 0 ? known->report.created_ms : report.created_ms;
+  const bool may_be_timer = report.updated_ms - created_ms > covered_after_placing_ms &&
                             !was_timer_held(one->asked.instrument, report.updated_ms, report.updated_ms);
   if (has_crossed || (is_by_edit && !may_be_timer))
     return finding::none;
