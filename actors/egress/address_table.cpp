@@ -28,7 +28,7 @@ constexpr std::int64_t urgent_percent = 97; // of the exchange's limit, by its c
 constexpr std::int64_t lent_permille =
     500; // of an address that nodes divide: what one node's urgent requests may reach
 constexpr std::int64_t lent_to_queries_permille = 400; // less, so that urgent requests keep room
-constexpr std::int64_t light_query_weight = 5;         // of those that end an order's doubt
+constexpr std::int64_t light_query_weight = 5;         // look-ups, and the lists of one symbol
 
 struct window_rule {
   std::int64_t limit = 0;

@@ -2,7 +2,7 @@ cafnode_module(venues
   HEADERS
     deaf_meter.hpp disposition.hpp event.hpp fault_meter.hpp http.hpp instrument.hpp label_rules.hpp lane.hpp
     machine.hpp cancel_cause.hpp combination_name.hpp market_price.hpp proof_rules.hpp rate_rule.hpp
-    order.hpp pending_requests.hpp refusal_reason.hpp
+    forced_trade.hpp order.hpp pending_requests.hpp refusal_reason.hpp
     deribit/refusal_reasons.hpp registry.hpp request_ledger.hpp settings.hpp
     deribit/auth.hpp deribit/decode.hpp deribit/encode.hpp deribit/errors.hpp deribit/make_machine.hpp
     deribit/rules.hpp deribit/subscription_table.hpp deribit/account_id.hpp

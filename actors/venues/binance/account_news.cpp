@@ -1,6 +1,7 @@
 #include "actors/venues/binance/account_news.hpp"
 
 #include "actors/venues/binance/decode_answer.hpp"
+#include "actors/venues/forced_trade.hpp"
 
 #include <algorithm>
 #include <array>
@@ -54,13 +55,6 @@ bool read_event(reader& in, event_head& head, order_update& update) {
   return head.type != order_event || in.record(head.is_usable, [&] { return read_row(in, update); });
 }
 
-[[gnu::cold, gnu::noinline]] std::string forced_trade_text(const venues::fill_report& fill) {
-  return std::string{to_string(fill.forced)} + ": Binance has " +
-         (fill.side == venues::side::buy ? "bought " : "sold ") + fill.amount.to_string() + " " +
-         fill.instrument.substr(0, 64) + " at " + fill.price.to_string() + " to close the account's position (trade " +
-         fill.trade_id + ")";
-}
-
 } // namespace
 
 venues::request_id account_news::receive(std::string_view text, reader& in) {
@@ -93,7 +87,8 @@ void account_news::tell_order(order_update& update, reader& in) {
     fill.forced = forced;
     // No order of ours made a forced trade, so nothing else tells of it before positions are compared.
     if (is_usable && forced != venues::forced_by::none)
-      link_.out().emit(venues::upkeep_failed{forced_trade_text(fill), {}, fill});
+      link_.out().emit(
+          venues::upkeep_failed{venues::forced_trade_text("Binance", fill, "trade " + fill.trade_id), {}, fill});
     else if (is_usable && !fill.amount.is_zero())
       link_.out().emit(venues::filled{std::move(fill)});
   }

@@ -1,5 +1,7 @@
 #include "actors/venues/bybit/account_news.hpp"
 
+#include "actors/venues/forced_trade.hpp"
+
 namespace cafnode::bybit {
 
 namespace {
@@ -21,11 +23,7 @@ namespace {
   if (fill.forced == venues::forced_by::none)
     return;
   link.out().emit(venues::upkeep_failed{
-      std::string{to_string(fill.forced)} + ": Bybit has " + (fill.side == venues::side::buy ? "bought " : "sold ") +
-          fill.amount.to_string() + " " + fill.instrument.substr(0, 64) + " at " + fill.price.to_string() +
-          " to close the account's position (" + std::string{row.type} + " " + fill.trade_id.substr(0, 64) + ")",
-      {},
-      fill});
+      venues::forced_trade_text("Bybit", fill, std::string{row.type} + " " + fill.trade_id), {}, fill});
 }
 
 void tell_row(connection& link, order_row& row) {

@@ -1,4 +1,5 @@
 #include "actors/venues/deribit/machine.hpp"
+#include "actors/venues/forced_trade.hpp"
 
 namespace cafnode::deribit {
 
@@ -14,10 +15,7 @@ std::string cut(std::string_view name) {
 }
 
 [[gnu::cold, gnu::noinline]] void warn_of_liquidation(const venues::fill_report& fill, venues::outbox& out) {
-  out.emit(venues::upkeep_failed{std::string{"liquidation: Deribit has "} +
-                                 (fill.side == venues::side::buy ? "bought " : "sold ") + fill.amount.to_string() +
-                                 " " + cut(fill.instrument) + " at " + fill.price.to_string() +
-                                 " to close the account's position (trade " + cut(fill.trade_id) + ")"});
+  out.emit(venues::upkeep_failed{venues::forced_trade_text("Deribit", fill, "trade " + fill.trade_id)});
 }
 
 void tell_fill(venues::fill_report& fill, venues::outbox& out) {

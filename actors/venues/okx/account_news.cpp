@@ -1,5 +1,7 @@
 #include "actors/venues/okx/account_news.hpp"
 
+#include "actors/venues/forced_trade.hpp"
+
 namespace cafnode::okx {
 
 void account_news::tell(decoded_frame& frame) {
@@ -40,12 +42,7 @@ void account_news::tell_trade(const order_row& row) {
     return link_.out().emit(venues::filled{std::move(fill)});
   // No order of ours made this trade, so nothing else tells of it before positions are compared.
   if (fill.forced != venues::forced_by::none)
-    link_.out().emit(venues::upkeep_failed{
-        std::string{to_string(fill.forced)} + ": OKX has " + (fill.side == venues::side::buy ? "bought " : "sold ") +
-            fill.amount.to_string() + " " + fill.instrument.substr(0, 64) + " at " + fill.price.to_string() +
-            " to close the account's position (" + std::string{row.category.substr(0, 40)} + ")",
-        {},
-        fill});
+    link_.out().emit(venues::upkeep_failed{venues::forced_trade_text("OKX", fill, row.category), {}, fill});
 }
 
 void account_news::tell_position(position_row& row) {
