@@ -8,7 +8,7 @@ import sys
 import time
 from decimal import Decimal
 
-from conformance_rig import FAR, Simulator, exchange_entry, prepared, scenario, trading
+from conformance_rig import FAR, Rig, Simulator, exchange_entry, prepared, scenario, trading
 from conformance_venues import PAIRS, VENUES
 from gateway_rig import Socket, eventually
 from real_cluster import ROOT, TOKYO
@@ -220,6 +220,27 @@ async def a_settlement_reaches_the_strategy_and_the_operator(binaries, venue):
         await eventually("the hook has run", lambda: heard.exists() and '"position_uncertain"' in heard.read_text())
         rig.ctl(f"position set {venue.instrument} 0 --key maker --reason settled")
         expect(shown() == ("ok", 0, 0), f"once it is set, they are {shown()}")
+
+
+@scenario(needs=lambda venue: venue.has_positions)
+async def a_difference_on_an_exclusive_account_reaches_the_strategy(binaries, venue):
+    with Simulator(binaries, venue, {}) as market, Rig(binaries, venue, market, False) as rig:
+        rig.exchange["orders"] = {**rig.exchange.get("orders", {}), "exclusive_account": True}
+        rig.start_all()
+        socket = await rig.strategy("maker", f"--max-position {3 * venue.lot}")
+        await socket.call("orders.subscribe")
+        await place(socket, venue, "long", None, 3)
+        await socket.notice("fill", lambda each: Decimal(each["fill"]["position"]) == 3 * venue.lot)
+        await eventually("they agree", lambda: any(each["agree"] for each in rig.get("/positions")["positions"]))
+        with Rig(binaries, venue, market, False) as other:
+            other.exchange["connections"] = [{"name": "other"}]
+            other.start_all()
+            other.place("sale", None, side="sell", connection="other")
+            other.wait_for_order("sale", "filled", 1)
+        market.fault("close", params={"how": "rst"})  # positions are compared after a reconnect
+        told = await socket.notice("position")
+        expect((told["cause"], told["reduce_only"], Decimal(told["change"])) == ("difference", True, -venue.lot),
+               f"the strategy is told {told}")
 
 
 async def follow_corrections(binaries, venue, is_cluster, steps):
