@@ -205,7 +205,7 @@ step with_edit_expired(step next, const intent& one, const attempt& which, const
                        const proof_rules& rules) {
   const bool gives_edit_up = which.edit && which.clear_from_ms > 0 && next.from_ms >= which.clear_from_ms;
   if (!gives_edit_up || !rules.needs_marker || !rules.sends_markers || has_to_go(one, which) ||
-      known.shown_ms >= next.from_ms || CAFNODE_MUTANT(absent_by_time))
+      known.shown_ms >= next.from_ms || CAFNODE_MUTANT(edit_given_up_by_time))
     return next;
   if (known.looked_up_ms >= which.edit->valid_until_ms)
     return seek_marker(which, known, next.from_ms);

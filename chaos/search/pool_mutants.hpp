@@ -164,6 +164,10 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"own_cancel_is_alarm", "actors/session/gate/cancel_explainer.cpp",
                 "raises an alarm for a cancel that another node has sent", "alarm_unfounded"}
         .on("binance"),
+    pool_mutant{"edit_given_up_by_time", "actors/orders/errand.cpp", "gives up an edit in doubt without a marker",
+                "alarm_unfounded"}
+        .on("bybit")
+        .from_seed(7'962'025), // it is rare
     pool_mutant{"obstacles_unwatched", "actors/session/obstacle_watch.cpp",
                 "calls a connection healthy that can send no order", "healthy_untrue"}
         .on("okx")

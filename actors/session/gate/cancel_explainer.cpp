@@ -25,6 +25,11 @@ bool edit_may_cancel(const orders::intent& one, const venues::order_report& repo
          known.edit->amount <= report.filled;
 }
 
+/// How long the order had lived by this report. A crash may have taken the first report, which dates its creation.
+std::int64_t age_ms(const orders::attempt& known, const venues::order_report& report) {
+  return report.updated_ms - (known.report.created_ms != 0 ? known.report.created_ms : report.created_ms);
+}
+
 /// Whether this order left ahead of its record, and is first heard of with a cancel that may be a timer's.
 bool is_found_ended(const orders::ledger& book, const venues::order_report& report) {
   const auto parts = book.labels().read(report.label);
@@ -113,9 +118,7 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
     report.cancel_reason = venues::to_string(cancel_cause::edit);
   if (!config.cancel_on_disconnect || !config.traits.has_cancel_timer)
     return finding::none;
-  // A crash may have taken the order's first report.
-  const auto created_ms = known->report.created_ms != 0 ? known->report.created_ms : report.created_ms;
-  const bool may_be_timer = report.updated_ms - created_ms > covered_after_placing_ms &&
+  const bool may_be_timer = age_ms(*known, report) > covered_after_placing_ms &&
                             !was_timer_held(one->asked.instrument, report.updated_ms, report.updated_ms);
   if (has_crossed || (is_by_edit && !may_be_timer))
     return finding::none;
