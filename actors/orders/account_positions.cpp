@@ -63,8 +63,16 @@ numeric change_by(const venues::fill_report& trade) {
 
 enum class owner : std::uint8_t { others, ledger, will_be_ledger };
 
+/// Whether the order left ahead of its record, and its connection's new owner may still be looking for it: nothing is
+/// planned before that search is over. What the search has missed counts as a difference after a while.
+bool is_being_sought(const venues::fill_report& trade, const ledger& book, std::int64_t now_ms) {
+  constexpr std::int64_t sought_for_ms = 180'000; // longer than a search waits for its marker
+  const auto parts = book.labels().read(trade.label);
+  return parts && parts->epoch != 0 && parts->intent > planned_at_most(book) && now_ms < trade.at_ms + sought_for_ms;
+}
+
 /// Whose a trade is, as far as this ledger can tell.
-owner owner_of(const venues::fill_report& trade, const ledger& book) {
+owner owner_of(const venues::fill_report& trade, const ledger& book, std::int64_t now_ms) {
   if (is_leg(book, trade)) {
     if (!has_own_label(book, trade.label))
       return owner::others;
@@ -72,7 +80,8 @@ owner owner_of(const venues::fill_report& trade, const ledger& book) {
   }
   const auto one = book.find(trade.label.empty() ? book.number_of_order(trade.instrument, trade.order_id)
                                                  : number_at_exchange(book, trade.label));
-  if (!one && book.has_forgotten(trade.label) && !is_yet_to_find(book, trade.label))
+  if (!one && book.has_forgotten(trade.label) && !is_yet_to_find(book, trade.label) &&
+      !is_being_sought(trade, book, now_ms))
     return owner::ledger;
   if (!one)
     return book.labels().read(trade.label) ? owner::will_be_ledger : owner::others;
@@ -309,7 +318,7 @@ std::optional<unknown_trade> account_positions::unknown(const venues::fill_repor
   auto whose = owner::others;
   for (const auto* each : ledgers_)
     if (whose == owner::others)
-      whose = each->read([&trade](const ledger& book) { return owner_of(trade, book); });
+      whose = each->read([&](const ledger& book) { return owner_of(trade, book, check_.listed_ms()); });
   if (whose == owner::ledger)
     return std::nullopt;
   if (whose == owner::will_be_ledger) {

@@ -18,8 +18,20 @@ question question_of(question_kind kind, std::string instrument = {}) {
   return made;
 }
 
-/// Above this number the ledger has planned nothing. Only its latest orders are looked at, since this is asked for each
-/// trade of a page. Where all of those were found, the lowest of them serves.
+/// Whether the ledger still has every order that it has learned since then. One that it had let go of would be found
+/// and counted again.
+bool remembers_since(const ledger& book, std::int64_t since_ms) {
+  bool remembers = book.ended().size() < ledger_limits{}.ended_max / 2;
+  book.ended().for_each_behind(0, [&](const intent& oldest) {
+    const auto ended_ms = oldest.latest().report.updated_ms;
+    remembers = remembers || (ended_ms != 0 && ended_ms <= since_ms);
+    return false;
+  });
+  return remembers;
+}
+
+} // namespace
+
 std::uint64_t planned_at_most(const ledger& book) {
   constexpr std::size_t ended_read_max = 64;
   std::uint64_t planned = 0;
@@ -43,20 +55,6 @@ std::uint64_t planned_at_most(const ledger& book) {
     note(at->second);
   return planned;
 }
-
-/// Whether the ledger still has every order that it has learned since then. One that it had let go of would be found
-/// and counted again.
-bool remembers_since(const ledger& book, std::int64_t since_ms) {
-  bool remembers = book.ended().size() < ledger_limits{}.ended_max / 2;
-  book.ended().for_each_behind(0, [&](const intent& oldest) {
-    const auto ended_ms = oldest.latest().report.updated_ms;
-    remembers = remembers || (ended_ms != 0 && ended_ms <= since_ms);
-    return false;
-  });
-  return remembers;
-}
-
-} // namespace
 
 bool is_yet_to_find(const ledger& book, std::string_view label) {
   const auto parts = book.labels().read(label);

@@ -35,6 +35,10 @@ struct rollback_facts {
   std::optional<rollback_gap> unproven{};            // an earlier search for these was never proven complete
 };
 
+/// Above this number the ledger has planned nothing. Only its latest orders are looked at, since this is asked for each
+/// trade of a page. Where all of those were found, the lowest of them serves.
+[[nodiscard]] std::uint64_t planned_at_most(const ledger& book);
+
 /// Whether this is a label of an order that the ledger has yet to find: it has left that number out, as after a
 /// rollback, and has planned nothing since.
 [[nodiscard]] bool is_yet_to_find(const ledger& book, std::string_view label);
