@@ -229,10 +229,17 @@ void assembled_node::stop() {
     gateway_orders_->close();
   }
   strategies_->end_own_leases();
+  // Pools still meet bans and refusals while they hand over, and their next owners learn those through the log.
+  if (cluster_root_)
+    cluster_root_->attach_functor([egress = std::weak_ptr{egress_}] {
+      if (const auto part = egress.lock())
+        part->stop();
+    });
+  else
+    egress_->stop();
   leave();
   if (const auto config = std::exchange(config_, nullptr))
     process::ask_to_stop(config);
-  egress_->stop();
   orders_->close();
 }
 

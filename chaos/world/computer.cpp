@@ -121,7 +121,7 @@ void computer::kill(bool loses_power) {
 }
 
 void computer::stop() {
-  if (!node_)
+  if (!node_ || is_stopping_) // a process begins to stop only once
     return;
   is_stopping_ = true;
   node_->stop();
