@@ -2,6 +2,7 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/order_stream.hpp"
+#include "actors/risk/position_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "runtime/base/points.hpp"
 
@@ -23,17 +24,19 @@ void add_holder(position_moved& what, std::string scope, const std::string& pool
     what.holders.push_back({std::move(scope), pool});
 }
 
-/// The rules add whoever holds the instrument when they take this. A change can be found late, though: who has traded
-/// since may have closed what the exchange had closed already, and looks flat.
+/// The rules add whoever holds the instrument when they take this. But a change can be found late, or reach the log
+/// late: who has traded since may have closed what the exchange had closed already, and looks flat.
 void report(const session_context& context, position_moved what) {
   const auto& board = context.outside.risk;
   if (!board || CAFNODE_MUTANT(liquidation_unreported))
     return;
   what.account = context.config.account;
   what.pools = {pool_of(context, context.orders->connection())};
+  std::vector<risk::pool_ledger> ledgers;
   if (context.positions != nullptr)
     for (const auto* each : context.positions->ledgers()) {
       const auto pool = pool_of(context, each->connection());
+      ledgers.push_back({pool, each});
       if (std::ranges::count(what.pools, pool) == 0)
         what.pools.push_back(pool);
       if (each->read([&what](const orders::ledger& book) { return book.positions().contains(what.instrument); }))
@@ -44,6 +47,12 @@ void report(const session_context& context, position_moved what) {
       if (!each->order.key.empty() && each->order.terms.instrument == what.instrument &&
           each->fill->what.at_ms >= what.since_ms)
         add_holder(what, risk::key_scope(each->order.key), pool_of(context, each->order.connection));
+  risk::command::any held_now{what};
+  if (const auto rules = board->rules()) {
+    risk::add_holdings(held_now, *rules, ledgers);
+    for (const auto& each : std::get<position_moved>(held_now).holders)
+      add_holder(what, each.scope, each.pool);
+  }
   board->report_position(std::move(what));
 }
 
