@@ -79,6 +79,7 @@ void berth::exchange_records() {
   const bool may_send =
       holds && at_.tables().is_one_account(at_.tables().pools.at(pool_.name).spec.identity, offer_.spec.identity);
   lease_->hold(may_send ? base::lease{epoch(), at_.lease_end} : base::lease{});
+  tenure_->knows_master = at_.knows_master;
   for (auto& each : journal_->take())
     if (holds)
       at_.out.push(command::record{said_.connection, epoch(), ++pushed_, std::move(each)}, is_global);

@@ -28,6 +28,7 @@ struct keeper_context {
   queue_copies copies{};
   std::set<std::string> reported_live{};          // connections, since this run enrolled
   bool is_queue_full = false;                     // it has refused a write, and taken none since
+  bool knows_master = true;                       // as of the last tick
   base::time_point lease_end{};                   // by the lease clock
   std::vector<pool_offer> offers = inputs.offers; // as they are now
   base::time_point acts_older_until = draw_older_version(now());

@@ -231,9 +231,10 @@ void pool_keeper::report() {
   const bool is_time = at.now() >= report_due_ || reaches.size() != reached_;
   const bool is_due = is_time && at.out.committed() >= reported_;
   parts_->sessions.report(is_due);
+  const auto log = inputs_->master->latest();
+  at.knows_master = !log.master.empty();
   if (!is_time)
     return;
-  const auto log = inputs_->master->latest();
   if (log.owner.id != log_id_)
     return stop(process::make_reason(process::reason_code::peer_unavailable,
                                      "this node has let go of its log, and reads the pools anew"));

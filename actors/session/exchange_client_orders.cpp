@@ -16,9 +16,9 @@ namespace {
 // only waits for a second region or a stalled disk goes on renewing, or the timer would cancel its orders.
 constexpr std::chrono::seconds deadline_awaited_max{4};
 
-// With less of its lease left, a node has missed renewals and may have been replaced. The new owner sets the same
-// timer, and OKX takes one request a second for it. So the timer waits for a fresh lease, but not for half its least
-// period.
+// A node that knows no master, or has less than this of its lease left, may have been replaced. The new owner sets the
+// same timer, and OKX takes one request a second for it. So the timer waits for a fresh lease, but not for half its
+// least period.
 constexpr std::chrono::milliseconds fresh_lease_min{1'500};
 constexpr std::chrono::seconds fresh_lease_awaited_max{5};
 
@@ -214,7 +214,7 @@ bool exchange_client::may_write() {
   if (!outside.tenure || !outside.master.lease)
     return true;
   const auto lease = outside.master.lease->left();
-  if (lease.span >= fresh_lease_min)
+  if (lease.span >= fresh_lease_min && outside.tenure->knows_master)
     lease_fresh_at_ = now().steady;
   else if (context_->config.traits.tells_cancel_cause && lease_fresh_at_ &&
            now().steady < *lease_fresh_at_ + fresh_lease_awaited_max)

@@ -175,7 +175,7 @@ foreach(run IN ITEMS deribit-5200156 bybit-5200341 bybit-5300655 bybit-5300660 b
     binance-7500843 okx-7500066 okx-7500671 binance-10000011 okx-7900332 binance-7900734
     okx-7900524 okx-7900734 binance-7901420 binance-7901816 okx-7901655 binance-7960428 binance-7960617
     binance-216 deribit-7961878 binance-7963884 bybit-7962026 okx-7962390
-    binance-7964243 binance-7964711 binance-7965730 bybit-7964879
+    binance-7964243 binance-7964711 binance-7965730 bybit-7964879 okx-7964387
     deribit-30000094 okx-30000071 binance-6800102 binance-6901036 binance-7200982 binance-7300901 okx-792)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME pool_run_${run} COMMAND caf-chaos pools --venue ${words})
