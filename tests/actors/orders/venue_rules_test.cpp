@@ -114,6 +114,21 @@ SCENARIO("the terms of an order whose edit was lost are believed only after the 
   CHECK(next_step(rig.at(label), known, {10'000}).value().from_ms == fence_ms + 10'000);
 }
 
+SCENARIO("with markers off, an edit in doubt is given up after the lag alone") {
+  ledger_desk rig;
+  const auto label = rig.place();
+  rig.say(label, venues::order_state::open);
+  rig.book.apply(command::edit{label, {whole(10), whole(101), fence_ms}});
+  rig.book.apply(command::lost{});
+  evidence known;
+  known.looked_up_ms = fence_ms;
+  known.sought_trades = true;
+  CHECK(next_step(rig.at(label), known, {}).value().seeks_marker);
+  const auto without = next_step(rig.at(label), known, {.sends_markers = false}).value();
+  CHECK(without.ask.kind == question_kind::by_id);
+  CHECK(without.from_ms == fence_ms + 2000);
+}
+
 SCENARIO("an order has to be worth what its instrument asks") {
   venues::instrument_rules rules;
   rules.name = "X";
