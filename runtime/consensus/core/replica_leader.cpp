@@ -105,6 +105,9 @@ void replica::advance_commit() {
     return;
   if (log().commit() < reign_->barrier)
     election_.steps.committed = now_;
+  if (reached > log().commit()) // what a follower shows its users must not wait for the next heartbeat
+    for (auto& each : reign_->followers)
+      each.heartbeat_due = now_;
   commit_to(reached);
   if (reached >= reign_->pulse)
     reign_->proven = reign_->pulse_at;
