@@ -106,7 +106,7 @@ const std::vector<std::string_view>& words_of(pool_strategy) noexcept {
 }
 
 const std::vector<std::string_view>& words_of(pool_durability) noexcept {
-  static const std::vector<std::string_view> words{"local", "quorum", "global"};
+  static const std::vector<std::string_view> words{"local", "quorum", "global", "direct"};
   return words;
 }
 

@@ -355,9 +355,9 @@ constexpr std::array keys{
   key{conn, "pool.durability", form::choice, 0, 0, restart_child, operate, false,
       [](in o) -> field { return &o.connection->pool.durability; },
       "When a pool's order is sent. `quorum`: after a majority of voters has stored it. `global`: after another "
-      "region has too. `local`: at once, while the commit is still under way. That is the fastest and least durable "
-      "setting; unlike `orders.durability: local`, it waits for no disk. Orders of strategies, edits, and all orders "
-      "of a pool with limits still wait for the commit. Pools ignore `orders.durability`."},
+      "region has too. `direct`: a strategy's orders and edits are sent at once, from the node nearest to the "
+      "exchange, and the log follows. `local`: an operator's orders are sent at once, unless the pool has limits; "
+      "unlike `orders.durability: local`, it waits for no disk. Pools ignore `orders.durability`."},
   key{conn, "pool.after_loss", form::choice, 0, 0, live, operate, false,
       [](in o) -> field { return &o.connection->pool.after_loss; },
       "What happens to a resting order when its connection is lost, unless the order says otherwise. `restore`: "

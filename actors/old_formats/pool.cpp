@@ -22,11 +22,14 @@ template<class Archive>
 void old_fields(Archive& all, pool::pool_spec& of) {
   auto& rules = of.rules;
   auto& limits = of.limits;
+  auto durability = pool::is_direct(of) ? conf::pool_durability::quorum : rules.durability; // see pool::lacks_direct
   all(of.name, of.exchange, of.account, of.count, of.identity, of.query_credits, of.setup.other, of.setup.subscribe,
       of.label_bytes_max, of.label_signs, of.version, rules.regions, rules.balance, rules.node_max, rules.rebalance,
-      rules.lost_after, rules.strategy, rules.part_lots, rules.durability, rules.after_loss, rules.when_unavailable,
+      rules.lost_after, rules.strategy, rules.part_lots, durability, rules.after_loss, rules.when_unavailable,
       rules.cover, rules.cover_instrument, limits.matching.pool, limits.matching.per_second, limits.other.pool,
       limits.other.per_second, limits.subscribe.pool, limits.subscribe.per_second);
+  if constexpr (Archive::is_reading)
+    rules.durability = durability;
 }
 
 template<class Archive>

@@ -63,12 +63,14 @@ numeric change_by(const venues::fill_report& trade) {
 
 enum class owner : std::uint8_t { others, ledger, will_be_ledger };
 
-/// Whether the order left ahead of its record, and its connection's new owner may still be looking for it: nothing is
-/// planned before that search is over. What the search has missed counts as a difference after a while.
+/// Whether the order left ahead of its record, and its connection's new owner may still be looking for it. Only a
+/// direct pool plans orders before that search is over. What the search has missed counts as a difference after a
+/// while.
 bool is_being_sought(const venues::fill_report& trade, const ledger& book, std::int64_t now_ms) {
   constexpr std::int64_t sought_for_ms = 180'000; // longer than a search waits for its marker
   const auto parts = book.labels().read(trade.label);
-  return parts && parts->epoch != 0 && parts->intent > planned_at_most(book) && now_ms < trade.at_ms + sought_for_ms;
+  return parts && parts->epoch != 0 && (parts->direct_mark != 0 || parts->intent > planned_at_most(book)) &&
+         now_ms < trade.at_ms + sought_for_ms;
 }
 
 /// Whose a trade is, as far as this ledger can tell.

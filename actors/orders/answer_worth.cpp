@@ -6,6 +6,7 @@ namespace cafnode::orders {
 
 answer_worth worth_of(const question& asked, const venues::orders_listed& answer) {
   answer_worth worth{answer.exchange_ms, answer.unreadable == 0};
+  worth.has_orders = !answer.orders.empty();
   if (asked.kind == question_kind::closed_orders) { // whatever their state is called, these do not live
     worth.full_page = answer.has_more ? answer.orders.size() + answer.unreadable : 0;
     for (const auto& each : answer.orders)
@@ -30,6 +31,7 @@ void add_evidence(evidence& known, const question& asked, const answer_worth& wo
     return;
   if (asked.kind == kind::by_label || asked.kind == kind::by_id) {
     known.looked_up_ms = at_ms;
+    known.denied_ms = worth.has_orders ? 0 : at_ms;
     known.looked_up_after_ms = known.asked_after_ms;
   } else if (asked.kind == kind::fills_of_order) {
     (asked.is_old ? known.old_traded_ms : known.traded_ms) = at_ms;

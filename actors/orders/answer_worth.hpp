@@ -17,6 +17,7 @@ struct answer_worth {
   std::size_t full_page = 0;          // how many closed orders a page had, if there are more
   std::vector<std::string> unclear{}; // labels or ids of orders that it has in a state that this version does not know
   std::int64_t shown_ms = 0;          // of closed orders: the newest change among them, so they are no older than that
+  bool has_orders = false;
 };
 
 [[nodiscard]] answer_worth worth_of(const question& asked, const venues::orders_listed& answer);

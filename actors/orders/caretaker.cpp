@@ -560,6 +560,13 @@ void caretaker::answered(const errand& which, const answer_worth& worth, const l
   plan_all(book, now);
 }
 
+void caretaker::found_open(std::uint64_t intent, std::int64_t exchange_ms) {
+  auto& known = course_of(intent).known;
+  known.looked_up_ms = known.looked_up_ms != 0 ? known.looked_up_ms : exchange_ms;
+  known.denied_ms = 0;
+  known.sought_trades = true;
+}
+
 void caretaker::marked(const errand& which, marking how, const ledger& book, base::moment now) {
   const auto& instrument = which.what.ask.instrument;
   scans_.marked(instrument, how, exchange_->ms(now));

@@ -72,6 +72,10 @@ public:
   /// It was done, or answered, by whatever: a refusal for good is an answer, too.
   void answered(const errand& which, const answer_worth& worth, const ledger& book, base::moment now);
 
+  /// The list of open orders has an order that a lost home may have edited. No look-up can tell more before that
+  /// edit's deadline. Call it before `answered`.
+  void found_open(std::uint64_t intent, std::int64_t exchange_ms);
+
   /// Ends an errand of the lane of markers.
   void marked(const errand& which, marking how, const ledger& book, base::moment now);
 

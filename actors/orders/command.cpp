@@ -12,8 +12,13 @@ void fields(Archive& all, risk_evidence& of) {
 }
 
 template<class Archive>
+void fields(Archive& all, block_use& of) {
+  all(of.is_ahead, of.growth, of.shows_label);
+}
+
+template<class Archive>
 void fields(Archive& all, place& of) {
-  all(of.id, of.terms, of.at_ms, of.valid_until_ms, of.origin, of.evidence);
+  all(of.id, of.terms, of.at_ms, of.valid_until_ms, of.origin, of.evidence, of.is_first, of.block);
 }
 
 template<class Archive>
@@ -63,7 +68,7 @@ void fields(Archive& all, doubted& of) {
 
 template<class Archive>
 void fields(Archive& all, edit& of) {
-  all(of.label, of.to, of.evidence);
+  all(of.label, of.to, of.evidence, of.block);
 }
 
 template<class Archive>

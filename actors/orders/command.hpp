@@ -22,6 +22,13 @@ struct risk_evidence {
   bool lacks_instrument = false; // `is_inverse` and `unit_size` are not known
 };
 
+/// What a request at the home of a direct pool takes from its block. Needs features::direct_pools.
+struct block_use {
+  bool is_ahead = false;    // it is sent before the log has it, so the log cannot refuse it
+  numeric growth{};         // of the order's open amount; it comes out of the reserves
+  bool shows_label = false; // the strategy's own label follows the direct one at the exchange
+};
+
 /// A user wants an order. Its number is the ledger's next.
 struct place {
   std::string id; // the user's own; empty: none
@@ -30,6 +37,8 @@ struct place {
   std::int64_t valid_until_ms = 0;
   order_origin origin{};
   std::optional<risk_evidence> evidence{};
+  bool is_first = false; // its client vouches that no home has sent this id ahead, or will
+  std::optional<block_use> block{};
 };
 
 /// The remainder of an intent is placed again.
@@ -86,6 +95,7 @@ struct edit {
   std::string label;
   pending_edit to;
   std::optional<risk_evidence> evidence{};
+  std::optional<block_use> block{};
 };
 
 /// What that change did is known: it is in the reports, or it was refused.
@@ -126,7 +136,7 @@ struct started {
 };
 
 /// As `place`, for an order that leaves before its record is safe: its label carries a mark of the user's id, by which
-/// a ledger that never got the record knows it.
+/// a ledger that never got the record knows it. With a `block`, that is a direct label.
 struct place_ahead {
   place what;
 };

@@ -84,6 +84,13 @@ step never_placed(const attempt& which) {
   return conclude(which, command::absent{which.report.label});
 }
 
+/// Whether it is there, and only its terms are in doubt. What a lost home may have edited, it may as well have
+/// cancelled, and the exchange forgets such orders.
+bool lacks_only_terms(const attempt& which, const evidence& known, std::int64_t extra_lag) noexcept {
+  return which.clear_from_ms > 0 &&
+         (!which.has_unknown_edit() || (which.is_known() && known.denied_ms < which.clear_from_ms + extra_lag));
+}
+
 /// How to find out what became of an order in doubt.
 step find_out(const attempt& which, const evidence& known, const proof_rules& rules, std::int64_t extra_lag) {
   const auto look_up = which.is_known() ? kind::by_id : kind::by_label;
@@ -94,7 +101,7 @@ step find_out(const attempt& which, const evidence& known, const proof_rules& ru
     return ask(which, kind::fills_of_order);
   if (is_used_up(which))
     return conclude(which, command::forgotten{which.report.label});
-  if (which.clear_from_ms > 0) // it is there; only its terms are in doubt
+  if (lacks_only_terms(which, known, extra_lag))
     return ask(which, look_up, which.clear_from_ms + extra_lag);
   const auto from = proof_ms(which, known, rules);
   const bool has_label = !which.is_known() && which.refusal.starts_with(label_taken_note);
@@ -203,11 +210,12 @@ step seek_marker(const attempt& which, const evidence& known, std::int64_t neede
 /// at the edit's deadline that may show the new terms. A cancel does not wait for that.
 step with_edit_expired(step next, const intent& one, const attempt& which, const evidence& known,
                        const proof_rules& rules) {
-  const bool gives_edit_up = which.edit && which.clear_from_ms > 0 && next.from_ms >= which.clear_from_ms;
+  const bool gives_edit_up =
+      which.edit && lacks_only_terms(which, known, extra_lag_ms(rules)) && next.from_ms >= which.clear_from_ms;
   if (!gives_edit_up || !rules.needs_marker || !rules.sends_markers || has_to_go(one, which) ||
       known.shown_ms >= next.from_ms || CAFNODE_MUTANT(edit_given_up_by_time))
     return next;
-  if (known.looked_up_ms >= which.edit->valid_until_ms)
+  if (known.looked_up_ms >= which.edit->valid_until_ms || which.has_unknown_edit())
     return seek_marker(which, known, next.from_ms);
   next.from_ms = which.edit->valid_until_ms;
   return next;

@@ -36,6 +36,7 @@ struct question {
 struct evidence {
   std::int64_t listed_ms = 0;      // it was not among the open ones
   std::int64_t looked_up_ms = 0;   // nothing has its label, or its id
+  std::int64_t denied_ms = 0;      // that of the last look-up, if its answer had no order
   std::int64_t closed_ms = 0;      // it was not among the closed ones of its instrument
   std::int64_t traded_ms = 0;      // all its trades until then are known
   std::int64_t trades_from_ms = 0; // those before are known, if the exchange tells them page by page

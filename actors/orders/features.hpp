@@ -35,6 +35,9 @@ inline constexpr feature pool_positions{8, "positions by pool, their corrections
 inline constexpr feature complete_checks{8, "limits on hedge orders, or checks that wait for their data"};
 inline constexpr feature all_orders_streamed{8, "orders without a key in the stream of strategies"};
 inline constexpr feature failed_renewals{8, "deadlines of cancel timers that are taken back"};
+inline constexpr feature early_events{8, "versions of orders, for early events"};
+inline constexpr feature direct_pools{8, "durability direct"};
+inline constexpr feature order_shares{8, "quotas of orders that follow the demand"};
 } // namespace features
 
 } // namespace cafnode::orders

@@ -69,7 +69,13 @@ struct pending_edit {
   numeric price;
   std::int64_t valid_until_ms = 0;
   base::unknown_fields unknown{};
+
+  /// It stands for whatever a lost home may have sent ahead of the log. No report can show that this is through.
+  [[nodiscard]] bool is_unknown() const noexcept { return amount.is_zero() && price.is_zero(); }
 };
+
+/// Begins the `note` of an order that ends because the log lacks what a lost home did with it.
+inline constexpr std::string_view lost_note = "lost: ";
 
 /// Begins the `refusal` of an attempt whose label the exchange has already: it is there, whatever queries say.
 inline constexpr std::string_view label_taken_note = "the exchange has this label: ";
@@ -96,6 +102,9 @@ struct attempt {
 
   /// Whether the exchange has ever spoken of it.
   [[nodiscard]] bool is_known() const noexcept { return !report.order_id.empty(); }
+
+  /// Whether a lost home may have edited or cancelled it without a record.
+  [[nodiscard]] bool has_unknown_edit() const noexcept { return edit && edit->is_unknown(); }
 
   /// Whether fills are missing to what was filled.
   [[nodiscard]] bool lacks_trades() const noexcept { return report.filled != traded && !trades_lost; }
@@ -165,6 +174,11 @@ inline constexpr char key_sign = '@';
 
 [[nodiscard]] constexpr bool is_keyed_id(std::string_view id) noexcept {
   return id.find(key_sign) != std::string_view::npos;
+}
+
+/// "maker" of `bid-1@maker`; empty: it is no key's ID.
+[[nodiscard]] constexpr std::string_view key_of_id(std::string_view id) noexcept {
+  return is_keyed_id(id) ? id.substr(id.rfind(key_sign) + 1) : std::string_view{};
 }
 
 /// Of the fills that are known, weighted by their amounts and rounded to the nearest unit; none: there are none.

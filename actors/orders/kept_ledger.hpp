@@ -38,6 +38,12 @@ public:
   /// why not; empty: it is in, and `done` says as what.
   [[nodiscard]] std::string place(const command::place& what, applied& done, bool leaves_ahead = false);
 
+  /// Nothing is written: each node of a cluster does so at the same entry of the log.
+  void skip_numbers(std::uint64_t count) {
+    const std::lock_guard writing{writing_};
+    book_.skip_number(count);
+  }
+
   [[nodiscard]] const ledger& book() const noexcept { return book_; }
 
   [[nodiscard]] std::vector<std::uint64_t> take_touched() { return book_.take_touched(); }

@@ -1,7 +1,9 @@
 #include "actors/orders/label.hpp"
 
+#include "actors/orders/intent.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/base/points.hpp"
+#include "runtime/base/rng.hpp"
 
 #include <algorithm>
 #include <array>
@@ -32,6 +34,18 @@ constexpr unsigned birth_bits = 42;
 // the second on is itself that mark, beside the mark of an id.
 constexpr std::uint32_t key_in_epoch = 256;
 constexpr std::uint32_t key_in_attempt = 512;
+
+// The digits of a direct label's parts.
+namespace direct {
+constexpr std::size_t head = 7, birth = 2, intent = 7, attempt = 2, key = 2, id = 9, check = 3;
+constexpr std::size_t name = head + birth + intent;
+constexpr std::size_t size = name + attempt + key + id + check;
+static_assert(size == label_shape::bytes_min);
+} // namespace direct
+
+constexpr std::uint64_t values_of(std::size_t width) noexcept {
+  return std::uint64_t{1} << (bits_of_digit * width);
+}
 
 std::string base32(std::uint64_t number, std::size_t digits_min) {
   std::string text;
@@ -65,6 +79,15 @@ std::string code_of(std::uint64_t hash, std::size_t width) {
   return base32((hash ^ hash >> 40U) & ((std::uint64_t{1} << (bits_of_digit * width)) - 1), width);
 }
 
+/// FNV-1a alone leaves the last letters out of the high bits, and ids differ in their last letters.
+std::uint64_t mixed_hash_of(std::string_view text) noexcept {
+  return base::rng{hash_of(text)}.next();
+}
+
+std::uint64_t birth_code_of(std::int64_t birth_ms) noexcept {
+  return base::rng{static_cast<std::uint64_t>(birth_ms)}.next() % values_of(direct::birth);
+}
+
 /// The sign between the parts; empty where the exchange takes none. A dash is none: names of connections have dashes.
 std::string_view sign_of(const venues::label_rules& rules) noexcept {
   for (const std::string_view sign : {".", "_"})
@@ -89,13 +112,26 @@ std::size_t length_max(std::size_t name) {
 
 } // namespace
 
+std::uint64_t direct_mark_of(std::string_view keyed_id) noexcept {
+  return mixed_hash_of(key_of_id(keyed_id)) % values_of(direct::key) * values_of(direct::id) + 1 +
+         mixed_hash_of(keyed_id) % (values_of(direct::id) - 1);
+}
+
+bool is_mark_of_key(std::uint64_t direct_mark, std::string_view key) noexcept {
+  return direct_mark != 0 && direct_mark / values_of(direct::id) == mixed_hash_of(key) % values_of(direct::key);
+}
+
 label_shape::label_shape(std::string_view connection, std::string_view system, const venues::label_rules& rules)
-    : system_{hash_of(system)}, legacy_head_{std::string{connection} + '.'} {
+    : system_{hash_of(system)},
+      legacy_head_{std::string{connection} + '.'},
+      direct_head_{"d" + code_of(hash_of(connection), direct::head - 1)} {
   CAFNODE_INVARIANT(rules.bytes_max >= bytes_min, "no label of ours is that short");
   const auto sign = sign_of(rules);
   const bool readable = !sign.empty() && takes(rules, connection) && length_max(connection.size()) <= rules.bytes_max;
   if (readable)
     sign_ = sign;
+  if (sign == "." && rules.bytes_max > direct::size)
+    appended_max_ = rules.bytes_max - direct::size - 1;
   head_ = readable ? std::string{connection}.append(sign) : "c" + code_of(hash_of(connection), code_digits);
   if (CAFNODE_MUTANT(labels_shared))
     head_ = std::string{"any"}.append(sign);
@@ -103,6 +139,26 @@ label_shape::label_shape(std::string_view connection, std::string_view system, c
 
 std::string label_shape::check_of(std::string_view text) const {
   return code_of(hash_of(text, system_), sign_.empty() ? packed.check : spoken.check);
+}
+
+/// The whole name of the connection goes into it, since the label has a short code of that.
+std::string label_shape::with_direct_check(std::string text) const {
+  return text.append(code_of(hash_of(text, hash_of(legacy_head_, system_)), direct::check));
+}
+
+std::optional<label_parts> label_shape::read_direct(std::string_view label) const {
+  if (label.size() < direct::size || !label.starts_with(direct_head_) ||
+      (label.size() > direct::size && label[direct::size] != '.') ||
+      !label.starts_with(with_direct_check(std::string{label.substr(0, direct::size - direct::check)})))
+    return std::nullopt;
+  const auto birth = number_in(label.substr(direct::head, direct::birth));
+  const auto intent = number_in(label.substr(direct::head + direct::birth, direct::intent));
+  const auto attempt = number_in(label.substr(direct::name, direct::attempt));
+  const auto mark = number_in(label.substr(direct::name + direct::attempt, direct::key + direct::id));
+  if (!birth || !intent || !attempt || !mark)
+    return std::nullopt;
+  return label_parts{*birth == birth_code_of(birth_ms_) ? birth_ms_ : static_cast<std::int64_t>(*birth), *intent,
+                     *attempt == 1 ? 1U : 0U, static_cast<std::uint32_t>(*attempt), *mark};
 }
 
 std::uint32_t label_shape::mark_of(std::string_view id) const {
@@ -116,12 +172,17 @@ std::string label_shape::tag() const {
 }
 
 std::string label_shape::order_name(std::string_view label) const {
+  if (read_direct(label))
+    return std::string{label.substr(0, direct::name)};
   if (sign_.empty())
     return std::string{label.substr(0, head_.size() + packed.parts[0] + packed.parts[1])};
   return std::string{label.substr(0, label.find(sign_, head_.size() + packed.parts[0] + sign_.size()))};
 }
 
 std::string label_shape::first_label(std::string_view order_name) const {
+  if (order_name.size() == direct::name && order_name.starts_with(direct_head_))
+    return with_direct_check(std::string{order_name} + base32(1, direct::attempt) +
+                             base32(0, direct::key + direct::id));
   const auto part = [this](std::uint64_t number, std::size_t width) {
     return base32(number, sign_.empty() ? width : 1) + sign_;
   };
@@ -130,6 +191,8 @@ std::string label_shape::first_label(std::string_view order_name) const {
 }
 
 bool label_shape::can_write(const label_parts& parts) const noexcept {
+  if (parts.direct_mark != 0)
+    return parts.intent < values_of(direct::intent) && parts.attempt < values_of(direct::attempt);
   const auto& widths = (sign_.empty() ? packed : spoken).parts;
   const auto fits = [](std::uint64_t number, std::size_t bits) { return number >> bits == 0; };
   const auto spare_bits = sign_.empty() ? widths[0] * bits_of_digit - birth_bits : 0;
@@ -139,6 +202,10 @@ bool label_shape::can_write(const label_parts& parts) const noexcept {
 }
 
 std::string label_shape::write(const label_parts& parts, std::string_view key) const {
+  if (parts.direct_mark != 0)
+    return with_direct_check(direct_head_ + base32(birth_code_of(parts.birth_ms), direct::birth) +
+                             base32(parts.intent, direct::intent) + base32(parts.attempt, direct::attempt) +
+                             base32(parts.direct_mark, direct::key + direct::id));
   std::uint64_t epoch = parts.epoch;
   std::uint64_t attempt = parts.attempt;
   if (!key.empty() && epoch != 0) {
@@ -160,12 +227,20 @@ std::string label_shape::write(const label_parts& parts, std::string_view key) c
   return label + check_of(label);
 }
 
+bool label_shape::can_append(std::string_view text) const noexcept {
+  return text.size() <= appended_max_ && takes({.signs = "-_."}, text);
+}
+
 bool label_shape::is_of_key(std::string_view label, std::string_view key) const {
   const auto parts = read(label);
+  if (parts && parts->direct_mark != 0)
+    return is_mark_of_key(parts->direct_mark, key);
   return parts && can_write(*parts) && write(*parts, key) == label && write(*parts) != label;
 }
 
 std::optional<label_parts> label_shape::read(std::string_view label) const {
+  if (const auto parts = read_direct(label))
+    return parts;
   const auto check = sign_.empty() ? packed.check : spoken.check;
   if (!label.starts_with(head_) || label.size() < head_.size() + check ||
       label.substr(label.size() - check) != check_of(label.substr(0, label.size() - check)))

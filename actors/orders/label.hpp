@@ -2,6 +2,7 @@
 
 #include "actors/venues/label_rules.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -13,11 +14,17 @@ namespace cafnode::orders {
 struct label_parts {
   std::int64_t birth_ms = 0; // of the ledger whose numbers these are, Unix time: no label is used twice, ever
   std::uint64_t intent = 0;
-  std::uint32_t epoch = 0; // of an order that left ahead of its record: the mark of its id; else 0
+  std::uint32_t epoch = 0; // of an order that left ahead of its record: the mark of its id, or 1; else 0
   std::uint32_t attempt = 0;
+  std::uint64_t direct_mark = 0; // of a direct label: see direct_mark_of; else 0
 
   friend bool operator==(const label_parts&, const label_parts&) = default;
 };
+
+/// A code of the key and 45 bits of its id, as in `bid-1@maker`; never 0.
+[[nodiscard]] std::uint64_t direct_mark_of(std::string_view keyed_id) noexcept;
+/// Whether that mark may be of this key. One pair of keys in 1,024 has the same code.
+[[nodiscard]] bool is_mark_of_key(std::uint64_t direct_mark, std::string_view key) noexcept;
 
 /// Writes and reads the labels of one connection: `<connection>.<birth>.<intent>.<epoch>.<attempt>.<check>`, numbers in
 /// base 32. Where the exchange takes no such sign, or no label of that length, the connection stands in it as a code of
@@ -28,6 +35,10 @@ struct label_parts {
 ///
 /// The label of a strategy's order also has a mark of its key, so that a state which lacks the order can tell whose it
 /// is. That takes pairs of epoch and attempt which no other label has, since only a first attempt has an epoch.
+///
+/// An order that the home of a direct pool sends ahead has a *direct label* in all its attempts, on every exchange:
+/// `d`, connection 6, birth 2, intent 7, attempt 2, mark 11, check 3. The mark is long enough to find the order of an
+/// id among all that a log lacks. A dot and a bot's own label may follow it.
 class label_shape {
 public:
   static constexpr std::uint32_t attempts_max = 1000; // of one intent: what fits into the shortest label
@@ -36,11 +47,22 @@ public:
 
   label_shape(std::string_view connection, std::string_view system, const venues::label_rules& rules = {});
 
+  /// A direct label has only a sum of its ledger's birth, which is read as this one where it fits.
+  void use_birth(std::int64_t birth_ms) noexcept { birth_ms_ = birth_ms; }
+
   /// Whether each part fits its place in a label.
   [[nodiscard]] bool can_write(const label_parts& parts) const noexcept;
 
   /// Only what `can_write` allows. With a `key`, it has that key's mark, in the first 255 attempts.
   [[nodiscard]] std::string write(const label_parts& parts, std::string_view key = {}) const;
+
+  /// Whether the exchange takes a direct label with this text behind it.
+  [[nodiscard]] bool can_append(std::string_view text) const noexcept;
+
+  /// The text behind a direct label.
+  [[nodiscard]] static std::string_view appended_to(std::string_view label) noexcept {
+    return label.substr(std::min(label.size(), bytes_min + 1));
+  }
 
   /// Whether the label has the mark of this key. Two keys can have one mark.
   [[nodiscard]] bool is_of_key(std::string_view label, std::string_view key) const;
@@ -55,7 +77,7 @@ public:
   /// The start of a label, which all attempts of one intent share: connection, birth and number.
   [[nodiscard]] std::string order_name(std::string_view label) const;
 
-  /// The label of the first attempt of the intent that has this name, if it did not leave ahead of its record.
+  /// A label by which a ledger finds the intent that has this name. It lacks the marks of the real one.
   [[nodiscard]] std::string first_label(std::string_view order_name) const;
 
   /// A sum of a user's id that fits into a label; never 0.
@@ -66,11 +88,16 @@ public:
 
 private:
   [[nodiscard]] std::string check_of(std::string_view text) const;
+  [[nodiscard]] std::string with_direct_check(std::string text) const;
+  [[nodiscard]] std::optional<label_parts> read_direct(std::string_view label) const;
 
   std::string head_; // the connection, and a sign where there is one
   std::string sign_; // between the parts; empty: they have fixed widths
   std::uint64_t system_;
   std::string legacy_head_;
+  std::string direct_head_;
+  std::int64_t birth_ms_ = 0;
+  std::size_t appended_max_ = 0;
 };
 
 } // namespace cafnode::orders

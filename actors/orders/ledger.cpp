@@ -60,6 +60,7 @@ ledger::ledger(label_shape labels, std::int64_t birth_ms, ledger_limits limits)
     : labels_{std::move(labels)}, birth_ms_{birth_ms}, limits_{limits}, ended_{limits.ended_max} {
   CAFNODE_INVARIANT(birth_ms >= 0, "a ledger from before 1970");
   CAFNODE_INVARIANT(limits.live_max > 0, "a ledger needs room");
+  labels_.use_birth(birth_ms);
 }
 
 // -- new attempts -----------------------------------------------------------------------------------------------------
@@ -71,29 +72,36 @@ std::string ledger::why_not(const command::place& wanted) const {
                                                            : "there is an order with the id " + wanted.id + " already";
 }
 
-void ledger::plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms, std::uint32_t mark) {
+void ledger::plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms, std::string label) {
   attempt next;
-  next.epoch = mark;
   next.number = one.attempts.empty() ? 1 : one.latest().number + 1;
   next.planned_ms = at_ms;
   next.valid_until_ms = valid_until_ms;
   auto terms = one.asked;
   terms.amount = CAFNODE_MUTANT(whole_again) ? one.amount : one.remainder();
   terms.price = one.price;
-  next.report = not_yet_seen(terms, labels_.write({birth_ms_, one.number, next.epoch, next.number}, key_in_label(one)));
+  next.report = not_yet_seen(terms, std::move(label));
   one.attempts.push_back(std::move(next));
 }
 
+std::string ledger::next_label(const intent& one) const {
+  const auto first = labels_.read(one.attempts.front().report.label);
+  const label_parts next{birth_ms_, one.number, 0, one.latest().number + 1, first ? first->direct_mark : 0};
+  return labels_.can_write(next) ? labels_.write(next, key_in_label(one)) : std::string{};
+}
+
 applied ledger::apply(const command::place& what) {
-  return take_in(what, 0);
+  return take_in(what, {birth_ms_, last_ + 1, 0, 1});
 }
 
 applied ledger::apply(const command::place_ahead& ahead) {
-  return take_in(ahead.what, labels_.mark_of(ahead.what.id));
+  const auto& id = ahead.what.id;
+  return take_in(ahead.what, ahead.what.block ? label_parts{birth_ms_, last_ + 1, 1, 1, direct_mark_of(id)}
+                                              : label_parts{birth_ms_, last_ + 1, labels_.mark_of(id), 1});
 }
 
-applied ledger::take_in(const command::place& what, std::uint32_t mark) {
-  if (!labels_.can_write({birth_ms_, last_ + 1, mark, 1}))
+applied ledger::take_in(const command::place& what, const label_parts& first) {
+  if (!labels_.can_write(first))
     return {.refusal = std::string{"an order cannot be placed: "} + no_label_left};
   intent one;
   one.number = ++last_;
@@ -103,7 +111,11 @@ applied ledger::take_in(const command::place& what, std::uint32_t mark) {
   one.origin = what.origin;
   one.amount = what.terms.amount;
   one.price = what.terms.price;
-  plan(one, what.at_ms, what.valid_until_ms, mark);
+  auto label = labels_.write(first, key_in_label(one));
+  if (first.direct_mark != 0 && what.block->shows_label && !one.origin.label.empty())
+    label.append(".").append(one.origin.label);
+  plan(one, what.at_ms, what.valid_until_ms, std::move(label));
+  one.attempts.front().epoch = first.epoch;
   if (!one.id.empty())
     ids_.insert_or_assign(one.id, one.number);
   applied done{true, one.number, one.latest().report.label};
@@ -115,8 +127,7 @@ applied ledger::take_in(const command::place& what, std::uint32_t mark) {
 
 applied ledger::apply(const command::place_again& what) {
   if (const auto lost = live_.find(what.intent);
-      lost != live_.end() && wants_again(lost->second) &&
-      !labels_.can_write({birth_ms_, what.intent, 0, lost->second.latest().number + 1}))
+      lost != live_.end() && wants_again(lost->second) && next_label(lost->second).empty())
     return {.intent = what.intent, .refusal = std::string{"an order cannot be placed again: "} + no_label_left};
   std::string label;
   auto done = change(what.intent, [&](intent& one) {
@@ -125,7 +136,7 @@ applied ledger::apply(const command::place_again& what) {
     if (what.keeps_label && one.latest().ending == ending::absent)
       send_again(one, what.valid_until_ms);
     else
-      plan(one, what.at_ms, what.valid_until_ms);
+      plan(one, what.at_ms, what.valid_until_ms, next_label(one));
     label = one.latest().report.label;
     return true;
   });
@@ -220,12 +231,21 @@ applied ledger::apply(const command::doubted& what) {
 }
 
 applied ledger::apply(const command::absent& what) {
-  return change_attempt(what.label, [](attempt& which) {
-    if (which.standing != standing::in_doubt || which.is_known())
+  const auto at = locate(what.label);
+  auto done = change(at.intent, [&](intent& one) {
+    auto* which = attempt_in(one, at.attempt);
+    if (which == nullptr || which->standing != standing::in_doubt || which->is_known())
       return false;
-    end_unplaced(which, ending::absent);
+    // The home may have told its user that it was refused or cancelled, and an exchange forgets such orders.
+    if (which->has_unknown_edit() && one.is_wanted && !CAFNODE_MUTANT(unconfirmed_restored)) {
+      one.is_wanted = false;
+      one.note = std::string{lost_note} + "its node was lost before the log had the exchange's answer";
+    }
+    end_unplaced(*which, ending::absent);
     return true;
   });
+  done.label = at.intent != 0 ? what.label : std::string{};
+  return done;
 }
 
 applied ledger::apply(const command::forgotten& what) {
@@ -273,6 +293,10 @@ applied ledger::apply(const command::named& what) {
   return change(what.intent, [&](intent& one) {
     ids_.erase(std::exchange(one.id, what.id));
     one.asked = what.terms;
+    if (one.note.starts_with(lost_note)) { // it may have been edited or cancelled since
+      one.is_wanted = false;
+      return true;
+    }
     one.amount = what.terms.amount;
     one.price = what.terms.price;
     one.is_wanted = one.is_wanted && what.terms.after_loss != after_loss::cancel; // it was found after one
@@ -342,7 +366,8 @@ bool ledger::is_shared_id(std::string_view order_id) const {
 }
 
 std::optional<intent> ledger::find_unnamed(std::string_view id) const {
-  return find(number_of_id(unnamed_id(labels_.mark_of(id))));
+  return find(number_of_id(is_keyed_id(id) ? keyed_id(unnamed_id(direct_mark_of(id)), key_of_id(id))
+                                           : unnamed_id(labels_.mark_of(id))));
 }
 
 bool ledger::has_forgotten(std::string_view label) const {

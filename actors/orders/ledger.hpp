@@ -91,7 +91,8 @@ public:
   applied apply(const command::label_cancelled& what);
 
   /// For a `place` that was set aside: the orders after it keep the numbers that are in their labels.
-  void skip_number() noexcept { ++last_; }
+  /// Likewise for those that an earlier owner may have sent without a record.
+  void skip_number(std::uint64_t count = 1) noexcept { last_ += count; }
 
   // -- what is known --------------------------------------------------------------------------------------------------
 
@@ -119,6 +120,9 @@ public:
 
   /// The order that was found with the mark of this user's id, and has no name yet.
   [[nodiscard]] std::optional<intent> find_unnamed(std::string_view id) const;
+
+  /// The label of the next attempt of this order; empty: none is left.
+  [[nodiscard]] std::string next_label(const intent& one) const;
 
   /// Whether this ledger gave the label, to an order that it has forgotten since.
   [[nodiscard]] bool has_forgotten(std::string_view label) const;
@@ -180,8 +184,8 @@ private:
   template<class How>
   applied change_attempt(std::string_view label, How how);
 
-  void plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms, std::uint32_t mark = 0);
-  applied take_in(const command::place& what, std::uint32_t mark);
+  void plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms, std::string label);
+  applied take_in(const command::place& what, const label_parts& first);
   void count(const intent& one, bool adds);
   void remember_ids(const intent& one);
   void shelve(std::uint64_t number);

@@ -17,7 +17,7 @@ auto* attempt_in(Intent& one, std::uint32_t number) noexcept {
 }
 
 /// What an order is called that left ahead of a record which was lost, until its user asks for it again.
-inline std::string unnamed_id(std::uint32_t mark) {
+inline std::string unnamed_id(std::uint64_t mark) {
   return "unnamed::" + std::to_string(mark);
 }
 

@@ -158,7 +158,7 @@ bool ledger::hear_living(attempt& which, venues::order_report news, std::int64_t
     which.report = std::move(now);
   if (is_unclear) {
     which.standing = standing::in_doubt;
-    which.clear_from_ms = clear_from_ms;
+    which.clear_from_ms = which.has_unknown_edit() ? std::max(which.clear_from_ms, clear_from_ms) : clear_from_ms;
   } else if (!says_enough) {
     which.standing = standing::in_doubt;
   } else if (is_clear(which, weight == weight::news, asked_ms)) {
@@ -173,8 +173,10 @@ bool ledger::hear_living(attempt& which, venues::order_report news, std::int64_t
 bool ledger::hear(intent& one, attempt& which, const command::reported& what, applied& done) const {
   auto news = completed(what.report, which.report);
   if (!which.is_over()) {
+    const bool keeps_terms =
+        which.has_unknown_edit() && is_over(news.state) && CAFNODE_MUTANT(restored_with_logged_terms);
     const bool changed = hear_living(which, std::move(news), what.asked_ms);
-    if (changed)
+    if (changed && !keeps_terms)
       follow(one, which);
     return changed;
   }
@@ -243,10 +245,16 @@ applied ledger::take_stray(const venues::order_report& report, const std::string
     one->amount = report.amount;
     one->price = report.price;
     one->note = "placed by an earlier run that left no record of it";
-    if (const auto parts = labels_.read(label); parts && parts->epoch != 0)
-      one->id = unnamed_id(parts->epoch);
-    else if (!key.empty()) // its strategy is told only of orders with an id
+    const auto parts = labels_.read(label).value_or(label_parts{});
+    if (parts.direct_mark != 0) {
+      one->id = key.empty() ? unnamed_id(parts.direct_mark) : keyed_id(unnamed_id(parts.direct_mark), key);
+      one->note = std::string{lost_note} + "its node was lost before the log had it";
+      one->origin.label = label_shape::appended_to(label);
+    } else if (parts.epoch != 0) {
+      one->id = unnamed_id(parts.epoch);
+    } else if (!key.empty()) { // its strategy is told only of orders with an id
       one->id = keyed_id("found-" + std::to_string(at.intent), key);
+    }
     one->origin.key = key;
   }
   one->attempts.push_back(found_as(report, at.attempt, not_yet_seen(one->asked, std::string{label})));

@@ -66,6 +66,7 @@ bool ledger::recall(std::string_view item) {
     if (head->birth_ms < 0 || head->birth_ms > label_shape::birth_ms_max)
       return false;
     birth_ms_ = head->birth_ms;
+    labels_.use_birth(birth_ms_);
     last_ = head->last;
     positions_ = std::move(head->positions);
     unknown_ = std::move(head->unknown);

@@ -164,7 +164,9 @@ void order_stream::follow(const ledger& book, std::string_view connection, const
       fill = {done.fill->what, traded->fill.trade_seq, traded->fill.market, {}};
     if (fill && one.origin.key.empty())
       fill->position = read_keyless_position(book, connection, one.asked.instrument);
-    has_news |= publish(one, view_of(one, book.labels(), connection), std::move(fill));
+    // A lost home may have told the strategy that it is open.
+    const bool is_found = done.alarm == alarm_kind::stray && one.note.starts_with(lost_note);
+    has_news |= publish(one, view_of(one, book.labels(), connection), std::move(fill), is_found);
   };
   if (expired != nullptr) {
     std::erase_if(positions_, [expired, pool = pool_of(connection)](const auto& each) {
@@ -186,7 +188,8 @@ void order_stream::follow(const ledger& book, std::string_view connection, const
     wake_();
 }
 
-bool order_stream::publish(const intent& one, order_view view, std::optional<streamed_fill> fill) {
+bool order_stream::publish(const intent& one, order_view view, std::optional<streamed_fill> fill, bool is_found) {
+  view.version = version_;
   const auto known = live_.find(view.order_id);
   const bool is_new = known == live_.end();
   const bool awaits_fills = !view.is_over() && !may_live(one) && !wants_again(one);
@@ -195,7 +198,7 @@ bool order_stream::publish(const intent& one, order_view view, std::optional<str
   const bool is_same = !is_new && substance_of(known->second) == substance_of(view);
   const bool has_same_flags =
       is_same && known->second.is_in_doubt == view.is_in_doubt && known->second.is_cancelling == view.is_cancelling;
-  if (!fill && (is_new ? view.is_over() : awaits_fills || has_same_flags))
+  if (!fill && (is_new ? view.is_over() && !is_found : awaits_fills || has_same_flags))
     return false;
   if (fill && !view.key.empty()) {
     const std::tuple which{view.key, pool_of(view.connection), view.terms.instrument};

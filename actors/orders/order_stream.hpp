@@ -123,6 +123,10 @@ public:
   void adopt(const ledger& book, std::string_view connection);
   /// `what` was applied to `book`, with that result.
   void follow(const ledger& book, std::string_view connection, const command::any& what, const applied& done);
+
+  /// The version of the events that follow. For the thread that calls `follow`.
+  void use_version(order_version version) noexcept { version_ = std::move(version); }
+
   /// From now on it also has the orders of operators and hedges, which only read-only keys need. Below
   /// features::all_orders_streamed, nodes would then number the events differently.
   void include_all_orders(const std::vector<std::shared_ptr<const kept_ledger>>& followed);
@@ -151,7 +155,8 @@ public:
   void restore(saved_stream saved);
 
 private:
-  [[nodiscard]] bool publish(const intent& one, order_view view, std::optional<streamed_fill> fill);
+  [[nodiscard]] bool publish(const intent& one, order_view view, std::optional<streamed_fill> fill,
+                             bool is_found = false);
   [[nodiscard]] const key_history& history_of(std::string_view key) const;
   [[nodiscard]] std::uint64_t id_in(const stream_scope& scope) const;
   [[nodiscard]] std::uint64_t last_in(const stream_scope& scope) const;
@@ -164,6 +169,7 @@ private:
   bool has_pools_;
   mutable std::mutex mutex_;
   std::uint64_t id_ = 0;
+  order_version version_;
   std::map<std::string, key_history, std::less<>> histories_;                      // by key
   std::map<std::string, order_view> live_;                                         // by order_id
   std::map<std::tuple<std::string, std::string, std::string>, numeric> positions_; // by key, pool and instrument

@@ -13,8 +13,10 @@ order_status status_of(const intent& one) {
     return each.is_known() && each.report.state != venues::order_state::rejected;
   };
   const bool is_known = std::ranges::any_of(one.attempts, was_there);
-  // The last fill may come before the report of it.
-  if (!one.filled.is_zero() && one.filled >= one.amount && (!latest.edit || latest.edit->amount <= latest.traded))
+  // The last fill may come before the report of it. But the amount of a lost home's order may be higher than known.
+  const bool has_its_amount = !latest.has_unknown_edit() && !one.note.starts_with(lost_note);
+  if (has_its_amount && !one.filled.is_zero() && one.filled >= one.amount &&
+      (!latest.edit || latest.edit->amount <= latest.traded))
     return order_status::filled;
   if (!is_settled(one))
     return is_known ? order_status::open : order_status::pending;

@@ -16,6 +16,13 @@ enum class order_status : std::uint8_t {
   rejected, // it never rested or traded
 };
 
+/// How far its connection had come when an order was as shown: of two views, the one with the higher version is newer.
+struct order_version {
+  std::uint64_t epoch = 0; // of the connection's ownership; 0: it has no version
+  std::uint64_t record = 0;
+  base::unknown_fields unknown{};
+};
+
 /// A strategy's order as the strategy sees it: one order, however often it was placed.
 struct order_view {
   std::string order_id; // the same for its whole life, and the start of each label at the exchange
@@ -35,6 +42,7 @@ struct order_view {
   std::int64_t created_ms = 0;
   std::int64_t updated_ms = 0; // never falls
   base::unknown_fields unknown{};
+  order_version version{}; // needs features::early_events
 
   [[nodiscard]] bool is_over() const noexcept { return status > order_status::open; }
 };

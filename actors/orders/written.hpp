@@ -194,9 +194,14 @@ inline constexpr std::size_t head = 0, live = 1, ended = 2, legs = 3, key_positi
 // -- the stream of strategies' orders ---------------------------------------------------------------------------------
 
 template<class Archive>
+void fields(Archive& all, order_version& of) {
+  all(of.unknown, of.epoch, of.record);
+}
+
+template<class Archive>
 void fields(Archive& all, order_view& of) {
   all(of.unknown, of.order_id, of.id, of.key, of.label, of.connection, of.terms, of.filled, of.average_price, of.status,
-      of.is_in_doubt, of.is_cancelling, of.is_edited, of.reason, of.text, of.created_ms, of.updated_ms);
+      of.is_in_doubt, of.is_cancelling, of.is_edited, of.reason, of.text, of.created_ms, of.updated_ms, of.version);
 }
 
 template<class Archive>

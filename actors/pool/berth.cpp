@@ -12,10 +12,6 @@ namespace cafnode::pool {
 
 namespace {
 
-constexpr std::int64_t block_ahead_ms = 2'000;
-constexpr std::int64_t block_slack_ms = 1'000;
-constexpr std::size_t block_instruments_max = 8; // each costs a successor a question
-constexpr std::uint64_t ahead_max = 1'000;       // records: far less than a successor leaves out of the numbers
 constexpr std::chrono::seconds idle_after{5};
 constexpr std::chrono::minutes wait_max{1};
 
@@ -27,7 +23,8 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
       offer_{offer},
       pool_{context.tables().pools.at(offer.spec.name).spec},
       lease_{std::make_shared<base::lease_cell>(*context.inputs.lease_clock)},
-      journal_{std::make_shared<tenure_journal>([post = context.post] { post({}); })} {
+      journal_{std::make_shared<tenure_journal>([post = context.post] { post({}); })},
+      block_{context, name, *tenure_} {
   const auto& row = at_.tables().connections.at(name);
   had_other_ids_ = row.has_other_ids;
   auto archive = std::make_unique<orders::ledger_archive>();
@@ -36,6 +33,7 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
   tenure_->records = std::make_shared<orders::order_records>(std::move(archive), journal_);
   tenure_->ledger = name;
   tenure_->pool = pool_.name;
+  tenure_->epoch = row.epoch;
   tenure_->client_id = offer.client_id;
   tenure_->positions = at_.picture.state.positions(pool_.account);
   tenure_->budget = std::move(budget);
@@ -56,10 +54,15 @@ void berth::follow_rules() {
   const auto& row = at_.tables().connections.at(said_.connection);
   const auto& logged = at_.tables().spec_of(row);
   const bool had_other_ids = std::exchange(had_other_ids_, row.has_other_ids);
-  needs_renewal |= logged.rules.durability != pool_.rules.durability || (row.has_other_ids && !had_other_ids) ||
-                   (goes_ahead(pool_, {}) && logged.count != pool_.count);
-  if (!needs_renewal && logged.version != pool_.version)
+  needs_renewal |= needs_new_epoch(pool_.rules.durability, logged.rules.durability) ||
+                   (row.has_other_ids && !had_other_ids) || (goes_ahead(pool_, {}) && logged.count != pool_.count);
+  if (!needs_renewal && (logged.version != pool_.version || lacks_direct(pool_, logged)))
     pool_ = logged;
+}
+
+bool berth::is_home() const {
+  return is_direct(pool_) && at_.tables().agreed_level >= orders::features::direct_pools.level &&
+         at_.tables().connections.at(said_.connection).number == home_number;
 }
 
 /// A live session goes on with a key of the pool's account, although its file holds another one by now.
@@ -80,11 +83,12 @@ void berth::exchange_records() {
       holds && at_.tables().is_one_account(at_.tables().pools.at(pool_.name).spec.identity, offer_.spec.identity);
   lease_->hold(may_send ? base::lease{epoch(), at_.lease_end} : base::lease{});
   tenure_->knows_master = at_.knows_master;
+  while (!kept_.empty() && (!is_global || kept_.begin()->first <= witnessed()))
+    journal_->reach(kept_.extract(kept_.begin()).mapped());
+  block_.follow(holds, is_home());
   for (auto& each : journal_->take())
     if (holds)
       at_.out.push(command::record{said_.connection, epoch(), ++pushed_, std::move(each)}, is_global);
-  while (!kept_.empty() && (!is_global || kept_.begin()->first <= witnessed()))
-    journal_->reach(kept_.extract(kept_.begin()).mapped());
   if (CAFNODE_MUTANT(sent_uncommitted))
     journal_->reach(pushed_);
 }
@@ -157,9 +161,8 @@ void berth::note_cancel(const std::string& name) {
 void berth::answered(const std::string& instrument, base::duration round_trip) {
   if (round_trip > base::duration{})
     latency_.add(round_trip, at_.now());
-  auto& covered = said_.block.instruments;
-  if (goes_ahead(pool_, {}) && covered.size() < block_instruments_max && std::ranges::count(covered, instrument) == 0)
-    covered.push_back(instrument);
+  if (goes_ahead(pool_, {}))
+    block_.want({}, instrument);
 }
 
 void berth::unanswered(base::duration since) {
@@ -170,13 +173,6 @@ void berth::unanswered(base::duration since) {
 std::uint32_t berth::take_wait_us() {
   const auto wait = std::max(std::exchange(queued_, {}), tenure_->budget->order_wait(at_.now()));
   return static_cast<std::uint32_t>(std::min<base::duration>(wait, wait_max) / std::chrono::microseconds{1});
-}
-
-std::int64_t berth::ahead_until_ms(const std::string& instrument) const {
-  const auto& block = at_.tables().connections.at(said_.connection).said.block;
-  return std::ranges::count(block.instruments, instrument) != 0 && journal_->appended() - journal_->synced() < ahead_max
-             ? block.until_ms
-             : 0;
 }
 
 /// An idle session is measured by a probe.
@@ -195,8 +191,7 @@ void berth::measure() {
 void berth::report(bool is_due) {
   repeat_cancels_to_new_gate();
   const auto gist = [this] {
-    return std::tuple{said_.is_live, said_.is_swept, said_.is_proven,     said_.latency_us,
-                      said_.mean_us, said_.trouble,  said_.block.until_ms};
+    return std::tuple{said_.is_live, said_.is_swept, said_.is_proven, said_.latency_us, said_.mean_us, said_.trouble};
   };
   const auto before = gist();
   const auto view = record->view();
@@ -213,15 +208,16 @@ void berth::report(bool is_due) {
         (view.closed.cause.empty() ? view.cause : view.closed.cause + ": " + view.closed.text).substr(0, 200);
   if (is_due)
     measure();
-  if (auto& block = said_.block; is_due && !block.instruments.empty()) {
-    const auto exchange_ms = at_.stamp_ms() + tenure_->exchange_lead_ms;
-    block.from_ms = exchange_ms - block_slack_ms;
-    block.until_ms = std::max(block.until_ms, exchange_ms + block_ahead_ms);
-  }
-  if (gist() == before || is_stopping)
+  if (is_stopping)
     return;
+  const auto& block = block_.next(is_due, said_.is_swept && (said_.is_live || !is_home()));
+  const auto& told = said_.block;
+  if (gist() == before &&
+      std::tie(block.from_ms, block.instruments, block.keys) == std::tie(told.from_ms, told.instruments, told.keys))
+    return;
+  said_.block = block;
   exchange_records(); // it speaks of all before it
-  at_.out.push(said_);
+  block_.reported(at_.out.push(said_));
 }
 
 } // namespace cafnode::pool

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/pool/keeper_context.hpp"
+#include "actors/pool/block_holder.hpp"
 #include "actors/pool/plan/peak_ewma.hpp"
 #include "actors/pool/tenure_journal.hpp"
 #include "actors/pool/trip_meter.hpp"
@@ -36,6 +36,13 @@ public:
   /// The log knows no later epoch.
   [[nodiscard]] bool is_current() const { return at_.tables().connections.at(said_.connection).epoch == epoch(); }
 
+  /// Of a direct pool.
+  [[nodiscard]] bool is_home() const;
+
+  [[nodiscard]] block_holder& block() noexcept { return block_; }
+
+  [[nodiscard]] const block_holder& block() const noexcept { return block_; }
+
   /// Takes over the rules that the log has now, or notes that they take a new epoch.
   void follow_rules();
   /// Whether it has to log out and in again to be as the log and `offer` want it.
@@ -63,8 +70,6 @@ public:
 
   /// The longest such wait since the last call, or that of a new order for credits if that is longer.
   [[nodiscard]] std::uint32_t take_wait_us();
-  /// For place_order::ahead_until_ms.
-  [[nodiscard]] std::int64_t ahead_until_ms(const std::string& instrument) const;
 
   std::shared_ptr<session::connection_record> record; // of its session; set before anything else is called
   bool is_stopping = false;
@@ -82,6 +87,7 @@ private:
   std::shared_ptr<base::lease_cell> lease_;
   std::shared_ptr<tenure_journal> journal_;
   std::shared_ptr<session::tenure> tenure_ = std::make_shared<session::tenure>();
+  block_holder block_;
   std::uint64_t pushed_ = 0;
   std::map<std::uint64_t, std::uint64_t> kept_; // the last record of each entry that its session has not heard of
   command::connection_report said_;

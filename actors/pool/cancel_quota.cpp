@@ -14,13 +14,6 @@ namespace {
 /// Where equal parts would give each node no more cancels in a window, they follow the orders.
 constexpr std::int64_t scarce_cancels_of_node = 4;
 
-/// Another entry of the same venue may be another market of the account, and use what this one leaves.
-bool has_sibling_entry(const keeper_context& at, const pool_offer& offer) {
-  return std::ranges::any_of(at.offers, [&offer](const pool_offer& each) {
-    return each.spec.exchange != offer.spec.exchange && each.each.exchange->venue == offer.each.exchange->venue;
-  });
-}
-
 /// The cancels in a window that are dealt out by orders; 0: they are not. Each node rounds its part up, so the account
 /// needs a slot to spare for each node but one.
 std::int64_t dealt_cancels(const keeper_context& at, const pool_offer& offer) {
@@ -44,6 +37,12 @@ std::uint32_t headroom_of(const pool_offer& offer, const pool_spec& logged) {
 }
 
 } // namespace
+
+bool has_sibling_entry(const keeper_context& at, const pool_offer& offer) {
+  return std::ranges::any_of(at.offers, [&offer](const pool_offer& each) {
+    return each.spec.exchange != offer.spec.exchange && each.each.exchange->venue == offer.each.exchange->venue;
+  });
+}
 
 session::cancel_share cancel_quota::of(const std::string& account, std::uint32_t share) {
   const auto offer = std::ranges::find_if(at_.offers, [&](const auto& each) { return each.spec.account == account; });

@@ -21,6 +21,9 @@ private:
   base::time_point counts_again_at_{};
 };
 
+/// Another entry of the same venue may be another market of the account, and use what this one leaves.
+[[nodiscard]] bool has_sibling_entry(const keeper_context& at, const pool_offer& offer);
+
 /// For the master: the grants that move the scarce limits for cancels to where the orders are.
 [[nodiscard]] std::vector<command::grant> cancel_grants(const keeper_context& at);
 

@@ -1,6 +1,7 @@
 #include "actors/pool/order_desk.hpp"
 
 #include "actors/old_formats/codec.hpp"
+#include "actors/orders/order_view.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/cancel_while_down.hpp"
 #include "runtime/base/points.hpp"
@@ -14,10 +15,21 @@ constexpr std::chrono::seconds desk_patience{20}; // longer than a gate waits fo
 constexpr std::uint64_t listed_order_bytes = 640; // in a list of the exchange's, with room to spare
 
 /// The log has the last word, but its refusal would use up the order's ID.
-std::optional<pool_answer> over_position(const pool_state& state, const risk::checked_request& request) {
-  const auto& rules = state.tables().rules;
+std::optional<pool_answer> over_position(const pool_state& state, const berth& here, const std::string& connection,
+                                         risk::checked_request request) {
+  const auto& tables = state.tables();
+  const auto& rules = tables.rules;
   const auto exposure = [&](std::string_view key, std::string_view instrument) {
-    return state.exposure_of(request.pool, key, instrument);
+    auto held = state.exposure_of(request.pool, key, instrument);
+    if (!here.is_home())
+      return held;
+    // Its user may have been told of a cancel that the log will have before this order.
+    const auto logged = state.ledger(connection)->book().exposure_of(key, instrument);
+    held += {-logged.position, -logged.buying, -logged.selling};
+    return held += here.record->orders()->read([&](const auto& book) { return book.exposure_of(key, instrument); });
+  };
+  request.reserved = [&](const risk::reserve& limit) {
+    return tables.reserved(request.pool, limit, &tables.connections.at(connection));
   };
   const auto why = risk::check_rules(rules, request) ? std::nullopt : risk::check_position(rules, request, exposure);
   return why ? std::optional{answer_of(request_end::answered, why->reason, why->text + ": nothing was sent")}
@@ -42,6 +54,35 @@ std::optional<pool_answer> beyond_older_nodes(const keeper_context& at, const st
                        at.why_not(orders::features::wide_numbers) + "; nothing was sent");
 }
 
+/// After a direct pool's block the new owner has numbers of its own, so only an id that the lost home may have used has
+/// to wait for the sweep.
+bool passes_sweep(const session::label_block& unswept, const order_wish& wish) {
+  const auto* order = std::get_if<session::place_order>(&wish);
+  return order != nullptr && !unswept.keys.empty() &&
+         (order->id_use == session::id_use::first || !unswept.names(order->origin.key) ||
+          CAFNODE_MUTANT(known_id_before_sweep));
+}
+
+bool is_early(const order_wish& wish) {
+  return std::visit(
+      [](const auto& one) {
+        if constexpr (requires { one.is_early; })
+          return one.is_early;
+        else
+          return false;
+      },
+      wish);
+}
+
+/// Whether the gate of a home has refused an order or an edit without writing anything down.
+bool is_refused_unwritten(const berth& here, const order_wish& wish, const session::order_outcome& said) {
+  const auto* order = std::get_if<session::place_order>(&wish);
+  return here.is_home() && is_early(wish) && said.outcome == session::outcome::refused &&
+         said.sent == session::was_sent::no &&
+         (order != nullptr ? !here.record->orders()->has_id(order->id)
+                           : std::holds_alternative<session::edit_order>(wish));
+}
+
 } // namespace
 
 std::optional<pool_answer> order_desk::why_not_now(const routed_wish& wanted, const berth* here) const {
@@ -56,8 +97,8 @@ std::optional<pool_answer> order_desk::why_not_now(const routed_wish& wanted, co
   const auto* cancel = std::get_if<session::cancel_order>(&wanted.wish);
   if (cancel == nullptr && open_.size() >= session::queue_cap(open_max, is_reduce_only(wanted.wish)))
     return not_now(refusal_reason::too_many_requests, "too many requests wait at " + at_.inputs.node);
-  if (cancel != nullptr &&
-      ((here->tenure()->is_swept && here->record->gate()) || here->record->orders()->find(cancel->name)))
+  if (cancel != nullptr && (((here->tenure()->is_swept || CAFNODE_MUTANT(bar_before_sweep)) && here->record->gate()) ||
+                            here->record->orders()->find(cancel->name)))
     return std::nullopt;
   if (at_.tables().level() < orders::features::wide_numbers.level && !fits_decimal(wanted.wish)) // its sender is ahead
     return not_now(refusal_reason::not_live, at_.why_not(orders::features::wide_numbers));
@@ -70,7 +111,7 @@ std::optional<pool_answer> order_desk::why_not_now(const routed_wish& wanted, co
   const bool may_wait = is_edit && here->pool().rules.when_unavailable != conf::pool_wait::refuse;
   if ((here->record->view().phase != session::phase::live && !may_wait) || !here->record->gate())
     return not_now(refusal_reason::not_live, name + " is not live");
-  if (here->tenure()->is_swept || is_edit)
+  if (here->tenure()->is_swept || is_edit || passes_sweep(here->tenure()->unswept, wanted.wish))
     return std::nullopt;
   return not_now(refusal_reason::not_live, name + " looks for orders that its last node has left no record of");
 }
@@ -121,6 +162,21 @@ void order_desk::serve(routed_wish wanted, on_routed done, bool is_local) {
   std::visit([&](const auto& wish) { begin(one, *here, wish); }, one.wanted.wish);
 }
 
+/// For an id that the log lacks. With the block committed, no other connection can be placing it.
+bool order_desk::may_go_ahead(const berth& here, const routed_wish& wanted, const session::place_order& order) const {
+  const auto& tables = at_.tables();
+  const auto& row = tables.connections.at(wanted.connection);
+  const auto& pool = tables.spec_of(row);
+  if (!row.said.block.covers(order.origin.key, order.instrument) || barring_.contains(order.id))
+    return false;
+  if (order.origin.key.empty()) // `local` has no reserves, so the log has to check what has limits
+    return goes_ahead(pool, order.id) && home_of(pool, order.id) == wanted.connection &&
+           !tables.rules.limits().contains(risk::pool_scope(pool.name));
+  // The first try may have gone to any connection.
+  return here.is_home() && order.is_early && tables.other_pool_of(pool.name, order.id).empty() &&
+         (order.id_use != session::id_use::repeat || CAFNODE_MUTANT(repeat_goes_ahead));
+}
+
 void order_desk::begin(open_wish& one, berth& here, session::place_order order) {
   const auto& pool = at_.tables().pools.at(here.pool().name).spec;
   const auto* claim = at_.tables().claim_of(pool.name, order.id);
@@ -138,15 +194,14 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
   const auto request = risk::placing(pool.name, {order.id, session::terms_of(order), 0, 0, order.origin});
   // Whether it is held to reducing, its gate knows.
   const bool may_reduce = order.reduce_only && at_.tables().level() >= orders::features::reducing_orders.level;
-  if (const auto why = claim == nullptr && !may_reduce ? over_position(at_.picture.state, request) : std::nullopt)
+  if (const auto why = claim == nullptr && !may_reduce
+                           ? over_position(at_.picture.state, here, one.wanted.connection, request)
+                           : std::nullopt)
     return answer(one, *why);
   if (const auto why =
           claim == nullptr ? beyond_older_nodes(at_, pool.account, request.terms, order.amount) : std::nullopt)
     return answer(one, *why);
-  const auto& rules = at_.tables().rules; // the log has to check what has limits before it leaves
-  if (!rules.limits().contains(risk::pool_scope(pool.name)) && goes_ahead(pool, order.id) &&
-      home_of(pool, order.id) == one.wanted.connection && std::ranges::none_of(open_, &open_wish::bars))
-    order.ahead_until_ms = here.ahead_until_ms(order.instrument);
+  order.may_go_ahead = claim == nullptr && may_go_ahead(here, one.wanted, order);
   if (const auto waited_ms = one.wanted.edit.age_ms; waited_ms > 0) // at the node that routed it
     order.asked_ms = base::to_unix_ms(at_.self.now().wall) - waited_ms;
   ask_gate(one, here, order);
@@ -163,6 +218,8 @@ void order_desk::begin(open_wish& one, berth& here, const session::edit_order& o
 void order_desk::begin(open_wish& one, berth& here, const session::cancel_order& order) {
   const auto orders = here.record->orders();
   one.bars = !orders->find(order.name);
+  if (one.bars)
+    barring_.insert(order.name);
   here.note_cancel(order.name);
   if (here.record->gate())
     return ask_gate(one, here, order);
@@ -201,7 +258,6 @@ void order_desk::answer(open_wish& one, pool_answer with) {
   const auto& wanted = one.wanted;
   auto* here = sessions_.find(wanted.connection, wanted.epoch);
   const auto* order = std::get_if<session::place_order>(&wanted.wish);
-  const bool is_cancel = std::holds_alternative<session::cancel_order>(wanted.wish);
   const bool is_done = with.what.outcome == session::outcome::done;
   if (here == nullptr) {
     with = answer_of(request_end::unknown, wanted.connection + " has changed nodes");
@@ -220,21 +276,34 @@ void order_desk::answer(open_wish& one, pool_answer with) {
       with.end = request_end::unavailable;
     if (order != nullptr && is_done && with.what.text.empty())
       here->answered(order->instrument, with.what.round_trip);
-    // What the exchange has done of a committed plan, a successor finds there.
-    const bool is_planned = order == nullptr || (!goes_ahead(here->pool(), order->id) &&
-                                                 at_.tables().claim_of(here->pool().name, order->id) != nullptr);
-    const bool stands = is_done && !is_cancel && is_planned;
-    one.record = stands || CAFNODE_MUTANT(answered_uncommitted) ? 0 : here->journal().appended();
-    here->exchange_records();
-    // Only the latest owner knows that an order has certain terms already.
-    if (is_done && with.what.sent == session::was_sent::no && std::holds_alternative<session::edit_order>(wanted.wish))
-      one.command = at_.out.push(command::sign{});
-    if (one.bars)
-      one.command = at_.out.push(
-          command::bar{wanted.connection, wanted.epoch, std::get<session::cancel_order>(wanted.wish).name});
+    if (const auto& view = with.what.view; view && here->is_home() && !view->is_cancelling)
+      here->block().want(view->key, view->terms.instrument);
+    await_log(one, *here, with.what);
   }
   one.answer = std::move(with);
   at_.post({});
+}
+
+void order_desk::await_log(open_wish& one, berth& here, const session::order_outcome& said) {
+  const auto& wanted = one.wanted;
+  const auto* order = std::get_if<session::place_order>(&wanted.wish);
+  const auto* cancel = std::get_if<session::cancel_order>(&wanted.wish);
+  const bool is_done = said.outcome == session::outcome::done;
+  // What the exchange has done of a committed plan, a successor finds there.
+  const bool is_planned = order == nullptr || (!goes_ahead(here.pool(), order->id) &&
+                                               at_.tables().claim_of(here.pool().name, order->id) != nullptr);
+  const bool stands = (is_done && cancel == nullptr && is_planned) || said.needs_no_log ||
+                      is_refused_unwritten(here, wanted.wish, said);
+  one.record = stands || CAFNODE_MUTANT(answered_uncommitted) ? 0 : here.journal().appended();
+  one.is_early = said.view || said.needs_no_log;
+  here.exchange_records();
+  // Only the latest owner knows that an order has certain terms already.
+  if (is_done && said.sent == session::was_sent::no && std::holds_alternative<session::edit_order>(wanted.wish))
+    one.command = at_.out.push(command::sign{});
+  if (one.bars)
+    one.command = at_.out.push(command::bar{wanted.connection, wanted.epoch, cancel->name});
+  if (one.bars && CAFNODE_MUTANT(bar_answered_early))
+    one.record = one.command = 0;
 }
 
 /// A wait for the budget or the log says nothing of the exchange, but a gate that is stuck must not look fast.
@@ -266,8 +335,15 @@ void order_desk::settle() {
     // While a bar is on its way nothing leaves ahead.
     if (!is_kept && holds && (one.bars || at_.now() - one.asked < desk_patience))
       return false;
-    one.done({is_kept ? std::move(*one.answer) : answer_of(request_end::unknown, "the log did not take it in time"),
-              at_.tables().applied});
+    if (!is_kept)
+      one.answer = answer_of(request_end::unknown, "the log did not take it in time");
+    if (one.bars) {
+      const auto& id = std::get<session::cancel_order>(one.wanted.wish).name;
+      barring_.erase(barring_.find(id));
+      if (is_kept && one.command != 0 && orders::is_keyed_id(id) && !at_.tables().claim_of(here->pool().name, id))
+        one.answer = answer_of(request_end::unavailable, "only the pool's home can tell whether this id is unused");
+    }
+    one.done({std::move(*one.answer), is_kept && one.is_early && !one.bars ? 0 : at_.tables().applied});
     return true;
   });
 }

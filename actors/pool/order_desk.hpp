@@ -8,7 +8,8 @@
 namespace cafnode::pool {
 
 /// Takes requests for the connections that this node has to their gates. An answer is given only when the log has what
-/// it rests on: so a node that has lost a connection, and does not know it yet, promises nothing.
+/// it rests on, or a new owner would find that at the exchange: so a node that has lost a connection, and does not know
+/// it yet, promises nothing.
 class order_desk {
 public:
   static constexpr std::size_t open_max = 2'048;
@@ -34,11 +35,14 @@ private:
     std::optional<pool_answer> answer{};
     std::uint64_t record = 0;  // that it waits for
     std::uint64_t command = 0; // likewise
+    bool is_early = false;     // its answer needs nothing from the log at the node that has asked
   };
 
   [[nodiscard]] std::optional<pool_answer> why_not_now(const routed_wish& wanted, const berth* here) const;
   [[nodiscard]] std::optional<routed_answer> why_too_late(const routed_wish& wanted, const berth& here, bool is_local);
   [[nodiscard]] std::string why_full(const berth& here) const;
+  [[nodiscard]] bool may_go_ahead(const berth& here, const routed_wish& wanted,
+                                  const session::place_order& order) const;
   void begin(open_wish& one, berth& here, session::place_order order);
   void begin(open_wish& one, berth& here, const session::edit_order& order);
   void begin(open_wish& one, berth& here, const session::cancel_order& order);
@@ -47,11 +51,13 @@ private:
   template<class Order>
   void ask_gate(open_wish& one, berth& here, const Order& order);
   void answer(open_wish& one, pool_answer with);
+  void await_log(open_wish& one, berth& here, const session::order_outcome& said);
 
   keeper_context& at_;
   tenancy& sessions_;
   std::list<open_wish> open_;
   edit_guard edits_;
+  std::multiset<std::string> barring_; // the ids of open requests that bar them
 };
 
 } // namespace cafnode::pool

@@ -10,25 +10,28 @@ namespace cafnode::session {
 template<class Archive>
 void fields(Archive& all, place_order& of) {
   all(of.id, of.instrument, of.side, of.kind, of.amount, of.price, of.tif, of.post_only, of.reduce_only, of.after_loss,
-      of.waits_at_most, of.origin, of.purpose);
+      of.waits_at_most, of.origin, of.purpose, of.is_early, of.id_use, of.needs_label);
 }
 
 template<class Archive>
 void fields(Archive& all, edit_order& of) {
-  all(of.name, of.amount, of.price, of.waits_at_most);
+  all(of.name, of.amount, of.price, of.waits_at_most, of.is_early);
 }
 
 template<class Archive>
 void fields(Archive& all, cancel_order& of) {
-  all(of.name, of.waits_at_most);
+  all(of.name, of.waits_at_most, of.is_early);
 }
 
 template<class Archive>
 void fields(Archive& all, order_outcome& of) {
   auto reason = static_cast<std::uint8_t>(of.reason); // one that is not known reads as "other", so it needs no level
-  all(of.outcome, of.order, of.code, of.text, of.id, reason, of.sent);
-  if constexpr (Archive::is_reading)
+  auto view = of.view ? std::optional{*of.view} : std::nullopt;
+  all(of.outcome, of.order, of.code, of.text, of.id, reason, of.sent, view);
+  if constexpr (Archive::is_reading) {
     of.reason = static_cast<refusal_reason>(reason);
+    of.view = view ? std::make_shared<const orders::order_view>(std::move(*view)) : nullptr;
+  }
 }
 
 } // namespace cafnode::session

@@ -168,6 +168,12 @@ void order_router::send(job& one, const std::string& connection) {
   const bool is_edit = std::holds_alternative<session::edit_order>(one.wanted.wish);
   if (is_edit) {
     one.connection = connection;
+    if (may_undo_home(one)) {
+      one.hindrance = session::unknown_edit_text;
+      return one.is_doubtful
+                 ? give_up(one)
+                 : finish(one, answer_of(request_end::answered, refusal_reason::order_in_doubt, one.hindrance));
+    }
     if (!may_repeat_edit(one) && one.is_doubtful)
       return give_up(one);
     log_for_new_owner(one);
@@ -227,11 +233,31 @@ bool order_router::may_repeat_edit(job& one) {
   return may_repeat(edit, book, *order, *one.edits_before);
 }
 
+/// A home that is cut off may go on editing, and the log hears nothing of it. So no edit of a strategy waits for the
+/// home's successor: it could undo a later one.
+bool order_router::may_undo_home(job& one) {
+  const auto& name = std::get<session::edit_order>(one.wanted.wish).name;
+  const auto& row = at_.tables().connections.at(one.connection);
+  if (row.number != home_number || CAFNODE_MUTANT(edit_held_for_new_owner))
+    return false;
+  const auto& book = at_.picture.state.ledger(one.connection)->book();
+  const auto* order = row_of(book.live(), book.number_of(name));
+  if (order != nullptr && order->is_wanted && order->latest().has_unknown_edit())
+    return true;
+  const bool is_keyed = order != nullptr ? !order->origin.key.empty() : orders::is_keyed_id(name);
+  if (!is_keyed || (!is_direct(at_.tables().spec_of(row)) && row.said.block.keys.empty() && !one.home_epoch))
+    return false;
+  if (order == nullptr && row.unswept.names(orders::key_of_id(name)) && !book.find(book.number_of(name)))
+    return true;
+  const auto before = std::exchange(one.home_epoch, row.epoch).value_or(row.epoch);
+  return row.epoch != before && (row.epoch != before + 1 || !row.was_released);
+}
+
 /// While the owner of an order is lost its edit goes into the log, where the new owner finds it before it places the
 /// order again. The edit is sent to that one all the same, for the answer.
 void order_router::log_for_new_owner(job& one) {
   const auto* edit = std::get_if<session::edit_order>(&one.wanted.wish);
-  if (edit == nullptr || one.is_superseded)
+  if (edit == nullptr || one.is_superseded || one.home_epoch)
     return;
   const auto& tables = at_.tables();
   const auto& row = tables.connections.at(one.connection);
@@ -301,6 +327,12 @@ void order_router::conclude(job& one, pool_answer answer) {
     return; // the log has decided otherwise meanwhile
   if (is_place && is_refused && claim == nullptr && !at_.tables().other_pool_of(one.pool, name).empty())
     return; // likewise, for another pool
+  if (is_place && is_refused && claim == nullptr && is_for_home(at_.tables(), one.pool, one.wanted.wish) &&
+      at_.tables().connections.at(one.connection).number != home_number)
+    return; // likewise, for the pool's home
+  if (is_edit && is_refused && claim == nullptr && what.reason == refusal_reason::not_found && one.home_epoch &&
+      !std::exchange(one.is_unknown_at_home, true))
+    return; // another connection may have it
   if (is_cancel && !is_refused && what.order.label.empty() && claim != nullptr && !is_barred)
     if (const auto known = at_.picture.state.ledger(one.connection)->find(name); known && known->is_wanted)
       return; // it took back a request that waited, and a retry of that got into the log before the ID was barred

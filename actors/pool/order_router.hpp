@@ -5,6 +5,12 @@
 
 namespace cafnode::pool {
 
+/// Whether this is an order that only the pool's home may place now.
+[[nodiscard]] inline bool is_for_home(const pool_tables& tables, std::string_view pool, const order_wish& wish) {
+  const auto* order = std::get_if<session::place_order>(&wish);
+  return order != nullptr && order->id_use != session::id_use::first && tables.has_ids_at_home(pool, order->origin.key);
+}
+
 /// Takes a request from this node to the one that has its connection, or will have it, and has one outcome for it
 /// whatever happens on the way. An order can be sent on any number of times: its id makes it one. A cancel is not
 /// given up with its answer, and one that its owner does not take at once goes to the cancel_relay as well.
@@ -60,6 +66,8 @@ private:
     std::uint64_t logged_seen = 0;               // the last entry that this node had applied then
     unsigned times_logged = 0;
     bool is_superseded = false;
+    std::optional<std::uint64_t> home_epoch{}; // under which it was first routed to a direct pool's home
+    bool is_unknown_at_home = false;           // which has no order of that name
   };
 
   // order_router.cpp
@@ -71,6 +79,7 @@ private:
   void wait(job& one, std::string why, session::refusal_reason reason = session::refusal_reason::not_live);
   void supersede_older(const job& newer, bool is_done);
   [[nodiscard]] bool may_repeat_edit(job& one);
+  [[nodiscard]] bool may_undo_home(job& one);
   void log_for_new_owner(job& one);
   void withdraw(job& one);
   [[nodiscard]] bool outlasts_answer(job& one, const std::string& why);
@@ -80,6 +89,8 @@ private:
 
   // order_router_choice.cpp
   void place(job& one, session::place_order& order);
+  [[nodiscard]] bool goes_home(job& one, const pool_spec& pool, session::place_order& order);
+  [[nodiscard]] bool asks_home(job& one, const std::string& name);
   [[nodiscard]] bool goes_to_stray(job& one, const std::string& id);
   void place_anew(job& one, const pool_spec& pool, session::place_order& order);
   void place_known(job& one, const claim_row& claim, const session::place_order& order);

@@ -85,10 +85,39 @@ void order_router::place(job& one, session::place_order& order) {
                                  one.wanted.target + " was taken out of the configuration: nothing was sent"));
   if (!at_.has_lease())
     return wait(one, no_master, session::refusal_reason::not_master);
-  if (one.is_doubtful) // only that one can know
+  if (one.is_doubtful && order.id_use == session::id_use::first && one.connection == pool.connection(home_number))
+    order.id_use = session::id_use::repeat;                                      // it may have gone ahead
+  if (one.is_doubtful && !is_for_home(at_.tables(), pool.name, one.wanted.wish)) // only that one can know
     return send(one, one.connection);
-  if (order.id.empty() || !goes_to_stray(one, order.id))
+  if ((order.id.empty() || !goes_to_stray(one, order.id)) && !goes_home(one, pool, order))
     place_anew(one, pool, order);
+}
+
+/// A strategy's order goes to the home of a direct pool. False: it need not, and the home cannot take it now.
+bool order_router::goes_home(job& one, const pool_spec& pool, session::place_order& order) {
+  const auto* home = order.origin.key.empty() ? nullptr : at_.tables().home_of(pool.name);
+  if (home == nullptr)
+    return false;
+  const auto* node = row_of(at_.picture.seen.nodes, home->node);
+  const bool takes_it = is_direct(pool) && one.wanted.target == pool.name && home->is_healthy() && home->heir.empty() &&
+                        (home->said.is_swept || !home->unswept.keys.empty()) && node != nullptr && node->link.is_heard;
+  if (!takes_it && !is_for_home(at_.tables(), pool.name, one.wanted.wish))
+    return false;
+  one.why_there = "the pool's home";
+  send(one, pool.connection(home_number));
+  return true;
+}
+
+/// For an edit or a cancel of an id that this node's copy of the log lacks. False: the home need not be asked.
+bool order_router::asks_home(job& one, const std::string& name) {
+  const auto* pool = row_of(at_.tables().pools, one.pool);
+  if (pool == nullptr || one.is_unknown_at_home || !orders::is_keyed_id(name) ||
+      !(at_.tables().has_ids_at_home(one.pool, orders::key_of_id(name)) ||
+        (is_direct(pool->spec) && pool->spec.count != 0)))
+    return false;
+  if (!goes_to_stray(one, name))
+    send(one, pool->spec.connection(home_number));
+  return true;
 }
 
 /// For an id that the log does not know. False: no order that left ahead of its record can have it, but at its home.
@@ -225,6 +254,8 @@ void order_router::change(job& one, const std::string& name) {
         one, answer_of(request_end::answered, session::refusal_reason::bad_request,
                        fmt::format("{} and {} both have an order that is called {}: say which is meant (--connection)",
                                    holders[0].first, holders[1].first, name)));
+  if (holders.empty() && asks_home(one, name))
+    return;
   if (holders.empty() && one.command == 0) { // another node may have placed it a moment ago
     one.hindrance = no_master;
     one.command = at_.out.push(command::sign{});

@@ -228,7 +228,9 @@ void pool_keeper::report() {
   }
   auto reaches = parts_->sessions.reaches();
   parts_->health.tick(reaches);
-  const bool is_time = at.now() >= report_due_ || reaches.size() != reached_;
+  auto demands = parts_->sessions.demands();
+  const auto short_of = static_cast<std::size_t>(std::ranges::count(demands, 1000U, &rate_demand::permille));
+  const bool is_time = at.now() >= report_due_ || reaches.size() != reached_ || short_of > short_of_;
   const bool is_due = is_time && at.out.committed() >= reported_;
   parts_->sessions.report(is_due);
   const auto log = inputs_->master->latest();
@@ -250,6 +252,8 @@ void pool_keeper::report() {
   reached_ = reaches.size();
   made.reaches = std::move(reaches);
   made.waits = parts_->sessions.waits();
+  short_of_ = short_of;
+  made.demands = std::move(demands);
   made.outlook = parts_->health.outlook();
   reported_ = at.out.push(std::move(made));
   report_due_ = at.now() + report_every;

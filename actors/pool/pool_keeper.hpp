@@ -48,7 +48,8 @@ private:
   std::uint64_t log_id_ = 0;
   std::uint64_t reported_ = 0; // the place of its last report in the outbox; 0: it has not enrolled
   base::time_point report_due_{};
-  std::size_t reached_ = 0; // exchanges, by that report
+  std::size_t reached_ = 0;  // exchanges, by that report
+  std::size_t short_of_ = 0; // accounts whose rate it wanted all of, likewise
   bool looks_now_ = false;
   bool is_cut_off_ = false;
   std::optional<std::pair<caf::error, base::time_point>> stopping_; // why, and by when

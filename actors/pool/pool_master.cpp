@@ -1,6 +1,7 @@
 #include "actors/pool/pool_master.hpp"
 
 #include "actors/pool/cancel_quota.hpp"
+#include "actors/pool/order_quota.hpp"
 #include "actors/pool/state/queue_reader.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/cluster/master/cluster_log.hpp"
@@ -42,8 +43,10 @@ void pool_master::act(bool is_second) {
   unseen_ = 0;
   auto commands =
       coordinator_->decide(at_.picture.state, at_.picture.seen, is_second, base::to_unix_ms(at_.self.now().wall));
-  if (commands.empty())
+  if (commands.empty()) {
     std::ranges::move(cancel_grants(at_), std::back_inserter(commands));
+    std::ranges::move(order_grants(at_), std::back_inserter(commands));
+  }
   const bool is_announced = at_.queue.epoch() == epoch_; // by a decree all see that there is another master
   const bool has_decided = !commands.empty();
   const auto agreed = at_.tables().agreed_level;

@@ -1,6 +1,7 @@
 #include "actors/pool/tenancy.hpp"
 
 #include "actors/egress/board.hpp"
+#include "actors/pool/order_quota.hpp"
 #include "actors/pool/plan/node_selector.hpp"
 #include "actors/session/kept_refusal.hpp"
 #include "actors/session/rate_budget.hpp"
@@ -93,8 +94,10 @@ void tenancy::hold_shares() {
   // Budgets go by the steady clock, which may be slewed by a tenth. Each tick corrects this.
   const auto until = at_.now() + (at_.has_lease() ? (at_.lease_end - at_.lease_now()) * 9 / 10 : base::duration{});
   for (const auto& [account, budget] : at_.picture.budgets) {
-    const auto share = CAFNODE_MUTANT(share_ignored) ? 1000 : own != nullptr ? own->share_of(account) : 0;
-    budget->hold_share(share, until, session::floor_of(share), at_.now(), cancel_quota_.of(account, share));
+    const bool takes_all = CAFNODE_MUTANT(share_ignored);
+    const auto share = takes_all ? 1000 : own != nullptr ? own->share_of(account) : 0;
+    budget->hold_share(share, until, session::floor_of(share), at_.now(), cancel_quota_.of(account, share),
+                       takes_all ? std::nullopt : order_quota_of(at_, account));
   }
 }
 
@@ -211,6 +214,22 @@ session_records tenancy::records() const {
   auto all = probes_.records();
   for (const auto& [name, one] : berths_)
     all.emplace_back(one.pool().exchange, one.record.get());
+  return all;
+}
+
+/// A home that strategies use keeps the rate at hand while they pause.
+std::vector<rate_demand> tenancy::demands() const {
+  constexpr std::uint32_t step = 50; // each change costs a report and a decree
+  std::vector<rate_demand> all;
+  if (at_.tables().agreed_level < orders::features::order_shares.level)
+    return all;
+  for (const auto& [account, budget] : at_.picture.budgets) {
+    const bool has_home = std::ranges::any_of(berths_, [&name = account](const auto& each) {
+      return each.second.pool().account == name && each.second.block().has_keys();
+    });
+    if (const auto permille = has_home ? 1000 : (budget->demand(at_.now()) + step - 1) / step * step; permille != 0)
+      all.push_back({account, permille});
+  }
   return all;
 }
 

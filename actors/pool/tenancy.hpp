@@ -57,6 +57,8 @@ public:
   /// Of the connections at which an order would have to wait.
   [[nodiscard]] std::vector<queue_wait> waits();
 
+  [[nodiscard]] std::vector<rate_demand> demands() const;
+
   /// Null: not known here, or not yet.
   [[nodiscard]] std::shared_ptr<const orders::instrument_table> instruments(const std::string& exchange) const {
     return sessions_.instruments(exchange);

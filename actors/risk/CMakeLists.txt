@@ -2,8 +2,9 @@
 cafnode_module(risk
   HEADERS lease_timers.hpp mark_board.hpp order_check.hpp rate_meters.hpp risk_board.hpp rule_book.hpp rule_codec.hpp
     rule_command.hpp rule_fields.hpp position_book.hpp position_rules.hpp cancel_counts.hpp ../old_formats/risk.hpp
+    reserve.hpp reserve_rules.hpp
   SOURCES lease_timers.cpp mark_board.cpp rate_meters.cpp risk_board.cpp rule_codec.cpp
     position_book.cpp position_rules.cpp ../old_formats/risk.cpp
-  POINTS order_check.cpp rule_book.cpp
+  POINTS order_check.cpp reserve_rules.cpp rule_book.cpp
   DEPS cafnode::base cafnode::orders cafnode::venues
   PRIVATE_DEPS fmt::fmt)

@@ -149,6 +149,10 @@ verdict check_collar(const std::string& scope, numeric percent, const checked_re
                                   terms.price.to_string(), percent.to_string(), mark.to_string(), scope_words(scope))};
 }
 
+numeric reserved_of(const checked_request& request, const reserve& limit) {
+  return request.reserved && !CAFNODE_MUTANT(reserve_not_counted) ? request.reserved(limit) : numeric{};
+}
+
 checked_request changing(request_kind kind, std::string pool, const orders::intent& one) {
   checked_request request{
       kind, std::move(pool), one.origin, one.asked, {}, one.asked.purpose == orders::purpose::hedge};
@@ -277,8 +281,15 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
     if (!CAFNODE_MUTANT(position_set_unchecked))
       held.position += rules.positions().correction(scope, request.pool, terms.instrument);
     const auto worst = held.at_worst(terms.side) + request.growth;
-    if (worst <= *limit)
+    const auto kept = reserved_of(
+        request, {scope, terms.instrument, terms.side == venues::side::buy ? reserve_kind::buy : reserve_kind::sell});
+    if (worst + kept <= *limit)
       return std::nullopt;
+    if (worst <= *limit)
+      return risk_refusal{refusal_reason::limit_position,
+                          fmt::format("{} allows a position of {}, and {} of that is reserved for orders that the "
+                                      "pool's home may have sent",
+                                      scope_words(scope), limit->to_string(), kept.to_string())};
     return risk_refusal{refusal_reason::limit_position,
                         fmt::format("with this and the open orders the position could be {} {}, and {} allows {}",
                                     worst.to_string(), terms.side == venues::side::buy ? "long" : "short",
@@ -291,16 +302,23 @@ verdict check_rate(const rule_book& rules, const checked_request& request, rate_
     return std::nullopt;
   const auto at_ms = request.evidence->at_ms;
   auto refused = for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) -> verdict {
-    if (all.rate == 0 || rates.left(scope, all.rate, at_ms) > 0)
+    if (all.rate == 0 ||
+        numeric::whole(rates.left(scope, all.rate, at_ms)) > reserved_of(request, {scope, {}, reserve_kind::requests}))
       return std::nullopt;
     return risk_refusal{refusal_reason::limit_rate,
                         fmt::format("{} allows {} orders and edits a second", scope_words(scope), all.rate)};
   });
-  if (refused)
-    return refused;
-  return for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) {
+  if (!refused)
+    count_rate(rules, request, rates);
+  return refused;
+}
+
+void count_rate(const rule_book& rules, const checked_request& request, rate_meters& rates) {
+  if (!request.evidence || is_reducing(request))
+    return;
+  for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) {
     if (all.rate != 0)
-      rates.count(scope, all.rate, at_ms);
+      rates.count(scope, all.rate, request.evidence->at_ms);
     return verdict{};
   });
 }

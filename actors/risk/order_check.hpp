@@ -3,6 +3,7 @@
 #include "actors/orders/command.hpp"
 #include "actors/orders/exposure_book.hpp"
 #include "actors/risk/rate_meters.hpp"
+#include "actors/risk/reserve.hpp"
 #include "actors/risk/rule_book.hpp"
 #include "actors/venues/instrument.hpp"
 #include "actors/venues/refusal_reason.hpp"
@@ -31,6 +32,8 @@ struct checked_request {
   /// It is checked in a log that a node below features::complete_checks reads too. All nodes must come to that node's
   /// result: a hedge order has no limits, and an unknown contract counts as one coin.
   bool has_older_readers = false;
+  /// How much of a limit is kept for homes, and is not this request's to use. Empty: nothing.
+  std::function<base::numeric(const reserve& limit)> reserved{};
 };
 
 /// What the instrument list adds to the evidence. `listed` is null if the node has no list, or the list lacks it.
@@ -78,6 +81,8 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
                                      const exposure_source& exposure);
 /// Counts the request if it passes.
 [[nodiscard]] verdict check_rate(const rule_book& rules, const checked_request& request, rate_meters& rates);
+/// Counts a request that was sent unchecked, against a reserve.
+void count_rate(const rule_book& rules, const checked_request& request, rate_meters& rates);
 /// All of them, for whoever applies the request to a ledger in the same step.
 [[nodiscard]] verdict check_all(const rule_book& rules, const checked_request& request, const exposure_source& exposure,
                                 rate_meters& rates);

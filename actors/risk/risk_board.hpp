@@ -11,6 +11,7 @@
 #include <mutex>
 
 namespace cafnode::orders {
+class early_stream;
 class order_stream;
 } // namespace cafnode::orders
 
@@ -22,10 +23,15 @@ class risk_board {
 public:
   static constexpr std::size_t reports_max = 256;
 
+  risk_board();
+
   /// With the local halts. Never null.
   [[nodiscard]] std::shared_ptr<const rule_book> rules() const;
   /// Null: a cluster's node has not caught up with the log yet.
   [[nodiscard]] std::shared_ptr<orders::order_stream> stream() const;
+
+  /// Never null.
+  [[nodiscard]] const std::shared_ptr<orders::early_stream>& early() const noexcept { return early_; }
 
   /// When it returns, no order of the node's own connections passes by older rules any more.
   void publish(rule_book rules);
@@ -69,6 +75,7 @@ private:
   rate_meters own_rates_;
   mark_board marks_;
   lease_timers leases_;
+  std::shared_ptr<orders::early_stream> early_;
 
   mutable std::mutex mutex_;
   std::shared_ptr<const rule_book> published_ = std::make_shared<const rule_book>();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/risk/rate_meters.hpp"
+#include "actors/risk/reserve.hpp"
 #include "actors/risk/rule_book.hpp"
 
 // The fields of keys, limits, halts and leases in format 7. Append only: see envelope.hpp.
@@ -65,6 +66,11 @@ void fields(Archive& all, rate_meters::meter& of) {
 template<class Archive>
 void fields(Archive& all, rate_meters& of) {
   all(of.unknown_, of.meters_);
+}
+
+template<class Archive>
+void fields(Archive& all, reserve& of) {
+  all(of.unknown, of.scope, of.instrument, of.kind, of.amount);
 }
 
 } // namespace cafnode::risk

@@ -21,6 +21,7 @@ cafnode_module(session PRECOMPILED caf
     account_request.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
     path_calls.hpp renewal_turn.hpp exit_priority.hpp connection_key.hpp gate/cancel_explainer.hpp
     kept_refusal.hpp obstacle_watch.hpp position_news.hpp gate/marker_sender.hpp
+    ahead_permit.hpp demand_meter.hpp gate/early_news.hpp
   SOURCES
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp
     exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp http_calls.cpp
@@ -29,7 +30,7 @@ cafnode_module(session PRECOMPILED caf
     kept_refusal.cpp path_calls.cpp renewal_turn.cpp
     instrument_reader.cpp session_context.cpp spender.cpp spent_note.cpp wanted.cpp
     gate/commit_barrier.cpp gate/edit_echoes.cpp gate/list_barrier.cpp gate/outcomes.cpp
-    gate/request_check.cpp gate/risk_check.cpp cancel_while_down.cpp
+    gate/request_check.cpp cancel_while_down.cpp ahead_permit.cpp
   POINTS
     endpoint_budget.cpp gate/order_restorer.cpp gate/cancel_explainer.cpp gate/ledger_writer.cpp obstacle_watch.cpp
     credit_pool.cpp depot.cpp dial_pace.cpp exchange_client.cpp exchange_client_orders.cpp exchange_client_setup.cpp
@@ -37,6 +38,7 @@ cafnode_module(session PRECOMPILED caf
     gate/admission_queue.cpp gate/block_sweeper.cpp gate/cancel_queue.cpp gate/edit_table.cpp gate/gate_core.cpp
     gate/in_flight_table.cpp gate/reconciler.cpp gate/rollback_checker.cpp connection_sockets.cpp
     position_news.cpp gate/position_monitor.cpp gate/marker_sender.cpp order_gate.cpp
+    gate/early_news.cpp gate/risk_check.cpp
   DEPS cafnode::base cafnode::conf cafnode::venues cafnode::orders cafnode::process cafnode::supervision cafnode::net
        cafnode::host cafnode::observe cafnode::risk cafnode::egress cafnode::machine_runner
   PRIVATE_DEPS fmt::fmt)

@@ -8,9 +8,14 @@
 
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
+
+namespace cafnode::orders {
+struct order_view;
+} // namespace cafnode::orders
 
 /// What the order gate of a connection takes and answers. All local to a node.
 namespace cafnode::session {
@@ -24,6 +29,13 @@ inline constexpr std::chrono::milliseconds budget_wait_max{2000};
 inline constexpr std::chrono::milliseconds order_wait_max{10'000};
 
 using venues::refusal_reason;
+
+/// What a client says of an order's id. Crosses nodes: append, never move.
+enum class id_use : std::uint8_t {
+  unknown, // it may have been sent before, though not as `first`
+  first,   // it was never sent, and each repetition will say `repeat`
+  repeat,
+};
 
 /// Places one order. Asked of the gate; answered with order_outcome.
 struct place_order {
@@ -40,10 +52,12 @@ struct place_order {
   std::optional<orders::after_loss> after_loss = {};         // none: what rests is placed again, what does not is not
   std::chrono::milliseconds waits_at_most = budget_wait_max; // for the account's budget, before it is sent
   std::int64_t asked_ms = 0;                                 // Unix time at which its user asked; 0: now
-  /// The end of a committed label_block that covers it: it need not wait for its own record. 0: there is none.
-  std::int64_t ahead_until_ms = 0;
+  bool may_go_ahead = false; // of its own record, if the gate's ahead_permit allows; set by the node that has the gate
   orders::order_origin origin = {}; // with a key, `id` is an orders::keyed_id
   orders::purpose purpose = orders::purpose::user;
+  bool is_early = false; // its client takes answers that the cluster's log does not have yet
+  session::id_use id_use = id_use::unknown;
+  bool needs_label = false; // its client knows it by `origin.label`, so a new owner must find that with it
 };
 
 /// The cap of a queue on the way to a gate, for a request that is reduce-only or not: others cannot fill it for those.
@@ -60,6 +74,7 @@ struct edit_order {
   std::optional<base::numeric> price;
   std::chrono::milliseconds waits_at_most = budget_wait_max;
   std::int64_t asked_ms = 0; // Unix time at which its user asked; 0: now
+  bool is_early = false;     // as of place_order
 };
 
 /// Cancels an order. It is marked unwanted at once and for good, so it is never placed again, and the cancel is sent
@@ -67,6 +82,7 @@ struct edit_order {
 struct cancel_order {
   std::string name; // the user's id, a label, or the exchange's id
   std::chrono::milliseconds waits_at_most = budget_wait_max;
+  bool is_early = false; // as of place_order
 };
 
 /// Cancels all matching orders of the connection, as cancel_order does. Answered with orders_marked.
@@ -101,7 +117,15 @@ struct order_outcome {
   base::duration round_trip{}; // from the request's leaving to the exchange's answer; 0: there was none
   refusal_reason reason = refusal_reason::none; // unless it is done
   was_sent sent = was_sent::no;
+  // For a request that `is_early`:
+  std::shared_ptr<const orders::order_view> view{}; // the order as its gate has it; null: it is not told
+  bool needs_no_log = false;                        // a new owner would find at the exchange what this says
 };
+
+/// Why the edit of an order is refused that a lost home may have edited too.
+inline constexpr std::string_view unknown_edit_text =
+    "the pool's home was lost, and an edit from there may still take effect: nothing was sent; cancel the order and "
+    "place a new one, or try again when it is no longer in doubt";
 
 /// A refusal of a request that was not sent.
 [[nodiscard]] inline order_outcome refusal_of(refusal_reason reason, std::string text) {

@@ -93,24 +93,32 @@ rate_limits pools_of(rate_limits whole, std::uint32_t share) noexcept {
 }
 
 void rate_budget::hold_share(std::uint32_t share, base::time_point until, std::uint32_t floor, base::time_point now,
-                             std::optional<cancel_share> cancels) {
+                             std::optional<cancel_share> cancels, std::optional<order_share> orders) {
   const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   shared_until_ = until;
   leased_ = share;
   floor_ = floor;
   cancels_ = cancels.value_or(cancel_share{share, floor});
+  order_share_ = orders.value_or(order_share{share});
   resize(at);
+}
+
+std::uint32_t rate_budget::demand(base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  const auto by_credits = 1000 * whole_.matching.per_second;
+  const auto by_rules = endpoint_budget::per_kilosecond(whole_.rules, venues::endpoint_place);
+  return demand_.permille(by_rules != 0 ? std::min(by_rules, by_credits) : by_credits, latest(now));
 }
 
 /// A node that is alone sends no orders, so all of `matching` is for its cancels.
 void rate_budget::resize(base::time_point now) const {
   is_alone_ = now >= shared_until_;
   share_ = is_alone_ ? floor_ : leased_;
-  const auto matching_share = is_alone_ ? std::max(floor_, cancels_.alone) : leased_;
+  const auto matching_share = is_alone_ ? std::max(floor_, cancels_.alone) : order_share_.leased;
   limits_ = pools_of(whole_, share_);
   limits_.matching = pools_of(whole_, matching_share).matching;
-  endpoints_.share(share_, now);
+  endpoints_.share(is_alone_ ? floor_ : order_share_.leased, now, order_share_.rounds_up);
   cancel_endpoints_.share(is_alone_ ? cancels_.alone : cancels_.leased, now, cancels_.rounds_up);
   matching_.resize(limits_.matching, now, std::max(matching_share, 1U));
   other_.resize(limits_.other, now, std::max(share_, 1U));
@@ -132,6 +140,7 @@ bool rate_budget::take_order(base::time_point now) {
   const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   const bool taken = matching_.held_by_lost(at) < limits_.matching.pool && matching_.take(1, at, reserve());
+  demand_.count(taken, at);
   note_spent(at);
   return taken;
 }
@@ -143,6 +152,7 @@ bool rate_budget::take_cancel(base::time_point now) {
   if (has_rule)
     matching_.force(1, at);
   const bool taken = has_rule || matching_.take(1, at);
+  demand_.count(taken, at);
   note_spent(at);
   return taken;
 }
@@ -155,6 +165,8 @@ rate_budget::slot_answer rate_budget::take_slot(const charge& what, base::time_p
   const auto wait = slots.wait_for(what, latest(now));
   if (wait == base::duration{})
     slots.take(what);
+  else if (!is_cancel(what.endpoint))
+    demand_.count(false, latest_);
   return {wait == base::duration{}, wait, wait > base::duration{} && slots.waits_for_instrument(what, latest_)};
 }
 
@@ -315,7 +327,10 @@ base::duration rate_budget::restore_time(std::int64_t query_credits) const {
   const auto ruled = endpoint_budget::per_kilosecond(whole_.rules, venues::endpoint_place);
   const auto placing = std::chrono::milliseconds{std::max(1000 * (orders_ + reserve()) / limits_.matching.per_second,
                                                           ruled != 0 ? 1'000'000 * orders_ / ruled : 0)};
-  return orders_ == 0 ? base::duration{} : base::duration{travel + (asking + placing) * 1000 / std::max(share_, 1U)};
+  const auto of_orders = std::min(share_, order_share_.leased);
+  return orders_ == 0
+             ? base::duration{}
+             : base::duration{travel + asking * 1000 / std::max(share_, 1U) + placing * 1000 / std::max(of_orders, 1U)};
 }
 
 void rate_budget::drain(base::time_point now) {
@@ -333,6 +348,12 @@ std::int64_t rate_budget::requests_left(venues::endpoint what, base::time_point 
   if (is_alone_) // what is there is for cancels
     return 0;
   return std::max<std::int64_t>(0, std::min(matching_.available(at) - reserve(), endpoints_.free_slots(what, at)));
+}
+
+std::int64_t rate_budget::requests_left_of_all(venues::endpoint what, base::time_point now) const {
+  const auto left = requests_left(what, now);
+  const std::lock_guard guard{mutex_};
+  return left * 1000 / std::max(order_share_.leased, 1U);
 }
 
 std::int64_t rate_budget::matching_left(base::time_point now) const {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/session/credit_pool.hpp"
+#include "actors/session/demand_meter.hpp"
 #include "actors/session/endpoint_budget.hpp"
 #include "actors/session/exit_priority.hpp"
 #include "actors/session/open_order_poll.hpp"
@@ -44,6 +45,13 @@ struct cancel_share {
   friend bool operator==(const cancel_share&, const cancel_share&) = default;
 };
 
+/// What a node of a cluster may use for orders and edits while its share lasts, in thousandths of an account's limits.
+/// Where cancels have no limit of their own, they spend from this too.
+struct order_share {
+  std::uint32_t leased = 0;
+  bool rounds_up = false; // see endpoint_budget::share
+};
+
 /// The pools of a share of `whole`: none so small that a request does not fit. The refills are left as they are.
 [[nodiscard]] rate_limits pools_of(rate_limits whole, std::uint32_t share) noexcept;
 
@@ -65,9 +73,12 @@ public:
 
   /// For an account that other nodes use too: so many thousandths of its limits until then, and `floor` after that,
   /// by the clock alone. A share that grows brings no credits along: who had it before may have spent them.
-  /// Without `cancels`, cancels have the same.
+  /// Without `cancels` or `orders`, those have the same.
   void hold_share(std::uint32_t share, base::time_point until, std::uint32_t floor, base::time_point now,
-                  std::optional<cancel_share> cancels = {});
+                  std::optional<cancel_share> cancels = {}, std::optional<order_share> orders = {});
+
+  /// The share for orders that this node could use: see demand_meter.
+  [[nodiscard]] std::uint32_t demand(base::time_point now);
 
   /// One request that makes or changes an order: leaves the reserve alone.
   bool take_order(base::time_point now);
@@ -154,6 +165,9 @@ public:
   /// How many orders or edits would pass at once. Of limits per instrument, the one with the least room counts.
   [[nodiscard]] std::int64_t requests_left(venues::endpoint what, base::time_point now) const;
 
+  /// The same, if this node had all of the account and had used as much of it.
+  [[nodiscard]] std::int64_t requests_left_of_all(venues::endpoint what, base::time_point now) const;
+
   [[nodiscard]] std::int64_t matching_left(base::time_point now) const;
   [[nodiscard]] std::int64_t credits_left(base::time_point now) const;
 
@@ -177,6 +191,8 @@ private:
   std::uint32_t leased_ = 1000;
   std::uint32_t floor_ = 1000;
   cancel_share cancels_{1000, 1000};
+  order_share order_share_{1000};
+  demand_meter demand_;
   mutable bool is_alone_ = false; // `shared_until_` is over
   base::time_point shared_until_ = base::time_point::max();
   mutable std::mutex mutex_;

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/risk/order_check.hpp"
-#include "actors/session/label_block.hpp"
+#include "actors/session/ahead_permit.hpp"
 #include "actors/session/mastery.hpp"
 #include "runtime/base/numeric.hpp"
 
@@ -35,6 +35,7 @@ struct tenure {
   std::string ledger;                             // its name in them
   std::string client_id;                          // of the pool's orders: no other one logs in
   std::string pool;
+  std::uint64_t epoch = 0;
   std::shared_ptr<orders::account_positions> positions;
   std::shared_ptr<rate_budget> budget; // this node's share
   mastery master;
@@ -42,6 +43,7 @@ struct tenure {
   std::uint64_t planned = 0;         // the number of their latest order that the log has
   std::vector<inherited_edit> edits; // set before the session starts; from then on only its gate touches them
 
+  ahead_permit permit;
   std::atomic<bool> is_swept{false};             // all orders of that block are found
   std::atomic<bool> is_state_checked{false};     // an earlier owner was live in this node's time: no rollback since
   std::atomic<std::uint64_t> given_up{0};        // orders up to this number are from before a rollback of the log

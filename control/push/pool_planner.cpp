@@ -32,7 +32,7 @@ std::vector<std::string> reasons_for(const std::vector<conf::change>& changes, c
 
 /// Whether every connection of the pool needs a new epoch once the log has the new version.
 bool renews_everywhere(const pool::pool_spec& before, const pool::pool_spec& after) {
-  return before.rules.durability != after.rules.durability ||
+  return pool::needs_new_epoch(before.rules.durability, after.rules.durability) ||
          (pool::goes_ahead(before, {}) && before.count != after.count);
 }
 

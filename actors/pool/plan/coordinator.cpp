@@ -15,7 +15,8 @@ constexpr auto gathering = 2s;  // for the other nodes, before the first one get
 constexpr auto start_max = 10s; // then a connection is tried elsewhere, or taken from a node that does not release it
 constexpr auto dark_max = 2s;   // likewise, where its node's probe fails too
 constexpr auto paced_for = 3s;
-constexpr auto query_lag_max = 30s; // the highest `orders.query_lag`: the log does not have the owner's setting
+constexpr auto home_rests_for = 10s; // between two moves
+constexpr auto query_lag_max = 30s;  // the highest `orders.query_lag`: the log does not have the owner's setting
 
 /// Whether a node that is heard does not offer the pool or reach its exchange: a push may be on its way there.
 bool is_spreading(const pool_tables& tables, const lookout& seen, const pool_spec& pool) {
@@ -90,6 +91,18 @@ std::optional<command::assign> need_of(const pool_state& state, const lookout& s
   return std::nullopt;
 }
 
+bool is_home(const pool_spec& pool, const connection_row& row) {
+  return is_direct(pool) && row.number == home_number;
+}
+
+/// By so much that the noise of the probes does not move a home to and fro.
+bool is_clearly_nearer(const reach& one, const reach& than) {
+  constexpr std::uint64_t gain_min_us = 1'000;
+  return (std::uint64_t{one.round_trip_us} + 2 * std::uint64_t{one.jitter_us}) * 3 / 2 + gain_min_us +
+             2 * std::uint64_t{than.jitter_us} <
+         than.round_trip_us;
+}
+
 /// Whether it still has orders to prove or to place again.
 bool is_restoring(const pool_state& state, const std::string& connection) {
   const auto& book = state.ledger(connection)->book();
@@ -144,6 +157,8 @@ std::vector<command::any> coordinator::decide(const pool_state& state, const loo
     replace(now, pool.spec);
     if (now.decided.size() == decided_before)
       evacuate(now, pool.spec);
+    if (now.decided.size() == decided_before && is_direct(pool.spec))
+      move_home(now, pool.spec);
     if (is_second && pool.spec.rules.rebalance && pool.grade == pool_grade::healthy &&
         now.starts[pool.spec.account] == 0)
       rebalance(now, pool.spec);
@@ -170,7 +185,7 @@ void coordinator::define_pools(round& now, std::int64_t unix_ms) {
     for (const auto& offer : node.is.offers) {
       const auto* known = row_of(now.tables.pools, offer.name);
       const bool wins =
-          known == nullptr ||
+          known == nullptr || lacks_direct(known->spec, offer) ||
           (known->spec.version != offer.version && now.tables.votes_for(offer) > now.tables.votes_for(known->spec) &&
            (now.tables.is_one_account(known->spec.identity, offer.identity) || now.state.live_orders(offer.name) == 0));
       if (wins && fits(offer, node))
@@ -211,7 +226,7 @@ void coordinator::replace(round& now, const pool_spec& pool) {
   for (auto& need : needs) {
     const auto& row = now.tables.connections.at(need.connection);
     const bool is_wanted = need.cause != move_cause::retired;
-    const auto* best = nodes.best(row.node);
+    const auto* best = is_home(pool, row) ? nodes.nearest(row.node) : nodes.best(row.node);
     if (is_wanted && best != nullptr && now.may_start(pool)) {
       need.node = best->node;
       nodes.add(need.node, 1);
@@ -240,7 +255,7 @@ void coordinator::evacuate(round& now, const pool_spec& pool) {
           nodes->veto(each.node, "is not well");
     }
     nodes->add(row.node, -1);
-    const auto* best = nodes->best(row.node);
+    const auto* best = is_home(pool, row) ? nodes->nearest(row.node) : nodes->best(row.node);
     nodes->add(best != nullptr ? best->node : row.node, 1);
     if (best == nullptr)
       continue;
@@ -250,11 +265,33 @@ void coordinator::evacuate(round& now, const pool_spec& pool) {
   }
 }
 
+/// Whatever `pool.rebalance` says, but not from where a person has put it.
+void coordinator::move_home(round& now, const pool_spec& pool) {
+  const auto name = pool.connection(home_number);
+  const auto* row = row_of(now.tables.connections, name);
+  if (row == nullptr || row->cause == move_cause::asked || !now.may_start(pool) ||
+      (row->cause != move_cause::first && now.seen.now - now.seen.connections.at(name).since < home_rests_for) ||
+      !is_free_to_move(now.state, now.seen, name, *row))
+    return;
+  node_selector nodes{now.tables, now.seen, pool};
+  for (const auto& each : nodes.all())
+    if (now.seen.now < now.seen.nodes.at(each.node).calm_from || each.is_evacuated || each.setback != nullptr)
+      nodes.veto(each.node, "has just had trouble");
+  const auto* best = nodes.nearest(row->node);
+  const auto* own = now.tables.nodes.at(row->node).reach_of(pool.exchange);
+  if (best == nullptr || own == nullptr || !is_clearly_nearer(*best->row.reach_of(pool.exchange), *own))
+    return;
+  now.count_start(pool);
+  now.decided.emplace_back(command::assign{name, row->epoch, best->node, move_cause::fitness,
+                                           best->node + " is nearer to the exchange", true});
+}
+
 /// One connection at a time, of each node the one with the fewest orders, and none that a person has put there.
 void coordinator::rebalance(round& now, const pool_spec& pool) {
   by_name<std::pair<std::size_t, std::string>> lightest;
   for (const auto& [name, row] : now.tables.connections)
-    if (row.pool == pool.name && row.cause != move_cause::asked && is_free_to_move(now.state, now.seen, name, row)) {
+    if (row.pool == pool.name && row.cause != move_cause::asked && !is_home(pool, row) &&
+        is_free_to_move(now.state, now.seen, name, row)) {
       const std::pair load{now.state.ledger(name)->live_count(), name};
       auto& least = lightest.try_emplace(row.node, load).first->second;
       least = std::min(least, load);

@@ -26,6 +26,7 @@ private:
   void end_leases(round& now) const;
   static void replace(round& now, const pool_spec& pool);
   static void evacuate(round& now, const pool_spec& pool);
+  static void move_home(round& now, const pool_spec& pool);
   void rebalance(round& now, const pool_spec& pool);
   void grade(round& now, const pool_row& pool) const;
 

@@ -50,8 +50,8 @@ struct inheritance {
 };
 
 /// The time that the credits take, from full pools or from empty ones.
-loss_bound paid(const pool_spec& pool, std::uint32_t share, const inheritance& gets, bool is_at_rest,
-                const venue_terms& terms) {
+loss_bound paid(const pool_spec& pool, std::uint32_t share, std::uint32_t order_share, const inheritance& gets,
+                bool is_at_rest, const venue_terms& terms) {
   const auto own = session::pools_of(pool.limits, share);
   const auto wait = [&](const base::token_bucket_config& of, std::int64_t cost) {
     const auto missing = std::max<std::int64_t>(0, cost - (is_at_rest ? of.pool : 0));
@@ -69,7 +69,12 @@ loss_bound paid(const pool_spec& pool, std::uint32_t share, const inheritance& g
   const auto reserve = session::reserve_of(session::pools_of(pool.limits, later_share));
   const auto ruled = terms.places_per_kilosecond * std::max(share, 1U);
   const microseconds by_rule{ruled != 0 ? gets.load.orders * 1'000'000'000'000 / ruled : 0};
-  return {sooner(proven), sooner(proven + std::max(wait(own.matching, gets.load.orders + reserve), by_rule))};
+  auto matching = own.matching;
+  matching.pool = session::pools_of(pool.limits, std::min(share, order_share)).matching.pool;
+  const auto placing = std::max(wait(matching, gets.load.orders + reserve), by_rule);
+  // What it has lent to a busy node comes back when it is short itself, at the latest with the shares of the lost.
+  const auto lent = order_share < share && placing > microseconds{} ? gets.later : microseconds{};
+  return {sooner(proven), lent + sooner(proven + placing)};
 }
 
 /// At least: other pools of the account may bring the heir more.
@@ -138,7 +143,7 @@ std::optional<loss_bounds> plain_bounds(const pool_state& state, const lookout& 
   const std::chrono::milliseconds lag{terms.lag_max_ms};
   const auto unheard = node_lease + conf::cluster_config{}.order_way + terms.list_gap +
                        (terms.needs_marker ? marker_shown_within : std::chrono::seconds{}) +
-                       lag * (pool.rules.durability == conf::pool_durability::local ? 2 : 1);
+                       lag * (goes_ahead(pool, {}) || is_direct(pool) ? 2 : 1);
   const auto more_pages = more_open_pages(state, pool, terms.costs.open_orders_per_page);
   for (auto& [name, gets] : heirs) {
     const auto& node = tables.nodes.at(name);
@@ -149,7 +154,7 @@ std::optional<loss_bounds> plain_bounds(const pool_state& state, const lookout& 
     const auto notice = std::max<microseconds>(pool.rules.lost_after + voters, lease + voters * 7 / 2) + 2 * pool_tick;
     const auto round = commit * (pool.rules.durability == conf::pool_durability::global ? 3 : 1) + trip;
     gets.later_share = share_after(tables, pool, nodes, name, lost);
-    gets.later = node_lease + 2 * commit;
+    gets.later = node_lease + (tables.has_order_shares(pool.account) ? 3 : 2) * commit;
     const auto rows = terms.adopts ? gets.load.orders : gets.load.orders - gets.load.lookups;
     for (const bool is_at_rest : {true, false}) {
       const auto proves = terms.adopts ? adopted(gets, more_pages, is_at_rest) : gets;
@@ -158,9 +163,11 @@ std::optional<loss_bounds> plain_bounds(const pool_state& state, const lookout& 
       const auto trips =
           waves * terms.costs.setup_trips + 1 + (terms.adopts ? more_pages : load.pages) + lookups / asked_at_once;
       const auto asking = notice + (2 * waves - 1) * commit + trips * trip + own_work + rows * work_of_row;
-      raise(is_at_rest ? worst.at_rest : worst.at_worst,
-            paid(pool, node.share_of(pool.account), proves, is_at_rest, terms), is_at_rest ? asking : asking + unheard,
-            (1 + load.orders / asked_at_once) * (terms.cancels_absent && !is_at_rest ? 2 * round : round));
+      raise(
+          is_at_rest ? worst.at_rest : worst.at_worst,
+          paid(pool, node.share_of(pool.account), tables.order_share_of(node, pool.account), proves, is_at_rest, terms),
+          is_at_rest ? asking : asking + unheard,
+          (1 + load.orders / asked_at_once) * (terms.cancels_absent && !is_at_rest ? 2 * round : round));
     }
   }
   return worst;

@@ -28,6 +28,20 @@ std::int64_t arriving_at(const pool_tables& tables, const std::string& node, con
   });
 }
 
+/// Of the nodes that can take a connection, those that are well come first.
+template<class Rank>
+const node_selector::candidate* first_by(const node_selector& nodes, std::string_view besides, Rank rank_of) {
+  const auto rank = [&rank_of](const node_selector::candidate& one) {
+    return std::tuple{one.is_evacuated, one.setback != nullptr ? one.setback->until : base::time_point::min(),
+                      one.is_unstable, rank_of(one)};
+  };
+  const node_selector::candidate* found = nullptr;
+  for (const auto& each : nodes.all())
+    if (each.node != besides && nodes.why_not(each).empty() && (found == nullptr || rank(each) < rank(*found)))
+      found = &each;
+  return found;
+}
+
 } // namespace
 
 std::string_view why_unwelcome(const node_row& node, const pool_spec& pool) {
@@ -108,15 +122,12 @@ std::string_view node_selector::why_not(const candidate& one) const noexcept {
 }
 
 const node_selector::candidate* node_selector::best(std::string_view besides) const {
-  const auto rank = [this](const candidate& one) {
-    return std::tuple{one.is_evacuated, one.setback != nullptr ? one.setback->until : base::time_point::min(),
-                      one.is_unstable, crowding(one), -one.fit.log};
-  };
-  const candidate* found = nullptr;
-  for (const auto& each : all_)
-    if (each.node != besides && why_not(each).empty() && (found == nullptr || rank(each) < rank(*found)))
-      found = &each;
-  return found;
+  return first_by(*this, besides, [this](const candidate& one) { return std::pair{crowding(one), -one.fit.log}; });
+}
+
+const node_selector::candidate* node_selector::nearest(std::string_view besides) const {
+  return first_by(*this, besides,
+                  [this](const candidate& one) { return one.row.reach_of(pool_.exchange)->round_trip_us; });
 }
 
 std::string node_selector::why_nobody() const {

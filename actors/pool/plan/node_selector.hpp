@@ -29,6 +29,8 @@ public:
 
   /// Null: no node can take one more.
   [[nodiscard]] const candidate* best(std::string_view besides = {}) const;
+  /// As `best`, for the home of a direct pool: by the way to the exchange alone.
+  [[nodiscard]] const candidate* nearest(std::string_view besides = {}) const;
   /// That node has one connection of the pool more, or less.
   void add(std::string_view node, int count);
   void veto(std::string_view node, const std::string& why);

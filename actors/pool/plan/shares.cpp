@@ -94,6 +94,31 @@ std::vector<command::grant> next_grants(const pool_tables& tables, const lookout
   return grants;
 }
 
+std::vector<command::grant> next_order_grants(const pool_tables& tables, const lookout& seen,
+                                              const std::string& account, std::uint32_t least) {
+  constexpr std::uint32_t by_rounding = 2;
+  auto parts = parts_in(tables, seen, account);
+  const auto wants_more = [&](const node_row& node) { return node.said.demand_of(account) > node.share_of(account); };
+  std::uint32_t busy = 0;
+  std::uint32_t unused = 0;
+  for (auto& [name, part] : parts) {
+    const auto& node = tables.nodes.at(name);
+    const auto usual = node.share_of(account);
+    part = std::min(usual, std::max({session::floor_of(usual), least, node.said.demand_of(account)}));
+    busy += wants_more(node) ? usual : 0;
+    unused += usual - part;
+  }
+  if (busy == 0 && !tables.has_order_shares(account))
+    return {};
+  for (auto& [name, part] : parts) {
+    const auto& node = tables.nodes.at(name);
+    part = busy == 0 ? node.share_of(account) : part + (wants_more(node) ? unused * part / busy : 0);
+  }
+  std::vector<command::grant> grants;
+  deal(tables, orders_of(account), parts, by_rounding, grants);
+  return grants;
+}
+
 std::string cancels_of(std::string_view account) {
   return std::string{account} + " cancels";
 }

@@ -14,6 +14,11 @@ namespace cafnode::pool {
 /// that has said so, or its lease is over. Pure.
 [[nodiscard]] std::vector<command::grant> next_grants(const pool_tables& tables, const lookout& seen);
 
+/// As `next_grants`, for `orders_of(account)`. While a node wants more than its share of the account, it gets what the
+/// others leave unused. Those keep the floors of their shares, and `least` where their shares have that much.
+[[nodiscard]] std::vector<command::grant> next_order_grants(const pool_tables& tables, const lookout& seen,
+                                                            const std::string& account, std::uint32_t least);
+
 /// The name under which an account's limits for cancels are dealt out, where they follow the orders.
 [[nodiscard]] std::string cancels_of(std::string_view account);
 

@@ -33,6 +33,15 @@ struct queue_wait {
   base::unknown_fields unknown{};
 };
 
+/// How much of an account's rate for orders a node could use.
+struct rate_demand {
+  std::string account;
+  std::uint32_t permille = 0;
+  base::unknown_fields unknown{};
+
+  friend bool operator==(const rate_demand&, const rate_demand&) = default;
+};
+
 enum class pool_grade : std::uint8_t { starting, healthy, degraded, down };
 enum class move_cause : std::uint8_t { first, lost, failed, drained, balance, fitness, asked, retired };
 
@@ -69,6 +78,12 @@ struct node_report {
   std::vector<queue_wait> waits{};
   node_outlook outlook{};
   base::unknown_fields unknown{};
+  std::vector<rate_demand> demands{}; // those above 0; needs features::order_shares
+
+  [[nodiscard]] std::uint32_t demand_of(std::string_view account) const noexcept {
+    const auto found = std::ranges::find(demands, account, &rate_demand::account);
+    return found != demands.end() ? found->permille : 0;
+  }
 
   [[nodiscard]] std::uint32_t wait_of(std::string_view connection) const noexcept {
     const auto found = std::ranges::find(waits, connection, &queue_wait::connection);

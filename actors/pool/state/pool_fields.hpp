@@ -20,7 +20,7 @@ namespace cafnode::session {
 
 template<class Archive>
 void fields(Archive& all, label_block& of) {
-  all(of.unknown, of.from_ms, of.until_ms, of.instruments);
+  all(of.unknown, of.from_ms, of.until_ms, of.instruments, of.keys, of.asked, of.at_ms, of.last_logged);
 }
 
 } // namespace cafnode::session
@@ -79,6 +79,11 @@ void fields(Archive& all, queue_wait& of) {
   all(of.unknown, of.connection, of.us);
 }
 
+template<class Archive>
+void fields(Archive& all, rate_demand& of) {
+  all(of.unknown, of.account, of.permille);
+}
+
 namespace command {
 
 template<class Archive>
@@ -89,7 +94,7 @@ void fields(Archive& all, enrol& of) {
 template<class Archive>
 void fields(Archive& all, node_report& of) {
   all(of.unknown, of.stamp_ms, of.is_draining, of.cpu_permille, of.memory_permille, of.lateness_us, of.clock_error_us,
-      of.commit_us, of.voter_trip_us, of.master_lease_us, of.reaches, of.level, of.waits, of.outlook);
+      of.commit_us, of.voter_trip_us, of.master_lease_us, of.reaches, of.level, of.waits, of.outlook, of.demands);
 }
 
 template<class Archive>
@@ -124,7 +129,7 @@ template<class Archive>
 void fields(Archive& all, connection_row& of) {
   all(of.unknown, of.pool, of.number, of.traits, of.remembered, of.epoch, of.node, of.heir, of.before, of.cause, of.why,
       of.hindrance, of.was_released, of.is_starting, of.said, of.unswept, of.has_other_ids, of.inherited, of.planned,
-      of.given_up, of.halted_until_ms);
+      of.given_up, of.halted_until_ms, of.records, of.reserves, of.lost_reserves);
 }
 
 template<class Archive>

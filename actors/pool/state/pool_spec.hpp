@@ -37,9 +37,26 @@ struct pool_spec {
   return sum ^ sum >> 32U;
 }
 
+[[nodiscard]] inline bool is_direct(const pool_spec& pool) noexcept {
+  return pool.rules.durability == conf::pool_durability::direct;
+}
+
+/// The number of the connection that is a direct pool's home.
+inline constexpr std::uint32_t home_number = 1;
+
 /// The only connection that may send an order of this id ahead of its record: so a repeated request finds it.
 [[nodiscard]] inline std::string home_of(const pool_spec& pool, std::string_view id) {
-  return pool.connection(1 + sum_of(id) % std::max(pool.count, 1U));
+  return pool.connection(is_direct(pool) ? home_number : 1 + sum_of(id) % std::max(pool.count, 1U));
+}
+
+/// Whether connections have to log in again for this change. A home needs no new epoch to begin a block.
+[[nodiscard]] constexpr bool needs_new_epoch(conf::pool_durability before, conf::pool_durability after) noexcept {
+  return before != after && !(before == conf::pool_durability::quorum && after == conf::pool_durability::direct);
+}
+
+/// Format 6 writes a direct pool as `quorum`, under its own version. Whether `logged` is that of `offer`.
+[[nodiscard]] inline bool lacks_direct(const pool_spec& logged, const pool_spec& offer) noexcept {
+  return logged.version == offer.version && is_direct(offer) && !is_direct(logged);
 }
 
 /// Ids with this in them are given by the cluster: "big::2" is a part of "big", "cover::7.1" is cover.

@@ -5,6 +5,7 @@
 #include "actors/orders/order_stream.hpp"
 #include "actors/pool/state/forecast_events.hpp"
 #include "actors/pool/state/hedge_book.hpp"
+#include "actors/pool/state/reserve_book.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/consensus/log/restore_leap.hpp"
 
@@ -27,6 +28,9 @@ void widen(session::label_block& block, const session::label_block& by) {
   for (const auto& each : by.instruments)
     if (std::ranges::count(block.instruments, each) == 0)
       block.instruments.push_back(each);
+  for (const auto& each : by.keys)
+    if (!block.names(each))
+      block.keys.push_back(each);
 }
 
 } // namespace
@@ -185,6 +189,12 @@ void pool_state::take(const command::grant& what) {
   auto* node = row_of(is_.nodes, what.node);
   if (node == nullptr || node->has_lapsed)
     return;
+  // Until now orders had the shares of their account, and nodes that have not read this go on using those.
+  for (const auto& [name, pool] : is_.pools)
+    if (const auto& account = pool.spec.account; what.account == orders_of(account) && !is_.has_order_shares(account))
+      for (auto& [other, row] : is_.nodes)
+        if (const auto* usual = row_of(row.shares, account))
+          row.shares[what.account] = *usual;
   auto& share = node->shares[what.account];
   share.granted = std::min(what.share, share.held + is_.free_of(what.account));
   share.held = CAFNODE_MUTANT(share_taken_unseen) ? share.granted : std::max(share.held, share.granted);
@@ -203,6 +213,9 @@ void pool_state::take(const command::lapse& what) {
     for (auto& [account, share] : node->shares) {
       const auto left = std::max(session::floor_of(share.held), share.floor);
       share = {left, left, is_.applied, left, share.unknown};
+      // A node that is alone cancels with the floor of its account's share, also where orders have had less.
+      if (auto* of_orders = row_of(node->shares, orders_of(account)))
+        of_orders->floor = std::min(of_orders->held, left);
     }
 }
 
@@ -298,8 +311,11 @@ void pool_state::take(const command::release& what) {
 }
 
 void pool_state::hand_over(const std::string& name, connection_row& row, std::string node, bool is_released) {
+  if (!is_released && !row.said.block.keys.empty())
+    inherit_block(name, row);
   if (!is_released)
     widen(row.unswept, row.said.block);
+  reserve_book{*this, row}.end(is_released);
   if (!row.node.empty() && !is_released && row.cause != move_cause::retired) {
     tell(happened::lost, name, row.why, {kv("node", row.node), kv("orders", ledger(name)->live_count())});
     cover_loss(name, row);
@@ -308,6 +324,7 @@ void pool_state::hand_over(const std::string& name, connection_row& row, std::st
     row.before = row.node;
   row.has_other_ids &= !row.unswept.instruments.empty();
   ++row.epoch;
+  row.records = 0;
   row.node = std::move(node);
   row.heir.clear();
   row.said = {};
@@ -330,6 +347,7 @@ void pool_state::take(const command::connection_report& what) {
         [&](const std::string& connection, std::uint64_t) { return connection == what.connection; });
   if (what.is_swept)
     row->unswept = {};
+  reserve_book{*this, *row}.follow_report(what.connection);
   row->has_other_ids &= !what.is_swept || !what.block.instruments.empty();
   if (what.is_proven)
     for (auto& [number, cover] : is_.covers)

@@ -12,6 +12,7 @@ namespace cafnode::pool {
 ///
 /// - only who has a connection under its latest epoch changes its ledger, and a new epoch puts all its orders in doubt;
 /// - an id stands for one order of a pool, a key's id for one of all pools, and an order has one attempt at a time;
+/// - while a block names a key, only its home gives that key's ids to orders, unless their client says they are new;
 /// - the shares of an account never add up to more than the whole;
 /// - a command that cannot be applied changes nothing, and is told of as `record_set_aside`.
 ///
@@ -113,8 +114,14 @@ private:
   void take(const command::cover_ended& what);
   void take(const command::rule& what);
   void take(const command::hedge& what);
-  [[nodiscard]] risk::verdict check_risk(const connection_row& row, const std::string& connection,
-                                         const orders::command::any& what);
+  void take_request(connection_row& row, const command::record& from, orders::command::any& wanted);
+  [[nodiscard]] bool is_id_refused(const connection_row& row, const std::string& connection,
+                                   orders::command::any& what);
+  [[nodiscard]] risk::verdict check_risk(connection_row& row, std::optional<risk::checked_request>& request,
+                                         const orders::command::block_use* block);
+  void end_if_unwanted(const connection_row& row, const std::string& connection, const orders::applied& done,
+                       bool was_ahead);
+  void inherit_block(const std::string& name, connection_row& row);
   void enforce(const risk::rule_result& changed);
   orders::applied change(const std::string& connection, const orders::command::any& what);
   void give_up_orders(bool is_restored);

@@ -4,8 +4,10 @@
 #include "actors/pool/state/claim_editor.hpp"
 #include "actors/pool/state/hedge_book.hpp"
 #include "actors/pool/state/pool_state.hpp"
+#include "actors/pool/state/reserve_book.hpp"
 #include "actors/risk/cancel_counts.hpp"
 #include "actors/risk/position_rules.hpp"
+#include "actors/risk/reserve_rules.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "runtime/base/points.hpp"
 
@@ -25,6 +27,25 @@ std::string* id_in(orders::command::any& what) {
     return &ahead->what.id;
   auto* named = std::get_if<orders::command::named>(&what);
   return named != nullptr ? &named->id : nullptr;
+}
+
+/// Null: it is no new order.
+const orders::command::place* placement_in(const orders::command::any& what) {
+  const auto* ahead = std::get_if<orders::command::place_ahead>(&what);
+  return ahead != nullptr ? &ahead->what : std::get_if<orders::command::place>(&what);
+}
+
+/// Null: it is no order or edit of a home.
+const orders::command::block_use* block_use_in(const orders::command::any& what) {
+  const auto* placed = placement_in(what);
+  const auto* edit = std::get_if<orders::command::edit>(&what);
+  const auto* block = placed != nullptr ? &placed->block : edit != nullptr ? &edit->block : nullptr;
+  return block != nullptr && *block ? &**block : nullptr;
+}
+
+/// Whether a lost order is to be placed again with more than it had.
+bool has_grown(const orders::intent* lost) {
+  return lost != nullptr && lost->remainder() > lost->latest().report.amount - lost->latest().report.filled;
 }
 
 /// What takes a position of that size away; short is negative.
@@ -89,13 +110,14 @@ orders::applied pool_state::change(const std::string& connection, const orders::
     if (const auto* one = row_of(kept.book().live(), mark->intent);
         one != nullptr && one->is_wanted && one->latest().is_known() && orders::may_live(*one))
       news_.unwanted.emplace_back(connection, mark->intent);
+  if (const auto& row = is_.connections.at(connection); is_.agreed_level >= orders::features::early_events.level)
+    stream()->use_version({row.epoch, row.records});
   auto done = kept.apply(what);
+  stream()->use_version({});
   static_cast<void>(kept.take_touched());
   return done;
 }
 
-/// An order under an id that is taken is written down all the same, as one that nobody wants: its sender has given it a
-/// number, and counts on from there.
 void pool_state::take(const command::record& what) {
   auto* row = own(what.connection, what.epoch);
   if (row == nullptr)
@@ -106,67 +128,140 @@ void pool_state::take(const command::record& what) {
     set_aside(row->pool, "a record of " + what.connection + " cannot be read");
   if (!is_read || is_premature(orders::command::missing_feature(wanted, checked_level()), row->pool))
     return end_epoch(what.connection);
+  if (is_.agreed_level >= orders::features::early_events.level)
+    row->records = what.number;
   if (const auto* mark = std::get_if<orders::command::unwanted>(&wanted); mark && mark->note == orders::rollback_note)
     take_rollback(*row, mark->intent);
-  auto* id = id_in(wanted);
-  const bool is_taken = id != nullptr &&
-                        (!is_.other_pool_of(row->pool, *id).empty() || !claim(row->pool, *id, {what.connection})) &&
-                        !CAFNODE_MUTANT(id_unclaimed);
-  if (is_taken && !std::holds_alternative<orders::command::place_ahead>(wanted))
-    id->clear();
-  const auto over_limit = is_taken ? std::nullopt : check_risk(*row, what.connection, wanted);
-  if (over_limit && std::holds_alternative<orders::command::edit>(wanted)) {
-    news_.kept.push_back({what.connection, what.epoch, what.number, {}, over_limit});
-    return;
-  }
-  auto done = change(what.connection, wanted);
-  if (!done.refusal.empty()) {
-    set_aside(row->pool, "on " + what.connection + ", " + done.refusal);
-    return end_epoch(what.connection);
-  }
-  if (id != nullptr && !std::holds_alternative<orders::command::named>(wanted))
-    row->planned = done.intent;
-  if (std::holds_alternative<orders::command::edit>(wanted) || std::holds_alternative<orders::command::amended>(wanted))
-    is_.extension.edits.drop(what.connection, done.intent);
-  auto& kept = news_.kept.emplace_back(kept_record{what.connection, what.epoch, what.number, {}});
-  const auto& book = shelf_->ledgers.at(what.connection).book();
-  if (const auto second = is_taken ? book.find(done.intent) : std::nullopt) {
-    kept.refused = second->latest().report.label;
-    change(what.connection, orders::command::unwanted{done.intent, "its id was another order's, or was cancelled"});
-  }
-  if (over_limit && done.changed) {
-    kept.refused = done.label;
-    kept.over_limit = over_limit;
-    change(what.connection, orders::command::unwanted{done.intent, over_limit->note()});
-    if (!std::holds_alternative<orders::command::place_ahead>(wanted)) // it never leaves, so it takes no room
-      change(what.connection, orders::command::unsent{done.label});
-  }
-  if (const auto* again = std::get_if<orders::command::place_again>(&wanted); again != nullptr && !done.changed)
-    if (const auto one = book.find(again->intent)) {
-      const orders::label_parts next{row->traits.birth_ms, one->number, 0, one->latest().number + 1};
-      kept.refused = again->keeps_label || !book.labels().can_write(next)
-                         ? one->latest().report.label
-                         : book.labels().write(next, orders::key_in_label(*one));
-    }
-  if (is_halted_stray(*row, row_of(book.live(), done.intent))) {
-    change(what.connection,
-           orders::command::unwanted{done.intent, "halted: it was sent before a halt, and found later"});
-    news_.cancelled.push_back({what.connection, what.epoch, {done.intent}});
-  }
-  if (done.fill)
-    count_fill(*row, std::move(*done.fill));
+  take_request(*row, what, wanted);
 }
 
-risk::verdict pool_state::check_risk(const connection_row& row, const std::string& connection,
-                                     const orders::command::any& what) {
-  auto request =
-      is_.rules.version() == 0 ? std::nullopt : risk::request_in(row.pool, shelf_->ledgers.at(connection).book(), what);
-  if (request)
-    request->has_older_readers = !has_complete_checks(is_);
+/// Claims the id that the command gives, if it can.
+bool pool_state::is_id_refused(const connection_row& row, const std::string& connection, orders::command::any& what) {
+  const auto* id = id_in(what);
+  if (id == nullptr)
+    return false;
+  const auto* placed = placement_in(what);
+  if (placed != nullptr && !placed->is_first && row.number != home_number &&
+      is_.has_ids_at_home(row.pool, placed->origin.key))
+    return true;
+  return (!is_.other_pool_of(row.pool, *id).empty() || !claim(row.pool, *id, {connection})) &&
+         !CAFNODE_MUTANT(id_unclaimed);
+}
+
+/// An order under an id that is taken is written down all the same, as one that nobody wants: its sender has given it a
+/// number, and counts on from there.
+void pool_state::take_request(connection_row& row, const command::record& from, orders::command::any& wanted) {
+  const auto& connection = from.connection;
+  const auto& book = shelf_->ledgers.at(connection).book();
+  const auto* block = block_use_in(wanted);
+  const bool is_sent = std::holds_alternative<orders::command::place_ahead>(wanted);
+  const bool is_edit = std::holds_alternative<orders::command::edit>(wanted);
+  const bool is_taken = is_id_refused(row, connection, wanted);
+  if (is_taken && !is_sent)
+    id_in(wanted)->clear();
+  auto request = is_.rules.version() == 0 || is_taken ? std::nullopt : risk::request_in(row.pool, book, wanted);
+  const auto* again = std::get_if<orders::command::place_again>(&wanted);
+  // What a restoration takes was counted before the reserves were granted.
+  if (request && (again == nullptr || has_grown(row_of(book.live(), again->intent))))
+    request->reserved = [this, &row](const risk::reserve& limit) { return is_.reserved(row.pool, limit); };
+  const auto over_limit = check_risk(row, request, block);
+  auto done = over_limit && is_edit ? orders::applied{} : change(connection, wanted);
+  if (!done.refusal.empty()) {
+    set_aside(row.pool, "on " + connection + ", " + done.refusal);
+    return end_epoch(connection);
+  }
+  if (placement_in(wanted) != nullptr)
+    row.planned = done.intent;
+  if (done.changed && (is_edit || std::holds_alternative<orders::command::amended>(wanted)))
+    is_.extension.edits.drop(connection, done.intent);
+  kept_record kept{connection, from.epoch, from.number, {}};
+  if (const auto second = is_taken ? book.find(done.intent) : std::nullopt) {
+    kept.refused = second->latest().report.label;
+    change(connection, orders::command::unwanted{done.intent, "its id was another order's, or was cancelled"});
+  }
+  if (over_limit && (is_edit || done.changed))
+    kept.over_limit = over_limit;
+  if (over_limit && done.changed) {
+    kept.refused = done.label;
+    change(connection, orders::command::unwanted{done.intent, over_limit->note()});
+    if (!is_sent) // it never leaves, so it takes no room
+      change(connection, orders::command::unsent{done.label});
+  }
+  if (const auto one = again != nullptr && !done.changed ? book.find(again->intent) : std::nullopt) {
+    const auto next = book.next_label(*one);
+    kept.refused = again->keeps_label || next.empty() ? one->latest().report.label : next;
+  }
+  if (block != nullptr && block->is_ahead && is_taken) { // no gate waits for this refusal
+    kept.refused.clear();
+    news_.cancelled.push_back({connection, from.epoch, {done.intent}});
+  }
+  news_.kept.push_back(std::move(kept));
+  end_if_unwanted(row, connection, done, block != nullptr && block->is_ahead);
+  if (request && request->evidence && block != nullptr)
+    reserve_book{*this, row}.refill(risk::draws_of(*request, block->growth), request->evidence->at_ms);
+  if (done.fill)
+    count_fill(row, std::move(*done.fill));
+}
+
+/// The log cannot refuse what went ahead of it. It cancels the order if that may not rest by now, or was only found.
+void pool_state::end_if_unwanted(const connection_row& row, const std::string& connection, const orders::applied& done,
+                                 bool was_ahead) {
+  const auto* one = row_of(shelf_->ledgers.at(connection).book().live(), done.intent);
+  if (one == nullptr || !one->is_wanted)
+    return;
+  std::optional<std::string> note;
+  if (one->note.starts_with(orders::lost_note))
+    note = CAFNODE_MUTANT(found_order_adopted) ? std::nullopt : std::optional{std::string{}};
+  else if (is_halted_stray(row, one))
+    note = "halted: it was sent before a halt, and found later";
+  else if (const auto why = was_ahead ? risk::check_resting(is_.rules, row.pool, *one) : std::nullopt;
+           why && !CAFNODE_MUTANT(late_record_unchecked))
+    note = why->note();
+  if (!note)
+    return;
+  change(connection, orders::command::unwanted{done.intent, std::move(*note)});
+  news_.cancelled.push_back({connection, row.epoch, {done.intent}});
+}
+
+risk::verdict pool_state::check_risk(connection_row& row, std::optional<risk::checked_request>& request,
+                                     const orders::command::block_use* block) {
+  if (!request)
+    return std::nullopt;
+  request->has_older_readers = !has_complete_checks(is_);
+  if (block != nullptr)
+    reserve_book{*this, row}.draw(risk::draws_of(*request, block->growth));
+  if (block != nullptr && block->is_ahead) {
+    risk::count_rate(is_.rules, *request, is_.rates);
+    return std::nullopt;
+  }
   const auto exposure = [&](std::string_view key, std::string_view instrument) {
     return exposure_of(row.pool, key, instrument);
   };
-  return request ? risk::check_all(is_.rules, *request, exposure, is_.rates) : std::nullopt;
+  return risk::check_all(is_.rules, *request, exposure, is_.rates);
+}
+
+/// The lost home may have placed orders under the next numbers, and may edit those of its block until that ends.
+void pool_state::inherit_block(const std::string& name, connection_row& row) {
+  constexpr std::uint64_t numbers_left_out = 10'000;
+  const auto& block = row.said.block;
+  auto& kept = shelf_->ledgers.at(name);
+  if (row.unswept.keys.empty())
+    row.unswept.last_logged = kept.book().last_number();
+  kept.skip_numbers(numbers_left_out);
+  std::vector<orders::command::edit> unknown;
+  for (const auto& [number, one] : kept.book().live()) {
+    const auto& latest = one.latest();
+    if (latest.is_over() || one.origin.key.empty() || !block.covers(one.origin.key, one.asked.instrument))
+      continue;
+    // The growth of an edit that is under way must stay counted, though its terms are forgotten.
+    for (const auto& each : risk::draws_of(risk::restoring(row.pool, one), orders::open_amount(one) - one.remainder()))
+      if (each.kind != risk::reserve_kind::requests)
+        risk::add_reserve(row.lost_reserves, each);
+    const auto until_ms = std::max(block.until_ms, latest.edit ? latest.edit->valid_until_ms : 0);
+    unknown.push_back({latest.report.label, {{}, {}, CAFNODE_MUTANT(inherited_edited_at_once) ? 0 : until_ms}});
+  }
+  for (const auto& each : unknown)
+    change(name, each);
 }
 
 void pool_state::take(const command::rule& what) {
@@ -345,7 +440,8 @@ bool pool_state::claim(const std::string& pool, const std::string& id, claim_row
 }
 
 void pool_state::take(const command::bar& what) {
-  if (const auto* row = own(what.connection, what.epoch))
+  if (const auto* row = own(what.connection, what.epoch);
+      row != nullptr && (row->number == home_number || !is_.has_ids_at_home(row->pool, orders::key_of_id(what.id))))
     claim(row->pool, what.id, {});
 }
 

@@ -23,6 +23,10 @@ std::uint32_t node_row::share_of(std::string_view account) const noexcept {
   return share != nullptr ? share->granted : 0;
 }
 
+std::string orders_of(std::string_view account) {
+  return std::string{account} + " orders";
+}
+
 std::string why_unusable(const pool_spec& pool) {
   constexpr std::uint32_t count_max = 10'000;         // as the configuration allows
   constexpr std::int64_t credits_max = 1'000'000'000; // as a session::credit_pool does
@@ -139,6 +143,42 @@ std::uint32_t pool_tables::free_of(std::string_view account) const {
     if (const auto* share = row_of(node.shares, account))
       left -= std::min(left, share->held);
   return left;
+}
+
+bool pool_tables::has_order_shares(std::string_view account) const {
+  return std::ranges::any_of(
+      nodes, [name = orders_of(account)](const auto& each) { return each.second.shares.contains(name); });
+}
+
+std::uint32_t pool_tables::order_share_of(const node_row& node, std::string_view account) const {
+  return has_order_shares(account) ? node.share_of(orders_of(account)) : node.share_of(account);
+}
+
+const connection_row* pool_tables::home_of(std::string_view pool) const {
+  const auto* row = row_of(pools, pool);
+  return row != nullptr ? row_of(connections, row->spec.connection(home_number)) : nullptr;
+}
+
+std::string_view pool_tables::home_node_of(std::string_view pool) const {
+  const auto* home = home_of(pool);
+  return home != nullptr && is_direct(spec_of(*home)) ? std::string_view{home->node} : std::string_view{};
+}
+
+bool pool_tables::has_ids_at_home(std::string_view pool, std::string_view key) const {
+  const auto* home = key.empty() ? nullptr : home_of(pool);
+  return home != nullptr && (home->said.block.names(key) || home->unswept.names(key)) &&
+         !CAFNODE_MUTANT(id_at_any_connection);
+}
+
+/// A key has a position in each pool, and one rate in all.
+base::numeric pool_tables::reserved(std::string_view pool, const risk::reserve& limit,
+                                    const connection_row* besides) const {
+  base::numeric sum;
+  for (const auto& [name, row] : pools)
+    if (const auto* home = name == pool || limit.kind == risk::reserve_kind::requests ? home_of(name) : nullptr)
+      sum += risk::amount_in(home->lost_reserves, limit) +
+             (home != besides ? risk::amount_in(home->reserves, limit) : base::numeric{});
+  return sum;
 }
 
 } // namespace cafnode::pool

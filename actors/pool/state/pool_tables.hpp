@@ -87,6 +87,9 @@ struct connection_row {
   /// The end of its label blocks at the latest halt. Orders of a block that began by then are from before that halt.
   std::int64_t halted_until_ms = 0;
   base::unknown_fields unknown{};
+  std::uint64_t records = 0;      // the number of this epoch's latest; needs features::early_events
+  risk::reserves reserves{};      // of a home
+  risk::reserves lost_reserves{}; // of its lost owners, until all that they may have sent is known
 
   [[nodiscard]] bool takes_orders() const noexcept { return said.is_live && said.is_swept && heir.empty(); }
 
@@ -115,6 +118,9 @@ struct cover_row {
   std::string alarm{}; // why it is stuck, as `cover_failed` has told; empty: it was not
   base::unknown_fields unknown{};
 };
+
+/// The name under which an account's limits for orders are dealt out, once a node has needed more than its share.
+[[nodiscard]] std::string orders_of(std::string_view account);
 
 /// Why no node could run such a pool; empty: one could.
 [[nodiscard]] std::string why_unusable(const pool_spec& pool);
@@ -178,6 +184,21 @@ struct pool_tables {
   [[nodiscard]] bool lacks_second_region(const pool_spec& pool) const;
   /// Thousandths of the account that nobody holds.
   [[nodiscard]] std::uint32_t free_of(std::string_view account) const;
+  /// Whether the account's limits for orders are dealt out by themselves.
+  [[nodiscard]] bool has_order_shares(std::string_view account) const;
+  /// Thousandths of those that this node may use.
+  [[nodiscard]] std::uint32_t order_share_of(const node_row& node, std::string_view account) const;
+
+  /// The connection that is the pool's home, or would be if the pool were direct. Null: it has none yet.
+  [[nodiscard]] const connection_row* home_of(std::string_view pool) const;
+  /// The node that has it; empty: none has, or the pool is not direct.
+  [[nodiscard]] std::string_view home_node_of(std::string_view pool) const;
+  /// Whether a home of the pool may have sent an order of this key that the log lacks. Only the home can tell then
+  /// whether an id is new.
+  [[nodiscard]] bool has_ids_at_home(std::string_view pool, std::string_view key) const;
+  /// How much of a limit is kept for homes, as orders of that pool meet it. `besides` may be null.
+  [[nodiscard]] base::numeric reserved(std::string_view pool, const risk::reserve& limit,
+                                       const connection_row* besides = nullptr) const;
 };
 
 } // namespace cafnode::pool

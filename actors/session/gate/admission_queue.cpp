@@ -2,6 +2,7 @@
 
 #include "actors/orders/order_names.hpp"
 #include "actors/session/asked_again.hpp"
+#include "actors/session/gate/early_news.hpp"
 #include "actors/session/gate/outcomes.hpp"
 #include "actors/session/gate/request_check.hpp"
 #include "runtime/base/points.hpp"
@@ -15,6 +16,24 @@ namespace {
 
 /// So many reducing requests may wait, however low `in_flight_max` is: a strategy closes all its positions at once.
 constexpr std::size_t reducing_waiting_min = 64;
+
+/// Beyond `in_flight_max`, so many requests wait at most.
+constexpr std::int64_t burst_waiting_max = 1'000;
+
+/// A burst that the account could pay for now waits for its turn. Beyond that a request would only grow old here.
+/// No burst is poured into an exchange that leaves orders in doubt: each of those takes queries to settle.
+std::size_t burst_room(const gate_core& core) {
+  if (core.book().doubt_count() != 0)
+    return 0;
+  const auto& budget = core.context.spending.budget();
+  const auto left = budget ? budget->requests_left_of_all(venues::endpoint_place, core.now().steady) : 0;
+  return static_cast<std::size_t>(std::min(left, burst_waiting_max));
+}
+
+std::int64_t deadline_within(std::int64_t valid_until_ms, std::int64_t ahead_until_ms) {
+  return ahead_until_ms == 0 || CAFNODE_MUTANT(ahead_without_deadline) ? valid_until_ms
+                                                                       : std::min(valid_until_ms, ahead_until_ms);
+}
 
 bool has_terms(const orders::intent& one, const waiting_edit& edit) {
   return edit.amount.value_or(one.amount) == one.amount && edit.price.value_or(one.price) == one.price;
@@ -48,7 +67,8 @@ std::optional<order_outcome> admission_queue::why_not_taken(std::int64_t asked_m
                          : static_cast<std::size_t>(std::ranges::count_if(line_, is_ahead));
   const auto room =
       *needs_room == priority::ordinary ? limits.in_flight_max : std::max(limits.in_flight_max, reducing_waiting_min);
-  return taken >= room ? std::optional{refusal_for(gate_verdict::too_many_asked)} : std::nullopt;
+  return taken >= room && taken >= room + burst_room(core_) ? std::optional{refusal_for(gate_verdict::too_many_asked)}
+                                                            : std::nullopt;
 }
 
 /// A stop does not wait behind quotes that are reduce-only themselves.
@@ -112,6 +132,8 @@ void admission_queue::ask(const place_order& wanted, caf::response_promise promi
 
 void admission_queue::ask(const edit_order& wanted, caf::response_promise promise) {
   const auto asked = core_.now();
+  if (orders::is_keyed_id(wanted.name))
+    sweeper_.name_stray({wanted.name, {}, {}, {}, {}, {}});
   const auto intent = core_.book().number_of(wanted.name);
   const auto* one = core_.find_live(intent);
   const auto ended = one == nullptr ? core_.book().find(intent) : std::nullopt;
@@ -142,7 +164,7 @@ void admission_queue::ask(const cancel_order& wanted, caf::response_promise prom
   const auto has_id = [&wanted](const place_order& each) { return !each.id.empty() && each.id == wanted.name; };
   const bool has_waited = core_.book().number_of_id(wanted.name) == 0 && take_back(has_id) != 0;
   if (const auto intent = has_waited ? 0 : core_.book().number_of(wanted.name); intent != 0) {
-    cancels_.cancel(intent, std::move(promise), std::min(wanted.waits_at_most, order_wait_max));
+    cancels_.cancel(intent, std::move(promise), std::min(wanted.waits_at_most, order_wait_max), wanted.is_early);
     return core_.attend();
   }
   if (!has_waited)
@@ -384,10 +406,7 @@ void admission_queue::send(const new_order& order) {
   orders::command::place what{wanted.id, terms_of(wanted), base::to_unix_ms(order.asked.wall),
                               core_.valid_until_ms(order.asked), wanted.origin};
   what.origin.is_in_label = !what.origin.key.empty() && context.can_write(orders::features::keys_in_labels);
-  const bool leaves_ahead = wanted.ahead_until_ms != 0 &&
-                            wanted.ahead_until_ms >= context.exchange.ms(core_.now() + context.outside.master.way);
-  if (leaves_ahead)
-    what.valid_until_ms = std::min(what.valid_until_ms, wanted.ahead_until_ms);
+  what.is_first = wanted.id_use == id_use::first;
   const auto refuse = [&](refusal_reason reason, std::string why) {
     core_.policy.unsent(core_.now().steady);
     promise.deliver(refusal_of(reason, std::move(why)));
@@ -398,24 +417,32 @@ void admission_queue::send(const new_order& order) {
     return refuse(refusal_reason::not_durable, "orders cannot be written down: " + trouble + ": nothing was sent");
   if (CAFNODE_MAYBE("gate.table_full"))
     return refuse(refusal_reason::too_many_orders, "this connection carries as many orders as it may");
-  auto cleared = risk_.clear(risk_.placing(wanted));
+  const bool has_its_label = !wanted.needs_label || core_.book().labels().can_append(wanted.origin.label);
+  auto cleared = risk_.clear(risk_.placing(wanted), wanted.may_go_ahead && has_its_label);
   if (cleared.refusal)
     return refuse(cleared.refusal->reason, refusal_for(*cleared.refusal).text);
+  const bool leaves_ahead = cleared.ahead_until_ms != 0;
+  what.valid_until_ms = deadline_within(what.valid_until_ms, cleared.ahead_until_ms);
   what.evidence = cleared.evidence;
+  what.block = cleared.block;
+  if (leaves_ahead && what.block)
+    what.block->shows_label = wanted.needs_label;
   orders::applied taken;
   if (auto why = context.orders->place(what, taken, leaves_ahead); !why.empty()) {
     const bool is_full = !core_.book().why_not({{}, what.terms}).empty();
     return refuse(is_full ? refusal_reason::too_many_orders : refusal_reason::id_taken, std::move(why));
   }
-  cleared = {};
+  risk_.written(std::move(cleared));
   const auto& one = *core_.find_live(taken.intent);
   auto request = orders::request_of(one, one.latest());
   if (context.outside.tenure && wanted.asked_ms != 0) // the ledger keeps the later time, which is safe for a proof
     request.valid_until_ms = std::min(request.valid_until_ms, users_deadline_ms(core_, wanted.asked_ms));
   if (CAFNODE_MUTANT(no_valid_until))
     request.valid_until_ms = 0;
-  const auto done = [this, promise](order_outcome answer) mutable {
-    if (answer.outcome == outcome::refused)
+  const auto done = [this, promise, intent = taken.intent, is_early = wanted.is_early](order_outcome answer) mutable {
+    if (is_early)
+      make_early(core_, intent, answer);
+    if (answer.outcome == outcome::refused && !answer.needs_no_log)
       barrier_.deliver(std::move(promise), std::move(answer));
     else
       promise.deliver(std::move(answer));
@@ -428,7 +455,10 @@ void admission_queue::send(std::uint64_t intent) {
   auto edit = *edits_.take(intent);
   const auto& one = *core_.find_live(intent);
   auto wrong = why_too_small(one, edit.amount); // it has traded while the edit waited
-  auto cleared = wrong ? risk_check::clearance{} : risk_.clear(risk_.editing(one, edit.amount, edit.price));
+  // An attempt that this node has only found may be its successor's, who does not reckon with edits from here.
+  const bool may_go_ahead = edit.is_early && !one.origin.key.empty() && one.latest().planned_ms != 0;
+  auto cleared =
+      wrong ? risk_check::clearance{} : risk_.clear(risk_.editing(one, edit.amount, edit.price), may_go_ahead);
   if (cleared.refusal)
     wrong = refusal_for(*cleared.refusal);
   if (wrong) {
@@ -437,17 +467,20 @@ void admission_queue::send(std::uint64_t intent) {
   }
   auto change = edit_request_of(one, edit);
   change.post_only = change.post_only && !CAFNODE_MUTANT(edit_drops_post_only);
-  change.valid_until_ms = core_.valid_until_ms(core_.now());
+  change.valid_until_ms = deadline_within(core_.valid_until_ms(core_.now()), cleared.ahead_until_ms);
   const auto label = change.label;
   // Whoever adopts the order, in a pool or after a crash, must know of each edit that may still take effect.
-  const bool may_be_adopted = core_.context.outside.tenure || core_.may_outlive_crash(one.latest());
-  core_.apply(orders::command::edit{label, {change.amount, change.price, change.valid_until_ms}, cleared.evidence});
-  cleared = {};
-  const auto done = [this, intent, edit = std::move(edit)](const order_outcome& answer) mutable {
+  const bool waits = core_.context.outside.tenure ? cleared.ahead_until_ms == 0 : core_.may_outlive_crash(one.latest());
+  core_.apply(orders::command::edit{
+      label, {change.amount, change.price, change.valid_until_ms}, cleared.evidence, cleared.block});
+  risk_.written(std::move(cleared));
+  const auto done = [this, intent, edit = std::move(edit)](order_outcome answer) mutable {
+    if (edit.is_early)
+      make_early(core_, intent, answer);
     edit.answer(answer);
     review(intent); // the next edit may have waited for this one
   };
-  in_flight_.send({in_flight_table::kind::edit, label, intent, may_be_adopted, done}, {0, std::move(change)});
+  in_flight_.send({in_flight_table::kind::edit, label, intent, waits, done}, {0, std::move(change)});
 }
 
 } // namespace cafnode::session::gate

@@ -8,7 +8,8 @@
 namespace cafnode::session::gate {
 
 /// Takes the requests of users in. Orders and edits wait in one line for the budget, behind all cancels and lost
-/// orders. With what is in flight the line holds in_flight_max requests at most. An edit whose order cannot be edited
+/// orders. With what is in flight the line holds in_flight_max requests, and as many more as the account could send at
+/// once. An edit whose order cannot be edited
 /// right now waits beside the line, and joins it when the order can.
 ///
 /// Orders that the exchange holds to reducing, and their edits, stand at the head of the line and wait for nothing but

@@ -17,6 +17,8 @@ constexpr std::size_t closed_pages_max = 20;     // of one instrument, with thos
 
 constexpr std::int64_t repeated_for_ms = 30'000; // after the block's end, a sweep without a marker
 
+constexpr std::int64_t marker_worth_ms = 2'000; // a lag up to this is waited out: a marker costs an order's credits
+
 constexpr std::chrono::milliseconds terms_wait{25};
 constexpr std::size_t terms_waits_max = 80;
 
@@ -34,6 +36,10 @@ bool has_terms(const venues::order_report& found, const place_order& wanted) {
   return found.kind == wanted.kind && found.post_only == wanted.post_only &&
          (found.amount == wanted.amount || was_cut) &&
          (found.price == wanted.price || found.kind != venues::order_kind::limit);
+}
+
+bool reads_closed(const label_block& block) {
+  return block.keys.empty() ? !CAFNODE_MUTANT(closed_orders_unswept) : !CAFNODE_MUTANT(sweep_skips_closed);
 }
 
 /// Whether the label is of an order that left ahead of its record, and that the ledger lacks.
@@ -70,7 +76,7 @@ void block_sweeper::sweep() {
     return;
   const auto& block = tenure->unswept;
   const bool lacks_trades = trades_.instruments < block.instruments.size();
-  const bool lacks_closed = closed_.instruments < block.instruments.size() && !CAFNODE_MUTANT(closed_orders_unswept);
+  const bool lacks_closed = closed_.instruments < block.instruments.size() && reads_closed(block);
   if (!lacks_trades && !lacks_closed && waits_ < terms_waits_max && lacks_terms(core_.book())) {
     ++waits_;
     timer_ = core_.self.after(terms_wait, [this] { sweep(); });
@@ -79,18 +85,39 @@ void block_sweeper::sweep() {
   if (!lacks_trades && !lacks_closed && is_worth_repeating(core_, block) &&
       lists_.advance(block.instruments, block.until_ms) == list_barrier::state::unmarked) {
     lists_.restart();
+    later_lists_.restart();
     listed_ms_ = 0;
     trades_.instruments = closed_.instruments = 0;
     timer_ = core_.self.after({}, [this] { sweep(); });
     return;
   }
   tenure->is_swept = (!lacks_trades && !lacks_closed) || CAFNODE_MUTANT(block_unswept);
-  if (tenure->is_swept || !have_lists_passed(block))
+  if (tenure->is_swept)
     return;
-  const auto due_ms = std::max(block.until_ms, listed_ms_) + core_.context.config.care.proof.lag_max_ms;
+  const bool is_hasty = CAFNODE_MUTANT(sweep_without_lag);
+  if (!is_hasty && !have_lists_passed(block))
+    return;
   if (listed_ms_ == 0)
-    return ask(trades_, {}, due_ms);
-  if (lacks_trades) {
+    return ask(trades_, {}, is_hasty ? 0 : block.until_ms + core_.context.config.care.proof.lag_max_ms);
+  read_lists(block, is_hasty ? 0 : second_reading_ms(block));
+}
+
+/// An order that ended just before the open orders were listed may be missing in the other lists for one more lag. A
+/// marker from after that listing ends the wait sooner.
+std::int64_t block_sweeper::second_reading_ms(const label_block& block) {
+  const auto& proof = core_.context.config.care.proof;
+  const auto by_time_ms = listed_ms_ + proof.lag_max_ms;
+  if (CAFNODE_MUTANT(sweep_with_one_lag))
+    return 0;
+  if (!trusts_marker_ || !proof.needs_marker || proof.lag_max_ms <= marker_worth_ms ||
+      core_.context.exchange.ms(core_.now()) >= by_time_ms)
+    return by_time_ms;
+  return later_lists_.advance(block.instruments, listed_ms_, 0) == list_barrier::state::passed ? 0 : by_time_ms;
+}
+
+void block_sweeper::read_lists(const label_block& block, std::int64_t due_ms) {
+  const bool lacks_closed = closed_.instruments < block.instruments.size() && reads_closed(block);
+  if (trades_.instruments < block.instruments.size()) {
     orders::question next;
     next.kind = orders::question_kind::fills_since;
     next.instrument = block.instruments[trades_.instruments];
@@ -135,7 +162,7 @@ void block_sweeper::ask(reading& by, orders::question question, std::int64_t due
 }
 
 bool block_sweeper::take(const order_news& news) {
-  if (lists_.take(news))
+  if (lists_.take(news) || later_lists_.take(news))
     return true;
   if (news.token != trades_.token && news.token != closed_.token)
     return false;
@@ -176,7 +203,16 @@ void block_sweeper::take_open_or_trades(const order_news& news) {
 void block_sweeper::take_closed(const order_news& news, const label_block& block) {
   const auto* failed = std::get_if<venues::request_failed>(&news.what);
   bool is_through = failed != nullptr && orders::is_final_refusal(failed->disposition);
-  if (const auto* page = std::get_if<venues::orders_listed>(&news.what)) {
+  const auto* page = std::get_if<venues::orders_listed>(&news.what);
+  // Before the lag is over, a list counts only if it shows by itself that it is new enough.
+  if (core_.context.exchange.ms(core_.now()) < listed_ms_ + core_.context.config.care.proof.lag_max_ms &&
+      closed_.offset == 0 && (page == nullptr || orders::worth_of(closed_.asked, *page).shown_ms < listed_ms_) &&
+      trusts_marker_) {
+    trusts_marker_ = false;
+    trades_.instruments = 0;
+    return;
+  }
+  if (page != nullptr) {
     const auto since_ms = block.from_ms - core_.context.config.care.proof.lag_max_ms;
     is_through = !page->has_more;
     for (const auto& each : page->orders) {
@@ -201,7 +237,8 @@ bool block_sweeper::name_stray(const place_order& wanted) {
   const auto& is = stray->latest().report;
   // Of one that only its trades tell of, less is known.
   const bool fits =
-      is.instrument == wanted.instrument && is.side == wanted.side && (is.amount.is_zero() || has_terms(is, wanted));
+      is.instrument == wanted.instrument && is.side == wanted.side &&
+      (is.amount.is_zero() || has_terms(is, wanted) || orders::is_keyed_id(wanted.id)); // a strategy's may be edited
   if (!fits && !wanted.instrument.empty())
     return false;
   core_.apply(orders::command::named{stray->number, wanted.id, fits ? terms_of(wanted) : stray->asked});

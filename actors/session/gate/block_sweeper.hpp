@@ -5,12 +5,14 @@
 
 namespace cafnode::session::gate {
 
-/// Finds the orders that an earlier owner in a pool sent ahead of their records (durability `local`) and never
-/// committed: those that rest, those that have traded, and those that have ended without a trade.
+/// Finds the orders that an earlier owner in a pool sent ahead of their records (durability `local` or `direct`) and
+/// never committed: those that rest, those that have traded, and those that have ended without a trade.
 class block_sweeper {
 public:
   block_sweeper(gate_core& core, ledger_writer& writer, marker_sender& markers)
-      : core_{core}, writer_{writer}, lists_{core, markers, [this] { sweep(); }} {}
+      : core_{core}, writer_{writer}, lists_{core, markers, [this] { sweep(); }}, later_lists_{core, markers, [this] {
+                                                                                                 sweep();
+                                                                                               }} {}
 
   /// Asks the next question when it is due. Does nothing outside a pool.
   void sweep();
@@ -21,6 +23,7 @@ public:
   void forget_question() noexcept {
     trades_.token = closed_.token = 0;
     lists_.forget_question();
+    later_lists_.forget_question();
   }
 
   void forget_refusals() { refusals_ = {}; }
@@ -44,13 +47,18 @@ private:
 
   /// False: the lists may still show a time before the block's end.
   bool have_lists_passed(const label_block& block);
+  /// From when the trades and the closed orders may be read, by the exchange's clock.
+  [[nodiscard]] std::int64_t second_reading_ms(const label_block& block);
+  void read_lists(const label_block& block, std::int64_t due_ms);
   void ask(reading& by, orders::question question, std::int64_t due_ms);
   void take_open_or_trades(const order_news& news);
   void take_closed(const order_news& news, const label_block& block);
 
   gate_core& core_;
   ledger_writer& writer_;
-  list_barrier lists_;
+  list_barrier lists_;         // past the block's end
+  list_barrier later_lists_;   // past the listing of the open orders
+  bool trusts_marker_ = true;  // no page of closed orders has been older than that listing
   bool has_warned_ = false;    // that the lists show no marker
   std::int64_t listed_ms_ = 0; // when the open orders were listed
   reading trades_;             // it lists the open orders first

@@ -30,6 +30,13 @@ std::int64_t age_ms(const orders::attempt& known, const venues::order_report& re
   return report.updated_ms - (known.report.created_ms != 0 ? known.report.created_ms : report.created_ms);
 }
 
+/// Whether a lost home may have cancelled it, and told its user so.
+bool may_be_early_cancel(const orders::attempt& known, const venues::order_report& report) {
+  constexpr std::int64_t clock_error_ms = 500; // of that home's estimate of the exchange's
+  return known.has_unknown_edit() && report.updated_ms <= known.edit->valid_until_ms + clock_error_ms &&
+         !CAFNODE_MUTANT(cancel_taken_for_loss);
+}
+
 /// Whether this order left ahead of its record, and is first heard of with a cancel that may be a timer's.
 bool is_found_ended(const orders::ledger& book, const venues::order_report& report) {
   const auto parts = book.labels().read(report.label);
@@ -97,11 +104,12 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
                             : finding::none;
   if (report.cause() != cancel_cause::user && report.cause() != cancel_cause::none)
     return report.cause() == cancel_cause::connection_lost ? by_timer : finding::none;
-  if (core_.book().losses().was_cancelling(report.label, report.updated_ms)) {
+  const bool may_be_early = may_be_early_cancel(*known, report);
+  if (!may_be_early && core_.book().losses().was_cancelling(report.label, report.updated_ms)) {
     report.cancel_reason = venues::to_string(cancel_cause::connection_lost);
     return finding::label_hit;
   }
-  if (config.traits.tells_cancel_cause)
+  if (config.traits.tells_cancel_cause || may_be_early)
     return finding::none;
   if (is_at_deadline(one->asked.instrument, known->report.created_ms, report.updated_ms) ||
       (config.cancel_on_disconnect && CAFNODE_MUTANT(any_cancel_is_timer))) {

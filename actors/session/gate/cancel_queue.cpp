@@ -1,6 +1,7 @@
 #include "actors/session/gate/cancel_queue.hpp"
 
 #include "actors/session/cancel_while_down.hpp"
+#include "actors/session/gate/early_news.hpp"
 #include "actors/session/gate/outcomes.hpp"
 #include "runtime/base/points.hpp"
 
@@ -71,14 +72,14 @@ order_outcome answer_to_cancel(const orders::intent& one, const order_outcome& s
 
 } // namespace
 
-void cancel_queue::cancel(std::uint64_t intent, caf::response_promise promise, base::duration patience) {
+void cancel_queue::cancel(std::uint64_t intent, caf::response_promise promise, base::duration patience, bool is_early) {
   // An order that is over is marked, too: the exchange may still contradict that.
   if (const auto one = core_.book().find(intent); one && cancel_outcome(*one).outcome != outcome::refused)
     core_.apply(orders::command::unwanted{intent, {}});
   if (core_.find_live(intent) != nullptr)
     committed_.insert(intent);
   auto& waiting =
-      waiters_.emplace(intent, waiter{std::move(promise), core_.context.orders->latest_record(), {}})->second;
+      waiters_.emplace(intent, waiter{std::move(promise), core_.context.orders->latest_record(), {}, is_early})->second;
   if (!enqueue(intent))
     return answer(intent, {});
   if (waiters_.size() > waiters_max)
@@ -387,14 +388,24 @@ void cancel_queue::review(const std::vector<std::uint64_t>& changed) {
 /// Whoever hears that an order will not be placed again must not find it after a crash.
 void cancel_queue::answer(std::uint64_t intent, const order_outcome& said) {
   while (auto waiting = waiters_.extract(intent)) {
-    auto& [promise, record, timer] = waiting.mapped();
-    barrier_.after(record, [this, intent, said, promise = promise](const char* failure) mutable {
+    auto& asked = waiting.mapped();
+    const auto now = asked.is_early ? core_.book().find(intent) : std::nullopt;
+    const bool waits = !now || !has_ended_for_good(core_, *now) || !is_covered(core_, *now);
+    auto deliver = [this, intent, said, waits, promise = asked.promise,
+                    is_early = asked.is_early](const char* failure) mutable {
       // What became of the order may have become known while this waited.
-      if (const auto one = failure == nullptr ? core_.book().find(intent) : std::nullopt)
-        promise.deliver(answer_to_cancel(*one, said));
-      else
-        promise.deliver(caf::make_error(caf::sec::request_timeout));
-    });
+      const auto one = failure == nullptr ? core_.book().find(intent) : std::nullopt;
+      if (!one)
+        return promise.deliver(caf::make_error(caf::sec::request_timeout));
+      auto outcome = answer_to_cancel(*one, said);
+      if (is_early)
+        make_early_cancel(core_, *one, waits, outcome);
+      promise.deliver(std::move(outcome));
+    };
+    if (waits)
+      barrier_.after(asked.record, std::move(deliver));
+    else
+      deliver(nullptr);
   }
 }
 

@@ -20,7 +20,7 @@ public:
       : core_{core}, barrier_{barrier}, in_flight_{in_flight} {}
 
   /// Cancels an order of the ledger, and answers when it is over or the cancel has waited for `patience`.
-  void cancel(std::uint64_t intent, caf::response_promise promise, base::duration patience);
+  void cancel(std::uint64_t intent, caf::response_promise promise, base::duration patience, bool is_early = false);
   /// Cancels all matching orders that may live or be placed again, and gives their number.
   std::size_t cancel_matching(const cancel_orders& wanted);
 
@@ -57,6 +57,7 @@ private:
     caf::response_promise promise;
     std::uint64_t record = 0; // that marks the order unwanted
     process::timer timer;
+    bool is_early = false;
   };
 
   /// The exchange's cancel of all orders of the account, which costs as much as one.

@@ -55,6 +55,7 @@ void edit_table::put(std::uint64_t intent, const edit_order& wanted, caf::respon
   if (wanted.price && !(edit.price && CAFNODE_MUTANT(older_edit_wins)))
     edit.price = wanted.price;
   edit.until = until;
+  edit.is_early = wanted.is_early && (edit.is_early || edit.promises.empty());
   edit.promises.push_back(std::move(promise));
   had_amount = wanted.amount.has_value();
   had_price = wanted.price.has_value();

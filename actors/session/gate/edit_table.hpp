@@ -15,6 +15,7 @@ struct waiting_edit {
   base::time_point until = base::time_point::max();
   /// The newest request, and before it at most one older whose amount or price it carries along.
   std::vector<caf::response_promise> promises;
+  bool is_early = false; // all of these are
 
   void answer(const order_outcome& with);
 };

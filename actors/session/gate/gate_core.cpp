@@ -1,5 +1,6 @@
 #include "actors/session/gate/gate_core.hpp"
 
+#include "actors/session/gate/early_news.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -22,6 +23,12 @@ gate_core::gate_core(process::process_base& process, session_context& of, std::f
 const orders::intent* gate_core::find_live(std::uint64_t intent) const {
   const auto found = book().live().find(intent);
   return found == book().live().end() ? nullptr : &found->second;
+}
+
+orders::applied gate_core::apply(const orders::command::any& what) const {
+  auto done = context.orders->apply(what);
+  tell_early(*this, what, done);
+  return done;
 }
 
 charge gate_core::charge_of(venues::endpoint what, std::uint64_t intent) const {

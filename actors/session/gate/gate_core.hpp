@@ -23,7 +23,7 @@ public:
   /// The order with this number, unless it is settled; else null. Valid until the ledger changes.
   [[nodiscard]] const orders::intent* find_live(std::uint64_t intent) const;
 
-  orders::applied apply(const orders::command::any& what) const { return context.orders->apply(what); }
+  orders::applied apply(const orders::command::any& what) const;
 
   [[nodiscard]] std::uint64_t next_token() const { return ++context.last_token; }
 

@@ -40,13 +40,20 @@ bool only_confirms_edit(const orders::attempt* known, const venues::order_report
   return known->edit.has_value() || (known->report.amount == report.amount && known->report.price == report.price);
 }
 
+/// Whether it is an order of a lost home that the log lacked. That home may still be editing it.
+bool is_found_from_home(const gate_core& core, const orders::attempt& known) {
+  const auto parts = known.planned_ms == 0 ? core.book().labels().read(known.report.label) : std::nullopt;
+  return parts && parts->direct_mark != 0;
+}
+
 /// Where only the gateway checks deadlines, an edit that was given up can still come, and undo a later one.
 bool is_repriced_unasked(const gate_core& core, const orders::attempt* known, const venues::order_report& report) {
   return core.context.config.traits.signs_deadline && known != nullptr && !known->edit && known->clear_from_ms == 0 &&
          known->report.state == venues::order_state::open && report.state == venues::order_state::open &&
          known->report.kind == venues::order_kind::limit && report.order_id == known->report.order_id &&
          (report.lacks & (venues::field_price | venues::field_updated)) == 0 &&
-         report.updated_ms > known->report.updated_ms && report.price != known->report.price;
+         report.updated_ms > known->report.updated_ms && report.price != known->report.price &&
+         !is_found_from_home(core, *known);
 }
 
 /// Whether this is an order with a legacy label that no earlier run of this connection can have left:
@@ -81,8 +88,9 @@ bool is_unplanned(const orders::intent& one) {
 /// Whether a loss has taken an order that was found at the exchange. Unless its client repeats it, nobody knows its
 /// `after_loss`.
 bool is_unnamed_loss(const gate_core& core, const venues::order_report& report) {
-  if (report.state != venues::order_state::cancelled || report.cause() != venues::cancel_cause::connection_lost ||
-      !core.book().labels().read(report.label))
+  if (report.state != venues::order_state::cancelled || report.cause() != venues::cancel_cause::connection_lost)
+    return false;
+  if (const auto parts = core.book().labels().read(report.label); !parts || parts->direct_mark != 0)
     return false;
   const auto number = core.book().number_of(report.label);
   const auto* one = core.find_live(number);
@@ -148,7 +156,12 @@ std::string key_of_stray(const gate_core& core, const std::string& label, bool f
   const auto& book = core.book();
   const auto rules = core.context.outside.risk ? core.context.outside.risk->rules() : nullptr;
   const auto parts = rules && !rules->keys().empty() ? book.labels().read(label) : std::nullopt;
-  if (!parts || (parts->epoch != 0 && !follows_rollback) || book.number_of(label) != 0 ||
+  const auto& tenure = core.context.outside.tenure;
+  if (parts && parts->direct_mark != 0 && tenure) // no two keys of a block have one mark
+    for (const auto& each : tenure->unswept.keys)
+      if (book.labels().is_of_key(label, each))
+        return each;
+  if (!parts || (parts->epoch != 0 && parts->direct_mark == 0 && !follows_rollback) || book.number_of(label) != 0 ||
       !core.context.can_write(orders::features::keys_in_labels))
     return {};
   const auto has_marked = [&](const auto& each) { return book.labels().is_of_key(label, each.first); };
@@ -292,7 +305,7 @@ void ledger_writer::raise_alarm(const orders::applied& taken, const std::string&
   if (const auto& tenure = core_.context.outside.tenure; tenure && taken.alarm == orders::alarm_kind::stray) {
     if (tenure->is_swept) // it may be a successor's
       tenure->stranger = core_.context.orders->latest_record();
-    // With `durability: local`, every takeover adopts the orders that left ahead of their records.
+    // With `durability: local` or `direct`, every takeover finds orders that left ahead of their records.
     if (const auto parts = core_.book().labels().read(taken.label); !tenure->is_swept && parts && parts->epoch != 0)
       return;
   }
@@ -415,13 +428,16 @@ bool ledger_writer::adopts_after_rollback(const std::string& label, const std::s
 }
 
 /// The log of a pool remembers fewer orders than an exchange lists: what it has let go of is not counted anew. What it
-/// has never had came after all that it has planned, since nothing is planned before the sweep is over.
+/// has never had came after all that it had planned when the block's owner was lost.
 bool ledger_writer::is_bygone(const std::string& label) const {
   const auto& tenure = core_.context.outside.tenure;
   const auto& book = core_.book();
   if (!tenure || book.find_attempt(label) != nullptr || !book.has_forgotten(label))
     return false;
-  return tenure->is_swept || book.labels().read(label)->intent <= tenure->planned;
+  const auto parts = *book.labels().read(label);
+  if (tenure->is_swept || tenure->unswept.keys.empty())
+    return tenure->is_swept || parts.intent <= tenure->planned;
+  return parts.direct_mark == 0 || parts.intent <= tenure->unswept.last_logged;
 }
 
 } // namespace cafnode::session::gate

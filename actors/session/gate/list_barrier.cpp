@@ -37,7 +37,8 @@ std::int64_t look_pause_ms(const orders::care_limits& limits, std::int64_t waite
 
 } // namespace
 
-list_barrier::state list_barrier::advance(std::span<const std::string> instruments, std::int64_t until_ms) {
+list_barrier::state list_barrier::advance(std::span<const std::string> instruments, std::int64_t until_ms,
+                                          std::optional<std::int64_t> look_after_ms) {
   const auto& proof = core_.context.config.care.proof;
   if (done_ >= instruments.size() || outcome_ == state::timed_out || !proof.needs_marker)
     return outcome_;
@@ -60,7 +61,8 @@ list_barrier::state list_barrier::advance(std::span<const std::string> instrumen
       return state::waiting;
     if (marked->second == 0)
       continue;
-    look(marked->first, std::max({until_ms + proof.lag_max_ms / 2, marked->second + look_pause_min_ms, next_look_ms_}));
+    look(marked->first, std::max({until_ms + look_after_ms.value_or(proof.lag_max_ms / 2),
+                                  marked->second + look_pause_min_ms, next_look_ms_}));
     return state::waiting;
   }
   return outcome_;

@@ -25,7 +25,9 @@ public:
       : core_{core}, markers_{markers}, wake_{std::move(wake)} {}
 
   /// Sends what is due. `until_ms` is by the exchange's clock. Between calls, `instruments` may grow at its end.
-  [[nodiscard]] state advance(std::span<const std::string> instruments, std::int64_t until_ms);
+  /// The first look comes `look_after_ms` later; by default, after half the lag.
+  [[nodiscard]] state advance(std::span<const std::string> instruments, std::int64_t until_ms,
+                              std::optional<std::int64_t> look_after_ms = {});
   /// False: this is not the answer to its question.
   bool take(const order_news& news);
 

@@ -57,6 +57,8 @@ order_outcome cancel_outcome(const orders::intent& one) {
 }
 
 std::optional<order_outcome> why_not_editable(const orders::intent& one) {
+  if (one.is_wanted && one.latest().has_unknown_edit())
+    return refusal_of(refusal_reason::order_in_doubt, std::string{unknown_edit_text});
   if (one.is_wanted && !orders::is_settled(one) && !(is_filled(one) && !orders::may_live(one)))
     return std::nullopt;
   auto answer = outcome_of(one, {}, outcome::refused);

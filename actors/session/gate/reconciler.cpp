@@ -258,6 +258,9 @@ void reconciler::listed(const orders::errand& asked, const venues::orders_listed
     const bool was_due = announced_ && should_have_been_streamed(core_, report);
     const bool was_unknown = is_list && !announced_ && core_.book().number_of(report.label) == 0;
     const bool is_news = writer_.learn(report, "query", time_of_answer(core_, asked.what, report, asked_ms));
+    if (const auto* known = is_list ? core_.book().find_attempt(report.label) : nullptr;
+        known != nullptr && known->has_unknown_edit() && known->is_known())
+      core_.care.found_open(core_.book().number_of(report.label), asked_ms);
     if (is_news && was_due)
       stream_.learned_otherwise(report.label, core_.now().steady);
     if (is_news && was_unknown && !report.label.empty()) // an earlier run left it: it counts as adopted

@@ -2,12 +2,25 @@
 
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/kept_ledger.hpp"
+#include "actors/risk/reserve_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/tenure.hpp"
 #include "actors/venues/combination_name.hpp"
+#include "runtime/base/points.hpp"
 
 namespace cafnode::session::gate {
+
+namespace {
+
+/// Whether this node has seen a position change, as by a liquidation, that the log may yet restrict trading for.
+bool is_position_in_question(const session_context& context, const risk::checked_request& request) {
+  return context.outside.risk && !request.terms.reduce_only &&
+         std::ranges::any_of(context.outside.risk->position_reports(),
+                             [&](const auto& each) { return each.instrument == request.terms.instrument; });
+}
+
+} // namespace
 
 const std::string& risk_check::pool() const {
   const auto& context = core_.context;
@@ -80,17 +93,49 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
   return {std::move(refused), may_wait};
 }
 
-risk_check::clearance risk_check::clear(risk::checked_request request) const {
+risk_check::clearance risk_check::clear_in_pool(risk::checked_request request, bool may_go_ahead) const {
+  const auto& context = core_.context;
+  auto& permit = context.outside.tenure->permit;
+  const bool counts = permit.is_home() && request.kind != risk::request_kind::restore;
+  clearance made;
+  if (may_go_ahead || counts) // before the rules are read: the reserves are then not older than a new limit for long
+    made.lock = permit.hold();
+  const auto rules = context.outside.risk ? context.outside.risk->rules() : std::make_shared<const risk::rule_book>();
+  add_evidence(*rules, request);
+  if (request.evidence && !context.can_write(orders::features::loss_windows))
+    request.evidence->unit_size = {};
+  made.evidence = request.evidence;
+  const auto& key = request.origin.key;
+  if (request.kind == risk::request_kind::edit && CAFNODE_MUTANT(edit_growth_free))
+    request.growth = {};
+  // Nobody checks it after this, and the rules or the mark price may have changed since the first look.
+  if (may_go_ahead && !is_position_in_question(context, request) &&
+      (key.empty() || (counts && !risk::check_rules(*rules, request) && !risk::check_prices(*rules, request)))) {
+    const auto until_ms = permit.deadline_ms(made.lock, key, request.terms.instrument, risk::needs_of(*rules, request),
+                                             context.orders->latest_record());
+    if (until_ms >= context.exchange.ms(core_.now() + context.outside.master.way))
+      made.ahead_until_ms = until_ms;
+  }
+  if (counts) {
+    made.block = {made.ahead_until_ms != 0, request.growth};
+    made.draws = risk::draws_of(request, request.growth);
+  }
+  return made;
+}
+
+void risk_check::written(clearance cleared) const {
+  if (cleared.block)
+    core_.context.outside.tenure->permit.count(cleared.lock, core_.context.orders->latest_record(),
+                                               std::move(cleared.draws));
+}
+
+risk_check::clearance risk_check::clear(risk::checked_request request, bool may_go_ahead) const {
   const auto& context = core_.context;
   const auto& board = context.outside.risk;
+  if (context.outside.tenure)
+    return clear_in_pool(std::move(request), may_go_ahead);
   if (!board)
     return {};
-  if (context.outside.tenure) {
-    add_evidence(*board->rules(), request);
-    if (request.evidence && !context.can_write(orders::features::loss_windows))
-      request.evidence->unit_size = {};
-    return {{}, request.evidence};
-  }
   auto lock = board->admit();
   const auto rules = board->rules();
   add_evidence(*rules, request);

@@ -23,6 +23,9 @@ public:
     risk::verdict refusal{};
     std::optional<orders::command::risk_evidence> evidence{}; // for the ledger's command
     std::unique_lock<std::mutex> lock{};                      // to be held until the ledger has that command
+    std::int64_t ahead_until_ms = 0; // the deadline of a request that need not wait for its record; 0: it has to
+    std::optional<orders::command::block_use> block{}; // for the ledger's command
+    risk::reserves draws{};
   };
 
   explicit risk_check(const gate_core& core) : core_{core} {}
@@ -39,13 +42,16 @@ public:
   /// Before any budget is taken. Counts nothing.
   [[nodiscard]] preview look(risk::checked_request request) const;
   /// Right before the request is written down.
-  [[nodiscard]] clearance clear(risk::checked_request request) const;
+  [[nodiscard]] clearance clear(risk::checked_request request, bool may_go_ahead = false) const;
+  /// Right after it.
+  void written(clearance cleared) const;
 
   /// How long after a loss this order may be placed again.
   [[nodiscard]] std::chrono::milliseconds restore_within(const orders::intent& one) const;
 
 private:
   [[nodiscard]] const std::string& pool() const;
+  [[nodiscard]] clearance clear_in_pool(risk::checked_request request, bool may_go_ahead) const;
   /// True: a mark price is missing, and is worth waiting for.
   bool add_evidence(const risk::rule_book& rules, risk::checked_request& request) const;
 

@@ -55,3 +55,26 @@ SCENARIO("a label with the mark of a key is read as any other, and tells that ke
   CHECK(alpha.read(alpha.write(late, "maker")) == late);
   CHECK_FALSE(alpha.is_of_key(alpha.write(late, "maker"), "maker"));
 }
+
+SCENARIO("a direct label has one shape on every exchange, and tells its key and its ID") {
+  const auto mark = orders::direct_mark_of("bid-1@maker");
+  CHECK(mark != orders::direct_mark_of("bid-2@maker"));
+  CHECK(orders::is_mark_of_key(mark, "maker"));
+  CHECK_FALSE(orders::is_mark_of_key(mark, "taker"));
+  for (const auto& rules : {venues::label_rules{}, venues::label_rules{32, ""}}) {
+    label_shape home{"quotes-1", "desk", rules};
+    home.use_birth(1'800'000'000'000);
+    const auto first = home.write({1'800'000'000'000, 77, 1, 1, mark});
+    const auto second = home.write({1'800'000'000'000, 77, 1, 2, mark});
+    CAPTURE(first);
+    REQUIRE(first.size() == label_shape::bytes_min);
+    REQUIRE(home.read(second));
+    CHECK(home.read(second)->direct_mark == mark);
+    CHECK(home.read(second)->intent == 77);
+    CHECK(home.read(second)->attempt == 2);
+    CHECK(home.order_name(first) == home.order_name(second));
+    CHECK(home.is_of_key(first, "maker"));
+    CHECK_FALSE(label_shape{"quotes-2", "desk", rules}.read(first));
+    CHECK(home.can_append("my-label") == (rules.bytes_max > label_shape::bytes_min));
+  }
+}

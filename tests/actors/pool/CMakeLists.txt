@@ -7,6 +7,6 @@ cafnode_test(pool_tests
     format_4_test.cpp format_5_test.cpp format_7_test.cpp levels_test.cpp set_aside_test.cpp
     live_change_test.cpp pool_planner_test.cpp
     health_test.cpp hedge_book_test.cpp hedge_plan_test.cpp
-    closed_link_test.cpp evacuation_test.cpp spare_plan_test.cpp topology_test.cpp trend_test.cpp
+    closed_link_test.cpp evacuation_test.cpp spare_plan_test.cpp topology_test.cpp trend_test.cpp direct_test.cpp
   DEPS cafnode::consensus cafnode::control cafnode::pool LABELS unit
   EXTENDED "*of the best by exhaustive search*")

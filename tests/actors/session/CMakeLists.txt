@@ -11,7 +11,7 @@ cafnode_test(session_tests PRECOMPILED caf
     rollback_test.cpp endpoint_budget_test.cpp order_traits_test.cpp cancel_timer_test.cpp renewal_test.cpp
     cancel_route_test.cpp reconnect_reserve_test.cpp
     marker_sender_test.cpp reducing_orders_test.cpp
-    quoting_test.cpp reconciler_test.cpp venue_rows_test.cpp wanted_test.cpp write_permit_test.cpp
+    quoting_test.cpp reconciler_test.cpp venue_rows_test.cpp wanted_test.cpp write_permit_test.cpp ahead_permit_test.cpp
   DEPS cafnode::session cafnode::host cafnode::virtual_time LABELS unit
   EXTENDED "*no living link is ever taken for dead*")
 

@@ -105,7 +105,18 @@ SCENARIO("an order goes out at once where there is budget, however little patien
   CHECK(world.machine().placed.size() == 1);
 }
 
-SCENARIO("what waits and what is unanswered are together no more than may be in flight") {
+SCENARIO("a burst that the budget can pay for waits for its turn, and what is beyond it is refused") {
+  test::session_world world;
+  world.go_live();
+  const auto most = world.context->config.gate.in_flight_max;
+  std::size_t taken = 0;
+  while (!world.ask_gate(wanted(1))->has_value())
+    REQUIRE(++taken < 100);
+  CHECK(taken > most);
+  CHECK(world.machine().placed.size() == most);
+}
+
+SCENARIO("without credits, what waits and what is unanswered are together no more than may be in flight") {
   spent_world world;
   const auto most = world.context->config.gate.in_flight_max;
   for (std::size_t i = 0; i < most; ++i)

@@ -51,9 +51,8 @@ SCENARIO("a live connection takes over new settings, keeps its link, and shows w
   CHECK(world.machine().changes[0].answer_deadline == 1s);
   THEN("its gate lets through what they say") {
     CHECK_FALSE(world.ask_gate(some_order())->has_value());
-    const auto refused = world.ask_gate(some_order());
-    REQUIRE(refused->has_value());
-    CHECK((*refused)->text.find("too many") != std::string::npos);
+    CHECK_FALSE(world.ask_gate(some_order())->has_value());
+    CHECK(world.machine().placed.size() == 1);
   }
   THEN("heartbeats and silences are judged by them") {
     CHECK(world.context->answers.missed(300ms));

@@ -279,10 +279,12 @@ SCENARIO("acknowledged orders without news count as unanswered, and so are bound
     world.world.pass(20ms);
   }
   CHECK(world.exchange.orders.size() == world.context->config.gate.in_flight_max);
+  world.world.pass(session::budget_wait_max); // what the budget could pay for has waited for its turn
   std::size_t refused = 0;
   for (const auto& one : answers)
     refused += one->has_value() && (*one)->outcome == outcome::refused ? 1 : 0;
-  CHECK(refused == 200 - world.context->config.gate.in_flight_max);
+  CHECK(refused + world.exchange.orders.size() == 200);
+  CHECK(world.exchange.orders.size() <= 2 * world.context->config.gate.in_flight_max);
 }
 
 SCENARIO("what an acknowledged order became while the connection was away is found out") {

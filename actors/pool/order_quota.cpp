@@ -1,0 +1,60 @@
+#include "actors/pool/order_quota.hpp"
+
+#include "actors/pool/cancel_quota.hpp"
+#include "actors/pool/plan/shares.hpp"
+
+namespace cafnode::pool {
+
+namespace {
+
+bool counts_orders(const venues::rate_rule& rule) {
+  return (rule.endpoints & ~(venues::endpoint_cancel | venues::endpoint_cancel_batch)) != 0;
+}
+
+/// Whether what `rate.use_percent` leaves has a slot for each node but one, so that all can round their parts up.
+bool has_spare_slots(const keeper_context& at, const pool_offer& offer) {
+  const auto nodes = std::ssize(at.tables().nodes);
+  return !has_sibling_entry(at, offer) &&
+         std::ranges::all_of(offer.spec.limits.rules, [&](const venues::rate_rule& rule) {
+           return !counts_orders(rule) ||
+                  rule.limit + nodes - 1 <= rule.limit * 100 / offer.each.exchange->rate.use_percent;
+         });
+}
+
+/// A node uses one slot of each limit however small its share is, so its share has to pay for that one.
+std::uint32_t least_share(const keeper_context& at, const pool_offer& offer) {
+  std::int64_t least = 0;
+  for (const auto& rule : offer.spec.limits.rules)
+    if (counts_orders(rule) && rule.limit != 0)
+      least = std::max(least, (1000 + rule.limit - 1) / rule.limit);
+  return has_spare_slots(at, offer) ? 0 : static_cast<std::uint32_t>(least);
+}
+
+} // namespace
+
+std::optional<session::order_share> order_quota_of(const keeper_context& at, const std::string& account) {
+  const auto* own = row_of(at.tables().nodes, at.inputs.node);
+  if (own == nullptr || !at.tables().has_order_shares(account))
+    return std::nullopt;
+  const auto offer = std::ranges::find_if(at.offers, [&](const auto& each) { return each.spec.account == account; });
+  return session::order_share{own->share_of(orders_of(account)),
+                              offer != at.offers.end() && has_spare_slots(at, *offer)};
+}
+
+std::vector<command::grant> order_grants(const keeper_context& at) {
+  std::set<std::string_view> accounts;
+  std::vector<command::grant> grants;
+  if (at.tables().agreed_level < orders::features::order_shares.level)
+    return grants;
+  for (const auto& [name, pool] : at.tables().pools) {
+    // A master that does not offer the pool does not know the exchange's limits, and takes nothing from any node.
+    const auto* offer = find_offer(at.offers, name);
+    if (pool.spec.count != 0 && accounts.insert(pool.spec.account).second)
+      std::ranges::move(next_order_grants(at.tables(), at.picture.seen, pool.spec.account,
+                                          offer != nullptr ? least_share(at, *offer) : 1000),
+                        std::back_inserter(grants));
+  }
+  return grants;
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,62 @@
+#include "actors/risk/reserve_rules.hpp"
+
+#include "runtime/base/points.hpp"
+
+namespace cafnode::risk {
+
+namespace {
+
+using base::numeric;
+
+std::optional<numeric> limit_of(const rule_book& rules, const reserve& limit) {
+  const auto found = rules.limits().find(limit.scope);
+  if (found == rules.limits().end())
+    return std::nullopt;
+  if (limit.kind != reserve_kind::requests)
+    return found->second.of(limit.instrument).position;
+  return found->second.rate != 0 ? std::optional{numeric::whole(found->second.rate)} : std::nullopt;
+}
+
+} // namespace
+
+reserves draws_of(const checked_request& request, numeric growth) {
+  const auto side = request.terms.side == venues::side::buy ? reserve_kind::buy : reserve_kind::sell;
+  reserves draws;
+  const auto add = [&](const std::string& scope) {
+    draws.push_back({scope, {}, reserve_kind::requests, numeric::whole(1)});
+    if (growth > numeric{})
+      draws.push_back({scope, request.terms.instrument, side, growth});
+  };
+  add(pool_scope(request.pool));
+  if (!request.origin.key.empty())
+    add(key_scope(request.origin.key));
+  return draws;
+}
+
+reserves needs_of(const rule_book& rules, const checked_request& request) {
+  if (rules.limits().empty() || (request.evidence && request.evidence->is_reducing) ||
+      CAFNODE_MUTANT(ahead_without_reserve))
+    return {};
+  auto needs = draws_of(request, request.growth);
+  std::erase_if(needs, [&rules](const reserve& each) { return !limit_of(rules, each); });
+  return needs;
+}
+
+std::optional<numeric> room_in(const rule_book& rules, std::string_view pool, const reserve& limit,
+                               const exposure_source& exposure, const rate_meters& rates, std::int64_t at_ms) {
+  const auto most = limit_of(rules, limit);
+  if (!most)
+    return std::nullopt;
+  if (limit.kind == reserve_kind::requests)
+    return numeric::whole(rates.left(limit.scope, rules.limits().find(limit.scope)->second.rate, at_ms));
+  auto held = exposure(key_in(limit.scope), limit.instrument);
+  held.position += rules.positions().correction(limit.scope, pool, limit.instrument);
+  return *most - held.at_worst(limit.kind == reserve_kind::buy ? venues::side::buy : venues::side::sell);
+}
+
+numeric half_of(numeric room, reserve_kind kind) {
+  const auto half = numeric::from_units(std::max(room, numeric{}).units() / 2);
+  return kind == reserve_kind::requests ? numeric::whole(static_cast<std::int64_t>(half.whole_part())) : half;
+}
+
+} // namespace cafnode::risk

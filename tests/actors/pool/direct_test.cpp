@@ -1,0 +1,134 @@
+#include "actors/pool/plan/shares.hpp"
+#include "tests/actors/pool/strategy_rig.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::pool {
+
+namespace {
+
+const risk::reserve makers_buys{"key:maker", "BTC", risk::reserve_kind::buy};
+
+/// The key may hold 1,000, and the home has a block for it.
+struct home_rig : strategy_rig {
+  home_rig() {
+    upgrade();
+    rule(risk::command::set_limits{"key:maker", {}, {.position = whole(1'000)}});
+    report_block();
+  }
+
+  void report_block() {
+    command::connection_report report{"q-1", row("q-1").epoch, true, true, true};
+    report.block = {0, 3'000, {"BTC"}, {}, {"maker"}, {makers_buys}, 1'000};
+    report.block.asked.front().amount = whole(1'000);
+    say(row("q-1").node, report);
+  }
+
+  pool_news send_ahead(std::string_view id, std::int64_t amount) {
+    auto order = keyed(id, amount);
+    order.block = {true, whole(amount)};
+    return write("q-1", orders::command::place_ahead{order});
+  }
+
+  [[nodiscard]] bool passes_elsewhere(std::string_view id, std::int64_t amount) {
+    auto order = keyed(id, amount);
+    order.is_first = true;
+    write("q-2", order);
+    return intent_of(id).is_wanted;
+  }
+
+  [[nodiscard]] base::numeric reserved() const { return state.tables().reserved("q", makers_buys); }
+};
+
+struct demand_rig : pool_rig {
+  demand_rig() {
+    spec.count = 3;
+    join({"a1", "b1", "c1"});
+    upgrade();
+    deal();
+  }
+
+  void deal() {
+    for (int round = 0; round < 10; ++round) {
+      pass(200ms);
+      for (auto& each : next_order_grants(state.tables(), seen, spec.account, 0))
+        decree(std::move(each));
+      CHECK(share_at("a1") + share_at("b1") + share_at("c1") <= 1'000);
+    }
+  }
+
+  [[nodiscard]] std::uint32_t share_at(const std::string& node) const {
+    return state.tables().order_share_of(state.tables().nodes.at(node), spec.account);
+  }
+};
+
+} // namespace
+
+TEST_CASE_FIXTURE(home_rig, "a home gets half of the free room, and other connections only the rest") {
+  CHECK(reserved() == whole(500));
+  CHECK_FALSE(passes_elsewhere("large", 501));
+  CHECK(passes_elsewhere("fitting", 500));
+}
+
+TEST_CASE_FIXTURE(home_rig, "the commit of an order that went ahead fills the reserve up from what is left") {
+  send_ahead("bid", 400);
+  CHECK(intent_of("bid").is_wanted);
+  CHECK(reserved() == whole(300));
+  restart_from_checkpoint();
+  CHECK(reserved() == whole(300));
+}
+
+TEST_CASE_FIXTURE(home_rig, "while a block names a key, another connection takes only an ID that is vouched for") {
+  CHECK_FALSE(write("q-2", keyed("repeated")).kept.at(0).refused.empty());
+  CHECK_FALSE(state.order("q", orders::keyed_id("repeated", "maker")));
+  CHECK(passes_elsewhere("new", 10));
+}
+
+TEST_CASE_FIXTURE(home_rig, "an order that went ahead of a halt is recorded, and cancelled") {
+  rule(risk::command::halt{"key:maker"});
+  CHECK(send_ahead("late", 10).cancelled.size() == 1);
+  CHECK_FALSE(intent_of("late").is_wanted);
+}
+
+TEST_CASE_FIXTURE(home_rig, "a lost home's reserve stays counted, and its orders are in doubt") {
+  rest("q-1", "old");
+  const auto lost = row("q-1").node;
+  starts = false;
+  up.erase(lost);
+  pass(4s);
+  REQUIRE(row("q-1").node != lost);
+  CHECK(row("q-1").unswept.names("maker"));
+  CHECK(reserved() == whole(500));
+  CHECK(intent_of("old").latest().has_unknown_edit());
+}
+
+TEST_CASE_FIXTURE(pool_rig, "the home of a direct pool goes to the node that is clearly nearer to the exchange") {
+  spec.rules.durability = conf::pool_durability::direct;
+  join({"a1", "b1", "c1"});
+  upgrade();
+  for (const auto& [node, report] : up)
+    say(node, command::offer{{spec}});
+  for (auto& [node, report] : up)
+    report.reaches = {{"deribit", node == "c1" ? 2'000U : 160'000U, 100}};
+  pass(15s);
+  CHECK(state.tables().home_node_of("q") == "c1");
+  up["b1"].reaches = {{"deribit", 1'500, 100}};
+  pass(15s);
+  CHECK(state.tables().home_node_of("q") == "c1");
+}
+
+TEST_CASE_FIXTURE(demand_rig, "a busy node gets the order rate that the others leave unused, and gives it back") {
+  CHECK(share_at("a1") == 333);
+  up["a1"].demands = {{spec.account, 1'000}};
+  deal();
+  CHECK(share_at("a1") >= 860);
+  CHECK(share_at("b1") >= 66);
+  up["b1"].demands = {{spec.account, 1'000}};
+  deal();
+  CHECK(share_at("a1") == share_at("b1"));
+  up["a1"].demands = up["b1"].demands = {};
+  deal();
+  CHECK(share_at("c1") == 333);
+}
+
+} // namespace cafnode::pool
