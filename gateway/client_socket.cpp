@@ -1,5 +1,6 @@
 #include "gateway/client_socket.hpp"
 
+#include "actors/orders/early_stream.hpp"
 #include "gateway/rpc/params.hpp"
 
 #include <fmt/format.h>
@@ -249,17 +250,30 @@ bool client_socket::add_feed(const std::string& name, std::unique_ptr<control::f
 }
 
 bool client_socket::follow_orders(const std::string& name, std::uint64_t stream, std::uint64_t after,
-                                  std::function<std::string(const orders::order_event&)> render, side_notices notices) {
+                                  std::function<std::string(const orders::order_event&)> render, side_notices notices,
+                                  bool with_early) {
   order_cursor cursor{scope_of(*key_), stream, after};
-  auto next = [self = weak_from_this(), context = context_.get(), cursor,
+  std::optional<orders::early_stream::cursor> early;
+  if (with_early)
+    early.emplace(context_->risk->early(), key_->name);
+  auto next = [self = weak_from_this(), context = context_.get(), cursor, early, numbered = orders::shared_event{},
                render = std::move(render)]() mutable -> std::optional<std::string> {
-    auto event = cursor.next(*context);
-    for (; event && *event; event = cursor.next(*context))
-      if (auto text = render(**event); !text.empty())
+    for (;;) {
+      // The numbered event is fetched first, so that its early counterpart cannot come after it.
+      const auto fetched = numbered ? std::optional{numbered} : cursor.next(*context);
+      if (const auto socket = fetched ? nullptr : self.lock())
+        socket->close(close_code::elsewhere, "events of your orders are no longer kept: connect again for a snapshot");
+      if (!fetched)
+        return std::nullopt;
+      numbered = *fetched;
+      auto event = early ? early->next() : nullptr;
+      if (!event)
+        event = std::exchange(numbered, nullptr);
+      if (!event)
+        return std::nullopt;
+      if (auto text = render(*event); !text.empty())
         return text;
-    if (const auto socket = event ? nullptr : self.lock())
-      socket->close(close_code::elsewhere, "events of your orders are no longer kept: connect again for a snapshot");
-    return std::nullopt;
+    }
   };
   auto next_of_both = [next = std::move(next), notices = std::move(notices)]() mutable -> std::optional<std::string> {
     if (auto event = next(); event || !notices.peek)

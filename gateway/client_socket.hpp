@@ -88,9 +88,10 @@ public:
   bool subscribe(const std::string& name, std::function<std::optional<std::string>()> next,
                  std::shared_ptr<topic_reader> reader = nullptr);
   /// The same for the events of the key's orders after that number of that stream. `render` may give an empty text. If
-  /// events are lost before they are sent, the socket is closed.
+  /// events are lost before they are sent, the socket is closed. Early events have the number 0.
   bool follow_orders(const std::string& name, std::uint64_t stream, std::uint64_t after,
-                     std::function<std::string(const orders::order_event&)> render, side_notices notices = {});
+                     std::function<std::string(const orders::order_event&)> render, side_notices notices = {},
+                     bool with_early = false);
   /// False: there is none.
   bool unsubscribe(const std::string& name);
 

@@ -200,6 +200,19 @@ std::optional<orders::order_view> directory::find_order(const std::string& pool,
   return ledger ? view_in(*ledger, keyed_id) : std::nullopt;
 }
 
+std::optional<orders::order_view> directory::find_unlogged(const std::string& pool, const std::string& keyed_id) const {
+  const auto record = inputs_.pools ? inputs_.board->find(pool + "-" + std::to_string(pool::home_number)) : nullptr;
+  const auto ledger = record ? record->orders() : nullptr;
+  return ledger ? view_in(*ledger, keyed_id) : std::nullopt;
+}
+
+std::string directory::home_of(const std::string& pool) const {
+  return inputs_.pools ? inputs_.pools->read([&pool](const pool::pool_picture& picture) {
+    return std::string{picture.tables().home_node_of(pool)};
+  })
+                       : std::string{};
+}
+
 bool directory::is_unlisted(const risk::strategy_key& key, const std::string& instrument) {
   const auto pools = instrument.empty() ? std::vector<trading_pool>{} : pools_of(key);
   return !pools.empty() && std::ranges::all_of(pools, [&](const trading_pool& each) {
@@ -209,8 +222,15 @@ bool directory::is_unlisted(const risk::strategy_key& key, const std::string& in
 }
 
 std::optional<orders::order_view> directory::find_by_order_id(std::string_view order_id) const {
-  const auto ledger = ledger_of(std::string{order_id.substr(0, order_id.find('.'))});
-  return ledger ? view_by_order_id(*ledger, order_id) : std::nullopt;
+  std::vector<std::string> connections{std::string{order_id.substr(0, order_id.find('.'))}};
+  if (order_id.find('.') == std::string_view::npos) // a direct label has only a code of its connection
+    for (const auto& each : cluster_pools_)
+      connections.push_back(each.name + "-" + std::to_string(pool::home_number));
+  for (const auto& each : connections)
+    if (const auto ledger = ledger_of(each))
+      if (auto order = view_by_order_id(*ledger, order_id))
+        return order;
+  return std::nullopt;
 }
 
 std::vector<std::string> directory::connections_of(const std::string& pool) const {

@@ -74,7 +74,12 @@ public:
 
   [[nodiscard]] std::optional<orders::order_view> find_order(const std::string& pool,
                                                              const std::string& keyed_id) const;
-  /// The same, where the name may be an `order_id` too.
+  /// The same, as the pool's home has it, which may be ahead of the log. None: the home is elsewhere, or lacks it.
+  [[nodiscard]] std::optional<orders::order_view> find_unlogged(const std::string& pool,
+                                                                const std::string& keyed_id) const;
+  /// The node that has the home of a direct pool; empty: there is none now.
+  [[nodiscard]] std::string home_of(const std::string& pool) const;
+  /// The same as `find_order`, where the name may be an `order_id` too.
   [[nodiscard]] std::optional<orders::order_view> find_by_any_name(const std::string& pool,
                                                                    const std::string& name) const;
   /// Whether it is certain that no exchange of the key has that instrument. False for an empty name.

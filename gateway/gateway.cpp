@@ -1,5 +1,6 @@
 #include "gateway/gateway.hpp"
 
+#include "actors/orders/early_stream.hpp"
 #include "control/service/strategy_service.hpp"
 #include "gateway/native/native_call.hpp"
 #include "gateway/native/native_socket.hpp"
@@ -44,6 +45,7 @@ std::function<void()> gateway::waker(std::function<void(std::function<void()>)> 
 
 gateway::~gateway() {
   context_->risk->on_change("gateway", {});
+  context_->risk->early()->on_change({});
   context_->risk->marks().on_demand({});
   if (stream_)
     stream_->on_change({});
@@ -54,6 +56,7 @@ gateway::~gateway() {
 void gateway::start(std::string url) {
   url_ = std::move(url);
   context_->risk->on_change("gateway", waker(context_->loop.post));
+  context_->risk->early()->on_change(waker(context_->loop.post_behind));
   context_->risk->marks().on_demand([this, post = context_->loop.post] { post([this] { hurry(); }); });
   take_news();
   tick();

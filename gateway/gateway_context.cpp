@@ -24,6 +24,7 @@ gateway_context::gateway_context(gateway_inputs given, relay_finder find_relay)
              inputs.proxies,
              std::move(find_relay),
              [this] { hub->flush(); }},
+      early{risk->early()},
       orders{loop, inputs.actions, inputs.strategies},
       status{{loop, names, inputs.names, *risk, inputs.node, inputs.actions.ask_node}},
       backlogs{*loop.clock} {}

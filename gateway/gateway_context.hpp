@@ -5,6 +5,7 @@
 #include "control/stream/subscription_hub.hpp"
 #include "gateway/backlog_table.hpp"
 #include "gateway/directory.hpp"
+#include "gateway/early_orders.hpp"
 #include "gateway/market/market_service.hpp"
 #include "gateway/order_entry.hpp"
 #include "gateway/refused_logins.hpp"
@@ -57,6 +58,7 @@ struct gateway_context {
   const std::string relay_token; // with which other nodes ask for market data
   directory names;
   market_service market;
+  early_orders early;
   order_entry orders;
   status_board status;
   backlog_table backlogs;

@@ -81,9 +81,10 @@ void order_entry::edit(const std::string& pool, session::edit_order order, milli
   orders_.edit_order(pool, std::move(order), timeout, on_loop(std::move(done)));
 }
 
-void order_entry::cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done) {
+void order_entry::cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done,
+                         bool is_early) {
   release([&name](const auto& held) { return held.id == name; });
-  orders_.cancel_order(pool, {std::move(name), session::order_wait_max}, timeout, on_loop(std::move(done)));
+  orders_.cancel_order(pool, {std::move(name), session::order_wait_max, is_early}, timeout, on_loop(std::move(done)));
 }
 
 void order_entry::cancel_all(control::cancel_all_request wanted, milliseconds timeout, on_cancelled done) {

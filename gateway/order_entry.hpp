@@ -34,7 +34,7 @@ public:
   /// for the answer to one that would match it, for a second at most, or until a later request concerns it.
   void place(const std::string& pool, session::place_order order, milliseconds timeout, on_outcome done);
   void edit(const std::string& pool, session::edit_order order, milliseconds timeout, on_outcome done);
-  void cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done);
+  void cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done, bool is_early = false);
   void cancel_all(control::cancel_all_request wanted, milliseconds timeout, on_cancelled done);
 
   /// Renews the session's lease, and takes it up or starts one if this node does not hold it. Callers are answered in

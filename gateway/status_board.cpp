@@ -39,7 +39,8 @@ connection_status status_board::read_connections(const std::string& pool) const 
       if (row == nullptr)
         return connection_status{};
       const auto health = control::health_of(picture, *row, now);
-      return connection_status{health.state, health.can_trade, health.healthy, health.total};
+      return connection_status{health.state, health.can_trade, health.healthy, health.total,
+                               std::string{picture.tables().home_node_of(pool)}};
     });
   const auto record = inputs_.boards.board->find(pool);
   if (!record)

@@ -18,6 +18,7 @@ struct connection_status {
   bool can_trade = false;
   std::uint32_t healthy = 0;
   std::uint32_t total = 0;
+  std::string home{}; // the node, of a direct pool
 
   friend bool operator==(const connection_status&, const connection_status&) = default;
 };

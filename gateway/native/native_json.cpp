@@ -33,6 +33,24 @@ std::string error_data(std::string_view reason, session::was_sent sent, int exch
   return std::move(out.close_object()).take();
 }
 
+void open_fill(json_writer& out, const orders::order_event& event, std::string_view pool) {
+  const auto& fill = event.fill->what;
+  const auto& order = event.order;
+  out.open_object()
+      .field("trade_id", fill.trade_id)
+      .field("id", order.id)
+      .field("order_id", order.order_id)
+      .field("key", order.key)
+      .field("pool", pool);
+  out.field("instrument", order.terms.instrument)
+      .field("side", side_word(order.terms.side))
+      .field("price", fill.price.to_string());
+  out.field("amount", fill.amount.to_string())
+      .field("fee", fill.fee.to_string())
+      .field("fee_currency", fill.fee_currency);
+  out.field("maker", fill.maker);
+}
+
 } // namespace
 
 rpc_error native_error(int code, std::string_view reason, std::string message) {
@@ -78,21 +96,20 @@ void write_order(json_writer& out, const orders::order_view& order, std::string_
 }
 
 void write_fill(json_writer& out, const orders::order_event& event, std::string_view pool, base::numeric position) {
+  open_fill(out, event, pool);
+  out.field("position", position.to_string()).field("at_ms", event.fill->what.at_ms).close_object();
+}
+
+void write_early_fill(json_writer& out, const orders::order_event& event, std::string_view pool) {
   const auto& fill = event.fill->what;
-  const auto& order = event.order;
-  out.open_object()
-      .field("trade_id", fill.trade_id)
-      .field("id", order.id)
-      .field("order_id", order.order_id)
-      .field("key", order.key)
-      .field("pool", pool);
-  out.field("instrument", order.terms.instrument)
-      .field("side", side_word(order.terms.side))
-      .field("price", fill.price.to_string());
-  out.field("amount", fill.amount.to_string())
-      .field("fee", fill.fee.to_string())
-      .field("fee_currency", fill.fee_currency);
-  out.field("maker", fill.maker).field("position", position.to_string()).field("at_ms", fill.at_ms).close_object();
+  open_fill(out, event, pool);
+  out.field("position_change", fill.position_change(event.order.terms.side).to_string());
+  out.field("at_ms", fill.at_ms).close_object();
+}
+
+void write_version(json_writer& out, const orders::order_view& order) {
+  if (order.version.epoch != 0)
+    out.field("epoch", order.version.epoch).field("record", order.version.record);
 }
 
 bool is_position_certain(const risk::rule_book& rules, const std::string& key, std::string_view pool,

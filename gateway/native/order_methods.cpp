@@ -66,6 +66,8 @@ session::place_order read_order(params& in) {
   order.after_loss = in.word<orders::after_loss>("after_loss", {{"restore", orders::after_loss::restore},
                                                                 {"leave", orders::after_loss::leave},
                                                                 {"cancel", orders::after_loss::cancel}});
+  if (const auto is_first = in.flag("first"))
+    order.id_use = *is_first ? session::id_use::first : session::id_use::repeat;
   order.origin.label = in.any_text("label", strategy_label_max).value_or("");
   const auto price = in.number("price");
   order.price = price.value_or(numeric{});
@@ -114,7 +116,9 @@ on_outcome answering(const native_call& call, std::string pool, std::string keye
                      bool is_cancel = false) {
   return [&context = call.context(), respond = call.respond, pool = std::move(pool), id = std::move(keyed_id),
           instrument = std::move(instrument), is_cancel](const session::order_outcome& outcome) {
-    auto order = outcome.outcome == session::outcome::refused ? std::nullopt : context.names.find_order(pool, id);
+    auto order = outcome.view                                   ? std::optional{*outcome.view}
+                 : outcome.outcome == session::outcome::refused ? std::nullopt
+                                                                : context.names.find_order(pool, id);
     const bool is_taken = is_cancel && order && (order->is_cancelling || order->status > orders::order_status::filled);
     if (outcome.outcome != session::outcome::done && !is_taken)
       return respond(base::failure{error_with_hint(context, outcome, pool, id, instrument)});
@@ -123,6 +127,7 @@ on_outcome answering(const native_call& call, std::string pool, std::string keye
     if (order) {
       overlay(*order, outcome.order);
       write_order(out, *order, pool);
+      write_version(out, *order);
     } else {
       out.null();
     }
@@ -165,15 +170,23 @@ bool renews_lease(const native_call& call, milliseconds timeout) {
   return false;
 }
 
+/// As the log has it, or else as the pool's home has told an early client of it.
+std::optional<orders::order_view> order_in(const native_call& call, const std::string& pool,
+                                           const std::string& keyed_id) {
+  const auto& names = call.context().names;
+  auto order = names.find_order(pool, keyed_id);
+  return order || !call.state->is_early ? order : names.find_unlogged(pool, keyed_id);
+}
+
 /// The pool that has the key's order of this ID, unless one is named.
 std::optional<trading_pool> pool_with(const native_call& call, const std::optional<std::string>& named,
                                       const std::string& keyed_id) {
   auto usual = call.pool(named);
   auto& names = call.context().names;
-  if (!usual || named || call.key().pools.size() == 1 || names.find_order(usual->name, keyed_id))
+  if (!usual || named || call.key().pools.size() == 1 || order_in(call, usual->name, keyed_id))
     return usual;
   for (auto& each : names.pools_of(call.key()))
-    if (names.find_order(each.name, keyed_id))
+    if (order_in(call, each.name, keyed_id))
       return std::move(each);
   return usual;
 }
@@ -190,6 +203,8 @@ void place(native_call& call) {
   const auto pool = may_repeat ? pool_with(call, named, order.id) : call.pool(named);
   if (!pool || !renews_lease(call, timeout))
     return;
+  order.is_early = call.state->is_early;
+  order.id_use = may_repeat ? order.id_use : session::id_use::first;
   order.origin.key = call.key().name;
   order.origin.lease = CAFNODE_MUTANT(order_without_lease) ? 0 : call.state->lease;
   auto done = answering(call, pool->name, order.id, order.instrument);
@@ -200,6 +215,7 @@ void edit(native_call& call) {
   call.in.require({"id"});
   session::edit_order change{orders::keyed_id(read_id(call.in), call.key().name), call.in.amount("amount"),
                              call.in.number("price")};
+  change.is_early = call.state->is_early;
   if (!change.amount && !change.price)
     call.in.fail("price", "or amount has to be given");
   const auto named = call.in.text("pool", text_kind::connection);
@@ -215,7 +231,8 @@ void cancel(native_call& call) {
   const auto named = call.in.text("pool", text_kind::connection);
   const auto timeout = read_timeout(call.in);
   if (const auto pool = call.is_faulty() ? std::nullopt : pool_with(call, named, id))
-    call.context().orders.cancel(pool->name, id, timeout, answering(call, pool->name, id, {}, true));
+    call.context().orders.cancel(pool->name, id, timeout, answering(call, pool->name, id, {}, true),
+                                 call.state->is_early);
 }
 
 void cancel_all(native_call& call) {
@@ -271,7 +288,7 @@ void get_order(native_call& call) {
   const auto pool = call.is_faulty() ? std::nullopt : pool_with(call, named, keyed);
   if (!pool)
     return;
-  const auto order = call.context().names.find_order(pool->name, keyed);
+  const auto order = order_in(call, pool->name, keyed);
   if (!order)
     return call.refuse(refusal_reason::not_found, fmt::format("the key {} has no order {}{}", call.key().name, id,
                                                               pool_hint(call.context(), pool->name, keyed)));
@@ -286,20 +303,37 @@ std::shared_ptr<orders::order_stream> stream_for(const native_call& call) {
   return stream;
 }
 
-void follow(client_socket& socket, std::uint64_t stream, std::uint64_t after, side_notices notices) {
+std::string early_notification(gateway_context& context, const orders::order_event& event) {
+  const auto pool = context.names.pool_of(event.order.connection);
+  auto out = begin_notification(event.fill ? "early_fill" : "early_order");
+  out.open_object();
+  if (event.fill && CAFNODE_MUTANT(home_numbers_fills))
+    out.field("seq", context.stream()->last(orders::stream_scope{event.order.key}) + 1);
+  write_version(out, event.order);
+  write_order(out.key("order"), event.order, pool);
+  if (event.fill)
+    write_early_fill(out.key("fill"), event, pool);
+  return std::move(out.close_object().close_object()).take();
+}
+
+void follow(client_socket& socket, std::uint64_t stream, std::uint64_t after, side_notices notices, bool is_early) {
   socket.follow_orders(
       "#orders", stream, after,
-      [&context = socket.context(), sees_all = !socket.key()->may_trade,
+      [&context = socket.context(), sees_all = !socket.key()->may_trade, is_early,
        seq = after](const orders::order_event& event) mutable {
+        if (is_early && event.number == 0)
+          return early_notification(context, event);
         auto out = begin_notification(event.fill ? "fill" : "order");
         out.open_object().field("seq", sees_all ? ++seq : event.number);
+        if (is_early)
+          write_version(out, event.order);
         write_order(out.key("order"), event.order, context.names.pool_of(event.order.connection));
         if (event.fill)
           write_fill(out.key("fill"), event, context.names.pool_of(event.order.connection),
                      position_after(context, event));
         return std::move(out.close_object().close_object()).take();
       },
-      std::move(notices));
+      std::move(notices), is_early);
 }
 
 struct resume_point {
@@ -308,7 +342,8 @@ struct resume_point {
 };
 
 /// `from` is none for a snapshot. A node that has caught up by a checkpoint meanwhile may have another stream.
-void begin_stream(client_socket& socket, std::optional<resume_point> from, const rpc_responder& respond) {
+void begin_stream(client_socket& socket, std::optional<resume_point> from, bool is_early,
+                  const rpc_responder& respond) {
   auto& context = socket.context();
   const auto stream = context.stream();
   const auto scope = scope_of(*socket.key());
@@ -332,7 +367,7 @@ void begin_stream(client_socket& socket, std::optional<resume_point> from, const
     first = stream->last(scope);
   if (resumes && first != 0 && CAFNODE_MUTANT(resume_repeats_last))
     --first;
-  follow(socket, snapshot.stream, first, std::move(notices));
+  follow(socket, snapshot.stream, first, std::move(notices), is_early);
 }
 
 void subscribe_orders(native_call& call) {
@@ -346,17 +381,18 @@ void subscribe_orders(native_call& call) {
     return;
   const auto id = stream->id(scope_of(call.key()));
   if (!after || *name != std::to_string(id))
-    return begin_stream(*call.socket, std::nullopt, call.respond);
+    return begin_stream(*call.socket, std::nullopt, call.state->is_early, call.respond);
   auto& context = call.context();
   const auto number = static_cast<std::uint64_t>(*after);
   const auto has_read = [&context, scope = scope_of(call.key()), number] {
     return context.stream()->last(scope) >= number;
   };
-  const auto resume = [socket = call.socket, id, number, respond = call.respond](bool is_read) {
+  const auto resume = [socket = call.socket, id, number, is_early = call.state->is_early,
+                       respond = call.respond](bool is_read) {
     if (!is_read && !socket->context().inputs.strategies->is_current()) // its snapshot would take the client back
       return respond(base::failure{native_refusal(refusal_reason::not_master,
                                                   "this node has not read the cluster's log that far: go to another")});
-    begin_stream(*socket, resume_point{id, number}, respond);
+    begin_stream(*socket, resume_point{id, number}, is_early, respond);
   };
   context.orders.wait_until(has_read, context.loop.now() + resume_patience, resume);
 }

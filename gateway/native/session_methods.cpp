@@ -32,9 +32,13 @@ rpc_reply login_result_of(gateway_context& context, const risk::strategy_key& ke
       .field("session", state.session)
       .field("lease_ms", state.lease_timeout.count());
   out.field("lease", state.lease == 0 ? std::nullopt : std::optional{state.lease}).key("pools").open_array();
-  for (const auto& each : context.names.pools_of(key))
-    out.open_object().field("name", each.name).field("exchange", each.exchange->name).close_object();
-  return finished(out.close_array());
+  for (const auto& each : context.names.pools_of(key)) {
+    out.open_object().field("name", each.name).field("exchange", each.exchange->name);
+    if (const auto home = context.names.home_of(each.name); !home.empty())
+      out.field("home", home);
+    out.close_object();
+  }
+  return finished(out.close_array().field("early", state.is_early));
 }
 
 void refuse_login(client_socket& socket, const rpc_responder& respond, const login_fault& fault) {
@@ -65,6 +69,7 @@ void complete_login(const std::shared_ptr<client_socket>& socket, const std::sha
     return respond(
         base::failure{native_error(rpc_code::invalid_params, "bad_request",
                                    fmt::format("lease_ms is above the {} that the key allows", key.lease_ms))});
+  asked.wanted.is_early &= key.may_trade;
   if (!key.may_trade)
     timeout = 0ms;
   else if (timeout == 0ms && (longest != 0ms || asked.wanted.ends_with_socket))
@@ -99,6 +104,7 @@ void login(native_call& call) {
   asked.wanted.lease_timeout =
       std::chrono::milliseconds{in.whole("lease_ms", control::lease_min_ms, control::lease_max_ms).value_or(0)};
   asked.wanted.ends_with_socket = in.flag("cancel_on_disconnect").value_or(false);
+  asked.wanted.is_early = in.flag("early").value_or(false);
   if (call.is_faulty())
     return;
   auto& context = call.context();

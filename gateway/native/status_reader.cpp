@@ -45,6 +45,8 @@ std::string halt_notification(const risk::rule_book& rules, const std::string& p
 std::string connection_notification(const std::string& pool, const connection_status& how) {
   auto out = begin_status("connection", pool);
   out.field("state", how.state).field("can_trade", how.can_trade);
+  if (!how.home.empty())
+    out.field("home", how.home);
   return end_status(out.field("healthy", how.healthy).field("total", how.total));
 }
 

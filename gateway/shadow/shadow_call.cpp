@@ -4,6 +4,7 @@
 #include "control/service/strategy_service.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace cafnode::gateway {
 
@@ -142,6 +143,34 @@ order_selection read_selection(const shadow_call& call) {
   if (const auto type = in.text("type", text_kind::word).value_or("all"); type != "all" && type != "limit")
     chosen.kind = "none";
   return chosen;
+}
+
+bool tells_early(gateway_context& context, const std::string& pool) {
+  if (context.names.home_of(pool) != context.inputs.node || context.inputs.node.empty())
+    return false;
+  context.early.update(context.loop.now());
+  return true;
+}
+
+std::optional<orders::order_view> newest_order(gateway_context& context, std::string_view order_id) {
+  context.early.refresh(context.loop.now());
+  return context.early.newest(order_id, context.names.find_by_order_id(order_id));
+}
+
+std::vector<orders::order_view> newest_live_orders(gateway_context& context, const orders::stream_scope& scope) {
+  const auto stream = context.stream();
+  auto found = stream ? stream->snapshot(scope).orders : std::vector<orders::order_view>{};
+  context.early.refresh(context.loop.now());
+  std::set<std::string> logged;
+  for (auto& each : found) {
+    logged.insert(each.order_id);
+    each = context.early.newest(each.order_id, each).value_or(each);
+  }
+  for (const auto& order_id : context.early.order_ids_of(scope.key))
+    if (auto order = logged.contains(order_id) ? std::nullopt : newest_order(context, order_id))
+      found.push_back(std::move(*order));
+  std::erase_if(found, [](const auto& each) { return each.is_over(); });
+  return found;
 }
 
 } // namespace cafnode::gateway

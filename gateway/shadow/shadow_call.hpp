@@ -79,6 +79,15 @@ void touch_key(gateway_context& context, const risk::strategy_key& key, order_en
 void touch_socket(gateway_context& context, const risk::strategy_key& key, const shadow_state& state,
                   order_entry::on_lease done = {});
 
+/// Whether a bot is told of this pool's orders before the log has them. Only at the home: another node would not know
+/// the order in the bot's next request.
+[[nodiscard]] bool tells_early(gateway_context& context, const std::string& pool);
+/// The order as a bot may have been told of it, which can be ahead of the log.
+[[nodiscard]] std::optional<orders::order_view> newest_order(gateway_context& context, std::string_view order_id);
+/// Likewise the orders of a scope that are not over.
+[[nodiscard]] std::vector<orders::order_view> newest_live_orders(gateway_context& context,
+                                                                 const orders::stream_scope& scope);
+
 /// Which orders a channel or a query means.
 struct order_selection {
   std::string instrument{}; // these three: empty for any

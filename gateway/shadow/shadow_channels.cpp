@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 
 namespace cafnode::gateway {
@@ -92,11 +93,53 @@ bool read_market(const shadow_call& call, const std::string& channel, const topi
       reader);
 }
 
+/// Lets each state and each fill of an order pass once, whether its early or its numbered event comes first.
+class repeat_filter {
+public:
+  bool passes(const orders::order_event& event, bool is_for_trades) {
+    const bool is_early = event.number == 0;
+    if (is_early && told_.size() + trades_.size() >= told_max) // the numbered event follows
+      return false;
+    if (!is_for_trades)
+      return is_new_state(event.order, is_early);
+    std::pair trade{event.order.order_id, event.fill->what.trade_id};
+    return is_early ? trades_.insert(std::move(trade)).second : trades_.erase(trade) == 0;
+  }
+
+private:
+  static constexpr std::size_t told_max = 65'536;
+
+  bool is_new_state(const orders::order_view& order, bool is_early) {
+    const auto substance_of = [](const orders::order_view& of) {
+      return std::tuple{of.status, of.terms.amount, of.terms.price, of.filled};
+    };
+    const auto known = told_.find(order.order_id);
+    if (known == told_.end()) {
+      if (is_early)
+        told_.emplace(order.order_id, order);
+      return true;
+    }
+    // After a takeover the log may have older terms until the order is out of doubt.
+    const bool is_new = is_no_older(order, known->second) && (order.is_over() || !order.is_in_doubt) &&
+                        substance_of(order) != substance_of(known->second);
+    if (is_new)
+      known->second = order;
+    if (!is_early && order.is_over())
+      told_.erase(known);
+    return is_new;
+  }
+
+  std::map<std::string, orders::order_view> told_;       // by order_id: those with an early event, until their end
+  std::set<std::pair<std::string, std::string>> trades_; // told early, and not numbered yet
+};
+
 /// Turns events into what a bot is told of its orders. An attempt that is placed again never shows.
 class order_teller {
 public:
   order_teller(std::string channel, order_selection chosen, bool tells_trades, bool is_raw)
       : channel_{std::move(channel)}, chosen_{std::move(chosen)}, tells_trades_{tells_trades}, is_raw_{is_raw} {}
+
+  void expect_early_events() { repeats_.emplace(); }
 
   /// If it is in doubt, the bot may have been told that it is open, even before it subscribed.
   void note(const orders::order_view& order) {
@@ -105,7 +148,8 @@ public:
   }
 
   std::string operator()(const orders::order_event& event) {
-    if (!chosen_.matches(event.order) || (tells_trades_ ? !event.fill : !is_news(event)))
+    if (!chosen_.matches(event.order) || (tells_trades_ ? !event.fill : !is_news(event)) ||
+        (repeats_ && !repeats_->passes(event, tells_trades_)))
       return {};
     auto out = begin_subscription(channel_);
     const bool is_list = tells_trades_ || !is_raw_;
@@ -132,6 +176,7 @@ private:
   bool tells_trades_;
   bool is_raw_;
   std::set<std::string> doubted_;
+  std::optional<repeat_filter> repeats_; // where early events come
 };
 
 bool read_own(const shadow_call& call, const std::string& channel, const channel_parts& parts) {
@@ -158,7 +203,11 @@ bool read_own(const shadow_call& call, const std::string& channel, const channel
   order_teller teller{channel, chosen, parts[1] == "trades", parts.back() == "raw"};
   for (const auto& each : before.orders)
     teller.note(each);
-  return call.socket->follow_orders(channel, before.stream, before.number, std::move(teller));
+  const auto pool = call.key->may_trade ? call.find_pool() : std::nullopt;
+  const bool with_early = pool && !call.context.names.home_of(pool->name).empty();
+  if (with_early)
+    teller.expect_early_events();
+  return call.socket->follow_orders(channel, before.stream, before.number, std::move(teller), {}, with_early);
 }
 
 /// `refusals` counts those of this request for the key's share. After a few, its other public channels are left out

@@ -35,10 +35,27 @@ struct order_response {
   std::string keyed_id;
   bool is_on_socket = false;
   base::time_point asked{};
-  std::uint64_t fills_after = 0; // the number of the key's last event before the request
-  bool is_bare = false;          // the order alone, as for a cancel
+  std::set<std::string> earlier_trades{}; // of the order, before the request
+  bool is_bare = false;                   // the order alone, as for a cancel
 
-  [[nodiscard]] std::optional<order_view> order() const { return context->names.find_order(pool, keyed_id); }
+  [[nodiscard]] std::optional<order_view> order() const {
+    context->early.refresh(context->loop.now());
+    return context->early.newest(context->early.order_id_of(keyed_id), context->names.find_order(pool, keyed_id));
+  }
+
+  void take(const session::order_outcome& outcome) const {
+    context->early.refresh(context->loop.now());
+    if (outcome.view)
+      context->early.take(*outcome.view, context->loop.now());
+  }
+
+  [[nodiscard]] std::vector<orders::shared_event> fills_of(const order_view& view) const {
+    const auto stream = view.filled.is_zero() ? nullptr : context->stream();
+    auto fills = stream ? stream->fills(key) : std::vector<orders::shared_event>{};
+    std::erase_if(fills, [&view](const auto& each) { return each->order.order_id != view.order_id; });
+    context->early.add_fills(view.order_id, fills);
+    return fills;
+  }
 
   void succeed(const order_view& view) const {
     json_writer out;
@@ -48,10 +65,9 @@ struct order_response {
     }
     write_deribit_order(out.open_object().key("order"), view);
     out.key("trades").open_array();
-    if (const auto stream = view.filled.is_zero() ? nullptr : context->stream())
-      for (const auto& each : stream->fills(key))
-        if (each->number > fills_after && each->order.order_id == view.order_id)
-          write_deribit_trade(out, *each);
+    for (const auto& each : fills_of(view))
+      if (!earlier_trades.contains(each->fill->what.trade_id))
+        write_deribit_trade(out, *each);
     respond(std::move(out.close_array().close_object()).take());
   }
 
@@ -157,6 +173,7 @@ session::place_order read_new_order(shadow_call& call) {
 }
 
 void answer_placed(const order_response& response, const session::order_outcome& outcome, bool may_rest) {
+  response.take(outcome);
   if (outcome.outcome == session::outcome::refused)
     return response.respond(base::failure{deribit_error(outcome)});
   const auto is_known = [outcome](const order_view& view) { return has_caught_up(view, outcome); };
@@ -183,6 +200,9 @@ void place_order(shadow_call& call) {
   if (!pool)
     return;
   auto& context = call.context;
+  order.id_use = order.id.empty() ? session::id_use::first : session::id_use::unknown;
+  order.is_early = tells_early(context, pool->name);
+  order.needs_label = order.is_early && !order.origin.label.empty();
   order.id = orders::keyed_id(order.id.empty() ? context.orders.new_id() : order.id, call.key->name);
   const auto send = [order, response = response_to(call, pool->name, order.id)](
                         const base::result<std::uint64_t, session::order_outcome>& lease) mutable {
@@ -205,8 +225,7 @@ void place_order(shadow_call& call) {
 // -- edit and cancel --------------------------------------------------------------------------------------------------
 
 std::vector<order_view> live_orders(const shadow_call& call, const order_selection& chosen) {
-  const auto stream = call.context.stream();
-  auto found = stream ? stream->snapshot(call.key->name).orders : std::vector<order_view>{};
+  auto found = newest_live_orders(call.context, call.key->name);
   std::erase_if(found, [&chosen](const order_view& each) { return !chosen.matches(each); });
   return found;
 }
@@ -223,7 +242,7 @@ std::optional<order_view> named_order(shadow_call& call) {
     return found.empty() ? std::nullopt : std::optional{std::move(found.front())};
   }
   call.in.require({"order_id"});
-  const auto order = call.context.names.find_by_order_id(call.in.any_text("order_id", order_id_max).value_or(""));
+  const auto order = newest_order(call.context, call.in.any_text("order_id", order_id_max).value_or(""));
   return order && order->key == call.key->name ? order : std::nullopt;
 }
 
@@ -256,14 +275,16 @@ void edit_order(shadow_call& call) {
   if (!response)
     return;
   change.name = response->keyed_id;
-  const auto stream = call.context.stream();
-  response->fills_after = stream ? stream->last(response->key) : 0;
+  change.is_early = tells_early(call.context, response->pool);
+  for (const auto& each : response->fills_of(*order))
+    response->earlier_trades.insert(each->fill->what.trade_id);
   const auto has_terms = [change](const order_view& view) {
     return view.terms.amount == *change.amount && view.terms.price == change.price.value_or(view.terms.price);
   };
   call.context.orders.edit(
       response->pool, change, answer_patience,
       [response = *response, has_terms](const session::order_outcome& outcome) {
+        response.take(outcome);
         if (outcome.outcome == session::outcome::refused)
           return response.respond(base::failure{deribit_error(outcome)});
         const bool is_done = outcome.outcome == session::outcome::done;
@@ -291,6 +312,7 @@ void cancel_order(shadow_call& call) {
   call.context.orders.cancel(
       response->pool, response->keyed_id, answer_patience,
       [response = *response](const session::order_outcome& outcome) {
+        response.take(outcome);
         if (outcome.outcome == session::outcome::refused)
           return response.respond(base::failure{deribit_error(outcome)});
         response.await(&order_view::is_over, response.patience(),
@@ -301,7 +323,8 @@ void cancel_order(shadow_call& call) {
                              ? to.respond(base::failure{deribit_error(deribit_code::not_open_order)})
                              : to.succeed(*view);
                        });
-      });
+      },
+      tells_early(call.context, response->pool));
 }
 
 // -- many cancels -----------------------------------------------------------------------------------------------------
@@ -322,7 +345,7 @@ public:
     auto& context = *response_.context;
     const auto are_over = [&context, known = known_]() mutable {
       while (!known.empty()) {
-        const auto found = context.names.find_by_order_id(known.back().order_id);
+        const auto found = newest_order(context, known.back().order_id);
         if (found && !found->is_over())
           break;
         known.pop_back();
@@ -366,10 +389,13 @@ void cancel_many(shadow_call& call) {
       continue;
     }
     count->expect();
-    call.context.orders.cancel(call.context.names.pool_of(each.connection), orders::keyed_id(each.id, each.key),
-                               answer_patience, [count](const session::order_outcome& outcome) {
-                                 count->take(outcome.outcome == session::outcome::refused ? 0 : 1, true);
-                               });
+    const auto pool = call.context.names.pool_of(each.connection);
+    call.context.orders.cancel(
+        pool, orders::keyed_id(each.id, each.key), answer_patience,
+        [count](const session::order_outcome& outcome) {
+          count->take(outcome.outcome == session::outcome::refused ? 0 : 1, true);
+        },
+        tells_early(call.context, pool));
   }
   for (const auto& each : instruments) {
     count->expect();

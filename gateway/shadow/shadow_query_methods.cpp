@@ -34,9 +34,8 @@ void respond_with(const shadow_call& call, const std::vector<order_view>& orders
   call.respond(std::move(out.close_array()).take());
 }
 
-std::vector<order_view> open_of(const orders::order_stream& stream, const shadow_call& call,
-                                const order_selection& chosen) {
-  auto found = stream.snapshot(scope_of(*call.key)).orders;
+std::vector<order_view> open_of(const shadow_call& call, const order_selection& chosen) {
+  auto found = newest_live_orders(call.context, scope_of(*call.key));
   std::erase_if(found, [&chosen](const order_view& each) { return !is_shown(each) || !chosen.matches(each); });
   std::ranges::stable_sort(found, std::greater{}, &order_view::created_ms);
   return found;
@@ -52,17 +51,16 @@ std::vector<order_view> ended_of(const shadow_call& call, const trading_pool& po
 
 void get_open_orders(shadow_call& call) {
   const auto chosen = read_selection(call);
-  if (const auto stream = current_stream(call))
-    respond_with(call, open_of(*stream, call, chosen));
+  if (current_stream(call))
+    respond_with(call, open_of(call, chosen));
 }
 
 void get_orders_by_label(shadow_call& call) {
   const auto chosen = read_selection(call);
-  const auto stream = current_stream(call);
-  const auto pool = stream ? call.pool() : std::nullopt;
+  const auto pool = current_stream(call) ? call.pool() : std::nullopt;
   if (!pool)
     return;
-  auto found = open_of(*stream, call, chosen);
+  auto found = open_of(call, chosen);
   std::ranges::move(ended_of(call, *pool, chosen), std::back_inserter(found));
   respond_with(call, found);
 }
@@ -89,7 +87,7 @@ std::optional<order_view> queried_order(shadow_call& call) {
   const auto id = call.in.any_text("order_id", queried_id_max).value_or("");
   if (!current_stream(call))
     return std::nullopt;
-  auto order = call.context.names.find_by_order_id(id);
+  auto order = newest_order(call.context, id);
   if (const auto scope = scope_of(*call.key); order && (scope.key.empty() || order->key == scope.key) &&
                                               scope.has_pool(call.context.names.pool_of(order->connection)))
     return order;
@@ -118,6 +116,7 @@ void get_trades_of_order(shadow_call& call) {
     return;
   auto found = call.context.stream()->fills(scope_of(*call.key));
   std::erase_if(found, [&order](const auto& each) { return each->order.order_id != order->order_id; });
+  call.context.early.add_fills(order->order_id, found);
   json_writer out;
   write_trades(out, found);
   call.respond(std::move(out).take());
