@@ -119,6 +119,10 @@ constexpr std::array excuse_rows{
                "With `durability: local`, a request can be lost with its node before the log has it, and its user gets "
                "no answer. Unless the user repeats it, nothing has its `after_loss`. If the exchange does not list the "
                "order either, nothing tells of its end."},
+    excuse_row{excuse::unlogged_order_unlisted, "unlogged_order_unlisted", excuse_kind::lost_state,
+               "stream_wrong early_unconfirmed I1_one_id_two_orders end_untold",
+               "With `durability: direct`, a home can be lost before the log has an order. If that order has ended "
+               "without a fill and the exchange does not list it, nothing tells of its end, and its ID is free."},
 };
 
 constexpr bool is_in_order_of_enum() {

@@ -40,6 +40,7 @@ enum class excuse : std::uint8_t {
 
   // Pools, under the rules that they share with other connections.
   order_lost_before_record,
+  unlogged_order_unlisted,
 };
 
 enum class excuse_kind : std::uint8_t {

@@ -84,15 +84,19 @@ case_file::case_file(const exchange_story& exchange, const testimony& told, cons
     doubts_most_ = std::max(doubts_most_, doubts);
   }
   follow_phases();
-  for (const auto& [name, changes] : phases_)
+  const auto note = [this](const auto& name) {
     names_.emplace(label_code_of(name), name);
+    names_.emplace(direct_code_of(name), name);
+  };
+  for (const auto& [name, changes] : phases_)
+    note(name);
   for (const auto& answer : told.answers)
-    names_.emplace(label_code_of(answer.connection), answer.connection);
+    note(answer.connection);
   std::set<std::string_view> listed; // a connection that was taken out of its pool has no phases here
   for (const auto& look : told.looks)
     for (const auto& order : look.orders)
       if (listed.insert(order.connection).second)
-        names_.emplace(label_code_of(order.connection), order.connection);
+        note(order.connection);
 }
 
 /// A pool's connection moves, and its old owner may tell of its end late: it is live while it is so on any node. A node

@@ -26,6 +26,9 @@ bool is_packed(std::string_view label) noexcept {
          label.find_first_not_of(base32_digits) == std::string_view::npos;
 }
 
+constexpr std::size_t direct_code = 7;
+constexpr std::size_t direct_intent = 16; // code, birth and number
+
 /// Where each part begins, the dot before it included: birth, intent, epoch, attempt, check. All npos: it is no label
 /// of a node.
 std::array<std::size_t, 5> parts_of(std::string_view label) noexcept {
@@ -57,20 +60,37 @@ std::string label_code_of(std::string_view connection) {
   return code;
 }
 
+std::string direct_code_of(std::string_view connection) {
+  return "d" + label_code_of(connection).substr(packed_code - direct_code + 1);
+}
+
+bool is_direct_label(std::string_view label) noexcept {
+  return label.starts_with('d') && label.substr(0, label.find('.')).size() == packed_size &&
+         label.find_first_not_of(base32_digits) >= packed_size;
+}
+
+bool was_sent_ahead(std::string_view label) noexcept {
+  return is_direct_label(label) && label.substr(direct_intent, 2) == "01";
+}
+
 bool is_label_of(std::string_view label, std::string_view connection) {
+  if (is_direct_label(label))
+    return label.starts_with(direct_code_of(connection));
   return is_packed(label) ? label.starts_with(label_code_of(connection)) : connection_of_label(label) == connection;
 }
 
 bool is_node_label(std::string_view label) noexcept {
-  return is_packed(label) || parts_of(label)[0] != std::string_view::npos;
+  return is_packed(label) || is_direct_label(label) || parts_of(label)[0] != std::string_view::npos;
 }
 
 std::string_view connection_of_label(std::string_view label) noexcept {
-  return label.substr(0, is_packed(label) ? packed_code : parts_of(label)[0]);
+  return label.substr(0, is_direct_label(label) ? direct_code : is_packed(label) ? packed_code : parts_of(label)[0]);
 }
 
 std::string_view intent_of_label(std::string_view label) noexcept {
-  return label.substr(0, is_packed(label) ? packed_intent : parts_of(label)[2]);
+  return label.substr(0, is_direct_label(label) ? direct_intent
+                         : is_packed(label)     ? packed_intent
+                                                : parts_of(label)[2]);
 }
 
 } // namespace cafnode::chaos

@@ -20,6 +20,14 @@ namespace cafnode::chaos {
 /// The code that stands for a connection in packed labels.
 [[nodiscard]] std::string label_code_of(std::string_view connection);
 
+/// The same in direct labels.
+[[nodiscard]] std::string direct_code_of(std::string_view connection);
+
+/// Whether it has the shape of the orders that the home of a direct pool sends ahead of the log.
+[[nodiscard]] bool is_direct_label(std::string_view label) noexcept;
+/// Whether it is the first attempt of such an order: later ones wait for the log.
+[[nodiscard]] bool was_sent_ahead(std::string_view label) noexcept;
+
 /// Whether the connection of this name makes such labels.
 [[nodiscard]] bool is_label_of(std::string_view label, std::string_view connection);
 

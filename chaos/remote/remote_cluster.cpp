@@ -2,6 +2,7 @@
 
 #include "chaos/script/scene.hpp"
 #include "chaos/stage/machine_time.hpp"
+#include "chaos/stage/node_window.hpp"
 
 #include <boost/json/value.hpp>
 #include <fmt/format.h>
@@ -107,6 +108,9 @@ std::vector<seen_node> remote_cluster::members() const {
   auto all = shown ? members_in(shown.value()) : std::vector<seen_node>{};
   std::erase_if(
       all, [this](const seen_node& each) { return std::ranges::count(nodes_, each.name, &remote_node::name) == 0; });
+  const auto home = first_home(json_caller{entry_});
+  for (auto& each : all)
+    each.has_home = each.name == home;
   return all;
 }
 

@@ -4,6 +4,7 @@
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/plan/chance.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
+#include "chaos/run/direct_plan.hpp"
 
 #include <fmt/format.h>
 
@@ -74,6 +75,11 @@ bool has_strategies(std::uint64_t seed) {
 
 bool is_halt_run(std::uint64_t seed) {
   return seed >= halt_seeds_from && seed < push_seeds_from;
+}
+
+bool is_direct_run(std::uint64_t seed) {
+  return seed < direct_seeds_from ? has_strategies(seed) && stream(seed, "is direct run").chance(1, 8)
+                                  : seed < halt_seeds_from;
 }
 
 /// Hedges and the limits of strategies need the first market.
@@ -218,6 +224,9 @@ void add_strategies(run_plan& plan) {
   plan.trading =
       draw_strategies(plan.seed, {world.nodes.size(), is_storm, world.pool->rules.cover == conf::pool_cover::on_loss});
   scale_to(market_of(world), plan.trading);
+  draw_early_clients(plan);
+  if (stream(plan.seed, "direct").chance(1, 3))
+    make_direct(plan);
   world.pool->log_scale = 5; // or a checkpoint with the stream has so many pieces that the next is due at once
   if (chance.chance(1, 2))
     world.orders_per_second = world.orders_burst = ample_rate;
@@ -471,6 +480,10 @@ void add_extras(run_plan& plan) {
     add_strategies(plan);
   if (is_halt_run(seed)) {
     make_halt_run(plan);
+    return add_others_and_quiet(plan);
+  }
+  if (is_direct_run(seed)) {
+    make_direct_run(plan);
     return add_others_and_quiet(plan);
   }
   if (seed % 16 == 5 || (seed >= push_seeds_from && seed < proxy_seeds_from))

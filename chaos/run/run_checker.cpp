@@ -61,6 +61,8 @@ std::optional<excuse> excuse_in_pool(const run_history& history, const violation
   const auto answers_it = [&found](const told_answer& each) {
     return each.label == found.label && each.act == user_act::place && !each.outcome.empty();
   };
+  if (order != nullptr && was_sent_ahead(found.label) && was_unlisted(written, *order))
+    return excuse::unlogged_order_unlisted;
   if (!row_of(excuse::order_lost_before_record).covers(found.rule) || order == nullptr ||
       history.pool->rules.durability != conf::pool_durability::local ||
       std::ranges::any_of(written.told.answers, answers_it))

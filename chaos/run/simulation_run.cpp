@@ -5,6 +5,7 @@
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/plan/chance.hpp"
 #include "chaos/proxies/proxy_network.hpp"
+#include "chaos/run/direct_plan.hpp"
 #include "chaos/run/hedge_load.hpp"
 #include "chaos/run/pool_monitor.hpp"
 #include "chaos/run/proxy_operator.hpp"
@@ -110,6 +111,17 @@ void strike_etcd(world& where, const fault_order& fault) {
 
 bool are_all_running(world& where) {
   return std::ranges::all_of(where.computers(), [](const auto& each) { return each->node() != nullptr; });
+}
+
+/// The node that thinks it has the pool's home under the lowest epoch, or the highest; empty: none does.
+std::string home_node(world& where, bool is_newest) {
+  std::map<std::uint64_t, std::string> by_epoch;
+  for (const auto& each : where.computers())
+    if (const auto* home =
+            each->node() != nullptr ? each->node()->member()->pools().tables().home_of(pool_name) : nullptr;
+        home != nullptr && home->node == each->name())
+      by_epoch[home->epoch] = home->node;
+  return by_epoch.empty() ? std::string{} : (is_newest ? *by_epoch.rbegin() : *by_epoch.begin()).second;
 }
 
 /// As `cafctl egress lift` does, at each node.
@@ -393,6 +405,11 @@ void simulation_run::ask(std::size_t index, const user_operation& wanted) {
 }
 
 struck_fault simulation_run::strike(const fault_order& fault) {
+  if (pool_ && (fault.target == old_home_target || fault.target == new_home_target)) {
+    auto aimed = fault;
+    aimed.target = home_node(*world_, fault.target == new_home_target);
+    return aimed.target.empty() ? struck_fault{} : strike(aimed);
+  }
   if (fault.type == "exchange_ban") {
     const auto waited_out =
         std::max<base::duration>(fault.lasts, std::chrono::microseconds{world_->limits().ban_us}) + ban_noticed;

@@ -128,7 +128,7 @@ private:
   [[nodiscard]] std::vector<std::string> node_selectors() const {
     auto names = there_.nodes;
     for (const auto& each : there_.cluster)
-      names.insert(names.end(), {each.region, "master", "hedge"});
+      names.insert(names.end(), {each.region, "master", "hedge", "home"});
     return names;
   }
 

@@ -132,6 +132,8 @@ std::vector<std::string> struck_by(const fault_order& order, const layout& there
     return {};
   if (!there.cluster.empty() && kind->at != aim::proxy)
     return struck_in_cluster(order, kind->at, there);
+  if (order.target == "home" && there.nodes.size() > 1 && (kind->at == aim::node || kind->at == aim::link))
+    return {order.target};
   switch (kind->at) {
   case aim::actor:
     return those(there.actors, [&](const std::string& path) { return means_actor(order.target, path); });

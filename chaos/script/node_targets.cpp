@@ -12,10 +12,11 @@ std::vector<std::string> select(std::string_view selector, const std::vector<see
   const auto wanted = base::to_lower(selector);
   if (const auto named = std::ranges::find(cluster, wanted, &seen_node::name); named != cluster.end())
     return {named->name};
-  const bool is_role = wanted == "master" || wanted == "hedge";
+  const bool is_role = wanted == "master" || wanted == "hedge" || wanted == "home";
   std::vector<std::string> names;
   for (const auto& each : cluster)
-    if (is_role ? !is_now || (names.empty() && base::equal_ignoring_case(each.role, wanted))
+    if (is_role ? !is_now || (names.empty() &&
+                              (wanted == "home" ? each.has_home : base::equal_ignoring_case(each.role, wanted)))
                 : wanted.empty() || wanted == "all" || wanted == each.region)
       names.push_back(each.name);
   return names;

@@ -10,7 +10,7 @@
 
 namespace cafnode::chaos {
 
-// How a script names the nodes of a running cluster: by name, region, `master`, `hedge` or `all`.
+// How a script names the nodes of a running cluster: by name, region, `master`, `hedge`, `home` or `all`.
 
 /// Where the actors of pool connections are in a node's tree.
 inline constexpr std::string_view sessions_path = "cluster/pools/sessions";

@@ -145,6 +145,75 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"copy_numbers_unsaved", "actors/orders/order_stream.cpp",
                 "leaves the numbers of each pool's events out of a checkpoint"}
         .from_seed(strategy_seeds_from),
+    pool_mutant{"ahead_without_deadline", "actors/session/gate/admission_queue.cpp",
+                "sends ahead what is valid beyond the block", "outside_block"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"known_id_before_sweep", "actors/pool/order_desk.cpp", "places a repeated ID before the sweep is over",
+                "I1_one_id_two_orders"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"sweep_without_lag", "actors/session/gate/block_sweeper.cpp",
+                "sweeps before the block and the lag are over"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"sweep_with_one_lag", "actors/session/gate/block_sweeper.cpp",
+                "reads the closed orders right after the open ones"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"sweep_skips_closed", "actors/session/gate/block_sweeper.cpp",
+                "does not look for a home's orders that have ended"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"id_at_any_connection", "actors/pool/state/pool_tables.cpp",
+                "lets any connection place an ID that the home may have sent", "I1_one_id_two_orders"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"repeat_goes_ahead", "actors/pool/order_desk.cpp", "sends a repeated order ahead of the log",
+                "I1_one_id_two_orders"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"bar_answered_early", "actors/pool/order_desk.cpp",
+                "answers the cancel of an unused ID before the log has it", "I3_lives_after_cancel"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"bar_before_sweep", "actors/pool/order_desk.cpp", "takes an ID for unused before the sweep is over"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"lost_cancel_answered_early", "actors/session/gate/early_news.cpp",
+                "answers the cancel of a lost order before the log has it"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"cancel_taken_for_loss", "actors/session/gate/cancel_explainer.cpp",
+                "restores an order that a lost home has cancelled"}
+        .on("binance")
+        .from_seed(direct_seeds_from),
+    pool_mutant{"unconfirmed_restored", "actors/orders/ledger.cpp",
+                "restores an order whose acknowledgement the log lacks"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"inherited_edited_at_once", "actors/pool/state/pool_state_orders.cpp",
+                "edits an order that a lost home may still edit"}
+        .on("bybit")
+        .from_seed(direct_seeds_from),
+    pool_mutant{"edit_held_for_new_owner", "actors/pool/order_router.cpp", "keeps an edit for the successor of a home",
+                "I3_edit_undone"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"restored_with_logged_terms", "actors/orders/ledger_news.cpp",
+                "restores an order without the edit that went ahead", "I3_edit_undone"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"ahead_without_reserve", "actors/risk/reserve_rules.cpp", "sends ahead whatever the reserves are"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"reserve_not_counted", "actors/risk/order_check.cpp",
+                "lets other orders use what is reserved for the home"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"reserve_dropped_at_takeover", "actors/pool/state/reserve_book.cpp",
+                "frees the reserves of a lost home before the sweep", "risk_position"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"unlogged_release_reused", "actors/pool/block_holder.cpp",
+                "uses the room of a cancel that the log does not have"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"edit_growth_free", "actors/session/gate/risk_check.cpp",
+                "lets an edit grow an order without a reserve"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"late_record_unchecked", "actors/pool/state/pool_state_orders.cpp",
+                "lets an order rest that went ahead of a halt or of its lease's end"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"found_order_adopted", "actors/pool/state/pool_state_orders.cpp",
+                "adopts an order of a lost home that the log lacks", "found_order_lives"}
+        .on("bybit")
+        .from_seed(direct_seeds_from),
+    pool_mutant{"home_numbers_fills", "gateway/native/order_methods.cpp", "numbers an early fill", "stream_gap"}
+        .from_seed(direct_seeds_from),
     pool_mutant{"config_unstaged", "control/rollout/rules.cpp", "lets all nodes take a new version at once",
                 "config_spread"},
     pool_mutant{"config_failure_ignored", "control/rollout/rules.cpp", "goes on with a rollout that failed on a node",

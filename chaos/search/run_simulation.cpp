@@ -41,6 +41,7 @@ std::vector<required_hazard> hazards_of(const run_choice& choice) {
   if (choice.kind != run_kind::nodes) {
     add(pool_hazards, 1'000);
     add(strategy_teeth, 1'000);
+    add(direct_teeth, 3'000);
     add(push_teeth, 1'000);
     add(pool_checks, 100);
   }

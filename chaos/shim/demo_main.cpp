@@ -30,8 +30,9 @@ struct exchange_site {
   delays_ms delays;
 };
 
-constexpr std::array exchange_sites{exchange_site{"exchange", {106, 84, 7}}, exchange_site{"singapore", {35, 1, 78}},
-                                    exchange_site{"hong-kong", {24, 18, 94}}, exchange_site{"tokyo", {1, 35, 112}}};
+constexpr std::array exchange_sites{exchange_site{"exchange", ways_to_london_ms},
+                                    exchange_site{"singapore", {35, 1, 78}}, exchange_site{"hong-kong", {24, 18, 94}},
+                                    exchange_site{"tokyo", {1, 35, 112}}};
 
 std::uint16_t port_argument(const std::string& digits) {
   const auto port = std::stoul(digits);

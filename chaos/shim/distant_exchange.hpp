@@ -6,10 +6,14 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
 
+#include <array>
 #include <chrono>
 #include <cstdint>
 
 namespace cafnode::chaos {
+
+/// One way from each of `region_names` to Deribit.
+inline constexpr std::array ways_to_london_ms{106, 84, 7};
 
 /// A port of loopback that leads to an exchange's, with a delay each way. On the thread of its io_context, which must
 /// stop before this ends.

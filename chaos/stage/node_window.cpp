@@ -76,6 +76,14 @@ std::vector<told_event> node_window::news(std::int64_t now_us) {
   return all;
 }
 
+std::string first_home(const json_caller& api) {
+  if (const auto pools = api.call("GET", "/api/v1/pools"))
+    for (const auto& row : list_in(pools.value(), "pools"))
+      if (text_in(row, "durability") == "direct")
+        return text_in(row, "state") == "unknown" ? std::string{} : text_in(row, "home");
+  return {};
+}
+
 std::string node_window::role(std::int64_t now_us) const {
   if (now_us >= alone_until_us_)
     if (const auto nodes = api_.call("GET", "/api/v1/nodes"))

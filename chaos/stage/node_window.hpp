@@ -10,6 +10,9 @@
 
 namespace cafnode::chaos {
 
+/// The node that has the home of the first direct pool, as the node behind `api` knows it; empty: none has.
+[[nodiscard]] std::string first_home(const json_caller& api);
+
 /// What a real node shows over its control API: events since the last time, its tree, connections and orders. A node
 /// that does not answer is down, and one that has started anew tells its events from the beginning. One thread.
 class node_window {

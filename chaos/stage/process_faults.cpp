@@ -38,6 +38,13 @@ process_stage::begun process_stage::keep(begun_fault done, std::function<std::st
 process_stage::begun process_stage::begin(const fault_order& order) {
   if (const auto wrong = why_not(order))
     return base::failure{*wrong};
+  if (order.target == "home") {
+    auto aimed = order;
+    aimed.target.clear();
+    for (std::size_t place = 0; place < nodes_.size() && aimed.target.empty(); ++place)
+      aimed.target = nodes_[place].window.role(now_us()).empty() ? "" : first_home(json_caller{address_of(place)});
+    return aimed.target.empty() ? base::failure{std::string{"no node has the home of a direct pool"}} : begin(aimed);
+  }
   auto done = strike(order);
   if (!done)
     return done;

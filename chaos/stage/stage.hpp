@@ -34,7 +34,8 @@ struct seen_connection {
 struct seen_node {
   std::string name;
   std::string region;
-  std::string role{}; // "MASTER", ...; empty: it is not known
+  std::string role{};    // "MASTER", ...; empty: it is not known
+  bool has_home = false; // of the first direct pool
 };
 
 /// What can be seen of all nodes at one moment.

@@ -1,15 +1,15 @@
 # Strategies and their operator in a simulated pool, and the checker of limits, halts, leases and the order stream.
 cafnode_module(chaos_strategy_checker
   HEADERS run_evidence.hpp strategy_checker.hpp strategy_history.hpp strategy_plan.hpp
-  SOURCES copy_checker.cpp status_checker.cpp cut_off_checker.cpp
+  SOURCES copy_checker.cpp status_checker.cpp cut_off_checker.cpp answer_checker.cpp early_checker.cpp
           lease_checker.cpp limit_checker.cpp position_checker.cpp run_evidence.cpp strategy_plan.cpp stream_checker.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_plan cafnode::orders fmt::fmt)
 
 cafnode_module(chaos_strategies PRECOMPILED caf
   HEADERS client_events.hpp copy_reader.hpp gateway_client.hpp session_tap.hpp
           rule_operator.hpp strategy_load.hpp strategy_session.hpp strategy_trader.hpp stream_reader.hpp
-          two_pool_trial.hpp
+          two_pool_trial.hpp order_merger.hpp
   SOURCES client_events.cpp copy_reader.cpp gateway_client.cpp session_tap.cpp
           rule_operator.cpp strategy_load.cpp strategy_session.cpp strategy_trader.cpp stream_reader.cpp
-          two_pool_trial.cpp
+          two_pool_trial.cpp order_merger.cpp
   DEPS cafnode::chaos_fixture cafnode::chaos_strategy_checker Boost::json fmt::fmt)

@@ -65,9 +65,18 @@ orders::shared_event event_in(const boost::json::object& params) {
     event.fill = orders::streamed_fill{};
     event.fill->what.trade_id = text_at(*fill, "trade_id");
     event.fill->what.amount = numeric_at(*fill, "amount");
-    event.fill->position = numeric_at(*fill, "position");
+    event.fill->position = fill->as_object().contains("position") ? numeric_at(*fill, "position") : base::numeric{};
   }
   return std::make_shared<const orders::order_event>(std::move(event));
+}
+
+told_order order_in(const boost::json::object& params) {
+  told_order told{view_in(params.at("order"))};
+  if (const auto* fill = params.if_contains("fill"))
+    told.trade_id = text_at(*fill, "trade_id");
+  if (params.contains("epoch"))
+    told.view.version = {params.at("epoch").to_number<std::uint64_t>(), params.at("record").to_number<std::uint64_t>()};
+  return told;
 }
 
 void complete_client_events(strategy_history& history) {

@@ -10,6 +10,9 @@ namespace cafnode::chaos {
 /// From the parameters of an `order` or a `fill`. It lacks what the API does not carry, such as `number_of_all`.
 [[nodiscard]] orders::shared_event event_in(const boost::json::object& params);
 
+/// From the parameters of any notification of an order or a fill, or from a result that has an order.
+[[nodiscard]] told_order order_in(const boost::json::object& params);
+
 /// Gives each event that a client has read the fields that the API does not carry, from the event of the same key and
 /// number in the nodes' own streams. One that no node has stays as it is, and the checker finds it.
 void complete_client_events(strategy_history& history);

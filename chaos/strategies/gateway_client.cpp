@@ -22,6 +22,7 @@ constexpr auto ping_every = 500ms;
 constexpr auto pong_within = 1s;
 constexpr auto retry_pause = 250ms; // between two tries of a request, and two rounds over the nodes
 constexpr auto response_grace = 500ms;
+constexpr auto seek_pause = 1s;
 constexpr auto call_timeout = 8s;
 constexpr auto idle_renewal = 1'000ms;
 constexpr int renewals_per_lease = 5;
@@ -74,6 +75,11 @@ void gateway_client::tick() {
   watch(candidate_);
   if (!candidate_ && !(current_ && current_->is_ready) && now() >= dial_from_)
     dial();
+  if (!candidate_ && current_ && home_ && *home_ != current_->node && now() >= seek_from_) {
+    seek_from_ = now() + seek_pause;
+    next_node_ = *home_;
+    dial();
+  }
   renew();
   for (auto next = calls_.begin(); next != calls_.end();)
     try_again(next++);
@@ -110,6 +116,14 @@ void gateway_client::dial() {
                 listener_.tap_for(at.node)});
 }
 
+void gateway_client::note_home(const boost::json::object& status) {
+  home_.reset();
+  const auto* home = login_.seeks_home ? status.if_contains("home") : nullptr;
+  for (std::size_t node = 0; home != nullptr && node < world_.computers().size(); ++node)
+    if (home->as_string() == world_.computers()[node]->name())
+      home_ = node;
+}
+
 void gateway_client::log_in(connection& at) {
   at.usable_by = now() + login_within;
   at.ping_from = now() + ping_every;
@@ -122,6 +136,8 @@ void gateway_client::log_in(connection& at) {
                              {"signature", net::hmac_hex(login_.secret, fmt::format("{}\n{}\n", now_ms, nonce))}};
   if (login_.lease != 0ms)
     params["lease_ms"] = login_.lease.count();
+  if (login_.is_early)
+    params["early"] = true;
   send(at, "login", std::move(params),
        [this, &at, asked_us = world_.age_us()](const call_outcome& said) { on_login(at, said, asked_us); });
 }
@@ -215,6 +231,8 @@ void gateway_client::on_message(connection& at, const std::string& text) {
   const auto& params = message.at("params").as_object();
   if (*method == "lease_ended")
     return listener_.on_lease_ended(params.at("lease").to_number<std::uint64_t>());
+  if (*method == "connection")
+    note_home(params);
   if (!params.contains("seq"))
     return listener_.on_notice(at.node, method->as_string(), params);
   resume_["after"] = params.at("seq");
@@ -266,6 +284,8 @@ void gateway_client::try_again(call_place call) {
   auto params = call->wanted.params;
   if (auto* left = params.if_contains("timeout_ms"))
     *left = std::max<std::int64_t>(1, (call->deadline - now()) / 1ms);
+  if (auto* is_first = call->wanted.params.if_contains("first"))
+    *is_first = false;
   call->sent_on = current_.get();
   call->id = send(*current_, call->wanted.method, std::move(params),
                   [this, call](const call_outcome& said) { on_try(call, said); });

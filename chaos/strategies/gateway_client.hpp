@@ -35,6 +35,8 @@ struct client_login {
   std::chrono::milliseconds lease{}; // 0: its key needs none
   std::size_t node = 0;              // that it tries first
   std::uint64_t seed = 0;            // of nonces and latencies
+  bool is_early = false;
+  bool seeks_home = false;
 };
 
 /// Is told what a gateway_client learns. It must not destroy the client from inside a call.
@@ -102,6 +104,7 @@ private:
   [[nodiscard]] base::time_point now() const { return world_.time().now(); }
 
   void dial();
+  void note_home(const boost::json::object& status);
   void log_in(connection& at);
   void on_login(connection& at, const call_outcome& said, std::int64_t asked_us);
   void on_message(connection& at, const std::string& text);
@@ -123,6 +126,8 @@ private:
   std::size_t next_node_;
   std::size_t misses_ = 0; // nodes tried since one was ready
   base::time_point dial_from_{};
+  std::optional<std::size_t> home_; // of the pool, as a node has told last
+  base::time_point seek_from_{};
   boost::json::object resume_; // the parameters with which `orders.subscribe` continues
   std::list<open_call> calls_;
   base::time_point renew_from_{};

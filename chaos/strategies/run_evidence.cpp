@@ -57,6 +57,18 @@ void add_arrivals(run_evidence& run, const traced_order& order) {
   }
 }
 
+/// It was rejected on arrival, the exchange forgot it, or the lists lagged while no marker could be sent.
+bool may_be_unlisted(const exchange_story& exchange, const logged_order& order) {
+  const auto forgets = [&order](const trouble& one) {
+    return one.type == "exchange_forget_orders" && one.from_us >= order.over_us;
+  };
+  const auto follows = [&order](const auto& marker) { return marker.second.placed_us > order.placed_us; };
+  return was_sent_ahead(order.label) && !order.lives() && order.filled.is_zero() &&
+         (order.end == "rejected" || std::ranges::any_of(exchange.troubles, forgets) ||
+          (std::ranges::any_of(exchange.lags, &logged_lag::is_stale) &&
+           std::ranges::none_of(exchange.markers, follows)));
+}
+
 } // namespace
 
 bool traced_order::is_in(const std::string& scope) const {
@@ -77,6 +89,9 @@ base::numeric traced_order::filled() const {
 run_evidence::run_evidence(const exchange_story& exchange, const strategy_history& told, const strategy_bounds& allowed)
     : history{told}, bounds{allowed} {
   found.teeth = told.teeth;
+  for (const auto& [label, price] : exchange.expired)
+    if (const auto request = told.requests.find(price); request != told.requests.end())
+      dropped.emplace(order_name_in(label), &told.orders[request->second.order]);
   for (const auto& [id, each] : exchange.orders) {
     const auto* owner = owner_of(each, exchange, told);
     if (each.instrument != allowed.market.instrument)
@@ -93,6 +108,8 @@ run_evidence::run_evidence(const exchange_story& exchange, const strategy_histor
   for (auto& [name, order] : orders) {
     std::ranges::stable_sort(order.attempts, {}, &logged_order::placed_us);
     add_arrivals(*this, order);
+    order.may_be_unlisted = order.attempts.size() == 1 && may_be_unlisted(exchange, *order.attempts.front());
+    found.teeth["sent_ahead"] += was_sent_ahead(order.attempts.front()->label) ? 1 : 0;
     found.teeth["strategy_orders"] += order.owner != nullptr ? 1 : 0;
     found.teeth["strategy_restored"] += order.owner != nullptr ? order.attempts.size() - 1 : 0;
   }
@@ -167,6 +184,8 @@ strategy_findings check_strategies(const exchange_story& exchange, const strateg
   check_leases(run);
   check_cut_off_nodes(run);
   check_streams(run);
+  check_answers(run);
+  check_early_news(run);
   check_copies(run);
   check_status(run);
   return std::move(run.found);

@@ -10,6 +10,9 @@ struct traced_order {
   const strategy_order* owner = nullptr;       // null: a user
   std::vector<const logged_order*> attempts{}; // oldest first
 
+  /// It went ahead of the log and ended without a fill, and no list may have shown it to a new owner.
+  bool may_be_unlisted = false;
+
   [[nodiscard]] bool is_in(const std::string& scope) const;
   [[nodiscard]] bool lives() const;
   [[nodiscard]] base::numeric filled() const;
@@ -52,6 +55,7 @@ struct run_evidence {
 
   const strategy_history& history;
   const strategy_bounds& bounds;
+  std::map<std::string, const strategy_order*> dropped; // by name: orders that the engine refused as late, and may list
   std::vector<const logged_order*> hedge_orders;
   std::map<std::string, traced_order> orders; // by name; no hedge orders
   std::vector<arrival> arrivals;              // by time
@@ -73,6 +77,8 @@ void check_limits(run_evidence& run);
 void check_halts(run_evidence& run);
 void check_leases(run_evidence& run);
 void check_cut_off_nodes(run_evidence& run);
+void check_answers(run_evidence& run);
+void check_early_news(run_evidence& run);
 void check_streams(run_evidence& run);
 void check_copies(run_evidence& run);
 void check_status(run_evidence& run);

@@ -31,6 +31,8 @@ void session_tap::on_arrival(tapped_socket& at, const std::string& text) {
     at.holds[request.at("id").as_int64()] = world_.age_us();
   if (method == "order.place")
     note_order(at, params.at("id").as_string());
+  if (method.as_string().starts_with("order."))
+    note_request(at, request.as_object());
   if (method == "orders.subscribe" && params.contains("after"))
     note_resume(at, params.at("after").to_number<std::uint64_t>());
   if (method == "status.subscribe") {
@@ -50,11 +52,18 @@ void session_tap::on_sent(tapped_socket& at, const std::string& text) {
   const auto& message = parsed.as_object();
   if (const auto* method = message.if_contains("method")) {
     at.lease = *method == "lease_ended" ? 0 : at.lease;
+    if (const auto* fill = message.at("params").as_object().if_contains("fill"); fill != nullptr && is_at_home(at))
+      history_.timed.push_back(
+          {std::string{fill->at("trade_id").as_string()}, std::string{fill->at("id").as_string()}, 0, world_.age_us()});
     return note_status(at, method->as_string(), message.at("params"));
   }
   if (const auto* said = message.if_contains("result");
       said != nullptr && said->is_object() && said->get_object().contains("resumed"))
     at.told.reads_orders = true;
+  if (auto timed = at.requests.extract(message.at("id").as_int64()); timed && message.contains("result")) {
+    timed.mapped().sent_us = world_.age_us();
+    history_.timed.push_back(std::move(timed.mapped()));
+  }
   if (at.holds.erase(message.at("id").as_int64()) == 0)
     return;
   update_lease();
@@ -68,6 +77,23 @@ void session_tap::on_sent(tapped_socket& at, const std::string& text) {
   lease_ = std::max(lease_, at.lease);
   renewed_us_[at.node] = world_.age_us();
   update_lease();
+}
+
+bool session_tap::is_at_home(const tapped_socket& at) const {
+  auto& host = *world_.computers()[at.node];
+  return traits_.is_early && host.node() != nullptr &&
+         host.node()->member()->pools().tables().home_node_of(pool_name) == host.name();
+}
+
+void session_tap::note_request(tapped_socket& at, const boost::json::object& request) {
+  const auto& params = request.at("params").as_object();
+  if (const auto* price = params.if_contains("price"))
+    if (const auto known = history_.requests.find(base::numeric::parse(price->as_string()).value());
+        known != history_.requests.end())
+      known->second.arrived_us = world_.age_us();
+  if (is_at_home(at) && params.contains("id"))
+    at.requests[request.at("id").as_int64()] = {std::string{request.at("method").as_string()},
+                                                std::string{params.at("id").as_string()}, world_.age_us()};
 }
 
 /// A session's next lease begins after the end of the last one. So a node that has named the next lease has read any

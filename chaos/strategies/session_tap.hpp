@@ -25,10 +25,13 @@ private:
     std::map<std::int64_t, std::int64_t> holds{}; // requests for the lease without a response: when each arrived, by ID
     std::optional<std::size_t> samples{};         // their place in the history, once it has asked for the status
     status_sample told{};
+    std::map<std::int64_t, timed_answer> requests{}; // for orders, without a response
   };
 
   void on_arrival(tapped_socket& at, const std::string& text);
   void on_sent(tapped_socket& at, const std::string& text);
+  [[nodiscard]] bool is_at_home(const tapped_socket& at) const;
+  void note_request(tapped_socket& at, const boost::json::object& request);
   void note_order(const tapped_socket& at, std::string_view id);
   void note_resume(const tapped_socket& at, std::uint64_t after);
   void note_status(tapped_socket& at, std::string_view method, const boost::json::value& params);

@@ -31,6 +31,11 @@ inline constexpr auto strategy_teeth =
                                      "copy_resumed",        "copy_of_keyless_fill",
                                      "reduced_past_limit",  "no_instrument_data"});
 
+/// Likewise for runs of a direct pool.
+inline constexpr auto direct_teeth = std::to_array<std::string_view>(
+    {"sent_ahead", "early_fill", "timed_at_home", "found_open", "found_ended", "found_filled", "edit_in_doubt",
+     "refused_for_reserve", "told_beside_successor", "lost_in_sweep", "halt_in_sweep", "lease_ended_in_sweep"});
+
 /// A time in which some nodes had a logged-in session that the exchange answered.
 struct cancel_window {
   std::int64_t from_us = 0;

@@ -15,10 +15,12 @@ inline constexpr std::int64_t never_us = std::numeric_limits<std::int64_t>::max(
 struct priced_request {
   std::size_t order = 0;
   std::int64_t asked_us = 0;
-  bool is_refused = false;        // by a risk rule, and it was asked for only once
-  base::numeric edited_amount{};  // zero: it is no edit
-  std::string reason{};           // of the risk rule that refused it
-  base::numeric refused_amount{}; // of a new order that such a rule refused
+  bool is_refused = false;         // by a risk rule, and it was asked for only once
+  base::numeric edited_amount{};   // zero: it is no edit
+  std::string reason{};            // of the risk rule that refused it
+  base::numeric refused_amount{};  // of a new order that such a rule refused
+  std::int64_t arrived_us = 0;     // at a node, for the last time
+  std::int64_t done_us = never_us; // when its strategy was told that the edit is done
 };
 
 /// A user's order under one of its two prices.
@@ -33,7 +35,9 @@ struct strategy_order {
   std::uint64_t lease = 0;
   bool buys = true;
   bool is_reduce_only = false;
-  bool passes_limits = false; // it is reduce-only, and no node of an older version was left when it was asked for
+  bool passes_limits = false;      // it is reduce-only, and no node of an older version was left when it was asked for
+  std::int64_t gone_us = never_us; // when a cancel was answered: it is over, or will never be placed
+  bool is_cancel_taken = false;
 };
 
 struct known_lease {
@@ -117,6 +121,22 @@ struct status_sample {
   bool reads_orders = false;     // `orders.subscribe` was answered
 };
 
+/// An order as a strategy was told of it.
+struct told_order {
+  orders::order_view view;
+  std::string trade_id{}; // of the fill that came with it; empty: none did
+  std::int64_t at_us = 0;
+  std::size_t session = 0;
+};
+
+/// How long a node took for a request that it carried out, or to tell a fill.
+struct timed_answer {
+  std::string what; // the method, or the trade's ID
+  std::string id;
+  std::int64_t arrived_us = 0; // of a request
+  std::int64_t sent_us = 0;
+};
+
 using counters = std::map<std::string_view, std::size_t>;
 
 struct strategy_history {
@@ -133,10 +153,16 @@ struct strategy_history {
   std::vector<node_absence> absences;
   std::vector<stream_reading> readings;
   std::vector<copy_reading> copies;
-  std::int64_t all_streamed_us = never_us;                  // since then the stream also has orders without a key
-  std::vector<std::vector<status_sample>> statuses;         // of each socket
-  std::map<std::string, orders::stream_snapshot> snapshots; // of all keys at rest, by node
-  std::int64_t rest_us = 0;                                 // what the exchange logged later need not be known yet
+  std::vector<told_order> early;         // events and answers that did not wait for the log
+  std::vector<told_order> merged;        // what early clients have made of all that they were told
+  std::vector<timed_answer> timed;       // at the home of a direct pool
+  std::int64_t timed_from_us = never_us; // from then on these must not take longer than the next
+  std::int64_t answers_within_us = 0;
+  std::vector<std::pair<std::int64_t, std::int64_t>> sweeps; // from and to: a lost home's block was not swept
+  std::int64_t all_streamed_us = never_us;                   // since then the stream also has orders without a key
+  std::vector<std::vector<status_sample>> statuses;          // of each socket
+  std::map<std::string, orders::stream_snapshot> snapshots;  // of all keys at rest, by node
+  std::int64_t rest_us = 0;                                  // what the exchange logged later need not be known yet
   counters teeth;
   std::multimap<std::int64_t, std::string> lines; // for a replay
 };

@@ -2,6 +2,7 @@
 
 #include "actors/orders/instrument_book.hpp"
 #include "actors/pool/pool_board.hpp"
+#include "chaos/run/observer.hpp"
 #include "chaos/run/prices.hpp"
 #include "chaos/strategies/client_events.hpp"
 
@@ -42,6 +43,9 @@ bool strategy_load::is_ready() const {
 void strategy_load::begin() {
   auto& agenda = world_.time().agenda();
   begun_ = world_.time().now();
+  history_.answers_within_us = plan_.answers_within.count();
+  if (history_.answers_within_us != 0)
+    history_.timed_from_us = world_.age_us() + std::chrono::microseconds{strategy_plan::warm_after}.count();
   for (const auto& each : plan_.changes)
     agenda.at(*begun_ + each.at, [this, &each] { operator_.ask(each); });
   for (const auto& each : plan_.steps)
@@ -78,6 +82,7 @@ void strategy_load::tick() {
   for (auto& each : traders_)
     each.session().tick();
   supply_marks();
+  watch_sweep();
   if (age() > strategy_plan::span && operator_.is_idle())
     lift_halts();
 }
@@ -160,6 +165,21 @@ void strategy_load::watch_positions(const risk::rule_book& rules) {
         });
   }
   positions_seen_ = std::max(positions_seen_, rules.positions().last());
+}
+
+void strategy_load::watch_sweep() {
+  const auto* picture = picture_of(world_);
+  const auto* home = picture != nullptr ? picture->tables().home_of(pool_name) : nullptr;
+  auto& sweeps = history_.sweeps;
+  const bool was_sweeping = !sweeps.empty() && sweeps.back().second == never_us;
+  if (home == nullptr)
+    return;
+  if (!home->unswept.keys.empty() && !was_sweeping)
+    sweeps.emplace_back(world_.age_us(), never_us);
+  else if (home->unswept.keys.empty() && was_sweeping)
+    sweeps.back().second = world_.age_us();
+  if (std::exchange(home_epoch_, home->epoch) != home->epoch && was_sweeping && !home->was_released)
+    ++history_.teeth["lost_in_sweep"];
 }
 
 void strategy_load::supply_marks() {

@@ -48,6 +48,7 @@ private:
   void watch_absence(std::size_t node);
   void watch_positions(const risk::rule_book& rules);
   void watch_list(std::size_t node);
+  void watch_sweep();
   void supply_marks();
   void lift_halts();
 
@@ -61,6 +62,7 @@ private:
   std::deque<copy_reader> copies_;
   std::vector<watched_node> nodes_;
   std::optional<base::time_point> begun_;
+  std::uint64_t home_epoch_ = 0;
   std::uint64_t positions_seen_ = 0; // the number of the latest change of a position that a node has shown
 };
 

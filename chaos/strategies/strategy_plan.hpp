@@ -39,9 +39,11 @@ struct rule_change {
 
 enum class strategy_act : std::uint8_t {
   place,
-  race,  // two orders at once, by two strategies of one key
-  twin,  // an order that is held up on its socket, and repeated at the next node
-  burst, // many small orders at once
+  race,     // two orders at once, by two strategies of one key
+  twin,     // an order that is held up on its socket, and repeated at the next node
+  burst,    // many small orders at once
+  withdraw, // an order, and its cancel `lasts` later, without waiting for the answer
+  overtake, // the cancel of an unused ID by its partner, and `lasts` later the order
   edit,
   cancel,
   fill,  // the market trades with any open order
@@ -77,11 +79,15 @@ struct strategy_traits {
   std::chrono::milliseconds timeout{}; // of its lease; 0: its key needs none
   std::size_t node = 0;                // that it starts at
   bool dies_with_node = false;
+  bool is_early = false;    // it merges early events and answers
+  bool seeks_home = false;  // of a direct pool
+  unsigned marks_first = 0; // of four new orders, so many
 };
 
 /// What strategies, operators and market data do in one run. Times count from the start of trading.
 struct strategy_plan {
   static constexpr std::chrono::seconds span{8};
+  static constexpr std::chrono::seconds warm_after{3};
 
   std::vector<strategy_traits> strategies{}; // empty: this run has none
   std::vector<rule_change> setup{};          // done before anybody trades
@@ -89,6 +95,7 @@ struct strategy_plan {
   std::vector<strategy_step> steps{};
   std::chrono::milliseconds mark_jumps_at = span;
   std::chrono::milliseconds marks_stop_at = span; // until the end of the span
+  std::chrono::microseconds answers_within{};     // after `warm_after`, at the home; 0: nothing is promised
   bool restricts_users = false;                   // a rule of the pool may refuse to restore their orders
 };
 

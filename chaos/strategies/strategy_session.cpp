@@ -1,6 +1,8 @@
 #include "chaos/strategies/strategy_session.hpp"
 
+#include "actors/pool/pool_board.hpp"
 #include "chaos/plan/chance.hpp"
+#include "chaos/run/observer.hpp"
 #include "chaos/strategies/client_events.hpp"
 
 #include <fmt/format.h>
@@ -57,10 +59,12 @@ void strategy_session::start() {
   node_start_ = lease_ = 0;
   hangs_until_ = {};
   reading_.reset();
+  merger_ = {};
   tap_ = std::make_shared<session_tap>(world_, history_, traits_);
   client_.emplace(world_,
                   client_login{key(), secret_of_key(key()), session(), traits_.timeout, first_node,
-                               stream(world_.plan().exchange_seed, name_, sessions_).next()},
+                               stream(world_.plan().exchange_seed, name_, sessions_).next(), traits_.is_early,
+                               traits_.seeks_home},
                   static_cast<client_listener&>(*this));
 }
 
@@ -114,9 +118,45 @@ void strategy_session::on_subscribed(std::size_t node, const boost::json::object
 void strategy_session::on_event(std::size_t node, const boost::json::object& params) {
   const auto event = event_in(params);
   history_.readings[*reading_].events.push_back({event, world_.age_us(), world_.computers()[node]->name()});
+  merge(params, false);
   // The socket of a revoked key is closed before the response, so the stream tells of this refusal.
   if (event->order.status == orders::order_status::rejected && event->order.reason == "not_permitted")
     ++history_.teeth["not_permitted"];
+}
+
+void strategy_session::on_notice(std::size_t, std::string_view method, const boost::json::object& params) {
+  if (!method.starts_with("early_"))
+    return;
+  history_.teeth["early_fill"] += params.contains("fill") ? 1 : 0;
+  merge(params, true);
+}
+
+void strategy_session::on_result(const boost::json::object& result) {
+  if (result.contains("epoch"))
+    merge(result, true);
+}
+
+void strategy_session::merge(const boost::json::object& params, bool is_early) {
+  if (!traits_.is_early || !reading_)
+    return;
+  auto told = order_in(params);
+  told.at_us = world_.age_us();
+  told.session = *reading_;
+  const auto& view = told.view;
+  say(fmt::format("{} {} {}: {} {} of {} at {}{}{} ({}.{}) {} {}", is_early ? "early" : "numbered", view.order_id,
+                  view.id, to_string(view.status), view.filled.to_string(), view.terms.amount.to_string(),
+                  view.terms.price.to_string(), view.is_in_doubt ? ", in doubt" : "",
+                  view.is_cancelling ? ", cancelling" : "", view.version.epoch, view.version.record, view.reason,
+                  told.trade_id));
+  if (is_early) {
+    history_.early.push_back(told);
+    const auto* picture = picture_of(world_);
+    const auto* home = picture != nullptr ? picture->tables().home_of(pool_name) : nullptr;
+    history_.teeth["told_beside_successor"] +=
+        home != nullptr && !home->unswept.keys.empty() && view.version.epoch < home->epoch ? 1 : 0;
+  }
+  if (auto shown = merger_.take(std::move(told), is_early))
+    history_.merged.push_back(std::move(*shown));
 }
 
 } // namespace cafnode::chaos

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/strategies/gateway_client.hpp"
+#include "chaos/strategies/order_merger.hpp"
 #include "chaos/strategies/session_tap.hpp"
 
 namespace cafnode::chaos {
@@ -32,6 +33,11 @@ public:
 
   [[nodiscard]] const std::string& key() const noexcept { return traits_.key; }
 
+  [[nodiscard]] const strategy_traits& traits() const noexcept { return traits_; }
+
+  /// The result of an order, an edit or a cancel.
+  void on_result(const boost::json::object& result);
+
   /// Adds a line to the replay.
   void say(const std::string& text);
 
@@ -52,6 +58,8 @@ private:
   void on_lease_ended(std::uint64_t number) override;
   void on_subscribed(std::size_t node, const boost::json::object& result) override;
   void on_event(std::size_t node, const boost::json::object& params) override;
+  void on_notice(std::size_t node, std::string_view method, const boost::json::object& params) override;
+  void merge(const boost::json::object& params, bool is_early);
 
   world& world_;
   strategy_history& history_;
@@ -65,6 +73,7 @@ private:
   std::optional<std::size_t> reading_; // its place in the history
   base::time_point hangs_until_{};
   std::shared_ptr<session_tap> tap_;
+  order_merger merger_;
   std::optional<gateway_client> client_; // none: it has died or left
 };
 

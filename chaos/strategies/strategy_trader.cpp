@@ -4,6 +4,7 @@
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/run/node_text.hpp"
 #include "chaos/run/prices.hpp"
+#include "chaos/strategies/client_events.hpp"
 
 #include <fmt/format.h>
 
@@ -100,27 +101,58 @@ void strategy_trader::trade(const strategy_step& step, strategy_trader& partner)
     small.amount = market_of(world_.plan()).amount_of(base::numeric::whole(10));
     for (std::size_t each = 0; each < burst_size; ++each)
       (each % 2 == 0 ? *this : partner).place(small);
+  } else if (step.act == strategy_act::withdraw || step.act == strategy_act::overtake) {
+    cross(step, partner);
   } else if (step.act <= strategy_act::cancel && !resting_.empty()) {
     change(step);
   }
 }
 
-void strategy_trader::place(const strategy_step& step) {
+/// An order and its cancel are under way together.
+void strategy_trader::cross(const strategy_step& step, strategy_trader& partner) {
+  const auto order = new_order(step);
+  const auto cancel = [order](strategy_trader& by) {
+    ++by.changes_[order];
+    by.send({strategy_act::cancel, order}, "order.cancel", {});
+  };
+  const bool is_cancel_first = step.act == strategy_act::overtake;
+  if (is_cancel_first)
+    cancel(partner);
+  else
+    place(step, order);
+  world_.time().agenda().at(world_.time().now() + step.lasts, [this, step, order, cancel, is_cancel_first] {
+    if (!may_trade())
+      return;
+    if (is_cancel_first)
+      place(step, order);
+    else
+      cancel(*this);
+  });
+}
+
+std::size_t strategy_trader::new_order(const strategy_step& step) {
   const auto order = history_.orders.size();
-  const auto id = fmt::format("s{}", order);
-  history_.orders.push_back({id, session_.key(), session_.lease(), step.buys, step.is_reduce_only,
+  history_.orders.push_back({fmt::format("s{}", order), session_.key(), session_.lease(), step.buys,
+                             step.is_reduce_only,
                              step.is_reduce_only && all_know(world_, orders::features::reducing_orders)});
   first_leases_[order] = session_.lease();
+  return order;
+}
+
+void strategy_trader::place(const strategy_step& step, std::size_t order) {
+  const auto id = history_.orders[order].id;
   const request what{strategy_act::place, order, step.amount, new_price(order, step.range),
                      step.range == price_range::taking};
-  send(what, "order.place",
-       {{"instrument", market_of(world_.plan()).instrument},
-        {"side", step.buys ? "buy" : "sell"},
-        {"amount", what.amount.to_string()},
-        {"price", what.price.to_string()},
-        {"tif", what.is_immediate ? "ioc" : "gtc"},
-        {"reduce_only", step.is_reduce_only},
-        {"label", "label of " + id}});
+  boost::json::object params{{"instrument", market_of(world_.plan()).instrument},
+                             {"side", step.buys ? "buy" : "sell"},
+                             {"amount", what.amount.to_string()},
+                             {"price", what.price.to_string()},
+                             {"tif", what.is_immediate ? "ioc" : "gtc"},
+                             {"reduce_only", step.is_reduce_only},
+                             {"label", "label of " + id}};
+  if (order % 4 < session_.traits().marks_first)
+    params["first"] = true;
+  send(what, "order.place", std::move(params));
 }
 
 void strategy_trader::change(const strategy_step& step) {
@@ -163,10 +195,27 @@ void strategy_trader::on_outcome(const request& what, const call_outcome& said) 
                            order.id, order.buys ? "buy" : "sell", what.amount.to_string(), what.price.to_string(),
                            order.lease, outcomes.at(static_cast<std::size_t>(said.what)),
                            said.may_be_done ? " after a try without an outcome" : "", said.text));
+  session_.on_result(said.result);
+  note_promise(what, said);
   if (said.what == call_outcome::kind::refused)
     count_refusal(what, said);
-  else if (is_place && !what.is_immediate)
+  else if (is_place && !what.is_immediate && changes_[what.order] == 0)
     resting_.push_back(what);
+}
+
+void strategy_trader::note_promise(const request& what, const call_outcome& said) {
+  const bool is_done = said.what == call_outcome::kind::done;
+  history_.teeth["edit_in_doubt"] += said.text.find(session::unknown_edit_text) != std::string::npos ? 1 : 0;
+  history_.teeth["refused_for_reserve"] += said.text.find("of that is reserved") != std::string::npos ? 1 : 0;
+  if (what.act == strategy_act::edit && is_done)
+    history_.requests[what.price].done_us = world_.age_us();
+  if (what.act != strategy_act::cancel)
+    return;
+  auto& order = history_.orders[what.order];
+  order.is_cancel_taken |= is_done;
+  const bool is_over = is_done && (said.result.at("order").is_null() || order_in(said.result).view.is_over());
+  if (is_over || (said.what == call_outcome::kind::refused && said.reason == "not_found"))
+    order.gone_us = std::min(order.gone_us, world_.age_us());
 }
 
 void strategy_trader::count_refusal(const request& what, const call_outcome& said) {

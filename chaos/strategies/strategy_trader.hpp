@@ -35,11 +35,17 @@ private:
 
   void disturb(const strategy_step& step, gateway_client& client);
   void trade(const strategy_step& step, strategy_trader& partner);
-  void place(const strategy_step& step);
+  void cross(const strategy_step& step, strategy_trader& partner);
+  [[nodiscard]] std::size_t new_order(const strategy_step& step);
+  void place(const strategy_step& step, std::size_t order);
+
+  void place(const strategy_step& step) { place(step, new_order(step)); }
+
   void change(const strategy_step& step);
   [[nodiscard]] base::numeric new_price(std::size_t order, price_range range);
   void send(const request& what, std::string method, boost::json::object params);
   void on_outcome(const request& what, const call_outcome& said);
+  void note_promise(const request& what, const call_outcome& said);
   void count_refusal(const request& what, const call_outcome& said);
 
   world& world_;

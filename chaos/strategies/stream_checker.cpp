@@ -1,3 +1,4 @@
+#include "chaos/excuses/excuses.hpp"
 #include "chaos/strategies/run_evidence.hpp"
 
 #include <fmt/format.h>
@@ -81,6 +82,13 @@ private:
       run_.blame("stream_gap", nullptr, run_.history.rest_us, reading.reader + ": " + reading.trouble);
   }
 
+  [[nodiscard]] const strategy_order* owner_of_found(const std::string& name) const {
+    if (const auto* order = traced(name))
+      return order->owner;
+    const auto dropped = run_.dropped.find(name);
+    return dropped != run_.dropped.end() ? dropped->second : nullptr;
+  }
+
   void follow(const read_event& one) {
     const auto& event = *one.what;
     const auto& view = event.order;
@@ -92,8 +100,10 @@ private:
     if (view.key.empty()) // check_copies has the rules of these
       return;
     const auto asked = std::ranges::find(run_.history.orders, view.id, &strategy_order::id);
-    if (asked == run_.history.orders.end() || asked->key != view.key ||
-        names_.try_emplace(view.id, view.order_id).first->second != view.order_id)
+    const auto* found = view.id.starts_with("unnamed::") ? owner_of_found(view.order_id) : nullptr;
+    if (found != nullptr ? found->key != view.key
+                         : asked == run_.history.orders.end() || asked->key != view.key ||
+                               names_.try_emplace(view.id, view.order_id).first->second != view.order_id)
       blame("stream_unasked", "no strategy has asked for this, or not twice");
     auto& known = shown_[view.order_id];
     if (known.over_us != never_us && !view.is_over())
@@ -137,6 +147,9 @@ private:
     const auto& known = shown_[order.name];
     const auto& view = known.view;
     const auto* last = order.attempts.back();
+    if (view.order_id.empty() && order.may_be_unlisted)
+      return run_.blame("stream_wrong", &order, run_.history.rest_us, "no event tells of it",
+                        excuse::unlogged_order_unlisted);
     if (last->placed_us > known.over_us)
       run_.blame("stream_not_final", &order, last->placed_us, "it was placed after it was shown as over");
     std::multiset<std::string> trades;
@@ -149,8 +162,8 @@ private:
                                                 : order_status::cancelled;
     const bool has_terms = !order.lives() || (view.terms.price == last->price &&
                                               view.terms.amount - view.filled == last->amount - last->filled);
-    if (view.id != order.owner->id || view.status != status || view.filled != order.filled() || !has_terms ||
-        trades != known.trades || view.is_in_doubt || view.is_cancelling)
+    if ((view.id != order.owner->id && !view.id.starts_with("unnamed::")) || view.status != status ||
+        view.filled != order.filled() || !has_terms || trades != known.trades || view.is_in_doubt || view.is_cancelling)
       run_.blame("stream_wrong", &order, run_.history.rest_us, "at rest it is shown as " + view_text(view));
   }
 

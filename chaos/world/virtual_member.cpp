@@ -5,6 +5,7 @@
 #include "apps/assembly/node_assembly.hpp"
 #include "chaos/network/virtual_desk.hpp"
 #include "chaos/network/virtual_detector.hpp"
+#include "chaos/world/home_tap.hpp"
 #include "chaos/world/memory_link.hpp"
 #include "chaos/world/pen_pal.hpp"
 #include "chaos/world/pool_tap.hpp"
@@ -185,10 +186,11 @@ bool virtual_member::has_failed() const {
 }
 
 /// Only the exchange's log will say whether it is an order or an edit.
-void virtual_member::note_sent(const sent_message& sent) {
+void virtual_member::note_sent(const sent_message& sent, const session::board& sessions) {
   const bool has_pool = !pools().offered.empty() && !parts_->is_sealed;
-  const auto breach =
-      has_pool ? breach_by(sent.text, pools(), parts_->name, parts_->master->lease.now()) : std::nullopt;
+  auto breach = has_pool ? breach_by(sent.text, pools(), parts_->name, parts_->master->lease.now()) : std::nullopt;
+  if (has_pool && !breach)
+    breach = breach_by_home(sent.text, pools(), sessions, parts_->name);
   if (breach || parts_->settings.orders_need_lease)
     parts_->told.sent[{sent.connection, sent.number}] = {parts_->told.us(parts_->io.now().steady), breach.value_or(""),
                                                          breach ? std::string{sent.text} : ""};

@@ -19,6 +19,10 @@ class cluster_log;
 class master_board;
 } // namespace cafnode::cluster
 
+namespace cafnode::session {
+class board;
+} // namespace cafnode::session
+
 namespace cafnode::node {
 class assembled_node;
 struct cluster_boards;
@@ -76,7 +80,7 @@ public:
   [[nodiscard]] bool has_failed() const;
 
   /// Sees what the node sends to the exchange.
-  void note_sent(const sent_message& sent);
+  void note_sent(const sent_message& sent, const session::board& sessions);
   void note_post(const std::string& connection, const std::string& target);
 
   /// Good until its node has its next turn.

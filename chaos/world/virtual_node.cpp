@@ -156,7 +156,7 @@ void virtual_node::make_member(const node_birth& birth) {
   self.life = {static_cast<std::uint64_t>(base::to_unix_ms(birth.now.wall)), birth.seed | 1U};
   member_ = std::make_unique<virtual_member>(world_, around_.cluster, config_.start.read.config, std::move(self),
                                              around_.io, around_.told);
-  around_.weather.tap = [this](const sent_message& sent) { member_->note_sent(sent); };
+  around_.weather.tap = [this](const sent_message& sent) { member_->note_sent(sent, *board_); };
 }
 
 void virtual_node::open_gateway() {

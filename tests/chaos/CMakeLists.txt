@@ -101,6 +101,13 @@ add_test(NAME many_proxies COMMAND caf-chaos sim --first 30000000 --seeds 500 --
 add_test(NAME many_pools_with_proxies COMMAND caf-chaos pools --first 30000000 --seeds 300)
 set_tests_properties(some_proxies some_pools_with_proxies PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(many_proxies many_pools_with_proxies PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+# From seed 12,000,000 the home of a direct pool is lost with records that the log lacks.
+foreach(venue IN ITEMS deribit bybit okx binance)
+  add_test(NAME some_${venue}_direct_pools COMMAND caf-chaos pools --venue ${venue} --first 12000000 --seeds 8)
+  add_test(NAME many_${venue}_direct_pools COMMAND caf-chaos pools --venue ${venue} --first 12000008 --seeds 250)
+  set_tests_properties(some_${venue}_direct_pools PROPERTIES LABELS chaos TIMEOUT 600)
+  set_tests_properties(many_${venue}_direct_pools PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+endforeach()
 # From seed 15,000,000 one fault meets a halt at the worst moment.
 foreach(venue IN ITEMS deribit bybit okx binance)
   add_test(NAME some_${venue}_halts_in_pools COMMAND caf-chaos pools --venue ${venue} --first 15000000 --seeds 8)
@@ -176,6 +183,7 @@ foreach(run IN ITEMS deribit-5200156 bybit-5200341 bybit-5300655 bybit-5300660 b
     okx-7900524 okx-7900734 binance-7901420 binance-7901816 okx-7901655 binance-7960428 binance-7960617
     binance-216 deribit-7961878 binance-7963884 bybit-7962026 okx-7962390
     binance-7964243 binance-7964711 binance-7965730 bybit-7964879 okx-7964387
+    bybit-12000035 deribit-12000198 deribit-12000466 okx-12001039 bybit-12001060 bybit-7966359 binance-7966359
     deribit-30000094 okx-30000071 binance-6800102 binance-6901036 binance-7200982 binance-7300901 okx-792)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME pool_run_${run} COMMAND caf-chaos pools --venue ${words})

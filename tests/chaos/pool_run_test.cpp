@@ -42,7 +42,8 @@ constexpr auto swept_by_time = driver::mutant{"swept_by_time", "actors/session/g
 
 /// A node is cut off, sends orders ahead of the log, and is killed.
 run_plan lost_before_records(conf::venue venue) {
-  auto plan = draw_pool_plan(halt_seeds_from + 2, venue);
+  // In these runs the node that is cut off has a connection.
+  auto plan = draw_pool_plan(halt_seeds_from + (venue == conf::venue::bybit ? 10 : 2), venue);
   plan.trading = {};
   plan.others.clear();
   plan.world.pool->rules.cover = conf::pool_cover::none;

@@ -1,0 +1,21 @@
+#pragma once
+
+#include "chaos/plan/run_plan.hpp"
+
+namespace cafnode::chaos {
+
+/// Targets of faults: the node that has held the pool's home longest and still thinks so, and the one that got it last.
+inline constexpr std::string_view old_home_target = "home";
+inline constexpr std::string_view new_home_target = "new_home";
+
+/// Has most strategies of the plan take early events, and mark their new IDs.
+void draw_early_clients(run_plan& plan);
+
+/// Makes the pool of a plan with strategies direct.
+void make_direct(run_plan& plan);
+
+/// The same, and replaces the plan's faults: either the home is lost while strategies are busy there, or nothing is
+/// wrong and each answer is timed.
+void make_direct_run(run_plan& plan);
+
+} // namespace cafnode::chaos
