@@ -62,6 +62,42 @@ class Inputs(unittest.TestCase):
         self.assertEqual(rounded, [Decimal(each) for each in ("0.0012", "0.0013", "0.006", "0.0065")])
 
 
+class EarlyEvents(unittest.TestCase):
+    def setUp(self):
+        self.box = inbox.Inbox()
+
+    def tell(self, method, epoch, record, **changes):
+        self.box.notify(method, {"seq": 1, "epoch": epoch, "record": record, "order": order("a") | changes})
+
+    def test_the_numbered_stream_repeats_nothing_and_never_steps_back(self):
+        self.tell("early_order", 1, 2)
+        self.tell("early_order", 1, 4, price="0.2")
+        self.tell("order", 1, 1, status="pending")
+        self.tell("order", 1, 2)
+        self.tell("order", 2, 0, in_doubt=True)
+        self.tell("early_order", 2, 3, price="0.2", status="cancelled")
+        self.tell("order", 2, 2, price="0.2")
+        self.assertEqual([(each.status, str(each.price), each.in_doubt) for each in drained(self.box)],
+                         [("open", "0.1", False), ("open", "0.2", False), ("open", "0.2", True),
+                          ("cancelled", "0.2", False)])
+        self.assertEqual(self.box.orders, {})
+
+    def test_a_fill_counts_once(self):
+        fill = {"trade_id": "t", "id": "a", "order_id": "a", "key": "k", "pool": "p", "instrument": "X", "side": "buy",
+                "price": "0.1", "amount": "4", "fee": "0", "fee_currency": "BTC", "maker": True, "at_ms": 1}
+        shared = {"epoch": 1, "record": 1, "order": order("a") | {"filled": "4"}}
+        self.box.notify("early_fill", shared | {"fill": fill | {"position_change": "4"}})
+        self.assertEqual(self.box.positions["X"], 4)
+        self.box.notify("fill", shared | {"seq": 1, "fill": fill | {"position": "4"}})
+        self.assertEqual(self.box.positions["X"], 4)
+        self.assertEqual([each.position for each in drained(self.box) if isinstance(each, cafnode.Fill)], [4])
+
+    def test_a_found_order_keeps_its_id(self):
+        self.tell("early_order", 1, 2)
+        self.tell("order", 2, 1, id="unnamed::x", status="cancelled", reason="lost")
+        self.assertEqual([(each.id, each.reason) for each in drained(self.box)], [("a", None), ("a", "lost")])
+
+
 class Inbox(unittest.TestCase):
     def test_unread_order_events_become_a_snapshot(self):
         box = inbox.Inbox()

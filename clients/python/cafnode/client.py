@@ -1,5 +1,6 @@
 """What a strategy calls."""
 import asyncio
+import collections
 import contextlib
 import os
 import pathlib
@@ -7,10 +8,11 @@ import secrets
 import ssl
 import time
 from decimal import MAX_PREC, Context, Decimal, InvalidOperation
-from typing import Any, AsyncIterator, Callable, Literal, Mapping, Sequence
+from typing import Any, AsyncIterator, Callable, Iterator, Literal, Mapping, Sequence
 
 from .connection import Fields
 from .errors import Error, Refused, Unknown
+from .order_watch import OrderWatch
 from .records import Balance, Budget, Event, Fill, Halt, Instrument, Number, Order, PoolState, Side, read
 from .session import Session
 
@@ -20,6 +22,7 @@ RENEWALS_PER_LEASE = 5
 IDLE_RENEWAL_SECONDS = 1.0  # without a lease, a renewal still finds out that the node is cut off
 SLOW_HANDLER_SECONDS = 0.5  # after a longer one, what the inbox holds may be outdated by what is still unread
 CATCH_UP_SECONDS = 0.5  # the longest wait for that
+NEW_IDS_KEPT = 100_000
 
 
 def digits_of(number: Number | None) -> str | None:
@@ -45,24 +48,28 @@ class Client:
     `nodes` are tried in turn, and the client moves on when one fails. `lease` is how many seconds the strategy may be
     silent before its orders are cancelled. `timeout` bounds each request with its repetitions. `ca_file` is needed
     where the nodes' certificate is not from an authority that the system trusts.
+
+    The client goes to the home of its key's first pool if that is among `nodes`, and takes what the exchange says
+    before the cluster's log has it. With `early=False` it does neither, and all that it is told is in the log.
     """
 
     def __init__(self, nodes: str | Sequence[str], key: str, secret: str, *, lease: float | None = None,
                  timeout: float = 8.0, ca_file: str | None = None, session: str | None = None,
-                 cancel_on_disconnect: bool = False) -> None:
+                 cancel_on_disconnect: bool = False, early: bool = True) -> None:
         addresses = nodes.replace(",", " ").split() if isinstance(nodes, str) else nodes
         if not addresses:
             raise ValueError("give the address of at least one node")
         if not 0 < timeout <= 60:
             raise ValueError("timeout is in seconds, above 0 and at most 60")
         login = given(key=key, session=session or secrets.token_hex(6), cancel_on_disconnect=cancel_on_disconnect,
-                      lease_ms=None if lease is None else round(lease * 1000))
+                      lease_ms=None if lease is None else round(lease * 1000), early=early or None)
         tls = ssl.create_default_context(cafile=ca_file) if ca_file else None
         self._session = Session(addresses, secret.strip(), login, tls)
         self._timeout = timeout
         self._renewals: set[asyncio.Task[None]] = set()  # under way; each ends by its timeout
         self._renewed_at = 0.0
         self._requests: dict[object, tuple[str, Fields]] = {}  # placements and edits that may still be repeated
+        self._new_ids: collections.OrderedDict[str, None] = collections.OrderedDict()  # that were sent as `first`
 
     @classmethod
     def from_environment(cls, **options: Any) -> "Client":
@@ -150,27 +157,37 @@ class Client:
     async def place(self, instrument: str, side: Side, amount: Number, price: Number | None = None, *,
                     id: str | None = None, type: str | None = None, tif: str | None = None, post_only: bool = False,
                     reduce_only: bool = False, label: str | None = None, after_loss: str | None = None,
-                    pool: str | None = None) -> Order:
-        """A limit order, or with type="market" and no price a market order. The same `id` again is the same order."""
+                    pool: str | None = None, new: bool = False) -> Order:
+        """A limit order, or with type="market" and no price a market order. The same `id` again is the same order.
+
+        `new=True` vouches that no client has ever sent this `id`. Such an order, like one without an `id`, does not
+        wait while a direct pool looks for the orders of a lost home.
+        """
+        name = id or secrets.token_hex(8)
+        first = False if name in self._new_ids else True if new or not id else None
+        if first:
+            self._new_ids[name] = None
+        if len(self._new_ids) > NEW_IDS_KEPT:
+            self._new_ids.popitem(last=False)
         return await self._change("order.place", given(
-            id=id or secrets.token_hex(8), instrument=instrument, side=side, amount=digits_of(amount),
+            id=name, first=first, instrument=instrument, side=side, amount=digits_of(amount),
             price=digits_of(price), type=type, tif=tif, post_only=post_only, reduce_only=reduce_only, label=label,
             after_loss=after_loss, pool=pool))
 
     async def edit(self, id: str, *, price: Number | None = None, amount: Number | None = None) -> Order:
         """`amount` includes what is filled."""
-        params = given(id=id, price=digits_of(price), amount=digits_of(amount))
+        params = given(id=id, price=digits_of(price), amount=digits_of(amount), pool=self._pool_of(id))
         self._supersede(lambda method, earlier: method == "order.edit" and earlier["id"] == id)
         return await self._change("order.edit", params)
 
     async def cancel(self, id: str) -> Order | None:
         """For good. If the order says `cancelling`, the node keeps trying."""
         self._supersede(lambda _, earlier: earlier["id"] == id)
-        with self._session.inbox.watching(id) as watch:
-            result = (await self.call("order.cancel", id=id, timeout_ms=0))["order"]
-            order = read(Order, result) if result else None
+        with self._watching(id) as watch:
+            result = await self.call("order.cancel", id=id, pool=self._pool_of(id), timeout_ms=0)
+            order = read(Order, result["order"]) if result["order"] else None
             if order and id in self.orders and self._session.welcome["ready"]:
-                await watch.wait_for(order)
+                await self._show(result, order, watch)
             return order
 
     async def cancel_all(self, instrument: str | None = None, side: Side | None = None) -> int:
@@ -241,18 +258,38 @@ class Client:
         self._requests[request] = method, params
         renewals = asyncio.create_task(self._renew_while_waiting())
         try:
-            with self._session.inbox.watching(params["id"]) as watch:
+            with self._watching(params["id"]) as watch:
                 result = await self._session.call(method, params | {"timeout_ms": 0}, self._timeout,
                                                   lambda: request in self._requests)
                 if result["order"] is None:
                     raise Unknown("other", f"the request for {params['id']} was carried out, but this node has not "
                                   "yet read the order from the log", "yes")
                 order = read(Order, result["order"])
-                await watch.wait_for(order)
+                await self._show(result, order, watch)
                 return order
         finally:
             renewals.cancel()
             self._requests.pop(request, None)
+
+    def _pool_of(self, id: str) -> str | None:
+        """Another node than the home may not have read yet in which pool the order is."""
+        return self.orders[id].pool if id in self.orders else None
+
+    @contextlib.contextmanager
+    def _watching(self, id: str) -> Iterator[OrderWatch]:
+        with self._session.inbox.watching(id) as watch:
+            try:
+                yield watch
+            except Refused as why:
+                if why.reason == "not_found":
+                    self._session.inbox.end_if_unlogged(id)
+                raise
+
+    async def _show(self, result: Fields, order: Order, watch: OrderWatch) -> None:
+        """Has `orders` and `positions` include the response. One without a version is left to the stream."""
+        await watch.wait_for(order, only_fills="epoch" in result)
+        if "epoch" in result:
+            self._session.inbox.take_response(result)
 
     def _supersede(self, matches: Callable[[str, Fields], bool]) -> None:
         """A repetition must not undo a later request."""

@@ -2,9 +2,11 @@
 import asyncio
 import collections
 import contextlib
+import dataclasses
 from decimal import Decimal
 from typing import Any, Iterator
 
+from .merger import Merger, Version, substance
 from .order_watch import OrderWatch
 from .records import (Book, Budget, Event, Fill, Halt, LeaseEnded, Order, PoolState, PositionChanged, Snapshot, Stale,
                       Ticker, Trade, Trades, read)
@@ -14,6 +16,10 @@ TRADES_MAX = 1_000  # unread, of one instrument
 
 Fields = dict[str, Any]
 Topic = tuple[str, str, str]  # channel, exchange, instrument
+
+
+def version_in(fields: Fields) -> Version | None:
+    return (fields["epoch"], fields["record"]) if "epoch" in fields else None
 
 
 class Levels:
@@ -49,11 +55,15 @@ class Inbox:
         self.halts: dict[str, Halt] = {}
         self.pool_states: dict[str, PoolState] = {}
         self.budgets: dict[str, Budget] = {}
+        self.homes: dict[str, str | None] = {}  # the node of each direct pool
         self.resume: Fields = {}  # the parameters with which orders.subscribe continues
         self.arrived = asyncio.Event()
         self.sees_all_keys = False
         self.unknown_topics: set[Topic] = set()  # a node has said that the exchange lacks them
         self._watches: set[OrderWatch] = set()
+        self._merger = Merger()
+        # Early fills that the numbered stream has not had: by key, pool and instrument, what each adds to the position.
+        self._unlogged: dict[tuple[str, str | None, str], dict[tuple[str, str], Decimal]] = {}
         self._lease: int | None = None
         self._position_rows: dict[tuple[str, str], dict[str | None, Decimal]] = {}  # by key and instrument, then pool
         self._position_news: dict[tuple[object, ...], tuple[object, ...]] = {}  # the last of each position
@@ -78,15 +88,20 @@ class Inbox:
         self.orders.clear()
         self.positions.clear()
         self._position_rows.clear()
+        self._unlogged.clear()
+        self._merger.forget_open()
         for each in result["orders"]:
-            self._note_order(read(Order, each))
+            self._note_order(self._merger.take(read(Order, each), None, False))
         for each in result["positions"] + result.get("keyless_positions", []):
             self._note_position(each["key"], each.get("pool"), each["instrument"], Decimal(each["size"]))
         self._add(self._snapshot())
 
     def notify(self, method: str, params: Fields) -> None:
         if method in ("order", "fill"):
-            self._take_own(params)
+            self.resume["after"] = params["seq"]
+            self._take_own(params, False)
+        elif method in ("early_order", "early_fill"):
+            self._take_own(params, True)
         elif method == "lease_ended":
             self.note_lease(None if params["lease"] == self._lease else self._lease)
         elif method == "halt":
@@ -103,6 +118,17 @@ class Inbox:
             self.mark_stale(read(Stale, params))
         elif method in ("ticker", "book", "trades"):
             self._take_market((method, params["exchange"], params["instrument"]), params)
+
+    def take_response(self, result: Fields) -> None:
+        """One that has a version."""
+        self._take_own(result, True)
+
+    def end_if_unlogged(self, name: str) -> None:
+        """No node knows this order. If only a lost home has told of it, nothing else will tell of its end."""
+        order = self.orders.get(name)
+        if order and self._merger.is_ahead(order.order_id):
+            self._show(dataclasses.replace(order, status="cancelled", in_doubt=False, cancelling=False, reason="lost",
+                                           text="its node was lost before the log had it"), None, False, None)
 
     @contextlib.contextmanager
     def watching(self, name: str) -> Iterator[OrderWatch]:
@@ -139,17 +165,40 @@ class Inbox:
         self._books.pop(topic, None)
         self.unknown_topics.discard(topic)
 
-    def _take_own(self, params: Fields) -> None:
-        self.resume["after"] = params["seq"]
-        order = read(Order, params["order"])
-        self._note_order(order)
-        fill = read(Fill, params["fill"]) if "fill" in params else None
+    def _take_own(self, params: Fields, is_early: bool) -> None:
+        fill = self._take_fill(params["fill"], is_early) if "fill" in params else None
+        self._show(read(Order, params["order"]), version_in(params), is_early, fill)
+
+    def _take_fill(self, fields: Fields, is_early: bool) -> Fill | None:
+        """None: it has been shown already."""
+        fill = read(Fill, {"position": 0} | fields)
+        trade, holding = (fill.order_id, fill.trade_id), (fill.key, fill.pool, fill.instrument)
+        is_new = self._merger.is_new_fill(*trade)
+        unlogged = self._unlogged.setdefault(holding, {})
+        logged = fill.position
+        if is_early:
+            logged = self._position_rows.get((fill.key, fill.instrument), {}).get(fill.pool, 0) - sum(
+                unlogged.values(), Decimal(0))
+        if is_early and is_new:
+            unlogged[trade] = Decimal(fields["position_change"])
+        elif not is_early:
+            unlogged.pop(trade, None)
+        position = self._note_position(*holding, logged)
+        return dataclasses.replace(fill, position=position) if is_new else None
+
+    def _show(self, news: Order, version: Version | None, is_early: bool, fill: Fill | None) -> None:
+        before = self._merger.shown(news.order_id)
+        order = self._merger.take(news, version, is_early)
+        if before and before.id != order.id:
+            self.orders.pop(self._name_of(before), None)
+        if order.is_open or (before and before.is_open):
+            self._note_order(order)
         for watch in self._watches:
             watch.take(order, fill)
         if fill:
-            self._note_position(fill.key, fill.pool, fill.instrument, fill.position)
-            self._add(fill)
-        self._add(order)
+            self._add(dataclasses.replace(fill, id=order.id))
+        if fill or before is None or substance(before) != substance(order):
+            self._add(order)
 
     def _take_halt(self, halt: Halt) -> None:
         """Each node tells the whole state at first. Only a change is an event."""
@@ -160,13 +209,15 @@ class Inbox:
             self._add(halt)
 
     def _take_pool_state(self, state: PoolState) -> None:
+        self.homes[state.pool] = state.home
         before, self.pool_states[state.pool] = self.pool_states.get(state.pool), state
         if state != before and (before or state.state != "healthy"):
             self._add(state)
 
     def _take_position(self, change: PositionChanged) -> None:
         """Each node repeats the last one, with the size of now."""
-        self._note_position(change.key, change.pool, change.instrument, change.size)
+        change = dataclasses.replace(
+            change, size=self._note_position(change.key, change.pool, change.instrument, change.size))
         which = change.scope, change.key, change.pool, change.instrument
         news = change.cause, change.at_ms, change.certain, change.reduce_only
         if self._position_news.get(which) != news:
@@ -189,15 +240,19 @@ class Inbox:
                                          params["at_ms"])
         self.arrived.set()
 
+    def _name_of(self, order: Order) -> str:
+        return order.order_id if not order.key else f"{order.id}@{order.key}" if self.sees_all_keys else order.id
+
     def _note_order(self, order: Order) -> None:
-        name = order.order_id if not order.key else f"{order.id}@{order.key}" if self.sees_all_keys else order.id
+        name = self._name_of(order)
         if order.is_open:
             self.orders[name] = order
         else:
             self.orders.pop(name, None)
 
-    def _note_position(self, key: str, pool: str | None, instrument: str, size: Decimal) -> None:
-        """A node of an older version names no pool, and gives the sum over all."""
+    def _note_position(self, key: str, pool: str | None, instrument: str, size: Decimal) -> Decimal:
+        """Adds the early fills to the log's `size`. A node of an older version names no pool, and sums over all."""
+        size += sum(self._unlogged.get((key, pool, instrument), {}).values())
         sizes = self._position_rows.setdefault((key, instrument), {})
         before = sum(sizes.values())
         if pool is None:
@@ -205,6 +260,7 @@ class Inbox:
         sizes.pop(None, None)
         sizes[pool] = size
         self.positions[instrument] += sum(sizes.values()) - before
+        return size
 
     def _snapshot(self) -> Snapshot:
         return Snapshot(tuple(self.orders.values()), dict(self.positions))

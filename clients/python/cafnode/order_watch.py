@@ -28,10 +28,10 @@ class OrderWatch:
             (latest.price, latest.amount) == (response.price, response.amount)
             and response.status in ("pending", latest.status) and latest.cancelling >= response.cancelling)
 
-    async def wait_for(self, response: Order) -> None:
+    async def wait_for(self, response: Order, only_fills: bool = False) -> None:
         """Gives up after a while: an order that was over before the request has no more events."""
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(CATCH_UP_SECONDS):
-                while not self.has_reached(response):
+                while self._filled < response.filled if only_fills else not self.has_reached(response):
                     self._changed.clear()
                     await self._changed.wait()

@@ -96,6 +96,7 @@ class PoolState:
     can_trade: bool
     healthy: int
     total: int
+    home: str | None = None  # the node that sends a direct pool's orders
 
 
 @dataclass(frozen=True)

@@ -17,6 +17,7 @@ from .records import Stale
 
 LOGIN_SECONDS = 3.0
 PAUSE_SECONDS = 0.25  # between two tries of a request, and two rounds over the nodes
+HOME_PAUSE_SECONDS = 5.0  # between two tries to reach the same home
 RESPONSE_GRACE_SECONDS = 0.5  # a node answers by timeout_ms; this is for the way back
 # Refusals that leave open what an earlier try of the same request has done.
 INCONCLUSIVE = frozenset({"not_master", "not_live", "lease_ended", "expired", "over_budget", "too_many_requests",
@@ -34,6 +35,8 @@ class Session:
         self.welcome: Fields = {}  # the result of the last login
         self.failure: Error | None = None
         self._urls = [url_of(each) for each in nodes]
+        self._names: dict[str, str] = {}  # of the nodes, by their addresses
+        self._sought: tuple[str | None, float] = None, 0.0  # a home, and when
         self._secret, self._login, self._tls = secret, login, tls
         self._connection: Connection | None = None
         self._settled = asyncio.Event()  # there is a connection, or a failure
@@ -44,6 +47,7 @@ class Session:
         if connection is None:
             raise LoginFailed("not_live", "no node can be reached: " + "; ".join(faults))
         self._use(connection)
+        await self._go_home()
         self._keeper = asyncio.create_task(self._keep())
 
     async def stop(self) -> None:
@@ -71,9 +75,14 @@ class Session:
                 problem = Error("superseded", "a later request for this order has taken its place")
                 break
             timeout = {"timeout_ms": max(1, int((deadline - time.monotonic()) * 1000))}
+            sent = params | timeout if "timeout_ms" in params else dict(params)
+            if "first" in params:
+                params = params | {"first": False}
+                if "early" not in self.welcome:  # a node of an older version
+                    del sent["first"]
             try:
                 async with asyncio.timeout(deadline - time.monotonic() + RESPONSE_GRACE_SECONDS):
-                    return await connection.call(method, params | timeout if "timeout_ms" in params else params)
+                    return await connection.call(method, sent)
             except (Disconnected, TimeoutError) as why:
                 may_be_done, problem = True, Error("no_answer", str(why) or "the node has not answered")
                 await connection.wait_closed(PAUSE_SECONDS)
@@ -125,6 +134,7 @@ class Session:
                 if connection.is_open:  # if it is not ready, it stays in use for cancels until another node is
                     if not self.welcome["ready"] and (found := (await self._find_node(only_if_ready=True))[0]):
                         self._use(found)
+                    await self._go_home()
                     continue
                 log.warning("leaving %s: %s", self.welcome["node"], connection.close_reason)
                 self._mark_markets_stale()
@@ -137,6 +147,23 @@ class Session:
         except Exception as why:
             log.exception("the client has failed")
             self._fail(Error("other", repr(why)))
+
+    async def _go_home(self) -> None:
+        """Moves to the node that sends the orders of the key's first pool, if that has a home."""
+        pools = self.welcome["pools"] if self.welcome.get("early") and self.welcome["ready"] else []
+        home = self.inbox.homes.get(pools[0]["name"]) if pools else None
+        sought, at = self._sought
+        if home in (None, self.welcome["node"]) or (home == sought and time.monotonic() < at + HOME_PAUSE_SECONDS):
+            return
+        urls = [url for url in self._urls if self._names.get(url) == home]
+        for url in urls or [url for url in self._urls if url not in self._names]:
+            with contextlib.suppress(Disconnected, TimeoutError):
+                if connection := await self._enter(url, True, home):
+                    return self._use(connection)
+        if home != sought and not urls and home not in self._names.values():
+            log.warning("orders take a detour: the home of %s is %s, which is at none of the addresses that answer",
+                        pools[0]["name"], home)
+        self._sought = home, time.monotonic()
 
     def _mark_markets_stale(self) -> None:
         for topic in self.markets:
@@ -156,24 +183,25 @@ class Session:
                 faults.append(f"{address}: {str(why) or 'no answer'}")
                 continue
             if connection:
-                place = self._urls.index(address)
-                self._urls = self._urls[place:] + self._urls[:place]
-                log.info("connected to %s", self.welcome["node"])
                 return connection, faults
             fallbacks.append(address)
         return None, faults
 
-    async def _enter(self, url: str, only_if_ready: bool) -> Connection | None:
+    async def _enter(self, url: str, only_if_ready: bool, only_at: str | None = None) -> Connection | None:
         connection = await Connection.open(url, self._tls, self.inbox.notify)
         try:
             async with patience(LOGIN_SECONDS):
-                welcome = await connection.call("login", self._signed_login())
-                if welcome["ready"] or not only_if_ready:
+                welcome = await self._log_in(connection)
+                self._names[url] = welcome["node"]
+                if (welcome["ready"] or not only_if_ready) and only_at in (None, welcome["node"]):
                     if self._connection and self._connection.is_open:
                         await self._connection.close()
                         self._mark_markets_stale()
                     await self._subscribe(connection, welcome)
                     self.welcome = welcome
+                    place = self._urls.index(url)
+                    self._urls = self._urls[place:] + self._urls[:place]
+                    log.info("connected to %s", welcome["node"])
                     return connection
         except BaseException as why:
             await connection.close()
@@ -183,7 +211,18 @@ class Session:
         await connection.close()
         return None
 
+    async def _log_in(self, connection: Connection) -> Fields:
+        try:
+            return await connection.call("login", self._signed_login())
+        except Error as why:
+            if not why.text.startswith("early "):
+                raise
+        login = self._signed_login()
+        del login["early"]  # a node of an older version
+        return await connection.call("login", login)
+
     async def _subscribe(self, connection: Connection, welcome: Fields) -> None:
+        self.inbox.homes = {each["name"]: each.get("home") for each in welcome["pools"]}
         self.inbox.sees_all_keys = not welcome["may_trade"]
         if welcome["ready"]:
             await asyncio.gather(connection.call("orders.subscribe", dict(self.inbox.resume), self.inbox.begin_stream),

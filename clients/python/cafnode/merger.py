@@ -1,0 +1,83 @@
+"""Makes one history of each order from early events, responses and the numbered stream, which repeats them later."""
+import collections
+import dataclasses
+
+from .records import Order
+
+REMEMBERED = 20_000  # orders that are over, and as many fills: far more than the log is ever behind
+UNNAMED = "unnamed::"  # begins the ID of an order that a node has found at the exchange
+
+Version = tuple[int, int]  # epoch and record
+
+
+@dataclasses.dataclass
+class Known:
+    order: Order
+    version: Version | None
+    is_ahead: bool  # the numbered stream has not confirmed its terms
+
+
+def substance(order: Order) -> tuple[object, ...]:
+    return order.id, order.status, order.amount, order.price, order.filled, order.in_doubt, order.cancelling
+
+
+class Merger:
+    """An end is final, each fill counts once, and older terms never replace newer ones."""
+
+    def __init__(self) -> None:
+        self._open: dict[str, Known] = {}  # by order_id
+        self._ended: collections.OrderedDict[str, Known] = collections.OrderedDict()
+        self._fills: collections.OrderedDict[tuple[str, str], None] = collections.OrderedDict()
+
+    def is_new_fill(self, order_id: str, trade_id: str) -> bool:
+        is_new = (order_id, trade_id) not in self._fills
+        self._fills[order_id, trade_id] = None
+        if len(self._fills) > REMEMBERED:
+            self._fills.popitem(last=False)
+        return is_new
+
+    def shown(self, order_id: str) -> Order | None:
+        known = self._open.get(order_id) or self._ended.get(order_id)
+        return known.order if known else None
+
+    def is_ahead(self, order_id: str) -> bool:
+        return order_id in self._open and self._open[order_id].is_ahead
+
+    def forget_open(self) -> None:
+        """A snapshot takes their place."""
+        self._open.clear()
+
+    def take(self, order: Order, version: Version | None, is_early: bool) -> Order:
+        """Gives the order as it is to be shown now."""
+        before = self._open.pop(order.order_id, None) or self._ended.get(order.order_id)
+        known = Known(order, version, is_early)
+        if before:
+            known = self._merged(before, known)
+        (self._open if known.order.is_open else self._ended)[order.order_id] = known
+        if len(self._ended) > REMEMBERED:
+            self._ended.popitem(last=False)
+        return known.order
+
+    @staticmethod
+    def _merged(before: Known, news: Known) -> Known:
+        old, order = before.order, news.order
+        is_found = order.id.startswith(UNNAMED)
+        order = dataclasses.replace(order, id=old.id if is_found else order.id, label=order.label or old.label)
+        if is_found and not order.amount:  # only its fills were found
+            order = dataclasses.replace(order, amount=old.amount, price=old.price)
+        if order.filled < old.filled:
+            order = dataclasses.replace(order, filled=old.filled, average_price=old.average_price)
+        if not old.is_open:
+            return Known(dataclasses.replace(old, filled=order.filled,
+                                             average_price=order.average_price or old.average_price), None, False)
+        if not order.is_open:
+            return Known(order, None, False)
+        cancelling = old.cancelling or order.cancelling
+        if news.version and before.version and news.version < before.version:
+            return dataclasses.replace(before, order=dataclasses.replace(old, cancelling=cancelling))
+        order = dataclasses.replace(order, cancelling=cancelling,
+                                    status=old.status if order.status == "pending" else order.status)
+        # A new owner shows what the log has until it has asked the exchange, and does not ask before it cancels.
+        if before.is_ahead and (order.in_doubt or is_found or (news.order.cancelling and not news.is_ahead)):
+            return Known(dataclasses.replace(order, amount=old.amount, price=old.price), news.version, True)
+        return Known(order, news.version, news.is_ahead)
