@@ -12,7 +12,7 @@ cafnode_module(control PRECOMPILED caf
           orders/page_place.hpp push/config_drift.hpp push/config_json.hpp push/config_keeper.hpp
           push/config_messages.hpp push/config_news.hpp push/config_plan.hpp push/config_startup.hpp
           push/push_course.hpp push/tree_change.hpp pools/pool_metrics.hpp pools/pool_orders.hpp pools/pool_summary.hpp
-          pools/hedge_summary.hpp pools/forecast_summary.hpp pools/topology_survey.hpp
+          pools/hedge_summary.hpp pools/forecast_summary.hpp pools/topology_survey.hpp pools/order_wait.hpp
     orders/order_refusal.hpp service/cancel_all.hpp record_shelf.hpp request_reader.hpp request_text.hpp
           telemetry/board_metrics.hpp telemetry/event_counts.hpp telemetry/order_counts.hpp telemetry/severity.hpp
           telemetry/telemetry.hpp telemetry/to_event.hpp telemetry/tree_metrics.hpp tree/actor_sight.hpp
@@ -42,7 +42,7 @@ cafnode_module(control PRECOMPILED caf
           tree/tree_node.cpp tree/tree_routes.cpp tree/tree_store.cpp tree/tree_view.cpp
           events/alarm_routes.cpp events/alarm_tally.cpp readiness.cpp view_json.cpp
     pools/hedge_summary.cpp pools/pool_metrics.cpp pools/pool_orders.cpp pools/pool_routes.cpp pools/pool_summary.cpp
-    pools/forecast_summary.cpp pools/topology_routes.cpp pools/topology_survey.cpp
+    pools/forecast_summary.cpp pools/topology_routes.cpp pools/topology_survey.cpp pools/order_wait.cpp
     orders/cancel_all_routes.cpp orders/order_refusal.cpp
           dashboard/dashboard_model.cpp dashboard/dashboard_routes.cpp dashboard/dashboard_service.cpp
           dashboard/dashboard_source.cpp dashboard/node_meter.cpp dashboard/page_logins.cpp dashboard/route_reader.cpp

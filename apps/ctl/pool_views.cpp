@@ -145,6 +145,29 @@ std::string losses_text(const value& pool, const look& how) {
                    tinted("At worst: no credits are left, and a request was on its way.", tint::dim, how) + "\n";
 }
 
+std::string waits_text(const value& pool, const look& how) {
+  table rows{
+      {{"ORDER FROM"}, {"RATE", align::right, 50}, {"ANSWER", align::right}, {"WAITS FOR", align::left, 70, 20}}};
+  bool has_rows = false;
+  for (const value& each : list_at(pool, "/nodes"))
+    if (const auto text = text_at(each, "/order_wait/text"); text != "-") {
+      has_rows = true;
+      rows.add({{text_at(each, "/name"), tint::bold},
+                {percent_at(each, "/order_share_permille")},
+                {measured_at(each, "/order_wait/total_us")},
+                {text}});
+    }
+  std::string remark;
+  for (const value& each : list_at(pool, "/nodes"))
+    if (text_at(each, "/name") == text_at(pool, "/home") && count_at(each, "/order_wait/log_us") == 0 &&
+        count_at(each, "/order_wait/commit_us") != 0)
+      remark = tinted(fmt::format("That is for strategies. Through the log, an order at the home takes {} longer.",
+                                  measured_at(each, "/order_wait/commit_us")),
+                      tint::dim, how) +
+               "\n";
+  return has_rows ? "\n" + rows.text(how) + remark : "";
+}
+
 std::string names_at(const value& of, std::string_view pointer) {
   std::string out;
   for (const value& each : list_at(of, pointer))
@@ -208,6 +231,8 @@ std::string pool_text(const value& pool, const look& how) {
   out +=
       fmt::format("orders    {}, durability {}, after a loss {}, cover {}{}\n", at("/strategy"), at("/durability"),
                   at("/after_loss"), at("/cover"), at("/cover") == "none" ? "" : " (" + at("/cover_owed") + " held)");
+  if (at("/home") != "-")
+    out += "home      " + at("/home") + ", which sends orders ahead of the log\n";
   if (const auto bound_ms = count_at(pool, "/cancel_bound_ms"); bound_ms != 0) // an older node states none
     out += fmt::format("cancels   an unwanted order is gone within {:.1f} s, while a node that knows of it has a\n"
                        "          logged-in session and the exchange answers\n",
@@ -222,8 +247,8 @@ std::string pool_text(const value& pool, const look& how) {
     out += tinted(text_at(each, ""), tint::bad, how) + "\n";
   for (const value& each : list_at(pool, "/nodes"))
     out += forecasts_text(each, how);
-  return out + "\n" + members_text(pool, how) + adopted_text(pool, how) + hedges_text(pool, how) +
-         losses_text(pool, how);
+  return out + "\n" + members_text(pool, how) + adopted_text(pool, how) + waits_text(pool, how) +
+         hedges_text(pool, how) + losses_text(pool, how);
 }
 
 std::string pool_connections_text(const value& pools, const look& how) {

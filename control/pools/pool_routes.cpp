@@ -5,6 +5,7 @@
 #include "control/json_writer.hpp"
 #include "control/pools/forecast_summary.hpp"
 #include "control/pools/hedge_summary.hpp"
+#include "control/pools/order_wait.hpp"
 #include "control/pools/pool_summary.hpp"
 #include "control/request_reader.hpp"
 #include "runtime/cluster/master/master_board.hpp"
@@ -95,7 +96,14 @@ std::string setback_of(const pool::pool_tables& tables, const pool::node_selecto
   return one.setback != nullptr ? one.setback->why : "";
 }
 
-void write_candidates(json_writer& out, const pool_picture& picture, const pool::pool_spec& pool) {
+void write_wait(json_writer& out, const order_wait& wait) {
+  out.key("order_wait").open_object().field("connection", wait.connection).field("total_us", wait.total_us());
+  out.field("forward_us", wait.forward_us).field("log_us", wait.log_us).field("exchange_us", wait.exchange_us);
+  out.field("commit_us", wait.commit_us).field("text", wait.text).close_object();
+}
+
+void write_candidates(json_writer& out, const pool_picture& picture, const pool::pool_spec& pool,
+                      const consensus::log_status& log, const cluster::cluster_view& view) {
   const pool::node_selector nodes{picture.tables(), picture.seen, pool};
   out.field("next_node", nodes.best() != nullptr ? nodes.best()->node : "").key("nodes").open_array();
   for (const auto& each : nodes.all()) {
@@ -108,6 +116,9 @@ void write_candidates(json_writer& out, const pool_picture& picture, const pool:
         .field("setback", setback_of(picture.tables(), each, pool));
     write_forecasts(out, picture.seen, each, pool);
     out.field("connections", each.connections).field("share_permille", each.row.share_of(pool.account));
+    out.field("order_share_permille", picture.tables().order_share_of(each.row, pool.account));
+    if (const auto wait = order_wait_at(each.node, picture.tables(), pool, log, view); wait && !each.row.has_lapsed)
+      write_wait(out, *wait);
     out.field("fitness_permille", permille_of(std::exp(each.fit.log)))
         .field("noise_permille", permille_of(wanders.sigma()));
     out.field("margin_permille", permille_of(std::expm1(pool::hysteresis::margin(wanders, wanders))))
@@ -167,6 +178,7 @@ void write_pool(json_writer& out, const node_views& views, const pool_picture& p
       .field("durability", conf::word_of(rules.durability))
       .field("balance", conf::word_of(rules.balance));
   out.field("after_loss", conf::word_of(rules.after_loss)).field("cover", conf::word_of(rules.cover));
+  out.field("home", picture.tables().home_node_of(pool.name));
   write_own_settings(out, views, pool);
   out.field("total_connections", how.total)
       .field("healthy_connections", how.healthy)
@@ -193,7 +205,7 @@ void write_pool(json_writer& out, const node_views& views, const pool_picture& p
       .field("cancels_overdue", timed != nullptr ? timed->overdue() : 0);
   write_hedges(out, picture, pool);
   write_losses(out, losses);
-  write_candidates(out, picture, pool);
+  write_candidates(out, picture, pool, log, *views.cluster->latest());
   out.close_object();
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/pool/plan/coordinator.hpp"
 #include "actors/pool/topology/topology_plan.hpp"
+#include "control/pools/order_wait.hpp"
 
 #include <fmt/format.h>
 
@@ -93,19 +94,11 @@ public:
     return std::ranges::count(into_.nodes, log.master) == 0 ? "there is no master" : "";
   }
 
-  /// Of the two ends' measurements the lower one counts: a stall can only add to a round trip.
   std::string add_trips(const cluster::cluster_view& view) {
-    const auto trip_us = [&view](const std::string& from, const std::string& to) -> std::int64_t {
-      if (const auto* row = view.find(from))
-        for (const auto& each : row->about.sees)
-          if (each.node == to && each.how == cluster::sight::alive)
-            return each.round_trip_us;
-      return 0;
-    };
     for (const auto& from : into_.nodes) {
       auto& row = into_.problem.trips_us.emplace_back();
       for (const auto& to : into_.nodes) {
-        row.push_back(std::min(trip_us(from, to), trip_us(to, from)));
+        row.push_back(round_trip_us(view, from, to));
         if (row.back() == 0 && from != to)
           return fmt::format("the round trip between {} and {} is not known", from, to);
       }
@@ -157,7 +150,10 @@ private:
       if (site.latency_us == 0)
         return fmt::format("the latency from {} to {} is not known", row.node, spec.exchange);
       ++site.now;
-      if (pool::orders_bound_to(picture_.state, name) != 0) {
+      if (pool::is_direct(spec) && row.number == pool::home_number) {
+        ++site.pinned;
+        into_.notes.push_back(name + " stays: it is the home of " + spec.name + ", which goes to the nearest node.");
+      } else if (pool::orders_bound_to(picture_.state, name) != 0) {
         ++site.pinned;
         into_.notes.push_back(name + " stays: a move would cancel its orders with `after_loss: cancel`.");
       } else {

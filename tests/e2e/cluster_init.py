@@ -109,6 +109,14 @@ class Setup(unittest.TestCase):
         self.assertEqual(text.count("count: 2"), 4)
         self.assertIn("names no venue", self.shell(f"cafctl cluster init other --venue okx,x a,x,{self.network}.1", 2))
 
+    def test_pools_are_direct_where_hosts_are_in_several_regions(self):
+        for name, region, is_direct in (("near", "x", False), ("far", "y", True)):
+            said = self.shell(f"cafctl cluster init {name} a,x,{self.network}.1 b,{region},{self.network}.2 "
+                              f"--install-dir '{self.folder}/{{node}}'")
+            self.shell(f"cafctl config validate {name}/cluster.yaml")
+            self.assertEqual("durability: direct" in (self.folder / name / "cluster.yaml").read_text(), is_direct)
+            self.assertEqual("durability: direct" in said, is_direct)
+
     def test_files_are_private_and_only_one_has_the_authoritys_key(self):
         self.shell("umask 0; cafctl cluster init desk --hosts - <<< 'a x 10.0.0.7'")
         files = self.files()

@@ -108,14 +108,19 @@ std::string hosts_text(const cluster_layout& cluster, std::size_t first, const s
   return text;
 }
 
+constexpr std::string_view direct_notice =
+    "The hosts are in several regions, so the pools have `durability: direct`: orders do not\n"
+    "wait for the log, and the newest ones are cancelled when their node is lost.\n";
+
 std::string summary_text(const cluster_layout& cluster, const std::string& folder) {
   return fmt::format("{0}/hosts/        a folder for each host; delete a host's copy once it is installed\n"
                      "{0}/operator/     tokens, the authority to trust, and `env` for cafctl\n"
                      "{0}/authority/    keep it offline: its key can impersonate any node\n"
-                     "{0}/cluster.yaml  the configuration to push\n{1}",
+                     "{0}/cluster.yaml  the configuration to push\n{2}{1}",
                      printable(folder),
                      cluster.voters < 3 ? "With fewer than three voters, the cluster stops when one of them does.\n"
-                                        : "");
+                                        : "",
+                     setup::spans_regions(cluster) ? direct_notice : "");
 }
 
 } // namespace

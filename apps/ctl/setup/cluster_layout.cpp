@@ -96,6 +96,9 @@ constexpr std::string_view pool_keys = R"(        count: {}
           strategy: first_responder
 )";
 
+constexpr std::string_view direct_key =
+    "          durability: direct # the node beside the exchange sends ahead of the log; quorum waits for it\n";
+
 std::string yaml_word(const std::string& text) {
   return text.find_first_not_of(plain_characters) == std::string::npos ? text : base::json_string(text);
 }
@@ -236,6 +239,11 @@ std::string node_file_text(const cluster_layout& cluster, const host_layout& hos
       arg("advertise", endpoint(entry.address, entry.port)), arg("voters", cluster.voters), arg("seeds", seeds));
 }
 
+bool spans_regions(const cluster_layout& cluster) {
+  return std::ranges::any_of(
+      cluster.hosts, [&](const host_layout& host) { return host.entry.region != cluster.hosts.front().entry.region; });
+}
+
 std::string cluster_file_text(const cluster_layout& cluster) {
   auto text = fmt::format(fmt::runtime(cluster_file), fmt::arg("name", cluster.name));
   for (const auto venue : cluster.venues) {
@@ -243,6 +251,7 @@ std::string cluster_file_text(const cluster_layout& cluster) {
     const auto pool = venue == cluster.venues.front() ? "quotes" : fmt::format("{}-quotes", conf::word_of(venue));
     text += exchange_text(venue, {}, common_folder(cluster), pool);
     text += fmt::format(fmt::runtime(pool_keys), cluster.hosts.size());
+    text += spans_regions(cluster) ? direct_key : "";
   }
   return text;
 }

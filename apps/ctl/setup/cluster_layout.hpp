@@ -46,7 +46,10 @@ add_hosts(cluster_layout cluster, const std::vector<host_entry>& hosts, const la
 
 [[nodiscard]] std::string node_file_text(const cluster_layout& cluster, const host_layout& host);
 
-/// A configuration to start from: a pool on each venue's testnet.
+/// Whether a commit has to cross between regions, which is too long for an order to wait.
+[[nodiscard]] bool spans_regions(const cluster_layout& cluster);
+
+/// A configuration to start from: a pool on each venue's testnet. It is direct if the cluster spans regions.
 [[nodiscard]] std::string cluster_file_text(const cluster_layout& cluster);
 
 /// The configuration of a node without a cluster, with one connection. An empty `url` means the venue's testnet.

@@ -17,7 +17,8 @@ struct running_node {
   std::string socket;
   std::vector<link_facts> links{};
   std::vector<proxy_facts> proxies{};
-  std::vector<std::string> troubles{}; // why its status is not ok
+  std::vector<std::string> troubles{};    // why its status is not ok
+  std::vector<std::string> order_waits{}; // a sentence for each pool
 };
 
 /// What the checks of `cafctl doctor` look at.

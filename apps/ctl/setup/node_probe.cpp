@@ -73,6 +73,21 @@ std::vector<std::string> troubles_in(const boost::json::value& status) {
   return troubles;
 }
 
+std::vector<std::string> order_waits_in(const boost::json::value& pools, const std::string& node) {
+  std::vector<std::string> waits;
+  for (std::size_t pool = 0; !string_at(pools, fmt::format("/pools/{}/name", pool)).empty(); ++pool) {
+    const auto of_pool = [&](std::string_view rest) {
+      return string_at(pools, fmt::format("/pools/{}/{}", pool, rest));
+    };
+    for (std::size_t each = 0; !of_pool(fmt::format("nodes/{}/name", each)).empty(); ++each)
+      if (const auto text = of_pool(fmt::format("nodes/{}/order_wait/text", each));
+          !text.empty() && of_pool(fmt::format("nodes/{}/name", each)) == node)
+        waits.push_back(fmt::format("from here, an order in {} (durability {}) waits for {}", of_pool("name"),
+                                    of_pool("durability"), text));
+  }
+  return waits;
+}
+
 } // namespace
 
 finding probe_node(examined_host& host, const std::string& named_socket) {
@@ -117,6 +132,7 @@ finding probe_node(examined_host& host, const std::string& named_socket) {
     return {"node", string_at(master, "/master").empty() ? verdict::fail : verdict::warn,
             name + " runs, and has trouble with its log", trouble};
   host.node->troubles = troubles_in(status);
+  host.node->order_waits = order_waits_in(ask_node(host, "/api/v1/pools"), host.config.name);
   return {"node", verdict::ok, fmt::format("{} runs, at {}", name, host.node->socket)};
 }
 

@@ -13,7 +13,7 @@ POOL_CONNECTION_DETAIL = Object(
     Field("name", TEXT),
     Field("state", CONNECTION_STATE,
           "`blocked`: it is live, but can send no order. `sweeping`: it searches for "
-          "[unlogged orders](../concepts/pools.md#local-durability)"),
+          "[unlogged orders](../concepts/pools.md#the-sweep)"),
     Field("node", TEXT, "its owner; empty if it has no owner"),
     Field("region", TEXT, "the owner's region, or empty"),
     Field("for_ms", INTEGER, "the time since this node saw it go live, fail, or begin or end a move"),
@@ -90,6 +90,18 @@ FACTOR = Object(
     Field("utility_permille", INTEGER, "the factor's score; 1,000 is best"),
     Field("weight_permille", INTEGER, "the power to which the score is raised"))
 
+ORDER_WAIT = Object(
+    "order_wait",
+    "What a strategy's order waits for until its answer, computed from measured round trips. With the log on etcd, "
+    "the master's write to etcd is left out.",
+    Field("connection", TEXT, "the home, or else the quickest connection from this node"),
+    Field("total_us", INTEGER, "the sum of the three parts"),
+    Field("forward_us", INTEGER, "to the connection's node and back"),
+    Field("log_us", INTEGER, "for the commits before the order is sent; 0 at a home"),
+    Field("exchange_us", INTEGER, "to the exchange and back"),
+    Field("commit_us", INTEGER, "one commit from the connection's node, whether the order waits for it or not"),
+    Field("text", TEXT, "the parts in words"))
+
 POOL_CANDIDATE = Object(
     "pool_candidate", "A node as a [place](../concepts/pools.md#placement) for a pool's connections.",
     Field("name", TEXT),
@@ -100,6 +112,8 @@ POOL_CANDIDATE = Object(
     Field("forecasts", ListOf(POOL_FORECAST), "the forecasts that concern this pool, the soonest first"),
     Field("connections", INTEGER, "of this pool; a moving connection counts at its target"),
     Field("share_permille", INTEGER, "the node's [quota](../concepts/pools.md#rate-quotas) of the account's limits"),
+    Field("order_share_permille", INTEGER, "its quota of the limits for orders, which follows the demand"),
+    optional("order_wait", ORDER_WAIT, "of an order that is given to this node; absent if no connection takes orders"),
     Field("fitness_permille", INTEGER, "1,000 is best"),
     Field("noise_permille", INTEGER, "how much the fitness has varied, over about ten minutes"),
     Field("margin_permille", INTEGER, "the lead in fitness that an equally noisy node needs to get a connection"),
@@ -112,7 +126,8 @@ POOL = Object(
     Field("account", TEXT),
     Field("coordinator", TEXT, "the master; empty if no master is known"),
     Field("strategy", Words("first_responder", "distribute"), "`pool.strategy`"),
-    Field("durability", Words("local", "quorum", "global"), "`pool.durability`"),
+    Field("durability", Words("local", "quorum", "global", "direct"), "`pool.durability`"),
+    Field("home", TEXT, "the node that has a `direct` pool's [home](../concepts/direct.md); otherwise empty"),
     Field("balance", Words("regions", "nodes", "none"), "`pool.balance`"),
     Field("after_loss", Words("restore", "leave", "cancel"), "`pool.after_loss`"),
     Field("cover", Words("none", "on_loss", "each_fill"), "`pool.cover`"),

@@ -1128,6 +1128,16 @@ export interface OrderReport {
   updated_ms: number;
 }
 
+export interface OrderWait {
+  connection: string;
+  total_us: number;
+  forward_us: number;
+  log_us: number;
+  exchange_us: number;
+  commit_us: number;
+  text: string;
+}
+
 export interface OrderWithAttempts extends Order {
   asked: FirstTerms;
   attempts: Attempt[];
@@ -1195,7 +1205,8 @@ export interface Pool {
   account: string;
   coordinator: string;
   strategy: "first_responder" | "distribute";
-  durability: "local" | "quorum" | "global";
+  durability: "local" | "quorum" | "global" | "direct";
+  home: string;
   balance: "regions" | "nodes" | "none";
   after_loss: "restore" | "leave" | "cancel";
   cover: "none" | "on_loss" | "each_fill";
@@ -1232,6 +1243,8 @@ export interface PoolCandidate {
   forecasts: PoolForecast[];
   connections: number;
   share_permille: number;
+  order_share_permille: number;
+  order_wait?: OrderWait;
   fitness_permille: number;
   noise_permille: number;
   margin_permille: number;

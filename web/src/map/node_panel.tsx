@@ -83,6 +83,12 @@ function Fitness({name}: {name: string}): VNode {
                 <b>{percent(fit.fitness_permille)}</b>
               </h3>
               {fit.why_not && <p class="problem">{fit.why_not}</p>}
+              {fit.order_wait && (
+                <p>
+                  {pool.home === name && "This is the pool's home. "}An order from here is answered in about{" "}
+                  {latency(fit.order_wait.total_us)}. It waits for {fit.order_wait.text}.
+                </p>
+              )}
               <ul class="factors">
                 {fit.factors.map((factor) => (
                   <li key={factor.name}>

@@ -64,7 +64,8 @@ function PoolCard({pool}: {pool: Pool}): VNode {
         <h2>Pool {pool.name}</h2>
         <State of={pool.state} />
         <span class="muted">
-          {pool.account} · {words(pool.strategy)} · durability {pool.durability} · after a loss: {pool.after_loss}
+          {pool.account} · {words(pool.strategy)} · durability {pool.durability}
+          {pool.home && `, home ${pool.home}`} · after a loss: {pool.after_loss}
         </span>
       </header>
       {isCutOff && <Problem text="This node reaches no master: owners and orders are shown as they were last known." />}
