@@ -22,7 +22,7 @@ ENTRY = """  - name: {venue}
     connections:
       - {{name: {pool}, account: pooled{rules}}}
 """
-POOL_RULES = ", count: 3, pool: {durability: quorum}"
+POOL_RULES = ", count: 3, pool: {durability: direct}"
 
 
 class Exchange(NamedTuple):
@@ -39,8 +39,11 @@ class Exchange(NamedTuple):
         return self.title.lower()
 
 
+# The demo's own programs would use up Deribit's lowest tier, and a user's first strategy would wait for credits.
+DERIBIT_PER_SECOND, DERIBIT_BURST = 20, 50
+DERIBIT_TIER = ("--set", f"matching_per_second={DERIBIT_PER_SECOND}", "--set", f"matching_burst={DERIBIT_BURST}")
 # All nodes dial from one address here, so OKX's limit on that is off.
-EXCHANGES = (Exchange("Deribit", "exchange", "quotes"), Exchange("Bybit", "singapore", "usdt"),
+EXCHANGES = (Exchange("Deribit", "exchange", "quotes", "", DERIBIT_TIER), Exchange("Bybit", "singapore", "usdt"),
              Exchange("OKX", "hong-kong", "swaps", ", passphrase: {from: env, name: CAF_OKX_PASSPHRASE}",
                       ("--set", "address_dials_max=0")),
              Exchange("Binance", "tokyo", "perps"))
@@ -109,10 +112,14 @@ class DemoCluster:
         token = "'" + str(self.token).replace("'", "''") + "'"
         tokens = f"tokens: {{operate: {token}, trade: {token}}}"
         if number > 0:
-            return (f"{regions.CONFIG.format(port=exchange_port)}{pool}gateway: {{port: {gateway_port}}}\n"
-                    f"control:\n  {tokens}\n")
+            rate = f"    rate: {{matching: {{per_second: {DERIBIT_PER_SECOND}, burst: {DERIBIT_BURST}}}}}\n"
+            text = regions.CONFIG.format(port=exchange_port).replace("    connections:", f"{rate}    connections:")
+            return f"{text}{pool}gateway: {{port: {gateway_port}}}\ncontrol:\n  {tokens}\n"
         text = (demo_paths.EXAMPLES / "node.yaml").read_text(encoding="utf-8")
         text = text.replace("port: 9443", f"port: {exchange_port}").replace("  port: 0 ", f"  port: {gateway_port} ")
+        text = text.replace("per_second: 5\n        burst: 20\n",
+                            f"per_second: {DERIBIT_PER_SECOND}\n        burst: {DERIBIT_BURST}\n")
+        text = text.replace("; these are Deribit's lowest tier", "")
         return text.replace("  # tokens:", f"  {tokens}\n  # tokens:") + pool
 
     def cluster_flags(self, number: int) -> list[str]:

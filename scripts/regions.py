@@ -21,7 +21,7 @@ POOL = """      - name: quotes
         account: pooled
         auth: {client_id: sim-key-1, client_secret: {from: env, name: CAF_POOL_SECRET}}
         count: 4
-        pool: {durability: quorum}
+        pool: {durability: direct}
 """
 POOL_SECRET = {"CAF_POOL_SECRET": "sim-secret-1"}
 

@@ -67,6 +67,7 @@ async def every_method_is_as_described(binaries):
         silent = await Socket.open(nodes.url(), "silent", nodes.key("silent"), lease_ms=500)
         await silent.notice("lease_ended")
         missing = {*METHODS, *DOCUMENT["x-notifications"]} - Socket.seen
+        missing -= {"early_order", "early_fill"}  # they need a pool: see direct_pool.py
         expect(not missing, f"described, and not tested: {missing}")
 
 

@@ -24,6 +24,7 @@ VARYING = [
     (r"\d{4}-\d\d-\d\d [\d:.]+", "TIME"),
     (r"(quotes-\d)\.\w+\.\w+\.\w+\.(\w+)\.\w+", r"\1.ATTEMPT-\2"),
     (r"\b1\d{6}\b", "EXCHANGE-ID"),
+    (r"\b[\d.]+ms\b|\([\d.]+ ms\)", "DURATION"),
     (r"\b(HEDGE|STANDBY)\b", "FOLLOWER"),
     (r"^(quotes-\d) [a-z]+-1\b", r"\1 NODE"),
 ]

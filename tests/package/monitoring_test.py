@@ -78,7 +78,7 @@ def metrics(binaries):
     os.environ.update(regions.POOL_SECRET)
     with exchange(binaries) as market, ground(binaries, market) as cluster:
         rule = "{instrument: ETH-PERPETUAL, to_pool: quotes, to_instrument: BTC-PERPETUAL, size: amount}"
-        pool = regions.POOL.replace("durability: quorum", f"hedges: [{rule}]")
+        pool = regions.POOL.replace("durability: direct", f"hedges: [{rule}]")
         cluster.plan.watcher_command(cluster.member(TOKYO), market.port, pool + "cluster: {lease: 400ms}\n")
         for name in ALL:
             cluster.start(name)

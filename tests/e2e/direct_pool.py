@@ -1,0 +1,242 @@
+#!/usr/bin/env python3
+"""A direct pool on real nodes: what is answered ahead of the log, and what becomes of it when the home is lost."""
+import asyncio
+import collections
+import contextlib
+import itertools
+import json
+import signal
+import subprocess
+
+import websockets
+
+import shadow_client
+from gateway_rig import BTC, Nodes, Socket, check_async, eventually, trading_nodes
+from real_cluster import ALL, ROOT, TOKYO, free_ports
+from real_processes import exchange, expect
+from shadow_client import audit
+
+import cafnode
+
+DIRECT = [("durability: quorum ", "durability: direct ")]
+POSITION_MAX = 100
+
+
+class Shim:
+    """Between the nodes, so that a cut keeps records from the log."""
+
+    def __init__(self, binaries):
+        port, front = free_ports(2)
+        places = [f"{name}=127.0.0.{11 + place}:{port}" for place, name in enumerate(ALL)]
+        self.process = subprocess.Popen([binaries / "caf-chaos", "shim", "--front", str(front), *places], text=True,
+                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=1)
+        self.flags = {name: self.process.stdout.readline().split()[1:] for name in ALL}
+
+    def order(self, line, answer):
+        print(line, file=self.process.stdin)
+        expect(self.process.stdout.readline().startswith(answer), line)
+
+    def close(self):
+        self.process.kill()
+        self.process.wait()
+
+
+@contextlib.contextmanager
+def nodes_behind_shim(binaries):
+    with contextlib.closing(Shim(binaries)) as shim, exchange(binaries) as market:
+        with Nodes(binaries, market, False) as nodes:
+            for name in ALL:
+                nodes.start(name, changes=DIRECT, shim_flags=shim.flags[name])
+            nodes.wait_until_ready()
+            yield nodes, shim
+
+
+def home_of(nodes, by=TOKYO):
+    return nodes.ctl("pool show quotes", by)["home"]
+
+
+def client_of(nodes, secret, **options):
+    return cafnode.Client([nodes.url(name) for name in ALL], "bot", secret, lease=30, **options)
+
+
+async def warm_up(nodes, place_and_cancel):
+    """A key's first order on an instrument waits for the log, and brings the block that the next ones need."""
+    for number in itertools.count():
+        await place_and_cancel(f"warm-{number}")
+        if audit(nodes.market, "order_placed")[-1]["label"].startswith("d"):
+            return
+        expect(number < 20, "no order goes ahead of the log")
+        await asyncio.sleep(0.5)
+
+
+async def warm_up_client(nodes, client):
+    async def place_and_cancel(name):
+        with contextlib.suppress(cafnode.Refused):  # a new cluster has no credits yet
+            await client.place(BTC, "buy", 10, 50_000, id=name, new=True)
+            await client.cancel(name)
+    await eventually("the client is at the home", lambda: client.node == home_of(nodes))
+    await client.place(BTC, "buy", 10, 49_000, id="old")
+    await warm_up(nodes, place_and_cancel)
+
+
+async def collect(client, into):
+    async for event in client.events():
+        into.append(event)
+
+
+async def early_events_come_before_the_numbered_ones(binaries):
+    with trading_nodes(binaries, changes=DIRECT) as nodes:
+        home = home_of(nodes)
+        bot = await Socket.open(nodes.url(home), "bot", nodes.key("bot"), lease_ms=30_000, early=True)
+        expect(bot.welcome["early"] and bot.welcome["pools"][0]["home"] == home, f"the login says {bot.welcome}")
+        await bot.call("orders.subscribe")
+
+        async def place_and_cancel(name):
+            await bot.place(name, first=True)
+            await bot.call("order.cancel", id=name)
+        await warm_up(nodes, place_and_cancel)
+        await bot.notice("early_order", lambda each: each["order"]["status"] == "cancelled")
+        await bot.place("taken", None, type="market", first=True)
+        numbered = await bot.notice("fill")
+        early = [params for method, params in bot.notices if method == "early_fill"]
+        expect([each["fill"]["trade_id"] for each in early] == [numbered["fill"]["trade_id"]], f"early were {early}")
+        again = await bot.place("taken", None, type="market", first=False)
+        expect(again["order_id"] == numbered["order"]["order_id"], f"a repetition is the same order: {again}")
+        shown = nodes.ask(home, "pool", "show", "quotes")[1]
+        expect(f"home      {home}" in shown and "only the exchange" in shown and f"the way to {home}" in shown, shown)
+
+
+async def a_deribit_bot_is_told_of_each_state_and_fill_once(binaries):
+    trades = "user.trades.any.any.raw"
+    with trading_nodes(binaries, changes=DIRECT) as nodes:
+        bot = await shadow_client.Socket.open(nodes, "bot", nodes.key("bot", "--lease 30s"), at=home_of(nodes))
+        await bot.subscribe(shadow_client.ORDERS, trades)
+
+        async def place_and_cancel(_):
+            await bot.call("private/cancel", order_id=(await bot.buy(label="mine"))["order_id"])
+        await warm_up(nodes, place_and_cancel)
+        expect(audit(nodes.market, "order_placed")[-1]["label"].endswith(".mine"), "the exchange has the bot's label")
+        name = (await bot.buy())["order_id"]
+        listed = await bot.call("private/get_open_orders")
+        expect([each["order_id"] for each in listed] == [name], f"it is listed at once: {listed}")
+        await bot.call("private/edit", order_id=name, amount=10, price=50_001)
+        await bot.call("private/cancel", order_id=name)
+        taken = await bot.call("private/buy", instrument_name=BTC, amount=10, type="market")
+        expect(len(taken["trades"]) == 1, f"the response has the trade: {taken}")
+        await bot.call("private/cancel_all")  # it is answered when the log has all of that
+        await bot.call("public/test")
+        told = [(each["order_state"], each["price"]) for each in bot.notices[shadow_client.ORDERS]
+                if each["order_id"] == name]
+        expect(told == [("open", 50_000), ("open", 50_001), ("cancelled", 50_001)], f"it was told {told}")
+        expect(bot.notices[trades] == [taken["trades"]], f"the trades are {bot.notices[trades]}")
+
+
+async def the_home_is_lost_with_orders_that_the_log_lacks(binaries):
+    with nodes_behind_shim(binaries) as (nodes, shim):
+        async with client_of(nodes, nodes.key("bot", f"--max-position {POSITION_MAX}"), timeout=30) as client:
+            events = []
+            reader = asyncio.create_task(collect(client, events))
+            await warm_up_client(nodes, client)
+            await asyncio.sleep(2)  # for the account's credits
+            home, before = client.node, len(audit(nodes.market, "order_placed"))
+            shim.order(f"net_cut {home}", "struck")
+            answers = await asyncio.gather(client.place(BTC, "buy", 10, 48_000, id="unlogged", new=True),
+                                           client.place(BTC, "buy", 10, type="market", id="taken", new=True),
+                                           client.edit("old", price=49_001))
+            expect([each.status for each in answers] == ["open", "filled", "open"], f"without the log: {answers}")
+            nodes.kill(home)  # the cut stays, or the shim would deliver the records that it holds
+            await eventually("the unlogged order is over", lambda: "unlogged" not in client.orders)
+            lost = await client.place(BTC, "buy", 10, 48_000, id="unlogged")
+            expect(lost.status == "cancelled", f"its ID does not revive it: {lost}")
+            await eventually("only the older order rests", lambda: len(nodes.book()) == 1)
+            expect([each.amount for each in await client.fills()] == [10], "the log has the fill, for its key")
+            expect([each.id for each in events if isinstance(each, cafnode.Fill)] == ["taken"], f"told: {events}")
+            expect(client.positions[BTC] == 10, f"the position is {client.positions}")
+            placed = [each.get("price") for each in audit(nodes.market, "order_placed")[before:]]
+            expect(len(placed) == 3 and placed[-1] == "49001", f"two orders, and a restoration as edited: {placed}")
+            reader.cancel()
+
+
+async def a_halt_recalls_the_home(binaries):
+    with nodes_behind_shim(binaries) as (nodes, shim):
+        home = home_of(nodes)
+        other = next(name for name in ALL if name != home)
+        if nodes.master() != other:
+            nodes.ctl(f"master transfer {other}", other)
+        bot = await Socket.open(nodes.url(home), "bot", nodes.key("bot"), lease_ms=30_000, early=True)
+
+        async def place_and_cancel(name):
+            await bot.place(name, first=True)
+            await bot.call("order.cancel", id=name)
+
+        async def place_for_ever():
+            with contextlib.suppress(websockets.ConnectionClosed):
+                for number in itertools.count():
+                    await bot.ask("order.place", {"id": f"late-{number}", "first": True, "instrument": BTC,
+                                                  "side": "buy", "amount": 10, "price": 47_000, "timeout_ms": 200})
+                    await asyncio.sleep(0.3)
+        await warm_up(nodes, place_and_cancel)
+        await asyncio.sleep(2)  # for the account's credits
+        before = len(audit(nodes.market, "order_placed"))
+        shim.order(f"net_cut {home}", "struck")
+        placer = asyncio.create_task(place_for_ever())
+        await asyncio.to_thread(nodes.ctl, "halt --pool quotes --reason drill", other)
+        at_return = len(audit(nodes.market, "order_placed"))
+        expect(at_return > before, "the home has placed orders while it could not read the halt")
+        await placer
+        shim.order("heal", "healed")
+        await eventually("no order rests", lambda: not nodes.book())
+        expect(len(audit(nodes.market, "order_placed")) == at_return, "nothing is placed after the halt has returned")
+
+
+async def quote(client):
+    """Replaces its bid for ever, and trades now and then."""
+    for number in itertools.count():
+        with contextlib.suppress(cafnode.Error):
+            for each in list(client.orders):
+                await client.cancel(each)
+            order = await client.place(BTC, "buy", 10, 30_000 + number)
+            await client.edit(order.id, amount=20)
+            if number % 3 == 0:
+                await client.place(BTC, "buy" if client.positions[BTC] < POSITION_MAX // 2 else "sell", 10,
+                                   type="market")
+        await asyncio.sleep(1)
+
+
+async def a_quoter_outlives_its_homes(binaries):
+    """The runner talks to Tokyo, which has no connection and so is never struck."""
+    changes = [*DIRECT, ("[tokyo, singapore, frankfurt]", "[singapore, frankfurt]")]
+    with trading_nodes(binaries, changes=changes) as nodes:
+        async with client_of(nodes, nodes.key("bot", f"--max-position {POSITION_MAX}")) as client:
+            events = []
+            reader, quoter = asyncio.create_task(collect(client, events)), asyncio.create_task(quote(client))
+            runner = await asyncio.create_subprocess_exec(
+                binaries / "caf-chaos", "run", ROOT / "conf/chaos/pool-lose-the-home.yaml",
+                "--addr", nodes.plan.folder / f"{TOKYO}.sock", "--exchange", nodes.market.control,
+                stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+            output = asyncio.create_task(runner.communicate())
+            while not (await asyncio.wait([output], timeout=2))[0]:
+                for name, process in list(nodes.processes.items()):
+                    if process.poll() == -signal.SIGKILL:  # as a service manager would
+                        nodes.start(name, changes=changes)
+            expect(runner.returncode == 0, f"the script fails: {output.result()[0].decode()}")
+            quoter.cancel()
+            await client.cancel_all()
+            await eventually("no order rests", lambda: not nodes.book())
+            placed = audit(nodes.market, "order_placed")
+            ahead = [each for each in placed if each["label"].startswith("d")]
+            expect(len(ahead) >= 10, f"{len(ahead)} of {len(placed)} orders went ahead of the log")
+            labels = collections.Counter(each["label"] for each in placed)
+            expect(max(labels.values()) == 1, f"an attempt was sent twice: {labels.most_common(1)}")
+            traded = sorted(each["trade_id"] for each in audit(nodes.market, "order_filled"))
+            await eventually(f"each of the trades {json.dumps(traded)} is told once", lambda: traded == sorted(
+                each.trade_id for each in list(events) if isinstance(each, cafnode.Fill)))
+            expect(traded, "it has traded")
+            reader.cancel()
+
+
+if __name__ == "__main__":
+    check_async("direct_pool", [early_events_come_before_the_numbered_ones,
+                                a_deribit_bot_is_told_of_each_state_and_fill_once,
+                                the_home_is_lost_with_orders_that_the_log_lacks, a_halt_recalls_the_home,
+                                a_quoter_outlives_its_homes])
