@@ -155,7 +155,7 @@ void add_gateway(CLI::App& app, gateway_options* options, std::function<report()
   gateway->add_option("--case", options->cases, "All unless said")
       ->delimiter(',')
       ->check(CLI::IsMember(gateway_options{}.cases));
-  gateway->add_option("--rounds", options->rounds, "Of each latency")
+  gateway->add_option("--rounds", options->rounds, "Of each latency; a five-hundredth as many in continents")
       ->check(CLI::Range(1, 1'000'000))
       ->capture_default_str();
   gateway->add_option("--blocks", options->blocks, "Of 200 changes in fan_out; a fifth as many in never_reads")

@@ -1,6 +1,7 @@
 #include "bench/gateway_bench.hpp"
 
 #include "bench/contest.hpp"
+#include "bench/continents_bench.hpp"
 #include "bench/gateway_fixture.hpp"
 #include "bench/order_exchange.hpp"
 #include "runtime/base/time.hpp"
@@ -267,6 +268,8 @@ bench_case never_reads_case(gateway_fixture& fixture, std::size_t blocks) {
 }
 
 bench_case gateway_case(const std::string& name, const gateway_options& options) {
+  if (name == "continents")
+    return continents_case(std::max<std::size_t>(3, options.rounds / 500));
   gateway_fixture fixture; // a node of its own, whose memory no earlier case has grown
   if (name == "idle_reader")
     return idle_reader_case(fixture);

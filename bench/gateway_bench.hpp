@@ -9,8 +9,9 @@
 namespace cafnode::bench {
 
 struct gateway_options {
-  std::vector<std::string> cases{"idle_reader", "tick", "tick_book", "tick_crowded", "place", "fan_out", "never_reads"};
-  std::size_t rounds = 20'000; // of each latency
+  std::vector<std::string> cases{"idle_reader", "tick",    "tick_book",   "tick_crowded",
+                                 "place",       "fan_out", "never_reads", "continents"};
+  std::size_t rounds = 20'000; // of each latency; a five-hundredth as many of continents
   std::size_t blocks = 100;    // of fan_out; a fifth as many of never_reads
 };
 
